@@ -1,14 +1,18 @@
 #!/usr/bin/env bash
-# coverage: measure which lines of sim and algorithms the tests reach
+# coverage: measure which lines of sim and algorithms the tests of modules and scenarios reach
 # Fails below 95 %.
 source tests/checks/library
 
 CONCLAVE_CACHE= # the objects name the files for their counts
 need "${test_packages[@]}"
 need "gcovr:measuring coverage"
-configure_and_build build-coverage -DCMAKE_BUILD_TYPE=Debug \
-    -DCMAKE_C_FLAGS="--coverage -fprofile-update=atomic"
+# Threads would spoil the counts, and counters that are safe for threads make the tests many times slower. So the tests
+# that start threads stay out: those of the program, and one of the scenarios. This can only lower the result.
+programs=(sim algorithms scenarios language faults registry foreign_machine)
+configure build-coverage -DCMAKE_BUILD_TYPE=Debug -DCMAKE_C_FLAGS=--coverage
+cmake --build build-coverage --target "${programs[@]/#/test_}" >&2
 find build-coverage -name '*.gcda' -delete
-ctest --test-dir build-coverage -j "$(nproc)" -LE once -E '^package$' --output-on-failure >build-coverage/tests.log \
-    || { cat build-coverage/tests.log; exit 1; }
+for program in "${programs[@]}"; do
+    "build-coverage/test_$program" --filter '!(independence/*_in_threads_*|golden/*_with_a_*)'
+done
 gcovr --root . --filter sim/ --filter algorithms/ --fail-under-line 95 build-coverage
