@@ -200,6 +200,14 @@ Test(program, describe_knows_options_other_names_and_near_scenarios)
     expect_says("run quikstart", 2, "did you mean `quickstart`?");
 }
 
+Test(program, describe_explains_every_cause_of_an_outage)
+{
+    for (unsigned i = 0; i <= OUTAGE_MEMBERS; i++) {
+        expect_says("describe summary", 0, outage_cause_abouts[i]);
+        expect_says("describe summary --json", 0, outage_cause_abouts[i]);
+    }
+}
+
 Test(program, describe_keeps_the_tables_of_a_scenario_s_story)
 {
     expect_says("describe hierarchical-regions", 0,
