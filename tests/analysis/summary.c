@@ -94,6 +94,26 @@ Test(summary, a_run_is_told_in_the_words_of_its_system)
     finished_close(&f);
 }
 
+Test(summary, a_leader_that_outlasts_its_rival_has_not_stopped_leading)
+{
+    /* With equal priorities, both routers become masters at the start. */
+    struct finished f = finish_run("duration: 20s\nsystem: keepalived\ncluster: {nodes: 2}\n"
+                                   "network: {latency: 500ms}\nfaults: [{at: 10s, crash: n2}]\n",
+                                   1);
+    char *text = NULL;
+    size_t size = 0;
+    FILE *out = open_memstream(&text, &size);
+    summary_print(&f.record, NULL, false, out);
+    (void) fclose(out);
+    cr_expect_not_null(strstr(text, "n1 stopped being the master (met a rival)"), "%s", text);
+    cr_expect_null(strstr(text, "n2 stopped being the master (met a rival)"), "%s", text);
+    cr_expect_not_null(strstr(text, "4.109 s  n2 goes on as the master\n"), "%s", text);
+    cr_expect_not_null(strstr(text, "n2 stopped being the master (crash) after 6.391 s"), "%s",
+                       text);
+    free(text);
+    finished_close(&f);
+}
+
 Test(summary, the_repeating_command_quotes_what_a_shell_would_read)
 {
     const struct override sets[] = {{"network.loss", "5%"}, {"about", "a'b c"}};

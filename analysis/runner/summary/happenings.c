@@ -20,6 +20,7 @@ enum happening_kind {
     MEMBER_CHANGED,
     LEADERSHIP_ENDED,
     LEADERSHIP_BEGAN,
+    LEADERSHIP_WENT_ON,
     REQUEST_ANSWERED
 };
 
@@ -27,6 +28,7 @@ struct happening {
     sim_ns at;
     enum happening_kind kind;
     uint32_t index;
+    sim_ns since; /* of LEADERSHIP_ENDED: when the node began to lead, perhaps in an earlier term */
 };
 
 static int by_time(const void *a, const void *b)
@@ -76,12 +78,13 @@ static void write_words(const struct run_record *record, const struct endings *e
     }
     const struct leadership_row *l = &r->leaderships[h->index];
     write_node(node, l->node, record->scenario->nodes);
-    if (h->kind == LEADERSHIP_BEGAN) {
-        wording_print(out, &record->scenario->wording, "%s leads", node);
+    if (h->kind != LEADERSHIP_ENDED) {
+        wording_print(out, &record->scenario->wording,
+                      h->kind == LEADERSHIP_BEGAN ? "%s leads" : "%s goes on as the leader", node);
         own_words_put_term(out, record->scenario, ",", l->term);
         return;
     }
-    format_time(lasted, l->end - l->begin);
+    format_time(lasted, l->end - h->since);
     bool gave_way
         = l->end_reason == LEADERSHIP_HIGHER_TERM && !own_words_have_terms(record->scenario);
     wording_print(out, &record->scenario->wording, "%s stopped leading (%s) after %s", node,
@@ -107,26 +110,46 @@ static bool is_news(const struct run_result *r, uint32_t i)
            || e[1].at - e->at > SECOND;
 }
 
-/* Fills `all`, unsorted. Returns the number of events. */
+/* A node that begins a new term in the instant in which its old one ends has never stopped leading.
+ * `last_end` has a null pointer for each node. Returns the number of events. */
+static uint32_t gather_leaderships(const struct run_result *r, struct happening **last_end,
+                                   struct happening *all)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < r->leadership_count; i++) {
+        const struct leadership_row *l = &r->leaderships[i];
+        struct happening *before = last_end[l->node];
+        sim_ns since = l->begin;
+        if (before != NULL && before->at == l->begin
+            && r->leaderships[before->index].end_reason == LEADERSHIP_HIGHER_TERM) {
+            since = before->since;
+            *before = (struct happening){l->begin, LEADERSHIP_WENT_ON, i, 0};
+        } else {
+            all[count++] = (struct happening){l->begin, LEADERSHIP_BEGAN, i, 0};
+        }
+        if (l->end_reason != LEADERSHIP_RUN_ENDED) {
+            last_end[l->node] = &all[count];
+            all[count++] = (struct happening){l->end, LEADERSHIP_ENDED, i, since};
+        }
+    }
+    return count;
+}
+
+/* Fills `all` with the other events, unsorted. Returns their number. */
 static uint32_t gather(const struct run_record *record, const struct endings *endings,
                        struct happening *all)
 {
     const struct run_result *r = &record->result;
     uint32_t count = 0;
     for (uint32_t i = 0; i < r->fault_count; i++)
-        all[count++] = (struct happening){r->faults[i].begin, FAULT_BEGAN, i};
+        all[count++] = (struct happening){r->faults[i].begin, FAULT_BEGAN, i, 0};
     for (uint32_t i = 0; endings != NULL && i < endings->count && i < ENDINGS_MAX; i++)
-        all[count++] = (struct happening){endings->items[i].at, PROCESS_ENDED, i};
+        all[count++] = (struct happening){endings->items[i].at, PROCESS_ENDED, i, 0};
     for (uint32_t i = 0; i < r->member_event_count; i++) {
         const struct member_row *e = &r->member_events[i];
         if (is_news(r, i))
             all[count++] = (struct happening){
-                e->at, e->event <= MEMBER_EVENT_LOST ? REQUEST_ANSWERED : MEMBER_CHANGED, i};
-    }
-    for (uint32_t i = 0; i < r->leadership_count; i++) {
-        all[count++] = (struct happening){r->leaderships[i].begin, LEADERSHIP_BEGAN, i};
-        if (r->leaderships[i].end_reason != LEADERSHIP_RUN_ENDED)
-            all[count++] = (struct happening){r->leaderships[i].end, LEADERSHIP_ENDED, i};
+                e->at, e->event <= MEMBER_EVENT_LOST ? REQUEST_ANSWERED : MEMBER_CHANGED, i, 0};
     }
     return count;
 }
@@ -139,9 +162,15 @@ static struct happening *list(const struct run_record *record, const struct endi
     size_t room = (size_t) r->fault_count + 2 * (size_t) r->leadership_count + r->member_event_count
                   + ENDINGS_MAX;
     struct happening *all = calloc(room, sizeof *all);
-    if (all == NULL)
+    struct happening **last_end = calloc(record->scenario->nodes, sizeof(struct happening *));
+    if (all == NULL || last_end == NULL) {
+        free(all);
+        free(last_end);
         return NULL;
+    }
     *count = gather(record, endings, all);
+    *count += gather_leaderships(r, last_end, all + *count);
+    free(last_end);
     qsort(all, *count, sizeof *all, by_time);
     return all;
 }
@@ -151,7 +180,7 @@ static void write_new_leader(struct json *j, const struct run_record *record,
                              const struct happening *h)
 {
     char node[NODE_TEXT_MAX];
-    const bool begins = h->kind == LEADERSHIP_BEGAN;
+    const bool begins = h->kind == LEADERSHIP_BEGAN || h->kind == LEADERSHIP_WENT_ON;
     if (begins)
         write_node(node, record->result.leaderships[h->index].node, record->scenario->nodes);
     json_text(j, "leader", begins ? node : NULL);
