@@ -213,6 +213,9 @@ Test(mistakes, impossible_faults_are_refused)
          "chaos: {kinds: [add_member]}\nraft: {quorum: all}\n",
          "4:17: `add_member` is not possible: a change of one server at a time is only safe with "
          "`quorum: majority`\n"},
+        {"duration: 9s\ncluster: {nodes: 3}\nalgorithm: raft\nfaults: [{at: 1s, add_member: n4}]\n",
+         "4:31: unknown node n4; the cluster has n1 to n3 (a new member must be a spare; raise "
+         "`cluster.spares`, which is 0)\n"},
         {"duration: 9s\ncluster: {nodes: 30, spares: 3}\nalgorithm: raft\n",
          "2:22: a cluster whose members change can have at most 32 nodes and spares\n"},
         {BASE "faults: [{crash: n1}]\n", "4:10: `crash` needs `at` or `every`\n"},

@@ -25,6 +25,15 @@ node_id parse_node_name(const struct reader *r, const char *text, size_t length,
     return (node_id) (number - 1) + (text[0] == 's' ? r->scenario->nodes : 0);
 }
 
+static const char *spare_hint(struct reader *r)
+{
+    if (r->field == NULL || strcmp(r->field->name, "add_member") != 0)
+        return NULL;
+    return arena_format(r->arena,
+                        "a new member must be a spare; raise `cluster.spares`, which is %u",
+                        r->scenario->spares);
+}
+
 static void complain_no_node(struct reader *r, const struct yaml *at)
 {
     if (at->text[0] == 's' && r->scenario->services == 0)
@@ -36,7 +45,7 @@ static void complain_no_node(struct reader *r, const struct yaml *at)
         complain(r, at, NULL, "unknown service %.40s; the services are s1 to s%u", at->text,
                  r->scenario->services);
     else
-        complain(r, at, NULL, "unknown node %.40s; the cluster has n1 to n%u", at->text,
+        complain(r, at, spare_hint(r), "unknown node %.40s; the cluster has n1 to n%u", at->text,
                  r->scenario->nodes);
 }
 
