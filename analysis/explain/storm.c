@@ -227,8 +227,8 @@ static const struct {
     [ROOT_UNHEALTHY] = {.before_node = "the health check of ",
                         .after_node = " failed",
                         .anywhere = "health checks failed"},
-    [ROOT_MEMBERS] = {.before_node = "a change of the members concerned ",
-                      .after_node = "",
+    [ROOT_MEMBERS] = {.before_node = "the membership of ",
+                      .after_node = " changed",
                       .anywhere = "the members changed"},
     [ROOT_FAULT] = {.before_node = "a fault disturbed ",
                     .after_node = "",
@@ -283,18 +283,8 @@ static void tell_experiment(FILE *out, const struct storm *storm)
                 storm->remaining == 1 ? " remains" : "s remain");
 }
 
-void storm_tell(FILE *out, const struct run_record *record, const struct storm *storm)
+static void tell_cure(FILE *out, const struct run_record *record, const struct storm *storm)
 {
-    const struct storm_group *largest = &storm->groups[0];
-    sim_assert(storm->group_count > 0);
-    if (largest->elections == storm->elections)
-        fprintf(out, "All %" PRIu32, storm->elections);
-    else
-        fprintf(out, "%" PRIu32 " of %" PRIu32, largest->elections, storm->elections);
-    fputs(" elections happened because ", out);
-    storm_tell_group(out, record, largest);
-    fputc('.', out);
-    tell_experiment(out, storm);
     if (!storm->cure.found)
         return;
     const struct remedy *remedy = &storm->cure.remedy;
@@ -313,4 +303,31 @@ void storm_tell(FILE *out, const struct run_record *record, const struct storm *
     fputs(" (--set", out);
     shell_put_setting(out, remedy->key, remedy->value);
     fputs(").", out);
+}
+
+/* The metric `elections` counts only those with a winner, so `run` can show a lower number. */
+static void tell_unwon(FILE *out, const struct run_result *result, const struct storm *storm)
+{
+    uint32_t unwon = 0;
+    for (uint32_t i = elections_of_start(result); i < result->election_count; i++)
+        unwon += result->elections[i].outcome != ELECTION_WON;
+    if (unwon > 0)
+        fprintf(out, " Of the %" PRIu32 " elections, %" PRIu32 " had no winner.", storm->elections,
+                unwon);
+}
+
+void storm_tell(FILE *out, const struct run_record *record, const struct storm *storm)
+{
+    const struct storm_group *largest = &storm->groups[0];
+    sim_assert(storm->group_count > 0);
+    if (largest->elections == storm->elections)
+        fprintf(out, "All %" PRIu32, storm->elections);
+    else
+        fprintf(out, "%" PRIu32 " of %" PRIu32, largest->elections, storm->elections);
+    fputs(" elections happened because ", out);
+    storm_tell_group(out, record, largest);
+    fputc('.', out);
+    tell_experiment(out, storm);
+    tell_cure(out, record, storm);
+    tell_unwon(out, &record->result, storm);
 }

@@ -41,8 +41,8 @@ void storm_clear(struct storm *storm);
 
 /* Writes a clause such as "heartbeats on n3's links were lost". */
 void storm_tell_group(FILE *out, const struct run_record *record, const struct storm_group *group);
-/* Writes the storm in a few sentences: the largest group, the experiment, and the cure if there is
- * one. */
+/* Writes the storm in a few sentences: the largest group, the experiment, the cure if there is one,
+ * and how many elections had no winner. */
 void storm_tell(FILE *out, const struct run_record *record, const struct storm *storm);
 
 #endif

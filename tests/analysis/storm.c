@@ -76,6 +76,21 @@ Test(storm, heartbeats_that_one_follower_misses_explain_a_storm_and_pre_vote_pre
     forget_storm(&t);
 }
 
+Test(storm, elections_without_a_winner_explain_why_run_counts_fewer)
+{
+    struct told_storm t;
+    char wanted[80];
+    uint32_t won = 0;
+    tell_storm(&t, "duration: 10s\ncluster: {nodes: 4}\nalgorithm: raft\n"
+                   "raft: {follower_lease: false}\nfaults: [{at: 2s, remove_member: follower}]\n");
+    for (uint32_t i = 1; i < t.w.record.result.election_count; i++)
+        won += t.w.record.result.elections[i].outcome == ELECTION_WON;
+    (void) snprintf(wanted, sizeof wanted, " Of the %u elections, %u had no winner.",
+                    t.storm.elections, t.storm.elections - won);
+    cr_expect_not_null(strstr(t.text, wanted), "%s", t.text);
+    forget_storm(&t);
+}
+
 Test(storm, no_technique_is_named_if_none_prevents_elections)
 {
     struct told_storm t;
