@@ -3,12 +3,14 @@ import contextlib
 import io
 import math
 import os
+import re
 import signal
 import subprocess
 import sys
 import tempfile
 import time
 import unittest
+from pathlib import Path
 
 sys.path.insert(0, os.path.join(os.path.dirname(__file__), "../../results/clusters"))
 import core  # noqa: E402
@@ -131,6 +133,26 @@ class Processes(unittest.TestCase):
     def test_ports_are_free_and_different(self):
         ports = core.free_ports(20)
         self.assertEqual(len(set(ports)), 20)
+
+
+class Readme(unittest.TestCase):
+    """The README's accuracy comes from the page that results/clusters/make writes."""
+    root = Path(__file__).parents[2]
+    readme = (root / "README.md").read_text(encoding="utf8")
+    page = (root / "results/clusters/README.md").read_text(encoding="utf8")
+
+    def test_has_the_worst_errors_of_the_page(self) -> None:
+        for figure in (r"Killed or frozen.* at most (\d+ % off)", r"Stopped.* (up to \d+ ms off)",
+                       r"(up to [\d.]+ times as many)"):
+            self.assertIn(re.findall(figure, self.page)[0], self.readme)
+
+    def test_has_the_worst_error_of_the_90th_percentile(self) -> None:
+        times = r"[\d.]+ m?s, ([\d.]+) (m?s)"
+        rows = re.findall(rf"(?:killed|frozen) \| \d+ \| {times} \| {times} \| [*\d]", self.page)
+        scale = {"ms": 0.001, "s": 1}
+        worst = max(abs(float(ours) * scale[our_unit] / (float(real) * scale[real_unit]) - 1)
+                    for real, real_unit, ours, our_unit in rows)
+        self.assertIn(f"the 90th percentile up to {100 * worst:.0f} %", self.readme)
 
 
 if __name__ == "__main__":
