@@ -91,6 +91,9 @@ Test(samples, the_summary_of_ping_gives_samples_like_those_that_it_summarizes)
          "round-trip min/avg/max = 11.0/12.0/13.0 ms\n",
          "f, line 2: `round-trip min/avg/max = 11.0/12.0/13.0 ms` belongs to a summary (save each "
          "time: use ping without -q, or `mtr --raw HOST`)"},
+        {"10 packets transmitted, 9x received, 10% packet loss\n"
+         "rtt min/avg/max/mdev = 11.0/12.0/13.0/0.7 ms\n",
+         "f, line 1: `9x` is not a number"},
         {"2 packets transmitted, 0 received, 100% packet loss, time 1005ms\n",
          "f has no samples; write one duration per line"},
     };
@@ -131,6 +134,8 @@ Test(samples, the_report_of_mtr_gives_samples_like_those_that_it_summarizes)
         {REPORT_HEADING "  1.|-- 10.0.0.1     0.0%     1    0.4   0.4   0.4   0.4   0.0\n"
                         "  2.|-- ???         100.0     1    0.0   0.0   0.0   0.0   0.0\n",
          "f has no samples; write one duration per line"},
+        {REPORT_HEADING "  1.|-- 10.0.0.1     220%     1    0.4   0.4   0.4   0.4   0.0\n",
+         "f, line 2: `220%` is a loss of more than 100%"},
         {"HOST: n1    Loss%   Snt   Best\n  1.|-- 10.0.0.1     0.0%     1    0.4\n",
          "f, line 1: `HOST: n1    Loss%   Snt   Best` belongs to a summary (save each time: use "
          "ping without -q, or `mtr --raw HOST`)"},

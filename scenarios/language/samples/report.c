@@ -117,6 +117,8 @@ bool read_report(struct samples *s, struct slice line)
     for (unsigned i = 0; i < COLUMNS; i++)
         if ((figures[i] = number_of(words[i])) < 0)
             return refuse_sample(s, words[i], NULL, "is not a number");
+    if (figures[LOST] > 100)
+        return refuse_sample(s, words[LOST], NULL, "is a loss of more than 100%");
     return make_samples(s, figures, figures[SENT] * (1 - figures[LOST] / 100));
 }
 
@@ -139,8 +141,11 @@ bool read_ping_summary(struct samples *s, struct slice line)
     static const enum column order[] = {BEST, AVERAGE, WORST, DEVIATION};
     double figures[COLUMNS];
     struct slice rest = received_in(line);
-    if (rest.text != NULL)
-        s->received = number_of(next_word(&rest));
+    if (rest.text != NULL) {
+        const struct slice word = next_word(&rest);
+        if ((s->received = number_of(word)) < 0)
+            return refuse_sample(s, word, NULL, "is not a number");
+    }
     rest = after(line, "min/avg/max");
     if (rest.text == NULL)
         return true;
