@@ -25,9 +25,17 @@ node_id parse_node_name(const struct reader *r, const char *text, size_t length,
     return (node_id) (number - 1) + (text[0] == 's' ? r->scenario->nodes : 0);
 }
 
+static bool reads_new_members(const struct reader *r)
+{
+    for (const struct fault_kind *const *kind = fault_kinds; *kind != NULL; kind++)
+        if (((*kind)->effects & FAULT_ADDS) != 0 && r->field == (*kind)->fields)
+            return true;
+    return false;
+}
+
 static const char *spare_hint(struct reader *r)
 {
-    if (r->field == NULL || strcmp(r->field->name, "add_member") != 0)
+    if (!reads_new_members(r))
         return NULL;
     return arena_format(r->arena,
                         "a new member must be a spare; raise `cluster.spares`, which is %u",
