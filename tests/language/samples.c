@@ -94,6 +94,12 @@ Test(samples, the_summary_of_ping_gives_samples_like_those_that_it_summarizes)
         {"10 packets transmitted, 9x received, 10% packet loss\n"
          "rtt min/avg/max/mdev = 11.0/12.0/13.0/0.7 ms\n",
          "f, line 1: `9x` is not a number"},
+        {"5 packets transmitted, 4 received, 20% packet loss\n"
+         "rtt min/avg/max/mdev = 11.0/12.0/13.0/0.7 ms\n"
+         "5 packets transmitted, 4 received, 20% packet loss\n"
+         "rtt min/avg/max/mdev = 21.0/22.0/23.0/0.7 ms\n",
+         "f, line 4: `rtt min/avg/max/mdev = 21.0/22.0/23.0/0.7 ms` is a second summary (keep one "
+         "in each file, or use ping without -q)"},
         {"2 packets transmitted, 0 received, 100% packet loss, time 1005ms\n",
          "f has no samples; write one duration per line"},
     };

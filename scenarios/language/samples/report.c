@@ -89,6 +89,7 @@ static void add_samples(struct samples *s, const double figures[COLUMNS], uint32
 static bool make_samples(struct samples *s, const double figures[COLUMNS], double answers)
 {
     sim_assert(answers >= 0);
+    sim_assert(s->count == 0); /* the new table has no room for earlier samples */
     const uint32_t count
         = answers < REPORT_SAMPLES_MAX ? (uint32_t) (answers + 0.5) : REPORT_SAMPLES_MAX;
     s->table = arena_array(s->reader->arena, count + 1, sizeof *s->table);
@@ -149,6 +150,9 @@ bool read_ping_summary(struct samples *s, struct slice line)
     rest = after(line, "min/avg/max");
     if (rest.text == NULL)
         return true;
+    if (s->count > 0)
+        return refuse_sample(s, line, "keep one in each file, or use ping without -q",
+                             "is a second summary");
     rest = after(rest, "= ");
     for (size_t i = 0; i < sizeof order / sizeof *order; i++) {
         size_t length = 0;
