@@ -24,7 +24,7 @@ for ((i = 0; i < 10; i++)); do
 done
 
 # The sweep goes on while a reader holds a lock for longer than SQLite waits by default.
-sqlite3 busy.db 'BEGIN' 'SELECT count(*) FROM run' '.shell sleep 12' >held 2>log &
+sqlite3 -cmd '.timeout 20000' busy.db 'BEGIN' 'SELECT count(*) FROM run' '.shell sleep 12' >held 2>log &
 reader=$!
 wait $reader || fail "the reader failed"
 kill -TERM $sweep
