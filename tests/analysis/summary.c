@@ -18,6 +18,17 @@ static const char failing[]
         cr_expect_str_eq(text, wanted);                                                            \
     } while (0)
 
+static char *summary_of(const struct run_record *record)
+{
+    char *text = NULL;
+    size_t size = 0;
+    FILE *out = open_memstream(&text, &size);
+    cr_assert_not_null(out);
+    summary_print(record, NULL, false, out);
+    cr_assert_eq(fclose(out), 0);
+    return text;
+}
+
 Test(summary, times_have_the_unit_that_suits_them)
 {
     EXPECT_TEXT(format_seconds(text, 0), "0 s");
@@ -82,11 +93,7 @@ Test(summary, a_run_is_told_in_the_words_of_its_system)
         = finish_run("scenario: Crash of the leader\nduration: 9s\nsystem: redis_sentinel\n"
                      "cluster: {nodes: 3}\nfaults: [{at: 5s, crash: leader}]\n",
                      1);
-    char *text = NULL;
-    size_t size = 0;
-    FILE *out = open_memstream(&text, &size);
-    summary_print(&f.record, NULL, false, out);
-    (void) fclose(out);
+    char *text = summary_of(&f.record);
     cr_expect_not_null(strstr(text, "Crash of the leader\n"));
     cr_expect_not_null(strstr(text, "n1 is the master, epoch 1\n"), "%s", text);
     cr_expect_not_null(strstr(text, "begin: the master was lost"), "%s", text);
@@ -100,11 +107,7 @@ Test(summary, a_leader_that_outlasts_its_rival_has_not_stopped_leading)
     struct finished f = finish_run("duration: 20s\nsystem: keepalived\ncluster: {nodes: 2}\n"
                                    "network: {latency: 500ms}\nfaults: [{at: 10s, crash: n2}]\n",
                                    1);
-    char *text = NULL;
-    size_t size = 0;
-    FILE *out = open_memstream(&text, &size);
-    summary_print(&f.record, NULL, false, out);
-    (void) fclose(out);
+    char *text = summary_of(&f.record);
     cr_expect_not_null(strstr(text, "n1 stopped being the master (met a rival)"), "%s", text);
     cr_expect_null(strstr(text, "n2 stopped being the master (met a rival)"), "%s", text);
     cr_expect_not_null(strstr(text, "4.109 s  n2 goes on as the master\n"), "%s", text);
@@ -129,17 +132,6 @@ Test(summary, the_repeating_command_quotes_what_a_shell_would_read)
     free(command);
     scenario_free(scenario);
     document_free(document);
-}
-
-static char *summary_of(const struct run_record *record)
-{
-    char *text = NULL;
-    size_t size = 0;
-    FILE *out = open_memstream(&text, &size);
-    cr_assert_not_null(out);
-    summary_print(record, NULL, false, out);
-    cr_assert_eq(fclose(out), 0);
-    return text;
 }
 
 Test(summary, a_fault_that_hit_nobody_says_so_and_why)

@@ -8,6 +8,7 @@ need "${test_packages[@]}"
 need "gcovr:measuring coverage"
 # Threads would spoil the counts, and counters that are safe for threads make the tests many times slower. So the tests
 # that start threads stay out: those of the program, and one of the scenarios. This can only lower the result.
+# The golden runs use one event queue only.
 programs=(sim algorithms scenarios language faults registry foreign_machine)
 configure build-coverage -DCMAKE_BUILD_TYPE=Debug -DCMAKE_C_FLAGS=--coverage
 cmake --build build-coverage --target "${programs[@]/#/test_}" >&2

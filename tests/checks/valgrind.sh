@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # valgrind: run the test programs under valgrind
-# Takes more than an hour, because Criterion then runs the tests of one program one after the other.
+# Takes more than an hour, because Criterion runs only one test at a time under valgrind.
 source tests/checks/library
 
 need "${test_packages[@]}"

@@ -111,7 +111,8 @@ static bool is_news(const struct run_result *r, uint32_t i)
 }
 
 /* A node that begins a new term in the instant in which its old one ends has never stopped leading.
- * `last_end` has a null pointer for each node. Returns the number of events. */
+ * `last_end` is working space: one pointer for each node, all NULL. Returns the number of
+ * events. */
 static uint32_t gather_leaderships(const struct run_result *r, struct happening **last_end,
                                    struct happening *all)
 {
@@ -135,7 +136,7 @@ static uint32_t gather_leaderships(const struct run_result *r, struct happening 
     return count;
 }
 
-/* Fills `all` with the other events, unsorted. Returns their number. */
+/* Fills `all` with all events except leaderships, unsorted. Returns their number. */
 static uint32_t gather(const struct run_record *record, const struct endings *endings,
                        struct happening *all)
 {
