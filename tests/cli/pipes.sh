@@ -10,15 +10,17 @@ quick=scenarios/quickstart.yaml
 "$conclave" sweep $quick --seeds 1..4 --vary raft.pre_vote=true,false --db "$work/runs.db" --quiet
 : >"$work/tried"
 
-# quiet STATUS COMMAND…: runs the command with a pipe as output, whose reader has already left.
+# Descriptor 3 is a pipe whose reader has left. Only a failed write proves that: in bash 5.2, `wait` sometimes fails for
+# a process substitution.
+exec 3> >(:)
+while (trap '' PIPE && echo >&3) 2>"$work/err"; do sleep 0.01; done
+
+# quiet STATUS COMMAND…: runs the command with that pipe as output.
 quiet() {
     local wanted=$1 status=0
     shift
     echo "$1" >>"$work/tried"
-    exec 3> >(:)
-    wait $!
     timeout 60 "$conclave" "$@" >&3 2>"$work/err" || status=$?
-    exec 3>&-
     [ $status = "$wanted" ] || { echo "status $status, wanted $wanted: $*"; cat "$work/err"; exit 1; }
     if grep -iE 'pipe|write|standard output' "$work/err"; then echo "not quiet: $*"; exit 1; fi
 }
