@@ -16,7 +16,7 @@ fail() {
 runs_of() { sqlite3 -cmd '.timeout 20000' "$1" 'SELECT count(*) FROM run'; }
 
 # Reading works while a sweep writes.
-"$conclave" sweep quickstart --seeds 1..20000 --jobs 1 --db busy.db --quiet >sweep.out 2>sweep.log &
+"$conclave" sweep quickstart --seeds 1..1000000 --jobs 1 --db busy.db --quiet >sweep.out 2>sweep.log &
 sweep=$!
 until [ -s busy.db ] && [ "$(runs_of busy.db 2>log || echo 0)" -gt 0 ]; do sleep 0.1; done
 for ((i = 0; i < 10; i++)); do
@@ -31,14 +31,17 @@ kill -TERM $sweep
 status=0
 wait $sweep || status=$?
 [ $status = 143 ] || { cat sweep.log; fail "the sweep ended with status $status while a reader held the database"; }
-stored=$(sed -n 's/^interrupted: \([0-9]*\) of 20000 runs are stored.*/\1/p' sweep.log)
+stored=$(sed -n 's/^interrupted: \([0-9]*\) of 1000000 runs are stored.*/\1/p' sweep.log)
 [ -z "$stored" ] || [ "$stored" = "$(runs_of busy.db)" ] || fail "the sweep said $stored runs, but $(runs_of busy.db) are stored"
 [ "$(sqlite3 busy.db 'SELECT count(*) = max(id) FROM run')" = 1 ] || fail "runs were lost while a reader held the database"
 
 # Finished runs are stored while the next run takes long.
 "$conclave" sweep quickstart --seeds 1..10 --vary duration=20s,9000d --set expect=[] --max-events 1000000000000 --jobs 1 \
     --db long.db --quiet >out 2>log &
-sleep 4
+for _ in {1..600}; do
+    if [ -s long.db ] && [ "$(runs_of long.db 2>>log)" = 10 ]; then break; fi
+    sleep 0.1
+done
 kill -KILL $!
 wait $! 2>>log || true
 [ "$(runs_of long.db)" = 10 ] || fail "only $(runs_of long.db) of 10 finished runs are stored after a kill"

@@ -44,7 +44,7 @@ plus=(c++ -std=c++17 -Wall -Wextra -Wpedantic -Werror "-I$include")
 (cd "$include" && find . -name '*.h' | sort) | while read -r header; do
     printf '#include "%s"\n' "$header" > "$work/header.cpp"
     "${plus[@]}" -fsyntax-only "$work/header.cpp" 2> "$work/log" && continue
-    "${plus[@]}" -M "$work/header.cpp" 2> /dev/null | grep -q world_state.h || fail "$header is no C++: $(cat "$work/log")"
+    [[ $("${plus[@]}" -M "$work/header.cpp" 2> /dev/null) = *world_state.h* ]] || fail "$header is no C++: $(cat "$work/log")"
 done
 # shellcheck disable=SC2046,SC2086
 c++ $quick -std=c++17 "$here/plus.cpp" -o "$work/plus" \

@@ -102,7 +102,7 @@ longest=$(sqlite3 "$work/failed.db" "SELECT number FROM election WHERE vacant_ns
 needless=$(sqlite3 "$work/failed.db" "SELECT min(number) FROM election WHERE trigger = 'timeout'")
 [ "$longest $needless" = "4 3" ]
 for row in "downtime.max &lt; 1ms:--run 1 --election $longest<" "availability &gt;= 99.999%:--run 1 --election $longest<" "needless_elections == 0:--run 1 --election $needless<" "elections &lt; 1:--run 1<"; do
-    grep -F "<code>${row%%:*}</code>" "$work/failed.html" | grep -qF -- "${row#*:}" || { echo "${row%%:*}: explained by another election"; exit 1; }
+    [[ $(grep -F "<code>${row%%:*}</code>" "$work/failed.html") = *"${row#*:}"* ]] || { echo "${row%%:*}: explained by another election"; exit 1; }
 done
 
 cat > "$work/driver.js" << 'END'
