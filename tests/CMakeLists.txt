@@ -65,7 +65,8 @@ endforeach()
 
 # The script's arguments follow. A script that lacks a tool ends with status 77.
 function(conclave_test_script name script)
-  add_test(NAME ${name} COMMAND bash ${CMAKE_CURRENT_SOURCE_DIR}/${script} ${ARGN}
+  add_test(NAME ${name} COMMAND env BASH_ENV=${CMAKE_CURRENT_SOURCE_DIR}/checks/name_failures
+    bash ${CMAKE_CURRENT_SOURCE_DIR}/${script} ${ARGN}
     WORKING_DIRECTORY ${PROJECT_BINARY_DIR})
   set_tests_properties(${name} PROPERTIES SKIP_RETURN_CODE 77)
 endfunction()

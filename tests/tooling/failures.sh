@@ -25,6 +25,10 @@ expect 1 "failed: first third beside" bash run
 expect 1 "failed: beside" bash run beside
 expect 0 "failed: none" bash run second
 
+# A script that `set -e` ends names the command. A failure that it expects stays quiet.
+printf '%s\n' 'set -e' 'false || bash -ec false || echo "$(false; echo goes on)"' 'check() { test 1 = 2; }' check >quiet
+expect 1 $'goes on\nquiet:3: status 1 from test 1 = 2' env BASH_ENV="$tests/checks/name_failures" bash quiet
+
 # The count of instructions needs its baseline.
 cp "$tests/bench/instructions.sh" .
 expect 1 "instructions.txt is missing" bash instructions.sh "$conclave"
