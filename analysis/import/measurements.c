@@ -1,32 +1,37 @@
 /* Reads what ping, fping and mtr print, host by host. The times themselves come from the readers of
  * `empirical(FILE)`. */
-#include <ctype.h>
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/import/losses.h"
 #include "analysis/import/ping.h"
 #include "analysis/import/tree.h"
-#include "scenarios/language/samples/samples.h"
-#include "scenarios/language/text/units.h"
+#include "scenarios/language/samples/lines.h"
 
-#define HOSTS_MAX 1000u
+#define BLOCKS_MAX 1000u
+#define MTR_FIRST_PROBE 33000ul /* mtr numbers its probes from here to 65535, and then again */
+#define MTR_LAST_PROBE 65535ul
 
+/* The lines about one host. A summary without single times ends its block, because the readers
+ * take only one. */
 struct block {
     const char *host, *address;
-    char *text; /* the lines about this host */
+    char *text;
     size_t length, capacity;
-    double lost;
-    unsigned line, answers, silent;     /* entries of `fping -C`: times, and `-` */
-    unsigned long first, last, replies; /* numbers in `icmp_seq=`, and how many there were */
-    bool coarse;                        /* has `time<1ms` */
+    unsigned *lines; /* the number that each line has in the file */
+    size_t line_count, line_capacity;
+    unsigned long hop, probe; /* mtr --raw: the farthest hop with an address, and the last probe */
+    bool single;              /* has single times of ping or fping */
+    bool coarse;              /* has `time<1ms` */
+    bool ended;
 };
 
 struct blocks {
     struct reader *reader;
     const struct import_file *file;
     struct block *list;
-    uint32_t count, capacity;
+    size_t count, capacity;
 };
 
 struct measured *measurements_add(struct reader *reader, struct measurements *m)
@@ -47,63 +52,59 @@ struct measured *measurements_add(struct reader *reader, struct measurements *m)
 
 /* ---- Hosts --------------------------------------------------------------------------------- */
 
-static struct block *block_of(struct blocks *b, const char *host, unsigned line)
+/* The list with room for `needed` items. NULL: there is no memory. */
+static void *with_room(struct blocks *b, void *list, size_t size, size_t *capacity, size_t needed)
 {
-    for (uint32_t i = 0; i < b->count; i++)
-        if (strcmp(b->list[i].host, host) == 0)
-            return &b->list[i];
-    if (b->count == HOSTS_MAX) {
-        diagnostics_add(b->reader->diagnostics, b->file->name, line, 0, NULL, 0,
-                        "give only the measurements between the members", "more than %u hosts",
-                        HOSTS_MAX);
-        return NULL;
-    }
-    if (b->count == b->capacity) {
-        const uint32_t capacity = 2 * b->capacity + 16;
-        struct block *list = arena_array(b->reader->arena, capacity, sizeof *list);
-        if (list == NULL)
-            return NULL;
-        if (b->count > 0)
-            memcpy(list, b->list, b->count * sizeof *list);
-        b->list = list;
-        b->capacity = capacity;
-    }
-    struct block *block = &b->list[b->count++];
-    *block = (struct block){.host = host, .address = "", .lost = NAN, .line = line};
-    return block;
+    if (needed <= *capacity)
+        return list;
+    void *longer = arena_array(b->reader->arena, 2 * needed, size);
+    if (longer != NULL && *capacity > 0)
+        memcpy(longer, list, *capacity * size);
+    *capacity = 2 * needed;
+    return longer;
 }
 
-static bool append(struct blocks *b, struct block *block, const char *line)
+/* The block that takes more lines about the host, or a new one. */
+static struct block *block_of(struct blocks *b, const char *host, unsigned line)
 {
-    const size_t length = strlen(line);
-    if (block->length + length + 2 > block->capacity) {
-        const size_t capacity = 2 * (block->capacity + length) + 256;
-        char *text = arena_take(b->reader->arena, capacity);
-        if (text == NULL)
-            return false;
-        if (block->length > 0)
-            memcpy(text, block->text, block->length);
-        block->text = text;
-        block->capacity = capacity;
+    for (size_t i = 0; *host != '\0' && i < b->count; i++)
+        if (!b->list[i].ended && strcmp(b->list[i].host, host) == 0)
+            return &b->list[i];
+    if (b->count == BLOCKS_MAX) {
+        diagnostics_add(b->reader->diagnostics, b->file->name, line, 0, NULL, 0,
+                        "give only the measurements between the members",
+                        "more than %u hosts or summaries", BLOCKS_MAX);
+        return NULL;
     }
-    memcpy(block->text + block->length, line, length);
-    block->length += length;
+    b->list = with_room(b, b->list, sizeof *b->list, &b->capacity, b->count + 1);
+    if (b->list == NULL)
+        return NULL;
+    b->list[b->count] = (struct block){.host = host, .address = ""};
+    return &b->list[b->count++];
+}
+
+static bool append(struct blocks *b, struct block *block, struct slice line, unsigned number)
+{
+    /* The last byte stays 0. */
+    block->text = with_room(b, block->text, 1, &block->capacity, block->length + line.length + 2);
+    block->lines = with_room(b, block->lines, sizeof *block->lines, &block->line_capacity,
+                             block->line_count + 1);
+    if (block->text == NULL || block->lines == NULL)
+        return false;
+    memcpy(block->text + block->length, line.text, line.length);
+    block->length += line.length;
     block->text[block->length++] = '\n';
+    block->lines[block->line_count++] = number;
     return true;
 }
 
-/* The word that begins at `text`, without the marks around it. */
-static const char *word_at(struct blocks *b, const char *text)
+/* The host that begins at `text`, without the marks around it and the `%eth0` of IPv6. */
+static const char *host_at(struct blocks *b, const char *text)
 {
     text += strspn(text, " \t([");
-    return arena_text(b->reader->arena, text, strcspn(text, " \t)]:,"));
-}
-
-/* `PING db1 (10.0.0.1) 56(84) bytes of data.`; Windows: `Pinging db1 [10.0.0.1] with …` */
-static bool begins_ping(const char *line)
-{
-    return strncmp(line, "PING ", 5) == 0 || strncmp(line, "Pinging ", 8) == 0
-           || (strncmp(line, "Ping ", 5) == 0 && strstr(line, " 32 ") != NULL);
+    size_t length = strcspn(text, " \t()],%");
+    length -= length > 1 && text[length - 1] == ':' && text[length - 2] != ':';
+    return arena_text(b->reader->arena, text, length);
 }
 
 /* fping has the host in each line: `db1 : …` or `db1 is alive`. */
@@ -116,111 +117,107 @@ static bool names_host(const char *line)
                || strncmp(rest, "is alive", 8) == 0 || strncmp(rest, "is unreachable", 14) == 0);
 }
 
-/* The share in `0.5% packet loss` or `10/9/10%`; the last one of the line. */
-static double lost_in(const char *line, double before)
-{
-    for (const char *c = strchr(line, '%'); c != NULL; c = strchr(c + 1, '%')) {
-        const char *begin = c;
-        while (begin > line && strchr("0123456789.,", begin[-1]) != NULL)
-            begin--;
-        begin += *begin == ',';
-        char number[32] = "";
-        for (size_t i = 0; begin + i < c && i + 1 < sizeof number; i++)
-            number[i] = (char) (begin[i] == ',' ? '.' : begin[i]);
-        if (begin < c && !isalpha((unsigned char) c[1]))
-            before = strtod(number, NULL) / 100;
-    }
-    return before;
-}
-
-static void count_entries(struct block *block, const char *line)
-{
-    const char *rest = strstr(line, " : ");
-    if (rest == NULL || strspn(rest + 3, "0123456789.- ") != strlen(rest + 3))
-        return;
-    for (const char *c = rest + 3; *c != '\0'; c += strspn(c, " ")) {
-        const size_t length = strcspn(c, " ");
-        block->silent += length == 1 && *c == '-';
-        block->answers += length > 1 || *c != '-';
-        c += length;
-    }
-}
-
-/* Takes the share in the Loss% column of `mtr --report`; the last host counts. */
-static bool take_report_line(struct blocks *b, struct block *block, const char *line)
-{
-    const char *host = strstr(line, "|-- ");
-    if (host == NULL)
-        return false;
-    host += 4;
-    const char *loss = host + strcspn(host, " ");
-    block->host = word_at(b, host);
-    block->lost = strtod(loss, NULL) / 100;
-    return true;
-}
-
-/* Gaps in the numbers of the answers show the loss if the summary is missing. */
-static void take_reply(struct block *block, char *line)
-{
-    const char *sequence = strstr(line, "seq=");
-    char *below = strstr(line, "<1");
-    if (below != NULL) {
-        *below = '=';
-        block->coarse = true;
-    }
-    if (sequence == NULL || strstr(line, "ms") == NULL || strstr(line, "DUP!") != NULL)
-        return;
-    const unsigned long number = strtoul(sequence + 4, NULL, 10);
-    block->first = block->replies++ == 0 || number < block->first ? number : block->first;
-    block->last = number > block->last ? number : block->last;
-}
-
 /* In other languages, Windows puts words before the host. It is the first word with a dot then. */
 static const char *pinged_host(struct blocks *b, const char *line)
 {
-    const char *at = strncmp(line, "Ping ", 5) == 0 ? strchr(line, '.') : strchr(line, ' ');
+    const char *at = strncmp(line, "Ping ", 5) == 0   ? strchr(line, '.')
+                     : strncmp(line, "PING6", 5) == 0 ? strrchr(line, ' ')
+                                                      : strchr(line, ' ');
     while (at != NULL && *at != ' ')
         at--;
-    return at != NULL ? word_at(b, at) : "";
+    return at != NULL ? host_at(b, at) : "";
 }
 
-static bool take_line(struct blocks *b, struct block **block, char *line, unsigned number)
+/* The innermost brackets have the address: `PING db1(db1.example.com (fd00::1)) 56 data bytes`. */
+static const char *pinged_address(struct blocks *b, const char *line)
 {
-    const bool ping = begins_ping(line), fping = !ping && names_host(line);
-    if (ping || fping || strncmp(line, "HOST: ", 6) == 0 || *block == NULL) {
-        const char *host = ping ? pinged_host(b, line) : fping ? word_at(b, line) : "";
-        *block = host != NULL ? block_of(b, host, number) : NULL;
-        if (*block == NULL)
-            return false;
-        const char *address = ping ? strpbrk(line, "([") : NULL;
-        if (address != NULL)
-            (*block)->address = word_at(b, address);
+    const char *at = strncmp(line, "PING6", 5) == 0 ? NULL : strpbrk(line, ")]");
+    while (at != NULL && at > line && *at != '(' && *at != '[')
+        at--;
+    return at != NULL && at > line ? host_at(b, at) : "";
+}
+
+/* Follows `x HOP PROBE` of `mtr --raw`. Returns whether a new call of mtr begins with the line. */
+static bool begins_raw(struct block *block, const char *line)
+{
+    const unsigned long before = block->probe;
+    block->probe = strtoul(strrchr(line, ' '), NULL, 10);
+    return block->probe == MTR_FIRST_PROBE && before != 0 && before != MTR_LAST_PROBE;
+}
+
+/* The block of the line. `before` is that of the line above, or NULL. */
+static struct block *choose_block(struct blocks *b, struct block *before, struct slice line,
+                                  unsigned number)
+{
+    const bool ping = begins_ping(line), fping = !ping && names_host(line.text);
+    const bool raw = before != NULL && is_mtr(line) && line.text[0] == 'x';
+    if (!ping && !fping && before != NULL && !slice_begins(line, "HOST: ")
+        && !(raw && begins_raw(before, line.text)))
+        return before;
+    const char *host = ping ? pinged_host(b, line.text) : fping ? host_at(b, line.text) : "";
+    struct block *block = host != NULL ? block_of(b, host, number) : NULL;
+    if (block != NULL && ping)
+        block->address = pinged_address(b, line.text);
+    if (block != NULL && is_mtr(line) && line.text[0] == 'x')
+        (void) begins_raw(block, line.text);
+    return block;
+}
+
+/* mtr names each hop, and the last one counts. */
+static void take_hop(struct blocks *b, struct block *block, struct slice line)
+{
+    struct report_hop hop;
+    if (find_report_hop(line, &hop)) {
+        block->host = host_at(b, hop.host.text);
+        block->address = host_at(b, hop.address.text);
+        block->ended = true;
+    } else if (is_mtr(line) && line.text[0] == 'h') {
+        char *address;
+        const unsigned long number = strtoul(line.text + 2, &address, 10);
+        if (number >= block->hop)
+            block->host = host_at(b, address);
+        block->hop = number > block->hop ? number : block->hop;
+        block->ended = true;
     }
-    struct block *now = *block;
-    if (strncmp(line, "h ", 2) == 0 && strchr(line + 2, ' ') != NULL) /* mtr --raw: h HOP ADDRESS */
-        now->host = word_at(b, strchr(line + 2, ' '));
-    if (!take_report_line(b, now, line))
-        now->lost = lost_in(line, now->lost);
-    take_reply(now, line);
-    if (fping)
-        count_entries(now, line);
-    return now->host != NULL && now->address != NULL && append(b, now, line);
+}
+
+static bool take_line(struct blocks *b, struct block **block, char *text, unsigned number)
+{
+    const struct slice line = {text, strlen(text)};
+    struct block *now = *block = choose_block(b, *block, line, number);
+    if (now == NULL)
+        return false;
+    char *below = strstr(text, "<1");
+    if (below != NULL) {
+        *below = '=';
+        now->coarse = true;
+    }
+    take_hop(b, now, line);
+    now->single |= (has(line, "seq=") || has(line, " : [")) && has(line, "ms");
+    now->ended |= !now->single && has(line, "min/avg/max");
+    return now->host != NULL && now->address != NULL && append(b, now, line, number);
+}
+
+/* With -D, ping and fping begin a line with `[1767225600.12345] `. */
+static struct slice without_timestamp(struct slice line)
+{
+    if (!slice_begins(line, "["))
+        return line;
+    const struct slice rest = behind(line, 1 + strspn(line.text + 1, "0123456789."));
+    return slice_begins(rest, "] ") ? behind(rest, 2) : line;
 }
 
 static bool split(struct blocks *b)
 {
     struct block *block = NULL;
-    const char *at = b->file->text, *end = at + b->file->length;
-    for (unsigned number = 1; at < end; number++) {
-        const char *stop = memchr(at, '\n', (size_t) (end - at));
-        stop = stop != NULL ? stop : end;
-        size_t length = (size_t) (stop - at);
-        length -= length > 0 && at[length - 1] == '\r';
-        char *line = arena_text(b->reader->arena, at, length);
-        const bool date = line != NULL && strncmp(line, "Start: ", 7) == 0; /* mtr */
-        if (line == NULL || (*line != '\0' && !date && !take_line(b, &block, line, number)))
+    const char *next = b->file->text, *end = next + b->file->length;
+    for (unsigned number = 1; next < end; number++) {
+        const struct slice line = without_timestamp(next_line(&next, end));
+        if (line.length == 0 || slice_begins(line, "Start: ")) /* the date above a report of mtr */
+            continue;
+        char *text = arena_text(b->reader->arena, line.text, line.length);
+        if (text == NULL || !take_line(b, &block, text, number))
             return false;
-        at = stop + (stop < end);
     }
     return true;
 }
@@ -241,12 +238,19 @@ static bool keep_one_time(struct reader *reader, struct measured *into, double m
 /* `db1 : xmt/rcv/%loss = 10/10/0%, min/avg/max = 0.1/0.2/0.4`: all that `fping -q` prints. */
 static bool read_summary(struct blocks *b, const struct block *block, struct measured *into)
 {
-    const char *names = strstr(block->text, "min/avg/max"), *sent = strstr(block->text, "%loss = ");
+    const char *names = strstr(block->text, "min/avg/max");
     const char *at = names != NULL ? strchr(names, '=') : NULL;
     at = at != NULL ? strchr(at, '/') : NULL;
-    if (sent != NULL)
-        into->sent = (uint32_t) strtoul(sent + 8, NULL, 10);
     return at != NULL && keep_one_time(b->reader, into, strtod(at + 1, NULL));
+}
+
+static bool refuse_at(struct reader *reader, const struct import_file *file, unsigned line,
+                      const struct sample_refusal *why)
+{
+    diagnostics_add(reader->diagnostics, file->name, line, 0, NULL, 0, why->hint, "`%.*s` %s",
+                    (int) (why->text.length < 60 ? why->text.length : 60), why->text.text,
+                    why->what);
+    return false;
 }
 
 /* `mtr --json`; the last hop counts. */
@@ -261,64 +265,108 @@ static bool read_json(struct reader *reader, struct measurements *into)
     const struct tree *report = tree_at(tree_first(tree_parse(&text, true, true), ""), "report");
     const struct tree *hops = tree_at(report, "hubs");
     struct measured *m = hops != NULL && hops->last != NULL ? measurements_add(reader, into) : NULL;
-    if (m != NULL) {
-        m->to = clean_name(tree_text(report, "mtr.dst"));
-        m->address = tree_text(hops->last, "host");
-        m->line = hops->last->word.line;
-        m->lost = strtod(tree_text(hops->last, "Loss%"), NULL) / 100;
-        m->sent = (uint32_t) strtoul(tree_text(hops->last, "Snt"), NULL, 10);
-        (void) keep_one_time(reader, m, strtod(tree_text(hops->last, "Avg"), NULL));
-    }
+    if (m == NULL)
+        return input_good(&input);
+    const char *loss = tree_text(hops->last, "Loss%");
+    m->to = clean_name(tree_text(report, "mtr.dst"));
+    m->address = tree_text(hops->last, "host");
+    m->line = hops->last->word.line;
+    m->lost = strtod(loss, NULL) / 100;
+    m->sent = (uint32_t) strtoul(tree_text(hops->last, "Snt"), NULL, 10);
+    if (!(m->lost >= 0 && m->lost <= 1))
+        return refuse_at(reader, into->file, m->line,
+                         &(struct sample_refusal){.text = {loss, strlen(loss)},
+                                                  .what = "is not a loss between 0% and 100%"});
+    (void) keep_one_time(reader, m, strtod(tree_text(hops->last, "Avg"), NULL));
     return input_good(&input);
+}
+
+static bool refuse_in(struct blocks *b, const struct block *block, const struct sample_refusal *why)
+{
+    const bool known = why->line > 0 && why->line <= block->line_count;
+    return refuse_at(b->reader, b->file, block->lines[known ? why->line - 1 : 0], why);
 }
 
 static bool read_block(struct blocks *b, const struct block *block, struct measurements *into)
 {
+    const struct slice text = {block->text, block->length};
+    struct round_trips times;
+    struct sample_refusal refusal;
+    struct losses losses;
+    if (!read_measured_trips(b->reader->arena, text, &times))
+        return false;
+    if (b->count > 1 && *block->host == '\0' && !times.of_tool)
+        return true; /* a prompt or a date above the first call of a tool */
+    if (!losses_count(text, &losses, &refusal))
+        return refuse_in(b, block, &refusal);
     struct measured *m = measurements_add(b->reader, into);
     if (m == NULL)
         return false;
     m->to = block->host;
     m->address = block->address;
-    m->line = block->line;
-    m->lost = block->answers + block->silent > 0
-                  ? (double) block->silent / (block->answers + block->silent)
-                  : block->lost;
-    if (isnan(m->lost) && block->replies > 0)
-        m->lost = 1 - (double) block->replies / ((double) (block->last - block->first) + 1);
+    m->line = block->lines[0];
+    m->times = times.halves;
+    m->count = times.count;
+    m->sent = (uint32_t) fmin(losses.sent, UINT32_MAX);
+    m->lost = losses.sent > 0 ? losses.lost / losses.sent : NAN;
     if (block->coarse)
         m->doubt = "this ping shows no fractions of a millisecond; `<1ms` counts as 1 ms";
-    else if (block->replies == 0
-             && (strstr(block->text, "|-- ") != NULL || strstr(block->text, "dev = ") != NULL))
+    else if (!block->single && (has(text, "StDev") || has(text, "dev = ")))
         m->doubt = "this summary has no single times; the scenario has times with the same best, "
                    "worst, average and deviation";
-    /* A failure here only means that this host has no times, so its messages are not shown. */
-    static const char *const units[] = {NULL, "ms"}; /* as the file says, or else */
-    struct diagnostics ignored = {0}, *shown = b->reader->diagnostics;
-    const struct source source = {b->file->name, b->file->text, b->file->length};
-    const struct yaml at = {.kind = YAML_SCALAR, .source = &source, .line = 1, .text = ""};
-    struct distribution times = {0};
-    bool good = false;
-    b->reader->diagnostics = &ignored;
-    for (size_t i = 0; !good && i < sizeof units / sizeof *units; i++) {
-        const struct sample_words words = {units[i], true};
-        good = read_samples(b->reader, &at, b->file->name,
-                            (struct slice){block->text, block->length}, &words, &times);
+    if (m->count > 0 || (!block->single && read_summary(b, block, m)))
+        return true;
+    return !b->reader->arena->failed
+           && (times.refusal.line == 0 || refuse_in(b, block, &times.refusal));
+}
+
+/* ---- Several blocks of one host ------------------------------------------------------------ */
+
+static bool has_same_host(const struct measured *a, const struct measured *b)
+{
+    return a == b || (*a->to != '\0' && strcmp(a->to, b->to) == 0);
+}
+
+/* The sum of `first` and the later measurements of its host. */
+static bool join(struct arena *arena, const struct measured *first, const struct measured *end,
+                 struct measured *sum)
+{
+    size_t count = 0;
+    double sent = 0, lost = 0;
+    for (const struct measured *m = first; m < end; m++)
+        count += has_same_host(first, m) ? m->count : 0;
+    *sum = *first;
+    sum->times = arena_array(arena, count + 1, sizeof *sum->times);
+    sum->count = 0;
+    for (const struct measured *m = first; sum->times != NULL && m < end; m++) {
+        if (!has_same_host(first, m))
+            continue;
+        for (uint32_t i = 0; i < m->count; i++)
+            sum->times[sum->count++] = m->times[i];
+        sent += m->sent;
+        lost += m->sent > 0 ? m->sent * m->lost : 0;
+        sum->doubt = sum->doubt != NULL ? sum->doubt : m->doubt;
     }
-    b->reader->diagnostics = shown;
-    diagnostics_clear(&ignored);
-    if (b->reader->arena->failed)
-        return false;
-    if (good) {
-        m->times = arena_array(b->reader->arena, times.table_count, sizeof *m->times);
-        m->count = times.table_count;
-        m->sent = m->lost > 0 && m->lost < 0.999 ? (uint32_t) lround(m->count / (1 - m->lost))
-                                                 : m->count;
-        if (m->times != NULL)
-            memcpy(m->times, times.table, m->count * sizeof *m->times);
-        return m->times != NULL;
+    sum->sent = (uint32_t) fmin(sent, UINT32_MAX);
+    sum->lost = sent > 0 ? lost / sent : NAN;
+    if (sum->times != NULL)
+        times_sort(sum->times, sum->count);
+    return sum->times != NULL;
+}
+
+static bool join_hosts(struct reader *reader, const struct measurements *parts,
+                       struct measurements *into)
+{
+    for (uint32_t i = 0; i < parts->count; i++) {
+        const struct measured *part = &parts->list[i], *first = parts->list;
+        while (!has_same_host(first, part))
+            first++;
+        if (first < part)
+            continue;
+        struct measured *sum = measurements_add(reader, into);
+        if (sum == NULL || !join(reader->arena, part, parts->list + parts->count, sum))
+            return false;
     }
-    if (!read_summary(b, block, m))
-        m->count = 0;
     return true;
 }
 
@@ -334,8 +382,9 @@ bool measurements_read(struct reader *reader, const struct import_file *file,
         return good;
     if (!split(&blocks))
         return false;
-    for (uint32_t i = 0; i < blocks.count; i++)
-        if (!read_block(&blocks, &blocks.list[i], into))
+    struct measurements parts = {.file = file};
+    for (size_t i = 0; i < blocks.count; i++)
+        if (!read_block(&blocks, &blocks.list[i], &parts))
             return false;
-    return true;
+    return join_hosts(reader, &parts, into);
 }

@@ -33,6 +33,11 @@ static int by_size(const void *a, const void *b)
     return (left > right) - (left < right);
 }
 
+void times_sort(int64_t *times, size_t count)
+{
+    qsort(times, count, sizeof *times, by_size);
+}
+
 const char *samples_text(struct arena *arena, const int64_t *times, uint32_t count)
 {
     char time[UNIT_TEXT_MAX], *text = NULL;
@@ -89,7 +94,7 @@ static bool describe_all(struct arena *arena, const struct measurements *m,
     }
     if (times == NULL)
         return false;
-    qsort(times, count, sizeof *times, by_size);
+    times_sort(times, count);
     return describe(arena, times, (uint32_t) count, known > 0 ? lost / (double) known : 0, into);
 }
 

@@ -130,6 +130,8 @@ enum table_form { NO_TABLE, MATRIX, PAIRS };
  * and a time in each row. */
 static enum table_form form_of(const struct row *first, const struct row *second)
 {
+    if (first->count > 1 && strcmp(first->cells[1], ":") == 0) /* `db1 : 0.45`, from fping -C */
+        return NO_TABLE;
     if (first->count == 3 && !is_time(first->cells[0]) && !is_time(first->cells[1])
         && (is_time(first->cells[2])
             || (second->count == 3 && is_time(second->cells[2]) && !is_time(second->cells[1]))))

@@ -131,3 +131,146 @@ Test(ping, a_file_without_answers_is_refused)
                         "3 packets transmitted, 0 received, 100% packet loss, time 2042ms\n");
     expect_refused(&i, "rtt.txt: no host answered");
 }
+
+#define PING_HEAD "PING 10.0.0.2 (10.0.0.2) 56(84) bytes of data.\n"
+#define REPLY(number) "64 bytes from 10.0.0.2: icmp_seq=" #number " ttl=64 time=2.00 ms\n"
+#define TOTAL(sent, received, share)                                                               \
+#sent " packets transmitted, " #received " received, " #share "% packet loss, time 9ms\n"
+#define TIMES(ms) "rtt min/avg/max/mdev = " #ms "/" #ms "/" #ms "/0.0 ms\n"
+#define REPORT_HEAD "HOST: a               Loss%   Snt   Last   Avg  Best  Wrst StDev\n"
+#define REPORT_TIMES "   2.0   2.0   2.0   2.0   0.0\n"
+
+/* Each text has round trips of 2 ms to n2. `loss` is the line of the scenario; NULL: no loss. */
+static void expect_loss(const char *text, const char *loss)
+{
+    struct imported i = import_measured(text);
+    cr_assert(i.good, "%s\n--- said: %s", text, i.messages);
+    expect_lines(&i, "latency: 1ms  ");
+    cr_expect(loss != NULL ? strstr(i.scenario, loss) != NULL : strstr(i.scenario, "loss:") == NULL,
+              "%s\n--- gave: %s", text, i.scenario);
+    cr_expect(strstr(i.messages, "no member") == NULL && strstr(i.messages, "cannot tell") == NULL,
+              "%s\n--- said: %s", text, i.messages);
+    imported_free(&i);
+}
+
+Test(ping, the_loss_comes_from_the_counts_because_tools_round_the_percentage)
+{
+    expect_loss(PING_HEAD REPLY(1) TOTAL(1000, 992, 0), "loss: 0.401%");
+    expect_loss(PING_HEAD REPLY(1) "1000 Pakete gesendet, 992 empfangen, 0% Verlust\n",
+                "loss: 0.401%");
+    expect_loss("10.0.0.2 : xmt/rcv/%loss = 1000/992/0%, min/avg/max = 2/2/2\n", "loss: 0.401%");
+    expect_loss("Pinging 10.0.0.2 with 32 bytes of data:\n"
+                "Reply from 10.0.0.2: bytes=32 time=2ms TTL=64\n"
+                "    Packets: Sent = 1000, Received = 992, Lost = 8 (0% loss),\n"
+                "    Minimum = 2ms, Maximum = 2ms, Average = 2ms\n",
+                "loss: 0.401%");
+}
+
+Test(ping, without_a_summary_the_numbers_of_the_probes_give_the_loss)
+{
+    expect_loss(PING_HEAD REPLY(1) REPLY(2) REPLY(4), "loss: 13.4%");
+    expect_loss(PING_HEAD REPLY(65534) REPLY(65535) REPLY(0) REPLY(1), NULL);
+    expect_loss("b : [0], 64 bytes, 2.0 ms (2.0 avg, 0% loss)\n"
+                "b : [1], 64 bytes, 2.0 ms (2.0 avg, 0% loss)\n"
+                "b : [2], timed out (2.0 avg, 33% loss)\n",
+                "loss: 18.4%");
+}
+
+Test(ping, mtr_raw_has_the_loss_of_its_last_host)
+{
+    expect_loss("x 0 33000\nx 1 33001\nh 1 10.0.0.2\np 1 2000 33001\nx 2 33002\nh 2 10.0.0.2\n"
+                "p 2 2000 33002\nx 0 33003\nh 0 10.9.9.9\np 0 300 33003\nx 1 33004\nx 0 33005\n"
+                "x 1 33006\np 1 2000 33006\n",
+                "loss: 13.4%");
+}
+
+Test(ping, all_measurements_of_one_host_count)
+{
+    expect_loss(PING_HEAD REPLY(1) TOTAL(2, 1, 50) PING_HEAD REPLY(1) REPLY(2) TOTAL(2, 2, 0),
+                "loss: 13.4%");
+    expect_loss(PING_HEAD REPLY(1) REPLY(3) PING_HEAD REPLY(2), "loss: 13.4%");
+    expect_loss(PING_HEAD TOTAL(1, 0, 100) PING_HEAD TOTAL(3, 3, 0) TIMES(2), "loss: 13.4%");
+    expect_loss("b : 2.0 -\nb : 2.0 2.0\n", "loss: 13.4%");
+    expect_loss(REPORT_HEAD " 1.|-- b 100.0 10   0.0   0.0   0.0   0.0   0.0\n" REPORT_HEAD
+                            " 1.|-- b 0.0% 30" REPORT_TIMES,
+                "loss: 13.4%");
+    struct imported i
+        = import_measured(PING_HEAD TOTAL(10, 5, 50) TIMES(2) PING_HEAD TOTAL(10, 10, 0) TIMES(80));
+    expect_lines(&i, "empirical(1ms x5, 40ms x10)", "loss: 13.4%");
+    expect_notes(&i, "20 pings say little");
+    imported_free(&i);
+    i = import_measured("b : xmt/rcv/%loss = 10/5/50%, min/avg/max = 2/2/2\n"
+                        "b : xmt/rcv/%loss = 10/10/0%, min/avg/max = 80/80/80\n");
+    expect_lines(&i, "empirical(1ms, 40ms)", "loss: 13.4%");
+    imported_free(&i);
+}
+
+Test(ping, two_runs_of_mtr_raw_measure_two_hosts)
+{
+    struct imported i = import_measured("x 0 33000\nh 0 10.0.0.2\np 0 2000 33000\n"
+                                        "x 0 33000\nh 0 10.0.0.3\np 0 8000 33000\n");
+    expect_lines(&i, "[n1, n2], latency: 1ms}", "[n1, n3], latency: 4ms}");
+    imported_free(&i);
+}
+
+Test(ping, a_report_of_mtr_can_show_addresses_networks_and_other_paths)
+{
+    expect_loss(REPORT_HEAD " 1.|-- db.example (10.0.0.2)  25.0%  20" REPORT_TIMES, "loss: 13.4%");
+    expect_loss(REPORT_HEAD " 1. AS???    10.0.0.2  25.0%  20" REPORT_TIMES, "loss: 13.4%");
+    expect_loss(REPORT_HEAD " 1.|-- 10.9.9.9  0.0%  20" REPORT_TIMES "   |  `|-- 10.9.9.8\n"
+                            " 2.|-- 10.0.0.2  25.0%  20" REPORT_TIMES,
+                "loss: 13.4%");
+}
+
+Test(ping, fping_can_put_the_time_of_day_before_the_host)
+{
+    struct imported i
+        = import_measured("[1767225600.12345] b : [0], 64 bytes, 2.0 ms (2.0 avg, 0% loss)\n"
+                          "[1767225600.12399] c : [0], 64 bytes, 8.0 ms (8.0 avg, 0% loss)\n");
+    expect_lines(&i, "[n1, n2], latency: 1ms}", "[n1, n3], latency: 4ms}");
+    imported_free(&i);
+}
+
+Test(ping, a_date_above_the_measurements_is_no_round_trip)
+{
+    expect_loss("1767225600\n" PING_HEAD REPLY(1), NULL);
+}
+
+Test(ping, addresses_of_ipv6_stay_whole)
+{
+    static const char *const texts[] = {
+        ("PING fd00::2(fd00::2) 56 data bytes\n64 bytes from fd00::2: icmp_seq=1 time=2 ms\n"
+         "PING x(x.example (fd00::3%2)) 56 data bytes\n"
+         "64 bytes from fd00::3%2: icmp_seq=1 time=8 ms\n"),
+        ("PING6(56=40+8+8 bytes) fd00::1 --> fd00::2\n16 bytes from x, icmp_seq=0 time=2 ms\n"
+         "PING6(56=40+8+8 bytes) fd00::1 --> fd00::3\n16 bytes from x, icmp_seq=0 time=8 ms\n"),
+        "fd00::2 : 2.0\nfd00::3 : 8.0\n",
+    };
+    for (size_t k = 0; k < sizeof texts / sizeof *texts; k++) {
+        const char *path = scratch_file("rtt.txt", texts[k]);
+        struct imported i = import_text("e.yml",
+                                        "initial-cluster: a=http://[fd00::1]:2380,"
+                                        "b=http://[fd00::2]:2380,c=http://[fd00::3]:2380\n",
+                                        (struct import_request){.ping = path});
+        expect_lines(&i, "[n1, n2], latency: 1ms}", "[n1, n3], latency: 4ms}");
+        imported_free(&i);
+        scratch_remove(path);
+    }
+}
+
+Test(ping, a_line_that_cannot_be_read_is_named_and_not_taken_for_silence)
+{
+    static const char *const cases[][2] = {
+        {"\n" REPORT_HEAD "\n 1.|-- 10.0.0.2  150.0%  20" REPORT_TIMES,
+         "rtt.txt:4: `150.0%` is a loss of more than 100%"},
+        {PING_B REPORT_HEAD " 1.|-- 10.0.0.3  0.0%  20  6.0\n", "rtt.txt:9: `1.|-- 10.0.0.3"},
+        {PING_HEAD REPLY(1) TOTAL(2, 3, -50), "rtt.txt:3: `2 packets transmitted, 3 received"},
+        {"1.5\n2.5\nslow\n", "rtt.txt:3: `slow` is not a number"},
+        {"{\"report\": {\"hubs\": [{\"Loss%\": 150, \"Snt\": 9, \"Avg\": 2}]}}",
+         "rtt.txt:1: `150` is not a loss between 0% and 100%"},
+    };
+    for (size_t k = 0; k < sizeof cases / sizeof *cases; k++) {
+        struct imported i = import_measured(cases[k][0]);
+        expect_refused(&i, cases[k][1]);
+    }
+}

@@ -163,6 +163,7 @@ Test(samples, a_heading_or_the_scenario_names_the_unit_once)
         {"ms\n1\u202f234\n",
          "f, line 2: `1   234` has a space between two digits; write 1500, or 5..10 for a range"},
         {"ms\n1.2\nslow\n", "f, line 3: `slow` is not a number"},
+        {"\r\n \n1ms\nslow\n", "f, line 4: `slow` is not a number"},
         {"ms\n1.2;7\n", "f, line 2: `1.2;7` has several columns (save only the column with the "
                         "times)"},
         {"ms\n1,234\n",

@@ -17,7 +17,10 @@ struct samples {
     struct slice metric;         /* Prometheus: the name that all samples share */
     struct slice hops[HOPS_MAX]; /* mtr: the address of each hop */
     unsigned last_hop;
-    double received; /* ping -q: number of answers */
+    double received;  /* ping -q: number of answers */
+    int64_t *summary; /* the table for the samples of a summary; or NULL */
+    bool of_tool;
+    struct sample_refusal refusal;
 };
 
 /* The format of one program. */
@@ -29,7 +32,17 @@ struct sample_format {
 extern const struct sample_format sample_tools[]; /* tools.c; `knows` is NULL at the end */
 /* Refuses the line if it is part of a summary of ping or mtr. */
 bool refuse_summary(struct samples *s, struct slice line);
+/* Whether ping begins its output with this line. */
+bool begins_ping(struct slice line);
+/* Whether this is a line of `mtr --raw`. */
+bool is_mtr(struct slice line);
 /* report.c */
+struct report_hop {
+    struct slice host, address; /* without `mtr -b`, the address is empty */
+    double sent, lost;          /* `lost` is a share */
+};
+/* Whether the line is a valid hop of `mtr --report`; if so, fills *hop. */
+bool find_report_hop(struct slice line, struct report_hop *hop);
 bool is_report(struct slice line);
 bool read_report(struct samples *s, struct slice line);
 bool is_ping_summary(struct slice line);
@@ -57,6 +70,7 @@ struct slice behind(struct slice text, size_t bytes);
 /* What follows `word` in the line; `text` is NULL if the line does not contain the word. */
 struct slice after(struct slice line, const char *word);
 bool has(struct slice line, const char *word);
+bool slice_begins(struct slice text, const char *start);
 bool begins_with_digit(struct slice text);
 /* Compares letters in any case. */
 bool is_word(struct slice text, const char *word);

@@ -92,7 +92,9 @@ static bool make_samples(struct samples *s, const double figures[COLUMNS], doubl
     sim_assert(s->count == 0); /* the new table has no room for earlier samples */
     const uint32_t count
         = answers < REPORT_SAMPLES_MAX ? (uint32_t) (answers + 0.5) : REPORT_SAMPLES_MAX;
-    s->table = arena_array(s->reader->arena, count + 1, sizeof *s->table);
+    if (s->summary == NULL) /* all hops of a report share it */
+        s->summary = arena_array(s->reader->arena, REPORT_SAMPLES_MAX, sizeof *s->summary);
+    s->table = s->summary;
     if (s->table != NULL)
         add_samples(s, figures, count);
     return s->table != NULL;
@@ -100,9 +102,36 @@ static bool make_samples(struct samples *s, const double figures[COLUMNS], doubl
 
 /* ---- mtr --report ---------------------------------------------------------------------------- */
 
+/* What follows the number in `2.|-- db1 …`, or the network in `2. AS64500 db1 …` of `mtr -z`.
+ * `text` is NULL for other lines, such as those that name a second path to a hop. */
+static struct slice hop_text(struct slice line)
+{
+    const struct slice number = next_word(&line);
+    if (!begins_with_digit(number))
+        return (struct slice){NULL, 0};
+    if (has(number, ".|--"))
+        return line;
+    const bool network
+        = number.text[number.length - 1] == '.' && slice_begins(next_word(&line), "AS");
+    return network ? line : (struct slice){NULL, 0};
+}
+
 bool is_report(struct slice line)
 {
-    return has(line, "|-- ");
+    return hop_text(line).length > 0;
+}
+
+bool find_report_hop(struct slice line, struct report_hop *hop)
+{
+    struct slice rest = hop_text(line), words[COLUMNS];
+    if (rest.length == 0 || !last_words(rest, words))
+        return false;
+    hop->host = next_word(&rest);
+    const struct slice address = next_word(&rest);
+    hop->address = slice_begins(address, "(") ? behind(address, 1) : (struct slice){"", 0};
+    hop->sent = number_of(words[SENT]);
+    hop->lost = number_of(words[LOST]) / 100;
+    return hop->sent >= 0 && hop->lost >= 0 && hop->lost <= 1;
 }
 
 /* Only the last host counts. */
@@ -113,7 +142,7 @@ bool read_report(struct samples *s, struct slice line)
     if (!is_report(line))
         return is_heading(line) || refuse_summary(s, line);
     s->count = 0;
-    if (!last_words(line, words))
+    if (!last_words(hop_text(line), words))
         return refuse_sample(s, line, NULL, "is not a line of `mtr --report`");
     for (unsigned i = 0; i < COLUMNS; i++)
         if ((figures[i] = number_of(words[i])) < 0)

@@ -48,6 +48,11 @@ bool has(struct slice line, const char *word)
     return after(line, word).text != NULL;
 }
 
+bool slice_begins(struct slice text, const char *start)
+{
+    return text.length >= strlen(start) && memcmp(text.text, start, strlen(start)) == 0;
+}
+
 bool begins_with_digit(struct slice text)
 {
     return text.length > 0 && text.text[0] >= '0' && text.text[0] <= '9';
@@ -73,6 +78,7 @@ struct slice next_word(struct slice *rest)
 
 bool refuse_sample(struct samples *s, struct slice text, const char *hint, const char *what)
 {
+    s->refusal = (struct sample_refusal){s->line, text, what, hint};
     complain(s->reader, s->at, hint, "%.200s, line %u: `%.*s` %s", s->path, s->line,
              (int) (text.length < 60 ? text.length : 60), text.text, what);
     return false;
@@ -155,6 +161,7 @@ static bool read_lines(struct samples *s, struct slice text)
     const struct sample_format *format = format_of(text);
     const char *end = text.text + text.length;
     s->words.round_trips |= format->round_trips;
+    s->of_tool = format != &metrics && format != &cells;
     for (const char *next = text.text; next < end;) {
         struct slice line = next_line(&next, end);
         s->line++;
@@ -170,32 +177,59 @@ static int by_size(const void *a, const void *b)
     return (left > right) - (left < right);
 }
 
-bool read_samples(struct reader *r, const struct yaml *at, const char *path, struct slice text,
-                  const struct sample_words *words, struct distribution *into)
+/* Leaves the sorted samples in s->table. */
+static bool read_text(struct samples *s, struct slice text)
 {
-    struct samples *s = arena_take(r->arena, sizeof *s);
-    char *plain = text_as_utf8(r->arena, text.text, &text.length);
-    if (plain != NULL)
-        replace_spaces(plain, text.length);
-    text.text = plain;
-    int64_t *table = arena_array(r->arena, text.length / 2 + 1, sizeof *table);
-    if (s == NULL || text.text == NULL || table == NULL)
+    struct arena *arena = s->reader->arena;
+    char *plain = text_as_utf8(arena, text.text, &text.length);
+    s->table = arena_array(arena, text.length / 2 + 1, sizeof *s->table);
+    if (plain == NULL || s->table == NULL)
         return false;
-    *s = (struct samples){.reader = r, .at = at, .path = path, .words = *words, .table = table};
-    text = trimmed(text.text, text.length);
+    replace_spaces(plain, text.length);
+    const struct slice whole = {plain, text.length};
+    text = trimmed(plain, text.length);
     const bool json = text.length > 0 && (text.text[0] == '{' || text.text[0] == '[');
     if (has_buckets(text) && !read_histogram(s, text))
         return false;
-    if (s->count == 0 && !(json ? read_json_samples(s, text) : read_lines(s, text)))
+    if (s->count == 0 && !(json ? read_json_samples(s, text) : read_lines(s, whole)))
         return false;
     if (s->count == 0) {
-        complain(r, at, NULL, "%.200s has no samples; write one duration per line", path);
+        complain(s->reader, s->at, NULL, "%.200s has no samples; write one duration per line",
+                 s->path);
         return false;
     }
     for (uint32_t i = 0; s->words.round_trips && i < s->count; i++)
         s->table[i] /= 2;
     qsort(s->table, s->count, sizeof *s->table, by_size);
-    into->table = s->table;
-    into->table_count = s->count;
     return true;
+}
+
+bool read_samples(struct reader *r, const struct yaml *at, const char *path, struct slice text,
+                  const struct sample_words *words, struct distribution *into)
+{
+    struct samples s = {.reader = r, .at = at, .path = path, .words = *words};
+    if (!read_text(&s, text))
+        return false;
+    into->table = s.table;
+    into->table_count = s.count;
+    return true;
+}
+
+bool read_measured_trips(struct arena *arena, struct slice text, struct round_trips *into)
+{
+    static const char *const units[] = {NULL, "ms"}; /* as the text says, or else */
+    static const struct source nowhere = {"", "", 0};
+    const struct yaml at = {.kind = YAML_SCALAR, .source = &nowhere, .line = 1, .text = ""};
+    struct diagnostics unseen = {0};
+    struct reader r = {.arena = arena, .diagnostics = &unseen};
+    *into = (struct round_trips){0};
+    for (size_t i = 0; into->count == 0 && i < sizeof units / sizeof *units; i++) {
+        struct samples s = {.reader = &r, .at = &at, .path = "", .words = {units[i], true}};
+        const bool good = read_text(&s, text);
+        *into = (struct round_trips){s.table, good ? s.count : 0, s.of_tool, {0}};
+        if (s.of_tool || s.count > 0)
+            into->refusal = s.refusal;
+    }
+    diagnostics_clear(&unseen);
+    return !arena->failed;
 }

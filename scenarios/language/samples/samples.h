@@ -23,6 +23,26 @@ struct sample_words {
 bool read_samples(struct reader *r, const struct yaml *at, const char *path, struct slice text,
                   const struct sample_words *words, struct distribution *into);
 
+/* A part of a line that has no valid sample. */
+struct sample_refusal {
+    unsigned line; /* in the text that was read, from 1; 0: nothing was refused */
+    struct slice text;
+    const char *what; /* follows the text in a sentence: "is not a number" */
+    const char *hint; /* or NULL */
+};
+
+struct round_trips {
+    int64_t *halves; /* sorted */
+    uint32_t count;  /* 0 after a refusal */
+    bool of_tool;    /* ping, fping or mtr wrote the text */
+    /* Stays empty if no line shows that the text has times at all. */
+    struct sample_refusal refusal;
+};
+
+/* Reads round trips as read_samples() does, but leaves all messages to the caller. A number has
+ * milliseconds unless the text names another unit. Returns false if there is no memory. */
+bool read_measured_trips(struct arena *arena, struct slice text, struct round_trips *into);
+
 /* metrics.c: whether the text can have a histogram of Prometheus. */
 bool has_buckets(struct slice text);
 

@@ -22,6 +22,14 @@ static struct slice ping_time(struct slice line)
     return (struct slice){NULL, 0};
 }
 
+/* `PING db1 (10.0.0.1) 56(84) bytes of data.`; macOS: `PING6(56=40+8+8 bytes) ::1 --> ::2`;
+ * Windows: `Pinging db1 [10.0.0.1] with 32 bytes of data:`, or `Ping …` in other languages. */
+bool begins_ping(struct slice line)
+{
+    return slice_begins(line, "PING ") || slice_begins(line, "PING6(")
+           || slice_begins(line, "Pinging ") || (slice_begins(line, "Ping ") && has(line, " 32 "));
+}
+
 static bool is_ping(struct slice line)
 {
     return ping_time(line).text != NULL;
@@ -82,7 +90,7 @@ static bool read_fping_list(struct samples *s, struct slice line)
 }
 
 /* `mtr --raw` writes `h HOP ADDRESS`, then `p HOP MICROSECONDS SEQUENCE` for each answer. */
-static bool is_mtr(struct slice line)
+bool is_mtr(struct slice line)
 {
     return line.length > 2 && strchr("hpx", line.text[0]) != NULL && line.text[1] == ' '
            && begins_with_digit(behind(line, 2));
