@@ -254,11 +254,24 @@ static bool report(const struct builder *t, struct fy_diag *diag)
         "this is not valid YAML");
 }
 
-static bool parse(struct builder *t, struct fy_parser *parser, struct fy_diag *diag)
+/* In JSON, libfyaml counts CR LF as two lines. A blank has the same meaning there as CR. */
+static const char *without_returns(struct builder *t)
+{
+    if (memchr(t->text->text, '\r', t->text->length) == NULL)
+        return t->text->text;
+    char *copy = arena_text(t->arena, t->text->text, t->text->length);
+    for (size_t i = 0; copy != NULL && i < t->text->length; i++)
+        if (copy[i] == '\r')
+            copy[i] = ' ';
+    return copy;
+}
+
+static bool parse(struct builder *t, struct fy_parser *parser, struct fy_diag *diag, bool json)
 {
     struct fy_event *event;
+    const char *text = json ? without_returns(t) : t->text->text;
     errno = 0;
-    t->arena->failed |= fy_parser_set_string(parser, t->text->text, t->text->length) != 0;
+    t->arena->failed |= text == NULL || fy_parser_set_string(parser, text, t->text->length) != 0;
     while (!t->failed && input_good(t->text->input) && (event = fy_parser_parse(parser)) != NULL) {
         const bool last = event->type == FYET_STREAM_END;
         take_event(t, event);
@@ -293,7 +306,7 @@ const struct tree *tree_parse(const struct text *text, bool json, bool reports)
     struct builder t
         = {.text = text, .arena = arena, .frames = {{.node = documents}}, .reports = reports};
     arena->failed |= parser == NULL;
-    const bool good = parser != NULL && parse(&t, parser, diag);
+    const bool good = parser != NULL && parse(&t, parser, diag, json);
     if (parser != NULL)
         fy_parser_destroy(parser);
     fy_diag_destroy(diag);

@@ -245,3 +245,13 @@ Test(doubts, the_priorities_of_an_unclear_list_are_not_dropped_without_a_word)
     expect_notes(&i, "the scenario lacks its priorities");
     imported_free(&i);
 }
+
+Test(doubts, json_with_the_line_ends_of_windows_keeps_its_line_numbers)
+{
+    struct imported i = import_text("consul.json",
+                                    "{\r\n\"server\": true,\r\n\"bootstrap_expect\": 3,\r\n"
+                                    "\"performance\": {\r\n\"raft_multiplier\": 2}\r\n}\r\n",
+                                    (struct import_request){0});
+    expect_lines(&i, "# consul.json:3", "# consul.json:5");
+    imported_free(&i);
+}
