@@ -137,12 +137,18 @@ static const char *pinged_address(struct blocks *b, const char *line)
     return at != NULL && at > line ? host_at(b, at) : "";
 }
 
-/* Follows `x HOP PROBE` of `mtr --raw`. Returns whether a new call of mtr begins with the line. */
-static bool begins_raw(struct block *block, const char *line)
+/* The number in `x HOP PROBE` of `mtr --raw`; 0 for other lines. */
+static unsigned long probe_of(struct slice line)
 {
-    const unsigned long before = block->probe;
-    block->probe = strtoul(strrchr(line, ' '), NULL, 10);
-    return block->probe == MTR_FIRST_PROBE && before != 0 && before != MTR_LAST_PROBE;
+    return is_mtr(line) && line.text[0] == 'x' ? strtoul(strrchr(line.text, ' '), NULL, 10) : 0;
+}
+
+/* Whether another call of mtr begins with the line. */
+static bool begins_mtr(const struct block *before, struct slice line)
+{
+    return slice_begins(line, "HOST: ")
+           || (probe_of(line) == MTR_FIRST_PROBE && before->probe != 0
+               && before->probe != MTR_LAST_PROBE);
 }
 
 /* The block of the line. `before` is that of the line above, or NULL. */
@@ -150,16 +156,12 @@ static struct block *choose_block(struct blocks *b, struct block *before, struct
                                   unsigned number)
 {
     const bool ping = begins_ping(line), fping = !ping && names_host(line.text);
-    const bool raw = before != NULL && is_mtr(line) && line.text[0] == 'x';
-    if (!ping && !fping && before != NULL && !slice_begins(line, "HOST: ")
-        && !(raw && begins_raw(before, line.text)))
+    if (!ping && !fping && before != NULL && !begins_mtr(before, line))
         return before;
     const char *host = ping ? pinged_host(b, line.text) : fping ? host_at(b, line.text) : "";
     struct block *block = host != NULL ? block_of(b, host, number) : NULL;
     if (block != NULL && ping)
         block->address = pinged_address(b, line.text);
-    if (block != NULL && is_mtr(line) && line.text[0] == 'x')
-        (void) begins_raw(block, line.text);
     return block;
 }
 
@@ -178,6 +180,8 @@ static void take_hop(struct blocks *b, struct block *block, struct slice line)
             block->host = host_at(b, address);
         block->hop = number > block->hop ? number : block->hop;
         block->ended = true;
+    } else if (probe_of(line) != 0) {
+        block->probe = probe_of(line);
     }
 }
 
@@ -239,7 +243,8 @@ static bool keep_one_time(struct reader *reader, struct measured *into, double m
 static bool read_summary(struct blocks *b, const struct block *block, struct measured *into)
 {
     const char *names = strstr(block->text, "min/avg/max");
-    const char *at = names != NULL ? strchr(names, '=') : NULL;
+    const bool only = names != NULL && strstr(names + 1, "min/avg/max") == NULL;
+    const char *at = only ? strchr(names, '=') : NULL;
     at = at != NULL ? strchr(at, '/') : NULL;
     return at != NULL && keep_one_time(b->reader, into, strtod(at + 1, NULL));
 }

@@ -265,6 +265,7 @@ Test(ping, a_line_that_cannot_be_read_is_named_and_not_taken_for_silence)
          "rtt.txt:4: `150.0%` is a loss of more than 100%"},
         {PING_B REPORT_HEAD " 1.|-- 10.0.0.3  0.0%  20  6.0\n", "rtt.txt:9: `1.|-- 10.0.0.3"},
         {PING_HEAD REPLY(1) TOTAL(2, 3, -50), "rtt.txt:3: `2 packets transmitted, 3 received"},
+        {TOTAL(9, 9, 0) TIMES(2) TOTAL(9, 9, 0) TIMES(80), "rtt.txt:4: `rtt min/avg/max/mdev = 80"},
         {"1.5\n2.5\nslow\n", "rtt.txt:3: `slow` is not a number"},
         {"{\"report\": {\"hubs\": [{\"Loss%\": 150, \"Snt\": 9, \"Avg\": 2}]}}",
          "rtt.txt:1: `150` is not a loss between 0% and 100%"},
