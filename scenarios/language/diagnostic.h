@@ -21,7 +21,8 @@ struct diagnostic {
 };
 
 /* A list with up to DIAGNOSTICS_MAX items; more diagnostics are only counted. All zero is an empty
- * list. The list owns its strings until diagnostics_clear(). */
+ * list. The list owns its strings until diagnostics_clear(). Every item has a file and a message,
+ * even if memory ran out. */
 struct diagnostics {
     struct diagnostic items[DIAGNOSTICS_MAX];
     unsigned count;   /* number of items */

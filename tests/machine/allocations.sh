@@ -15,6 +15,7 @@ trap 'rm -rf "$work"' EXIT
 cc -shared -fPIC -O1 -fno-builtin tests/machine/fail_allocation.c -o "$work/fail.so" || exit 1
 "$conclave" sweep quickstart --seeds 1..3 --db "$work/three.db" --quiet 2>"$work/log" || exit 1
 "$conclave" sweep quickstart --seeds 1..3 --vary raft.pre_vote=true,false --db "$work/two.db" --quiet 2>"$work/log" || exit 1
+sed '1,/^%%$/d' tests/fuzz/import-seeds/ping >"$work/rtt.txt"
 
 wrong() { echo "allocation $1 of $2: $3"; head -c 300 "$own/log"; exit 1; }
 
@@ -75,6 +76,7 @@ try text plot "$work/two.db" --kind trade-off -o MADE.svg & tries+=($!)
 try text plot "$work/two.db" --kind leadership -o MADE.svg & tries+=($!)
 try text import tests/import/samples/etcd-compose.yaml -o MADE & tries+=($!)
 try text import tests/import/samples/consul.hcl -o MADE & tries+=($!)
+try text import tests/import/samples/etcd.conf.yml --ping "$work/rtt.txt" -o MADE & tries+=($!)
 try database logs tests/logs/nomad.log.gz --db MADE & tries+=($!)
 try said run quickstart --json & tries+=($!)
 try said compare "$work/two.db" & tries+=($!)

@@ -8,6 +8,9 @@
 #define NAME_LENGTH_MAX 64
 #define LINE_SHOWN_MAX 160
 
+/* For an item whose own texts got no memory. Nothing writes or frees them. */
+static char no_file[] = "?", no_message[] = "out of memory";
+
 static char *copy_text(struct diagnostics *d, const char *text, size_t length)
 {
     char *copy = malloc(length + 1);
@@ -55,6 +58,8 @@ void diagnostics_add(struct diagnostics *d, const char *file, unsigned line, uns
     va_start(arguments, format);
     item->message = format_message(d, format, arguments);
     va_end(arguments);
+    item->file = item->file != NULL ? item->file : no_file;
+    item->message = item->message != NULL ? item->message : no_message;
 }
 
 bool diagnostics_any(const struct diagnostics *d)
@@ -93,12 +98,12 @@ void diagnostics_print(const struct diagnostics *d, FILE *out)
 {
     for (unsigned i = 0; i < d->count; i++) {
         const struct diagnostic *item = &d->items[i];
-        fputs(item->file != NULL ? item->file : "?", out);
+        fputs(item->file, out);
         if (item->line > 0)
             fprintf(out, ":%u", item->line);
         if (item->line > 0 && item->column > 0)
             fprintf(out, ":%u", item->column);
-        fprintf(out, ": %s\n", item->message != NULL ? item->message : "out of memory");
+        fprintf(out, ": %s\n", item->message);
         if (item->line > 0 && item->column > 0 && item->line_text != NULL)
             print_line(item, out);
         if (item->suggestion != NULL)
@@ -113,9 +118,11 @@ void diagnostics_print(const struct diagnostics *d, FILE *out)
 void diagnostics_clear(struct diagnostics *d)
 {
     for (unsigned i = 0; i < d->count; i++) {
-        free(d->items[i].file);
+        if (d->items[i].file != no_file)
+            free(d->items[i].file);
+        if (d->items[i].message != no_message)
+            free(d->items[i].message);
         free(d->items[i].line_text);
-        free(d->items[i].message);
         free(d->items[i].suggestion);
     }
     *d = (struct diagnostics){0};
