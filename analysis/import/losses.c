@@ -32,7 +32,7 @@ struct tally {
 static bool take_count(struct slice *rest, const char *before, double *count)
 {
     const size_t skip = strlen(before);
-    if (rest->length <= skip || memcmp(rest->text, before, skip) != 0)
+    if (rest->length <= skip || !slice_begins(*rest, before))
         return false;
     size_t end = skip;
     for (*count = 0; end < rest->length && isdigit((unsigned char) rest->text[end]); end++)
@@ -75,21 +75,6 @@ static bool is_total_of_windows(struct slice line, double *sent, double *answers
     double lost;
     return find_count(&line, " = ", sent) && find_count(&line, " = ", answers)
            && find_count(&line, " = ", &lost) && *sent > 0 && *sent - *answers == lost;
-}
-
-/* `db1 : 0.45 0.40 - 0.50`, from fping -C */
-static bool is_list_of_fping(struct slice line, double *sent, double *answers)
-{
-    struct slice rest = after(line, " : ");
-    *sent = *answers = 0;
-    while (rest.length > 0) {
-        const struct slice word = next_word(&rest);
-        if (!begins_with_digit(word) && !is_word(word, "-"))
-            return false;
-        *sent += 1;
-        *answers += begins_with_digit(word);
-    }
-    return *sent > 0;
 }
 
 static void add(struct losses *all, double sent, double answers)
@@ -159,7 +144,7 @@ static bool take_line(struct tally *t, struct slice line)
     double sent, answers;
     struct report_hop hop;
     if (is_total_of_ping(line, &sent, &answers) || is_total_of_fping(line, &sent, &answers)
-        || is_total_of_windows(line, &sent, &answers) || is_list_of_fping(line, &sent, &answers)) {
+        || is_total_of_windows(line, &sent, &answers) || count_fping_list(line, &sent, &answers)) {
         t->call = (struct call){0};
         add(&t->all, sent, answers);
         return answers <= sent;

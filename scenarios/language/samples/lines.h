@@ -34,6 +34,8 @@ extern const struct sample_format sample_tools[]; /* tools.c; `knows` is NULL at
 bool refuse_summary(struct samples *s, struct slice line);
 /* Whether ping begins its output with this line. */
 bool begins_ping(struct slice line);
+/* Whether this is a line of `fping -C`, as in `db1 : 0.45 - 0.50`; if so, counts its probes. */
+bool count_fping_list(struct slice line, double *sent, double *answers);
 /* Whether this is a line of `mtr --raw`. */
 bool is_mtr(struct slice line);
 /* report.c */

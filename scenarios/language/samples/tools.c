@@ -64,18 +64,24 @@ static bool read_fping(struct samples *s, struct slice line)
     return !is_fping(line) || add_time(s, fping_time(line), "ms", &rest);
 }
 
-/* `host : 0.45 0.40 - 0.50`, from fping -C */
-static bool is_fping_list(struct slice line)
+bool count_fping_list(struct slice line, double *sent, double *answers)
 {
     struct slice rest = after(line, " : ");
-    bool numbers = false;
-    while (rest.text != NULL && rest.length > 0) {
-        struct slice word = next_word(&rest);
+    *sent = *answers = 0;
+    while (rest.length > 0) {
+        const struct slice word = next_word(&rest);
         if (!begins_with_digit(word) && !is_word(word, "-"))
             return false;
-        numbers |= begins_with_digit(word);
+        *sent += 1;
+        *answers += begins_with_digit(word);
     }
-    return numbers;
+    return *sent > 0;
+}
+
+static bool is_fping_list(struct slice line)
+{
+    double sent, answers;
+    return count_fping_list(line, &sent, &answers) && answers > 0;
 }
 
 static bool read_fping_list(struct samples *s, struct slice line)
