@@ -1,0 +1,138 @@
+# README.md explains this format.
+system: kubernetes
+other_names: [k8s, client-go, controller-runtime, kube-scheduler, kube-controller-manager]
+about: components and operators of Kubernetes that elect a leader with a lease
+algorithm: lease
+terms: {leader: holder}
+
+settings:
+  leader-elect-lease-duration:
+    about: how long other candidates wait after the last renewal that they saw; only whole seconds count
+    other_names: [leaseDuration, LeaseDuration, leader-election-lease-duration]
+    unit: s
+    default: 15
+  leader-elect-renew-deadline:
+    about: a leader that cannot renew its lease for this long gives up
+    other_names: [renewDeadline, RenewDeadline, leader-election-renew-deadline]
+    unit: s
+    default: 10
+  leader-elect-retry-period:
+    about: time between two attempts to get or renew the lease
+    other_names: [retryPeriod, RetryPeriod, leader-election-retry-period]
+    unit: s
+    default: 2
+  LeaderElectionReleaseOnCancel:
+    about: a leader that ends gives its lease back, as kube-scheduler does
+    default: false
+
+refuses:
+  - if: leader-elect-lease-duration <= leader-elect-renew-deadline
+    because: leader-elect-lease-duration must be greater than leader-elect-renew-deadline
+  - if: 5 * leader-elect-renew-deadline <= 6 * leader-elect-retry-period
+    because: leader-elect-renew-deadline must be greater than 1.2 times leader-elect-retry-period
+  - {if: leader-elect-retry-period <= 0s, because: leader-elect-retry-period must be greater than 0}
+
+options:
+  lease_duration: "{leader-elect-lease-duration}"
+  renew_deadline: "{leader-elect-renew-deadline}"
+  retry_period: "{leader-elect-retry-period}"
+  release_on_cancel: "{LeaderElectionReleaseOnCancel}"
+  round_robin: true
+network: {transport: tcp}
+
+# The kubelet starts a container again that has ended. Its back-off begins with 10 s.
+restarts_after: 10s
+leader_change_cost:
+  time: 30s
+  because: the old holder exits, and the new one fills its caches before it works
+
+remedies:
+  - set: {LeaderElectionReleaseOnCancel: true}
+    for: [outage]
+    cost: the program must end as soon as its manager stops, or two replicas work at once
+    how: in manager.Options of the program
+    paste: "LeaderElectionReleaseOnCancel: true,"
+    source: controller-runtime, manager.Options
+  - {set: {cluster.nodes: 2}, if: members < 2, for: [stays_down]}
+longest_timeout: {value: 137, source: OpenShift's operators ship it}
+tunable: [leader-elect-lease-duration + leader-elect-renew-deadline, leader-elect-retry-period]
+change:
+  where: as flags of every replica, which restarts (in Go, they are fields of manager.Options)
+  each: "--{name}={value}s"
+  meanwhile:
+    leader-elect-lease-duration: the others wait for the duration that the holder of the lease wrote into it, so nothing else happens
+
+advice:
+  - two clocks may differ by at most leader-elect-lease-duration minus leader-elect-renew-deadline during a lease
+source: client-go 0.34, tools/leaderelection; component-base, config/options; OpenShift's library-go, pkg/config/leaderelection
+
+metrics:
+  job: kube-scheduler
+  needs: one
+  per: name
+  leaders: leader_election_master_status{$job} == 1
+  members: leader_election_master_status{$job}
+  changes: sum by (name) (resets(leader_election_master_status{$job}[$window]))
+  setup: Scrape /metrics of every replica of the component or operator. The label `name` is the lease, and each lease counts separately.
+
+recovery:
+  - after: no_store
+    recognise: "The holder logs `failed to renew lease` (newer versions: `Failed`), no replica takes over, and
+      `kubectl get lease -n NAMESPACE` fails or hangs."
+    do: "Bring the API server and a majority of etcd back, or repair the network; a replica then takes the lease by itself. Only
+      if etcd's majority is lost for good, stop all API servers, restore all members from one snapshot, and restart the API
+      servers and the controllers; this loses all later changes."
+    source: Kubernetes's manual, "Operating etcd clusters for Kubernetes"; client-go, tools/leaderelection
+  - after: no_candidate
+    recognise: "`kubectl get lease NAME -n NAMESPACE -o yaml` works, but `renewTime` stays older than the lease duration."
+    do: "Start a replica on a healthy node; it takes the lease after one lease duration. Do not delete the lease, because a
+      holder that still runs would work beside the new one."
+    source: client-go, tools/leaderelection
+  - after: two_leaders
+    recognise: "A replica still works although `kubectl get lease NAME -n NAMESPACE` names another one as the holder."
+    do: "End the process of the replica that is not the holder, or switch its node off if you cannot reach it; the lease does
+      not fence it. Then check what both changed in that time."
+    source: client-go, tools/leaderelection
+
+import:
+  programs: [kube-scheduler, kube-controller-manager]
+  images: ["kube-scheduler*", "kube-controller-manager*"]
+  known_by: ["*leader-elect*", "*leaderElection.*", "*LEADER_ELECT", "*ENABLE_LEADER_ELECTION", "LEADER_ELECTION*",
+    vip_leaderelection=true]
+  variables: [""]
+  mentions: [leader-elect-lease, leader-election-lease]
+  elections: ["*.extraArgs.leader-elect*", "*-arg.leader-elect*", "*.leaderElection.*"]
+  named_by: ["@workload", "@program"]
+  off: {"*leader-elect": false, "*leader-election": false, "*leaderElection.leaderElect": false, "*leaderElection.enabled": false}
+  count: [spec.replicas, replicaCount]
+  nodes_are: replicas
+  show: "`kubectl get pods` lists them"
+  numbers: with unit
+  unknown: refused
+  defaults:
+    "@image=*/csi-*": {leader-elect-retry-period: 5}
+    "@image=*/snapshot-controller": {leader-elect-retry-period: 5}
+    "@image=*/cert-manager-controller": {leader-elect-lease-duration: 60, leader-elect-renew-deadline: 40, leader-elect-retry-period: 15}
+    "@image=*fluxcd/*-controller": {leader-elect-lease-duration: 35, leader-elect-renew-deadline: 30, leader-elect-retry-period: 5,
+      LeaderElectionReleaseOnCancel: true}
+    "@image=*kube-scheduler*": {LeaderElectionReleaseOnCancel: true}
+    "@program=kube-scheduler": {LeaderElectionReleaseOnCancel: true}
+    kind=KubeSchedulerConfiguration: {LeaderElectionReleaseOnCancel: true}
+    "@image=*kube-controller-manager*": usual
+  notes:
+    "@image & !@image=*kube-scheduler* & !@image=*kube-controller-manager* & !@program=kube-* & !@image=*fluxcd/*":
+      this program can have other defaults; its `--help` or its Lease shows them, and `--set NAME=VALUE` corrects them
+  store: [etcd]
+  elsewhere_if: ["@image & !@image=*kube-scheduler* & !@image=*kube-controller-manager* & !@program=kube-* & !@image=*fluxcd/*"]
+  outage: 3 * leader-elect-lease-duration
+  names: {vip_leaseduration: leader-elect-lease-duration, vip_renewdeadline: leader-elect-renew-deadline,
+    vip_retryperiod: leader-elect-retry-period, leader-election-release-on-cancel: LeaderElectionReleaseOnCancel}
+  without_unit: ["vip_*"]
+  left_out:
+    feature-gates: {if: "feature-gates=*ControllerManagerReleaseLeaderElectionLockOnExit=true*", does: the holder gives its lease back when it ends}
+    CoordinatedLeaderElection: {if: "feature-gates=*CoordinatedLeaderElection=true*", does: the API server chooses the holder}
+    enable-leader-migration: {default: false, does: some controllers need a second lease}
+
+covers: the lease, its renewal and its release, and one API server or a replicated store behind it. In the trials of `survive`,
+  a killed replica starts again after 10 s
+leaves_out: the load of the API servers

@@ -1,0 +1,186 @@
+# README.md explains this format.
+system: patroni
+other_names: [postgres, postgresql]
+about: makes PostgreSQL servers a cluster; its leader holds a key in etcd or another store
+versions: ["3.0.2", "3.0.3", "3.2", "4.1"]
+algorithm: patroni
+terms: {follower: replica}
+
+settings:
+  ttl:
+    about: the store deletes the leader key when it has not been renewed for this long
+    unit: s
+    default: 30
+    from: ttl
+  loop_wait:
+    about: time between two loops; the leader renews its key in each
+    unit: s
+    default: 10
+    from: loop_wait
+  retry_timeout:
+    about: a leader that cannot renew its key steps down within this time; it begins no attempt in the last second
+    unit: s
+    default: 10
+    from: retry_timeout
+  failsafe_mode:
+    about: a leader without its store goes on while all other members answer
+    default: false
+  synchronous_mode:
+    about: a write waits for one replica that the leader chooses, and only this replica may lead next. If the workload names a guard,
+      also write `acknowledged_by` as `majority`; else clients do not wait
+    default: false
+  synchronous_mode_strict:
+    about: in synchronous_mode, a leader without a replica acknowledges no writes
+    default: false
+  maximum_lag_on_failover:
+    about: a replica that lacks more bytes than this does not become leader. Conclave counts 1024 bytes for each write
+    default: 1048576
+    from: maximum_lag_on_failover * 1024
+  nofailover:
+    about: "the tag of a member that never becomes leader. Set it for one member: `cluster.overrides: {n3: {patroni.nofailover: true}}`"
+    default: false
+
+# From 3.2 on, Patroni itself shortens loop_wait and then retry_timeout until loop_wait + 2 * retry_timeout <= ttl.
+options:
+  ttl: {"3.0.2": "{ttl}", "3.2": "{max(20s, ttl)}"}
+  loop_wait: {"3.0.2": "{loop_wait}", "3.2": "{max(1s, min(loop_wait, max(20s, ttl) - 2 * max(3s, retry_timeout)))}"}
+  retry_timeout: {"3.0.2": "{retry_timeout}", "3.2": "{min(max(3s, retry_timeout), (max(20s, ttl) - 1s) / 2s * 1s)}"}
+  failsafe_mode: "{failsafe_mode}"
+  synchronous_mode: "{synchronous_mode}"
+  synchronous_mode_strict: "{synchronous_mode_strict}"
+  maximum_lag_on_failover: "{maximum_lag_on_failover / 1024}"
+  nofailover: "{nofailover}"
+  compare_leader_key: {"3.0.2": false, "3.0.3": true}
+# A request to etcd gets a new connection after a third of retry_timeout, and one to a member ends after 2 s.
+network: {transport: tcp, keep_alive: "{max(2s, retry_timeout / 3)}"}
+
+leader_change_cost:
+  time: 30s
+  because: all connections break, the cache of the new primary is cold, and the old primary must rewind
+
+remedies:
+  - set: {failsafe_mode: true}
+    for: [outage, leader_changes, stays_down]
+    cost: the leader must reach the REST API of every member while the store is away
+    source: Patroni's manual, "DCS Failsafe Mode"
+  - set: {synchronous_mode: true}
+    for: [lost_writes, two_writers]
+    cost: each write waits for a replica
+    how: on any member
+    paste: patronictl edit-config -s synchronous_mode=true
+    source: Patroni's manual, "Replication modes"
+  - set: {cluster.overrides: {}}
+    say: the same tags and settings on all members
+    for: [stays_down]
+    cost: a member that had the tag nofailover can become leader
+  - {set: {cluster.nodes: 2}, if: members < 2, for: [stays_down]}
+
+tunable: [ttl + retry_timeout, loop_wait, retry_timeout, failsafe_mode = true]
+change:
+  where: on any member
+  begin: patronictl edit-config
+  each: "-s {name}={value}"
+  one_line: true
+  meanwhile:
+    ttl: all members follow within one loop. If the store is ZooKeeper, they open new sessions
+    failsafe_mode: nothing happens. Afterwards, a leader without its store stays only while it reaches the REST API of every member
+
+advice:
+  - {say: ttl should be at least loop_wait + 2 * retry_timeout, if: ttl < loop_wait + 2 * retry_timeout}
+  - {say: ttl should be at least 20, if: ttl < 20s}
+  - {say: retry_timeout should be at least 3, if: retry_timeout < 3s}
+source: ha.py, config.py, dcs/etcd.py, dcs/etcd3.py, postgresql/sync.py and docs/dynamic_configuration.rst of Patroni
+
+metrics:
+  job: patroni
+  needs: one
+  needs_two_if: synchronous_mode_strict and servers > 0
+  leaders: patroni_primary{$job} == 1 or patroni_standby_leader{$job} == 1
+  members: patroni_postgres_running{$job} == 1
+  changes: sum(resets(patroni_primary{$job}[$window]) + resets(patroni_standby_leader{$job}[$window]))
+  setup: Patroni serves /metrics on the port of its REST API. Its store needs rules of its own.
+
+recovery:
+  - after: no_store
+    recognise: "Patroni logs `Error communicating with DCS` and `DCS is not accessible`, and the primary becomes read-only
+      unless `failsafe_mode` keeps it."
+    do: "Bring the store's majority back, or repair the network; Patroni recovers by itself, so do not run `pg_ctl promote`.
+      Only if the store is lost for good, stop its remaining servers and create an empty one at the same addresses while all
+      members run; Patroni fills it again."
+    source: Patroni's manual, "FAQ" and "DCS Failsafe Mode"
+  - after: no_candidate
+    recognise: "`patronictl list` shows no leader, and replicas log `i am not the healthiest node`; or, with
+      `synchronous_mode_strict`, it shows no synchronous standby, and commits hang."
+    do: "Bring the old primary back, or a replica if commits hang. Only if there is no leader and the old primary is surely off,
+      run `patronictl failover --candidate NAME` for the replica with the most WAL and without the tag `nofailover`; this loses
+      the commits that it lacks."
+    source: Patroni's manual, "Replication modes" and "Patroni REST API", Failover
+  - after: two_leaders
+    recognise: "`SELECT pg_is_in_recovery()` returns `f` on two members, but `patronictl list` names only one of them as the
+      leader."
+    do: "Stop Patroni and PostgreSQL on the other one, or switch its machine off. Copy its data directory before Patroni starts
+      there again, because `pg_rewind` erases the commits that only it has."
+    source: Patroni's manual, "Watchdog support" and "Replication modes"
+  - after: lost_writes
+    recognise: "`patronictl history` shows the LSN at which the old timeline ended; `pg_waldump` finds `COMMIT` records beyond
+      it in the old primary's WAL of that timeline."
+    do: "Copy the old primary's data directory with its WAL before Patroni starts there again, because `pg_rewind` or
+      `patronictl reinit` erases these commits. Start the copy without Patroni and apart from the cluster, and move the missing
+      rows by hand."
+    source: Patroni's manual, "Replication modes" and "patronictl"
+
+import:
+  programs: [patroni, patroni.py]
+  images: ["*patroni*", "spilo*"]
+  known_by: ["*bootstrap.dcs.*", "scope & restapi.*", "scope & postgresql.*", "*loop_wait", tags.nofailover, PATRONI_SCOPE, PATRONI_NAME,
+    SPILO_CONFIGURATION, kind=postgresql, kind=PostgresCluster, kind=PerconaPGCluster, instances.%.replicas & postgresVersion]
+  hints: [scope, "restapi.*", "postgresql.*", ttl, retry_timeout, maximum_lag_on_failover]
+  tools: ["@program=haproxy", "@program=patronictl", "@program=pgbouncer"]
+  sections: ["", "*bootstrap.dcs", "*patroni", "*patroni.dynamicConfiguration", "*tags"]
+  names: {spec.patroni.leaderLeaseDurationSeconds: ttl, spec.patroni.syncPeriodSeconds: loop_wait,
+    patroni.leaderLeaseDurationSeconds: ttl, patroni.syncPeriodSeconds: loop_wait}
+  not_beside: {ttl: scope, loop_wait: scope, retry_timeout: scope, "*dynamicConfiguration.ttl": kind, "*dynamicConfiguration.loop_wait": kind,
+    patroni.dynamicConfiguration.ttl: postgresVersion, patroni.dynamicConfiguration.loop_wait: postgresVersion}
+  shared: ["*ttl", "*loop_wait", "*retry_timeout", "*failsafe_mode", "*synchronous_mode", "*synchronous_mode_strict",
+    "*maximum_lag_on_failover", "postgresql.parameters.*"]
+  own: [nofailover]
+  mentions: [failover_priority]
+  named_by: [PATRONI_CITUS_GROUP, citus.group, PATRONI_SCOPE, scope, SCOPE, metadata.name]
+  count: [spec.numberOfInstances, spec.instances.%.replicas, instances.%.replicas, replicaCount]
+  own_name: [PATRONI_NAME, name]
+  show: "`patronictl list` lists them"
+  notes:
+    replicaCount: the chart can have defaults of its own; import the output of `helm template`
+    "*bootstrap.dcs.* & !ttl": these values counted when the cluster was new; `patronictl show-config` prints those of today
+  store: [etcd, consul, zookeeper]
+  defaults:
+    "@image=*zalando/*": usual
+    "@image=*acid/spilo*": usual
+  elsewhere_if: [replicaCount, "scope & !*loop_wait & !*ttl", PATRONI_SCOPE]
+  minor: [nofailover, synchronous_mode_strict, maximum_lag_on_failover]
+  outage: 2 * ttl
+  store_at: ["etcd*.hosts", "etcd*.hosts.#", zookeeper.hosts, "zookeeper.hosts.#", "PATRONI_ETCD*_HOSTS", "ETCD*_HOSTS", PATRONI_ZOOKEEPER_HOSTS]
+  implies:
+    - {if: "*synchronous_mode=quorum", set: {synchronous_mode: true}, because: the model has one synchronous replica}
+  left_out:
+    pause: {if: [pause=true, "*dcs.pause=true"], does: "in maintenance mode, Patroni performs no failover at all"}
+    zookeeper: {if: ["zookeeper.*", "exhibitor.*", "*ZOOKEEPER_HOSTS"],
+      does: "the store is ZooKeeper and not etcd; it limits ttl to 20 of its ticks, usually 40 s"}
+    consul: {if: ["consul.*", "PATRONI_CONSUL_*"], does: "the store is Consul and not etcd; its sessions can end after half of ttl"}
+    raft: {if: ["raft.self_addr", PATRONI_RAFT_SELF_ADDR], does: "the members are their own store, so a majority of them must run"}
+    synchronous_mode: {if: "*synchronous_mode=quorum", does: any replica can acknowledge a write}
+    synchronous_node_count: {default: 1, does: a write waits for several replicas}
+    maximum_lag_on_syncnode: {default: -1, does: another replica replaces a synchronous one that lags}
+    primary_race_backoff: {default: 0, does: replicas wait longer while they still get WAL}
+    primary_start_timeout: {default: 300, does: "after a crash of PostgreSQL alone, the failover waits for this time"}
+    master_start_timeout: {default: 300, does: "after a crash of PostgreSQL alone, the failover waits for this time"}
+    primary_stop_timeout: {default: 0, does: Patroni kills a primary that stops slowly}
+    check_timeline: {default: false, does: a replica on an older timeline does not lead}
+    failover_priority: replicas with a higher priority lead first, and those with 0 never
+    nosync: {default: false, does: this member never is the synchronous replica}
+    watchdog: {if: [watchdog.mode=required, watchdog.mode=automatic], does: a watchdog resets a leader whose Patroni hangs}
+    standby_cluster: {if: "*standby_cluster.*", does: the leader follows another cluster and accepts no writes}
+
+covers: the leader key and its lease, the race for it, replicas that lag behind, switchovers, failsafe_mode, nofailover,
+  synchronous_mode with one standby, a store of any number of etcd servers, and the stolen key of 3.0.2
+leaves_out: a Patroni that dies without its PostgreSQL, crash recovery, several synchronous standbys, quorum commit, and watchdogs

@@ -1,0 +1,163 @@
+# README.md explains this format.
+system: redis_sentinel
+other_names: [redis, sentinel, valkey]
+about: sentinels that watch a Redis master, and promote a replica if they see it down
+algorithm: redis_sentinel
+terms: {leader: master, follower: replica, term: epoch}
+
+settings:
+  quorum:
+    about: number of sentinels that must see the master down; the last word of `sentinel monitor`
+    default: 2
+  down-after-milliseconds:
+    about: a sentinel sees a server down when a ping has had no answer for this long. Bitnami's image has 60000
+    other_names: [REDIS_SENTINEL_DOWN_AFTER_MILLISECONDS]
+    unit: ms
+    default: 30000
+  failover-timeout:
+    about: after a failover that failed, the sentinels wait for twice this time
+    other_names: [REDIS_SENTINEL_FAILOVER_TIMEOUT]
+    unit: ms
+    default: 180000
+  parallel-syncs:
+    about: number of replicas that copy the new master at the same time
+    default: 1
+  min-replicas-to-write:
+    about: a master refuses writes if fewer replicas than this are connected (in redis.conf)
+    default: 0
+  min-replicas-max-lag:
+    about: a replica that the master has not heard for longer does not count as connected (in redis.conf)
+    unit: s
+    default: 10
+
+refuses:
+  - {if: quorum < 1, because: quorum must be at least 1}
+  - {if: down-after-milliseconds < 1ms, because: down-after-milliseconds must be at least 1}
+  - {if: failover-timeout < 1ms, because: failover-timeout must be at least 1}
+
+options:
+  quorum: "{quorum}"
+  down_after: "{down-after-milliseconds}"
+  failover_timeout: "{failover-timeout}"
+  parallel_syncs: "{parallel-syncs}"
+  min_replicas_to_write: "{min-replicas-to-write}"
+  min_replicas_max_lag: "{min-replicas-max-lag}"
+network: {transport: tcp}
+
+acknowledged_by: leader
+leader_change_cost:
+  time: 5s
+  because: clients ask a sentinel and reconnect, and replicas synchronise with the new master
+
+remedies:
+  - set: {quorum: "{services / 2 + 1}"}
+    if: quorum > services / 2 + 1
+    for: [stays_down, outage]
+    cost: fewer sentinels suffice to call the master down
+    how: on every sentinel, with the name of your master instead of mymaster
+    paste: redis-cli -p 26379 SENTINEL SET mymaster quorum {services / 2 + 1}
+    source: Redis's manual, "High availability with Redis Sentinel"
+  - set: {min-replicas-to-write: 1}
+    if: min-replicas-to-write < 1
+    for: [two_writers, lost_writes]
+    cost: a master without a replica refuses writes
+    how: on every Redis server
+    paste: "redis-cli CONFIG SET min-replicas-to-write 1\nredis-cli CONFIG REWRITE"
+    source: Redis's manual, "High availability with Redis Sentinel"
+  - {set: {cluster.nodes: 2}, if: members < 2, for: [stays_down]}
+longest_timeout: {value: 60000, source: Bitnami's image ships it}
+tunable: [down-after-milliseconds]
+change:
+  where: on every sentinel, with the name of your master instead of mymaster; the sentinel writes its file itself
+  each: redis-cli -p 26379 SENTINEL SET mymaster {name} {value}
+  meanwhile: a failover needs `quorum` sentinels that see the master down, so the slowest of them decides
+
+advice:
+  - {say: "at least three sentinels should run, on separate machines", if: sentinels < 3}
+  - {say: "quorum should be at most the number of sentinels, or no failover begins", if: quorum > sentinels}
+  - min-replicas-to-write should be 1 if a master that is cut off must not accept writes for long
+source: sentinel.c, config.c and sentinel.conf of Redis 2.8 to 7.4; redis.io, "High availability with Redis Sentinel"
+
+recovery:
+  - after: lost_quorum
+    recognise: "`redis-cli -p 26379 SENTINEL CKQUORUM mymaster` answers `NOQUORUM`, and the sentinels log `+sdown master` but no
+      `+switch-master`."
+    do: "Bring sentinels back, or repair the network, until both `quorum` and a majority are connected. Only if the master is
+      surely off and no other sentinels can have promoted a replica, run `SENTINEL FAILOVER mymaster` on one sentinel; it asks
+      nobody, so during a partition it makes a second master."
+    source: Redis's manual, "High availability with Redis Sentinel"
+  - after: no_candidate
+    recognise: "A sentinel logs `-failover-abort-no-good-slave`, or the master refuses writes with `NOREPLICAS`."
+    do: "Bring a replica back, or the master with its data; a master that returns empty also empties its replicas. Only if the
+      master is surely off for good, run `REPLICAOF NO ONE` on the best replica and point the other replicas and all sentinels
+      at it (`SENTINEL REMOVE`, `MONITOR` and `SET`); this loses the writes that it lacks."
+    source: Redis's manual, "High availability with Redis Sentinel" and "Redis replication"
+  - after: two_leaders
+    recognise: "`redis-cli -h HOST ROLE` answers `master` on two servers; `SENTINEL MASTER mymaster` on the sentinel with the
+      highest `config-epoch` names the one that will stay."
+    do: "Keep clients away from the other server, and save its data with `redis-cli -h HOST --rdb FILE` before you repair the
+      network. The sentinels then make it a replica, which discards all writes that only it has."
+    source: Redis's manual, "High availability with Redis Sentinel", Consistency under partitions
+  - after: lost_writes
+    recognise: "Any `+switch-master` in a sentinel's log can mean lost writes; the new master may also log
+      `Requested offset for second ID` when a server that was ahead of it returns."
+    do: "Copy the old master's RDB and AOF files before it rejoins, load them into a separate Redis, and move the missing keys
+      by hand. Once it has synchronised with the new master, only the clients can repeat these writes."
+    source: Redis's manual, "High availability with Redis Sentinel"; replication.c of Redis
+
+import:
+  programs: [redis-server, redis-sentinel, valkey-server, valkey-sentinel]
+  images: [redis, redis-sentinel, valkey, valkey-sentinel]
+  known_by: [sentinel.monitor, REDIS_SENTINEL_QUORUM, REDIS_SENTINEL_DOWN_AFTER_MILLISECONDS, SENTINEL_DOWN_AFTER, SENTINEL_QUORUM,
+    sentinel.downAfterMilliseconds, replicaof, slaveof, min-replicas-to-write, kind=RedisFailover]
+  hints: [appendonly, port, dir]
+  tools: ["@program=redis-cli"]
+  variables: [REDIS_SENTINEL_, VALKEY_SENTINEL_, SENTINEL_]
+  names: {min-slaves-to-write: min-replicas-to-write, min-slaves-max-lag: min-replicas-max-lag, SENTINEL_DOWN_AFTER: down-after-milliseconds,
+    SENTINEL_FAILOVER: failover-timeout, sentinel.downAfterMilliseconds: down-after-milliseconds, sentinel.failoverTimeout: failover-timeout,
+    sentinel.parallelSyncs: parallel-syncs}
+  mentions: [down-after, replica-priority, slave-priority, sentinel monitor]
+  named_by: [REDIS_MASTER_SET]
+  votes_if: ["sentinel.*", sentinel, "@program=*sentinel*", "@image=*-sentinel", "@argument=*sentinel*", SENTINEL_DOWN_AFTER, quorum,
+    down-after-milliseconds, kind=RedisFailover]
+  who_votes: the sentinels vote, and their settings are in sentinel.conf
+  off: {sentinel.enabled: false}
+  members: {sentinel.known-replica: address port, sentinel.known-slave: address port}
+  lists: others
+  count: [spec.redis.replicas, replica.replicaCount]
+  counts: {sentinels: sentinel.known-sentinel}
+  voter_count: [spec.sentinel.replicas, replica.replicaCount]
+  at_least: quorum
+  nodes_are: Redis servers
+  show: "`redis-cli -p 26379 INFO sentinel` counts the replicas"
+  numbers: leading
+  unknown: refused
+  defaults:
+    "@image=*bitnami*-sentinel": {down-after-milliseconds: 60000}
+    "@image=redis": usual
+    "@image=*library/redis": usual
+    "@image=*valkey/valkey": usual
+    "@image=*bitnami*/*": usual
+  notes: {kind=RedisFailover: the operator has defaults of its own; import the sentinel.conf of a running pod}
+  elsewhere_if: [kind=RedisFailover]
+  minor: [parallel-syncs, min-replicas-max-lag]
+  outage: 2 * down-after-milliseconds
+  together_if: [sentinel.enabled=true]
+  implies:
+    - {if: [min-replicas-max-lag=0, min-slaves-max-lag=0], set: {min-replicas-to-write: 0}, because: a lag of 0 switches the check off}
+  below_nodes: {min-replicas-to-write: "there are fewer replicas than this, so the real master can never accept a write"}
+  left_out:
+    replica-priority: {default: 100, does: "sentinels prefer the lowest number, and never promote a replica with 0"}
+    slave-priority: {default: 100, does: "sentinels prefer the lowest number, and never promote a replica with 0"}
+    master-reboot-down-after-period: {default: 0, does: a master that restarts and loads its data counts as down}
+    resolve-hostnames: {default: "no", does: a name that does not resolve can prevent a failover}
+    shutdown-timeout: {default: 10, does: a master that stops waits so long for its replicas}
+    save: {if: "save= & !appendonly=yes", does: "a master that restarts before a failover is empty, and empties its replicas"}
+    appendonly: {if: "appendonly=no & !save=", does: a server that restarts after a crash has only its last snapshot}
+    replica-read-only: {default: "yes", does: "a former master still accepts writes, and they reach no other server"}
+    slave-read-only: {default: "yes", does: "a former master still accepts writes, and they reach no other server"}
+    repl-disable-tcp-nodelay: {default: "no", does: "replicas lag by up to 40 ms more, so a failover loses more writes"}
+
+covers: the sentinels' votes, the choice and promotion of a replica, the time until a sentinel names it to clients,
+  and writes that are lost because replicas lag behind
+leaves_out: data that a restart loses, and replica-priority, where the lowest number wins. In cluster.priorities, the highest number wins
