@@ -75,14 +75,14 @@ function(conclave_name_sources sources)
 endfunction()
 
 # gcc can optimise the engine with the profile of a training run. This saves a quarter of the time.
-# `./bootstrap build` builds with CONCLAVE_TRAINING, runs, and then builds again with the profile.
+# `./bootstrap build` builds the engine with CONCLAVE_TRAINING in the subfolder `training`, runs the target
+# conclave_training, and then builds the engine with the profile.
 set(CONCLAVE_PROFILE "" CACHE PATH "Folder with the profile of a training run (gcc)")
 option(CONCLAVE_TRAINING "Build an engine that writes this profile" OFF)
 add_library(conclave_profile INTERFACE)
 if(CONCLAVE_TRAINING)
   target_compile_options(conclave_profile INTERFACE -fprofile-prefix-path=${CMAKE_BINARY_DIR}
     -fprofile-generate=${CONCLAVE_PROFILE} -fprofile-update=atomic)
-  add_link_options(-fprofile-generate)
 elseif(CONCLAVE_PROFILE) # a profile that is older than the sources is no error
   target_compile_options(conclave_profile INTERFACE -fprofile-prefix-path=${CMAKE_BINARY_DIR}
     -fprofile-use=${CONCLAVE_PROFILE} -fprofile-partial-training
@@ -117,6 +117,7 @@ set(libraries sim algorithms)
 if(FYAML_FOUND)
   conclave_library(conclave_language scenarios/language)
   target_link_libraries(conclave_language PUBLIC conclave_sim PRIVATE PkgConfig::FYAML m)
+  set_target_properties(conclave_language PROPERTIES OPTIMIZE_DEPENDENCIES ON) # does not wait for the engine's profile
   # The language contains the files of all systems. A new file needs no other change.
   file(GLOB systems CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/scenarios/systems/*.yaml)
   set(systems_source ${CMAKE_CURRENT_BINARY_DIR}/generated/systems.c)
@@ -172,7 +173,10 @@ if(NOT ETCD_FOUND)
     COMPILE_DEFINITIONS CONCLAVE_ETCD_ABSENT="${etcd_absent}")
 endif()
 add_library(conclave_analysis STATIC ${analysis_sources})
-conclave_name_sources("${analysis_sources}")
+# Runs spend their time in the engine. More optimisation of this code would only make the build longer.
+set_target_properties(conclave_analysis PROPERTIES INTERPROCEDURAL_OPTIMIZATION_RELEASE OFF)
+set(CONCLAVE_ANALYSIS_FLAGS $<$<CONFIG:Release>:-O2> CACHE STRING "More flags for the sources in analysis/")
+target_compile_options(conclave_analysis PRIVATE ${CONCLAVE_ANALYSIS_FLAGS})
 target_compile_definitions(conclave_analysis PRIVATE CONCLAVE_VERSION="${PROJECT_VERSION}")
 target_link_libraries(conclave_analysis PRIVATE conclave_options PkgConfig::SQLITE PkgConfig::FYAML
   PkgConfig::PCRE2 PkgConfig::ZLIB Threads::Threads m)
@@ -231,10 +235,15 @@ target_compile_definitions(conclave PRIVATE CONCLAVE_VERSION="${PROJECT_VERSION}
 target_link_libraries(conclave PRIVATE conclave_options conclave_analysis conclave_language
   conclave_algorithms conclave_sim conclave_algorithms)
 set_target_properties(conclave PROPERTIES ENABLE_EXPORTS ON) # for plug-ins (--plugin)
-if(CONCLAVE_TRAINING) # only the engine needs the profile
-  foreach(part analysis language)
-    target_compile_options(conclave_${part} PRIVATE -O0)
-  endforeach()
+if(CONCLAVE_PROFILE) # the same program, but with the engine that writes the profile
+  add_executable(conclave_training EXCLUDE_FROM_ALL analysis/cli/main.c)
+  target_compile_definitions(conclave_training PRIVATE CONCLAVE_VERSION="${PROJECT_VERSION}")
+  target_include_directories(conclave_training PRIVATE ${generated_headers})
+  set(training ${CMAKE_CURRENT_BINARY_DIR}/training/libconclave)
+  target_link_libraries(conclave_training PRIVATE conclave_options conclave_analysis $<TARGET_FILE:conclave_language>
+    ${training}_algorithms.a ${training}_sim.a ${training}_algorithms.a PkgConfig::FYAML m)
+  target_link_options(conclave_training PRIVATE -fprofile-generate -fno-lto)
+  set_target_properties(conclave_training PROPERTIES INTERPROCEDURAL_OPTIMIZATION_RELEASE OFF)
 endif()
 
 if(CONCLAVE_INSTALL)

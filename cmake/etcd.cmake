@@ -45,7 +45,7 @@ function(conclave_find_go)
 endfunction()
 
 set(ETCD_FOUND OFF)
-if(NOT CONCLAVE_ETCD OR CONCLAVE_TRAINING)
+if(NOT CONCLAVE_ETCD)
   set(etcd_absent "switched off by -DCONCLAVE_ETCD=OFF")
   return()
 elseif(CMAKE_C_FLAGS MATCHES "-fsanitize")

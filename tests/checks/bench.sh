@@ -24,7 +24,7 @@ bench_against() { # commit
     # shellcheck disable=SC2064
     trap "rm -rf '$folder'" EXIT
     git archive "$1" | tar -x -C "$folder"
-    (cd "$folder" && build_target=conclave build_for_speed build -DCONCLAVE_TESTS=OFF -DCONCLAVE_ETCD=OFF)
+    "$folder/bootstrap" build
     printf '\n== against %s\n' "$1"
     bash tests/bench/against.sh build-bench/conclave "$folder/build/conclave"
 }
