@@ -1,18 +1,23 @@
 #!/usr/bin/env bash
-# release [--full] [--list | PART…]: run all kinds of checks before a release, or some of them
+# release [--full] [--restart] [--list | PART…]: run all kinds of checks before a release, or some of them
 # The slowest checks take a sample, and say which. With --full they check everything, which takes many hours.
+# The release skips the parts that have passed on this commit, unless a file is changed or new. --restart runs them again.
 source tests/checks/library
 source tests/checks/parts
 
-sample=' --sample' all='' words=()
+sample=' --sample' all='' kind=sample restart=false words=()
 for word in "$@"; do
-    if [ "$word" = --full ]; then sample='' all=' --all'; else words+=("$word"); fi
+    case $word in
+        --full) sample='' all=' --all' kind=full ;;
+        --restart) restart=true ;;
+        *) words+=("$word") ;;
+    esac
 done
 [ -n "$sample" ] || export CONCLAVE_THOROUGH=1
-# The parts with `nice` often use only one processor, have no limit of time, and have their own build folders.
+# Split a part that takes more than 20 minutes on two cores.
 parts=(
     "ci: .ci/run"
-    "thorough: ./bootstrap thorough"
+    "thorough: ./bootstrap thorough -LE advice" # CI has run those
     "growth: ./bootstrap growth --all"
     "gallery: ./bootstrap gallery"
     "papers: ./bootstrap papers --check"
@@ -27,13 +32,12 @@ parts=(
     "fuzz: ./bootstrap fuzz${sample:- 1800}"
     "determinism: ./bootstrap determinism$sample"
     "valgrind: ./bootstrap valgrind$sample"
-    "mutants: nice -n 19 ./bootstrap mutants$sample"
-    "coverage: nice -n 19 ./bootstrap coverage"
-    "threads: nice -n 19 ./bootstrap threads"
+    "mutants: ./bootstrap mutants$sample"
+    "coverage: ./bootstrap coverage"
+    "threads: ./bootstrap threads"
 )
 choose_parts "${words[@]}"
 
-# The parts with `nice` run beside the others, so they must find their packages installed, and the sources at rest.
-need "${test_packages[@]}" "${coverage_packages[@]}"
-need_page_tools
+remember_parts build-release/$kind
+if $restart; then forget_parts; fi
 run_parts
