@@ -48,25 +48,31 @@ def digest(file: str) -> str:
     return hashlib.sha256(Path(file).read_bytes()).hexdigest() if os.path.exists(file) else "missing"
 
 
-def cache_entry(check: Check) -> Path | None:
-    folder = os.environ.get("CONCLAVE_CACHE")
-    if not folder or (rule := run(check.list_inputs)).returncode != 0:
+def inputs(check: Check) -> list[str]:
+    """Returns the files that the check reads, or none if they are unknown or there is no cache."""
+    if not os.environ.get("CONCLAVE_CACHE") or (rule := run(check.list_inputs)).returncode != 0:
+        return []
+    return shlex.split(rule.stdout.replace("\\\n", " "))[1:] + check.settings
+
+
+def cache_entry(check: Check, files: list[str]) -> Path | None:
+    if not files:
         return None
-    files = shlex.split(rule.stdout.replace("\\\n", " "))[1:] + check.settings
     key = json.dumps([version(check.command[0]), check.command, [(f, digest(f)) for f in files]])
-    return Path(folder, "lint", hashlib.sha256(key.encode()).hexdigest())
+    return Path(os.environ["CONCLAVE_CACHE"], "lint", hashlib.sha256(key.encode()).hexdigest())
 
 
 def perform(check: Check) -> str:
     """Returns "cached", "clean" or "failed"."""
-    entry = cache_entry(check)
+    files = inputs(check)
+    entry = cache_entry(check, files)
     if entry and entry.exists():
         return "cached"
     result = run(check.command)
     if result.returncode != 0:
         print(result.stdout + result.stderr or f"failed: {shlex.join(check.command)}", flush=True)
         return "failed"
-    if entry and entry == cache_entry(check):  # else somebody has edited a file meanwhile
+    if entry and entry == cache_entry(check, files):  # else somebody has edited a file meanwhile
         entry.parent.mkdir(parents=True, exist_ok=True)
         entry.touch()
     return "clean"
