@@ -8,7 +8,7 @@ set(engine conclave_algorithms conclave_sim conclave_algorithms)
 
 # Builds the program test_NAME from the sources that follow.
 function(conclave_test_program name)
-  add_executable(test_${name} ${ARGN})
+  add_executable(test_${name} ${ARGN} checks/without_libgit2.c)
   target_link_libraries(test_${name} PRIVATE conclave_options)
   if(NOT name STREQUAL sim) # alone, because the program has its own handler for failed assertions
     target_link_libraries(test_${name} PRIVATE conclave_analysis conclave_language)
@@ -121,7 +121,7 @@ foreach(script machine/signals.sh machine/interrupt.sh machine/locks.sh package/
   endif()
   conclave_test_script(${name} ${script} ${program})
   if(script MATCHES "^tooling/")
-    set_tests_properties(${name} PROPERTIES LABELS once)
+    set_tests_properties(${name} PROPERTIES LABELS "once;ci")
   endif()
 endforeach()
 
@@ -136,20 +136,29 @@ endif()
 
 # ---- Where and when tests run ----
 
-# once: these tests read sources, or run much that the compiler cannot change. So one build is enough.
-set_tests_properties(tidy mutants_apply without_page subfolder papers real_clusters playground
-  PROPERTIES LABELS once)
-# slow: with sanitizers, only `./bootstrap release` runs these. They simulate many runs, or mostly run other tools.
-set_tests_properties(scenarios foreign_scenarios foreign_sweep foreign_example measured advice alarms tune tune_advice
-  transcripts tuning agreement verdict words regressions sweep mistakes examples
-  install package released report review review_alerts schema PROPERTIES LABELS slow)
+# Gives the label to the tests that follow. Some builds lack some of them.
+function(conclave_label label)
+  foreach(name ${ARGN})
+    if(TEST ${name})
+      set_property(TEST ${name} APPEND PROPERTY LABELS ${label})
+    endif()
+  endforeach()
+endfunction()
+
+# ci: the tests of packages and of our own tools. CI runs them, and so does `./bootstrap test --all`.
+conclave_label(ci package install subfolder without_page plugin foreign_example released mutants_apply real_clusters)
+# advice: CI runs all their cases, and only once.
+set(advice review survive tune tune_advice transcripts)
+conclave_label(advice ${advice})
 # sampled: these take a sample of their cases, unless CONCLAVE_THOROUGH is set. `./bootstrap thorough` sets it.
-foreach(name analysis scenarios foreign_scenarios foreign_sweep released package install agreement tune_advice measured
-    program words locks transcripts review)
-  if(TEST ${name})
-    set_property(TEST ${name} APPEND PROPERTY LABELS sampled)
-  endif()
-endforeach()
+conclave_label(sampled ${advice} analysis scenarios foreign_scenarios foreign_sweep released package install agreement
+  measured program words locks)
+# once: these tests read sources, or run much that the compiler cannot change. So one build is enough.
+conclave_label(once tidy mutants_apply without_page subfolder papers real_clusters playground)
+# slow: with sanitizers, only `./bootstrap release` runs these. They simulate many runs, or mostly run other tools.
+conclave_label(slow ${advice} scenarios foreign_scenarios foreign_sweep foreign_example measured advice alarms tuning
+  agreement verdict words regressions sweep mistakes examples install package released report review_alerts schema
+  logs_scenario plugin)
 
 # The longest tests start first, so that all processors have work until the end.
 set(cost 1000)

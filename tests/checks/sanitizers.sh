@@ -14,8 +14,9 @@ compiler=${1:-clang}
 folder=build-sanitizers-${compiler##*/}
 werror=OFF # with sanitizers, gcc warns about correct code
 [ "$compiler" != clang ] || werror=ON
+# Optimising analysis/ takes longer than the tests spend in it. A program at a fixed address starts sooner.
 configure_and_build "$folder" -DCMAKE_C_COMPILER="$compiler" -DCMAKE_BUILD_TYPE=Debug -DCMAKE_C_FLAGS_DEBUG=-g1 \
-    -DCONCLAVE_WERROR=$werror \
+    -DCONCLAVE_WERROR=$werror -DCONCLAVE_ANALYSIS_FLAGS=-O0 -DCMAKE_EXE_LINKER_FLAGS=-no-pie \
     -DCMAKE_C_FLAGS="-O1 -fsanitize=address,undefined -fno-sanitize-recover=undefined -fno-omit-frame-pointer"
 # A finding ends a program with status 1, which tests also accept for a failed expectation. So findings go into files.
 findings=$PWD/$folder/findings failed=0
@@ -24,6 +25,7 @@ mkdir "$findings"
 export ASAN_OPTIONS=log_path=$findings/found UBSAN_OPTIONS=log_path=$findings/found:print_stacktrace=1
 # These Criterion tests are slow, too: they repeat the same code thousands of times.
 repeating='store_faults/*|distribution/*_fit_*|*/*_on_average'
+repeating+='|shrink/a_rate_keeps_*|crash/in_every_system_*|blame/of_two_faults_*|blame/every_system_*'
 case $tests in
     all) run_tests "$folder" -LE once || failed=1 ;;
     rest)

@@ -1,8 +1,7 @@
 #!/usr/bin/env bash
 # Every command of ./bootstrap that its help, CI, the release or a page names exists.
-set -euo pipefail
-cd "$(dirname "$0")/../.."
-fail() { printf '%s\n' "$*"; exit 1; }
+source "$(dirname "$0")/../library"
+cd "$root"
 
 listed=$(./bootstrap help | awk '/^  / { print $1 }')
 grep -qx release <<<"$listed" || fail "the help lacks \`release'"

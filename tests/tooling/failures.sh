@@ -1,16 +1,13 @@
 #!/usr/bin/env bash
 # failures.sh CONCLAVE: the checks fail when they should.
-set -euo pipefail
-conclave=$(realpath "$1")
-tests=$(realpath "$(dirname "$0")/..")
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
+source "$(dirname "$0")/../library"
+tests=$root/tests
 cd -P "$work"
 
 expect() { # status, words, command…
     local said status=0
     said=$("${@:3}" 2>&1) || status=$?
-    [[ $status = "$1" && $said == *"$2"* ]] || { echo "${*:3}: wanted status $1 and \`$2', got $status: $said"; exit 1; }
+    [[ $status = "$1" && $said == *"$2"* ]] || fail "${*:3}: wanted status $1 and \`$2', got $status: $said"
 }
 
 # All parts run, even after a failure, and a part can run alone.
@@ -33,9 +30,7 @@ expect 1 $'goes on\nquiet:3: status 1 from test 1 = 2' env BASH_ENV="$tests/chec
 cp "$tests/bench/instructions.sh" .
 expect 1 "instructions.txt is missing" bash instructions.sh "$conclave"
 
-for tool in python3 clang clang-tidy cppcheck; do
-    command -v $tool >/dev/null || { echo "skipped: the rest, because there is no $tool"; exit 0; }
-done
+for tool in python3 clang clang-tidy cppcheck; do installed $tool || exit 0; done
 
 # A skipped script, part of a script, or Criterion test needs a reason.
 printf '#include <criterion/criterion.h>\nTest(suite, lazy) { cr_skip_test("no tool"); }\n' | cc -x c - -lcriterion -o lazy

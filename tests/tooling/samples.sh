@@ -1,11 +1,8 @@
 #!/usr/bin/env bash
 # The release takes samples, which reach every group and still find errors. With --full, it takes none.
-set -euo pipefail
-cd "$(dirname "$0")/../.."
+source "$(dirname "$0")/../library"
+cd "$root"
 source tests/checks/sample
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
-fail() { printf '%s\n' "$*"; exit 1; }
 
 # --full changes the commands of the parts, but not the parts.
 ./bootstrap release --list >"$work/sampled"
@@ -31,12 +28,12 @@ done | sort -u >"$work/reached"
 [ "$(wc -l <"$work/reached")" -gt 10 ] || fail "other versions take the same sample"
 
 # The sample of valgrind stops a long test. What valgrind has found until then still counts.
-command -v valgrind >/dev/null || { echo "skipped: the rest, because there is no valgrind"; exit 0; }
+installed valgrind || exit 0
 under_valgrind() { # the tests of a program
-    printf '%s\n' '#include <criterion/criterion.h>' "$@" | cc -w -x c - -lcriterion -o "$work/test_some"
-    bash tests/checks/under_valgrind "$work" 6 >"$work/said" 2>&1
+    printf '%s\n' '#include <criterion/criterion.h>' "$@" | cc -w -x c - tests/checks/without_libgit2.c -lcriterion -o "$work/test_some"
+    bash tests/checks/under_valgrind "$work" 3 >"$work/out" 2>&1
 }
-under_valgrind 'Test(quick, one) {}' 'Test(quick, two) {}' 'Test(slow, endless) { for (;;); }' || fail "$(cat "$work/said")"
-grep -q '2 of 3' "$work/said" && grep -q '^stopped .*slow/endless' "$work/said" || fail "$(cat "$work/said")"
+under_valgrind 'Test(quick, one) {}' 'Test(quick, two) {}' 'Test(slow, endless) { for (;;); }' || fail "a stopped test fails"
+matches '2 of 3' '^stopped .*slow/endless'
 ! under_valgrind 'Test(slow, wrong) { if (*(int *) malloc(4)) puts(""); for (;;); }' || fail "a stopped test hides its error"
-grep -q uninitialised "$work/said" && grep -q '^FAILED .*slow/wrong' "$work/said" || fail "$(cat "$work/said")"
+matches uninitialised '^FAILED .*slow/wrong'
