@@ -4,7 +4,7 @@
  * equally likely bins. */
 #include <criterion/criterion.h>
 #include <math.h>
-#include <stdlib.h>
+#include <string.h>
 
 #include "sim/base/fixed.h"
 #include "sim/distribution.h"
@@ -14,10 +14,23 @@
 #define CHI_SQUARE_MAX 148.23                 /* 99 degrees of freedom */
 #define DURATION_MAX ((INT64_C(1) << 62) - 1) /* the longest duration that the header promises */
 
-static int by_value(const void *a, const void *b)
+/* A radix sort, because qsort() would take half of the time of these tests. */
+static void sort_draws(sim_ns drawn[DRAWS])
 {
-    sim_ns x = *(const sim_ns *) a, y = *(const sim_ns *) b;
-    return (x > y) - (x < y);
+    enum { BITS = 16, DIGITS = 1 << BITS };
+    static sim_ns sorted[DRAWS];
+    static uint32_t ends[DIGITS];
+    for (int shift = 0; shift < 64; shift += BITS) {
+        memset(ends, 0, sizeof ends);
+        for (int i = 0; i < DRAWS; i++)
+            ends[drawn[i] >> shift & (DIGITS - 1)]++;
+        for (int digit = 1; digit < DIGITS; digit++)
+            ends[digit] += ends[digit - 1];
+        for (int i = DRAWS - 1; i >= 0; i--)
+            sorted[--ends[drawn[i] >> shift & (DIGITS - 1)]] = drawn[i];
+        memcpy(drawn, sorted, sizeof sorted);
+    }
+    cr_assert_geq(drawn[DRAWS - 1], 0); /* a negative draw comes last */
 }
 
 struct misfit {
@@ -32,11 +45,9 @@ static struct misfit misfit_of(const struct distribution *d,
     struct misfit m = {0};
     struct rng r = rng_stream(11, RNG_LINK, d->kind, (uint64_t) d->b);
     cr_assert_null(distribution_check(d));
-    for (int i = 0; i < DRAWS; i++) {
+    for (int i = 0; i < DRAWS; i++)
         drawn[i] = distribution_draw(d, &r);
-        cr_assert_geq(drawn[i], 0);
-    }
-    qsort(drawn, DRAWS, sizeof *drawn, by_value);
+    sort_draws(drawn);
     for (int i = 0; i < DRAWS; i++) {
         double at = cdf((double) drawn[i], a, b);
         m.distance = fmax(m.distance,
@@ -275,7 +286,7 @@ static void fits_in_whole_numbers(enum distribution_kind kind, double a, double 
     double distance = 0;
     for (int i = 0; i < DRAWS; i++)
         drawn[i] = distribution_draw(&d, &r);
-    qsort(drawn, DRAWS, sizeof *drawn, by_value);
+    sort_draws(drawn);
     for (int i = 0; i + 1 < DRAWS && drawn[i] < DURATION_MAX; i++) {
         if (drawn[i + 1] == drawn[i])
             continue;
