@@ -30,7 +30,7 @@ mapfile -t releases < <(printf '%s\n' */ | sort -V)
 leave_out=''
 if [ -z "${CONCLAVE_THOROUGH:-}" ]; then
     releases=("${releases[-1]}")
-    leave_out='^(tune|survive|shrink|threshold|hunt) .* --program |^tune .* (--ride-out|--prefer|--plugin) '
+    leave_out='^(review|tune|survive|shrink|threshold|hunt) .* --program |^tune .* (--ride-out|--prefer|--plugin) '
 fi
 
 for release in "${releases[@]}"; do
