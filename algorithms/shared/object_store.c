@@ -65,7 +65,7 @@ static void send_entry(const struct object_store *s, struct node *self)
 
 /* Appends an entry with the present object. The leader's own disk confirms it by a message, like
  * the other nodes. */
-static void append(struct object_store *s, struct node *self)
+void object_store_replicate(struct object_store *s, struct node *self)
 {
     sim_assert(s->raft.role == ROLE_LEADER);
     sim_assert(s->raft.ballot->last_term <= s->raft.ballot->term);
@@ -139,7 +139,7 @@ void object_store_lead(struct replica *raft, struct node *self)
 {
     struct object_store *s = (struct object_store *) (void *) raft;
     memset(s->matched, 0, sizeof s->matched);
-    append(s, self); /* commits the entries of earlier terms (section 3.6.2) */
+    object_store_replicate(s, self); /* commits the entries of earlier terms (section 3.6.2) */
 }
 
 void object_store_deposed(struct replica *raft, struct node *self)
@@ -162,7 +162,7 @@ void object_store_commit(struct object_store *s, struct node *self, node_id clie
     struct replica_pending *p = &s->pending[s->pending_count++];
     *p = (struct replica_pending){.index = s->raft.ballot->last_index + 1, .client = client};
     memcpy(p->answer, answer, host_of(s)->answer_size);
-    append(s, self);
+    object_store_replicate(s, self);
 }
 
 void object_store_on_message(struct object_store *s, struct node *self, const struct message *m)

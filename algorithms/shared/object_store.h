@@ -86,6 +86,8 @@ bool object_store_accepts(const struct object_store *s, uint32_t count);
  * committed entry shows that this node still led when the request came. */
 void object_store_commit(struct object_store *s, struct node *self, node_id client,
                          const void *answer);
+/* Replicates the present object of a leader that has changed it without a request. */
+void object_store_replicate(struct object_store *s, struct node *self);
 /* For the four messages and the two timers of the host. */
 void object_store_on_message(struct object_store *s, struct node *self, const struct message *m);
 void object_store_on_timer(struct object_store *s, struct node *self, unsigned timer);

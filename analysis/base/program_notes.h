@@ -9,7 +9,7 @@ enum program_note_kind {
     NOTE_STATE_STORED, /* by a member; `value` is the state */
     NOTE_KEY_SET,      /* by a node of the store, like the next two */
     NOTE_KEY_DELETED,
-    NOTE_KEY_EXPIRED /* the store notices that at its next request */
+    NOTE_KEY_EXPIRED /* the store notices that at its next request or heartbeat */
 };
 
 /* It belongs to the latest event of the run. The texts are valid only during the call. */

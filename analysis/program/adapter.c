@@ -243,7 +243,7 @@ static void on_timer(void *state, struct node *self, unsigned timer)
     struct member *m = state;
     struct hosting *h = hosting_present();
     if (store_of(state) != NULL) {
-        object_store_on_timer(&store_of(state)->shared, self, timer);
+        store_on_timer(store_of(state), self, timer);
         end_callback(h);
     } else if (timer == TIMER_ROLE_END) {
         role_end(&m->announcer, self);

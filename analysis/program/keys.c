@@ -120,20 +120,41 @@ static void write_reply(struct bytes *out, uint64_t id, bool ok, const struct en
     bytes_add_text(out, "}");
 }
 
+bool keys_expire(struct hosting *h, const struct node *self, struct keys *keys)
+{
+    const sim_ns now = node_monotonic(self);
+    struct entry e;
+    bool any = false;
+    for (size_t offset = 0; !any && next_entry(keys, &offset, &e);)
+        any = e.expires <= now;
+    if (!any)
+        return true; /* each new table takes memory until the run ends */
+    for (size_t offset = 0; next_entry(keys, &offset, &e);) {
+        if (e.expires > now) {
+            bytes_add(&h->scratch, &e, sizeof e);
+        } else {
+            keys->version++;
+            note(h, self, NOTE_KEY_EXPIRED, NODE_NONE, &e);
+        }
+    }
+    struct json_span table;
+    if (!hosting_keep_scratch(h, &table))
+        return false;
+    keys->table = table;
+    return true;
+}
+
 bool keys_apply(struct hosting *h, const struct node *self, struct keys *keys, node_id client,
                 const struct key_request *r, struct json_span *reply)
 {
-    const sim_ns now = node_monotonic(self);
     struct entry e, asked = {0};
+    if (!keys_expire(h, self, keys))
+        return false;
     for (size_t offset = 0; next_entry(keys, &offset, &e);) {
-        if (e.expires <= now) {
-            keys->version++;
-            note(h, self, NOTE_KEY_EXPIRED, NODE_NONE, &e);
-        } else if (is_same(e.key, r->key)) {
+        if (is_same(e.key, r->key))
             asked = e;
-        } else {
+        else
             bytes_add(&h->scratch, &e, sizeof e);
-        }
     }
     const bool ok = succeeds(r, &asked);
     if (ok && operations[r->operation].sets) {
@@ -150,7 +171,7 @@ bool keys_apply(struct hosting *h, const struct node *self, struct keys *keys, n
     if (!hosting_keep_scratch(h, &table))
         return false;
     keys->table = table;
-    write_reply(&h->scratch, r->id, ok, &asked, now);
+    write_reply(&h->scratch, r->id, ok, &asked, node_monotonic(self));
     return hosting_keep_scratch(h, reply);
 }
 

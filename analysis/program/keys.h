@@ -34,6 +34,8 @@ bool keys_read_request(struct json_span object, struct key_request *r, struct fa
 
 /* The functions below run on a node of the store, and use its clock. False: h->failure says why. */
 
+/* Drops the keys that have expired. Each of them counts as a write. */
+bool keys_expire(struct hosting *h, const struct node *self, struct keys *keys);
 /* Drops the keys that have expired, and carries out the request of `client`. *reply is the body of
  * the answer. The request's texts must live until the run ends. */
 bool keys_apply(struct hosting *h, const struct node *self, struct keys *keys, node_id client,

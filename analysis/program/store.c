@@ -138,6 +138,18 @@ void store_on_message(struct store_node *s, struct node *self, const struct mess
         object_store_on_message(&s->shared, self, message);
 }
 
+/* As in etcd, the leader replicates the end of a key without waiting for a request. Otherwise the
+ * next leader would give the key its whole time again, however long ago it expired. */
+void store_on_timer(struct store_node *s, struct node *self, unsigned timer)
+{
+    const uint64_t before = s->durable.keys.version;
+    if (timer == TIMER_STORE_HEARTBEAT && !keys_expire(hosting_present(), self, &s->durable.keys))
+        return;
+    if (s->durable.keys.version != before)
+        object_store_replicate(&s->shared, self);
+    object_store_on_timer(&s->shared, self, timer);
+}
+
 /* ---- A member -------------------------------------------------------------------------------- */
 
 static void try_next(struct store_client *c, const struct node *self)

@@ -33,6 +33,7 @@ struct store_node {
 void store_start(struct store_node *s, struct node *self, const struct program_config *config,
                  const void *durable);
 void store_on_message(struct store_node *s, struct node *self, const struct message *message);
+void store_on_timer(struct store_node *s, struct node *self, unsigned timer);
 
 /* A member stays with a node of the store as long as that node answers. */
 struct store_client {
