@@ -83,6 +83,8 @@ bool why_storm(const struct run_record *record, uint64_t events_max, struct json
         good = put_summary(j, record, &storm, failure);
         json_number(j, "elections", storm.elections);
         json_number(j, "failed", storm.failed);
+        json_number(j, "attempts",
+                    record->result.election_count - elections_of_start(&record->result));
         put_groups(j, record, &storm);
         put_cure(j, &storm);
         json_real(j, "remaining", storm.tested, storm.remaining);
