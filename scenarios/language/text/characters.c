@@ -96,7 +96,7 @@ static size_t convert_utf16(const unsigned char *bytes, size_t length, bool big,
     return at == length ? (size_t) (out - begin) : 0;
 }
 
-char *text_as_utf8(struct arena *arena, const char *text, size_t *length)
+static char *decode(struct arena *arena, const char *text, size_t *length)
 {
     const unsigned char *bytes = (const unsigned char *) text;
     if (*length >= 3 && memcmp(text, "\xEF\xBB\xBF", 3) == 0) {
@@ -118,6 +118,19 @@ char *text_as_utf8(struct arena *arena, const char *text, size_t *length)
     converted[size] = '\0';
     *length = size;
     return converted;
+}
+
+char *text_as_utf8(struct arena *arena, const char *text, size_t *length)
+{
+    char *plain = decode(arena, text, length);
+    bool before_line_feed = false; /* a file that was converted twice has CR CR LF */
+    for (size_t i = *length; plain != NULL && i-- > 0;) {
+        if (plain[i] != '\r')
+            before_line_feed = plain[i] == '\n';
+        else if (!before_line_feed)
+            plain[i] = '\n';
+    }
+    return plain;
 }
 
 size_t utf8_length(const unsigned char *text, size_t length)

@@ -8,8 +8,8 @@
 #include "scenarios/language/text/arena.h"
 
 /* A copy of the text as UTF-8 without a byte-order mark, with a NUL after its last byte. *length is
- * the number of bytes, before and after. Broken text is copied as it is. Returns NULL if there is
- * no memory. */
+ * the number of bytes, before and after. A line that ends with CR alone ends with LF in the copy.
+ * Broken characters are copied as they are. Returns NULL if there is no memory. */
 char *text_as_utf8(struct arena *arena, const char *text, size_t *length);
 
 /* What is invisible in the text, and what to do: "the text contains a no-break space (U+00A0);
