@@ -7,6 +7,7 @@
 
 #define WORK_MAX (6 * IMPORT_BYTES_MAX)
 #define EXPANDED_MAX 8192u
+#define SHOWN_MAX 40u
 #define SCOPE_MAX 500u /* so many items before its use can define a variable */
 
 bool input_good(const struct input *input)
@@ -272,6 +273,35 @@ bool is_placeholder(const char *value)
            || has_marked_name(value, "%") || has_marked_name(value, "__")
            || (*value == '@' && has_marked_name(value, "@"))
            || (angle != NULL && strchr(angle, '>') != NULL);
+}
+
+/* ---- Values in messages -------------------------------------------------------------------- */
+
+/* The length of a number, a duration or a name such as `1,000`, `"5s"` or `true`. */
+static size_t first_word_length(const char *value)
+{
+    const bool quoted = *value == '"' || *value == '\'';
+    const char *at = value + quoted;
+    for (;;) {
+        if (strncmp(at, "µ", strlen("µ")) == 0)
+            at += strlen("µ");
+        else if (isalnum((unsigned char) *at) || (*at != '\0' && strchr("._+-%", *at) != NULL)
+                 || (*at == ',' && isdigit((unsigned char) at[1])))
+            at++;
+        else
+            return (size_t) (at - value) + (quoted && *at == *value);
+    }
+}
+
+bool value_goes_on(const char *value)
+{
+    return value[first_word_length(value)] != '\0';
+}
+
+struct phrase value_shown(const char *value)
+{
+    const size_t word = first_word_length(value), length = word < SHOWN_MAX ? word : SHOWN_MAX;
+    return phrase_format("%.*s%s", (int) length, value, value[length] != '\0' ? "…" : "");
 }
 
 /* ---- Paths and words ----------------------------------------------------------------------- */

@@ -7,6 +7,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "analysis/base/phrase.h"
 #include "scenarios/language/language.h"
 #include "scenarios/language/text/arena.h"
 
@@ -45,7 +46,7 @@ struct import_file {
 struct item {
     const char *path;  /* its place in the file: bootstrap.dcs.ttl; of a flag just its name */
     const char *name;  /* the last part of the path */
-    const char *value; /* never printed, unless a system's file names the item */
+    const char *value; /* can hold a secret; messages print it only through value_shown() */
     const char *part;  /* its election, in a format that can have several; or NULL */
     const struct import_file *file;
     unsigned line;
@@ -211,6 +212,13 @@ const char *expand(const struct text *text, const char *value, struct item *item
 #define BLOCK_MARK "$$_" /* begins the placeholder for a tag that begins or ends a block */
 /* Whether the value is to be filled in by a tool: `${X}`, `%X%`, `<x>`, `__X__`, `@X@`. */
 bool is_placeholder(const char *value);
+
+/* An open quote, a stray backslash or a lost line end joins other text to a value, and that can be
+ * a password. These functions find such text, and give the first word with `…` in place of it. */
+bool value_goes_on(const char *value);
+struct phrase value_shown(const char *value);
+#define VALUE_GOES_ON_REMEDY                                                                       \
+    "more text follows the value; look for a comment, an open quote or a backslash in this line"
 
 /* Whether the path has this form: `*` is any text, `%` a text without a dot, `#` a number. */
 bool path_matches(const char *pattern, const char *path);

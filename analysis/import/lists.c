@@ -149,6 +149,19 @@ static void add_entry(struct reading *r, const char *form, const char *name, con
         r->list.unclear = r->item;
 }
 
+/* Whether an open quote or a backslash has joined this word to the list, as in `a=http://a:2380
+ * PASSWORD=x`. Unlike the first entry it has no port, and it has `=` or no comma before it. */
+static bool is_stray(const struct reading *r, const char *place, const char *text)
+{
+    if (r->list.first == NULL || r->list.first->member.item != r->item
+        || r->list.first->member.port == 0 || is_placeholder(text) || strstr(text, "://") != NULL
+        || address_of(r->c, text).port != 0)
+        return false;
+    while (place > r->item->value && strchr(" \t\r\n\"'", place[-1]) != NULL)
+        place--;
+    return strchr(text, '=') != NULL || (place > r->item->value && place[-1] != ',');
+}
+
 static void add_entries(struct reading *r, const char *pattern, const char *form)
 {
     const bool named
@@ -160,8 +173,13 @@ static void add_entries(struct reading *r, const char *pattern, const char *form
         /* In `host:2888:3888;2181`, the address for clients follows the semicolon. */
         const bool for_clients
             = at > r->item->value && at[-1] == ';' && strchr(text, ':') == strrchr(text, ':');
-        if (length > 0 && !for_clients && !is_one_of(text, "null \\"))
+        if (length > 0 && !for_clients && !is_one_of(text, "null \\")) {
+            if (is_stray(r, at, text)) {
+                r->list.unclear = r->item;
+                return;
+            }
             add_entry(r, form, named ? r->star : "", text);
+        }
         at += length + (at[length] != '\0');
     }
 }

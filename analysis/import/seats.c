@@ -225,7 +225,7 @@ static bool check_without_voters(struct cluster *c)
     if (off != NULL && silent == NULL && !listed) {
         item = switched_off(&c->profile, &off->process);
         return cluster_refuse(c, item, remedy, "with `%s: %s`, this %s takes part in no election",
-                              clean_name(item->name), item->value, system);
+                              clean_name(item->name), value_shown(item->value).text, system);
     }
     if (!open && !listed)
         return cluster_refuse(c, NULL, remedy, "this is %s, but nothing here votes%s%s", system,

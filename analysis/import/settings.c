@@ -45,9 +45,10 @@ static void take_shared(struct cluster *c, struct given *g, const struct item *i
                && *clean_name(item->value) != '\0') {
         item_use(item);
         cluster_note(c, item,
-                     "the members contradict each other: `%s` is %.40s here, but the scenario has "
-                     "%.40s for all",
-                     g->setting->key->text, item->value, clean_name(g->item->value));
+                     "the members contradict each other: `%s` is %s here, but the scenario has "
+                     "%s for all",
+                     g->setting->key->text, value_shown(item->value).text,
+                     value_shown(g->item->value).text);
     }
 }
 
@@ -321,9 +322,10 @@ static void compare_members(struct cluster *c, uint32_t k)
         if (strcmp(given_value(c, first), given_value(c, other)) == 0)
             continue;
         cluster_note(c, other->item != NULL ? other->item : first->item,
-                     "the members contradict each other: `%s` is %.40s for n%u, and %.40s for n%u",
-                     first->setting->key->text, given_value(c, first), c->configs[0].node + 1,
-                     given_value(c, other), c->configs[i].node + 1);
+                     "the members contradict each other: `%s` is %s for n%u, and %s for n%u",
+                     first->setting->key->text, value_shown(given_value(c, first)).text,
+                     c->configs[0].node + 1, value_shown(given_value(c, other)).text,
+                     c->configs[i].node + 1);
         return;
     }
 }

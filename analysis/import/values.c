@@ -18,6 +18,11 @@ static const char *behind_digits(const char *value)
     return value + strspn(value, "0123456789");
 }
 
+static const char *remedy_for(const struct item *item, const char *usual)
+{
+    return item->file->text != NULL && value_goes_on(item->value) ? VALUE_GOES_ON_REMEDY : usual;
+}
+
 /* `numbers: leading`: C's atoi() ignores what follows the digits. */
 static bool read_leading(struct cluster *c, struct given *g)
 {
@@ -31,9 +36,15 @@ static bool read_leading(struct cluster *c, struct given *g)
         return cluster_refuse(c, g->item, "write a whole number without a unit",
                               "%s does not start: the value of `%s` is no number",
                               c->profile.system.name, name);
-    cluster_note(c, g->item, "%s reads `%.40s` as %s%s%s: it ignores what follows the digits",
-                 c->profile.system.name, g->item->value, g->value,
-                 *setting_unit(g->setting) ? " " : "", setting_unit(g->setting));
+    if (strchr(rest, ' ') != NULL)
+        cluster_note(c, g->item,
+                     "more words follow the value of `%s`. The scenario uses %s, but %s may refuse "
+                     "this line",
+                     name, g->value, c->profile.system.name);
+    else
+        cluster_note(c, g->item, "%s reads `%s` as %s%s%s: it ignores what follows the digits",
+                     c->profile.system.name, value_shown(g->item->value).text, g->value,
+                     *setting_unit(g->setting) ? " " : "", setting_unit(g->setting));
     return true;
 }
 
@@ -47,8 +58,8 @@ static bool read_or_default(struct cluster *c, struct given *g)
     if (digits > 0 && number[digits] == '\0')
         return true;
     g->value = setting_default(&c->profile, g->setting);
-    cluster_note(c, g->item, "%s does not understand `%s: %.40s`, and uses its default, %s%s%s",
-                 c->profile.system.name, name, value, g->value,
+    cluster_note(c, g->item, "%s does not understand `%s: %s`, and uses its default, %s%s%s",
+                 c->profile.system.name, name, value_shown(value).text, g->value,
                  *setting_unit(g->setting) ? " " : "", setting_unit(g->setting));
     return true;
 }
@@ -61,10 +72,11 @@ static bool read_whole(struct cluster *c, const struct given *g)
     if (*g->item->value != '\0' && *behind_digits(g->item->value) == '\0' && !quoted)
         return true;
     return cluster_refuse(
-        c, g->item, quoted ? "remove the quotes" : "write a whole number without a unit",
-        "%s does not start: `%s` needs a whole number%s%s, not `%s%.40s%s`", c->profile.system.name,
+        c, g->item,
+        remedy_for(g->item, quoted ? "remove the quotes" : "write a whole number without a unit"),
+        "%s does not start: `%s` needs a whole number%s%s, not `%s%s%s`", c->profile.system.name,
         g->setting->key->text, *setting_unit(g->setting) ? " of " : "", setting_unit(g->setting),
-        quoted ? "\"" : "", g->item->value, quoted ? "\"" : "");
+        quoted ? "\"" : "", value_shown(g->item->value).text, quoted ? "\"" : "");
 }
 
 /* `numbers: with unit`: durations of Go, such as 15s or 1m30s. */
@@ -75,9 +87,10 @@ static bool read_with_unit(struct cluster *c, const struct given *g)
         || profile_lists(&c->profile, "without_unit", g->item)
         || (*behind_digits(value) != '\0' && isdigit((unsigned char) *value)))
         return true;
-    return cluster_refuse(c, g->item, "write a duration with its unit, for example `15s`",
-                          "%s does not start: `%s` needs a unit, not `%.40s`",
-                          c->profile.system.name, g->setting->key->text, value);
+    return cluster_refuse(c, g->item,
+                          remedy_for(g->item, "write a duration with its unit, for example `15s`"),
+                          "%s does not start: `%s` needs a unit, not `%s`", c->profile.system.name,
+                          g->setting->key->text, value_shown(value).text);
 }
 
 /* `rounds: {advert_int: {version: 3}}`: the system rounds this number, unless the other setting has
@@ -98,8 +111,8 @@ void given_round(struct cluster *c, const struct given *all, struct given *g)
     const double whole = strtod(g->value, NULL) + 0.5;
     g->value = arena_format(&c->arena, "%u", whole < 1 || whole > 1e6 ? 1 : (unsigned) whole);
     if (g->value != NULL)
-        cluster_note(c, g->item, "%s rounds `%s: %.40s` to %s", c->profile.system.name,
-                     g->setting->key->text, g->item->value, g->value);
+        cluster_note(c, g->item, "%s rounds `%s: %s` to %s", c->profile.system.name,
+                     g->setting->key->text, value_shown(g->item->value).text, g->value);
 }
 
 bool given_read(struct cluster *c, struct given *g)

@@ -243,7 +243,8 @@ static bool add_sentinel(const struct text *text, const struct word_line *line)
         return items_add(text, line->number, ITEM_SETTING, path_join(arena, "sentinel", option),
                          option, line->count == 3 ? line->words[2] : "");
     struct text own = *text;
-    own.part = expand(text, line->words[2], &(struct item){0});
+    if (!path_matches("*-pass", option)) /* if the name is missing, this word is the password */
+        own.part = expand(text, line->words[2], &(struct item){0});
     const struct item *item
         = items_add(&own, line->number, ITEM_SETTING, path_join(arena, "sentinel", option), option,
                     joined(arena, line, 3, ' '));

@@ -20,6 +20,8 @@ struct draft {
     FILE *out;
     unsigned line; /* the next one, from 1 */
     const struct item *origins[DRAFT_LINES_MAX];
+    /* For a line whose value goes on behind its first word: the mistake, without that text. */
+    const char *discreet[DRAFT_LINES_MAX];
     FILE *assumed; /* takes the entries of `assumed:` */
 };
 
@@ -50,6 +52,10 @@ void draft_value(struct draft *d, const struct item *origin, const char *comment
                  const char *indent, const char *key, const char *value)
 {
     struct builder b;
+    if (origin != NULL && origin->file->text != NULL && value_goes_on(value)
+        && d->line < DRAFT_LINES_MAX)
+        d->discreet[d->line] = builder_format(d->arena, "`%s` cannot have the value `%s`",
+                                              clean_name(origin->name), value_shown(value).text);
     yaml_write_text(builder_open(&b, d->arena), value);
     draft_line(d, origin, comment, "%s%s: %s", indent, key, builder_close(&b));
 }
@@ -379,9 +385,11 @@ static bool check_draft(struct cluster *c, const struct draft *d)
         c->scenario = document_scenario(c->document, NULL, NULL, 0, NULL, &wrong);
     for (unsigned i = 0; c->scenario == NULL && i < wrong.count; i++) {
         const struct item *origin = origin_of(d, wrong.items[i].line);
+        const char *discreet = origin != NULL ? d->discreet[wrong.items[i].line] : NULL;
         diagnostics_add(c->input.wrong, origin != NULL ? origin->file->name : "import",
-                        origin != NULL ? origin->line : 0, 0, NULL, 0, wrong.items[i].suggestion,
-                        "%s", wrong.items[i].message);
+                        origin != NULL ? origin->line : 0, 0, NULL, 0,
+                        discreet != NULL ? VALUE_GOES_ON_REMEDY : wrong.items[i].suggestion, "%s",
+                        discreet != NULL ? discreet : wrong.items[i].message);
     }
     c->input.wrong->out_of_memory |= wrong.out_of_memory;
     diagnostics_clear(&wrong);
