@@ -260,13 +260,8 @@ size_t read_object(const struct text *text, const char *path)
     return read_value(&b, path) ? (size_t) (b.at - text->text) : 0;
 }
 
-bool read_braces(const struct text *text)
+bool is_hcl(const struct text *text)
 {
-    struct braces b = braces_of(text);
-    skip(&b, " \t\r\n");
-    if (starts(&b, "{"))
-        return read_value(&b, "");
-    /* A trial, which keeps no items and reports no mistakes. */
     struct process scratch = {.count = 0};
     struct text quiet = *text;
     quiet.process = &scratch;
@@ -274,5 +269,14 @@ bool read_braces(const struct text *text)
     struct braces trial = braces_of(&quiet);
     (void) read_body(&trial, "", true);
     text->input->item_count -= scratch.count;
-    return trial.typical > 4 * trial.foreign && read_body(&b, "", true);
+    return trial.typical > 4 * trial.foreign;
+}
+
+bool read_braces(const struct text *text)
+{
+    struct braces b = braces_of(text);
+    skip(&b, " \t\r\n");
+    if (starts(&b, "{"))
+        return read_value(&b, "");
+    return is_hcl(text) && read_body(&b, "", true);
 }

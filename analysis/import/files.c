@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "analysis/import/pasted.h"
 #include "analysis/import/tree.h"
 #include "scenarios/language/text/characters.h"
 
@@ -65,26 +66,12 @@ static void clean_bytes(char *text, size_t length)
     }
 }
 
-/* Removes what chats and old computers add: the fence ``` of a code block, and line ends without a
- * line feed. Lines keep their numbers. */
-static void clean_lines(char *text, size_t length)
-{
-    const bool old = memchr(text, '\n', length) == NULL;
-    for (size_t i = 0; i < length; i++) {
-        if (old && text[i] == '\r')
-            text[i] = '\n';
-        if (strncmp(text + i, "```", 3) == 0 && (i == 0 || text[i - 1] == '\n'))
-            while (i < length && text[i] != '\n')
-                text[i++] = ' ';
-    }
-}
-
 static const char *clean_text(struct arena *arena, const char *text, size_t *length)
 {
     char *plain = text_as_utf8(arena, text, length);
     if (plain != NULL && memchr(plain, '\0', *length) == NULL) {
         clean_bytes(plain, *length);
-        clean_lines(plain, *length);
+        *length = pasted_unwrap(plain);
     }
     return plain;
 }

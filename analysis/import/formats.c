@@ -4,6 +4,7 @@
 #include <ctype.h>
 #include <string.h>
 
+#include "analysis/import/pasted.h"
 #include "analysis/import/tree.h"
 
 /* How many lines begin like those of each format. */
@@ -63,30 +64,21 @@ static bool is_structured(const struct tree *documents)
     return any;
 }
 
-/* `$ command`, `user@host:~$ command` or `[user@host ~]# command` */
-static bool is_prompt(const char *line)
-{
-    const size_t length = strcspn(line, "$#\n");
-    const size_t first = *line == '[' ? strcspn(line, "]") + 1 : strcspn(line, " $#\n");
-    return (line[length] == '$' || line[length] == '#') && strchr(" \r\n", line[length + 1]) != NULL
-           && (length == 0 ? *line == '$' : first == length && memchr(line, '@', length) != NULL);
-}
-
-/* People paste YAML with the command that printed it. Its prompts become comments. */
+/* People paste a file with the command that printed it. But a command can also start the server,
+ * and print its log. So the commands count unless the rest has the form of a configuration. */
 static struct text without_prompts(const struct text *text)
 {
+    struct session session;
     struct text rest = *text;
-    const size_t blank = strspn(text->text, " \r\n");
-    char *copy = text->depth == 0 && is_prompt(text->text + blank)
-                     ? arena_text(text->input->arena, text->text, text->length)
-                     : NULL;
-    for (char *at = copy; at != NULL && *at != '\0'; at += strspn(at, "\n")) {
-        if (is_prompt(at))
-            *at = '#';
-        at += strcspn(at, "\n");
-    }
-    if (copy != NULL && looks_of(copy).first_is_key)
-        rest.text = copy;
+    if (text->depth > 0 || strncmp(text->text, "#!/", 3) == 0
+        || !pasted_session(text->input->arena, text->text, &session))
+        return rest;
+    rest.text = session.printed;
+    const struct looks looks = looks_of(rest.text);
+    const bool one_object = looks.first == '{' && strstr(strchr(rest.text, '{'), "\n{") == NULL;
+    if (session.has_here_document
+        || !(looks.first_is_key || one_object || looks.routers + looks.redis > 0 || is_hcl(&rest)))
+        rest.text = session.typed;
     return rest;
 }
 

@@ -141,6 +141,8 @@ const char *without_tags(struct input *input, struct import_file *file);
 
 /* Reads a text in the format whose parser accepts it. */
 void read_any(const struct text *given);
+/* A trial, which keeps no items and reports no mistakes. */
+bool is_hcl(const struct text *text);
 /* HCL, or an object of JavaScript. Returns false, and adds nothing, if the text is neither. */
 bool read_braces(const struct text *text);
 /* Makes a process of each task, if read_braces() has read a job of Nomad. */
