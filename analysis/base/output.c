@@ -3,6 +3,7 @@
 #include "analysis/base/output.h"
 
 #include <errno.h>
+#include <fcntl.h>
 #include <signal.h>
 #include <stdlib.h>
 #include <string.h>
@@ -62,6 +63,37 @@ static bool is_replaceable(const char *path)
     return stat(path, &status) != 0 || S_ISREG(status.st_mode);
 }
 
+/* Only root can keep another user's ownership. A group that cannot be kept must not pass its rights
+ * on to our own group, so that one gets the rights of everybody. */
+static void copy_rights(int file, const struct stat *old)
+{
+    mode_t mode = old->st_mode & (S_IRWXU | S_IRWXG | S_IRWXO);
+    if (fchown(file, old->st_uid, old->st_gid) != 0 && fchown(file, (uid_t) -1, old->st_gid) != 0)
+        mode = (mode & (S_IRWXU | S_IRWXO)) | (mode & S_IRWXO) << 3;
+    (void) fchmod(file, mode); /* some file systems have no modes */
+}
+
+/* The file is private until it has the rights of the one that it will replace. */
+static FILE *open_temporary(const struct output *o)
+{
+    struct stat old;
+    const bool exists = stat(o->path, &old) == 0;
+    const int file
+        = open(o->temporary, O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, exists ? 0600 : 0666);
+    if (file < 0)
+        return NULL;
+    if (exists)
+        copy_rights(file, &old);
+    FILE *stream = fdopen(file, "w");
+    if (stream == NULL) {
+        const int error = errno;
+        (void) close(file);
+        (void) unlink(o->temporary);
+        errno = error;
+    }
+    return stream;
+}
+
 static void forget(struct output *o)
 {
     if (o->temporary != NULL)
@@ -92,7 +124,7 @@ bool output_open(struct output *o, const char *path, struct failure *failure)
     }
     if (replace)
         interrupt_remove(o->temporary);
-    o->file = replace ? fopen(o->temporary, "wx") : fopen(o->path, "w");
+    o->file = replace ? open_temporary(o) : fopen(o->path, "w");
     if (o->file != NULL)
         return true;
     failure_set(failure, "%s: %s", path, strerror(errno));

@@ -60,6 +60,33 @@ Test(output, a_file_that_is_not_kept_leaves_the_old_one_and_nothing_beside_it)
     remove_folder(folder);
 }
 
+static mode_t mode_of(const char *path)
+{
+    struct stat status;
+    cr_assert_eq(stat(path, &status), 0);
+    return status.st_mode & 07777;
+}
+
+Test(output, a_replaced_file_keeps_its_mode_also_while_it_is_written)
+{
+    static const mode_t modes[] = {0600, 0664, 0444, 0755};
+    char *folder = make_folder(), *path = path_in(folder, "a");
+    (void) umask(027);
+    write_over(path, true);
+    cr_expect_eq(mode_of(path), 0640, "a new file follows the umask");
+    for (unsigned i = 0; i < sizeof modes / sizeof *modes; i++) {
+        struct output o;
+        struct failure failure = {0};
+        cr_assert_eq(chmod(path, modes[i]), 0);
+        cr_assert(output_open(&o, path, &failure));
+        cr_expect_eq(mode_of(o.temporary), modes[i]);
+        cr_assert(output_close(&o, true, &failure));
+        cr_expect_eq(mode_of(path), modes[i]);
+    }
+    free(path);
+    remove_folder(folder);
+}
+
 Test(output, a_symbolic_link_stays_one_and_its_file_is_replaced)
 {
     char *folder = make_folder(), *path = path_in(folder, "a"), *link = path_in(folder, "l");
