@@ -1,7 +1,8 @@
 #include "analysis/store/convert.h"
 
 #include <sqlite3.h>
-#include <stddef.h>
+#include <stdio.h>
+#include <string.h>
 
 #include "analysis/store/earlier.h"
 
@@ -19,6 +20,7 @@ struct conversion {
     int version;
     const char *path;
     struct failure *failure;
+    struct names names;
     char *additions; /* earlier_additions_sql() */
 };
 
@@ -131,14 +133,23 @@ static bool check_compact_version(const struct conversion *c)
     return good;
 }
 
+static bool check_name(const struct conversion *c, const char *before, const char *name,
+                       const char *after)
+{
+    return refuse_any(c, sqlite3_mprintf("SELECT " SUBJECT ", 'the new schema needs this name'"
+                                         " FROM (%s) WHERE type <> 'trigger'"
+                                         " AND lower(name) = '%q%q%q'",
+                                         c->additions, before, name, after));
+}
+
+/* After the conversion, a name with the prefix would count as ours (names.h). */
 static bool check_names(const struct conversion *c)
 {
     bool good = true;
-    for (unsigned i = 0; good && i < TABLE_COUNT; i++)
-        good = refuse_any(c, sqlite3_mprintf("SELECT " SUBJECT ", 'the new schema needs this name'"
-                                             " FROM (%s) WHERE type <> 'trigger'"
-                                             " AND lower(name) = %Q",
-                                             c->additions, schema_tables[i].name));
+    for (const struct schema_table *t = schema_tables; good && t < schema_tables + TABLE_COUNT; t++)
+        good = t->since < NAMES_YIELD_SINCE ? check_name(c, "", t->name, "")
+                                            : check_name(c, NAMES_PREFIX, t->name, "")
+                                                  && check_name(c, NAMES_PREFIX, t->name, "_run");
     return good;
 }
 
@@ -207,7 +218,8 @@ static bool copy_rows(const struct conversion *c, enum table_id id, const char *
                       const char *more)
 {
     const char *run = schema_tables[id].columns[0].name;
-    char *columns = schema_columns_sql(id), *select = earlier_select_sql(id, c->version, more);
+    char *columns = schema_columns_sql(id),
+         *select = earlier_select_sql(id, c->version, &c->names, more);
     char *sql = NULL;
     if (columns != NULL && select != NULL)
         sql = sqlite3_mprintf("INSERT OR FAIL INTO " NEW_TABLE " (%s%s) %s"
@@ -248,7 +260,7 @@ static bool copy_with_users_columns(const struct conversion *c, enum table_id id
 
 static bool replace_table(const struct conversion *c, enum table_id id)
 {
-    const char *name = schema_tables[id].name;
+    const char *name = c->names.table[id];
     const bool was_table = earlier_is_table(id, c->version);
     char subject[64];
     sqlite3_snprintf(sizeof subject, subject, "table `%s`", name);
@@ -275,7 +287,7 @@ static bool replace_tables(const struct conversion *c)
     for (unsigned i = 0; good && c->version == STORE_VERSION_COMPACT && i < COMPACT_TABLE_COUNT;
          i++)
         good = execute(c, "schema", sqlite3_mprintf("DROP TABLE %s", compact_tables[i].name));
-    return good && execute(c, "schema", schema_finish_sql(0));
+    return good && execute(c, "schema", schema_finish_sql(0, &c->names));
 }
 
 /* The versions after the compact one differ only in whole tables, so no row has to move. */
@@ -284,8 +296,8 @@ static bool add_tables(const struct conversion *c)
     bool good = execute(c, "schema", sqlite3_mprintf("DROP TRIGGER IF EXISTS run_delete"));
     for (unsigned i = 0; good && i < TABLE_COUNT; i++)
         if (schema_tables[i].since > c->version)
-            good = execute(c, "schema", schema_table_sql(i, schema_tables[i].name, ""));
-    return good && execute(c, "schema", schema_finish_sql(c->version));
+            good = execute(c, "schema", schema_table_sql(i, c->names.table[i], ""));
+    return good && execute(c, "schema", schema_finish_sql(c->version, &c->names));
 }
 
 static bool rebuild(const struct conversion *c)
@@ -303,13 +315,28 @@ static bool rebuild(const struct conversion *c)
     return good;
 }
 
+static void note_other_names(const struct conversion *c)
+{
+    for (unsigned i = 0; i < TABLE_COUNT; i++)
+        if (schema_tables[i].since > c->version
+            && strcmp(c->names.table[i], schema_tables[i].name) != 0)
+            fprintf(stderr,
+                    "note: %s keeps your own `%s`, so Conclave's table is called `%s` there\n",
+                    c->path, schema_tables[i].name, c->names.table[i]);
+}
+
 bool convert_file(struct sqlite3 *db, int version, const char *path, struct failure *failure)
 {
-    const struct conversion c = {db, version, path, failure, earlier_additions_sql(version)};
+    struct conversion c = {.db = db, .version = version, .path = path, .failure = failure};
+    if (!names_read(&c.names, db, version))
+        return failure_set(failure, "%s: converting it: %s", path, sqlite3_errmsg(db));
+    c.additions = earlier_additions_sql(version, &c.names);
     if (c.additions == NULL)
         return failure_set(failure, "out of memory");
     const bool good
         = check_names(&c) && (version > STORE_VERSION_COMPACT ? add_tables(&c) : rebuild(&c));
+    if (good)
+        note_other_names(&c);
     sqlite3_free(c.additions);
     return good;
 }

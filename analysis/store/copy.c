@@ -43,7 +43,7 @@ static char *ordered_sql(const struct source *source, enum table_id table)
     const char *order = earlier_is_table(table, source->version) ? "1, _rowid_" : "1";
     if (table == TABLE_METRIC && source->version == 1 && metrics_are_sorted(source->db))
         order = "_rowid_";
-    char *select = earlier_select_sql(table, source->version, "");
+    char *select = earlier_select_sql(table, source->version, &source->names, "");
     char *sql = select == NULL ? NULL : sqlite3_mprintf("%s ORDER BY %s", select, order);
     sqlite3_free(select);
     return sql;
@@ -53,6 +53,8 @@ bool source_open(struct source *source, struct sqlite3 *db, int version, const c
                  struct failure *failure)
 {
     *source = (struct source){.db = db, .path = path, .version = version};
+    if (!names_read(&source->names, db, version))
+        return fail(source, failure);
     for (unsigned i = 0; i < TABLE_COUNT; i++) {
         char *sql = ordered_sql(source, i);
         if (sql == NULL)

@@ -3,12 +3,14 @@
 #define CONCLAVE_STORE_COPY_H
 
 #include "analysis/base/failure.h"
+#include "analysis/store/names.h"
 #include "analysis/store/rows.h"
 
 struct source {
-    struct sqlite3 *db;                       /* borrowed */
-    const char *path;                         /* for messages; borrowed */
-    int version;                              /* of the schema */
+    struct sqlite3 *db; /* borrowed */
+    const char *path;   /* for messages; borrowed */
+    int version;        /* of the schema */
+    struct names names;
     struct sqlite3_stmt *tables[TABLE_COUNT]; /* each stands at its next row */
     bool more[TABLE_COUNT];                   /* whether there is such a row */
 };

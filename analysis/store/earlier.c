@@ -105,7 +105,8 @@ static void write_new_name(sqlite3_str *sql)
     sqlite3_str_appendall(sql, " ELSE name END");
 }
 
-static void write_select(sqlite3_str *sql, enum table_id id, int version, const char *more)
+static void write_select(sqlite3_str *sql, enum table_id id, int version, const struct names *names,
+                         const char *more)
 {
     const struct schema_table *table = &schema_tables[id];
     const bool existed = table->since <= version;
@@ -123,19 +124,19 @@ static void write_select(sqlite3_str *sql, enum table_id id, int version, const 
         sqlite3_str_appendf(sql, " AS %s", column->name);
     }
     if (existed)
-        sqlite3_str_appendf(sql, "%s FROM main.%s", more, table->name);
+        sqlite3_str_appendf(sql, "%s FROM main.%s", more, names->table[id]);
     else /* Every run has an origin. Other new tables are empty. */
         sqlite3_str_appendf(sql, " FROM (SELECT id FROM main.run WHERE %d)", id == TABLE_ORIGIN);
 }
 
-char *earlier_select_sql(enum table_id id, int version, const char *more)
+char *earlier_select_sql(enum table_id id, int version, const struct names *names, const char *more)
 {
     sqlite3_str *sql = sqlite3_str_new(NULL);
-    write_select(sql, id, version, more);
+    write_select(sql, id, version, names, more);
     return sqlite3_str_finish(sql);
 }
 
-char *earlier_views_sql(int version)
+char *earlier_views_sql(int version, const struct names *names)
 {
     sqlite3_str *sql = sqlite3_str_new(NULL);
     for (unsigned i = 0; i < TABLE_COUNT; i++) {
@@ -143,13 +144,13 @@ char *earlier_views_sql(int version)
         if (i == TABLE_METRIC && version == 1)
             write_old_metrics(sql);
         else
-            write_select(sql, i, version, "");
+            write_select(sql, i, version, names, "");
         sqlite3_str_appendall(sql, ";");
     }
     return sqlite3_str_finish(sql);
 }
 
-char *earlier_additions_sql(int version)
+char *earlier_additions_sql(int version, const struct names *names)
 {
     sqlite3_str *sql = sqlite3_str_new(NULL);
     sqlite3_str_appendall(sql, "SELECT type, name, tbl_name, sql FROM main.sqlite_schema"
@@ -165,9 +166,9 @@ char *earlier_additions_sql(int version)
         const struct schema_table *table = &schema_tables[i];
         const bool is_table = earlier_is_table(i, version);
         if (table->since <= version)
-            sqlite3_str_appendf(sql, ", '%s %s'", is_table ? "table" : "view", table->name);
+            sqlite3_str_appendf(sql, ", '%s %s'", is_table ? "table" : "view", names->table[i]);
         if (is_table && (table->key == NULL || (version == 1 && i == TABLE_ELECTION)))
-            sqlite3_str_appendf(sql, ", 'index %s_run'", table->name);
+            sqlite3_str_appendf(sql, ", 'index %s'", names->index[i]);
     }
     sqlite3_str_appendall(sql, ") ORDER BY rowid");
     return sqlite3_str_finish(sql);

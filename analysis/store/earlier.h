@@ -5,7 +5,7 @@
 #ifndef CONCLAVE_STORE_EARLIER_H
 #define CONCLAVE_STORE_EARLIER_H
 
-#include "analysis/store/schema.h"
+#include "analysis/store/names.h"
 
 #define STORE_VERSION_COMPACT 2
 
@@ -29,11 +29,12 @@ const char *earlier_metric_name(const char *name);
 
 /* Selects today's columns from a file of any version. `more` is empty, or names further columns,
  * each after a comma. WHERE or ORDER BY may follow. */
-char *earlier_select_sql(enum table_id id, int version, const char *more);
+char *earlier_select_sql(enum table_id id, int version, const struct names *names,
+                         const char *more);
 /* Gives a connection today's tables, as temporary views. The file does not change. */
-char *earlier_views_sql(int version);
+char *earlier_views_sql(int version, const struct names *names);
 /* Selects type, name, tbl_name and sql of the tables, views, indexes and triggers that are no part
  * of this version's schema, in the order in which they were made. */
-char *earlier_additions_sql(int version);
+char *earlier_additions_sql(int version, const struct names *names);
 
 #endif

@@ -99,11 +99,11 @@ static void close_all(struct merge *m)
 
 /* ---- What a merge leaves out ----------------------------------------------------------------- */
 
-static char *left_out_sql(int version)
+static char *left_out_sql(int version, const struct names *names)
 {
     static const char columns[] = " UNION ALL SELECT 'column', '%q.' || name"
                                   " FROM pragma_table_xinfo(%Q, 'main') WHERE cid >= ";
-    char *additions = earlier_additions_sql(version);
+    char *additions = earlier_additions_sql(version, names);
     if (additions == NULL)
         return NULL;
     sqlite3_str *sql = sqlite3_str_new(NULL);
@@ -116,7 +116,7 @@ static char *left_out_sql(int version)
     for (unsigned i = 0; i < TABLE_COUNT; i++) {
         if (schema_tables[i].since > version)
             continue;
-        sqlite3_str_appendf(sql, columns, schema_tables[i].name, schema_tables[i].name);
+        sqlite3_str_appendf(sql, columns, names->table[i], names->table[i]);
         sqlite3_str_appendf(sql, "%u", earlier_column_count(i, version));
     }
     for (unsigned i = 0; version == STORE_VERSION_COMPACT && i < COMPACT_TABLE_COUNT; i++) {
@@ -141,7 +141,7 @@ static bool name_additions(const struct merge *m, struct failure *failure)
 {
     bool good = true;
     for (unsigned i = 0; good && i < m->count; i++) {
-        char *sql = left_out_sql(m->sources[i].version);
+        char *sql = left_out_sql(m->sources[i].version, &m->sources[i].names);
         good = sql == NULL ? failure_set(failure, "out of memory")
                            : database_each(m->databases[i], sql, NULL, 0, warn_of_additions,
                                            &m->sources[i], failure);

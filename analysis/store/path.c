@@ -1,6 +1,8 @@
 #include "analysis/store/path.h"
 
 #include <errno.h>
+#include <limits.h>
+#include <sqlite3.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -56,4 +58,40 @@ bool path_keeps_results(const char *path, struct failure *failure)
            || failure_set_user(failure,
                                "%s: is %s, which cannot keep results; give --db another name", path,
                                S_ISDIR(status.st_mode) ? "a directory" : "not a regular file");
+}
+
+/* Byte 18 of the header is 2 in WAL mode. SQLite itself cannot tell before it has read the file. */
+static bool is_in_wal_mode(const char *path)
+{
+    unsigned char header[19] = {0};
+    FILE *file = fopen(path, "rb");
+    if (file == NULL)
+        return false;
+    const size_t length = fread(header, 1, sizeof header, file);
+    (void) fclose(file);
+    return length == sizeof header && header[18] == 2;
+}
+
+bool path_explain_read_only(const char *path, int code, struct failure *failure)
+{
+    if (code == SQLITE_READONLY_ROLLBACK)
+        return !failure_set_user(failure,
+                                 "%s: a command was killed while it wrote to this database. SQLite "
+                                 "can repair it, but may not write here; copy %s and %s-journal to "
+                                 "a folder of yours",
+                                 path, path, path);
+    if (code != SQLITE_READONLY_DIRECTORY && (code & 255) != SQLITE_CANTOPEN)
+        return false;
+    struct failure folder = {0};
+    const bool is_read_only = !folder_takes_files(path, &folder) && folder.user;
+    failure_clear(&folder);
+    if (!is_read_only || !is_in_wal_mode(path))
+        return false;
+    char log[PATH_MAX];
+    const bool has_log
+        = snprintf(log, sizeof log, "%s-wal", path) < (int) sizeof log && access(log, F_OK) == 0;
+    return !failure_set_user(failure,
+                             "%s: is in WAL mode, so even a reader must make files beside it, but "
+                             "its folder is read-only; copy %s%s%s to a folder of yours",
+                             path, path, has_log ? " and " : "", has_log ? log : "");
 }

@@ -13,4 +13,8 @@ char *path_for_sqlite(const char *path);
  * the user's mistake. */
 bool path_keeps_results(const char *path, struct failure *failure);
 
+/* `code` is SQLite's extended code of a failure with this database. If the reason is that SQLite
+ * may not write beside the file, this function says so in *failure, and returns true. */
+bool path_explain_read_only(const char *path, int code, struct failure *failure);
+
 #endif

@@ -39,13 +39,8 @@ static bool fail(const struct database *d, struct failure *failure)
     bool alien = sqlite3_errcode(d->db) == SQLITE_NOTADB;
     if (alien)
         return failure_set_user(failure, NOT_OURS, d->path);
-    if ((sqlite3_errcode(d->db) & 255) == SQLITE_READONLY)
-        return failure_set_user(
-            failure,
-            "%s: a command was killed while it wrote to this database. SQLite "
-            "can repair it, but may not write here; copy %s and %s-journal to a "
-            "folder of yours",
-            d->path, d->path, d->path);
+    if (path_explain_read_only(d->path, sqlite3_extended_errcode(d->db), failure))
+        return false;
     return failure_set(failure, "%s: %s", d->path, sqlite3_errmsg(d->db));
 }
 
@@ -78,8 +73,11 @@ static bool check_identity(struct database *d, struct failure *failure)
         return failure_set_user(failure, "%s: has the unknown schema version %" PRId64, d->path,
                                 version);
     d->version = (int) version;
+    struct names names;
+    if (!names_read(&names, d->db, d->version))
+        return fail(d, failure);
     /* The views also hide the user's own columns, whose names could make a query ambiguous. */
-    return rows_execute(d->db, earlier_views_sql(d->version))
+    return rows_execute(d->db, earlier_views_sql(d->version, &names))
            || (sqlite3_errcode(d->db) == SQLITE_OK ? failure_set(failure, "out of memory")
                                                    : fail(d, failure));
 }

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/store/names.h"
 #include "sim/assert.h"
 
 bool rows_execute(struct sqlite3 *db, char *sql)
@@ -25,12 +26,13 @@ bool rows_configure(struct sqlite3 *db)
 
 bool rows_open(struct rows *rows, struct sqlite3 *db)
 {
-    bool good = true;
+    struct names names;
+    bool good = names_read(&names, db, STORE_VERSION);
     rows->db = db;
     for (unsigned i = 0; good && i < TABLE_COUNT; i++) {
         const struct schema_table *table = &schema_tables[i];
         char *columns = schema_columns_sql(i); /* by name, because the user may have added some */
-        char *target = columns == NULL ? NULL : sqlite3_mprintf("%s (%s)", table->name, columns);
+        char *target = columns == NULL ? NULL : sqlite3_mprintf("%s (%s)", names.table[i], columns);
         good = target != NULL
                && bulk_open(&rows->tables[i], db, table->name, target, table->column_count);
         sqlite3_free(columns);

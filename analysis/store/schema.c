@@ -3,6 +3,8 @@
 #include <sqlite3.h>
 #include <stddef.h>
 
+#include "analysis/store/names.h"
+
 /* ---- The declaration ------------------------------------------------------------------------- */
 
 const char *const column_type_names[]
@@ -239,27 +241,30 @@ static void write_table(sqlite3_str *sql, enum table_id id, const char *name, co
     sqlite3_str_appendall(sql, ");");
 }
 
-static void write_finish(sqlite3_str *sql, int version)
+static void write_finish(sqlite3_str *sql, int version, const struct names *names)
 {
-    for (const struct schema_table *t = schema_tables; t < schema_tables + TABLE_COUNT; t++)
-        if (t->key == NULL && t->since > version)
-            sqlite3_str_appendf(sql, "CREATE INDEX %s_run ON %s (run_id);", t->name, t->name);
+    for (unsigned i = 0; i < TABLE_COUNT; i++)
+        if (schema_tables[i].key == NULL && schema_tables[i].since > version)
+            sqlite3_str_appendf(sql, "CREATE INDEX %s ON %s (run_id);", names->index[i],
+                                names->table[i]);
     /* Most clients, the sqlite3 shell too, ignore foreign keys unless the user turns them on. */
     sqlite3_str_appendall(sql, "CREATE TRIGGER run_delete AFTER DELETE ON run BEGIN");
     for (unsigned i = TABLE_RUN + 1; i < TABLE_COUNT; i++)
         sqlite3_str_appendf(sql, " DELETE FROM %s WHERE run_id = OLD.id;",
-                            i == TABLE_ORIGIN ? "origin_of_run" : schema_tables[i].name);
+                            i == TABLE_ORIGIN ? "origin_of_run" : names->table[i]);
     sqlite3_str_appendf(sql, " END; PRAGMA application_id = %d; PRAGMA user_version = %d;",
                         STORE_APPLICATION_ID, STORE_VERSION);
 }
 
 char *schema_sql(void)
 {
+    struct names names;
+    names_usual(&names);
     sqlite3_str *sql = sqlite3_str_new(NULL);
     write_private(sql, 0);
     for (unsigned i = 0; i < TABLE_COUNT; i++)
-        write_table(sql, i, schema_tables[i].name, "");
-    write_finish(sql, 0);
+        write_table(sql, i, names.table[i], "");
+    write_finish(sql, 0, &names);
     return sqlite3_str_finish(sql);
 }
 
@@ -285,9 +290,9 @@ char *schema_table_sql(enum table_id id, const char *name, const char *more)
     return sqlite3_str_finish(sql);
 }
 
-char *schema_finish_sql(int version)
+char *schema_finish_sql(int version, const struct names *names)
 {
     sqlite3_str *sql = sqlite3_str_new(NULL);
-    write_finish(sql, version);
+    write_finish(sql, version, names);
     return sqlite3_str_finish(sql);
 }

@@ -56,6 +56,8 @@ struct schema_table {
 };
 extern const struct schema_table schema_tables[TABLE_COUNT];
 
+struct names; /* names.h */
+
 /* These functions return SQL; free it with sqlite3_free(). NULL: memory is out. */
 
 /* Makes everything in an empty database. */
@@ -72,7 +74,7 @@ char *schema_private_sql(int version);
 char *schema_table_sql(enum table_id id, const char *name, const char *more);
 /* Makes the indexes of the tables that came after this version (0: all), and the trigger that
  * deletes a run's rows. Sets the file's version. */
-char *schema_finish_sql(int version);
+char *schema_finish_sql(int version, const struct names *names);
 
 /* The `outcome` of a run that comes from logs. A database has only such runs, or none of them. */
 #define OUTCOME_OBSERVED "observed"

@@ -42,6 +42,8 @@ static bool fail(struct store *s, struct failure *failure, const char *doing)
     if (code == SQLITE_OK || code == SQLITE_ROW || code == SQLITE_DONE) /* not SQLite's failure */
         return failure_set(failure, "out of memory");
     s->locked = (code & 255) == SQLITE_BUSY || (code & 255) == SQLITE_LOCKED;
+    if (path_explain_read_only(s->path, code, failure))
+        return false;
     const char *hint = s->locked ? " (another process holds it)" : "";
     return failure_set(failure, "%s: %s: %s%s", s->path, doing, sqlite3_errmsg(s->db), hint);
 }
@@ -72,7 +74,7 @@ static bool check_identity(struct store *s, int64_t *version, struct failure *fa
     if (!read_number(s, "SELECT count(*) FROM sqlite_schema", &tables, failure)
         || !read_number(s, "PRAGMA application_id", &application, failure)
         || !read_number(s, "PRAGMA user_version", version, failure)) {
-        failure->user = sqlite3_errcode(s->db) == SQLITE_NOTADB;
+        failure->user |= sqlite3_errcode(s->db) == SQLITE_NOTADB;
         return false;
     }
     if (tables == 0) {

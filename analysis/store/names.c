@@ -1,0 +1,45 @@
+#include "analysis/store/names.h"
+
+#include <sqlite3.h>
+#include <string.h>
+
+void names_usual(struct names *names)
+{
+    for (unsigned i = 0; i < TABLE_COUNT; i++) {
+        sqlite3_snprintf(NAME_SIZE, names->table[i], "%s", schema_tables[i].name);
+        sqlite3_snprintf(NAME_SIZE, names->index[i], "%s_run", schema_tables[i].name);
+    }
+}
+
+/* `is_made`: the file has our table or index already, under one of the two names. */
+static bool choose(char name[NAME_SIZE], sqlite3 *db, bool is_made)
+{
+    /* Tables, views and indexes share their names, and case does not count. */
+    static const char sql[]
+        = "SELECT 1 FROM main.sqlite_schema WHERE type <> 'trigger' AND lower(name) = ?";
+    char prefixed[NAME_SIZE];
+    sqlite3_stmt *statement;
+    sqlite3_snprintf(NAME_SIZE, prefixed, NAMES_PREFIX "%s", name);
+    if (sqlite3_prepare_v2(db, sql, -1, &statement, NULL) != SQLITE_OK)
+        return false;
+    (void) sqlite3_bind_text(statement, 1, is_made ? prefixed : name, -1, SQLITE_STATIC);
+    const bool found = sqlite3_step(statement) == SQLITE_ROW;
+    if (sqlite3_finalize(statement) != SQLITE_OK)
+        return false;
+    if (found)
+        memcpy(name, prefixed, strlen(prefixed) + 1);
+    return true;
+}
+
+bool names_read(struct names *names, struct sqlite3 *db, int version)
+{
+    names_usual(names);
+    for (unsigned i = 0; i < TABLE_COUNT; i++) {
+        const int since = schema_tables[i].since;
+        if (since >= NAMES_YIELD_SINCE
+            && !(choose(names->table[i], db, since <= version)
+                 && choose(names->index[i], db, since <= version)))
+            return false;
+    }
+    return true;
+}
