@@ -30,6 +30,12 @@ static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 static struct arena arena;
 static struct claim *claims;
 static size_t claim_count;
+static claims_recogniser *recognise;
+
+void claims_protect_configurations(claims_recogniser *recogniser)
+{
+    recognise = recogniser;
+}
 
 static bool is_standard(const struct claim *c)
 {
@@ -85,6 +91,20 @@ static bool agree(const struct claim *earlier, const struct claim *c, struct fai
         second, out->path, is_standard(other) ? "standard input" : other->path);
 }
 
+/* The shell turns `--alerts etcd-*.yml` into an output and two inputs. */
+static bool spares_configuration(const struct claim *c, struct failure *failure)
+{
+    if (c->use == CLAIM_READ || is_standard(c) || recognise == NULL)
+        return true;
+    const char *system = recognise(c->path, failure);
+    if (system == NULL)
+        return !failure->set;
+    return failure_set_user(failure,
+                            "%s would write to %s, but this file is a configuration of %s; give "
+                            "the output another name",
+                            c->option != NULL ? c->option : "the command", c->path, system);
+}
+
 /* A claim that clashes is kept, so the output stays refused if a caller ignores the failure. */
 static bool add(enum claim_use use, const char *path, const char *option, struct failure *failure)
 {
@@ -95,6 +115,7 @@ static bool add(enum claim_use use, const char *path, const char *option, struct
         good = agree(&claims[i], &c, failure) && good;
         repeated |= use == CLAIM_READ && claims[i].use == use && is_same_file(&claims[i], &c);
     }
+    good = good && spares_configuration(&c, failure);
     if (!repeated && (use != CLAIM_READ || c.identity.known)) {
         c.path = builder_format(&arena, "%s", path);
         (void) ARRAY_APPEND(&arena, claims, claim_count, c);
@@ -133,7 +154,7 @@ bool claims_allow_output(const char *path, struct failure *failure)
     for (size_t i = 0; good && i < claim_count; i++)
         good = is_own_claim(&claims[i], path) || agree(&claims[i], &c, failure);
     (void) pthread_mutex_unlock(&lock);
-    return good;
+    return good && spares_configuration(&c, failure);
 }
 
 bool claims_include(const char *path)

@@ -7,7 +7,7 @@
 #include <stddef.h>
 #include <unistd.h>
 
-#define FILES_MAX 4 /* files that one command writes at the same time */
+#define FILES_MAX 64 /* files that one command writes at the same time */
 
 static _Atomic(const char *) unfinished[FILES_MAX];
 static atomic_bool caught;

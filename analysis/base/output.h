@@ -1,6 +1,7 @@
 /* Output files that are either complete or missing. The program writes a temporary file beside the
  * target and renames it at the end. A device or a pipe is written directly. A symbolic link stays a
- * link: the program replaces the file that the link names. */
+ * link: the program replaces the file that the link names. A replaced file keeps its mode, and its
+ * owner and group as far as the system allows. */
 #ifndef CONCLAVE_BASE_OUTPUT_H
 #define CONCLAVE_BASE_OUTPUT_H
 
@@ -14,8 +15,8 @@ struct output {
     char *temporary; /* owned; NULL: the target is written directly */
 };
 
-/* Opens a file for writing. "-" means standard output. It refuses an input of the command, and
- * another output (see claims.h). */
+/* Opens a file for writing. "-" means standard output. It refuses an input of the command,
+ * another output, and a configuration (see claims.h). */
 bool output_open(struct output *o, const char *path, struct failure *failure);
 /* The destination of a picture, page or trace: `path`, or standard output if `path` is NULL. NULL
  * after *failure if that is a terminal, which cannot show such output. */

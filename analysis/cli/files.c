@@ -6,6 +6,7 @@
 #include "analysis/base/builder.h"
 #include "analysis/base/claims.h"
 #include "analysis/cli/command.h"
+#include "analysis/import/import.h"
 #include "analysis/runner/load.h"
 #include "scenarios/language/read/inputs.h"
 
@@ -76,6 +77,7 @@ enum exit_status cli_claim_files(const struct cli *cli)
 {
     const struct command *command = cli->command;
     struct claiming c = {0};
+    claims_protect_configurations(import_recognise_file);
     bool good = cli->argument_count > 0 || command->implied_argument == NULL
                 || claim(&c, command->first_argument, command->implied_argument, NULL);
     for (unsigned i = 0; good && i < cli->argument_count; i++)

@@ -1,18 +1,14 @@
 /* conclave import: turns the configuration of a real system into a scenario. */
 #include "analysis/import/import.h"
 
-#include "analysis/base/output.h"
 #include "analysis/base/text.h"
 #include "analysis/cli/requests.h"
 
 static enum exit_status write(const struct import_result *result, const char *path)
 {
     struct failure failure = {0};
-    struct output out = {0};
-    if (!output_open(&out, path != NULL ? path : "-", &failure))
-        return cli_fail_with(&failure);
-    fwrite(result->text, 1, result->size, out.file);
-    return output_close(&out, true, &failure) ? EXIT_WELL : cli_fail_with(&failure);
+    return import_save(result, path != NULL ? path : "-", &failure) ? EXIT_WELL
+                                                                    : cli_fail_with(&failure);
 }
 
 static enum exit_status run(struct cli *cli)

@@ -157,6 +157,10 @@ static bool without_election(struct cluster *c, const struct election *all)
     if (all != NULL && c->request.name != NULL)
         return cluster_refuse(c, NULL, arena_format(&c->arena, "choose one of %s", others),
                               "no election has the name `%s`", clean_name(c->request.name));
+    if (c->input.first == NULL && c->input.file_count > 0)
+        return cluster_refuse(c, NULL, "give the files with which the servers start",
+                              "this is %s, not the configuration of a real system",
+                              c->input.files[0]->own_kind);
     const char *system = NULL;
     const struct item *suspect = c->request.system == NULL ? elections_suspect(c, &system) : NULL;
     if (suspect != NULL)

@@ -79,6 +79,7 @@ struct cluster {
     struct reader reader; /* has that arena, and the list of mistakes */
     struct input input;
     struct election *election, *store; /* the chosen one; that of its store, or NULL */
+    struct side_file *side_files;      /* see side_files.h */
 
     /* The result of the last cluster_write(). */
     struct source text;

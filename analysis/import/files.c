@@ -3,6 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "analysis/import/own_files.h"
 #include "analysis/import/pasted.h"
 #include "analysis/import/tree.h"
 #include "scenarios/language/text/characters.h"
@@ -211,6 +212,9 @@ static void read_file(struct input *input, struct import_file *file)
     for (const char *at = file->text; *at != '\0'; at++)
         file->line_count += *at == '\n';
     file->used = arena_array(input->arena, file->line_count + 1, sizeof *file->used);
+    file->own_kind = own_file_kind(file->text);
+    if (file->own_kind != NULL)
+        return;
     const struct text whole = {.input = input,
                                .file = file,
                                .text = without_tags(input, file),

@@ -6,6 +6,7 @@
 #include <stddef.h>
 #include <stdint.h>
 
+#include "analysis/base/failure.h"
 #include "scenarios/language/advice/advice.h"
 #include "scenarios/language/language.h"
 
@@ -21,7 +22,7 @@ struct import_request {
     unsigned set_count;
     const char *output; /* where the scenario will be, because a system's own file is beside it */
     /* Histograms of Prometheus, and recordings of `conclave probe`; each is [MEMBER=]FILE.
-     * Recordings outside the folder of `output` are copied into it. */
+     * import_save() copies those outside the folder of `output` into it. */
     const char *const *metrics, *const *stalls;
     unsigned metrics_count, stalls_count;
 };
@@ -38,10 +39,14 @@ struct import_result {
 /* Returns false if there is no scenario; then result->wrong says why. Free the result in any case.
  */
 bool import_make(const struct import_request *request, struct import_result *result);
+/* Writes the scenario, and copies its recordings. `path` is the request's `output`, or "-". */
+bool import_save(const struct import_result *result, const char *path, struct failure *failure);
 void import_free(struct import_result *result);
 
-/* The name of the system whose configuration this text is; NULL if it is none. The name is valid as
- * long as the program runs. */
-const char *import_recognise(const char *text, size_t length);
+/* The name of the system whose configuration this text is, perhaps one with mistakes; NULL if it is
+ * none. The name is valid as long as the program runs. Never clears *out_of_memory. */
+const char *import_recognise(const char *text, size_t length, bool *out_of_memory);
+/* The same for a file, which may be missing. Sets *failure if it cannot tell. */
+const char *import_recognise_file(const char *path, struct failure *failure);
 
 #endif

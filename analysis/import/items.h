@@ -38,8 +38,9 @@ struct import_file {
     const char *shown; /* the same without folders, for comments */
     const char *text;  /* UTF-8, with a NUL after it; NULL for --set */
     size_t length;
-    bool *used;         /* for each line, from 1: whether the result accounts for it */
-    struct flow *flows; /* for each line of a template with blocks; otherwise NULL */
+    const char *own_kind; /* of one of Conclave's own files, which has no items; otherwise NULL */
+    bool *used;           /* for each line, from 1: whether the result accounts for it */
+    struct flow *flows;   /* for each line of a template with blocks; otherwise NULL */
     unsigned line_count;
 };
 

@@ -23,7 +23,6 @@ struct recorded_file {
     struct measured_file source;
     const char *name;  /* in the scenario */
     bool is_rewritten; /* a spreadsheet has saved it, so the scenario needs a copy */
-    const char *copy;  /* where the file must be copied to; or NULL */
 };
 
 struct machines {
@@ -47,10 +46,9 @@ bool measured_assign(struct cluster *c, const struct import_file *file, uint32_t
 bool metrics_read(struct cluster *c, const char *const *arguments, unsigned count,
                   struct machines *into);
 
-/* recordings.c: reads the files of `conclave probe`. */
+/* recordings.c: reads the files of `conclave probe`. A scenario can read only files in its folder,
+ * so the others become side files. */
 bool recordings_read(struct cluster *c, const char *const *arguments, unsigned count,
                      struct machines *into);
-/* A scenario can read only files in its folder, so the others are copied there. */
-bool recordings_copy(struct cluster *c, const struct machines *machines);
 
 #endif

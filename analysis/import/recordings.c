@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
-#include "analysis/base/output.h"
 #include "analysis/import/machines.h"
+#include "analysis/import/side_files.h"
 #include "scenarios/language/samples/stalls.h"
 
 #define COLUMN_COUNT 3u /* of STALLS_HEADING */
@@ -30,7 +30,7 @@ static bool find_place(struct cluster *c, struct recorded_file *r)
 {
     const char *output
         = c->request.output != NULL && strcmp(c->request.output, "-") != 0 ? c->request.output : "";
-    const char *name = base_name(output), *dot = strrchr(name, '.');
+    const char *name = base_name(output);
     const char *folder
         = name > output ? text_copy(&c->arena, output, (size_t) (name - output)) : ".";
     r->name = r->is_rewritten ? NULL : path_inside(&c->arena, folder, r->source.path);
@@ -41,12 +41,17 @@ static bool find_place(struct cluster *c, struct recorded_file *r)
                               "add `-o FILE.yaml`; then Conclave copies the recording beside it",
                               "a scenario can read only files in its own folder%s",
                               r->is_rewritten ? ", and in the form of `conclave probe`" : "");
-    const int stem = (int) ((dot != NULL ? dot : name + strlen(name)) - output);
-    r->copy = r->source.node == NO_NODE ? arena_format(&c->arena, "%.*s-stalls.csv", stem, output)
-                                        : arena_format(&c->arena, "%.*s-n%u-stalls.csv", stem,
-                                                       output, r->source.node + 1);
-    r->name = base_name(or_empty(r->copy));
-    return r->copy != NULL;
+    const struct import_file *file = r->source.file;
+    const char *label
+        = r->source.node == NO_NODE ? "" : builder_format(&c->arena, "-n%u", r->source.node + 1);
+    const struct side_file *copy
+        = side_files_add(c, label, (struct slice){file->text, file->length});
+    if (copy == NULL)
+        return false;
+    r->name = copy->content.name;
+    cluster_note(c, &(struct item){.file = file},
+                 "the scenario reads the copy %s; keep the two together", copy->path);
+    return true;
 }
 
 /* The cell of a line, without quotes and blanks. */
@@ -173,27 +178,5 @@ bool recordings_read(struct cluster *c, const char *const *arguments, unsigned c
         cluster_note(c, &place, "members without a recording never stall");
     into->recordings = all;
     into->recording_count = count;
-    return true;
-}
-
-bool recordings_copy(struct cluster *c, const struct machines *machines)
-{
-    for (unsigned i = 0; i < machines->recording_count; i++) {
-        const struct recorded_file *r = &machines->recordings[i];
-        const struct item place = {.file = r->source.file};
-        struct failure failure = {0};
-        struct output out = {0};
-        if (r->copy == NULL)
-            continue;
-        const bool open = output_open(&out, r->copy, &failure);
-        if (open)
-            fwrite(r->source.file->text, 1, r->source.file->length, out.file);
-        if (!open || !output_close(&out, true, &failure)) {
-            (void) cluster_refuse(c, &place, NULL, "%s", failure_text(&failure));
-            failure_clear(&failure);
-            return false;
-        }
-        cluster_note(c, &place, "the scenario reads the copy %s; keep the two together", r->copy);
-    }
     return true;
 }

@@ -4,8 +4,10 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
+#include "analysis/import/side_files.h"
 #include "analysis/import/summary.h"
 #include "scenarios/language/read/assumed.h"
+#include "scenarios/language/read/recordings.h"
 #include "scenarios/language/systems/translation.h"
 #include "scenarios/language/text/units.h"
 
@@ -381,7 +383,9 @@ static bool check_draft(struct cluster *c, const struct draft *d)
 {
     struct diagnostics wrong = {0};
     c->document = document_open(&c->text, &wrong);
-    if (c->document != NULL)
+    for (const struct side_file *f = c->side_files; c->document != NULL && f != NULL; f = f->next)
+        wrong.out_of_memory |= !document_add_recording(c->document, &f->content);
+    if (c->document != NULL && !wrong.out_of_memory)
         c->scenario = document_scenario(c->document, NULL, NULL, 0, NULL, &wrong);
     for (unsigned i = 0; c->scenario == NULL && i < wrong.count; i++) {
         const struct item *origin = origin_of(d, wrong.items[i].line);

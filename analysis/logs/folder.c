@@ -2,13 +2,17 @@
 
 #include <dirent.h>
 #include <errno.h>
+#include <fcntl.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
+#include <unistd.h>
 
 #include "analysis/base/array.h"
 #include "analysis/base/builder.h"
 #include "analysis/base/claims.h"
+#include "analysis/import/items.h"
+#include "analysis/import/own_files.h"
 
 static int by_name(const void *left, const void *right)
 {
@@ -19,6 +23,27 @@ static bool fail(const char *path, struct failure *failure)
 {
     return errno == ENOMEM ? failure_set(failure, "out of memory")
                            : failure_set_user(failure, "%s: %s", path, strerror(errno));
+}
+
+static bool has_ending_of_output(const char *path)
+{
+    const char *dot = strrchr(path, '.');
+    return dot != NULL && is_one_of(dot, ".md .html .yaml .yml .csv");
+}
+
+/* An earlier command can have left its page, its scenario or its database among the logs. A line of
+ * a log can have the keys of a scenario, so a text also needs a fitting name. */
+static bool is_output(const char *path)
+{
+    char start[4096] = "";
+    const int file = open(path, O_RDONLY | O_CLOEXEC);
+    if (file < 0)
+        return false;
+    const bool is_read = read(file, start, sizeof start - 1) > 0;
+    (void) close(file);
+    return is_read
+           && (strcmp(start, "SQLite format 3") == 0
+               || (has_ending_of_output(path) && own_file_kind(start) != NULL));
 }
 
 static bool read_folder(const char *path, struct paths *files, struct paths *folders,
@@ -35,7 +60,8 @@ static bool read_folder(const char *path, struct paths *files, struct paths *fol
             continue;
         if (lstat(name, &status) == 0 && S_ISDIR(status.st_mode))
             (void) ARRAY_APPEND(arena, folders->list, folders->count, name);
-        else if (stat(name, &status) != 0 || S_ISREG(status.st_mode)) /* reading tells the error */
+        else if (stat(name, &status) != 0 /* reading tells the error */
+                 || (S_ISREG(status.st_mode) && !is_output(name)))
             (void) ARRAY_APPEND(arena, files->list, files->count, name);
     }
     const bool good = errno == 0 || fail(path, failure);

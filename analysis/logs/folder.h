@@ -11,7 +11,8 @@ struct paths {
 };
 
 /* Appends the path; or the regular files in and below a folder, in the order of their names. Hidden
- * files and links to folders are left out. No output may replace these files. */
+ * files, links to folders, and what `logs` itself writes are left out. No output may replace the
+ * appended files. */
 bool folder_expand(struct paths *into, const char *path, struct arena *arena,
                    struct failure *failure);
 

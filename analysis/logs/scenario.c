@@ -1,13 +1,11 @@
 #include "analysis/logs/scenario.h"
 
-#include <errno.h>
 #include <inttypes.h>
-#include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "analysis/base/builder.h"
 #include "analysis/base/output.h"
+#include "analysis/import/side_files.h"
 #include "analysis/import/write.h"
 #include "analysis/logs/cure.h"
 #include "analysis/logs/narrate.h"
@@ -34,7 +32,7 @@ struct writer {
     struct incidents incidents;
     bool records;         /* false: the stalls are written as faults */
     const char *unlisted; /* the key of a guess that the cluster does not list itself; or NULL */
-    const char *recordings[INCIDENT_RECORDINGS]; /* paths; NULL: there is no such stall */
+    const char *recordings[INCIDENT_RECORDINGS]; /* names; NULL: there is no such stall */
     sim_ns margin;         /* before the first line or fault, and after the last line */
     sim_ns zero, duration; /* the scenario begins at the instant `zero` */
 };
@@ -161,7 +159,7 @@ static void assume_recording(struct draft *d, const struct writer *w, unsigned k
     struct builder b;
     FILE *out = builder_open(&b, w->arena);
     fputs("{recorded: ", out);
-    yaml_write_text(out, base_name(w->recordings[kind]));
+    yaml_write_text(out, w->recordings[kind]);
     fprintf(out, ", of: %s}", recorded_of[kind]);
     draft_assume(d, phrase_format("hiccups.%u", entry).text, builder_close(&b));
 }
@@ -184,7 +182,7 @@ static void write_events(struct draft *d, const void *context)
             continue;
         if (written++ == 0)
             draft_line(d, NULL, NULL, "\nhiccups:");
-        draft_value(d, NULL, NULL, "  - ", "recorded", base_name(w->recordings[kind]));
+        draft_value(d, NULL, NULL, "  - ", "recorded", w->recordings[kind]);
         draft_line(d, NULL, NULL, "    of: %s", recorded_of[kind]);
         bool guessed = false;
         for (uint32_t k = 0; k < w->incidents.count; k++) {
@@ -349,26 +347,29 @@ static bool find_incidents(struct writer *w, enum reading reading, unsigned stre
     return !w->arena->failed;
 }
 
-static bool write_recording(struct writer *w, enum incident_kind kind)
+static bool add_recording(struct writer *w, enum incident_kind kind)
 {
     const struct incident *i = w->incidents.list, *end = i + w->incidents.count;
-    const char *path = w->request->output;
     while (i < end && i->kind != kind)
         i++;
     if (i == end)
         return true;
-    path = w->recordings[kind] = arena_format(
-        w->arena, "%.*s-%s-stalls.csv", (int) (strrchr(path, '.') - path), path, recorded_of[kind]);
-    struct output out = {0};
-    if (path == NULL || !output_open(&out, path, w->story->log->failure))
-        return false;
-    fprintf(out.file, STALLS_HEADING "\nbegin,%" PRId64 ",0\n", w->zero / SECOND);
+    struct builder b;
+    FILE *out = builder_open(&b, w->arena);
+    fprintf(out, STALLS_HEADING "\nbegin,%" PRId64 ",0\n", w->zero / SECOND);
     for (; i < end; i++)
         if (i->kind == kind)
-            fprintf(out.file, "%s,%.4f,%s%.1f\n", stall_words[i->stall], (double) i->at / 1e9,
+            fprintf(out, "%s,%.4f,%s%.1f\n", stall_words[i->stall], (double) i->at / 1e9,
                     i->estimated ? "~" : "", (double) i->length / 1e6);
-    fprintf(out.file, "end,%" PRId64 ",0\n", (w->zero + w->duration) / SECOND);
-    return output_close(&out, true, w->story->log->failure);
+    fprintf(out, "end,%" PRId64 ",0\n", (w->zero + w->duration) / SECOND);
+    const char *text = builder_close(&b);
+    const struct side_file *file
+        = side_files_add(w->cluster, phrase_format("-%s", recorded_of[kind]).text,
+                         (struct slice){text, strlen(text)});
+    if (file == NULL || w->arena->failed)
+        return false;
+    w->recordings[kind] = file->content.name;
+    return true;
 }
 
 /* ---- The choice ------------------------------------------------------------------------------ */
@@ -420,9 +421,7 @@ static bool make_scenario(struct writer *w)
     if (!make_first_draft(w) || !guess_settings(w) || !prepare_incidents(w) || !choose_reading(w))
         return false;
     w->records = true;
-    /* A draft that is wrong must show before the recordings are written. */
-    if (!(make_draft(w) && write_recording(w, INCIDENT_LEADER)
-          && write_recording(w, INCIDENT_STORE)))
+    if (!add_recording(w, INCIDENT_LEADER) || !add_recording(w, INCIDENT_STORE))
         return false;
     if (w->fit->fitted != NULL)
         w->fit->defaults = false;
@@ -436,35 +435,25 @@ bool story_write_scenario(const struct story *s, const struct logs_request *requ
     struct output out = {0};
     if (!output_open(&out, request->output, s->log->failure))
         return false;
-    bool good = make_scenario(&w);
-    if (good) {
-        fputs(w.cluster->text.text, out.file);
+    const bool good = make_scenario(&w) && side_files_save(w.cluster, &out, s->log->failure);
+    if (good)
         diagnostics_print(&w.notes, stderr);
-    }
-    good = output_close(&out, good, s->log->failure) && good;
+    (void) output_close(&out, false, s->log->failure); /* if there was nothing to save */
     cluster_free(w.cluster);
     diagnostics_clear(&w.notes);
     return good;
 }
 
 /* The search weighs recorded stalls differently from faults. So this scenario has its recordings,
- * too, in a folder of its own: the page must name the same cure as `tune`. */
+ * too: the page must name the same cure as `tune`. */
 bool story_find_cure(const struct story *s, const struct logs_request *request, struct fit *fit,
                      struct diagnostics *wrong)
 {
-    struct logs_request inner = *request;
-    struct writer w = {s, &inner, s->log->arena, wrong, .fit = fit, .duration = HOUR};
+    struct writer w = {s, request, s->log->arena, wrong, .fit = fit, .duration = HOUR};
     struct failure *failure = s->log->failure;
     if (!fit_matters(s))
         return true;
-    char *folder = arena_format(w.arena, "%s.XXXXXX", request->output);
-    if (folder == NULL)
-        return false;
-    if (mkdtemp(folder) == NULL)
-        return failure_set(failure, "cannot make a folder beside %s: %s", request->output,
-                           strerror(errno));
-    inner.output = arena_format(w.arena, "%s/incident.yaml", folder);
-    bool good = inner.output != NULL && make_scenario(&w);
+    bool good = make_scenario(&w);
     if (good && fit_verdict(s, fit) == FIT_SAME) {
         good = cure_describe(w.cluster->scenario, w.arena, &fit->cure, failure);
     } else if (!good && (failure->user || forgive(&w))) { /* these logs give no scenario */
@@ -472,10 +461,6 @@ bool story_find_cure(const struct story *s, const struct logs_request *request, 
         *fit = (struct fit){0};
         good = true;
     }
-    for (unsigned kind = 0; kind < INCIDENT_RECORDINGS; kind++)
-        if (w.recordings[kind] != NULL)
-            (void) unlink(w.recordings[kind]);
-    (void) rmdir(folder);
     cluster_free(w.cluster);
     diagnostics_clear(&w.notes);
     return good;

@@ -86,6 +86,9 @@ static enum exit_status read_configuration(struct review_input *input,
         diagnostics_print(&result->notes, text_err());
         return result->wrong.out_of_memory ? EXIT_MACHINE : EXIT_USAGE;
     }
+    struct failure failure = {0};
+    if (input->folder != NULL && !import_save(result, request.output, &failure))
+        return cli_fail_with(&failure);
     load_free(&input->loaded);
     input->loaded.source = (struct source){request.output, result->text, result->size};
     return load_open(&input->loaded);

@@ -6,7 +6,7 @@
 #include "analysis/base/phrase.h"
 #include "analysis/base/shell.h"
 #include "analysis/import/import.h"
-#include "scenarios/language/read/reader.h"
+#include "analysis/import/own_files.h"
 #include "scenarios/language/text/characters.h"
 
 /* Whether the text has this key, in block style or between braces. */
@@ -24,7 +24,7 @@ bool not_scenario_is_configuration(const struct source *file, struct diagnostics
 {
     if (has_key(file->text, "duration") || has_key(file->text, "algorithm"))
         return false; /* a scenario, or our own file */
-    const char *system = import_recognise(file->text, file->length);
+    const char *system = import_recognise(file->text, file->length, &wrong->out_of_memory);
     if (system == NULL)
         return false;
     struct arena arena = {0};
@@ -40,71 +40,14 @@ bool not_scenario_is_configuration(const struct source *file, struct diagnostics
     return true;
 }
 
-/* ---- The keys at the top of a file that may be broken ---------------------------------------- */
-
-struct tally {
-    unsigned known, unknown;
-    unsigned typical; /* those of the known keys that nearly every scenario has */
-};
-
-static void count_key(struct tally *t, const char *at)
-{
-    at += strspn(at, "\"'");
-    const size_t length = strcspn(at, "\"' :\n");
-    const struct phrase key = phrase_format("%.*s", length < 64 ? (int) length : 64, at);
-    const char *name = NULL;
-    if (at[length + strspn(at + length, "\"' ")] == ':')
-        for (uint32_t i = 0; name == NULL && i < scenario_keys.count; i++) {
-            const char *candidate = scenario_keys.keys[i].field.name;
-            if (strcmp(key.text, candidate) == 0 || nearly_same(key.text, candidate))
-                name = candidate;
-        }
-    t->known += name != NULL;
-    t->unknown += name == NULL;
-    t->typical += name != NULL
-                  && (strcmp(name, "duration") == 0 || strcmp(name, "algorithm") == 0
-                      || strcmp(name, "system") == 0);
-}
-
-/* `{duration: 1m, cluster: {nodes: 3}}` has two keys. */
-static void count_between_braces(struct tally *t, const char *at)
-{
-    for (int depth = 0; *at != '\0'; at++) {
-        depth += (*at == '{' || *at == '[') - (*at == '}' || *at == ']');
-        if (depth == 1 && (*at == '{' || *at == ','))
-            count_key(t, at + 1 + strspn(at + 1, " \t\r\n"));
-    }
-}
-
-static struct tally count_keys(const char *line)
-{
-    struct tally t = {0};
-    for (size_t margin = SIZE_MAX; *line != '\0'; line += strspn(line, "\n")) {
-        const size_t indent = strspn(line, " \t");
-        const char *at = line + indent;
-        line += strcspn(line, "\n");
-        if (*at == '{' && margin == SIZE_MAX) {
-            count_between_braces(&t, at);
-            break;
-        }
-        /* Skips comments, `---`, deeper keys, and the items of a list below a key. */
-        if (strchr("#\r\n", *at) != NULL || strncmp(at, "---", 3) == 0 || indent > margin
-            || (*at == '-' && margin != SIZE_MAX))
-            continue;
-        margin = indent;
-        count_key(&t, at);
-    }
-    return t;
-}
-
 bool not_scenario_seems_scenario(const struct source *file)
 {
     struct arena arena = {0};
     size_t length = file->length;
     const char *text = text_as_utf8(&arena, file->text, &length);
-    const struct tally t = count_keys(text != NULL ? text : file->text);
+    const struct key_tally t = own_file_count_keys(text != NULL ? text : file->text, true);
     arena_free(&arena);
-    return t.typical >= 2 || (t.typical > 0 && t.known >= t.unknown);
+    return own_file_keys_show_scenario(t);
 }
 
 /* Messages put the user's text into backquotes. */
@@ -132,7 +75,7 @@ void not_scenario_hide(const struct source *file, struct diagnostics *wrong)
     struct arena arena = {0};
     size_t length = file->length;
     const char *text = text_as_utf8(&arena, file->text, &length);
-    const struct tally t = count_keys(text != NULL ? text : file->text);
+    const struct key_tally t = own_file_count_keys(text != NULL ? text : file->text, true);
     const char *mistake
         = i < wrong->count
                   && !quotes_file(wrong->items[i].message, text != NULL ? text : file->text)

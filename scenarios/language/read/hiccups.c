@@ -51,7 +51,7 @@ static bool read_file(struct reader *r, const struct yaml *path, struct slice *t
     if (stored == NULL)
         return read_input_file(r, path, path->text, text);
     *text = (struct slice){stored->text, stored->length};
-    note_input(r, path->text, text->text, text->length);
+    note_input_in_memory(r, path->text, text->text, text->length);
     return true;
 }
 

@@ -23,7 +23,8 @@ static void tell_watcher(struct reader *r, const char *path)
         diagnostics_add(r->diagnostics, file, 0, 0, NULL, 0, NULL, "%s", refusal);
 }
 
-void note_input(struct reader *r, const char *path, const char *text, size_t length)
+/* False if the path is there already, or if memory is out. */
+static bool add_digest(struct reader *r, const char *path, const char *text, size_t length)
 {
     const char *before = r->scenario->inputs;
     sim_assert(before != NULL);
@@ -31,13 +32,11 @@ void note_input(struct reader *r, const char *path, const char *text, size_t len
     char *entry = arena_take(r->arena, 6 * strlen(path) + 4), *end = entry;
     char *inputs = arena_take(r->arena, kept + 6 * strlen(path) + DIGEST_TEXT_SIZE + 8);
     if (entry == NULL || inputs == NULL)
-        return;
+        return false;
     write_json_text(&end, path, strlen(path));
     (void) strcpy(end, ":");
     if (strstr(before, entry) != NULL)
-        return;
-    if (present_watcher != NULL)
-        tell_watcher(r, path);
+        return false;
     struct digest digest;
     char digits[DIGEST_TEXT_SIZE];
     digest_begin(&digest);
@@ -46,4 +45,16 @@ void note_input(struct reader *r, const char *path, const char *text, size_t len
     (void) sprintf(inputs, "%.*s%s%s\"%s\"}", (int) kept, before, kept > 1 ? "," : "", entry,
                    digits);
     r->scenario->inputs = inputs;
+    return true;
+}
+
+void note_input(struct reader *r, const char *path, const char *text, size_t length)
+{
+    if (add_digest(r, path, text, length) && present_watcher != NULL)
+        tell_watcher(r, path);
+}
+
+void note_input_in_memory(struct reader *r, const char *path, const char *text, size_t length)
+{
+    (void) add_digest(r, path, text, length);
 }

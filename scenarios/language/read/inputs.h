@@ -7,6 +7,8 @@
 /* Adds a digest of the file's text to scenario->inputs, as {"latencies":"3a7bd3e2360a3d29"}. A path
  * that is there already stays as it is. Does nothing if memory is out; the arena knows that. */
 void note_input(struct reader *r, const char *path, const char *text, size_t length);
+/* The same for a copy in memory. No file was read, so the watcher hears nothing. */
+void note_input_in_memory(struct reader *r, const char *path, const char *text, size_t length);
 
 /* The watcher hears the path of every such file, from any thread. It returns NULL, or a text that
  * says why the scenario must not use the file. Call this before the first scenario is read. */
