@@ -1,11 +1,9 @@
 #!/usr/bin/env bash
 # against.sh NEW OLD : runs both programs in turn, and prints how many times as many events per second NEW handles. Of
 # several runs, the fastest counts: other programs on the machine can only slow a run down.
-set -euo pipefail
+source "$(dirname "$0")/../library"
 export LC_ALL=C
 new=$(realpath "$1") old=$(realpath "$2")
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
 cat >"$work/crashes.yaml" <<'YAML'
 duration: 20000s
 cluster: {nodes: 5}

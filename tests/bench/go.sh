@@ -2,7 +2,6 @@
 # go.sh CONCLAVE PROGRAM: events per processor second with the example hashicorp_raft, for Conclave and the program
 # together. Fails below 25 000.
 program=$(realpath "$2")
-# shellcheck source=tests/program/library
 source "$(dirname "$0")/../program/library"
 TIMEFORMAT='%U %S'
 printf 'duration: 60s\ncluster: {nodes: 3}\nalgorithm: real_hashicorp_raft\nfaults: [{every: 20s, for: 3s, crash: leader}]\n' >crashes.yaml

@@ -3,20 +3,16 @@
 # Fails if a count is more than 3 % higher. A count that is 3 % lower is reported, so that the file can follow.
 # --write: writes the file instead. Instructions do not depend on the load of the machine, but on the compiler. So
 # the comparison is only for the speed build (./bootstrap build) with Debian 12's gcc on x86-64; elsewhere it is skipped.
-set -euo pipefail
+source "$(dirname "$0")/../library"
 export LC_ALL=C
-conclave=$(realpath "$1")
-expected=$(dirname "$(realpath "$0")")/instructions.txt
+expected=$root/tests/bench/instructions.txt
 tolerance=3 # percent
 
-[ -s "$expected" ] || [ "${2:-}" = --write ] || { echo "instructions: $expected is missing or empty; write it with --write"; exit 1; }
-skip() { echo "instructions: skipped, $*"; exit 77; }
+[ -s "$expected" ] || [ "${2:-}" = --write ] || fail "instructions: $expected is missing or empty; write it with --write"
 [ "$(uname -m)" = x86_64 ] || skip "this machine is no x86-64"
 cc --version 2>/dev/null | head -1 | grep -q 'Debian 12\.' || skip "the compiler is not Debian 12's gcc"
 command -v valgrind >/dev/null || skip "valgrind is not installed"
 
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
 cd "$work"
 cat >crashes.yaml <<'YAML'
 cluster: {nodes: 5}

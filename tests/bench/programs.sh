@@ -1,12 +1,11 @@
 #!/usr/bin/env bash
 # programs.sh CONCLAVE: events per second with the examples of --program. The processor time is that of Conclave and its
 # children together. The second round has a busy loop on every core.
-# shellcheck source=tests/program/library
 source "$(dirname "$0")/../program/library"
 TIMEFORMAT='%R %U %S'
 examples=('python3 my_raft.py')
-if has node; then examples+=('node my_raft.js'); fi
-if has go; then go build my_raft.go && examples+=(./my_raft); fi
+if installed node; then examples+=('node my_raft.js'); fi
+if installed go; then go build my_raft.go && examples+=(./my_raft); fi
 printf 'duration: 60s\ncluster: {nodes: 5}\nalgorithm: my_raft\nfaults: [{every: 5s, for: 1s, crash: leader}]\n' >crashes.yaml
 
 measure() { # TITLE

@@ -1,9 +1,6 @@
 #!/usr/bin/env bash
 # sweep.sh CONCLAVE: measures whole sweeps, with faults, checks, and a database.
-set -euo pipefail
-conclave=$1
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
+source "$(dirname "$0")/../library"
 cat > "$work/crashes.yaml" << 'END'
 duration: 60s
 cluster: {nodes: 5}

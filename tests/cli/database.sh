@@ -1,27 +1,16 @@
 #!/usr/bin/env bash
 # database.sh CONCLAVE: the user's own SQL, and what conversions and merges do with the user's additions.
-set -euo pipefail
-conclave=$(realpath "$1")
-cd "$(dirname "$0")/../.."
-released=$PWD/tests/released
-export CONCLAVE_SCENARIOS=$PWD/scenarios
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
+source "$(dirname "$0")/../library"
+released=$root/tests/released
+export CONCLAVE_SCENARIOS=$root/scenarios
 cd "$work"
-: >log
-fail() {
-    echo "$1"
-    cat log
-    exit 1
-}
-says() { tr -d '`"' <log | tr -s '\n ' ' ' | grep -qF -- "$1" || fail "no '$1'"; }
 sql() { sqlite3 -bail x.db 'PRAGMA trusted_schema = OFF' "$1"; }
 gives() { [ "$(sql "$1")" = "$2" ] || fail "$1: does not give $2"; }
 from() { # RELEASE SQL [FILE]
     cat "$released/$1/${3:-runs.db}" >x.db
     sqlite3 -bail x.db "$2"
 }
-store() { "$conclave" run quickstart --db x.db >out 2>log; }
+store() { "$conclave" run quickstart --db x.db >out 2>err; }
 convert() {
     store || fail "no conversion"
     gives 'PRAGMA user_version; PRAGMA integrity_check; PRAGMA foreign_key_check' $'4\nok'
@@ -36,10 +25,10 @@ is_ordinary() {
         gives "SELECT min(rowid) FROM $table" 1
     done
     sql "UPDATE run SET variant = 'renamed'; CREATE INDEX i ON metric (name); DELETE FROM metric WHERE run_id = 1"
-    sql 'INSERT INTO election SELECT * FROM election' 2>log && fail "an election is there twice"
+    sql 'INSERT INTO election SELECT * FROM election' 2>err && fail "an election is there twice"
     sql 'ALTER TABLE run ADD COLUMN name; ALTER TABLE metric ADD COLUMN seed'
     store || fail "the user's columns keep a run out"
-    "$conclave" compare x.db >out 2>log || fail "the user's columns confuse compare"
+    "$conclave" compare x.db >out 2>err || fail "the user's columns confuse compare"
     grep -q renamed out || fail "compare does not see the user's change"
     sql 'DELETE FROM run WHERE id < (SELECT max(id) FROM run)'
     for table in "${details[@]}"; do
@@ -65,7 +54,7 @@ everything() {
 }
 from 0.2.0 '' sweep.db
 everything x.db >before
-"$conclave" merge merged.db x.db >out 2>log
+"$conclave" merge merged.db x.db >out 2>err
 convert
 everything x.db | cmp - before
 everything merged.db | cmp - before
@@ -95,7 +84,7 @@ keeps 0.1.0 "$mine $columns"
 gives "SELECT sum(\"my, note\" = 'KEEP'), sum(\"my, note\" = 'new') FROM run" '9|1'
 gives 'SELECT hex(mark), took = decided_ns - started_ns FROM election WHERE rowid = 1' '00FF|1'
 gives 'SELECT min(rowid) FROM fault; SELECT max(run) FROM seen' $'2\n10'
-sql 'UPDATE election SET mark = 1' 2>log && fail "a constraint is lost"
+sql 'UPDATE election SET mark = 1' 2>err && fail "a constraint is lost"
 
 # A new run does not inherit what a deleted run of 0.1.0 left behind.
 from 0.1.0 "UPDATE traffic SET message = 'left'; DELETE FROM run WHERE id = 9"
@@ -103,49 +92,50 @@ convert
 gives "SELECT count(*) FROM traffic WHERE run_id = 9 AND message = 'left'" 0
 
 # An obstacle is named, nothing changes, and the file still opens.
-refuses() { # RELEASE OBSTACLE SQL
+obstacle() { # RELEASE OBSTACLE SQL
     local status=0
     from "$1" "$3" sweep.db
     cp x.db before.db
     store || status=$?
     [ $status = 2 ] || fail "$3: status $status"
-    says "$2"
+    tr -d '`"' <err >unquoted
+    inside unquoted says "$2"
     cmp x.db before.db
-    "$conclave" compare x.db >out 2>log || fail "$3: the file does not open"
+    "$conclave" compare x.db >out 2>err || fail "$3: the file does not open"
 }
-refuses 0.1.0 'view outage' 'CREATE VIEW outage AS SELECT run_id, decided_ns - vacant_ns AS d FROM election'
-refuses 0.1.0 'table Origin' 'CREATE TABLE Origin (x)'
-refuses 0.1.0 'table sweep' 'CREATE TABLE sweep (x)'
-refuses 0.1.0 'column name: system' 'ALTER TABLE run ADD COLUMN system'
-refuses 0.1.0 'table fault' 'CREATE TABLE f AS SELECT 1 AS x, * FROM fault; DROP TABLE fault; ALTER TABLE f RENAME TO fault'
-refuses 0.1.0 'table election: a run has two rows' 'INSERT INTO election SELECT * FROM election LIMIT 1'
-refuses 0.1.0 'view slow' "CREATE VIEW slow AS SELECT * FROM metric WHERE name = 'downtime.max'"
-refuses 0.1.0 'trigger save' 'CREATE TABLE saved AS SELECT * FROM run;
+obstacle 0.1.0 'view outage' 'CREATE VIEW outage AS SELECT run_id, decided_ns - vacant_ns AS d FROM election'
+obstacle 0.1.0 'table Origin' 'CREATE TABLE Origin (x)'
+obstacle 0.1.0 'table sweep' 'CREATE TABLE sweep (x)'
+obstacle 0.1.0 'column name: system' 'ALTER TABLE run ADD COLUMN system'
+obstacle 0.1.0 'table fault' 'CREATE TABLE f AS SELECT 1 AS x, * FROM fault; DROP TABLE fault; ALTER TABLE f RENAME TO fault'
+obstacle 0.1.0 'table election: a run has two rows' 'INSERT INTO election SELECT * FROM election LIMIT 1'
+obstacle 0.1.0 'view slow' "CREATE VIEW slow AS SELECT * FROM metric WHERE name = 'downtime.max'"
+obstacle 0.1.0 'trigger save' 'CREATE TABLE saved AS SELECT * FROM run;
     CREATE TRIGGER save BEFORE DELETE ON run BEGIN INSERT INTO saved SELECT * FROM run WHERE id = OLD.id; END'
-refuses 0.2.0 'column run_row.note' 'ALTER TABLE run_row ADD COLUMN note'
-refuses 0.2.0 'column metric_row.note' 'ALTER TABLE metric_row ADD COLUMN note'
-refuses 0.2.0 'index seeds' 'CREATE INDEX seeds ON run_row (seed)'
-refuses 0.2.0 'view wide' 'CREATE VIEW wide AS SELECT availability FROM metric_row'
-refuses 0.2.0 'table notes' 'CREATE TABLE notes (run REFERENCES run_row (id))'
-refuses 0.2.0 'trigger edit' 'CREATE TRIGGER edit INSTEAD OF UPDATE ON run BEGIN SELECT 1; END'
+obstacle 0.2.0 'column run_row.note' 'ALTER TABLE run_row ADD COLUMN note'
+obstacle 0.2.0 'column metric_row.note' 'ALTER TABLE metric_row ADD COLUMN note'
+obstacle 0.2.0 'index seeds' 'CREATE INDEX seeds ON run_row (seed)'
+obstacle 0.2.0 'view wide' 'CREATE VIEW wide AS SELECT availability FROM metric_row'
+obstacle 0.2.0 'table notes' 'CREATE TABLE notes (run REFERENCES run_row (id))'
+obstacle 0.2.0 'trigger edit' 'CREATE TRIGGER edit INSTEAD OF UPDATE ON run BEGIN SELECT 1; END'
 
 # A merge names what it does not copy, and nothing else.
 merge() {
     rm merged.db
-    "$conclave" merge merged.db x.db >out 2>log || fail "no merge"
+    "$conclave" merge merged.db x.db >out 2>err || fail "no merge"
 }
 for file in merged.db "$released"/0.[12].0/sweep.db; do
     cat "$file" >x.db
     merge
-    ! grep -q warning log || fail "$file: a warning without a reason"
+    ! grep -q warning err || fail "$file: a warning without a reason"
     sql "$mine"
     merge
-    says 'table seen, index seen_run, view won, trigger forget'
+    says 'table "seen", index "seen_run", view "won", trigger "forget"'
 done
 cp merged.db x.db
 sql "ALTER TABLE run ADD COLUMN note; UPDATE metric SET value = 'unsure', name = 'mine' WHERE rowid = 1"
 merge
-says 'column run.note'
+says 'column "run.note"'
 cp merged.db x.db
 gives "SELECT value FROM metric WHERE name = 'mine'" unsure
 
@@ -153,15 +143,15 @@ gives "SELECT value FROM metric WHERE name = 'mine'" unsure
 printf 'duration: 5s\ncluster: {nodes: 3}\nalgorithm: raft\n' >short.yaml
 "$conclave" sweep short.yaml --seeds 1..10000000 --jobs 1 --db busy.db --quiet >out 2>first &
 sweep=$!
-trap 'kill $sweep 2>log || true; rm -rf "$work"' EXIT
+trap 'kill $sweep 2>err || true; rm -rf "$work"' EXIT
 for _ in $(seq 400); do
-    if [ -s busy.db ] && [ "$(sqlite3 busy.db 'SELECT count(*) > 0 FROM run' 2>log)" = 1 ]; then break; fi
+    if [ -s busy.db ] && [ "$(sqlite3 busy.db 'SELECT count(*) > 0 FROM run' 2>err)" = 1 ]; then break; fi
     sleep 0.05
 done
 for second in 'run quickstart' 'tune quickstart' 'sweep quickstart' 'sweep short.yaml --seeds 1..10000000 --resume'; do
     status=0
     # shellcheck disable=SC2086
-    timeout 60 "$conclave" $second --db busy.db >out 2>log || status=$?
+    timeout 60 "$conclave" $second --db busy.db >out 2>err || status=$?
     [ $status = 2 ] || fail "$second beside a sweep: status $status"
     says 'another Conclave command is writing'
 done
@@ -169,11 +159,11 @@ kill $sweep
 wait $sweep || true
 grep -q ^interrupted first || fail "the first sweep was disturbed: $(cat first)"
 trap 'rm -rf "$work"' EXIT
-"$conclave" run short.yaml --db busy.db >out 2>log || fail "the database stays taken after the sweep"
+"$conclave" run short.yaml --db busy.db >out 2>err || fail "the database stays taken after the sweep"
 
 runs=()
 for seed in 1 2 3 4; do
-    "$conclave" run short.yaml --seed $seed --db shared.db --quiet 2>>log &
+    "$conclave" run short.yaml --seed $seed --db shared.db --quiet 2>>err &
     runs+=($!)
 done
 for run in "${runs[@]}"; do wait "$run" || fail "a run beside other runs failed"; done

@@ -1,26 +1,22 @@
 #!/usr/bin/env bash
 # The demo fits one screen, its figures support its story, and a log appears only after a failure.
-set -euo pipefail
-conclave=$(realpath "$1") root=$(realpath "$(dirname "$0")/../..")
-command -v gnuplot >/dev/null || exit 77
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
-fail() { printf '%s\n' "$*" "$said"; exit 1; }
+source "$(dirname "$0")/../library"
+needs gnuplot
 cd "$work"
 mkdir build
 ln -s "$conclave" build/conclave
 ln -s "$root/scenarios" scenarios
 
-said=$(bash "$root/cmake/commands/story" build/conclave build/demo 2>&1) || fail "the demo failed"
-(($(wc -l <<<"$said") <= 20 && $(wc -L <<<"$said") <= 80)) || fail "more than one screen"
-[[ $said =~ ([0-9]+)\ elections\;\ with\ pre-vote\ ([0-9]+) ]] || fail "no storm"
-((BASH_REMATCH[1] > 2 * BASH_REMATCH[2])) || fail "pre-vote is no cure"
-[[ $said == *Raft*"only one leader"*Bully*"two could write"*lease* ]] || fail "no comparison"
-[[ -s build/demo/storm.svg && -s build/demo/report.html ]] || fail "a file is missing"
+said=$(bash "$root/cmake/commands/story" build/conclave build/demo 2>&1) || fail "the demo failed: $said"
+(($(wc -l <<<"$said") <= 20 && $(wc -L <<<"$said") <= 80)) || fail "more than one screen: $said"
+[[ $said =~ ([0-9]+)\ elections\;\ with\ pre-vote\ ([0-9]+) ]] || fail "no storm: $said"
+((BASH_REMATCH[1] > 2 * BASH_REMATCH[2])) || fail "pre-vote is no cure: $said"
+[[ $said == *Raft*"only one leader"*Bully*"two could write"*lease* ]] || fail "no comparison: $said"
+[[ -s build/demo/storm.svg && -s build/demo/report.html ]] || fail "a file is missing: $said"
 
 # shellcheck source=cmake/commands/library
 source "$root/cmake/commands/library"
 said=$(quietly Building echo details 2>&1)
-[[ $said == "Building … done in "*" s" ]] || fail "more than a line of progress"
-if said=$(quietly Building sh -c 'echo details; exit 1' 2>&1); then fail "a failure passes"; fi
-[[ $said == *failed*details ]] || fail "a failure hides its log"
+[[ $said == "Building … done in "*" s" ]] || fail "more than a line of progress: $said"
+if said=$(quietly Building sh -c 'echo details; exit 1' 2>&1); then fail "a failure passes: $said"; fi
+[[ $said == *failed*details ]] || fail "a failure hides its log: $said"

@@ -1,12 +1,9 @@
 #!/usr/bin/env bash
 # gallery.sh CONCLAVE: makes the pictures and claims of results/ again, and compares every byte.
 # gnuplot's pictures are compared only if its version is the one that drew them.
-set -euo pipefail
-CONCLAVE=$(realpath "$1")
-export CONCLAVE
-cd "$(dirname "$0")/../.."
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
+source "$(dirname "$0")/../library"
+export CONCLAVE=$conclave
+cd "$root"
 drawn_with="gnuplot 5.4 patchlevel 4"
 results/make "$work" > "$work/log" 2>&1 || { cat "$work/log"; exit 1; }
 results/make-claims "$work/claims.md" > "$work/log" 2>&1 || { cat "$work/log"; exit 1; }
@@ -19,5 +16,5 @@ for made in "$work"/*.svg "$work"/*.csv; do
         echo "$name: drawn by $(gnuplot --version), not compared"
     fi
 done
-awk -f tests/cli/table.awk results/compare-all.csv results/README.md || { echo "the table of results/README.md is not that of compare-all"; exit 1; }
+awk -f tests/cli/table.awk results/compare-all.csv results/README.md || fail "the table of results/README.md is not that of compare-all"
 echo "the gallery is what the program makes"

@@ -2,14 +2,11 @@
 # growth.sh CONCLAVE [all] : a task that is ten times as large needs about ten times as many instructions.
 # callgrind counts the instructions, so the load of the machine does not matter. With `all`, it also counts those of
 # reports, which takes as long as the rest.
-set -euo pipefail
+source "$(dirname "$0")/../library"
 export LC_ALL=C
-conclave=$(realpath "$1")
 most=13 # times; the start of the program costs the same in both runs, so a linear task stays below 10
 
-command -v valgrind >/dev/null || { echo "growth: skipped, valgrind is not installed"; exit 77; }
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
+needs valgrind
 cd "$work"
 failed=0
 # valgrind stops at the debugging information of some versions of clang.

@@ -1,24 +1,12 @@
 #!/usr/bin/env bash
 # import_keeps.sh CONCLAVE: `import` keeps what a file shows, and names what it leaves out.
-set -euo pipefail
-conclave=$(realpath "$1")
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
-cp "$(dirname "$0")"/../import/kept/* "$work"
+source "$(dirname "$0")/../library"
+cp "$root"/tests/import/kept/* "$work"
 cd "$work"
 
-fail() { echo "$*"; cat out s.yaml; exit 1; }
-take() { "$conclave" import "$@" -o s.yaml >out 2>&1 || fail "failed: import $*"; }
-says() { grep -qF -- "$1" out || fail "not said: $1"; }
-has() { for line; do grep -qE -- "^ *$line( |\$)" s.yaml || fail "missing: $line"; done; }
-lacks() { ! grep -qE -- "^ *$1" s.yaml || fail "not wanted: $1"; }
-refuses() { # TEXT ARGUMENT…
-    local status=0
-    "$conclave" import "${@:2}" -o s.yaml >out 2>&1 || status=$?
-    [ $status = 2 ] || fail "status $status: ${*:2}"
-    says "$1"
-}
-answer() { "$conclave" "$@" s.yaml >out 2>&1 || [ $? = 1 ] || fail "failed: $*"; }
+take() { ends_with 0 import "$@" -o s.yaml; }
+has() { for line; do inside s.yaml matches "^ *$line( |\$)"; done; }
+lacks() { inside s.yaml omits "^ *$1"; }
 
 # ---- The store, and shared machines -----------------------------------------------------------------
 take store-of-three.yaml
@@ -97,10 +85,10 @@ lacks left_out
 echo 'primary_start_timeout: 0' | cat patroni-with-prompt.txt - | take - --nodes 3
 has left_out.primary_start_timeout:
 take ka-sync-group.conf --nodes 2
-grep -qE 'vrrp_sync_group +left out +ka-sync-group.conf:' out || fail 'the summary'
-answer survive --json
-says '"key": "left_out.vrrp_sync_group"'
-answer tune
+matches 'vrrp_sync_group +left out +ka-sync-group.conf:'
+ends_with 0,1 survive s.yaml --json
+holds "'left_out.vrrp_sync_group' IN (SELECT value ->> 'key' FROM json_each(j, '\$.assumptions'))"
+ends_with 0,1 tune s.yaml
 says 'Left out: '
 
 # ---- Only what the real system refuses is refused ---------------------------------------------------
@@ -109,8 +97,8 @@ says 'can never accept a write'
 has left_out.min-replicas-to-write:
 take etcd-33-twice.yaml
 has 'election-timeout: 5000'
-sed s/v3.3.27/v3.4.0/ etcd-33-twice.yaml | refuses 'does not start' -
-refuses 'at most 7' mongo-nine-voters.js
+sed s/v3.3.27/v3.4.0/ etcd-33-twice.yaml | refuses 'does not start' import - -o s.yaml
+refuses 'at most 7' import mongo-nine-voters.js -o s.yaml
 take kafka-same-address.properties
 says 'no quorum can form'
 has 'loss: 100%'
@@ -130,7 +118,7 @@ for prompt in '[admin@pg-a ~]$' 'root@pg-a:/#' '$'; do
 done
 take etcd-three.yml --metrics prom-blanks.txt
 grep -q '1000 syncs' s.yaml || fail 'blanks between tokens'
-refuses 'native histogram' etcd-three.yml --metrics prom-native.json
+refuses 'native histogram' import etcd-three.yml --metrics prom-native.json -o s.yaml
 printf 'note;kind;start_unix;length_ms\r\n"a;b";fsync;1798168091,5228;115,7\r\n' >semicolons.csv
 tr , '\t' <stalls-quoted.csv >tabs.csv
 for stalls in stalls-quoted semicolons tabs; do

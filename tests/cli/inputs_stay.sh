@@ -1,16 +1,11 @@
 #!/usr/bin/env bash
 # inputs_stay.sh CONCLAVE: no output replaces an input or another output of the same command.
-set -euo pipefail
-conclave=$(realpath "$1")
-root=$(realpath "$(dirname "$0")/../..")
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
+source "$(dirname "$0")/../library"
 mkdir "$work/files"
 cd "$work/files"
 export CONCLAVE_SCENARIOS=$work/files/shipped LC_ALL=C.UTF-8
 unset COLUMNS
 
-fail() { echo "$1"; cat ../err; exit 1; }
 state() { find . -type f -exec cksum {} + | sort; }
 
 # refused COMMAND ARGUMENT…: the status is 2, the message names the clash, and no file changes.

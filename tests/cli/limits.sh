@@ -1,10 +1,7 @@
 #!/usr/bin/env bash
 # limits.sh CONCLAVE: exceeds each limit of `describe limits`. The command must end within a second,
 # with status 2 and the sentence of that list.
-set -euo pipefail
-conclave=$(realpath "$1")
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
+source "$(dirname "$0")/../library"
 cd "$work"
 "$conclave" describe limits | sed -n '/^  /p' >limits
 base=$'duration: 1s\ncluster: {nodes: 3}\nalgorithm: raft\n'
@@ -15,7 +12,7 @@ beyond() {
     local name=$1 status=0 sentence
     shift
     sentence=$(sed -n "s/^  $name   *//p" limits)
-    [ -n "$sentence" ] || { echo "no limit has the name '$name'"; exit 1; }
+    [ -n "$sentence" ] || fail "no limit has the name '$name'"
     (ulimit -t 1; exec "$conclave" "$@") >out 2>err || status=$?
     if [ $status != 2 ] || ! grep -qF -- "$sentence" err; then
         printf "status %s, wanted 2 and '%s':\n" $status "$sentence"; head -c 500 err; exit 1
@@ -57,7 +54,7 @@ beyond '--vary and file size' sweep long.yaml --vary "raft.k=$values" --db runs.
 beyond runs sweep base.yaml --seeds 1..2000000000000 --db runs.db
 beyond --jobs sweep base.yaml --jobs 1025 --db runs.db
 beyond --jobs threshold base.yaml --jobs 4294967297 --vary network.loss=1%..9% --for 'elections > 3'
-[ ! -e runs.db ] || { echo "a refused sweep left a database"; exit 1; }
+[ ! -e runs.db ] || fail "a refused sweep left a database"
 seq -f '2026-01-01 10:00:00 a%g became leader at term 1' 30001 | beyond 'log names' logs
 seq 30002 | awk '{ print "1700000010 a became leader at term 1\n1700000000 a became leader at term 1" }' | beyond 'log jumps' logs
 seq -f '%.0f successfully acquired lease a' 1700000000 1700001002 | beyond 'log scenario' logs -o many.yaml
@@ -71,5 +68,5 @@ printf '%s\n' messages plug-ins 'message size' >>tried
 printf 'program %s\n' names line data instant processes >>tried
 sed 's/^  \(.*[^ ]\)   *.*/\1/; s/   *.*//' limits | sort -u >names
 sort -u tried | comm -3 names - >untried
-[ ! -s untried ] || { echo "limits that nothing tries:"; cat untried; exit 1; }
+[ ! -s untried ] || fail "limits that nothing tries:" untried
 echo "each limit is named"

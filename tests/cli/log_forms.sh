@@ -1,31 +1,20 @@
 #!/usr/bin/env bash
 # log_forms.sh CONCLAVE: the form of an export does not change the story, and a form that
 # Conclave understands only in part gets a message.
-set -euo pipefail
-conclave=$(realpath "$1")
-logs=$(realpath "$(dirname "$0")/../logs")
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
+source "$(dirname "$0")/../library"
+logs=$root/tests/logs
 cd "$work"
 
-fail() { echo "$*"; cat out; exit 1; }
-has() { grep -qF -- "$1" out || fail "missing: $1"; }
-tell() { "$conclave" logs "$@" >out 2>&1 || fail "failed: logs $*"; }
-refuses() { # TEXT ARGUMENT…
-    local status=0
-    "$conclave" logs "${@:2}" >out 2>&1 || status=$?
-    [ $status = 2 ] || fail "status $status: ${*:2}"
-    has "$1"
-}
+tell() { ends_with 0 logs "$@"; }
 leaders() {
     tell --json --year 2026 "$@"
-    sqlite3 :memory: "SELECT value ->> 'member', value ->> 'term', value ->> 'at', value ->> 'cause'
-        FROM json_each(readfile('out'), '\$.leaders')"
+    query "SELECT value ->> 'member', value ->> 'term', value ->> 'at', value ->> 'cause'
+        FROM answer, json_each(j, '\$.leaders')"
 }
 same() { # NAME ARGUMENT…: without arguments, standard input
     if [ $# = 1 ]; then cat >input; else : >input; fi
-    leaders "${@:2}" <input | diff wanted - || { echo "another story: $1"; exit 1; }
-    ! grep -E '"stdin:[0-9]+( and [0-9]+ more)?: ' out || fail "a doubt about $1"
+    leaders "${@:2}" <input | diff wanted - || fail "another story: $1"
+    ! grep -E '"stdin:[0-9]+( and [0-9]+ more)?: ' out err || fail "a doubt about $1"
 }
 
 # Makes the table `line` of the recording NAME, and the story that its plain files tell. A line
@@ -41,7 +30,7 @@ load() {
     sqlite3 lines.db 'CREATE TABLE raw (who, at, text)' '.import --ascii lines raw' "
         CREATE TABLE line AS SELECT who, text, '2026-12-25T' || at || 'Z' AS iso,
             unixepoch('2026-12-25 ' || at) * 1000 + substr(at, 10) AS ms, at FROM raw ORDER BY at, rowid"
-    (cd plain && leaders ./*.log | sed 's,^\./,,' && rm out) >wanted
+    (cd plain && leaders ./*.log | sed 's,^\./,,') >wanted
 }
 rows() { sqlite3 lines.db "SELECT $1 FROM line ORDER BY ${2:-rowid}"; }
 table() { sqlite3 -csv -header "${@:3}" lines.db "SELECT $1 FROM line ORDER BY ${2:-rowid}"; }
@@ -112,14 +101,14 @@ cp plain/c1.log plain/.hidden/c3.log
 ln -s .. plain/old/loop
 leaders plain | cut -d '|' -f 2- | diff - <(cut -d '|' -f 2- wanted) || fail 'a folder'
 echo precious >plain/old/page.html
-refuses 'is an input' plain -o plain/old/page.html
-refuses 'is an input' plain/ --db plain/c1.log
+refuses 'is an input' logs plain -o plain/old/page.html
+refuses 'is an input' logs plain/ --db plain/c1.log
 grep -q precious plain/old/page.html || fail 'an input was replaced'
-refuses 'has no files' empty
+refuses 'has no files' logs empty
 rows "who || ' | ' || text" | tr '\n' '\r' | same 'carriage returns'
 
 # ---- What is understood only in part ----------------------------------------------------------------
-doubts() { tell --year 2026; has "$1"; }
+doubts() { tell --year 2026; says "$1"; }
 table "$kibana" | head -c -9 | doubts 'cut off or damaged'
 array "json_object('pod', who, 'line', text)" | head -c -9 | doubts 'cut off or damaged'
 table "$kibana" | tail -n +2 | doubts 'no heading names its columns'
@@ -129,7 +118,7 @@ table 'iso AS time, who AS box, text AS message' | doubts 'no field names the me
 table "'1.79817E+12' AS time, who AS pod, text AS message" | doubts 'cannot read the field with the time'
 table "iso AS time, who AS pod, substr(text, instr(text, ']') + 2) AS message" | doubts 'export the original line'
 { cat plain/c1.log; echo 'Dec 25 03:30:00 c1 scheduler[7]: [88B blob data]'; } | doubts 'run it with --all'
-printf 'time,words\n2026-12-25T02:00:00Z,hello\n' | refuses 'stdin:1: no field'
+printf 'time,words\n2026-12-25T02:00:00Z,hello\n' | refuses 'stdin:1: no field' logs
 
 # ---- Messages that are JSON, that have several lines, or whose order matters ------------------------
 load etcd
@@ -147,7 +136,7 @@ table "min(iso) AS time, who AS pod, group_concat(text, char(10)) AS message FRO
     ORDER BY min(rowid) DESC --" | same 'several lines in a cell'
 
 tell "$logs/forms/journal-short-host.log"
-has 'v1 crashed or was killed'
+says 'v1 crashed or was killed'
 leaders "$logs"/forms/valkey-logfmt-?.log | cut -d '|' -f 4 | xargs | grep -q ' crash stop$' || fail logfmt
 for form in swarm-service journal-bytes; do
     leaders "$logs/forms/$form.log" | tr '\n' ' ' | grep -qE '^[^ ]*gw1\|[^ ]* [^ ]*gw2\|[^ ]*unhealthy $' || fail $form
@@ -155,17 +144,17 @@ done
 
 # ---- Zones ------------------------------------------------------------------------------------------
 sed -i -E 's/^(2026-12-25) 02(:..:..,)/\1 03\2/' plain/*.log # Patroni's lines, but not PostgreSQL's
-refuses 'give --time-zone +01:00' plain
-refuses 'give --time-zone +01:00' plain --time-zone -05:00
+refuses 'give --time-zone +01:00' logs plain
+refuses 'give --time-zone +01:00' logs plain --time-zone -05:00
 same 'two zones' plain --time-zone +01:00
 
 cp "$logs"/forms/autumn-c?.log .
-refuses 'summer time ends' autumn-c?.log --year 2026
+refuses 'summer time ends' logs autumn-c?.log --year 2026
 tell autumn-c?.log --year 2026 --time-zone UTC
 if [ -e "${TZDIR:-/usr/share/zoneinfo}/Europe/Berlin" ]; then
     printf '%s\n' 'autumn-c1||2026-10-25T00:50:00.100000Z|startup' 'autumn-c2||2026-10-25T01:00:05.000000Z|lease' >wanted
     same autumn autumn-c?.log --time-zone Europe/Berlin
-    has 'this time occurs twice'
+    says 'this time occurs twice'
     sed -i '1s/attempting.*/a line that matches no pattern/' autumn-c2.log
     leaders autumn-c?.log --time-zone Europe/Berlin | grep -qF 'autumn-c2||2026-10-25T01:00:05' || fail 'any line shows the step'
 fi

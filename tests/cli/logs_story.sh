@@ -1,39 +1,26 @@
 #!/usr/bin/env bash
 # logs_story.sh CONCLAVE: the periods and the outages that `conclave logs` finds, as data.
-# shellcheck disable=SC2016 # the dollar signs belong to paths in JSON
-set -euo pipefail
-conclave=$(realpath "$1")
-logs=$(realpath "$(dirname "$0")/../logs")
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
+source "$(dirname "$0")/../library"
+logs=$root/tests/logs
 cd "$logs/incidents"
-out=$work/out
 
-fail() { echo "$*"; cat "$out"; exit 1; }
-tell() { "$conclave" logs --json --year 2026 "$@" >"$out" 2>&1 || fail "failed: logs $*"; }
-refuses() { # TEXT FILE…
-    local status=0
-    "$conclave" logs "${@:2}" >"$out" 2>&1 || status=$?
-    { [ $status = 2 ] && grep -qF -- "$1" "$out"; } || fail "status $status, or missing: $1"
-}
+tell() { ends_with 0 logs --json --year 2026 "$@"; }
 ask() {
-    sqlite3 :memory: "WITH story (j) AS (SELECT CAST(readfile('$out') AS TEXT)),
-        periods AS (SELECT key, value AS p, value ->> 'state' AS state,
-            round((julianday(value ->> 'to') - julianday(value ->> 'from')) * 86400, 1) AS seconds FROM story, json_each(j, '\$.periods')),
-        leaders AS (SELECT key, value AS l FROM story, json_each(j, '\$.leaders')) $1"
+    query "WITH periods AS (SELECT key, value AS p, value ->> 'state' AS state,
+            round((julianday(value ->> 'to') - julianday(value ->> 'from')) * 86400, 1) AS seconds FROM answer, json_each(j, '\$.periods')),
+        leaders AS (SELECT key, value AS l FROM answer, json_each(j, '\$.leaders')) $1"
 }
-is() { [ "$(ask "$2")" = "$1" ] || fail "wanted $1, got $(ask "$2"): $2"; }
-value() { is "$1" "SELECT j ->> '\$.$2' FROM story"; }
-states() { is "$1" "SELECT group_concat(state, ' ') FROM periods"; }
-causes() { is "$1" "SELECT group_concat(l ->> 'cause', ' ') FROM leaders WHERE key > 0"; }
-ends() { is "$1" "SELECT state, p ->> 'refusal', p ->> 'failures' FROM periods ORDER BY key DESC LIMIT 1"; }
-count() { is "$1" "SELECT count(*) FROM periods WHERE $2"; }
+gives() { [ "$(ask "$2")" = "$1" ] || fail "wanted $1, got $(ask "$2"): $2"; }
+states() { gives "$1" "SELECT group_concat(state, ' ') FROM periods"; }
+causes() { gives "$1" "SELECT group_concat(l ->> 'cause', ' ') FROM leaders WHERE key > 0"; }
+ends() { gives "$1" "SELECT state, p ->> 'refusal', p ->> 'failures' FROM periods ORDER BY key DESC LIMIT 1"; }
+count() { gives "$1" "SELECT count(*) FROM periods WHERE $2"; }
 
 # ---- A failover that fails has its reason ------------------------------------------------------------
 tell sentinel-not-elected.log
 ends 'no_leader|votes|3'
 count 1 "state = 'no_leader' AND p ->> 'outage_min' BETWEEN 730 AND 731"
-value outage 'harms[0].harm'
+is 'harms[0].harm' outage
 tell patroni-lagging-replica.log
 ends 'no_leader|lag|0'
 tell zookeeper-initlimit.log
@@ -51,7 +38,7 @@ ends 'unknown|no_majority|0'
 tell etcd-survivor-?.log
 ends 'unknown|votes|3'
 tell vault-leader-deposed.log
-value higher_term leaderless.cause
+is leaderless.cause higher_term
 count 1 "p ->> 'refusal' = 'name'"
 count 0 "state = 'no_leader'"
 
@@ -64,16 +51,16 @@ ends 'unknown|votes|3'
 # ---- Two leaders need evidence that both ran ----------------------------------------------------------
 tell keepalived-both-master-?.log
 states 'unknown leader two_leaders'
-value two_writers 'harms[0].harm'
+is 'harms[0].harm' two_writers
 count 1 'seconds = 2336'
 head -n 2 keepalived-both-master-a.log >"$work/silent.log"
 tell "$work/silent.log" keepalived-both-master-b.log
 count 0 "state = 'two_leaders'"
 tell keepalived-stalled-master-?.log
 count 0 "state = 'two_leaders'"
-value '["keepalived-stalled-master-b.log:2","keepalived-stalled-master-b.log:3","keepalived-stalled-master-a.log:2"]' 'leaders[1].evidence'
+is 'leaders[1].evidence' '["keepalived-stalled-master-b.log:2","keepalived-stalled-master-b.log:3","keepalived-stalled-master-a.log:2"]'
 tell keepalived-one-way.log
-is '6.0 5.0' "SELECT group_concat(seconds, ' ') FROM periods WHERE state = 'two_leaders'"
+gives '6.0 5.0' "SELECT group_concat(seconds, ' ') FROM periods WHERE state = 'two_leaders'"
 sed -n '1,2p;$p' keepalived-one-way.log | tell # two short conflicts are not one long one
 count 0 "state = 'two_leaders'"
 tell valkey-?.log
@@ -102,31 +89,31 @@ tell patroni-restart-?.log # the leader was killed, started again, and promoted 
 causes crash
 count 1 "state = 'no_leader' AND p ->> 'outage_min' = 3 AND p ->> 'outage_max' = 6"
 tell kraft-?.log
-value kafka system
+is system kafka
 causes silence
 states 'leader no_leader leader'
 tell kafka-controller.log
-value 8 'leaders[0].term'
+is 'leaders[0].term' 8
 tell kafka-zookeeper-?.log
-value kafka_zookeeper system
+is system kafka_zookeeper
 causes lease
 
 # ---- No more than the lines show ----------------------------------------------------------------------
 # The master was cut off, and took writes for 40 s beside its successor. The timeout was 4 s.
 tell sentinel-cut/*.log
 states 'unknown leader no_leader unknown two_leaders leader'
-is 39 "SELECT CAST(sum(seconds) AS INTEGER) FROM periods WHERE key IN (3, 4)"
-is 1 "SELECT j ->> '\$.answer' LIKE '%at once for at least %' FROM story"
+gives 39 "SELECT CAST(sum(seconds) AS INTEGER) FROM periods WHERE key IN (3, 4)"
+holds "j ->> '\$.answer' LIKE '%at once for at least %'"
 count 1 "state = 'no_leader' AND seconds BETWEEN 5 AND 7"
-"$conclave" logs sentinel-cut/*.log -o "$work/cut.md" >"$out"
+ends_with 0 logs sentinel-cut/*.log -o "$work/cut.md"
 grep -q 'With two masters: at least ' "$work/cut.md" || fail 'the page states a lower bound as exact'
 # The master was killed 65 s before the end. The sentinels had heard it 22 s before they missed it.
 tell sentinel-killed/*.log
-value exit leaderless.cause
+is leaderless.cause exit
 count 1 "state = 'no_leader' AND p ->> 'from' LIKE '%07:56:44.0%'"
 tell sentinel-killed/sentinel?.log
-value fitted timeout.origin
-is 0 "SELECT j ->> '\$.answer' LIKE '%about%' FROM story" # the lines give only bounds
+is timeout.origin fitted
+gives 0 "SELECT j ->> '\$.answer' LIKE '%about%' FROM answer" # the lines give only bounds
 count 1 "state = 'no_leader' AND p ->> 'from' > '2026-12-26T07:56:26'"
 
 # A lock that still has the name of a demoted leader does not make it lead.
@@ -134,50 +121,50 @@ printf '2026-03-02 10:%s\n' '00:00,000 INFO: Lock owner: a; I am a' \
     '00:10,000 INFO: demoted self because failed to update leader lock in DCS' \
     '05:00,000 INFO: Lock owner: a; I am a' \
     '05:10,000 INFO: not promoting because failed to update leader lock in DCS' | tell
-value 0 changes
+is changes 0
 count 1 "state = 'no_leader' AND seconds >= 300"
 
 sentinel() { printf '1:X 02 Mar 2026 10:%s\n' "$@"; }
 sentinel '00:01.000 # +sdown master m 192.0.2.9 6379' '02:00.000 # -monitor master m 192.0.2.9 6379' \
     '03:00.000 # +sdown master m 192.0.2.1 6379' >"$work/moved.log"
 tell "$work/moved.log" # the first address was a placeholder
-value 0 changes
+is changes 0
 sentinel '00:00.000 # +switch-master m 192.0.2.8 6379 192.0.2.9 6379' | cat - "$work/moved.log" | tell
 causes 'unknown unknown'
 sentinel '00:00.000 # +odown master m 192.0.2.1 6379 #quorum 2/2' '00:00.100 # +new-epoch 4' | tell
-value '["stdin:1"]' leaderless.evidence
+is leaderless.evidence '["stdin:1"]'
 
 # A request for votes shows a candidate.
 echo '2026-03-02 10:00:00,000 [myid:2] - INFO  [QuorumPeer[myid=2]] - Notification time out: 800' | tell
-value '["stdin:1"]' leaderless.evidence
+is leaderless.evidence '["stdin:1"]'
 echo '2026-03-02T10:00:00.000Z [ERROR] agent.server.raft: failed to make requestVote RPC: error=EOF' | tell
-value '["stdin:1"]' leaderless.evidence
+is leaderless.evidence '["stdin:1"]'
 
 echo '1:X 02 Mar 2026 10:00:00.000 * Nothing to report' >"$work/calm.log"
 tell "$work/moved.log" "$work/calm.log"
-is 1 "SELECT j ->> '\$.notes' LIKE '%calm.log%' FROM story"
+holds "j ->> '\$.notes' LIKE '%calm.log%'"
 
 # ---- What Conclave does not know ----------------------------------------------------------------------
-refuses 'Redis Cluster' redis-cluster.log
-refuses Elasticsearch elasticsearch.log
+refuses 'Redis Cluster' logs redis-cluster.log
+refuses Elasticsearch logs elasticsearch.log
 echo '[2025-03-04 02:11:00,000] ERROR The disk is on fire' | tee "$work/fire.log" | cat kafka-controller.log - | tell
-value '{"count":1,"first":"stdin:3"}' unmatched_warnings
-refuses fire.log:1 "$work/fire.log"
+is unmatched_warnings '{"count":1,"first":"stdin:3"}'
+refuses fire.log:1 logs "$work/fire.log"
 
 # ---- Recordings ---------------------------------------------------------------------------------------
 echo 'log,led,min,estimate,max' >"$work/found.csv"
 for log in $(sed '1d; s/,.*//' ../outages.csv | uniq); do
     tell "../$log.log.gz"
-    is 0 "SELECT count(*) FROM periods a JOIN periods b ON b.key = a.key + 1 WHERE a.p ->> 'to' != b.p ->> 'from'"
+    gives 0 "SELECT count(*) FROM periods a JOIN periods b ON b.key = a.key + 1 WHERE a.p ->> 'to' != b.p ->> 'from'"
     ask "SELECT '$log', l ->> 'at', l ->> 'outage_min', l ->> 'outage_estimate', l ->> 'outage_max' FROM leaders" | tr '|' , >>"$work/found.csv"
     case $log in
     kafka) # a closed connection tells a kill from a freeze, and dates it
         causes 'crash stop silence silence crash stop silence silence'
-        is 2 "SELECT count(*) FROM leaders WHERE l ->> 'cause' = 'crash' AND l ->> 'outage_max' - (l ->> 'outage_min') < 1"
+        gives 2 "SELECT count(*) FROM leaders WHERE l ->> 'cause' = 'crash' AND l ->> 'outage_max' - (l ->> 'outage_min') < 1"
         ;;
     kafka_zookeeper) # the brokers print their session timeout, but not ZooKeeper's tick
-        is '6.0|6.0' "SELECT j ->> '\$.timeout.min' + 0.0, j ->> '\$.timeout.max' + 0.0 FROM story"
-        ! grep -F 'do not show' "$out" || fail 'the timeout is in the logs'
+        gives '6.0|6.0' "SELECT j ->> '\$.timeout.min' + 0.0, j ->> '\$.timeout.max' + 0.0 FROM answer"
+        omits 'do not show' # the timeout is in the logs
         ;;
     nights/etcd-night) # paused leaders woke up, and could not write
         count 0 "state = 'two_leaders'"
@@ -185,14 +172,14 @@ for log in $(sed '1d; s/,.*//' ../outages.csv | uniq); do
         ;;
     nights/sentinel-night) # the timeout was 1 s
         causes 'silence silence crash silence silence silence'
-        is 'fitted|1' "SELECT j ->> '\$.timeout.origin', 1 BETWEEN j ->> '\$.timeout.min' AND j ->> '\$.timeout.max' AND j ->> '\$.timeout.max' < 3 FROM story"
+        gives 'fitted|1' "SELECT j ->> '\$.timeout.origin', 1 BETWEEN j ->> '\$.timeout.min' AND j ->> '\$.timeout.max' AND j ->> '\$.timeout.max' < 3 FROM answer"
         ;;
     nights/zookeeper-cuts) # after 3 of the 12 cuts, the followers returned to the same leader
         count 11 "state = 'no_leader' AND seconds BETWEEN 6 AND 7.5"
         count 12 "state = 'no_leader'"
         ;;
     nights/patroni-trials) # the leader served until it gave up its store, and then no write succeeded for 5.3 s
-        is 5 "SELECT CAST(l ->> 'outage_estimate' AS INTEGER) FROM leaders WHERE key = 1"
+        gives 5 "SELECT CAST(l ->> 'outage_estimate' AS INTEGER) FROM leaders WHERE key = 1"
         ;;
     esac
 done
@@ -203,7 +190,7 @@ part zookeeper-cuts n3 | tell
 count 0 "p ->> 'outage_min' > 12"
 # A new cluster had no outage before its first leader.
 part patroni-trials n1 | tell
-is 'unknown|' "SELECT state, p ->> 'refusal' FROM periods WHERE key = 0"
+gives 'unknown|' "SELECT state, p ->> 'refusal' FROM periods WHERE key = 0"
 
 read -r all inside near < <(sqlite3 -separator ' ' :memory: ".import --csv ../outages.csv truth" ".import --csv $work/found.csv found" "
     SELECT count(*), sum(seconds + 0 BETWEEN min + 0 AND max + 0), sum(abs(estimate - seconds) <= max(seconds / 3.0, 0.5))

@@ -1,13 +1,9 @@
 #!/usr/bin/env bash
 # measured.sh CONCLAVE: measures every algorithm again, and compares the result with `list
 # algorithms`.
-set -euo pipefail
-CONCLAVE=$(realpath "$1")
-export CONCLAVE
-cd "$(dirname "$0")/../.."
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
-fail() { echo "$*"; exit 1; }
+source "$(dirname "$0")/../library"
+export CONCLAVE=$conclave
+cd "$root"
 
 # The file can also have algorithms of optional components, which this program lacks.
 stored() { head -1 results/algorithms.csv && for name in "$@"; do grep "^$name," results/algorithms.csv; done; }
@@ -19,7 +15,7 @@ done
 stored "${names[@]}" > "$work/now.csv"
 
 # The sample is every fifth algorithm.
-[ -n "${CONCLAVE_THOROUGH:-}" ] || mapfile -t names < <(printf '%s\n' "${names[@]}" | sed -n '4~5p')
+thorough || mapfile -t names < <(printf '%s\n' "${names[@]}" | sed -n '4~5p')
 results/make-algorithms "$work/measured.csv" "${names[@]}"
 stored "${names[@]}" | diff - "$work/measured.csv" || fail "results/algorithms.csv (<) is not what the program does (>); run results/make-algorithms"
 

@@ -2,12 +2,9 @@
 # mistakes.sh CONCLAVE: mistakes of the user and failures of the machine. Each must give a clear
 # message and the right exit status, leave no incomplete file, and keep all runs that were reported
 # as stored.
-set -euo pipefail
+source "$(dirname "$0")/../library"
 unset CONCLAVE_SCENARIOS
-conclave=$1
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
-cd "$(dirname "$0")/../.."
+cd "$root"
 quick=scenarios/quickstart.yaml
 failed=0
 
@@ -47,7 +44,7 @@ expect 2 '`x` is not a run' "$conclave" replay "$work/a.db" x
 expect 2 "No such file" "$conclave" compare "$work/none.db"
 expect 2 "No such file" "$conclave" shrink "$work/none.yaml"
 expect 2 "bad.png: unknown file type; use .svg, .txt, .json or .log" "$conclave" timeline $quick -o "$work/bad.png"
-[ ! -e "$work/bad.png" ] || { echo "drew SVG into a .png"; exit 1; }
+[ ! -e "$work/bad.png" ] || fail "drew SVG into a .png"
 expect 2 "is a directory" "$conclave" compare "$work"
 expect 0 "" "$conclave" run $quick --quiet --set ' network.loss = 1%'
 expect 0 "" "$conclave" sweep $quick --quiet --seeds 1..1 --vary 'raft.pre_vote = true, false' --db "$work/blanks.db"
@@ -62,12 +59,12 @@ expect 2 "\`sensitivity\` takes at most one --metric" "$conclave" plot "$work/on
 expect 2 "\`downtime\` takes no --metric: its metric is fixed" "$conclave" plot "$work/one.db" --kind downtime --metric availability -o "$work/none.svg"
 expect 2 "\`storm\` takes no --x" "$conclave" plot "$work/one.db" --kind storm --x network.loss -o "$work/none.svg"
 expect 2 "unknown metric \`availabilty\`; did you mean \`availability\`?" "$conclave" compare "$work/one.db" --json --metric elections --metric availabilty
-[ ! -s "$work/out" ] || { echo "half a comparison"; cat "$work/out"; exit 1; }
+[ ! -s "$work/out" ] || fail "half a comparison" "$work/out"
 "$conclave" sweep $quick --quiet --seeds 1..2 --vary raft.pre_vote=true,false --db "$work/two.db"
 expect 0 "" "$conclave" compare "$work/two.db" --baseline raft.pre_vote=false --metric downtime.p99 --metric downtime.mean
-grep -q "  mean change of each run's p99$" "$work/out" && grep -q "  change$" "$work/out" || { echo "a change of what?"; cat "$work/out"; exit 1; }
+grep -q "  mean change of each run's p99$" "$work/out" && grep -q "  change$" "$work/out" || fail "a change of what?" "$work/out"
 expect 0 "" "$conclave" compare "$work/two.db" --baseline raft.pre_vote=false --metric availability
-grep -q " points" "$work/out" || { echo "a share changes by points"; cat "$work/out"; exit 1; }
+grep -q " points" "$work/out" || fail "a share changes by points" "$work/out"
 expect 2 "no variant is called \`raft.pre_vote=fals\`; did you mean \`raft.pre_vote=false\`?" "$conclave" compare "$work/two.db" --baseline raft.pre_vote=fals
 printf '5ms\n9ms\n' > "$work/latencies"
 sed 's/uniform(1ms, 5ms)/empirical(latencies)/' $quick > "$work/empirical.yaml"
@@ -75,14 +72,14 @@ sed 's/uniform(1ms, 5ms)/empirical(latencies)/' $quick > "$work/empirical.yaml"
 expect 0 "" "$conclave" replay "$work/empirical.db" 1
 rm "$work/latencies"
 expect 1 "cannot read \`latencies\`: No such file" "$conclave" replay "$work/empirical.db" 1
-grep -q "run 1 cannot be repeated because of the errors above" "$work/err" || { echo "a file that is gone"; cat "$work/err"; exit 1; }
+grep -q "run 1 cannot be repeated because of the errors above" "$work/err" || fail "a file that is gone" "$work/err"
 expect 2 "but no election 99" "$conclave" why $quick --election 99
 expect 2 "needs a range KEY=A..B" "$conclave" threshold $quick --vary network.loss=1% --for 'elections > 3'
-[ ! -e "$work/a.db" ] || { echo "a mistake left a database"; exit 1; }
+[ ! -e "$work/a.db" ] || fail "a mistake left a database"
 printf 'no database' > "$work/text.db"
 expect 2 "text.db" "$conclave" compare "$work/text.db"
 expect 2 "text.db" "$conclave" sweep $quick --seeds 1..2 --db "$work/text.db"
-[ "$(cat "$work/text.db")" = "no database" ] || { echo "overwrote a stranger's file"; exit 1; }
+[ "$(cat "$work/text.db")" = "no database" ] || fail "overwrote a stranger's file"
 
 # If there is no folder of scenarios, the message names all places that were tried.
 mkdir "$work/alone"
@@ -91,25 +88,25 @@ expect 2 "No such file or directory; no scenarios in ./scenarios, $work/alone/..
 expect 2 "set CONCLAVE_SCENARIOS=FOLDER" bash -c "cd '$work/alone' && ./conclave run quickstart"
 expect 2 "no scenarios in /nowhere, the folder that CONCLAVE_SCENARIOS names" env CONCLAVE_SCENARIOS=/nowhere "$conclave" run quickstart
 expect 0 "" bash -c "cd '$work/alone' && ./conclave list scenarios"
-grep -q "no scenarios in ./scenarios, " "$work/out" || { echo "list: no word of the places"; cat "$work/out"; exit 1; }
+grep -q "no scenarios in ./scenarios, " "$work/out" || fail "list: no word of the places" "$work/out"
 expect 0 "" "$conclave" help run
-grep -q CONCLAVE_SCENARIOS "$work/out" || { echo "help run: no word of CONCLAVE_SCENARIOS"; exit 1; }
+grep -q CONCLAVE_SCENARIOS "$work/out" || fail "help run: no word of CONCLAVE_SCENARIOS"
 
 # The example of a cluster in README.md.
 awk '/^```yaml/ { on = 1; next } /^```/ { on = 0 } on' README.md > "$work/mine.yaml"
 expect 0 "" "$conclave" check "$work/mine.yaml"
-[ ! -s "$work/err" ] || { echo "the example of README.md"; cat "$work/err"; exit 1; }
+[ ! -s "$work/err" ] || fail "the example of README.md" "$work/err"
 
 # ---- Right, and yet not meant so: a warning, and 0 --------------------------------------------------
 expect 0 "warning: with a heartbeat every 150ms, a follower that waits only 150ms" "$conclave" check $quick --set raft.heartbeat_interval=150ms
-grep -q "good" "$work/out" || { echo "a warning is no mistake"; exit 1; }
+grep -q "good" "$work/out" || fail "a warning is no mistake"
 expect 0 "needs raft.timeouts=phi_accrual" "$conclave" run $quick --set raft.phi_threshold=9 --set expect=[]
 expect 0 "needs raft.timeouts=phi_accrual" "$conclave" sweep $quick --set raft.phi_threshold=9 --set expect=[] --seeds 1..2 --vary network.loss=0%,1% --db "$work/told.db"
-[ "$(grep -c warning "$work/err")" = 1 ] || { echo "told more than once"; cat "$work/err"; exit 1; }
+[ "$(grep -c warning "$work/err")" = 1 ] || fail "told more than once" "$work/err"
 expect 0 "" "$conclave" sweep $quick --set raft.phi_threshold=9 --set expect=[] --seeds 1..2 --vary raft.timeouts=randomized,phi_accrual --db "$work/used.db"
-! grep -q warning "$work/err" || { echo "told though a variant uses it"; exit 1; }
+! grep -q warning "$work/err" || fail "told though a variant uses it"
 expect 0 "" "$conclave" check $quick --set raft.phi_threshold=9 --quiet
-[ ! -s "$work/err" ] || { echo "--quiet warns"; exit 1; }
+[ ! -s "$work/err" ] || fail "--quiet warns"
 expect 0 "only seed 100: 1 run in" "$conclave" sweep $quick --seeds 100 --db "$work/hundred.db"
 expect 1 "means 100%" "$conclave" check $quick --set network.loss=1 --strict
 expect 1 "" "$conclave" check $quick --set network.loss=1 --strict --quiet
@@ -119,7 +116,7 @@ expect 0 "" "$conclave" check $quick --strict
 for scenario in scenarios/*.yaml scenarios/*/*.yaml; do
     { "$conclave" check "$scenario" 2>&1 >/dev/null || true; } | sed -n 's/^[^:]*:\([0-9]*\):[0-9]*: warning: .*/\1/p' > "$work/lines"
     while read -r line; do
-        sed -n "$((line - 1))p" "$scenario" | grep -q '`check` warns of it' || { echo "$scenario:$line warns"; exit 1; }
+        sed -n "$((line - 1))p" "$scenario" | grep -q '`check` warns of it' || fail "$scenario:$line warns"
     done < "$work/lines"
 done
 
@@ -140,18 +137,18 @@ stored() { { [ -s "$work/many.db" ] && sqlite3 "$work/many.db" 'SELECT count(*) 
 for _ in {1..600}; do if [ "$(stored)" -gt 0 ]; then break; fi; sleep 0.1; done
 kill -TERM $!
 wait $! && status=0 || status=$?
-[ "$status" = 143 ] || { echo "interrupted: status $status"; cat "$work/err"; exit 1; }
+[ "$status" = 143 ] || fail "interrupted: status $status" "$work/err"
 said=$(sed -n 's/^interrupted: \([0-9]*\) of 1000000000 runs are stored.*/\1/p' "$work/err")
 [ "${said:-0}" -gt 0 ] && [ "$said" = "$(stored)" ] \
-    || { echo "interrupted: said '$said'"; cat "$work/err"; exit 1; }
+    || fail "interrupted: said '$said'" "$work/err"
 
 # A file with a limited size acts as a full disk. Earlier runs must still be in the database.
 status=0
 (trap '' XFSZ; ulimit -f 1500; exec "$conclave" sweep $quick --seeds 1..100000 --jobs 2 --db "$work/full.db") \
     > "$work/out" 2> "$work/err" || status=$?
-[ "$status" = 3 ] || { echo "full disk: status $status"; cat "$work/err"; exit 1; }
-grep -q "full.db" "$work/err" || { echo "full disk: no word of the file"; cat "$work/err"; exit 1; }
-[ "$(sqlite3 "$work/full.db" 'PRAGMA integrity_check')" = ok ] || { echo "full disk: a torn database"; exit 1; }
+[ "$status" = 3 ] || fail "full disk: status $status" "$work/err"
+grep -q "full.db" "$work/err" || fail "full disk: no word of the file" "$work/err"
+[ "$(sqlite3 "$work/full.db" 'PRAGMA integrity_check')" = ok ] || fail "full disk: a torn database"
 
 # Another process holds the database: there must be a message, and the database must stay as it was.
 "$conclave" run $quick --db "$work/held.db" --quiet
@@ -165,5 +162,5 @@ expect 3 "locked" "$conclave" run $quick --db "$work/held.db" --quiet
 printf 'ROLLBACK;\n' >&9
 exec 9>&-
 wait
-[ "$(sqlite3 "$work/held.db" .dump | sha256sum)" = "$before" ] || { echo "held: changed"; exit 1; }
+[ "$(sqlite3 "$work/held.db" .dump | sha256sum)" = "$before" ] || fail "held: changed"
 [ $failed -eq 0 ] && echo "every mistake is told"

@@ -1,11 +1,8 @@
 #!/usr/bin/env bash
 # pipes.sh CONCLAVE: every command ends quietly if the reader of its output leaves, as in `conclave … | head`. It
 # keeps its exit status, and writes all its files.
-set -euo pipefail
-conclave=$(realpath "$1")
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
-cd "$(dirname "$0")/../.."
+source "$(dirname "$0")/../library"
+cd "$root"
 quick=scenarios/quickstart.yaml
 "$conclave" sweep $quick --seeds 1..4 --vary raft.pre_vote=true,false --db "$work/runs.db" --quiet
 : >"$work/tried"
@@ -21,8 +18,8 @@ quiet() {
     shift
     echo "$1" >>"$work/tried"
     timeout 60 "$conclave" "$@" >&3 2>"$work/err" || status=$?
-    [ $status = "$wanted" ] || { echo "status $status, wanted $wanted: $*"; cat "$work/err"; exit 1; }
-    if grep -iE 'pipe|write|standard output' "$work/err"; then echo "not quiet: $*"; exit 1; fi
+    [ $status = "$wanted" ] || fail "status $status, wanted $wanted: $*" "$work/err"
+    if grep -iE 'pipe|write|standard output' "$work/err"; then fail "not quiet: $*"; fi
 }
 quiet 0 run $quick --db "$work/one.db" --trace "$work/trace" --junit "$work/run.xml"
 quiet 0 run $quick --json
@@ -52,16 +49,16 @@ quiet 0 import "$work/etcd.yml"
 quiet 0 logs tests/logs/etcd.log.gz
 # A build without the playground says so; then nothing writes.
 if "$conclave" playground $quick -o "$work/page.html" 2>"$work/err"; then quiet 0 playground $quick -o -; else echo playground >>"$work/tried"; fi
-for file in one.db trace run.xml four.db all.db review.md; do [ -s "$work/$file" ] || { echo "$file is missing"; exit 1; }; done
+for file in one.db trace run.xml four.db all.db review.md; do [ -s "$work/$file" ] || fail "$file is missing"; done
 
 # SIGPIPE must end a long run whose only output is a trace for this pipe.
 long=(run "$quick" --set duration=3000d --set 'expect=[]' --max-events 100000000000 --quiet --trace -)
 { timeout 20 "$conclave" "${long[@]}" 2>"$work/err" || echo $? >"$work/status"; } | head -1 >"$work/out"
 status=$(cat "$work/status")
-[ "$status" = 141 ] || { echo "a trace for nobody: status $status"; cat "$work/err"; exit 1; }
+[ "$status" = 141 ] || fail "a trace for nobody: status $status" "$work/err"
 [ ! -s "$work/err" ] || { cat "$work/err"; exit 1; }
 
 "$conclave" help | sed -n 's/^  conclave \([a-z]*\) .*/\1/p' | sort >"$work/commands"
 sort -u "$work/tried" | comm -23 "$work/commands" - >"$work/untried"
-[ ! -s "$work/untried" ] || { echo "commands that nothing tries:"; cat "$work/untried"; exit 1; }
+[ ! -s "$work/untried" ] || fail "commands that nothing tries:" "$work/untried"
 echo "every command ends quietly"

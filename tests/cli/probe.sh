@@ -1,13 +1,8 @@
 #!/usr/bin/env bash
 # probe.sh CONCLAVE: `conclave probe` notices a freeze, and leaves a usable recording after Ctrl-C.
-set -euo pipefail
-conclave=$(realpath "$1")
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
+source "$(dirname "$0")/../library"
 cd "$work"
 mkdir data
-
-fail() { echo "$1"; cat out stalls.csv; exit 1; }
 
 set -m # else a job in the background ignores SIGINT
 "$conclave" probe --duration 15s --dir data -o stalls.csv >out 2>&1 &

@@ -1,6 +1,5 @@
 #!/usr/bin/env bash
 # program.sh CONCLAVE: the examples and helper libraries of --program, and the commands that use them.
-# shellcheck source=tests/program/library
 source "$(dirname "$0")/../program/library"
 mine=(--set algorithm=my_raft)
 python=(--program 'python3 my_raft.py')
@@ -18,7 +17,7 @@ finds() { # PROPERTY SED : plants a bug
 }
 finds leader_has_quorum 's/ or voter in self.voters//'                              # a vote counts twice
 finds vote_once '/a vote must survive a crash/d'                                    # the vote is not stored
-if [ -n "${CONCLAVE_THOROUGH:-}" ]; then
+if thorough; then
     finds leader_has_quorum 's/ or term != self.term//'                                 # a vote of an old term counts
     finds vote_once 's/if term > self.term:/if term > self.term or self.role != "follower":/' # stepping down clears the vote
     finds vote_once 's/send_after_sync(candidate/send(candidate/'                       # the vote leaves before the sync
@@ -26,8 +25,8 @@ fi
 
 # ---- The examples keep their promises ----
 examples=('python3 my_raft.py') clocks=('python3 clocks.py')
-if has node; then examples+=('node my_raft.js') clocks+=('node clocks.js'); fi
-if has go; then
+if installed node; then examples+=('node my_raft.js') clocks+=('node clocks.js'); fi
+if installed go; then
     go build my_raft.go
     examples+=(./my_raft)
 fi
@@ -48,7 +47,7 @@ network: {latency: 5ms}
 faults: [{at: 700ms, crash: leader}]
 END
 seeds=400 tolerance=0.07 # the standard error of the ratio is 2.5 %
-[ -n "${CONCLAVE_THOROUGH:-}" ] || seeds=50 tolerance=0.2
+thorough || seeds=50 tolerance=0.2
 ends_with 0 sweep crash.yaml "${python[@]}" --vary algorithm=raft,my_raft --seeds 1..$seeds --jobs 1 --db both.db
 sqlite3 both.db "SELECT avg(value) FROM metric JOIN run ON id = run_id WHERE name = 'downtime.max' GROUP BY algorithm" >out
 awk -v most=$tolerance 'NR == 1 { first = $1 } END { exit !(NR == 2 && (first / $1 - 1) ^ 2 < most ^ 2) }' out || fail 'the times differ'
@@ -63,7 +62,7 @@ ends_with 1 replay jobs.db 7 --program 'python3 other.py' && says 'single messag
 ends_with 0 hunt crash.yaml "${python[@]}" --for 'downtime.max > 200ms' --seeds 1..20 --jobs 2 && says "--program 'python3 my_raft.py'"
 ends_with 0 shrink crash.yaml "${python[@]}" --for 'elections > 0' -o small.yaml && says "--program 'python3 my_raft.py'"
 ends_with 0 timeline crash.yaml --program 'python3 other.py' --from 0s --to 1s -o picture.svg
-cp picture.svg out && says 'term=1 granted=true sender stored={' '&lt;b&gt;=1'
+inside picture.svg says 'term=1 granted=true sender stored={' '&lt;b&gt;=1'
 ends_with 0 run crash.yaml "${python[@]}" --set algorithm=hierarchical --set hierarchical.regional_election=my_raft --trace - \
     --set 'cluster={nodes: 6, regions: {a: [n1, n3, n5], b: [n2, n4, n6]}}'
 grep -qE 'n6 stores \{"term":1,"vote":"n[246]"' out || fail 'a group has no election of its own'
@@ -80,6 +79,6 @@ for program in "${clocks[@]}"; do
 END
     ends_with 1 run clocks.yaml --program "$program" --set clocks.mood=bad
     says 'the program failed: ' 'Error: a bad mood' 'n1 at 600.500000 s'
-    grep -q "output | .*${program#* }" out || fail 'the stack is missing'
+    matches "output \| .*${program#* }" # the stack
 done
 echo "programs work"

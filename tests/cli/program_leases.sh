@@ -1,15 +1,12 @@
 #!/usr/bin/env bash
 # program_leases.sh CONCLAVE: programs (--program) with a store, the promise one_leader, and their explanations.
-# shellcheck source=tests/program/library
 source "$(dirname "$0")/../program/library"
 lease=(--program 'python3 my_lease.py')
-holds() { python3 -c "import json; run = json.load(open('answer')); assert $1" || fail "not true: $1"; }
-json() { conclave "$@" --json >answer 2>out || true; }
 
 # ---- The correct examples pass, and each classic mistake is found and explained ----
 ends_with 0 sweep lease-mistakes "${lease[@]}" --seeds 1..2 --jobs 1 --db python.db
 ends_with 0 run lease-mistakes "${lease[@]}" --variant 'slow then cut' --set my_lease.store=replicated
-if has node; then ends_with 0 sweep lease-mistakes --program 'node my_lease.js' --seed 1 --jobs 1 --db node.db; fi
+if installed node; then ends_with 0 sweep lease-mistakes --program 'node my_lease.js' --seed 1 --jobs 1 --db node.db; fi
 finds() { # VARIANT SED STEP… : plants a mistake
     sed "$2" my_lease.py >bug.py
     ! cmp -s my_lease.py bug.py || fail "this plants nothing: $2"
@@ -25,17 +22,17 @@ finds pause '/hold_until/d' resumed 'ok=false' 'and stopped leading'
 # ---- Excuses ----
 sed 's/needs="store",/& assumes=["no_pause"],/; s/"compare_and_swap", "lock", expect=self.me/"set", "lock"/' my_lease.py >excused.py
 ends_with 0 run lease-mistakes --program 'python3 excused.py'
-faults() { json run lease-mistakes --program "python3 ${3:-my_lease.py}" --set "faults=[$1]" --set duration=40s && holds "$2"; }
-excused="run['metrics']['split_brain_events'] > 0 and not run['violations']"
+faults() { ends_with 0,1 run lease-mistakes --json --program "python3 ${3:-my_lease.py}" --set "faults=[$1]" --set duration=40s && holds "$2"; }
+excused="j ->> '\$.metrics.split_brain_events' > 0 AND j ->> 'violations' = '[]'"
 faults '{at: 10s, wipe: store}, {at: 20s, wipe: store}, {at: 31s, wipe: store}' "$excused"
 slow_holder='{at: 10s, clock_drift: leader, to: -500000ppm}, {at: 15s, isolate: leader}'
 faults "$slow_holder" "$excused"
 sed '/drift_bound/d' my_lease.py >any_drift.py
-faults "$slow_holder" "run['violations'][0]['property'] == 'one_leader'" any_drift.py
+faults "$slow_holder" "j ->> '\$.violations[0].property' = 'one_leader'" any_drift.py
 
 # ---- A role ends during a pause, and a leader needs only the store ----
-faults '{at: 10s, for: 20s, pause: leader}' "run['metrics']['stale_writes'] == run['metrics']['split_brain_events'] == 0"
-faults '{at: 10s, crash: [n1, n2, n3]}' "run['metrics']['availability'] > 0.6"
+faults '{at: 10s, for: 20s, pause: leader}' "j ->> '\$.metrics.stale_writes' = 0 AND j ->> '\$.metrics.split_brain_events' = 0"
+faults '{at: 10s, crash: [n1, n2, n3]}' "j ->> '\$.metrics.availability' > 0.6"
 quick=(--set 'my_lease={ttl: 1s, interval: 300ms}' --set duration=5s --set settle=101s --set cluster.nodes=2)
 ends_with 0 run lease-mistakes "${lease[@]}" "${quick[@]}" --set heal=core --set 'faults=[{at: 2s, crash: store}]'
 sed 's/expect=self.me, value=self.me, ttl=ttl/expect=self.me, value=self.me/' my_lease.py >forever.py
@@ -78,7 +75,7 @@ ends_with 0 run events.yaml --program 'python3 events.py end' --set 'faults=[]' 
 printf 'duration: 1s\ncluster: {nodes: 3}\n' >script.yaml
 explains() { ends_with 0 why script.yaml --program 'python3 script.py' --violation 1 --set "script.bug=$1" "${@:3}" && says "$2"; }
 explains leads 'n2, a follower, received Old term=1 from n1, and became leader of term 2.'
-! grep -q candidate out || fail 'a candidacy is invented'
+omits candidate
 explains term_falls 'n2 went from term 2 to term 1. Before, it had stored {"term":2}; now it stored {"term":1}.'
 explains waits 'At its restart, n3 went from term 2 to term 1' --set 'faults=[{at: 700ms, for: 10ms, crash: n3}]'
 explains follows 'n2 followed n3 in term 2.' && says 'received Old term=1'
@@ -86,12 +83,12 @@ explains waits 'n2 is a candidate, and has asked for no wake-up.' --set settle=1
 
 # ---- No command tests other code in silence ----
 brief=(quickstart --set duration=1s --set 'faults=[]' --set 'expect=[]')
-json run "${brief[@]}" "${lease[@]}" && holds "run['algorithm'] == 'my_lease'" && says 'testing `my_lease`'
-json run "${brief[@]}" "${lease[@]}" --set algorithm=bully && holds "run['algorithm'] == 'bully'" && says 'no run uses it'
-json run "${brief[@]}" "${lease[@]}" --program 'python3 script.py' && holds "run['algorithm'] == 'raft'"
+ends_with 0,1 run "${brief[@]}" "${lease[@]}" --json && is algorithm my_lease && says 'testing `my_lease`'
+ends_with 0,1 run "${brief[@]}" "${lease[@]}" --set algorithm=bully --json && is algorithm bully && says 'no run uses it'
+ends_with 0,1 run "${brief[@]}" "${lease[@]}" --program 'python3 script.py' --json && is algorithm raft
 says 'algorithm=my_lease' 'algorithm=script'
 printf 'duration: 1s\ncluster: {nodes: 3}\nalgorithm: raft\nvariants: [{name: a}, {name: b, set: {algorithm: my_lease}}]\n' >both.yaml
 ends_with 0 sweep both.yaml "${lease[@]}" --seed 1 --db both.db
-! grep -q 'testing\|no run uses' out || fail 'a variant uses the program'
-json run both.yaml --variant a "${lease[@]}" && holds "run['algorithm'] == 'my_lease'"
+omits 'testing|no run uses' # a variant uses the program
+ends_with 0,1 run both.yaml --variant a "${lease[@]}" --json && is algorithm my_lease
 echo "leases of programs work"

@@ -1,6 +1,5 @@
 #!/usr/bin/env bash
 # program_mistakes.sh CONCLAVE: each mistake of a program (--program) gets a clear message.
-# shellcheck source=tests/program/library
 source "$(dirname "$0")/../program/library"
 printf 'duration: 1s\ncluster: {nodes: 3}\nalgorithm: wrong\n' >wrong.yaml
 
@@ -61,12 +60,12 @@ ends_with 2 run wrong.yaml --program "$hello" --set wrong.fresh_process=true --s
 mkfifo alive
 hangs="$hello; exec 4>alive; sleep 600 & echo >&4; wait"
 is_gone() { timeout 60 cat <&5 >/dev/null || fail "a child lives on after $1"; }
-conclave run wrong.yaml --program "exec 4>alive; sleep 600 & $hello; wait" --program-timeout 200ms >out 2>&1 &
+conclave run wrong.yaml --program "exec 4>alive; sleep 600 & $hello; wait" --program-timeout 200ms >out 2>err &
 is_gone 'a hang' 5<alive
 ! wait $! || fail 'a hang passes'
 says 'did not answer within 0.2 s'
 for signal in TERM KILL; do
-    conclave sweep wrong.yaml --seeds 1..9 --jobs 1 --db $signal.db --program "$hangs" --program-timeout 1h >out 2>&1 &
+    conclave sweep wrong.yaml --seeds 1..9 --jobs 1 --db $signal.db --program "$hangs" --program-timeout 1h >out 2>err &
     { read -r <&5 && kill -$signal $! && is_gone SIG$signal; } 5<alive
     wait $! || true
 done 2>/dev/null

@@ -1,12 +1,7 @@
 #!/usr/bin/env bash
 # readers.sh CONCLAVE: output for other programs: spreadsheets, CI servers and shells.
-set -euo pipefail
-conclave=$(realpath "$1")
-cd "$(dirname "$0")/../.."
-root=$PWD
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
-fail() { echo "$1"; [ $# = 1 ] || head -c 2000 "$2"; exit 1; }
+source "$(dirname "$0")/../library"
+cd "$root"
 
 # These names have a special meaning for a spreadsheet, a CI server or a shell.
 names=('=1+1' '+1' '-1' '@SUM(1)' 'a "b"' "it's" 'back\slash' 'two\\slashes\' '$HOME `id` $(id)' 'a!b' '%self' '~' 'x; y | z & #' '*.[c] {a,b} ?' '1.5 s')

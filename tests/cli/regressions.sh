@@ -1,22 +1,10 @@
 #!/usr/bin/env bash
 # regressions.sh CONCLAVE: `compare --against` fails if something got worse, and only then.
-set -euo pipefail
-conclave=$(realpath "$1")
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
-released=$(realpath "$(dirname "$0")/../released")
+source "$(dirname "$0")/../library"
+released=$root/tests/released
 cd "$work"
-wrong() { echo "$1"; cat out; exit 1; }
-has() { grep -qE -- "$1" out || wrong "missing: $1"; }
-lacks() { if grep -qE -- "$1" out; then wrong "unexpected: $1"; fi; }
-sweep() { # NAME SEEDS ARGUMENT…
-    "$conclave" sweep cluster.yaml --db "$1.db" --seeds "${@:2}" --quiet >out 2>&1 || [ $? = 1 ] || wrong "sweep $*"
-}
-compare() { # STATUS NEW OLD ARGUMENT…
-    local status=0
-    "$conclave" compare "$2.db" --against "$3.db" "${@:4}" >out 2>&1 || status=$?
-    [ "$status" = "$1" ] || wrong "compare ${*:2}: status $status instead of $1"
-}
+sweep() { ends_with 0,1 sweep cluster.yaml --db "$1.db" --seeds "${@:2}" --quiet; } # NAME SEEDS ARGUMENT…
+compare() { ends_with "$1" compare "$2.db" --against "$3.db" "${@:4}"; } # STATUS NEW OLD ARGUMENT…
 
 cat >cluster.yaml <<'YAML'
 scenario: "a <b> | `c` [d](e)"
@@ -30,15 +18,15 @@ sweep old 1..50
 sweep slow 1..50 "${slow[@]}"
 
 # Longer outages fail, unless the tolerance or the choice of metrics allows them.
-compare 0 old old --tolerance 0%; has '^No regression found'
-compare 1 slow old --junit result.xml; has 'WORSE +downtime.max'
-[ "$(grep -c '<failure' result.xml)" = "$(grep -c WORSE out)" ] || wrong "JUnit has other failures"
+compare 0 old old --tolerance 0%; matches '^No regression found'
+compare 1 slow old --junit result.xml; matches 'WORSE +downtime.max'
+[ "$(grep -c '<failure' result.xml)" = "$(grep -c WORSE out)" ] || fail "JUnit has other failures"
 read -ra repeat < <(sed -n 's/repeat it with: conclave \(.*\)<.*/\1/p' result.xml)
-"$conclave" "${repeat[@]}" >out || wrong "the command in the JUnit file fails"
-compare 0 old slow; has 'better +downtime.max'
+"$conclave" "${repeat[@]}" >out || fail "the command in the JUnit file fails"
+compare 0 old slow; matches 'better +downtime.max'
 compare 0 slow old --tolerance 300%
-compare 0 slow old --metric elections; has 'same +elections'
-compare 1 slow old --json; has '"passed": false'
+compare 0 slow old --metric elections; matches 'same +elections'
+compare 1 slow old --json; is passed 0
 # The availability falls by less than 10 %, but the time without a leader doubles.
 compare 1 slow old --metric availability
 
@@ -49,13 +37,13 @@ for block in {1..20}; do
     sweep "b$block" "${block}50..${block}79"
     "$conclave" compare "a$block.db" --against "b$block.db" --tolerance 0% >out || alarms=$((alarms + 1))
 done
-[ "$alarms" -le 2 ] || wrong "$alarms false alarms in 20 comparisons"
+[ "$alarms" -le 2 ] || fail "$alarms false alarms in 20 comparisons"
 
 # One run shows nothing, and the answer says so.
 sweep one 1
 sweep one-slow 1 "${slow[@]}"
-compare 0 one-slow one --junit result.xml; has '^Cannot tell'; has 'too few runs'
-grep -q '<skipped' result.xml || wrong "JUnit takes an unclear figure for a pass"
+compare 0 one-slow one --junit result.xml; matches '^Cannot tell'; matches 'too few runs'
+grep -q '<skipped' result.xml || fail "JUnit takes an unclear figure for a pass"
 
 # Outages are worse than none.
 sweep calm 1..50 --set 'faults=[]'
@@ -63,49 +51,49 @@ compare 1 old calm --metric downtime.p99
 
 # A dead cluster and a run that a limit stops have few outages and elections, but are not better.
 sweep dead 1..50 --set network.loss=100%
-compare 1 dead old; has 'no run elects a leader'; lacks '^  better'
-compare 1 dead old --metric elections; lacks '^  better'
-compare 0 old dead; has 'better +runs_without_leader'
+compare 1 dead old; matches 'no run elects a leader'; omits '^  better'
+compare 1 dead old --metric elections; omits '^  better'
+compare 0 old dead; matches 'better +runs_without_leader'
 sweep stopped 1..50 --max-events 100
-compare 1 stopped old --metric elections; has 'runs end early'; lacks '^  better'
+compare 1 stopped old --metric elections; matches 'runs end early'; omits '^  better'
 
 # One broken promise in 50 runs fails, whatever the options are.
 cp old.db broken.db
 sqlite3 broken.db "UPDATE metric SET value = 1 WHERE run_id = 7 AND name = 'safety_violations'"
-compare 1 broken old --metric elections --tolerance 1000%; has 'a promise is broken'
+compare 1 broken old --metric elections --tolerance 1000%; matches 'a promise is broken'
 compare 0 broken broken
 
 # Variants match by name, in any order. None may be missing, or be there twice.
 sweep two 1..10 --vary cluster.nodes=3,5
 sweep three 1..10 --vary cluster.nodes=7,5,3
-compare 0 three two --tolerance 0% --metric messages_per_second; has '0 got better'; has '=7\] \(runs: 0 old'
-compare 2 two three; has 'cluster.nodes=7.* is missing in two.db'
+compare 0 three two --tolerance 0% --metric messages_per_second; matches '0 got better'; matches '=7\] \(runs: 0 old'
+compare 2 two three; matches 'cluster.nodes=7.* is missing in two.db'
 compare 0 two three --variant cluster.nodes=5
 cp old.db both.db
 "$conclave" run cluster.yaml "${slow[@]}" --db both.db --quiet
-compare 2 both old; has 'several different sweeps'
+compare 2 both old; matches 'several different sweeps'
 compare 0 both both
 
 # Users' text stays text.
-compare 1 slow old --format markdown; has 'a &lt;b> \\\| \\.c\\. \\\[d\\\]'
+compare 1 slow old --format markdown; matches 'a &lt;b> \\\| \\.c\\. \\\[d\\\]'
 "$conclave" run quickstart --db both.db --quiet
-"$conclave" compare both.db --format markdown >out; has '&lt;b>'; lacks '<b>'; has '^\*\*lost_time'
+ends_with 0 compare both.db --format markdown; matches '&lt;b>'; omits '<b>'; matches '^\*\*lost_time'
 
 # Databases of earlier versions lack some metrics.
 quickstart=(sweep quickstart --vary 'raft.pre_vote=false,true' --vary 'network.loss=0%,5%' --seeds 1..3 --quiet)
-"$conclave" "${quickstart[@]}" --db now.db >out 2>&1 || [ $? = 1 ]
-"$conclave" "${quickstart[@]}" --db now-slow.db --set raft.election_timeout=2s..2.1s >out 2>&1 || [ $? = 1 ]
+ends_with 0,1 "${quickstart[@]}" --db now.db
+ends_with 0,1 "${quickstart[@]}" --db now-slow.db --set raft.election_timeout=2s..2.1s
 for version in 0.1.0 0.2.0; do
     cp "$released/$version/sweep.db" "$version.db"
-    compare 0 now "$version"; has 'Different versions'
+    compare 0 now "$version"; matches 'Different versions'
     compare 1 now-slow "$version" --metric downtime.max
-    compare 2 now "$version" --metric lost_time; has 'did not measure'
-    "$conclave" compare "$version.db" >out; lacks '^lost_time'
+    compare 2 now "$version" --metric lost_time; matches 'did not measure'
+    ends_with 0 compare "$version.db"; omits '^lost_time'
 done
 
 # Mistakes.
 for tolerance in 10 -1% ten nan% ''; do compare 2 old old --tolerance "$tolerance"; done
-compare 2 old old --metric electons; has 'did you mean'
+compare 2 old old --metric electons; matches 'did you mean'
 compare 2 old old --baseline x
 compare 2 old old --format csv
 compare 2 slow old --junit ./old.db

@@ -1,25 +1,19 @@
 #!/usr/bin/env bash
 # review_alerts.sh CONCLAVE: the rules of `conclave review --alerts` suit the cluster, and series from real failures fire the
 # right ones.
-set -euo pipefail
-command -v promtool >/dev/null || { echo "skipped: install prometheus" && exit 77; }
-command -v python3 >/dev/null || { echo "skipped: install python3" && exit 77; }
-conclave=$(realpath "$1")
-review=$(realpath "$(dirname "$0")/../review")
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
+source "$(dirname "$0")/../library"
+needs promtool python3
+review=$root/tests/review
 cd "$work"
 
-fail() { echo "$1"; cat a.yaml out rules.yml; exit 1; }
 # rules COUNT KEYS: the keys complete the scenario, which gets so many valid rules.
 rules() {
     echo "{duration: 1m, $2}" >a.yaml
     : >rules.yml
-    "$conclave" review a.yaml --alerts rules.yml --quiet >out 2>&1 || [ $? = 1 ] || fail "review failed"
+    ends_with 0,1 review a.yaml --alerts rules.yml --quiet
     promtool check rules rules.yml >out 2>&1 || fail "promtool refuses the rules"
-    grep -q "SUCCESS: $1 rules found" out || fail "there are not $1 rules"
+    grep -q "SUCCESS: $1 rules found" out || fail "there are not $1 rules" out rules.yml
 }
-says() { grep -qF -- "$1" rules.yml || fail "does not say: $1"; }
 wait_of() { sed -n "/alert: .*$1/,/for:/s/^ *for: //p" rules.yml; }
 
 for series in "$review"/series/*.csv; do
@@ -33,16 +27,16 @@ done
 # The thresholds follow from the cluster.
 rules 4 "system: patroni, cluster: {nodes: 3, overrides: {n3: {patroni.nofailover: true}}}, patroni: {ttl: 120}"
 [ "$(wait_of NoLeader)" = 5m ] || fail "a failover of 2 minutes does not give a wait of 5"
-says "at most 2 of 3 members"
+inside rules.yml says "at most 2 of 3 members"
 rules 3 "system: patroni, cluster: {nodes: 2}, patroni: {synchronous_mode: true, synchronous_mode_strict: true}"
-says "no rule for no reserve"
+inside rules.yml says "no rule for no reserve"
 rules 3 "system: etcd, cluster: {nodes: 2}"
-says "does not always recover from a crash"
+inside rules.yml says "does not always recover from a crash"
 [ "$(wait_of NoLeader)" = 1m ] || fail "a cluster that stays down does not wait two scrapes"
 rules 0 "system: keepalived, cluster: {nodes: 2}"
-says "There are no alerting rules"
+inside rules.yml says "There are no alerting rules"
 rules 0 "algorithm: bully, cluster: {nodes: 2}"
-says "There are no alerting rules"
+inside rules.yml says "There are no alerting rules"
 
 # A single Nomad server leads, although it has no contacts with followers.
 rules 2 "system: nomad, cluster: {nodes: 1}"
@@ -56,7 +50,7 @@ promtool test rules stories.json >out 2>&1 || fail "a single server has no leade
 # A scenario's name stays text, in YAML and in templates.
 name="it's {{ .Value }} \\\"a\\\": #b {{"
 rules 2 "scenario: \"$name\\u2028x\", system: kubernetes, cluster: {nodes: 1}"
-says "only one member"
+inside rules.yml says "only one member"
 cat >stories.json <<END
 {"rule_files": ["rules.yml"], "tests": [{"interval": "1m", "alert_rule_test": [{"eval_time": "5m", "alertname": "KubernetesNoLeader",
   "exp_alerts": [{"exp_labels": {"severity": "critical", "job": "kube-scheduler"}, "exp_annotations": {

@@ -1,54 +1,43 @@
 #!/usr/bin/env bash
 # shards.sh CONCLAVE: parts of a sweep in job systems, and what merge says if parts are missing.
-set -euo pipefail
-conclave=$(realpath "$1")
-cd "$(dirname "$0")/../.."
-jobs=$PWD/analysis/jobs
-CONCLAVE_SCENARIOS=$PWD/scenarios
-export CONCLAVE_SCENARIOS
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
+source "$(dirname "$0")/../library"
+jobs=$root/analysis/jobs
+export CONCLAVE_SCENARIOS=$root/scenarios
 cd "$work"
-fail() {
-    echo "$1"
-    cat out log
-    exit 1
-}
-says() { grep -qF -- "$1" log || fail "no '$1'"; }
 sweep=(sweep quickstart --seeds 1..20 --vary "raft.pre_vote=false,true" --quiet)
 seeds_of() { sqlite3 "$1" "SELECT group_concat(id, ' ') FROM run"; }
 
 # Slurm arrays can begin anywhere and have a step.
-for i in 0 1 2 3; do "$conclave" "${sweep[@]}" --shard $i/4 --db $i.db >out 2>log; done
+for i in 0 1 2 3; do "$conclave" "${sweep[@]}" --shard $i/4 --db $i.db >out 2>err; done
 SLURM_ARRAY_TASK_ID=30 SLURM_ARRAY_TASK_COUNT=4 SLURM_ARRAY_TASK_MIN=10 SLURM_ARRAY_TASK_STEP=10 \
-    "$conclave" "${sweep[@]}" --db step.db >out 2>log || fail "a Slurm array with a step failed"
+    "$conclave" "${sweep[@]}" --db step.db >out 2>err || fail "a Slurm array with a step failed"
 [ "$(seeds_of step.db)" = "$(seeds_of 2.db)" ] || fail "a task of a Slurm array with a step has the wrong runs"
 SLURM_ARRAY_TASK_ID=9 SLURM_ARRAY_TASK_COUNT=3 SLURM_ARRAY_TASK_MIN=1 SLURM_ARRAY_TASK_STEP=1 \
-    "$conclave" "${sweep[@]}" --db list.db >out 2>log && fail "guessed the part of a task"
-says '--shard I/N'
+    "$conclave" "${sweep[@]}" --db list.db >out 2>err && fail "guessed the part of a task"
+inside err says '--shard I/N'
 
 # Kubernetes gives the index of a pod, but not the number of pods.
-JOB_COMPLETION_INDEX=1 "$conclave" "${sweep[@]}" --db pod.db >out 2>log && fail "a pod did all runs"
-says '- name: JOB_COMPLETION_COUNT'
-says 'value: "8"'
-JOB_COMPLETION_INDEX=1 JOB_COMPLETION_COUNT=4 "$conclave" "${sweep[@]}" --db pod.db >out 2>log || fail "a pod failed"
+JOB_COMPLETION_INDEX=1 "$conclave" "${sweep[@]}" --db pod.db >out 2>err && fail "a pod did all runs"
+inside err says '- name: JOB_COMPLETION_COUNT'
+inside err says 'value: "8"'
+JOB_COMPLETION_INDEX=1 JOB_COMPLETION_COUNT=4 "$conclave" "${sweep[@]}" --db pod.db >out 2>err || fail "a pod failed"
 [ "$(seeds_of pod.db)" = "$(seeds_of 1.db)" ] || fail "a pod has the wrong runs"
 
 # A hunt says which part it searched.
-JOB_COMPLETION_INDEX=1 JOB_COMPLETION_COUNT=4 "$conclave" hunt quickstart --seeds 1..20 --for 'elections > 0' >out 2>log
+JOB_COMPLETION_INDEX=1 JOB_COMPLETION_COUNT=4 "$conclave" hunt quickstart --seeds 1..20 --for 'elections > 0' >out 2>err
 grep -q 'of 5 runs of shard 1/4' out || fail "hunt does not say that it searched only a part"
 
 # merge says which runs are missing, and ends with status 1.
 merges() { # STATUS OUT DB… ; a merge must not need temporary files, so it gets a folder that is full
     local expected=$1 status=0
     shift
-    SQLITE_TMPDIR=/dev/full TMPDIR=/dev/full "$conclave" merge "$@" >out 2>log || status=$?
+    SQLITE_TMPDIR=/dev/full TMPDIR=/dev/full "$conclave" merge "$@" >out 2>err || status=$?
     [ $status = "$expected" ] || fail "merge ended with status $status instead of $expected"
 }
 merges 0 all.db 0.db 1.db 2.db 3.db
 merges 1 part.db 0.db 1.db 3.db
-says '10 of 40 runs of the sweep are missing:'
-says 'shard 2/4: 10 runs, from seed 3 of variant 1 of 2 on'
+inside err says '10 of 40 runs of the sweep are missing:'
+inside err says 'shard 2/4: 10 runs, from seed 3 of variant 1 of 2 on'
 merges 0 again.db part.db 2.db
 [ "$(sqlite3 again.db .dump | sha256sum)" = "$(sqlite3 all.db .dump | sha256sum)" ] || fail "merging in two steps gives another database"
 
@@ -73,19 +62,19 @@ else
 fi
 END
 chmod +x bin/sbatch
-submit() { CONCLAVE=$conclave PATH=$work/bin:$PATH "$jobs/submit" 4 "$1" "${sweep[@]:1}" >out 2>log || fail "submit failed"; }
+submit() { CONCLAVE=$conclave PATH=$work/bin:$PATH "$jobs/submit" 4 "$1" "${sweep[@]:1}" >out 2>err || fail "submit failed"; }
 submit joined.db
-grep -q -- '--clusters=east --dependency=afterok:17 ' calls || { cat calls; fail "the merge job does not wait on the cluster of the array"; }
+grep -q -- '--clusters=east --dependency=afterok:17 ' calls || fail "the merge job does not wait on the cluster of the array" calls
 [ "$(seeds_of joined.db)" = "$(seeds_of all.db)" ] || fail "the jobs lost runs"
 [ -z "$(find . -name 'joined.shard*')" ] || fail "the jobs left the databases of the shards"
 
 # An incomplete shard: nothing is deleted, and running the jobs again completes the sweep.
-"$conclave" "${sweep[@]}" --shard 2/4 --db late.shard2.db >out 2>log
+"$conclave" "${sweep[@]}" --shard 2/4 --db late.shard2.db >out 2>err
 sqlite3 late.shard2.db 'DELETE FROM run WHERE id > 20'
 LOST=2 submit late.db
 grep -q 'failed: merge' calls || fail "the merge job did not notice missing runs"
 [ ! -e late.db ] && [ "$(find . -name 'late.shard*.db' | wc -l)" = 4 ] || fail "an incomplete merge deleted shards"
-grep -q 'shard 2/4: 5 runs, from seed 3 of variant 2 of 2 on' job.log || { cat job.log; fail "the merge job does not say what is missing"; }
+grep -q 'shard 2/4: 5 runs, from seed 3 of variant 2 of 2 on' job.log || fail "the merge job does not say what is missing" job.log
 submit late.db
 [ "$(seeds_of late.db)" = "$(seeds_of all.db)" ] || fail "the repeated jobs lost runs"
 echo "shards find their runs, and merge finds the missing ones"

@@ -1,13 +1,9 @@
 #!/usr/bin/env bash
 # Text for people begins with the answer, and fits a terminal of 80 columns.
-set -euo pipefail
-conclave=$(realpath "$1")
-cd "$(dirname "$0")/../.."
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
+source "$(dirname "$0")/../library"
+cd "$root"
 export LC_ALL=C.UTF-8
 unset COLUMNS
-fail() { printf '%s\n' "$*"; exit 1; }
 
 begins() { # pattern of the first line, options
     "$conclave" run quickstart "${@:2}" >"$work/said" 2>/dev/null || [ $? = 1 ]

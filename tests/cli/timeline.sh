@@ -1,16 +1,13 @@
 #!/usr/bin/env bash
 # timeline.sh CONCLAVE: the files for Perfetto and ShiViz follow the formats of these tools.
-set -euo pipefail
-conclave=$1
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
-cd "$(dirname "$0")/../.."
+source "$(dirname "$0")/../library"
+cd "$root"
 timeline=("$conclave" timeline scenarios/quickstart.yaml --set 'scenario="quoted \" </script> \\ title"')
 one() { # SQL that computes one number from the events
     sqlite3 :memory: "CREATE TEMP TABLE event AS SELECT value FROM json_each(readfile('$work/trace.json'), '\$.traceEvents'); $1"
 }
 expect() { # WHAT GIVEN WANTED
-    [ "$2" = "$3" ] || { echo "$1: $2, not $3"; exit 1; }
+    [ "$2" = "$3" ] || fail "$1: $2, not $3"
 }
 
 "${timeline[@]}" --election 2 -o "$work/trace.json"
@@ -49,7 +46,7 @@ tail -n +3 "$work/trace.log" | awk '
     END { if (merged < 20) { print "hardly a clock was merged"; exit 1 } }'
 
 "${timeline[@]}" --format text > "$work/trace.txt"
-grep -q "AppendEntries" "$work/trace.txt" || { echo "text: no messages"; exit 1; }
+grep -q "AppendEntries" "$work/trace.txt" || fail "text: no messages"
 "${timeline[@]}" --from 5s --to 6s -o "$work/a.svg"
 "${timeline[@]}" --from 5s --to 6s -o "$work/b.svg"
 cmp "$work/a.svg" "$work/b.svg"

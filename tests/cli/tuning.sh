@@ -1,20 +1,17 @@
 #!/usr/bin/env bash
 # tuning.sh CONCLAVE: makes a row of results/tuning.md again, and compares it. The other rows take longer.
-set -euo pipefail
-CONCLAVE=$(realpath "$1")
-export CONCLAVE
-cd "$(dirname "$0")/../.."
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
+source "$(dirname "$0")/../library"
+export CONCLAVE=$conclave
+cd "$root"
 sed 's/^\(| \*\*keepalived\*\*<br>\).*/\1 old |/' results/tuning.md >"$work/tuning.md"
-! cmp -s "$work/tuning.md" results/tuning.md || { echo "results/tuning.md has no row for keepalived"; exit 1; }
+! cmp -s "$work/tuning.md" results/tuning.md || fail "results/tuning.md has no row for keepalived"
 results/make-tuning "$work/tuning.md" keepalived
 cmp "$work/tuning.md" results/tuning.md
 for system in scenarios/systems/*.yaml; do
     name=$(basename "$system" .yaml)
-    grep -qF "| **$name**<br>" results/tuning.md || { echo "results/tuning.md has no row for $name"; exit 1; }
+    grep -qF "| **$name**<br>" results/tuning.md || fail "results/tuning.md has no row for $name"
 done
 status=0
 results/make-tuning "$work/tuning.md" etcdd 2>"$work/err" || status=$?
-if [ $status != 2 ] || ! grep -q "unknown system etcdd" "$work/err"; then echo "make-tuning accepts an unknown system"; exit 1; fi
+if [ $status != 2 ] || ! grep -q "unknown system etcdd" "$work/err"; then fail "make-tuning accepts an unknown system"; fi
 echo "the table of settings is what the program makes"

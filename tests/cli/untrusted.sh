@@ -1,16 +1,8 @@
 #!/usr/bin/env bash
 # untrusted.sh CONCLAVE: messages quote no file that is not a scenario, and no name of a file
 # controls the terminal.
-set -euo pipefail
-conclave=$(realpath "$1")
-root=$(realpath "$(dirname "$0")/../..")
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
+source "$(dirname "$0")/../library"
 cd "$work"
-
-failed=0
-fail() { echo "$1"; cat -v out; failed=1; }
-say() { status=0; "$conclave" "$@" >out 2>&1 || status=$?; }
 
 printf 'scope: demo\npostgresql:\n  authentication:\n\tpassword: SECRET\n' >tab.yml
 printf '{"token": "SECRET", "cluster": {"duration": 1}, "port": 1}\n' >flat.json
@@ -19,20 +11,20 @@ printf 'PASSWORD=SECRET\n' >plain.env
 for file in tab.yml flat.json token.yml plain.env; do
     for command in check 'check --json' run survive sweep tune why describe; do
         read -ra words <<<"$command"
-        say "${words[@]}" $file
-        if [ $status != 2 ] || grep -q SECRET out; then fail "$command quotes $file, or accepts it"; fi
+        ends_with 2 "${words[@]}" $file
+        omits SECRET
     done
 done
 for text in 'duration: 1s\nalgorithm: raft\ncluster:\n\tnodes: 3' 'duraton: 1s' '{duration: 1s, nods: 3}'; do
     printf '%b\n' "$text" >wrong.yaml
-    say check wrong.yaml
-    grep -q '^ *^$' out || fail "a mistake in a scenario has no caret"
+    ends_with 2 check wrong.yaml
+    matches '^ *\^$'
 done
 
 odd=$'a\033[31m\033]0;b\a\302\233'
 plain() {
-    say "$@"
-    if LC_ALL=C grep -q $'[\033\a]\\|\302\233' out; then fail "a name controls the terminal: $1"; fi
+    ends_with 0,1,2,3 "$@"
+    ! LC_ALL=C grep -q $'[\033\a]\\|\302\233' out err || fail "a name controls the terminal: $1"
 }
 echo '{duration: 3s, algorithm: raft, cluster: {nodes: 3}, faults: [{at: 1s, crash: leader}], expect: [elections < 1]}' >"$odd.yaml"
 echo 'duration: 3' >"$odd-wrong.yaml"
@@ -55,9 +47,7 @@ plain probe --duration 1ms -o "$odd.csv"
 plain "$odd"
 
 printf 'scope: pg\npassword: "hunter2\n' >other.yml
-say import --system ./other.yml --nodes 3
-if [ $status != 2 ] || grep -q hunter2 out; then fail "--system quotes a file that describes no system"; fi
+ends_with 2 import --system ./other.yml --nodes 3
+omits hunter2
 
-say probe --duration 100000d -o stalls.csv
-if [ $status != 2 ] || ! grep -q 365d out; then fail "probe accepts any duration"; fi
-exit $failed
+refuses 365d probe --duration 100000d -o stalls.csv

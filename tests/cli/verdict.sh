@@ -1,13 +1,8 @@
 #!/usr/bin/env bash
 # verdict.sh CONCLAVE: the result that a sweep prints at its end. Jobs and interruptions must not
 # change it, and every failure comes with a command that repeats it.
-set -euo pipefail
-conclave=$(realpath "$1")
-cd "$(dirname "$0")/../.."
-root=$PWD
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
-wrong() { echo "$1"; shift; for file in "$@"; do cat "$file"; done; exit 1; }
+source "$(dirname "$0")/../library"
+cd "$root"
 
 # sweep NAME ARGUMENT…: runs a sweep, and writes $work/NAME.db, .out, .err and .xml. The exit status
 # can be 1. go_on continues the database of another sweep with --resume.
@@ -35,13 +30,13 @@ dump() { sqlite3 "$work/$1.db" .dump | sha256sum; }
 broken=("$root/scenarios/quickstart.yaml" --set 'chaos={faults: 20}' --set 'expect=[elections >= 0]'
     --vary raft.quorum=2,3 --seeds 1..30)
 sweep whole "${broken[@]}"
-grep -q '<testsuite .* failures="1"' "$work/whole.xml" || wrong "whole: not one failure" "$work/whole.xml"
+grep -q '<testsuite .* failures="1"' "$work/whole.xml" || fail "whole: not one failure" "$work/whole.xml"
 cut_at whole part 35
 for from in whole part; do
     go_on $from resumed "${broken[@]}"
     sed -i 's/ time="[0-9.]*"//' "$work/whole.xml" "$work/resumed.xml"
-    cmp "$work/whole.xml" "$work/resumed.xml" || wrong "resume: another JUnit after $from" "$work/resumed.xml"
-    cmp "$work/whole.out" "$work/resumed.out" || wrong "resume: another verdict after $from" "$work/resumed.out"
+    cmp "$work/whole.xml" "$work/resumed.xml" || fail "resume: another JUnit after $from" "$work/resumed.xml"
+    cmp "$work/whole.out" "$work/resumed.out" || fail "resume: another verdict after $from" "$work/resumed.out"
 done
 echo "going on forgets nothing"
 
@@ -49,7 +44,7 @@ echo "going on forgets nothing"
 twice=("$root/scenarios/quickstart.yaml" --seeds 1..8 --set 'expect=[elections > 1, {sometimes: elections > 1}]')
 sweep whole "${twice[@]}"
 go_on whole resumed "${twice[@]}"
-cmp "$work/whole.out" "$work/resumed.out" || wrong "twice: another verdict" "$work/whole.out" "$work/resumed.out"
+cmp "$work/whole.out" "$work/resumed.out" || fail "twice: another verdict" "$work/whole.out" "$work/resumed.out"
 
 # With --resume, root causes also include the runs that were stored before. The same holds for
 # shards.
@@ -58,18 +53,14 @@ for shard in 0/1 1/2; do
     sweep part "${causes[@]}" --shard $shard --seeds 1..20
     go_on part resumed "${causes[@]}" --shard $shard --seeds 1..25
     sweep whole "${causes[@]}" --shard $shard --seeds 1..25 --jobs 1
-    cmp "$work/whole.out" "$work/resumed.out" || wrong "causes: of the new runs only" "$work/whole.out" "$work/resumed.out"
+    cmp "$work/whole.out" "$work/resumed.out" || fail "causes: of the new runs only" "$work/whole.out" "$work/resumed.out"
 done
 
 # --resume refuses a database that holds runs of another sweep.
 refused() { # WORDS ARGUMENT…: with --resume, on a copy of a sweep of 2 variants and 8 seeds
     cp "$work/own.db" "$work/runs.db"
-    local words=$1 status=0
-    shift
-    "$conclave" sweep "$root/scenarios/quickstart.yaml" "$@" --resume --db "$work/runs.db" >"$work/out" 2>"$work/err" || status=$?
-    [ $status = 2 ] || wrong "resume: status $status, not 2: $*" "$work/err"
-    grep -qF -- "$words" "$work/err" || wrong "resume: no word of $words" "$work/err"
-    [ "$(dump own)" = "$(dump runs)" ] || wrong "resume: wrote to it: $*"
+    refuses "$1" sweep "$root/scenarios/quickstart.yaml" "${@:2}" --resume --db "$work/runs.db"
+    [ "$(dump own)" = "$(dump runs)" ] || fail "resume: wrote to it: $*"
     rm "$work/runs.db"
 }
 sweep own "$root/scenarios/quickstart.yaml" --seeds 1..8 --vary raft.pre_vote=false,true
@@ -92,43 +83,42 @@ YAML
 sweep failed "two, of=a kind.yaml" --seeds 1..40 --set raft.election_timeout=150ms..180ms \
     --vary "network.latency=1ms,uniform(5ms, 20ms)" --vary "network.loss=0%,10%"
 grep -A4 'FAIL  split_votes == 0 ' "$work/failed.out" > "$work/lines"
-[ "$(grep -c ': failed in [0-9]* of 40, first: conclave run' "$work/lines")" = 4 ] || wrong "failed: not 4 variants that failed" "$work/failed.out"
+[ "$(grep -c ': failed in [0-9]* of 40, first: conclave run' "$work/lines")" = 4 ] || fail "failed: not 4 variants that failed" "$work/failed.out"
 # Each printed command must fail the same expectation.
 while IFS= read -r line; do
     command=${line##*first: conclave } status=0
     (cd "$work" && eval "'$conclave' $command") > "$work/out" 2>&1 || status=$?
-    { [ $status = 1 ] && grep -q 'FAIL  *split_votes == 0 ' "$work/out"; } || wrong "failed: $line shows it not" "$work/out"
+    { [ $status = 1 ] && grep -q 'FAIL  *split_votes == 0 ' "$work/out"; } || fail "failed: $line shows it not" "$work/out"
 done < <(grep ': failed in ' "$work/failed.out")
-grep -A1 'FAIL  sometimes: elections > 99 ' "$work/failed.out" | grep -q 'failed in' && wrong "sometimes: one run that failed" "$work/failed.out"
-grep -A1 'PASS' "$work/failed.out" | grep -q 'failed in' && wrong "passed: a run that failed" "$work/failed.out"
+grep -A1 'FAIL  sometimes: elections > 99 ' "$work/failed.out" | grep -q 'failed in' && fail "sometimes: one run that failed" "$work/failed.out"
+grep -A1 'PASS' "$work/failed.out" | grep -q 'failed in' && fail "passed: a run that failed" "$work/failed.out"
 # The first failed seed is the lowest one in the database.
 first=$(sqlite3 "$work/failed.db" "SELECT min(seed) FROM run JOIN expectation ON run_id = id WHERE passed = 0 AND text = 'split_votes == 0'
     AND variant = 'plain, old, network.latency=1ms, network.loss=0%'")
 grep -q "        plain, old, network.latency=1ms, network.loss=0%: failed in [0-9]* of 40, first: .* --seed $first --variant 'plain, old' .*--set network.latency=1ms --set network.loss=0%\$" \
-    "$work/failed.out" || wrong "failed: not the first seed, $first" "$work/failed.out"
+    "$work/failed.out" || fail "failed: not the first seed, $first" "$work/failed.out"
 # A broken promise has its own line in the result.
 sweep whole "${broken[@]}"
 grep -A1 'FAIL  promises of the algorithm   (' "$work/whole.out" | grep -q '  raft.quorum=2: broken in [0-9]* of 30, first: conclave run' \
-    || wrong "broken: no line of it" "$work/whole.out"
-[ "$(grep -c 'promises' "$work/resumed.out")" = 0 ] || wrong "kept promises are told" "$work/resumed.out"
+    || fail "broken: no line of it" "$work/whole.out"
+[ "$(grep -c 'promises' "$work/resumed.out")" = 0 ] || fail "kept promises are told" "$work/resumed.out"
 echo "what failed comes with its command"
 
 # ---- Figures, for people and for machines --------------------------------------------------------------
 figures=("$root/scenarios/mongodb-micro-partitions.yaml" --seeds 1..6 --set duration=30m --set expect=[])
 sweep whole "${figures[@]}" --jobs 1
 sweep three "${figures[@]}" --jobs 3
-cmp "$work/whole.out" "$work/three.out" || wrong "figures: by jobs" "$work/three.out"
+cmp "$work/whole.out" "$work/three.out" || fail "figures: by jobs" "$work/three.out"
 cut_at whole part 7
 go_on part resumed "${figures[@]}"
-cmp "$work/whole.out" "$work/resumed.out" || wrong "figures: by --resume" "$work/resumed.out"
+cmp "$work/whole.out" "$work/resumed.out" || fail "figures: by --resume" "$work/resumed.out"
 [ "$(grep -A1 '  lost_time  time down  changes  longest outage  availability' "$work/whole.out" | awk 'NR == 2 { print $1, $2 }')" = "plain 6" ] \
-    || wrong "figures: no row of the first variant" "$work/whole.out"
+    || fail "figures: no row of the first variant" "$work/whole.out"
 variants=$(sqlite3 "$work/whole.db" 'SELECT count(DISTINCT variant) FROM run')
-[ "$(grep -c '^  .* 6 .*s  .*[0-9] %' "$work/whole.out")" = "$variants" ] || wrong "figures: not a row a variant" "$work/whole.out"
-[ "$(tail -1 "$work/whole.out")" = "Next: conclave compare runs.db" ] || wrong "figures: no next step" "$work/whole.out"
+[ "$(grep -c '^  .* 6 .*s  .*[0-9] %' "$work/whole.out")" = "$variants" ] || fail "figures: not a row a variant" "$work/whole.out"
+[ "$(tail -1 "$work/whole.out")" = "Next: conclave compare runs.db" ] || fail "figures: no next step" "$work/whole.out"
 # These figures equal those of `compare`.
-json() { sqlite3 :memory: "SELECT json_extract(readfile('$work/$1.out'), '$2')"; }
-is() { [ "$(json json "$1")" = "$2" ] || wrong "json: $1 is not $2" "$work/json.out"; }
+outputs=("$work/json.out") # for `is` and `json`
 sweep json "${figures[@]}" --json
 for figure in downtime.mean:estimate downtime.mean:p50 downtime.mean:p99 elections_per_hour:estimate availability:estimate \
     split_brain_time:estimate; do
@@ -139,50 +129,49 @@ for figure in downtime.mean:estimate downtime.mean:p50 downtime.mean:p99 electio
         JOIN json_each(readfile('$work/compared'), '\$[0].variants') AS c ON s.key = c.key
         WHERE s.value->>'variant' = c.value->>'variant' AND s.value->>'runs' = 6 AND c.value->>'runs' = 6
         AND s.value->>'$.metrics.\"$name\"' IS c.value->>'$of'")
-    [ "$same" = "$variants" ] || wrong "json: $name is not that of compare" "$work/json.out" "$work/compared"
+    [ "$same" = "$variants" ] || fail "json: $name is not that of compare" "$work/json.out" "$work/compared"
 done
 sweep quiet "${figures[@]}" --quiet
-[ ! -s "$work/quiet.out" ] || wrong "quiet: says something" "$work/quiet.out"
+[ ! -s "$work/quiet.out" ] || fail "quiet: says something" "$work/quiet.out"
 
 # The same failures as JSON. Jobs and interruptions must not change them, either.
 sweep json "${broken[@]}" --json
 cut_at json part 35
 go_on part resumed "${broken[@]}" --json
-cmp "$work/json.out" "$work/resumed.out" || wrong "json: another after --resume" "$work/resumed.out"
-is $.passed 0
-is $.runs 60
-is '$.variants[0].first_broken_seed' "$(sqlite3 "$work/json.db" 'SELECT min(seed) FROM run JOIN violation ON run_id = id')"
-is '$.variants[1].broken_runs' 0
-is '$.variants[1].first_broken_seed' ""
-command=$(json json '$.variants[0].broken_command')
-eval "'$conclave' ${command#conclave }" > "$work/out" && wrong "json: the command breaks nothing" "$work/out"
+cmp "$work/json.out" "$work/resumed.out" || fail "json: another after --resume" "$work/resumed.out"
+is passed 0
+is runs 60
+is 'variants[0].first_broken_seed' "$(sqlite3 "$work/json.db" 'SELECT min(seed) FROM run JOIN violation ON run_id = id')"
+is 'variants[1].broken_runs' 0
+is 'variants[1].first_broken_seed' ""
+command=$(json 'variants[0].broken_command')
+eval "'$conclave' ${command#conclave }" > "$work/out" && fail "json: the command breaks nothing" "$work/out"
 sweep json "two, of=a kind.yaml" --seeds 1..40 --set raft.election_timeout=150ms..180ms --json
-is '$.variants[0].expectations[0].outcome' failed
-is '$.variants[0].expectations[1]' '{"text":"elections < 9","sometimes":false,"outcome":"passed","passed_runs":40,"runs":40,"first_failed_seed":null,"command":null}'
-is '$.variants[1].expectations[1]' '{"text":"elections > 99","sometimes":true,"outcome":"failed","passed_runs":0,"runs":40,"first_failed_seed":null,"command":null}'
-is '$.expectations[0].runs' 80
-is '$.expectations[0].outcome' failed
-is '$.expectations[1]' '{"text":"elections < 9","sometimes":false,"outcome":"passed","passed_runs":40,"runs":40}'
-command=$(json json '$.variants[0].expectations[0].command')
-(cd "$work" && eval "'$conclave' ${command#conclave }") > "$work/out" && wrong "json: the command fails nothing" "$work/out"
+is 'variants[0].expectations[0].outcome' failed
+is 'variants[0].expectations[1]' '{"text":"elections < 9","sometimes":false,"outcome":"passed","passed_runs":40,"runs":40,"first_failed_seed":null,"command":null}'
+is 'variants[1].expectations[1]' '{"text":"elections > 99","sometimes":true,"outcome":"failed","passed_runs":0,"runs":40,"first_failed_seed":null,"command":null}'
+is 'expectations[0].runs' 80
+is 'expectations[0].outcome' failed
+is 'expectations[1]' '{"text":"elections < 9","sometimes":false,"outcome":"passed","passed_runs":40,"runs":40}'
+command=$(json 'variants[0].expectations[0].command')
+(cd "$work" && eval "'$conclave' ${command#conclave }") > "$work/out" && fail "json: the command fails nothing" "$work/out"
 sweep json "two, of=a kind.yaml" --seeds 1..9 --json --shard 1/2
-is '$.variants[1].expectations[1].outcome' open
-is $.shards 2
+is 'variants[1].expectations[1].outcome' open
+is shards 2
 sweep json "two, of=a kind.yaml" --seeds 1..9 --json --causes
-is '$.variants[0].causes.crash' 9
+is 'variants[0].causes.crash' 9
 sweep json "two, of=a kind.yaml" --set expect=[] --json --until 'downtime.p50 ± 20%'
-is $.until.metric downtime.p50
-is $.until.reached 1
-"$conclave" sweep "$root/scenarios/quickstart.yaml" --json --junit - --db "$work/none.db" 2> "$work/err" && wrong "json and junit in one" "$work/err"
-grep -q "use only one of them" "$work/err" || wrong "json and junit: no word" "$work/err"
+is until.metric downtime.p50
+is until.reached 1
+"$conclave" sweep "$root/scenarios/quickstart.yaml" --json --junit - --db "$work/none.db" 2> "$work/err" && fail "json and junit in one" "$work/err"
+grep -q "use only one of them" "$work/err" || fail "json and junit: no word" "$work/err"
 echo "figures are those of compare"
 
 # ---- The database is named after the scenario ---------------------------------------------------------
 cd "$work"
 rm -f ./*.db
 cp "$root/scenarios/quickstart.yaml" mine.yaml
-plain() { local wanted=$1 words=$2 status=0; shift 2; "$conclave" sweep "$@" --seeds 1..2 > out 2> err || status=$?
-    { [ $status = "$wanted" ] && grep -qF -- "$words" err; } || wrong "database: status $status, no '$words': $*" err; }
+plain() { ends_with "$1" sweep "${@:3}" --seeds 1..2 && inside err says "$2"; } # STATUS WORDS ARGUMENT…
 plain 0 "stored in mine.db" mine.yaml
 plain 2 "mine.db: already holds 2 runs of this scenario; continue with --resume, choose another file with --db, or remove this file" mine.yaml
 plain 0 "0 runs in" mine.yaml --resume
@@ -197,7 +186,7 @@ plain 0 "stored in results.db" - < mine.yaml
 plain 0 "stored in quickstart.db" quickstart
 plain 0 "stored in alerts.db" pattern/alerts
 plain 0 "stored in quickstart.shard1.db" quickstart --shard 1/2
-grep -q "^Next: conclave merge .* the 2 shards" out || wrong "shard: no next step" out
+grep -q "^Next: conclave merge .* the 2 shards" out || fail "shard: no next step" out
 mkdir -p deep
 cp mine.yaml deep/.yaml
 plain 0 "stored in results.db" deep/.yaml --resume

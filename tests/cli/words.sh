@@ -1,12 +1,9 @@
 #!/usr/bin/env bash
 # words.sh CONCLAVE: what a run of a system prints says `master`, `primary` and so on, as the system does.
-set -euo pipefail
-conclave=$(realpath "$1")
-systems=$(cd "$(dirname "$0")/../../scenarios/systems" && grep -lE '^terms: .*leader:' -- *.yaml)
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
+source "$(dirname "$0")/../library"
+systems=$(cd "$root/scenarios/systems" && grep -lE '^terms: .*leader:' -- *.yaml)
 cd "$work"
-[ -n "$systems" ] || { echo "no system has a word for its leader"; exit 1; }
+[ -n "$systems" ] || fail "no system has a word for its leader"
 
 turn=0
 for system in $systems; do
@@ -19,7 +16,7 @@ for system in $systems; do
     "$conclave" check a.yaml >check 2>&1
     "$conclave" compare runs.db >compare
     : >tune # it takes longer than all the rest, so the sample is every third system
-    if [ -n "${CONCLAVE_THOROUGH:-}" ] || ((turn++ % 3 == 0)); then "$conclave" tune a.yaml --budget 1h --jobs 1 >tune; fi
+    if thorough || ((turn++ % 3 == 0)); then "$conclave" tune a.yaml --budget 1h --jobs 1 >tune; fi
     rm runs.db
     # Names stay: fields of messages, and the fault's `leader`.
     if grep -wniE 'leaders?|leads|leading' -- * | grep -vE 'leader=|"leader":|"cat":"leads"|crash: leader|leader-elect'; then

@@ -2,16 +2,12 @@
 # slurm.sh CONCLAVE: runs a sweep on a real Slurm on this machine: an array of four shards, and then
 # a merge. The result must equal the same sweep without Slurm. Needs root and Debian's packages
 # slurm-wlm and munge. With slurmdbd and mariadb-server, there are two clusters, and sbatch chooses.
-set -euo pipefail
-conclave=$(realpath "$1")
-cd "$(dirname "$0")/../.."
-for program in munged slurmctld slurmd sbatch; do
-    command -v "$program" > /dev/null || { echo "skipped: no $program (apt-get install slurm-wlm munge)"; exit 77; }
-done
-[ "$(id -u)" = 0 ] || { echo "skipped: Slurm's daemons want to be root here"; exit 77; }
+source "$(dirname "$0")/../library"
+cd "$root"
+needs munged slurmctld slurmd sbatch
+[ "$(id -u)" = 0 ] || skip "Slurm's daemons want to be root here"
 clusters=(east)
 if command -v slurmdbd mariadbd mariadb-install-db > /dev/null; then clusters+=(west); fi
-work=$(mktemp -d)
 chmod 755 "$work"
 stop() {
     for pid in "$work"/slurm*.pid "$work"/munged.pid "$work"/mariadb.pid; do
@@ -121,7 +117,7 @@ submit() {
     CONCLAVE=$conclave SBATCH_OPTIONS="$* $options" analysis/jobs/submit 4 "$work/together.db" "${sweep[@]}"
     wait_for 60 is_merged
     [ "$(sqlite3 "$work/alone.db" .dump | sha256sum)" = "$(sqlite3 "$work/together.db" .dump | sha256sum)" ] \
-        || { echo "differs: the array's database is not that of one machine"; exit 1; }
+        || fail "differs: the array's database is not that of one machine"
     rm "$work/together.db"
 }
 submit

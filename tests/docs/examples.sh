@@ -8,30 +8,26 @@
 # In the printed text, a line `…` stands for any number of lines. With --write, the printed text is replaced by today's,
 # except where it holds such a line. Every page runs in a folder of its own, with `build/conclave`, `scenarios`
 # and `tests/logs`.
-set -euo pipefail
-conclave=$(realpath "$1")
+source "$(dirname "$0")/../library"
 shift
 write=0
 if [ "${1:-}" = --write ]; then
     write=1
     shift
 fi
-root=$(realpath "$(dirname "$0")/../..")
 cd "$root"
 pages=("$@")
 if [ ${#pages[@]} -eq 0 ]; then
     mapfile -t pages < <(find . -path './build*' -prune -o -name node_modules -prune -o -path ./tests/released -prune -o \
         \( -name README.md -o -path './analysis/manual/*.md' \) -print | LC_ALL=C sort)
 fi
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
 mkdir "$work/bin"
 ln -s "$conclave" "$work/bin/conclave"
 export PATH=$work/bin:$PATH LC_ALL=C.UTF-8
 failed=0 commands=0 page='' folder=''
 
 # matches EXPECTED PRINTED: whether the files agree, `…` lines standing for any lines.
-matches() {
+agrees() {
     awk '
         NR == FNR { expected[++wanted] = $0; next }
         { printed[++count] = $0 }
@@ -66,7 +62,7 @@ run_example() {
     commands=$((commands + 1))
     (cd "$folder" && bash "$work/command") >"$work/printed" 2>&1 </dev/null || status=$?
     cp "$work/expected" "$work/text"
-    if matches "$work/expected" "$work/printed"; then return; fi
+    if agrees "$work/expected" "$work/printed"; then return; fi
     if [ $write -eq 1 ] && ! grep -qx '…' "$work/expected"; then
         cp "$work/printed" "$work/text"
         return
@@ -123,6 +119,6 @@ run_page() {
 }
 
 for page in "${pages[@]}"; do run_page; done
-[ $commands -gt 0 ] || { echo "no page has an example"; exit 1; }
+[ $commands -gt 0 ] || fail "no page has an example"
 echo "$commands examples in ${#pages[@]} pages"
 exit $failed

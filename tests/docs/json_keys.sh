@@ -1,11 +1,7 @@
 #!/usr/bin/env bash
 # json_keys.sh CONCLAVE: compares the keys that commands print with --json with the list of
 # `conclave describe json`.
-set -euo pipefail
-conclave=$(realpath "$1")
-root=$(realpath "$(dirname "$0")/../..")
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
+source "$(dirname "$0")/../library"
 cd "$work"
 export CONCLAVE_SCENARIOS=$root/scenarios LC_ALL=C.UTF-8
 
@@ -55,11 +51,11 @@ grep -vxFf shared.txt printed.txt | LC_ALL=C sort -u >printed.sorted
 "$conclave" describe json | awk '
     /^conclave / { command = $2 }
     /^  / && command != "" { print command " " $1 }' | LC_ALL=C sort >described.sorted
-diff described.sorted printed.sorted || { echo "< described but not printed, > printed but not described"; exit 1; }
+diff described.sorted printed.sorted || fail "< described but not printed, > printed but not described"
 echo "$(wc -l <described.sorted) JSON keys"
 
 # Every page of `describe` is valid JSON, too.
 for page in $("$conclave" describe | sed -n '/^Topics/,$s/^  \([a-z_]\{1,\}\) .*/\1/p') raft etcd crash run schema; do
     "$conclave" describe "$page" --json >out.json
-    [ "$(sqlite3 :memory: "SELECT json_valid(readfile('out.json'))")" = 1 ] || { echo "describe $page --json is no JSON"; exit 1; }
+    [ "$(sqlite3 :memory: "SELECT json_valid(readfile('out.json'))")" = 1 ] || fail "describe $page --json is no JSON"
 done

@@ -2,15 +2,11 @@
 # etcd_raft.sh CONCLAVE: Go's runtime in the process must not change results or signals. Every
 # process gives the same run for a seed, other algorithms run without this runtime, and signals end
 # the program as usual. Skipped if etcd's Raft library is not built in.
-set -euo pipefail
-conclave=$(realpath "$1")
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
-cd "$(dirname "$0")/../.."
+source "$(dirname "$0")/../library"
+cd "$root"
 if "$conclave" list algorithms | grep '^ *etcd_raft  *not built in'; then
     exit 77
 fi
-fail() { echo "$*"; exit 1; }
 
 # Twenty processes run the same seed.
 for _ in {1..20}; do

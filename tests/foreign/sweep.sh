@@ -1,19 +1,16 @@
 #!/usr/bin/env bash
 # sweep.sh CONCLAVE: servers of a foreign library on several threads do not disturb each other. One
 # job and three jobs must give the same database. Skipped if no such library is built in.
-set -euo pipefail
-conclave=$1
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
-cd "$(dirname "$0")/../.."
+source "$(dirname "$0")/../library"
+cd "$root"
 compared=0 seeds=120
-[ -n "${CONCLAVE_THOROUGH:-}" ] || seeds=24
+thorough || seeds=24
 for library in libraft etcd_raft; do
     if "$conclave" list algorithms | grep "^ *$library  *not built in"; then
         for command in "describe $library" "run quickstart --set algorithm=$library"; do
             # shellcheck disable=SC2086
             "$conclave" $command 2>"$work/err" >&2 || true
-            grep -q "not built in" "$work/err" || { echo "\`$command\` does not say so"; exit 1; }
+            grep -q "not built in" "$work/err" || fail "\`$command\` does not say so"
         done
         continue
     fi

@@ -2,15 +2,14 @@
 # libraries.sh CONCLAVE FOLDER: short tests of the programs hashicorp_raft, client_go and snapshots in FOLDER.
 raft=(--program "$(realpath "$2/hashicorp_raft")") client_go=(--program "$(realpath "$2/client_go")")
 snapshots=$(realpath "$2/snapshots")
-# shellcheck source=tests/program/library
 source "$(dirname "$0")/../program/library"
-holds() { # SCENARIO VARIANT EXPECTATIONS OPTION…
+meets() { # SCENARIO VARIANT EXPECTATIONS OPTION…
     ends_with 0 run "real/$1" --variant "$2" --set "expect=[safety_violations == 0, $3]" "${@:4}"
 }
 
 # ---- hashicorp/raft replaces its leader, and the old leader comes back ----
 for fault in crash pause cut; do
-    holds faults-hashicorp $fault 'elections >= 1, downtime.max > 1s, downtime.max < 5s' "${raft[@]}"
+    meets faults-hashicorp $fault 'elections >= 1, downtime.max > 1s, downtime.max < 5s' "${raft[@]}"
 done
 
 # ---- A server that is far behind gets a snapshot, and keeps it over a crash; a leader hands over ----
@@ -32,9 +31,9 @@ ends_with 0 run "${race[@]}" --set real_hashicorp_raft.fast_path=false
 ends_with 0 why "${race[@]}" --violation 1 && says election_safety 'n2 became leader of term 3'
 
 # ---- client-go waits for the lease, has two leaders after a pause, and can give the lease back ----
-holds faults-client-go crash 'elections == 1, downtime.max > 12s, downtime.max < 25s' "${client_go[@]}"
-holds faults-client-go cut 'elections == 1, split_brain_time == 0s' "${client_go[@]}"
-holds faults-client-go pause 'split_brain_time > 9s, split_brain_time < 11s' "${client_go[@]}"
-holds faults-client-go crash 'elections == 1, downtime.max < 5s' "${client_go[@]}" \
+meets faults-client-go crash 'elections == 1, downtime.max > 12s, downtime.max < 25s' "${client_go[@]}"
+meets faults-client-go cut 'elections == 1, split_brain_time == 0s' "${client_go[@]}"
+meets faults-client-go pause 'split_brain_time > 9s, split_brain_time < 11s' "${client_go[@]}"
+meets faults-client-go crash 'elections == 1, downtime.max < 5s' "${client_go[@]}" \
     --set 'faults=[{at: 10s, stop: leader}]' --set real_client_go.release_on_cancel=true
 echo "the libraries work"

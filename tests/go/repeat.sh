@@ -1,7 +1,6 @@
 #!/usr/bin/env bash
 # repeat.sh CONCLAVE PROGRAM…: 200 seeds give the same runs twice: with one job, and with several beside busy loops.
 mapfile -t programs < <(realpath "${@:2}")
-# shellcheck source=tests/program/library
 source "$(dirname "$0")/../program/library"
 
 cat >hashicorp_raft.yaml <<'END'

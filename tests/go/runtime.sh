@@ -1,7 +1,6 @@
 #!/usr/bin/env bash
 # runtime.sh CONCLAVE PROGRAM: runs the tests of tests/go/ordinary, which PROGRAM is built from.
 program=(--program "$(realpath "$2")")
-# shellcheck source=tests/program/library
 source "$(dirname "$0")/../program/library"
 
 cat >one.yaml <<'END'

@@ -3,21 +3,19 @@
 # each run. With STEP, only every STEP-th one, and at most $FAILURES (60) for each command; with COMMAND, only for
 # this command. A run must end normally, or with status 3 and a message. Files must be complete or
 # missing.
-set -uo pipefail
+source "$(dirname "$0")/../library"
+set +e # most commands here are meant to fail
 shopt -s nullglob
-conclave=$(realpath "$1")
 most=${FAILURES:-60}
 step=${2:-1}
 only=${3:-}
-cd "$(dirname "$0")/../.." || exit 2
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
+cd "$root" || exit 2
 cc -shared -fPIC -O1 -fno-builtin tests/machine/fail_allocation.c -o "$work/fail.so" || exit 1
 "$conclave" sweep quickstart --seeds 1..3 --db "$work/three.db" --quiet 2>"$work/log" || exit 1
 "$conclave" sweep quickstart --seeds 1..3 --vary raft.pre_vote=true,false --db "$work/two.db" --quiet 2>"$work/log" || exit 1
 sed '1,/^%%$/d' tests/fuzz/import-seeds/ping >"$work/rtt.txt"
 
-wrong() { echo "allocation $1 of $2: $3"; head -c 300 "$own/log"; exit 1; }
+wrong() { fail "allocation $1 of $2: $3" "$own/log"; }
 
 # try KIND COMMAND…: KIND says what the command makes. MADE in the command is the name of this file.
 # A `text`, and output of the kind `said`, must always be the same. A `story` of `shrink` can

@@ -2,10 +2,7 @@
 # hostile.sh CONCLAVE: harmful scenarios. The program refuses them with a message, or runs them
 # within a second of processor time and 200 MB. No text of a scenario may become a command, markup
 # or SQL.
-set -euo pipefail
-conclave=$(realpath "$1")
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
+source "$(dirname "$0")/../library"
 cd "$work"
 base=$'duration: 1s\ncluster: {nodes: 3}\nalgorithm: raft\n'
 
@@ -91,9 +88,9 @@ drawn=0
 while read -r kind _; do
     if "$conclave" plot words.db --kind "$kind" -o "words-$kind.svg" 2>err; then drawn=$((drawn + 1)); fi
 done < <("$conclave" list plots --json | sed -n 's/.*"name": *"\([^"]*\)".*/\1/p')
-[ "$drawn" -ge 4 ] || { echo "only $drawn kinds of pictures were drawn"; cat err; exit 1; }
-[ "$(sqlite3 words.db 'SELECT count(*), count(DISTINCT variant) FROM run')" = "6|2" ] || { echo "SQL got through"; exit 1; }
-grep -q 'touch owned' words-*.svg || { echo "no picture shows the words"; exit 1; }
-[ ! -e owned ] || { echo "a title became a command"; exit 1; }
-if grep -lE '<script>alert|<img src=x' words*.html words*.svg; then echo "markup got through"; exit 1; fi
+[ "$drawn" -ge 4 ] || fail "only $drawn kinds of pictures were drawn" err
+[ "$(sqlite3 words.db 'SELECT count(*), count(DISTINCT variant) FROM run')" = "6|2" ] || fail "SQL got through"
+grep -q 'touch owned' words-*.svg || fail "no picture shows the words"
+[ ! -e owned ] || fail "a title became a command"
+if grep -lE '<script>alert|<img src=x' words*.html words*.svg; then fail "markup got through"; fi
 echo "every hostile scenario was answered; $drawn pictures show their words as words"

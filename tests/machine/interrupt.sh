@@ -1,10 +1,7 @@
 #!/usr/bin/env bash
 # interrupt.sh CONCLAVE: an interrupted command ends by the signal, so that loops and job scripts stop.
-set -euo pipefail
-conclave=$(realpath "$1")
-cd "$(dirname "$0")/../.."
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
+source "$(dirname "$0")/../library"
+cd "$root"
 long=(quickstart --set duration=9000d --set expect=[] --max-events 1000000000000)
 
 . tests/machine/computes
@@ -17,11 +14,11 @@ ends_by() { # SIGNAL STATUS COMMAND…
     computes $!
     kill -"$signal" $!
     wait $! || status=$?
-    [ $status = "$expected" ] || { echo "status $status instead of $expected after SIG$signal: $*"; cat "$work/log"; exit 1; }
+    [ $status = "$expected" ] || fail "status $status instead of $expected after SIG$signal: $*" "$work/log"
 }
 ends_by INT 130 sweep "${long[@]}" --seeds 1..10 --vary duration=20s,9000d --jobs 2 --db "$work/a.db"
 grep -q '^interrupted: [0-9]* of 20 runs are stored; repeat the command with --resume' "$work/log" \
-    || { echo "no word about --resume"; cat "$work/log"; exit 1; }
+    || fail "no word about --resume" "$work/log"
 ends_by TERM 143 sweep "${long[@]}" --seeds 1..10 --db "$work/b.db"
 ends_by HUP 129 hunt "${long[@]}" --for 'elections > 9'
 ends_by INT 130 run "${long[@]}"
@@ -35,7 +32,7 @@ done
 END
 env --default-signal=INT,HUP setsid bash "$work/loop" "$conclave" sweep "${long[@]}" --seeds 1..10 --db "$work/c.db" >"$work/out" 2>"$work/log" &
 sleep 2
-kill -INT -- -$! || { echo "the loop ended by itself"; cat "$work/log"; exit 1; }
+kill -INT -- -$! || fail "the loop ended by itself" "$work/log"
 wait $! || true
-[ "$(cat "$work/out")" = "sweep 1" ] || { echo "the loop went on"; cat "$work/out"; exit 1; }
+[ "$(cat "$work/out")" = "sweep 1" ] || fail "the loop went on" "$work/out"
 echo "signals end commands and loops"

@@ -2,11 +2,8 @@
 # signals.sh CONCLAVE: sends SIGTERM or SIGKILL to commands at many moments. After that, a database
 # must be sound and hold only whole runs. A page, picture or scenario must be complete or missing.
 # No command may wait for the end of a long run.
-set -euo pipefail
-conclave=$(realpath "$1")
-cd "$(dirname "$0")/../.."
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
+source "$(dirname "$0")/../library"
+cd "$root"
 storm=(scenarios/mongodb-micro-partitions.yaml --variant plain --set duration=30m --set expect=[])
 moments=(0.002 0.005 0.01 0.02 0.03 0.05 0.08 0.12 0.2 0.3)
 ended=0 stopped=0
@@ -66,9 +63,9 @@ for signal in TERM KILL; do
         if [ $signal = TERM ]; then
             after TERM "$moment" "$conclave" merge "$work/part.again.db" "$work/whole.db"
             left=$(find "$work" -name '*.part' -o -name 'part.again.db-journal')
-            [ -z "$left" ] || { echo "left after TERM at $moment: $left"; exit 1; }
+            [ -z "$left" ] || fail "left after TERM at $moment: $left"
             [ ! -e "$work/part.again.db" ] || [ "$(runs_of "$work/part.again.db")" = 40 ] \
-                || { echo "left a part of a merged database after TERM at $moment"; exit 1; }
+                || fail "left a part of a merged database after TERM at $moment"
         else
             rm -f "$work"/*.part
         fi
@@ -80,25 +77,25 @@ long=(quickstart --set duration=9000d --set expect=[] --max-events 1000000000000
 ends_soon() {
     local status=0
     timeout --signal=TERM --kill-after=20 1 "$conclave" "$@" >"$work/out" 2>"$work/log" || status=$?
-    [ $status = 124 ] || { echo "status $status 20 s after SIGTERM: $*"; cat "$work/log"; exit 1; }
+    [ $status = 124 ] || fail "status $status 20 s after SIGTERM: $*" "$work/log"
 }
 ends_soon sweep "${long[@]}" --seeds 1..10 --vary duration=20s,9000d --jobs 2 --db "$work/long.db"
 said=$(sed -n 's/^interrupted: \([0-9]*\) of 20 runs are stored.*/\1/p' "$work/log")
-[ -n "$said" ] && [ "$said" = "$(runs_of "$work/long.db")" ] || { echo "said '$said' runs are stored"; cat "$work/log"; exit 1; }
-[ "$said" -le 10 ] || { echo "stored a run that had not ended"; exit 1; }
+[ -n "$said" ] && [ "$said" = "$(runs_of "$work/long.db")" ] || fail "said '$said' runs are stored" "$work/log"
+[ "$said" -le 10 ] || fail "stored a run that had not ended"
 sound "$work/long.db" "a sweep of long runs"
 ends_soon run "${long[@]}" --db "$work/none.db"
-[ ! -e "$work/none.db" ] || { echo "stored a run that had not ended"; exit 1; }
+[ ! -e "$work/none.db" ] || fail "stored a run that had not ended"
 if command -v script >"$work/log"; then # on a terminal, a long run shows its progress
     printf -v told '%q ' timeout 4 "$conclave" run "${long[@]}"
     script --quiet --command "$told" "$work/terminal" >"$work/log"
-    grep -q '% simulated, .* left' "$work/terminal" || { echo "a long run tells nothing"; cat "$work/terminal"; exit 1; }
+    grep -q '% simulated, .* left' "$work/terminal" || fail "a long run tells nothing" "$work/terminal"
 fi
 ends_soon hunt "${long[@]}" --for 'elections > 9'
 ends_soon threshold "${long[@]}" --vary network.loss=0%..60% --for 'elections > 9'
 for command in survive tune; do
     ends_soon $command quickstart --set cluster.nodes=199 --set raft.heartbeat_interval=1ms
-    grep -qx 'conclave: interrupted' "$work/log" || { echo "$command does not say that it was interrupted"; cat "$work/log"; exit 1; }
+    grep -qx 'conclave: interrupted' "$work/log" || fail "$command does not say that it was interrupted" "$work/log"
 done
-[ "$stopped" -gt 20 ] || { echo "only $stopped of $((stopped + ended)) commands were stopped: the moments are too late"; exit 1; }
+[ "$stopped" -gt 20 ] || fail "only $stopped of $((stopped + ended)) commands were stopped: the moments are too late"
 echo "$stopped commands stopped, $ended ended before: nothing torn"

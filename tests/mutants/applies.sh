@@ -1,8 +1,8 @@
 #!/usr/bin/env bash
 # Checks that each planted bug of tests/mutants/list still changes its file, and that the changed file compiles.
 # shellcheck disable=SC2317 # the list calls mutant()
-set -euo pipefail
-cd "$(dirname "$0")/../.."
+source "$(dirname "$0")/../library"
+cd "$root"
 failed=0 count=0
 
 mutant() { # name, file, change for perl, options

@@ -1,14 +1,11 @@
 #!/usr/bin/env bash
 # completion.sh CONCLAVE: types commands into real shells, presses the tab key, and reads what the line became.
 # Skips a shell that is not installed.
-set -euo pipefail
-conclave=$(realpath "$1")
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
+source "$(dirname "$0")/../library"
 mkdir "$work/bin" "$work/here"
 ln -s "$conclave" "$work/bin/conclave"
 export PATH=$work/bin:$PATH LINE=$work/line HOME=$work TERM=dumb LC_ALL=C.UTF-8
-CONCLAVE_SCENARIOS=$(realpath "$(dirname "$0")/../../scenarios")
+CONCLAVE_SCENARIOS=$root/scenarios
 export CONCLAVE_SCENARIOS
 cd "$work/here"
 touch my-results.db
@@ -63,6 +60,6 @@ becomes 'conclave plot my-results.db --kind=sto' 'conclave plot my-results.db --
 becomes 'conclave run mongodb-micro-partitions --variant pl' 'conclave run mongodb-micro-partitions --variant plain '
 becomes 'conclave compare my-r' 'conclave compare my-results.db '
 for shell in bash zsh fish; do
-    command -v $shell > /dev/null || echo "skipped: $shell is not installed"
+    installed $shell || true
 done
 exit $failed

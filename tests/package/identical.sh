@@ -1,10 +1,8 @@
 #!/usr/bin/env bash
 # identical.sh [BUILD TYPE [TARGET…]]: builds the program and its libraries in two different folders. All bytes must be
 # the same. Little optimisation is enough, because names of folders and random numbers get in at any level.
-set -euo pipefail
-cd "$(dirname "$0")/../.."
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
+source "$(dirname "$0")/../library"
+cd "$root"
 folders=(one "another, longer name")
 type=${1:-Release}
 shift || true
@@ -21,5 +19,5 @@ for folder in "${folders[@]}"; do
     (cd "$work/$folder/build" && strip -D --strip-debug --remove-section='.gnu.lto_*' ./*.a \
         && find . -maxdepth 1 -name conclave -o -name '*.a' | sort | xargs sha256sum) > "$work/$folder/digests"
 done
-diff "$work/one/digests" "$work/another, longer name/digests" || { echo "the folder changes the build"; exit 1; }
+diff "$work/one/digests" "$work/another, longer name/digests" || fail "the folder changes the build"
 echo "two folders, the same bytes: $(wc -l < "$work/one/digests") files"

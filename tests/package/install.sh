@@ -1,18 +1,13 @@
 #!/usr/bin/env bash
 # install.sh BUILD: packs BUILD, installs the packages in a throw-away system, runs the program there, and removes it.
-set -euo pipefail
+source "$(dirname "$0")/../library"
 build=$(realpath "$1")
-page=$(realpath "$(dirname "$0")/../..")/build-playground/playground.html
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
-fail() { printf '%s\n' "$*"; exit 1; }
-for tool in dpkg-deb dpkg-shlibdeps file; do
-    command -v $tool > /dev/null || { echo "skipped: no $tool; install Debian's dpkg-dev and file"; exit 77; }
-done
+page=$root/build-playground/playground.html
+needs dpkg-deb dpkg-shlibdeps file # from Debian's dpkg-dev and file
 
 cpack --config "$build/CPackConfig.cmake" -B "$work/packages" > "$work/log" 2>&1 || fail "$(cat "$work/log")"
 deb=$(echo "$work"/packages/*.deb) archive=$(echo "$work"/packages/*.tar.gz)
-if [ -n "${CONCLAVE_THOROUGH:-}" ] && command -v lintian > /dev/null; then
+if thorough && command -v lintian > /dev/null; then
     lintian --allow-root --fail-on error "$deb" > "$work/lintian" 2>&1 || fail "$(cat "$work/lintian")"
 fi
 
@@ -34,17 +29,17 @@ mkdir -p "$work/unpacked"
 tar -xzf "$archive" -C "$work/unpacked" --strip-components=1
 works "$work/unpacked"
 
-root=$work/root
+unpacked=$work/root
 if [ "$(id -u)" -eq 0 ]; then
-    mkdir -p "$root/var/lib/dpkg/"{info,updates}
-    touch "$root/var/lib/dpkg/status"
-    dpkg --root="$root" --force-depends -i "$deb" > "$work/log" 2>&1 || fail "$(cat "$work/log")"
-    works "$root/usr"
-    dpkg --root="$root" --purge conclave > "$work/log" 2>&1 || fail "$(cat "$work/log")"
-    left=$(find "$root" -path "$root/var" -prune -o -type f -print)
-    [ -z "$left" ] || fail "after the removal, these files are left:" "$left"
+    mkdir -p "$unpacked/var/lib/dpkg/"{info,updates}
+    touch "$unpacked/var/lib/dpkg/status"
+    dpkg --root="$unpacked" --force-depends -i "$deb" > "$work/log" 2>&1 || fail "$(cat "$work/log")"
+    works "$unpacked/usr"
+    dpkg --root="$unpacked" --purge conclave > "$work/log" 2>&1 || fail "$(cat "$work/log")"
+    left=$(find "$unpacked" -path "$unpacked/var" -prune -o -type f -print)
+    [ -z "$left" ] || fail "after the removal, these files are left: $left"
 else # only root can install
-    dpkg-deb -x "$deb" "$root"
-    works "$root/usr"
+    dpkg-deb -x "$deb" "$unpacked"
+    works "$unpacked/usr"
 fi
 echo "installed, run and removed: ${deb##*/}; unpacked and run: ${archive##*/}"

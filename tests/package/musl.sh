@@ -1,11 +1,9 @@
 #!/usr/bin/env bash
 # musl.sh: builds the engine with musl, another C library, and compares a run with the one of the usual C library.
 # Needs Debian's musl-tools.
-set -euo pipefail
-cd "$(dirname "$0")/../.."
-command -v musl-gcc > /dev/null || { echo "musl: skipped, no musl-gcc"; exit 0; }
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
+source "$(dirname "$0")/../library"
+cd "$root"
+installed musl-gcc || exit 0
 mapfile -t sources < <(find sim algorithms -name '*.c' | LC_ALL=C sort)
 for compiler in musl-gcc cc; do
     $compiler -std=c17 -O1 -D_POSIX_C_SOURCE=200809L -ffp-contract=off -I. tests/package/consumer.c "${sources[@]}" \

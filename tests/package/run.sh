@@ -1,17 +1,14 @@
 #!/usr/bin/env bash
 # run.sh BUILD: installs BUILD into a folder of its own, and builds programs against it: with find_package, with
 # pkg-config, and in C++.
-set -euo pipefail
+source "$(dirname "$0")/../library"
 build=$1
-here=$(cd "$(dirname "$0")" && pwd)
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
-fail() { printf '%s\n' "$*"; exit 1; }
+here=$root/tests/package
 
 cmake --install "$build" --prefix "$work/prefix" > "$work/log"
 # gcc's link-time optimisation of the whole engine takes half a minute. Only by-pkg-config gets it, in a thorough test.
 quick="${CONSUMER_FLAGS:-} -fno-lto" flags=${CONSUMER_FLAGS:-}
-[ -n "${CONCLAVE_THOROUGH:-}" ] || flags=$quick
+thorough || flags=$quick
 cmake -S "$here" -B "$work/consumer" -DCMAKE_PREFIX_PATH="$work/prefix" -DCMAKE_C_FLAGS="$quick" > "$work/log"
 cmake --build "$work/consumer" > "$work/log" || fail "$(cat "$work/log")"
 "$work/consumer/consumer"

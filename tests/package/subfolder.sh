@@ -1,11 +1,7 @@
 #!/usr/bin/env bash
 # subfolder.sh: another project contains Conclave, by add_subdirectory without any library, and by FetchContent.
-set -euo pipefail
-here=$(cd "$(dirname "$0")" && pwd)
-root=$(realpath "$here/../..")
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
-fail() { printf '%s\n' "$*"; exit 1; }
+source "$(dirname "$0")/../library"
+here=$root/tests/package
 launcher=()
 if command -v ccache > /dev/null; then launcher=(-DCMAKE_C_COMPILER_LAUNCHER=ccache); fi
 

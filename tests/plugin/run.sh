@@ -1,13 +1,9 @@
 #!/usr/bin/env bash
 # run.sh BUILD: installs BUILD, and follows algorithms/README.md outside the source tree, command by
 # command. Then it loads plug-ins with one mistake each, and checks the messages.
-set -euo pipefail
+source "$(dirname "$0")/../library"
 build=$(realpath "$1")
-here=$(cd "$(dirname "$0")" && pwd)
-root=$here/../..
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
-fail() { echo "$*"; [ ! -s "$work/err" ] || cat "$work/err"; exit 1; }
+here=$root/tests/plugin
 quick=quickstart
 
 cmake --install "$build" --prefix "$work/prefix" > "$work/log"
@@ -158,7 +154,7 @@ breaks() { # words, then flags
     "$conclave" run $quick --plugin wrong.so "${host[@]}" --set expect=[] > said 2> "$work/err" || status=$?
     [ $status = 1 ] || fail "status $status, not 1 with $words"
     for told in "$words" "legal_calls" "ended early: broken_rule"; do
-        grep -qF -- "$told" said || { cat said; fail "no word of '$told' with $words"; }
+        grep -qF -- "$told" said || fail "no word of '$told' with $words" said
     done
 }
 host=(--set algorithm=lowest)

@@ -1,12 +1,9 @@
 #!/usr/bin/env bash
 # page.sh CONCLAVE: the report as a browser sees it. Needs Debian's chromium and gnuplot-nox.
-set -euo pipefail
-conclave=$1
-cd "$(dirname "$0")/../.."
+source "$(dirname "$0")/../library"
+cd "$root"
 browser=$(command -v chromium-headless-shell || command -v chromium || command -v chromium-browser || true)
-if [ -z "$browser" ]; then echo "skipped: no chromium"; exit 77; fi
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
+if [ -z "$browser" ]; then skip "no chromium"; fi
 
 # This title and these variants would break out of a text, an attribute or a script if the page did
 # not escape them.
@@ -14,16 +11,16 @@ sed -e "s/^scenario:.*/scenario: \"<script>alert('title')<\/script> \\\\\" onloa
 printf "\nvariants:\n  - {name: \"<img src=x onerror=alert(1)>\", set: {raft.pre_vote: true}}\n  - {name: plain, set: {raft.pre_vote: false}}\n" >> "$work/hostile.yaml"
 "$conclave" sweep "$work/hostile.yaml" --seeds 1..20 --quiet --db "$work/it's.db" 2> "$work/log"
 "$conclave" report "$work/it's.db" -o "$work/page.html"
-if grep -qE "<script>alert|<img src=x|https?://[^w]" "$work/page.html"; then echo "markup or an address of the network got through"; exit 1; fi
-[ "$(stat -c %s "$work/page.html")" -lt 5000000 ] || { echo "over 5 MB"; exit 1; }
+if grep -qE "<script>alert|<img src=x|https?://[^w]" "$work/page.html"; then fail "markup or an address of the network got through"; fi
+[ "$(stat -c %s "$work/page.html")" -lt 5000000 ] || fail "over 5 MB"
 "$conclave" report "$work/it's.db" > "$work/again.html"
 cmp "$work/page.html" "$work/again.html"
 
 # The page begins with the answer, which is the first clause of `compare`; then come its reasons.
 sentence=$("$conclave" compare "$work/it's.db" | sed '/^$/,$d' | tr '\n' ' ' | sed "s/ $//; s/[.:] .*/./; s/&/\&amp;/g; s/</\&lt;/g; s/>/\&gt;/g; s/'/\&#39;/g")
-[ "$(sed -n '/<main>/,$p' "$work/page.html" | sed -n 3p)" = "<h1>$sentence</h1>" ] || { echo "the page does not begin with: $sentence"; exit 1; }
+[ "$(sed -n '/<main>/,$p' "$work/page.html" | sed -n 3p)" = "<h1>$sentence</h1>" ] || fail "the page does not begin with: $sentence"
 [ "$(grep -o "<h2>[^<]*" "$work/page.html" | tr -d '\n')" = "<h2>When was a new leader elected?<h2>How long were the outages?<h2>The variants in figures<h2>Expectations<h2>Alerts<h2>More pictures<h2>The worst run<h2>How to repeat these runs" ]
-grep -q "<p>This is a first scenario to run" "$work/page.html" || { echo "the page does not say what the scenario is about"; exit 1; }
+grep -q "<p>This is a first scenario to run" "$work/page.html" || fail "the page does not say what the scenario is about"
 
 # Below the headline stand the settings to change, and what they gain and cost. A name may contain a colon.
 "$conclave" sweep - --seeds 1..10 --quiet --db "$work/choice.db" <<'END'
@@ -33,11 +30,11 @@ grep -q "<p>This is a first scenario to run" "$work/page.html" || { echo "the pa
 END
 top=$("$conclave" report "$work/choice.db" | sed -n '/<header>/,/<\/dl>\|<\/header>/p')
 [[ $top == *"<h1>Choose b: calm.</h1>"*Set*=500ms..600ms*Unset*heartbeat_interval*Gain*"time lost"*Cost*"long outages"* && $top != *pre_vote* ]] \
-    || { echo "the page begins with: $top"; exit 1; }
+    || fail "the page begins with: $top"
 
 # The commands that repeat a run have a line each.
 grep -q "<code>stale_writes == 0</code></td><td><strong>PASS" "$work/page.html"
-if grep -E "conclave replay .*conclave timeline|conclave timeline .*conclave replay" "$work/page.html"; then echo "two commands on one line"; exit 1; fi
+if grep -E "conclave replay .*conclave timeline|conclave timeline .*conclave replay" "$work/page.html"; then fail "two commands on one line"; fi
 "$conclave" sweep scenarios/quickstart.yaml --seeds 1..3 --set algorithm=bully --quiet --db "$work/bully.db" > "$work/log" 2>&1 || true
 "$conclave" report "$work/bully.db" -o "$work/bully.html"
 grep -q "FAIL in 3 of 3 runs, first seed 1: <code>conclave why .* --run 1</code>" "$work/bully.html"
@@ -45,10 +42,10 @@ grep -q "FAIL in 3 of 3 runs, first seed 1: <code>conclave why .* --run 1</code>
 # Every variant is in every picture, even if it has nothing to show there.
 "$conclave" sweep scenarios/quickstart.yaml --seeds 1..5 --set 'expect=[]' --vary 'faults=[],[{at: 5s, crash: leader}]' --quiet --db "$work/calm.db" 2> "$work/log"
 "$conclave" report "$work/calm.db" -o "$work/calm.html"
-[ "$(grep -c '<b>faults=\[\]</b> <span>none in 175 s</span>' "$work/calm.html")" = 2 ] || { echo "a variant without elections and outages is left out"; exit 1; }
+[ "$(grep -c '<b>faults=\[\]</b> <span>none in 175 s</span>' "$work/calm.html")" = 2 ] || fail "a variant without elections and outages is left out"
 "$conclave" sweep scenarios/quickstart.yaml --seeds 1..2 --vary network.loss=0%,1%,2%,3%,4%,5%,6%,7%,8%,9%,10%,11% --quiet --db "$work/many.db" > "$work/log" 2>&1 || true
 "$conclave" report "$work/many.db" -o "$work/many.html"
-[ "$(grep -c '<div class="lane"><p>' "$work/many.html")" = 48 ] || { echo "not each of 12 variants is in each of 4 pictures"; exit 1; }
+[ "$(grep -c '<div class="lane"><p>' "$work/many.html")" = 48 ] || fail "not each of 12 variants is in each of 4 pictures"
 
 # Only a difference that the runs show is marked.
 marks() { # LATENCIES
@@ -56,11 +53,11 @@ marks() { # LATENCIES
     "$conclave" sweep scenarios/quickstart.yaml --seeds 1..5 --set 'expect=[]' --vary "network.latency=$1" --quiet --db "$work/marks.db" 2> "$work/log"
     "$conclave" report "$work/marks.db" | grep -o 'data-label="election time, p99"[^/]*/b> <i>[a-z]*' | sed 's/.*>//' | paste -sd ' '
 }
-[ "$(marks 1ms,60ms)" = "best worst" ] || { echo "60 ms of latency are not marked as worse than 1 ms"; exit 1; }
-[ "$(marks 5ms,5100us)" = "" ] || { echo "a difference by chance is marked"; exit 1; }
+[ "$(marks 1ms,60ms)" = "best worst" ] || fail "60 ms of latency are not marked as worse than 1 ms"
+[ "$(marks 5ms,5100us)" = "" ] || fail "a difference by chance is marked"
 "$conclave" sweep scenarios/quickstart.yaml --seeds 1..5 --vary raft.election_timeout=150ms..200ms,400ms..450ms --quiet --db "$work/share.db"
 [ "$("$conclave" report "$work/share.db" | grep -o 'data-label="availability"[^/]*/b> <i>[a-z]*' | sed 's/.*>//' | paste -sd ' ')" = "best worst" ] \
-    || { echo "twice as much time without a leader counts as the same availability"; exit 1; }
+    || fail "twice as much time without a leader counts as the same availability"
 
 # A second writer earns no "best", and the cost of the choice is what the table shows.
 "$conclave" sweep - --seeds 1..5 --quiet --db "$work/writers.db" <<'END'
@@ -69,31 +66,31 @@ marks() { # LATENCIES
 END
 "$conclave" report "$work/writers.db" -o "$work/writers.html"
 flattered=$(grep -m1 '>bully</th>.*data-label="availability"' "$work/writers.html")
-[[ $flattered == *"two writers"* && $flattered != *best* ]] || { echo "two writers look good: $flattered"; exit 1; }
-[[ $(sed -n '/<header>/,/<\/header>/p' "$work/writers.html") == *Cost*'data-metric="availability"'* ]] || { echo "the cost leaves out the availability"; exit 1; }
+[[ $flattered == *"two writers"* && $flattered != *best* ]] || fail "two writers look good: $flattered"
+[[ $(sed -n '/<header>/,/<\/header>/p' "$work/writers.html") == *Cost*'data-metric="availability"'* ]] || fail "the cost leaves out the availability"
 # The page begins with the worst harm, shows its run, and has one figure for it.
 said=$(grep -m1 'data-harm=' "$work/writers.html" | sed -n 's/.*data-harm="two_writers"><b>bully<.* for \([0-9.]* s\).*/\1/p')
-grep -q "data-label=\"two can write\"[^/]*<b>${said:-nothing}</b>" "$work/writers.html" || { echo "the table does not have the ${said:-figure} of the first harm"; exit 1; }
-grep -q '<details open><summary>Details: <b>bully' "$work/writers.html" || { echo "an outage counts as worse than two writers"; exit 1; }
+grep -q "data-label=\"two can write\"[^/]*<b>${said:-nothing}</b>" "$work/writers.html" || fail "the table does not have the ${said:-figure} of the first harm"
+grep -q '<details open><summary>Details: <b>bully' "$work/writers.html" || fail "an outage counts as worse than two writers"
 front=$("$conclave" plot "$work/writers.db" --kind trade-off --x availability --y availability --csv - | cut -d, -f8,10 | paste -sd ' ')
-[ "$front" = 'best,label 1,"raft" 0,"bully"' ] || { echo "two writers are on the Pareto front: $front"; exit 1; }
+[ "$front" = 'best,label 1,"raft" 0,"bully"' ] || fail "two writers are on the Pareto front: $front"
 
 # An outage that lasts to the end of its run has no length.
 "$conclave" sweep - --seeds 1..3 --quiet --db "$work/down.db" <<< '{duration: 60s, cluster: {nodes: 3}, algorithm: raft, faults: [{at: 23s, crash: [n1, n2, n3]}]}' 2> "$work/log"
 "$conclave" report "$work/down.db" -o "$work/down.html"
-[ "$(grep -o 'data-label="downtime, [^/]*did not end' "$work/down.html" | wc -l)" = 2 ] || { echo "an open outage has a length in the table"; exit 1; }
-if grep -E '(longest|median|worst value|up to|all runs:) 37 s' "$work/down.html"; then echo "an open outage has a length"; exit 1; fi
+[ "$(grep -o 'data-label="downtime, [^/]*did not end' "$work/down.html" | wc -l)" = 2 ] || fail "an open outage has a length in the table"
+if grep -E '(longest|median|worst value|up to|all runs:) 37 s' "$work/down.html"; then fail "an open outage has a length"; fi
 
 # The worst run is that with the longest outage. Each variant is shown with its seed.
 worst=$(sqlite3 "$work/many.db" "SELECT seed FROM run JOIN metric ON run.id = run_id WHERE name = 'downtime.max' ORDER BY value DESC LIMIT 1")
 shown=$(sed -n '/<h2>The worst run/,/<h2>How to/p' "$work/many.html" | sed -n 's/.*conclave replay [^ ]* \([0-9]*\)<.*/\1/p' | paste -sd ,)
-[ "$(sqlite3 "$work/many.db" "SELECT count(*), min(seed), max(seed) FROM run WHERE id IN ($shown)")" = "12|$worst|$worst" ] || { echo "the runs $shown do not have the seed $worst"; exit 1; }
+[ "$(sqlite3 "$work/many.db" "SELECT count(*), min(seed), max(seed) FROM run WHERE id IN ($shown)")" = "12|$worst|$worst" ] || fail "the runs $shown do not have the seed $worst"
 
 # Databases of version 0.1.0 give the same page.
 for old in runs sweep; do
     "$conclave" report "tests/released/0.1.0/$old.db" -o "$work/old.html" 2> "$work/log"
     grep -q '<h2>How long were the outages' "$work/old.html"
-    if grep -q 'data-label="runs" data-value="0"' "$work/old.html"; then echo "$old.db: a variant without runs"; exit 1; fi
+    if grep -q 'data-label="runs" data-value="0"' "$work/old.html"; then fail "$old.db: a variant without runs"; fi
 done
 
 # After a crash, stop or transfer of the scenario, one election is no alert. Any other election is
@@ -112,7 +109,7 @@ alert() { # FAULTS: prints the alert about more than one election an hour
 "$conclave" run scenarios/quickstart.yaml --seed 4 --quiet --db "$work/four.db"
 "$conclave" report "$work/four.db" -o "$work/four.html"
 for command in why timeline; do
-    grep -q "conclave $command .*four.db --run 1 --election 3" "$work/four.html" || { echo "$command: of another election"; exit 1; }
+    grep -q "conclave $command .*four.db --run 1 --election 3" "$work/four.html" || fail "$command: of another election"
 done
 
 # The same holds for expectations that a single election can fail, such as those about the longest
@@ -124,7 +121,7 @@ longest=$(sqlite3 "$work/failed.db" "SELECT number FROM election WHERE vacant_ns
 needless=$(sqlite3 "$work/failed.db" "SELECT min(number) FROM election WHERE trigger = 'timeout'")
 [ "$longest $needless" = "4 3" ]
 for row in "downtime.max &lt; 1ms:--run 1 --election $longest<" "availability &gt;= 99.999%:--run 1 --election $longest<" "needless_elections == 0:--run 1 --election $needless<" "elections &lt; 1:--run 1<"; do
-    [[ $(grep -F "<code>${row%%:*}</code>" "$work/failed.html") = *"${row#*:}"* ]] || { echo "${row%%:*}: explained by another election"; exit 1; }
+    [[ $(grep -F "<code>${row%%:*}</code>" "$work/failed.html") = *"${row#*:}"* ]] || fail "${row%%:*}: explained by another election"
 done
 
 cat > "$work/driver.js" << 'END'
@@ -169,6 +166,6 @@ title=$(sed -n 's/.*<title>\(driven:[^<]*\)<.*/\1/p' "$work/dom.html")
 for check in ascends turns opens alts two fits still narrow whole; do
     case "$title" in *"$check=yes"*) ;; *) echo "failed: $check ($title)"; exit 1 ;; esac
 done
-if grep "CONSOLE" "$work/console"; then echo "words on the console"; exit 1; fi
+if grep "CONSOLE" "$work/console"; then fail "words on the console"; fi
 
 echo "the page loads, sorts, opens, fits 390 pixels without scrolling sideways, and shows its first tables whole in 1200"

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # objects.sh LIBRARY…: checks that the object files of these static libraries are pure: they contain
 # no writable data, and call only each other and the functions in the list below.
-set -euo pipefail
+source "$(dirname "$0")/../library"
 export LC_ALL=C
 
 # Functions for which a C compiler makes calls by itself (clang turns memcmp into bcmp), our own
@@ -9,13 +9,11 @@ export LC_ALL=C
 allowed='memcpy|memset|memmove|memcmp|bcmp|strlen|sim_assert_failed|__[a-z]+[dst]i[234]|__stack_chk_fail|_GLOBAL_OFFSET_TABLE_'
 
 [ $# -gt 0 ] || { echo "objects.sh: no library named" >&2; exit 2; }
-scratch=$(mktemp -d)
-trap 'rm -rf "$scratch"' EXIT
 failed=0
 
 # Constant tables with pointers are in .data.rel.ro, which is read-only after loading.
-size -A "$@" >"$scratch/sizes"
-grep -q '^\.text' "$scratch/sizes" || { echo "objects.sh: no code found" >&2; exit 2; }
+size -A "$@" >"$work/sizes"
+grep -q '^\.text' "$work/sizes" || { echo "objects.sh: no code found" >&2; exit 2; }
 if ! awk '
     $2 == "(ex" { object = $1 }
     $1 ~ /^\.(data|bss|tdata|tbss)($|\.)/ && $1 !~ /^\.data\.rel\.ro/ && $2 > 0 {
@@ -23,14 +21,14 @@ if ! awk '
         found = 1
     }
     $2 == "common" { print "common symbols"; found = 1 }
-    END { exit found }' "$scratch/sizes"; then
+    END { exit found }' "$work/sizes"; then
     failed=1
 fi
 
-nm --undefined-only "$@" | awk 'NF == 2 { print $2 }' | sort -u >"$scratch/wanted"
-nm --defined-only "$@" | awk 'NF == 3 { print $3 }' | sort -u >"$scratch/given"
-if comm -23 "$scratch/wanted" "$scratch/given" | grep -vxE "$allowed" >"$scratch/outside"; then
-    sed 's/^/called from outside the pure line: /' "$scratch/outside"
+nm --undefined-only "$@" | awk 'NF == 2 { print $2 }' | sort -u >"$work/wanted"
+nm --defined-only "$@" | awk 'NF == 3 { print $3 }' | sort -u >"$work/given"
+if comm -23 "$work/wanted" "$work/given" | grep -vxE "$allowed" >"$work/outside"; then
+    sed 's/^/called from outside the pure line: /' "$work/outside"
     failed=1
 fi
 exit $failed

@@ -27,8 +27,10 @@ printf '%s\n' 'set -e' 'false || bash -ec false || echo "$(false; echo goes on)"
 expect 1 $'goes on\nquiet:3: status 1 from test 1 = 2' env BASH_ENV="$tests/checks/name_failures" bash quiet
 
 # The count of instructions needs its baseline.
-cp "$tests/bench/instructions.sh" .
-expect 1 "instructions.txt is missing" bash instructions.sh "$conclave"
+mkdir -p copy/tests/bench
+cp "$tests/library" copy/tests
+cp "$tests/bench/instructions.sh" copy/tests/bench
+expect 1 "instructions.txt is missing" bash copy/tests/bench/instructions.sh "$conclave"
 
 for tool in python3 clang clang-tidy cppcheck; do installed $tool || exit 0; done
 

@@ -1,13 +1,9 @@
 #!/usr/bin/env bash
 # run.sh BUILD: builds and runs the example library with the commands of analysis/foreign/README.md.
 # Then it checks the example as any other algorithm.
-set -euo pipefail
+source "$(dirname "$0")/../../library"
 build=$(realpath "$1")
-conclave=$build/conclave
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
-cd "$(dirname "$0")/../../.."
-fail() { echo "$*"; [ ! -s "$work/err" ] || cat "$work/err"; exit 1; }
+cd "$root"
 
 awk '/^```bash$/ { inside = 1; next } /^```$/ { inside = 0 } inside' analysis/foreign/README.md |
     sed "s|^cc |${CC:-cc} ${CONSUMER_FLAGS:-} -Wall -Wextra -Wpedantic -Wshadow -Wconversion -Werror |
