@@ -1,31 +1,26 @@
 #!/usr/bin/env bash
 # advice.sh CONCLAVE: the advice is what an experienced operator would say.
-set -euo pipefail
-conclave=$(realpath "$1")
-tests=$(realpath "$(dirname "$0")/..")
-export CONCLAVE_SCENARIOS=$tests/../scenarios
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
+source "$(dirname "$0")/../library"
+export CONCLAVE_SCENARIOS=$root/scenarios
 cd "$work"
-cp "$tests"/advice/*.yaml .
+cp "$root"/tests/advice/*.yaml .
 passed=0 failed=0
 
-holds() { # CLAIM COMMAND…
+claim() { # CLAIM COMMAND…
     if "${@:2}"; then passed=$((passed + 1)); else failed=$((failed + 1)) && echo "WRONG: $1"; fi
 }
-matches() { [[ $1 =~ $2 ]]; }
 fails() { ! "$@" >/dev/null; }
 
 ask() { # see tests/advice/questions
-    local question=$1 choice=$2 words=$3 answer
+    local question=$1 choice=$2 words=$3 chosen verdict
     shift 3
     [[ " $* " == *" --seeds "* ]] || set -- "$@" --seeds 1..12
     rm -f runs.db
-    "$conclave" sweep "$@" --json --db runs.db >answer.json 2>log || [ $? = 1 ] || { cat log && exit 1; }
-    answer=$(sqlite3 :memory: "SELECT ifnull(j ->> 'choice', 'none'), j ->> 'verdict' FROM (SELECT readfile('answer.json') AS j)")
-    printf '%s\n    %s\n' "$question" "${answer#*|}"
-    holds "the choice is ${answer%%|*}" matches "${answer%%|*}" "^($choice)\$"
-    [ -z "$words" ] || holds "the verdict lacks: $words" matches "${answer#*|}" "$words"
+    ends_with 0,1 sweep "$@" --json --db runs.db
+    chosen=$(json choice) verdict=$(json verdict)
+    printf '%s\n    %s\n' "$question" "$verdict"
+    claim "the choice is ${chosen:-none}" grep -qxE -- "$choice" <<<"${chosen:-none}"
+    [ -z "$words" ] || claim "the verdict lacks: $words" grep -qE -- "$words" <<<"$verdict"
 }
 
 while read -r system file line; do
@@ -47,18 +42,18 @@ redis_sentinel sentinel.conf sentinel monitor main 10.0.0.1 6379 2
 keepalived keepalived.conf vrrp_instance one {\n advert_int 1\n}
 END
 # shellcheck source=tests/advice/questions
-. "$tests/advice/questions"
+. "$root/tests/advice/questions"
 
-for release in "$tests"/released/*/; do
+for release in "$root"/tests/released/*/; do
     "$conclave" compare "$release/sweep.db" | sed '/^$/,$d' | tr '\n' ' ' >verdict
-    holds "a database of $release gets a verdict" grep -q 'changes of leader per run' verdict
+    claim "a database of $release gets a verdict" grep -q 'changes of leader per run' verdict
 done
 
 "$conclave" shrink mongodb-micro-partitions --variant plain --seed 8 --set duration=1h --for 'needless_elections > 2' --as-test \
     --quiet -o test.yaml
-holds "a setting with which nobody leads is no cure" fails grep 'timeouts=fixed' test.yaml
-holds "a cluster without a leader fails a regression test" fails "$conclave" run test.yaml --set raft.timeouts=fixed
-holds "the cure passes the regression test" "$conclave" run test.yaml --set raft.pre_vote=true --quiet
+claim "a setting with which nobody leads is no cure" fails grep 'timeouts=fixed' test.yaml
+claim "a cluster without a leader fails a regression test" fails "$conclave" run test.yaml --set raft.timeouts=fixed
+claim "the cure passes the regression test" "$conclave" run test.yaml --set raft.pre_vote=true --quiet
 
 echo "$passed passed, $failed failed"
 [ $failed = 0 ]

@@ -1,56 +1,48 @@
 #!/usr/bin/env bash
 # review.sh CONCLAVE: `conclave review` presents what `survive` and `tune` find, for scenarios and configurations.
-set -euo pipefail
-conclave=$(realpath "$1")
-root=$(realpath "$(dirname "$0")/../..")
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
+source "$(dirname "$0")/../library"
 cd "$work"
 export CONCLAVE_SCENARIOS=$root/scenarios LC_ALL=C.UTF-8 COLUMNS=100
-six=$root/tests/transcripts/scenarios
+scenarios=$root/tests/transcripts/scenarios
 
-fail() { echo "FAILED: $case: $1"; cat err out; exit 1; }
-review() { # status, argument…
-    local status=0
-    "$conclave" review "${@:2}" >out 2>err || status=$?
-    [ $status = "$1" ] || fail "the status is $status, not $1"
-}
-says() { tr -s '\n ' ' ' <"${2:-out}" | grep -qF -- "$1" || fail "${2:-out} does not say: $1"; }
-lacks() { ! grep -qE -- "$1" "${2:-out}" || fail "${2:-out} has: $1"; }
-json() { sqlite3 :memory: "SELECT CAST(readfile('${2:-out}') AS TEXT) ->> '\$.$1'"; }
-is() { [ "$(json "$1")" = "$2" ] || fail "$1 is $(json "$1"), not $2"; }
+# A review takes about a second. So one review serves several checks where it can.
+review() { ends_with "$1" review "${@:2}"; } # status, argument…
 answers() { # check, answer
-    [ "$(sqlite3 :memory: "SELECT value ->> 'answer' FROM json_each(readfile('out'), '\$.checklist')
-        WHERE value ->> 'check' = '$1'")" = "$2" ] || fail "the answer to $1 is not $2"
+    holds "(SELECT value ->> 'answer' FROM json_each(j, '\$.checklist') WHERE value ->> 'check' = '$1') = '$2'"
 }
+verdict() { is 'verdicts[0].verdict' "$1"; }
+adds_members_up_to() { is 'changes[0].settings[0].key' cluster.nodes && is 'changes[0].settings[0].value' "$1"; }
+# Each failure that needs a person has the makers' steps.
+knows_recovery() { holds "NOT EXISTS (SELECT 1 FROM json_each(j, '\$.recovery') WHERE value ->> 'do' IS NULL)"; }
 
-case="a healthy configuration has nothing to change, also through a pipe"
+# A healthy configuration has nothing to change, also through a pipe.
 printf '%s\n' 'name: a' 'initial-cluster: a=http://a:2380,b=http://b:2380,c=http://c:2380' 'auth-token: SECRET' >etcd.yml
-review 0 - -o page.html <etcd.yml
-says 'nothing to change'
-says 'Does not survive the loss of a machine during maintenance'
-lacks SECRET page.html
-lacks '<script|<link|src=|href=|url\(' page.html
-says 'class="point now"' page.html
-says 'etcdctl endpoint status' page.html
+review 0 - -o page.html --json <etcd.yml
+verdict nothing_to_change
+answers maintenance no
+inside page.html omits SECRET
+inside page.html omits '<script|<link|src=|href=|url\('
+inside page.html says 'class="point now"'
+inside page.html says 'etcdctl endpoint status'
 
-case="the folded commands run with the folded scenario"
+# The folded commands run with the folded scenario.
 review 0 etcd.yml -o page.md --set election-timeout=1500 --set cluster.nodes=2 --json
 awk '/<summary>The scenario/ { inside = 1 } inside && /^```/ { fences++; next } fences == 1' page.md >cluster.yaml
-says 'election-timeout: 1500' cluster.yaml
+inside cluster.yaml says 'election-timeout: 1500'
 command=$(grep -m1 '^conclave run cluster.yaml' page.md)
-eval "\"\$conclave\" ${command#conclave}" >run.txt 2>&1 || [ $? = 1 ]
-says 'stays down' run.txt
+eval "\"\$conclave\" ${command#conclave} --json" >run.json 2>err || [ $? = 1 ]
+inside run.json is 'harms[0].harm' stays_down
 
-case="two members need a third one"
-is 'verdicts[0].verdict' change
-is 'changes[0].name' '3 members instead of 2'
+# Two members need a third one.
+verdict change
+adds_members_up_to 3
 is 'recovery[0].after' lost_quorum
+knows_recovery
 
-case="the figures are those of survive, and the changes are ready to paste"
-review 0 "$six/patroni-witness.yaml" --json
-"$conclave" survive "$six/patroni-witness.yaml" --json >survive.json
-for key in crash harms assumptions failures rides_out; do is $key "$(json $key survive.json)"; done
+# The figures are those of survive, and the changes are ready to paste.
+review 0 "$scenarios/patroni-witness.yaml" --json
+"$conclave" survive "$scenarios/patroni-witness.yaml" --json >survive.json
+for key in crash harms assumptions failures rides_out; do is $key "$(inside survive.json json $key)"; done
 is 'changes[0].steps[0].lines' 'patronictl edit-config -s failsafe_mode=true'
 is 'changes[1].steps[0].lines' 'patronictl edit-config -s synchronous_mode=true'
 is 'changes[0].optional' 0
@@ -59,52 +51,56 @@ answers split_brain by_timing
 answers renewal no
 answers stalls not_checked
 
-case="after its changes, the cluster needs no more"
-review 0 "$six/patroni-witness.yaml" --json --set patroni.failsafe_mode=true --set patroni.synchronous_mode=true
-is 'verdicts[0].verdict' nothing_to_change
+# After its changes, the cluster needs no more.
+review 0 "$scenarios/patroni-witness.yaml" --json --set patroni.failsafe_mode=true --set patroni.synchronous_mode=true
+verdict nothing_to_change
 answers renewal yes
 
-case="a lease without fencing has two holders after a pause, and hands over only if the program asks for it"
-review 0 "$six/operator-slow-api.yaml" --json
+# A lease without fencing has two holders after a pause, and hands over only if the program asks for it.
+review 0 "$scenarios/operator-slow-api.yaml" --json
 answers split_brain no
 answers stalls no
 answers handover no
 is 'verdicts[0].ruling' choose
 is 'recovery[1].after' no_candidate
 is 'changes[1].settings[0].key' kubernetes.LeaderElectionReleaseOnCancel
-review 0 "$six/operator-slow-api.yaml" --json --set faults=[] --set kubernetes.LeaderElectionReleaseOnCancel=true \
+review 0 "$scenarios/operator-slow-api.yaml" --json --set faults=[] --set kubernetes.LeaderElectionReleaseOnCancel=true \
     --set workload.guard=fencing --ride-out 1s
 answers split_brain yes
 answers stalls yes
 answers handover yes
 
-case="a harm by design is no reason to change, but a trade and a doubt are no praise"
-review 0 --system keepalived --nodes 2 --json
+# A harm by design is no reason to change, but a trade and a doubt are no praise.
+review 0 --system keepalived --nodes 2 -o page.md --json
 answers handover yes
-says 'nothing to change, but split brain is possible'
-review 0 "$six/etcd-slow-disk.yaml"
-says 'no simple cure; 1 option'
-review 0 "$six/etcd-two-of-four.yaml"
-says '5 members instead of 4'
+verdict nothing_to_change
+holds "j ->> '\$.verdicts[0].headline' LIKE '%split brain%'"
+knows_recovery
+review 0 "$scenarios/etcd-slow-disk.yaml" --json
+verdict no_cure
+holds "json_array_length(j, '\$.changes') = 1 AND j ->> '\$.changes[0].optional'"
+review 0 "$scenarios/etcd-two-of-four.yaml" --json
+adds_members_up_to 5
 review 0 etcd.yml --set election-timeout=100 --set heartbeat-interval=20
-says 'cannot tell'
-says 'only if no'
+says 'cannot tell' 'only if no' # JSON lacks this condition
 
-case="a shutdown that waits for the timeout is no handover, even if a crash costs much more"
+# A shutdown that waits for the timeout is no handover, even if a crash costs much more.
 review 0 "$root/tests/import/samples/rs-conf-mongosh.txt" --json
 answers handover no
 
-case="a guard that the algorithm does not have prevents no split brain"
+# A guard that the algorithm does not have prevents no split brain.
 review 0 quickstart --set algorithm=bully --set cluster.nodes=2 --set faults=[] --json
 answers split_brain by_timing
 
-case="a cluster that cannot work gets no praise"
+# A cluster that cannot work gets no praise.
 echo '{duration: 1m, algorithm: raft, cluster: {nodes: 3}, network: {loss: 100%}}' >dead.yaml
-review 1 dead.yaml -o page.html
-lacks 'nothing to change|Survives'
-says 'not checked' page.html
+review 1 dead.yaml -o page.html --json
+verdict cannot_tell
+is failures '[]'
+answers split_brain not_checked
+inside page.html omits 'nothing to change|Survives'
 
-case="variants stand side by side, --require decides the status, and users' text stays text"
+# Variants stand side by side, --require decides the status, and users' text stays text.
 cat >variants.yaml <<'END'
 scenario: "<script>alert(1)</script> ```"
 duration: 1m
@@ -115,32 +111,34 @@ END
 review 1 variants.yaml --require 'downtime.max < 10ms' -o page.html
 says '<i>one two|'
 says FAIL
-lacks '<script|<b>"|<i>one' page.html
+inside page.html omits '<script|<b>"|<i>one'
 iconv -f UTF-8 -t UTF-8 page.html >/dev/null
 review 0 variants.yaml --variant 'two|' --require 'safety_violations == 0' -o -
 says '````'
 
-case="mistakes cost no experiment, and leave no file"
+# Mistakes cost no experiment, and leave no file.
 mkdir empty
 review 2 variants.yaml --alerts empty/a.yml -o empty/a.md
-says 'choose it with --variant' err
+inside err says 'choose it with --variant'
 review 2 etcd.yml -o empty/a.pdf
 review 2 quickstart --nodes 3
-says 'is a scenario, but --nodes' err
+inside err says 'is a scenario, but --nodes'
 review 2 etcd.yml --set election-timeot=1
-says 'no setting `election-timeot`' err
+inside err says 'no setting `election-timeot`'
 review 2
 [ -z "$(ls empty)" ] || fail "files remain"
 
-case="each failure that needs a person has the makers' steps"
+# A recording may be anywhere.
+"$conclave" probe --duration 20ms -o stalls.csv >/dev/null 2>&1
+(cd empty && TMPDIR=$PWD review 0 --system curator --nodes 2 --stalls ../stalls.csv -o ../page.md --json)
+[ -z "$(ls empty)" ] || fail "files remain"
+knows_recovery
+
+# The other systems know their recovery, too.
+thorough || exit 0
 for system in "$root"/scenarios/systems/*.yaml; do
     system=$(basename "$system" .yaml)
-    [ -n "${CONCLAVE_THOROUGH:-}" ] || [ "$system" = curator ] || continue
-    review 0 --system "$system" --nodes 2 -o -
-    lacks 'knows no procedure'
+    [[ $system != @(etcd|keepalived|curator) ]] || continue # two members of these had their review above
+    review 0 --system "$system" --nodes 2 -o page.md --json
+    knows_recovery
 done
-
-case="a recording may be anywhere"
-"$conclave" probe --duration 20ms -o stalls.csv >/dev/null 2>&1
-(cd empty && TMPDIR=$PWD "$conclave" review ../etcd.yml --stalls ../stalls.csv --quiet) >out 2>err || fail "status $?"
-[ -z "$(ls empty)" ] || fail "files remain"

@@ -1,28 +1,19 @@
 #!/usr/bin/env bash
 # survive.sh CONCLAVE: `conclave survive` gives the answers that follow from each system's rules.
-set -euo pipefail
-conclave=$(realpath "$1")
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
+source "$(dirname "$0")/../library"
 cd "$work"
 
-fail() { echo "$1"; cat a.yaml err out; exit 1; }
 # survive STATUS KEYS ARGUMENT…: the keys complete the scenario.
 survive() {
-    local status=0
     echo "{duration: 1m, network: {latency: 1ms..2ms}, $2}" >a.yaml
-    "$conclave" survive a.yaml "${@:3}" >out 2>err || status=$?
-    [ $status = "$1" ] || fail "the status is $status, not $1"
+    ends_with "$1" survive a.yaml "${@:3}"
 }
-says() { grep -qF -- "$1" out err || fail "does not say: $1"; }
 value() { # failure, target, key
-    sqlite3 :memory: "SELECT value ->> '$3' FROM json_each(readfile('out'), '\$.failures')
+    query "SELECT value ->> '$3' FROM answer, json_each(j, '\$.failures')
         WHERE value ->> 'failure' = '$1' AND value ->> 'target' = '$2'"
 }
-is() { [ "$(value "$1" "$2" outcome)" = "$3" ] || fail "$1 of $2 is not $3"; }
-holds() { # a condition about the answer, which is `a`
-    [ "$(sqlite3 :memory: "SELECT $1 FROM (SELECT CAST(readfile('out') AS TEXT) AS a)")" = 1 ] || fail "not true: $1"
-}
+outcome() { [ "$(value "$1" "$2" outcome)" = "$3" ] || fail "$1 of $2 is not $3"; }
+count() { query "SELECT count(*) FROM answer, json_each(j, '\$.failures') WHERE $1"; } # condition
 # repeats FAILURE TARGET KEY CONDITION: the case's command runs without a warning about its faults. In the condition,
 # `h` is a harm of that run, and `f` is the case.
 repeats() {
@@ -41,42 +32,42 @@ same_harm="h ->> 'harm' = f ->> 'harm'"
 # Every member can lead, so the loss of each costs a failover. The scenario's own trouble does not count.
 survive 0 'system: etcd, cluster: {nodes: 3, regions: {eu: [n1, n2], us: [n3]}}, settle: 5s, chaos: {faults: 9},
     faults: [{at: 1s, crash: all}], hiccups: [{pause: all, every: 5s, for: 3s}]' --json
-for node in n1 n2 n3; do is kill $node fails_over; done
-is crash eu down
-is replace n1 unaffected
-says 'the new member votes'
-is one_way 'us to eu' fails_over
-is maintenance 'n1 during maintenance of n2' down
-says 'Does not survive the loss of region eu: 1 of 3 members is no majority.'
+for node in n1 n2 n3; do outcome kill $node fails_over; done
+outcome crash eu down
+outcome replace n1 unaffected
+[[ $(value replace n1 reason) == *'the new member votes'* ]] || fail "the reason is wrong"
+outcome one_way 'us to eu' fails_over
+outcome maintenance 'n1 during maintenance of n2' down
+[ "$(value crash eu reason)" = '1 of 3 members is no majority' ] || fail "the reason is wrong"
 
 # The command of a case shows the same outage.
 repeats crash us command "$same_outage"
 
 # No loss of a machine takes longer than the bound.
-holds "(SELECT max(value ->> 'outage_max') FROM json_each(a, '\$.failures') WHERE value ->> 'failure' = 'crash')
-    BETWEEN 1.5 AND a ->> '\$.crash.p99' AND a ->> '\$.crash.p50' BETWEEN 1 AND 1.5"
+holds "(SELECT max(value ->> 'outage_max') FROM json_each(j, '\$.failures') WHERE value ->> 'failure' = 'crash')
+    BETWEEN 1.5 AND j ->> '\$.crash.p99' AND j ->> '\$.crash.p50' BETWEEN 1 AND 1.5"
 
 # A primary that cannot write counts as down.
 arbiter='system: mongodb, mongodb: {arbiters: 1}, cluster: {nodes: 3}'
 survive 0 "$arbiter, workload: {acknowledged_by: majority}" --json --jobs 1
-is crash n2 down
-is crash n3 unaffected
-holds "a ->> '\$.crash' IS NULL AND a ->> '\$.harms[0].harm' = 'stays_down'"
+outcome crash n2 down
+outcome crash n3 unaffected
+holds "j ->> '\$.crash' IS NULL AND j ->> '\$.harms[0].harm' = 'stays_down'"
 repeats crash n1 command "$same_harm"
 "$conclave" survive a.yaml --json --jobs 5 2>err | cmp - out
 survive 0 "$arbiter" --json
-is crash n2 fails_over
-holds "a ->> '\$.assumptions[0].key' = 'workload.acknowledged_by' AND a ->> '\$.assumptions[0].value' = 'leader'"
+outcome crash n2 fails_over
+holds "j ->> '\$.assumptions[0].key' = 'workload.acknowledged_by' AND j ->> '\$.assumptions[0].value' = 'leader'"
 
 # Kubernetes starts a killed replica again, but not a lost machine.
 survive 0 'system: kubernetes, cluster: {nodes: 1}' --json
-is kill n1 fails_over
-is crash n1 down
+outcome kill n1 fails_over
+outcome crash n1 down
 
 # Lost writes are a time, and an asynchronous system accepts them.
 survive 0 'system: patroni, patroni: {store: replicated}, cluster: {nodes: 2, machines: {a: [n1, s1], b: [n2, s2]}}' --json
 [ "$(value cut a lost_writes)$(value cut b lost_writes)$(value cut s3 lost_writes)" = 110 ] || fail "a cut loses no writes"
-holds "a ->> '\$.harms[1].harm' = 'lost_writes' AND a ->> '\$.harms[1].by_design'"
+holds "j ->> '\$.harms[1].harm' = 'lost_writes' AND j ->> '\$.harms[1].by_design'"
 repeats cut a lost_writes_command "$same_loss"
 repeats cut a command "$same_outage"
 repeats crash b command "$same_outage"
@@ -84,11 +75,11 @@ repeats crash b command "$same_outage"
 # Short stalls on a lossy network are not "down", and chance does not set one member apart from its like.
 survive 0 'system: consul, cluster: {nodes: 3}' --set 'network={latency: "lognormal(5ms, 1)", loss: 5%}' \
     --set workload.interval=1s --json
-for node in n1 n2 n3; do is cut $node fails_over; done
-holds "(SELECT count(DISTINCT value ->> 'outcome') FROM json_each(a, '\$.failures') WHERE value ->> 'failure' = 'replace') = 1"
+for node in n1 n2 n3; do outcome cut $node fails_over; done
+holds "(SELECT count(DISTINCT value ->> 'outcome') FROM json_each(j, '\$.failures') WHERE value ->> 'failure' = 'replace') = 1"
 
 # A leader that outlasts every disk stall cannot write meanwhile.
-holds "a ->> '\$.rides_out[1].seconds' IS NULL AND a ->> '\$.rides_out[1].stuck'"
+holds "j ->> '\$.rides_out[1].seconds' IS NULL AND j ->> '\$.rides_out[1].stuck'"
 
 # The count in a reason is true.
 survive 0 'system: redis_sentinel, redis_sentinel: {quorum: 3, down-after-milliseconds: 1000},
@@ -98,54 +89,54 @@ survive 0 'system: redis_sentinel, redis_sentinel: {quorum: 3, down-after-millis
 # A machine takes its sentinel along. The two masters of the way to n2 are not blamed on a later failure.
 survive 0 'system: redis_sentinel, redis_sentinel: {sentinels: 2, down-after-milliseconds: 1000},
     cluster: {nodes: 2, machines: {a: [n1, s1], b: [n2, s2]}}' --json
-is kill n2 fails_over
-is kill s2 unaffected
-is crash b down
+outcome kill n2 fails_over
+outcome kill s2 unaffected
+outcome crash b down
 
 # Two backups with equal priorities take over together, but only for a round trip.
 survive 0 'system: keepalived, cluster: {nodes: 3}' --json
-is crash n1 fails_over
-is kill n1 two_leaders
+outcome crash n1 fails_over
+outcome kill n1 two_leaders
 
 # ZooKeeper prefers high ids, but n1 leads if only it has the newest data.
 survive 0 'system: zookeeper, cluster: {nodes: 3}' --json
-is crash n1 fails_over
+outcome crash n1 fails_over
 # With an even number of servers, that data is a write that no majority has acknowledged.
 survive 0 'system: zookeeper, cluster: {nodes: 4}' --json
-is crash n1 fails_over
+outcome crash n1 fails_over
 
 # Each server of the store can lead it. Its short outage is not folded into the long one of a member.
 survive 0 'system: curator, curator: {store: replicated}, cluster: {nodes: 2}'
 grep -qE 'process killed +s1, s2 or s3 +([0-9]+ ms|[0-9](\.[0-9])? s) ' out || fail "the servers of the store have no line of their own"
 
 # The answer names what the scenario does not say.
-survive 0 'system: patroni, cluster: {nodes: 2}'
-says 'Assumed: the store'
-says 'Does not survive the loss of the store'
-says patroni.store=replicated
-survive 0 'system: patroni, patroni: {failsafe_mode: true}, cluster: {nodes: 2}'
-says 'Survives the loss of the store, without an outage.'
+survive 0 'system: patroni, cluster: {nodes: 2}' --json
+is 'assumptions[0].key' patroni.store
+holds "j ->> '\$.assumptions[0].remedy' LIKE '%patroni.store=replicated%'"
+outcome store store down
+survive 0 'system: patroni, patroni: {failsafe_mode: true}, cluster: {nodes: 2}' --json
+outcome store store unaffected
 
 # Without a quorum, a cut gives two leaders. Only --require turns this into a failure.
 bully='algorithm: bully, cluster: {nodes: 3}'
 survive 0 "$bully" --json --require 'downtime.max < 5s'
-is cut n3 two_leaders
+outcome cut n3 two_leaders
 repeats cut n3 command "$same_harm"
-survive 1 "$bully" --require 'effective_split_brain_time < 100ms'
-says 'FAIL: 3 of'
+survive 1 "$bully" --require 'effective_split_brain_time < 100ms' --json
+[ "$(count "NOT value ->> 'passed'")" = 3 ] || fail "not 3 cases fail"
 
 # In a large cluster, a follower does not stand for a member that could lead. Only the replacement costs nothing.
 survive 0 'algorithm: raft, cluster: {nodes: 7}' --json
-[ "$(grep -c '"unaffected' out)" = 1 ] || fail "the loss of a member looks harmless"
+[ "$(count "value ->> 'outcome' = 'unaffected'")" = 1 ] || fail "the loss of a member looks harmless"
 
 # Two members cannot remove a dead one, and a spare is no member.
 survive 0 'system: etcd, cluster: {nodes: 2, spares: 1}' --json
-is replace n1 down
-is crash n3 ''
+outcome replace n1 down
+outcome crash n3 ''
 
 # A cluster that never works gets no verdict on failures.
-survive 1 'algorithm: raft, cluster: {nodes: 3}' --set network.latency=1s
-says 'Cannot tell'
+survive 1 'algorithm: raft, cluster: {nodes: 3}' --set network.latency=1s --json
+is 'variants[0].complete' 0
 
 # Variants stand side by side, and their names stay text.
 survive 0 "$bully, variants: [{name: '<b>|'}, {name: one, set: {cluster.nodes: 1}}]" --format markdown -o a.svg

@@ -5,21 +5,19 @@
 # --write, the script writes the transcripts again. The commands of one transcript run in order, in a folder with the
 # files of tests/transcripts/scenarios and tests/logs.
 # Without arguments and $CONCLAVE_THOROUGH, only every third command of review.txt, survive.txt and tune.txt runs.
-set -euo pipefail
-conclave=$(realpath "$1")
+# These files begin with the same scenarios, so each file takes another third.
+source "$(dirname "$0")/../library"
 shift
 write=0
 if [ "${1:-}" = --write ]; then
     write=1
     shift
 fi
-cd "$(dirname "$0")/../transcripts"
+cd "$root/tests/transcripts"
 names=("$@")
 [ $# -gt 0 ] || names=(*.txt)
-sampled=''
-[ $# -gt 0 ] || [ $write -eq 1 ] || [ -n "${CONCLAVE_THOROUGH:-}" ] || sampled=' tune survive review '
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
+declare -A third=()
+[ $# -gt 0 ] || [ $write -eq 1 ] || thorough || third=([tune]=0 [review]=1 [survive]=2)
 mkdir "$work/bin"
 ln -s "$conclave" "$work/bin/conclave"
 CONCLAVE_SCENARIOS=$(realpath ../../scenarios)
@@ -49,9 +47,8 @@ record() { # NAME
 failed=0
 for name in "${names[@]%.txt}"; do
     grep -q '^\$ ' "$name.txt" || { echo "tests/transcripts/$name.txt has no command"; exit 2; }
-    step=1
-    [[ $sampled != *" $name "* ]] || step=3
-    awk -v step=$step '/^\$ / { left_out = commands++ % step } !left_out' "$name.txt" >"$work/$name.old"
+    awk -v third="${third[$name]:-}" '/^\$ / { left_out = third != "" && commands++ % 3 != third } !left_out' "$name.txt" \
+        >"$work/$name.old"
     record "$name" >"$work/$name.txt"
     if [ $write -eq 1 ]; then
         cp "$work/$name.txt" "$name.txt"

@@ -1,28 +1,23 @@
 #!/usr/bin/env bash
 # tune_advice.sh CONCLAVE: `conclave tune` gives the advice that an experienced operator would give.
-set -euo pipefail
-conclave=$(realpath "$1")
-cures=$(realpath "$(dirname "$0")/cures")
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
+source "$(dirname "$0")/../library"
 cd "$work"
+mkdir known
+cp "$root"/tests/{transcripts/scenarios,cli/cures}/*.yaml known
 
-fail() { echo "$1"; cat a.yaml; head -c 900 out; exit 1; }
-again() { "$conclave" tune a.yaml --json "$@" >out 2>err || [ $? = 1 ] || { cat err; exit 1; }; }
+again() { ends_with 0,1 tune a.yaml --json "$@"; }
 # tune KEYS ARGUMENT…: tunes three servers. The keys complete the scenario.
 tune() { echo "{duration: 4m, cluster: {nodes: 3}, network: {latency: 1ms}, $1}" >a.yaml; again "${@:2}"; }
 # known NAME ARGUMENT…: tunes a problem whose answer every operator knows.
-known() { cp "$cures/$1.yaml" a.yaml; again "${@:2}"; }
-says() { grep -qE -- "$1" out || fail "does not say: $1"; }
-# holds CONDITION: about the JSON of the answer `j`, and of the candidates `now` and `best`.
-holds() {
-    [ "$(sqlite3 :memory: "WITH c AS (SELECT value FROM json_each(readfile('out'), '\$.candidates'))
-        SELECT $1 FROM (SELECT CAST(readfile('out') AS TEXT) AS j, (SELECT value FROM c WHERE value ->> 'now') AS now,
-            (SELECT value FROM c WHERE value ->> 'recommended') AS best)")" = 1 ] || fail "not true: $1"
+known() { cp "known/$1.yaml" a.yaml; again "${@:2}"; }
+# finds CONDITION: like `holds`, and `now` and `best` are the present and the recommended candidate.
+finds() {
+    holds "(SELECT $1 FROM (SELECT (SELECT value FROM json_each(j, '\$.candidates') WHERE value ->> 'now') AS now,
+        (SELECT value FROM json_each(j, '\$.candidates') WHERE value ->> 'recommended') AS best))"
 }
 # rules RULING [PATTERN]: the pattern of GLOB matches the settings of the best cure, written as KEY=VALUE,KEY=VALUE.
 rules() {
-    holds "j ->> 'ruling' = '$1' AND (now = best) IS NOT ('$1' = 'choose')"
+    finds "j ->> 'ruling' = '$1' AND (now = best) IS NOT ('$1' = 'choose')"
     holds "coalesce((SELECT group_concat((value ->> 'key') || '=' || (value ->> 'value'))
         FROM json_each(j, '\$.cures[0].settings')), '') GLOB '${2:-}'"
 }
@@ -30,9 +25,9 @@ rules() {
 # Remedies come before timeouts, and before the makers' advice for production.
 known keepalived-preempt -o tuned.yaml
 rules choose keepalived.nopreempt=true
-holds "best ->> 'leader_changes_per_year' = 12"
-"$conclave" sweep tuned.yaml --seeds 1..10 --json >out
-holds "j ->> 'choice' = 'recommended'"
+finds "best ->> 'leader_changes_per_year' = 12"
+ends_with 0 sweep tuned.yaml --seeds 1..10 --json
+is choice recommended
 known k8s-rolling-update
 rules choose kubernetes.LeaderElectionReleaseOnCancel=true
 known patroni-frozen
@@ -40,7 +35,7 @@ rules choose patroni.synchronous_mode=true
 holds "j -> '\$.cures[0].removes' LIKE '%lost_writes%'"
 tune "system: mongodb, mongodb: {arbiters: 1}, workload: {acknowledged_by: majority}"
 rules choose mongodb.arbiters=0
-holds "now ->> 'lost_time_per_year' > 3600"
+finds "now ->> 'lost_time_per_year' > 3600"
 for name in keepalived-blocked one-redis-full; do
     known "$name"
     holds "j ->> 'ruling' = 'no_cure' AND j ->> 'found'"
@@ -52,47 +47,53 @@ rules trade '*election-timeout=5000'
 # A store that stalls needs longer timeouts with a margin, as far as the expectations allow.
 pauses="faults: [{every: 4m..6m, for: 12s..19s, pause: s1}]"
 tune "system: kubernetes, $pauses"
-holds "best ->> '\$.hiccups[3].seconds' >= 24 AND best ->> 'crash_outage_p99' < 90"
+finds "best ->> '\$.hiccups[3].seconds' >= 24 AND best ->> 'crash_outage_p99' < 90"
 # Hiccups count at their rate, however short the scenario is.
 tune 'system: kubernetes, hiccups: [{pause: store, every: 1d, for: "lognormal(5s, 0.5)"}]'
-holds "j ->> 'ruling' = 'choose' AND best ->> 'lost_time_per_year' < now ->> 'lost_time_per_year'"
+finds "j ->> 'ruling' = 'choose' AND best ->> 'lost_time_per_year' < now ->> 'lost_time_per_year'"
 
 # Nothing shows that real machines allow shorter timeouts, even where they would save minutes.
 tune "system: kubernetes" --failures 200/year
 rules keep
-says 'Shorter ones .* would save .* but only if no network cut lasts'
+finds "EXISTS (SELECT 1 FROM json_each(j, '\$.candidates') WHERE value ->> 'rides_out' < now ->> 'rides_out'
+    AND value ->> 'lost_time_per_year' < now ->> 'lost_time_per_year' - 120)"
+says 'only if no network cut'
 # The makers' advice for production replaces the default.
 tune "system: consul"
 rules choose consul.raft_multiplier=1
 # A scenario without hiccups does not show that settings far below the defaults are enough.
 tune "system: kubernetes, kubernetes: {leader-elect-lease-duration: 5s, leader-elect-renew-deadline: 3s, leader-elect-retry-period: 1s}"
-says '"Keep your settings only if no .* lasts longer .* far shorter than the defaults .* Longer ones .* would ride out'
+is ruling keep
+says 'only if no ' 'shorter than the defaults' # JSON lacks this condition
+finds "EXISTS (SELECT 1 FROM json_each(j, '\$.candidates') WHERE value ->> 'rides_out' > now ->> 'rides_out')"
 
 # Shorter ticks shorten neither initLimit nor sessions.
 tune "system: zookeeper" --vary zookeeper.tickTime=400..500
-says 'tickTime=500.nminSessionTimeout=4000.nmaxSessionTimeout=40000.ninitLimit=40"'
+holds "j ->> 'change' GLOB '*tickTime=500?minSessionTimeout=4000?maxSessionTimeout=40000?initLimit=40'"
 # Longer timeouts would hide these two masters, but only in a cut of this length.
 tune "system: keepalived, faults: [{at: 30s, for: 5s, isolate: leader}]"
-holds "now = best AND j ->> '\$.harms[0].harm' = 'two_writers'"
+finds "now = best AND j ->> '\$.harms[0].harm' = 'two_writers'"
 
 # --ride-out says where the system's limit is.
 tune "system: etcd" --ride-out 60s
 rules no_cure
-says 'none ride out 60 s.*election-timeout 50000.*at most 50000 ms'
+is found 0
+says 'election-timeout 50000' '50000 ms'
 tune "system: curator" --ride-out 60s
-says 'If you go further, nothing changes; .conclave describe curator. says why'
+is found 0
+says '`conclave describe curator`'
 
 # Guesses are not the user's settings, and invented faults never change the ruling.
 tune "system: keepalived, keepalived: {advert_int: 1}, faults: [{at: 30s, for: 5s, isolate: leader}],
     assumed: {keepalived.advert_int: 1, faults: [{at: 30s, for: 5s, isolate: leader}]}"
 rules keep
 holds "j ->> '\$.assumptions[0].key' = 'keepalived.advert_int' AND j ->> '\$.harms[0].harm' = 'two_writers'"
-holds "j ->> 'answer' LIKE 'Keep the assumed settings%' AND j ->> 'notes' LIKE '%two masters could write%'"
+holds "j ->> 'answer' LIKE '%assumed%' AND j ->> 'notes' LIKE '%two masters%'"
 again --set 'observed={changes: 9}'
 rules cannot_tell
 
 # The rest tries these kinds of advice with more systems and options.
-[ -n "${CONCLAVE_THOROUGH:-}" ] || exit 0
+thorough || exit 0
 
 # More remedies.
 known patroni-etcd-away
@@ -115,7 +116,7 @@ rules choose '*election-timeout=5000'
 known etcd-slow-disk --set duration=5m --require 'elections < 2'
 rules choose '*election-timeout=5000'
 tune "system: kubernetes, $pauses, expect: [downtime.max < 45s]"
-holds "j ->> 'ruling' = 'choose' AND best ->> 'outage_p99' < 45"
+finds "j ->> 'ruling' = 'choose' AND best ->> 'outage_p99' < 45"
 # The makers' advice does not replace a value that the user chose.
 tune "system: consul, consul: {raft_multiplier: 2}" --failures 200/year
 rules keep
@@ -124,18 +125,19 @@ tune "system: consul" --set network.latency=100ms
 rules keep
 # A fraction of a second does not keep shorter settings out.
 tune "system: kubernetes, kubernetes: {leader-elect-retry-period: 500ms}" --prefer downtime.p99
-holds "best ->> 'crash_outage_p99' < 10"
+finds "best ->> 'crash_outage_p99' < 10"
 # A lost machine takes ZooKeeper ten seconds.
 tune "system: zookeeper" --prefer downtime.p99
 holds "j ->> 'change' GLOB 'syncLimit=[12]' AND j ->> 'while_members_differ' LIKE 'the smaller syncLimit%'"
 # Timeouts that are too short for the network.
 tune "algorithm: raft, raft: {election_timeout: 50ms..100ms, heartbeat_interval: 20ms}" --set network.latency=100ms --set duration=30s
-holds "j ->> 'ruling' = 'choose' AND best ->> 'crash_outage_p50' < 2"
+finds "j ->> 'ruling' = 'choose' AND best ->> 'crash_outage_p50' < 2"
 # --ride-out takes the smallest change, and names other limits.
 known patroni-long-ttl --ride-out 30s
 rules choose 'patroni.retry_timeout=[345][0-9]'
 tune "system: zookeeper" --ride-out 10s --set network.keep_alive=10s
-says 'none ride out 10 s.*network.keep_alive'
+is found 0
+says network.keep_alive
 # The longest value that a system takes is tried, although it lies between two steps.
 tune "system: nomad" --ride-out 3s
 rules choose nomad.raft_multiplier=10

@@ -1,222 +1,249 @@
 #!/usr/bin/env bash
 # why.sh CONCLAVE: `why` names the true cause in the user's words, and explains broken promises.
-set -euo pipefail
-conclave=$(realpath "$1")
-root=$(cd "$(dirname "$0")/../.." && pwd)
-work=$(mktemp -d)
-trap 'rm -rf "$work"' EXIT
+source "$(dirname "$0")/../library"
 cd "$work"
-fail() { echo "$1"; head -c 3000 said; exit 1; }
-ask() { "$conclave" "$@" >said 2>&1 || [ $? = 1 ] || fail "conclave $* failed"; }
-says() { for words; do grep -qE -- "$words" said || fail "missing: $words"; done; }
-omits() { ! grep -qE -- "$1" said || fail "unwanted: $1"; }
-refuses() { "$conclave" "$@" >said 2>&1 && fail "conclave $* succeeds" || [ $? = 2 ]; }
+ask() { ends_with 0,1 "$@"; }
+# why ARGUMENT…: asks for the facts. The JSON also has the steps of the story.
+why() { ask why "$@" --json; }
+# blames CAUSE FAULT EXPERIMENT: the cause of the election, the number of its fault, and what the experiment showed.
+blames() { is cause "$1" && is fault "$2" && is experiment "$3"; }
+# explains NUMBER FAULT EXPERIMENT: the same for an outage.
+explains() { is outage.number "$1" && is outage.fault "$2" && is outage.experiment "$3"; }
 scenario() { printf '%s\n' "cluster: {nodes: $1}" "duration: $2" 'network: {latency: 1ms}' "${@:3}" >s.yaml; }
 
 # ---- Causes and experiments --------------------------------------------------------------------------
 scenario 3 20s 'system: etcd' 'workload: {interval: 200ms}' 'faults: [{at: 10s, for: 4s, disk_stall: leader}]'
-ask why s.yaml
-says 'because .* stalled disk .*fault 1: disk_stall' 'election-timeout' 'An experiment confirms'
-omits tick
+why s.yaml
+blames disk 1 confirmed
 ask sweep s.yaml --seeds 1..10 --jobs 1 --causes --db causes.db
-says '^  disk_stall +10 '
+matches '^  disk_stall +10 '
 omits '^  timeout'
 COLUMNS=80 ask why s.yaml --twin etcd.pre-vote=false
-omits '.{81}'
+says election-timeout 'fault 1: disk_stall'
+omits '.{81}' tick
 
 # A member that was cut off before the first leader returns with a higher term.
 scenario 3 1m 'algorithm: raft' 'raft: {election_timeout: 10s..11500ms, heartbeat_interval: 2s}' \
     'faults: [{at: 5s, for: 17s, isolate: n3}]'
-ask why s.yaml --seed 2
-says 'fault 1: isolate n3' 'n2, the leader, stepped down because it learned of a higher term from n3'
+why s.yaml --seed 2
+blames partition 1 confirmed
+matches 'n2, the leader, stepped down because it learned of a higher term from n3'
 
 scenario 3 10s 'algorithm: raft' 'faults: [{at: 5s, isolate: leader}, {at: 5s, crash: leader}]'
-ask why s.yaml
-says 'still happens. It disappears if a second fault is omitted'
-ask why s.yaml --set 'faults=[{at: 5s, isolate: leader}, {at: 5s, isolate: leader}, {at: 5s, crash: leader}]'
-says 'An experiment does not confirm'
+why s.yaml
+is experiment either
+is second_fault 2
+why s.yaml --set 'faults=[{at: 5s, isolate: leader}, {at: 5s, isolate: leader}, {at: 5s, crash: leader}]'
+is experiment unconfirmed
 
 # A harmless fault is not blamed for a timeout that is too short.
 scenario 3 20s 'algorithm: raft' 'raft: {election_timeout: 150ms..300ms, heartbeat_interval: 170ms}' \
     'faults: [{at: 0s, duplicate: 50%}]'
-ask why s.yaml --election 5
-says 'because the timeout is shorter' 'without its faults, too'
+why s.yaml --election 5
+blames timeout '' usual
 
 # After a pause, sentinels do nothing for 30 s.
 scenario 3 2m 'system: redis_sentinel' 'redis_sentinel: {down-after-milliseconds: 3000}' \
     'faults: [{at: 30s, for: 2500ms, pause: [s1, s2, s3]}, {at: 35s, crash: leader}]'
-ask why s.yaml --outage 1
-says 'Cause: .*fault 2: crash' 'A second fault added 2.\.. s, or [89]. % of the outage \(fault 1: pause' 'had ended before'
+why s.yaml --outage 1
+explains 1 2 confirmed
+is outage.second_fault 1
+holds "j ->> '\$.outage.second_share_ns' BETWEEN 22.3e9 AND 27.8e9 AND j ->> '\$.harms[0].longest' BETWEEN 27 AND 29"
 
 # Most hiccups are harmless, and have no number.
 scenario 3 10m 'system: etcd' 'hiccups: [{pause: all, every: "exponential(10s)", for: "lognormal(500ms, 1)"}]'
 ask why s.yaml
-says '`pause` hiccups' ' no election remains' 'a hiccup: pause' 'this election does not happen'
-ask why s.yaml --outage 3
-says 'a hiccup: pause' 'confirms'
+says '`pause` hiccups' 'a hiccup: pause'
+why s.yaml
+blames pause 1 confirmed
+is storm.remaining 0
+why s.yaml --outage 3
+is outage.experiment confirmed
+says 'a hiccup: pause'
 
 # Over TCP, a leader that hears no answers cannot send either. Its followers still run.
 scenario 3 30s 'system: etcd' 'faults: [{at: 20s, for: 9s, isolate: leader, direction: in}]'
 ask why s.yaml
-says 'cut the leader off from a majority' 'waited behind a lost message \(fault 1'
+matches 'cut the leader off from a majority' 'waited behind a lost message \(fault 1'
 omits 'not running|too late'
 # A vote that never arrived elected nobody.
 scenario 3 1m 'system: consul' 'faults: [{at: 40s, isolate: leader, direction: out}]'
 ask why s.yaml
-says 'with the votes of n., n.$'
+matches 'with the votes of n., n.$'
 
 scenario 2 2m 'system: kubernetes' 'faults: [{at: 40s, for: 30s, crash: s1}]'
 ask why s.yaml
-says 'because the store crashed' '^n. stepped down because .* leader-elect-renew-deadline' 'the store was unavailable'
+matches 'because the store crashed' '^n. stepped down because .* leader-elect-renew-deadline' 'the store was unavailable'
 ask why s.yaml --set 'faults=[{at: 40s, for: 25s, disk_stall: s1}]'
 omits 'did not arrive'
 ask why s.yaml --set 'faults=[{at: 30s, clock_drift: follower, to: 90%}, {at: 60s, for: 9s, pause: leader}]' --election 2
-says 'the holder was paused' 'a clock whose rate had changed \(fault 1'
+matches 'the holder was paused' 'a clock whose rate had changed \(fault 1'
 scenario 3 4m 'system: curator' 'faults: [{at: 40s, for: 80s, pause: s1}]'
 ask why s.yaml
 omits 's1, the candidate'
 
 # ---- Runs without a failover -------------------------------------------------------------------------
 scenario 3 30s 'system: etcd' 'faults: [{at: 9s, clock_jump: leader, by: 1h}]'
-ask why s.yaml
-says '^After the start, the run had no election and no outage, despite 1 fault'
-ask why s.yaml --set network.latency=3s
-says '^Outage 0: .*and no fault. A round trip takes up to 6 s' '^ +30.000000 s  the run ended'
-ask why s.yaml --set 'faults=[{at: 0s, for: 20s, crash: [n1, n2]}]'
-says '^Outage 0: .*first leader \(fault 1.*without fault 1, the start takes'
+why s.yaml
+blames startup '' ''
+is harms '[]'
+why s.yaml --set network.latency=3s
+explains 0 '' ''
+is outage.end_ns 30000000000
+says 'A round trip takes up to 6 s'
+why s.yaml --set 'faults=[{at: 0s, for: 20s, crash: [n1, n2]}]'
+explains 0 1 confirmed
 never=(s.yaml --set 'faults=[{at: 0s, crash: n1}, {at: 0s, isolate: n2}]')
-refuses why "${never[@]}"
-says 'fault 1: crash' 'fault 2: isolate' '1 of 3 members is no majority' 'the run has no election'
+ends_with 2 why "${never[@]}"
+matches 'fault 1: crash' 'fault 2: isolate' '1 of 3 members is no majority' 'the run has no election'
 ask sweep "${never[@]}" --seeds 1..2 --jobs 1 --causes --db never.db
-says '2 runs never had a usable leader'
+matches '2 runs never had a usable leader'
 
 # ---- Settings, counts and words ----------------------------------------------------------------------
 scenario 3 3m 'system: patroni' 'faults: [{at: 1m, kill: leader}]'
 ask why s.yaml
-says 'The leader key expired after ttl \(30 s\)\.'
+matches 'The leader key expired after ttl \(30 s\)\.'
 omits 'leases|term'
 ask why s.yaml --set 'faults=[{at: 1m, stop: leader}]'
-says 'n. gave up the leader key'
+matches 'n. gave up the leader key'
 omits 'expired|a timer'
 
 scenario 2 1m 'system: redis_sentinel' 'redis_sentinel: {sentinels: 2, quorum: 1}' 'faults: [{at: 9s, crash: [n1, s1]}]'
 ask why s.yaml
-says '1 of 2 sentinels is no majority'
+matches '1 of 2 sentinels is no majority'
 omits startup
 scenario 3 2m 'system: redis_sentinel' 'faults: [{at: 0s, crash: n1}]'
+why s.yaml
+blames crash 1 confirmed
 ask why s.yaml
-says 'became master of epoch 2 because the sentinel s. promoted it' 'An experiment confirms'
+matches 'became master of epoch 2 because the sentinel s. promoted it'
 omits candidate
 ask why s.yaml --set redis_sentinel.quorum=3 --set 'faults=[{at: 9s, crash: [n1, s1]}]'
-says '2 of 3 sentinels are fewer than the quorum of 3'
+matches '2 of 3 sentinels are fewer than the quorum of 3'
 omits 'no majority'
 scenario 3 20s 'system: etcd' 'faults: [{at: 9s, crash: [n1, n2]}]'
 ask why s.yaml --outage 1
-says '1 of 3 members is no majority'
+matches '1 of 3 members is no majority'
 
 scenario 3 4m 'system: mongodb' 'mongodb: {arbiters: 1}' 'workload: {interval: 1s, acknowledged_by: majority}' \
     'faults: [{at: 60s, for: 2m, kill: leader}]'
 ask why s.yaml --outage 2
-says 'Writes resumed when n. returned at 180'
+matches 'Writes resumed when n. returned at 180'
 omits 'ended when n. won'
 # An outage that is far longer than a failover matters more than the election within it.
 ask why s.yaml
-says '^Outage 2: .*Writes resumed'
-ask why s.yaml --json
-says '"outage": \{' '"election": 2'
-ask run s.yaml
-says '^The cluster (stays down: .*|was without writes.*) 12. s'
+matches '^Outage 2: '
+why s.yaml
+explains 2 1 confirmed
+is outage.kind writes
+is election 2
+ask run s.yaml --json
+holds "j ->> '\$.harms[0].harm' IN ('stays_down', 'outage') AND j ->> '\$.harms[0].seconds' BETWEEN 120 AND 129"
 ask run s.yaml --set workload.acknowledged_by=leader
 omits 'no write succeeded'
 
 scenario 3 3m 'system: kafka 3.6' 'faults: [{every: 15s, for: 6s, isolate: follower}]'
+why s.yaml
+is storm.upgrade 4.0
+is storm.remaining 0
 ask why s.yaml
-says 'upgrade to version 4.0' 'confirms the cause: without the 12 faults of that entry in the scenario, no election remains'
+says 'version 4.0' '12 faults'
 omits pre_vote
 
 scenario 2 1m 'system: keepalived' 'faults: [{at: 20s, for: 9s, isolate: leader}]'
 ask why s.yaml
-says '^Two masters could write for ' 'advert_int \(1 s\)' ' 29\..* stepped down .* ended the overlap'
+matches 'advert_int \(1 s\)' ' 29\..* stepped down .* ended the overlap'
 omits 'term|vote|nobody'
 ask why s.yaml --election 4
-says 'n. stayed master, too.* until 29' '^The worst in this run: two masters'
-ask why s.yaml --json
-says '"harm": "two_writers"' '"story": \{' '"election": 4' '"backwards"'
+matches 'n. stayed master, too.* until 29' '^The worst in this run: two masters'
+why s.yaml
+is 'harms[0].harm' two_writers
+is story.harm two_writers
+is election 4
+holds "json_array_length(j, '\$.backwards') > 0"
 ask run s.yaml --all
 omits 'term|vote'
 
 scenario 2 1m 'system: keepalived' 'keepalived: {track_script: true, vrrp_script.weight: -20}' \
     'faults: [{at: 20s, for: 20s, unhealthy: leader}]'
-ask why s.yaml
-says 'because a health check failed .*fault 1'
+why s.yaml
+blames unhealthy 1 confirmed
 
 scenario 2 1m 'system: kubernetes' 'kubernetes: {on_loss: exit}' 'faults: [{at: 20s, for: 15s, slow: leader, by: 10000x}]'
 ask why s.yaml --election 2
-says 'ended its own process'
+matches 'ended its own process'
 omits 'shut down'
 
 # The holder of a lease sends renewals.
 scenario 2 10m 'system: kubernetes' 'faults: [{every: 1m, for: 25s, latency: 8s}]'
 ask why s.yaml
-says 'because renewals arrived too late' 'of [0-9]* happened because renewals'
+matches 'because renewals arrived too late' 'of [0-9]* happened because renewals'
 omits heartbeat
 ask sweep s.yaml --seeds 1..2 --causes
-says ' delay .* renewals '
+matches ' delay .* renewals '
 omits heartbeat
 
 # The cost of a cure has the system's words, too.
 scenario 2 2m 'system: keepalived' 'faults: [{at: 20s, for: 5s, isolate: leader}]'
 ask why s.yaml
-says 'a longer fault still causes two masters'
+matches 'a longer fault still causes two masters'
 
 # Only a cluster to which waiting does not help stays down. No open outage has a length.
 scenario 4 1m 'system: etcd' 'faults: [{at: 20s, crash: [n1, n2]}]'
+why s.yaml
+is 'harms[0].harm' stays_down
+is 'harms[0].remaining' 40
 ask why s.yaml
-says '^The cluster stays down: .* remaining 40 s'
 omits '\(40 s'
+why s.yaml --set faults.0.for=1h
+is 'harms[0].harm' outage
+is 'harms[0].remaining' 40
 ask why s.yaml --set faults.0.for=1h
-says 'did not recover in the remaining 40 s'
 omits 'stays down|\(40 s'
 
 # A failed candidacy comes first, but the deposal matters.
 scenario 3 5m 'system: etcd 3.4' 'faults: [{every: 60s, for: 4s, isolate: follower}]'
+why s.yaml
+is 'cures[0].settings[0].key' etcd.pre-vote
+is 'cures[0].settings[0].value' true
 ask why s.yaml
-says '^Cure: pre-vote true' 'the leader, stepped down because it learned of a higher term'
+matches 'the leader, stepped down because it learned of a higher term'
 omits 'without a new leader'
 
 ask why bully-partition --election 3
-says 'of [0-9]* happened because the network cut '
+matches 'of [0-9]* happened because the network cut '
 omits nobody
 
 ask timeline quickstart -o -
-says 'the election, magnified [0-9]+ times'
+matches 'the election, magnified [0-9]+ times'
 
 # ---- Broken promises: the two commands of algorithms/README.md find and explain each mistake ---------
-refuses why quickstart --violation 1
-says 'the run has no violation'
-refuses why quickstart --violation 1 --outage 1
+ends_with 2 why quickstart --violation 1
+matches 'the run has no violation'
+ends_with 2 why quickstart --violation 1 --outage 1
 cc -std=c17 -shared -fPIC -I"$root" -I"$(dirname "$conclave")/generated/headers" "$root/tests/plugin/votes.c" -o votes.so
 "$conclave" run quickstart --plugin ./votes.so 2>&1 >/dev/null | grep -q 'votes.so.*no run uses it' || fail 'an unused plug-in gets no warning'
 mine=(contested-elections --plugin ./votes.so --set algorithm=votes)
-"$conclave" sweep "${mine[@]}" --seeds 1..20 --jobs 1 --db none.db >said 2>&1 || fail "correct votes break a promise"
+"$conclave" sweep "${mine[@]}" --seeds 1..20 --jobs 1 --db none.db >out 2>err || fail "correct votes break a promise"
 found=0
 while IFS='`' read -r _ mistake _ promise _ words _; do
     ask sweep "${mine[@]}" --set "votes.mistake=$mistake" --seeds 1..20 --jobs 1 --db "$mistake.db"
-    seed=$(sed -n '/ broken: /{s/.*--seed \([0-9]*\).*/\1/p;q}' said)
+    seed=$(sed -n '/ broken: /{s/.*--seed \([0-9]*\).*/\1/p;q}' out err)
     run=("${mine[@]}" --set "votes.mistake=$mistake" --seed "$seed")
     ask why "${run[@]}"
-    says "^Violation 1 of .* $promise " "$words"
-    [ "$(wc -l <said)" -le 14 ] || fail "the story is too long"
+    matches "^Violation 1 of .* $promise " "$words"
+    [ "$(cat out err | wc -l)" -le 14 ] || fail "the story is too long"
     found=$((found + 1))
 done < <(grep -E '^\| `[a-z_]+`.*\| `(vote_once|leader_has_quorum)` \|' "$root/algorithms/README.md")
 [ "$found" = 5 ] || fail "algorithms/README.md lists $found mistakes"
 
-ask why "${run[@]}" --json
-says '"property": "vote_once"' '"backwards"'
-refuses why "${run[@]}" --violation 999
+why "${run[@]}"
+is violation.property vote_once
+holds "json_array_length(j, '\$.backwards') > 0"
+ends_with 2 why "${run[@]}" --violation 999
 for format in svg text perfetto; do
     ask timeline "${run[@]}" --format $format -o -
-    says vote_once
+    matches vote_once
 done
 ask run "${run[@]}" --trace trace.txt
 grep -q 'VIOLATION vote_once' trace.txt || fail "the trace does not mark the violation"

@@ -1,4 +1,0 @@
-duration: 2m
-system: keepalived
-cluster: {nodes: 2, priorities: {n1: 150, n2: 100}}
-faults: [{at: 30s, block: {from: n1, to: n2}}]

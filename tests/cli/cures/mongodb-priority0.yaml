@@ -1,4 +1,0 @@
-duration: 3m
-system: mongodb
-cluster: {nodes: 3, priorities: {n2: 0, n3: 0}}
-faults: [{at: 60s, crash: n1}]

@@ -1,5 +1,0 @@
-duration: 4m
-system: patroni
-cluster: {nodes: 2}
-workload: {interval: 200ms}
-faults: [{at: 60s, for: 45s, pause: leader}]
