@@ -106,6 +106,20 @@ void sheet_put_led(const struct sheet *sheet, const char *lead, const char *text
     end_block(sheet, SHEET_PARAGRAPH);
 }
 
+void sheet_put_steps(const struct sheet *sheet, const char *lead, const char *const *steps,
+                     unsigned count)
+{
+    fprintf(sheet->out, sheet->markdown ? "\n**%s**\n\n" : "<p><b>%s</b></p>\n<ol>\n", lead);
+    for (unsigned i = 0; i < count; i++) {
+        if (sheet->markdown)
+            fprintf(sheet->out, "%u. ", i + 1);
+        sheet_put_html(sheet, "<li>");
+        write_marked(sheet, sheet->out, steps[i]);
+        fputs(sheet->markdown ? "\n" : "</li>\n", sheet->out);
+    }
+    sheet_put_html(sheet, "</ol>\n");
+}
+
 /* In a table of Markdown, code could not hold a `|`. So it is plain text there. */
 void sheet_add_marked(const struct sheet *sheet, struct grid *grid, const char *text)
 {

@@ -220,7 +220,10 @@ static void put_recovery(const struct writer *w)
             sheet_put(p, SHEET_PARAGRAPH, "Conclave knows no procedure of the makers for this.");
         } else {
             sheet_put_led(p, "Recognise it:", r.recognise);
-            sheet_put_led(p, "What to do:", r.action);
+            if (r.step_count > 0)
+                sheet_put_steps(p, "What to do, in this order:", r.steps, r.step_count);
+            else
+                sheet_put_led(p, "What to do:", r.action);
             sheet_put(p, SHEET_NOTE, "Source: %s.", r.source);
         }
         sheet_put_html(p, "</div>\n");

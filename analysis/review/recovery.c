@@ -54,6 +54,20 @@ static const char *text_of(const struct yaml *map, const char *key)
     return value != NULL ? value->text : "";
 }
 
+static void read_steps(struct arena *arena, const struct yaml *list, struct recovery *into)
+{
+    const char **steps = arena_array(arena, list->count, sizeof *steps);
+    struct builder b;
+    FILE *out = builder_open(&b, arena);
+    for (uint32_t i = 0; steps != NULL && i < list->count; i++) {
+        steps[i] = list->entries[i].value->text;
+        fprintf(out, "%s%s", i > 0 ? " " : "", steps[i]);
+    }
+    into->action = builder_close(&b);
+    into->steps = steps;
+    into->step_count = steps != NULL ? list->count : 0;
+}
+
 struct recovery recovery_of(const struct review *review, enum emergency emergency)
 {
     const struct translation *system = scenario_translation(review->scenario);
@@ -71,7 +85,11 @@ struct recovery recovery_of(const struct review *review, enum emergency emergenc
         if (strcmp(text_of(entry, "after"), r.key) != 0)
             continue;
         r.recognise = text_of(entry, "recognise");
-        r.action = text_of(entry, "do");
+        const struct yaml *action = yaml_find(entry, "do", NULL);
+        if (action != NULL && action->kind == YAML_LIST)
+            read_steps(review->arena, action, &r);
+        else
+            r.action = text_of(entry, "do");
         r.source = text_of(entry, "source");
     }
     return r;

@@ -21,6 +21,8 @@ struct recovery {
     const char *key, *heading;
     const char *failures; /* of the review that end like this, in words; "": none does */
     const char *recognise, *action, *source; /* all NULL if the system's file has no entry */
+    const char *const *steps;                /* the parts of `action`, if the file has a list */
+    unsigned step_count;
 };
 
 /* The review's arena owns the texts. */

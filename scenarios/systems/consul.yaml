@@ -51,7 +51,8 @@ leader_change_cost:
 
 remedies:
   - set: {raft_prevote_disabled: false}
-    how: in the configuration of every server, then restart one server after the other
+    how: in the configuration of every server, then restart one server at a time. Before the next one, wait until
+      /v1/operator/autopilot/health calls all healthy
     paste: raft_prevote_disabled = false
     for: [leader_changes, outage]
     source: Consul's default since it has pre-vote
@@ -80,7 +81,8 @@ remedies:
 
 tunable: [raft_multiplier]
 change:
-  where: in the configuration of every server, then restart one server after the other
+  where: in the configuration of every server, then restart one server at a time. Before the next one, wait until
+    /v1/operator/autopilot/health calls all healthy
   each: "performance { {name} = {value} }"
   meanwhile: servers with a smaller raft_multiplier ask for votes earlier, and can replace a leader that is only slow
 
@@ -106,9 +108,16 @@ metrics:
 recovery:
   - after: lost_quorum
     recognise: "`consul operator raft list-peers` and all writes keep failing with `No cluster leader`."
-    do: "Bring servers back with their data and addresses, or repair the network, until a majority is connected. Only if the
-      missing servers will never return, stop all others, give each the same `raft/peers.json` in its `data_dir` that lists only
-      these survivors, and start them; this can lose acknowledged writes and commit unfinished ones."
+    do:
+      - "Bring servers back with their data and addresses, or repair the network, until a majority is connected. This loses
+        nothing. Go on only if the missing servers will never return."
+      - "Stop all surviving servers, and copy the `data_dir` of each."
+      - "Warning: the next steps can lose acknowledged writes, and commit unfinished ones. Make sure that the missing servers
+        stay off."
+      - "Give each survivor the same file `raft/peers.json` in its `data_dir`, with one entry for each survivor: `[{\"id\":
+        \"NODE_ID\", \"address\": \"IP:8300\", \"non_voter\": false}]`. NODE_ID is in the file `node-id` there, and the port is
+        `ports.server`. A plain list of addresses does not work."
+      - "Start the survivors. Check that `consul operator raft list-peers` shows all of them, and one leader."
     source: Consul's manual, "Outage Recovery"
 
 import:

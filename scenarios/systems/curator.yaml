@@ -40,8 +40,15 @@ source: CuratorFrameworkFactory, LeaderLatch and ConnectionStateManager of Curat
 recovery:
   - after: no_store
     recognise: "The instances log `State change: SUSPENDED` and later `State change: LOST`, but no `State change: RECONNECTED`."
-    do: "Bring a majority of the ZooKeeper servers back with their data, or repair the network. The latches then elect a leader
-      by themselves; do not start the leader's work by hand meanwhile."
+    do:
+      - "Bring a majority of the ZooKeeper servers back with their data, or repair the network. The latches then elect a leader
+        by themselves; do not start the leader's work by hand meanwhile. Never start a majority with empty data directories: it
+        can elect an empty leader. Go on only if the majority is lost for good."
+      - "Keep the surviving servers running, and copy their `dataDir` and `dataLogDir`. A snapshot file alone is not enough,
+        because the newest writes are only in the transaction log."
+      - "Warning: this step loses the writes that only the lost servers had, and these servers must stay off. Replace lost
+        servers by empty ones with the same address and `myid`. Start only as many as the survivors need for a majority: one, in
+        an ensemble of three. Wait until `echo srvr | nc HOST 2181` shows `Mode: follower` there, then start the next one."
     source: LeaderLatch and ConnectionStateManager of Curator; its manual, "Tech Note 14"
   - after: no_candidate
     recognise: "ZooKeeper answers, but `ls PATH` in `zkCli.sh` shows no children of the latch's path."

@@ -72,8 +72,8 @@ remedies:
 longest_timeout: {value: 5000, source: k3s and Kubespray ship it}
 tunable: [heartbeat-interval + election-timeout, heartbeat-interval, pre-vote = true]
 change:
-  where: in the configuration file of every server (or as flags, like --election-timeout=N), then restart one server after the
-    other
+  where: in the configuration file of every server (or as flags, like --election-timeout=N), then restart one server at a
+    time. Before the next one, wait until `etcdctl endpoint health --cluster` calls all healthy
   each: "{name}: {value}"
   meanwhile:
     election-timeout: a server with a short election-timeout can replace a leader that has a long heartbeat-interval
@@ -100,10 +100,21 @@ recovery:
   - after: lost_quorum
     recognise: "`etcdctl endpoint status` keeps showing `etcdserver: no leader` for every member that answers, and writes time
       out."
-    do: "Bring members back with their data, or repair the network, until a majority is connected. Only if the majority is lost
-      for good, stop all members and run `etcdutl snapshot restore` (3.4: `etcdctl`) with one snapshot into a new directory on
-      each, which loses all later writes; under Kubernetes, first stop the API servers, and add
-      `--bump-revision 1000000000 --mark-compacted`."
+    do:
+      - "Bring members back with their data, or repair the network, until a majority is connected. This loses nothing. Go on
+        only if the majority is lost for good."
+      - "Save what is left before you stop anything. `etcdctl --endpoints=URL endpoint status -w table` shows the raft index of
+        a survivor. For the one with the highest index, run `etcdctl --endpoints=URL snapshot save FILE`; this needs no quorum.
+        Use an older backup only if no member has its data."
+      - "Warning: the next steps lose all writes that the snapshot lacks. Make sure that the lost members stay off. Stop the
+        clients (under Kubernetes, the API servers), then stop all members. Keep their data directories."
+      - "On each member, restore the same file: `etcdutl snapshot restore FILE --data-dir NEW_DIR --name OWN_NAME
+        --initial-cluster NAME1=PEER_URL1,NAME2=PEER_URL2,NAME3=PEER_URL3 --initial-advertise-peer-urls OWN_PEER_URL` (etcd 3.4
+        has `etcdctl` in place of `etcdutl`). List all members in `--initial-cluster`. Without the last three flags, each member
+        becomes a cluster of its own that accepts writes, and no error appears. Under Kubernetes, add `--bump-revision
+        1000000000 --mark-compacted` if `snapshot restore --help` lists them; older releases do not."
+      - "Set each member's `data-dir` to NEW_DIR, and start all members. Check that `etcdctl member list` shows all of them
+        before you start the clients."
     source: etcd's manual, "Disaster recovery"; Kubernetes's manual, "Operating etcd clusters for Kubernetes"
 
 import:

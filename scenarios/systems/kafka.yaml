@@ -72,11 +72,13 @@ remedies:
   - set: {cluster.nodes: "{members + 1 + members - members / 2 * 2}"}
     if: members < 5
     for: [stays_down]
+    cost: only a dynamic quorum (from 3.9 on) can add controllers; one with controller.quorum.voters is static
     source: Kafka's manual, "KRaft", three or five controllers
 
 tunable: [controller.quorum.fetch.timeout.ms + controller.quorum.election.timeout.ms, controller.quorum.fetch.timeout.ms]
 change:
-  where: in server.properties of every controller, then restart one controller after the other, the active one last
+  where: in server.properties of every controller, then restart one controller at a time, the active one last. Before the next
+    one, wait until it has caught up in `kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication`
   each: "{name}={value}"
   meanwhile: controllers with a shorter fetch timeout ask for votes earlier, and can replace an active controller that is only slow
 
@@ -90,10 +92,14 @@ source: QuorumConfig, KRaftConfigs and KafkaRaftClient of Kafka 3.8 to 4.1; KIP-
 recovery:
   - after: lost_quorum
     recognise: "`kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --status` keeps failing, and the metric
-      `current-leader` of `kafka.server:type=raft-metrics` stays at -1 on the controllers."
-    do: "Bring controllers back with their metadata directories, or repair the network, until a majority is connected. Do not
-      format a controller while the majority is away, because empty controllers can elect a leader that lacks committed
-      metadata; the manual has no procedure for a majority that is lost for good."
+      `current-state` of `kafka.server:type=raft-metrics` is `leader` on no controller. Do not trust `current-leader`: it can
+      still name the dead leader."
+    do:
+      - "Bring controllers back with their metadata directories, or repair the network, until a majority is connected. This
+        loses nothing."
+      - "Before you try anything else, copy the metadata directory of each controller that is left."
+      - "Warning: do not format a controller while the majority is away, because empty controllers can elect a leader that lacks
+        committed metadata. The manual has no procedure for a majority that is lost for good."
     source: Kafka's manual, "KRaft" and "Replace KRaft Controller Disk"
   - after: two_leaders
     recognise: "Two controllers report `ActiveControllerCount` 1; the one with the lower `current-epoch` in

@@ -46,9 +46,15 @@ recovery:
   - after: no_store
     recognise: "The brokers keep logging `Opening socket connection to server`, and
       `zookeeper-shell.sh HOST:2181 get /controller` fails."
-    do: "Bring a majority of the ZooKeeper servers back with their data, or repair the network; the brokers reconnect and elect
-      a controller by themselves. Do not restart brokers meanwhile, since they cannot start without ZooKeeper, and never give
-      them an empty ZooKeeper, since it holds the topics and their assignments."
+    do:
+      - "Bring a majority of the ZooKeeper servers back with their data, or repair the network; the brokers reconnect and elect
+        a controller by themselves. Do not restart brokers meanwhile, since they cannot start without ZooKeeper. Never give them
+        an empty ZooKeeper, since it holds the topics and their assignments. Go on only if the majority is lost for good."
+      - "Keep the surviving servers running, and copy their `dataDir` and `dataLogDir`. A snapshot file alone is not enough,
+        because the newest writes are only in the transaction log."
+      - "Warning: this step loses the writes that only the lost servers had, and these servers must stay off. Replace lost
+        servers by empty ones with the same address and `myid`. Start only as many as the survivors need for a majority: one, in
+        an ensemble of three. Wait until `echo srvr | nc HOST 2181` shows `Mode: follower` there, then start the next one."
     source: ZooKeeperClient and KafkaController of Kafka; ZooKeeper's manual, "Snapshot and Restore Guide"
   - after: no_candidate
     recognise: "ZooKeeper answers, but `zookeeper-shell.sh HOST:2181 get /controller` finds no node."

@@ -109,7 +109,7 @@ recovery:
     source: keepalived.conf(5), vrrp_script; vrrp.c of keepalived
   - after: two_leaders
     recognise: "`ip address show` lists the address on two machines, and the last state that both logged is
-      `Entering MASTER STATE`."
+      `Entering MASTER STATE`. A dead keepalived leaves the address behind only if both of its processes were killed."
     do: "Let VRRP (IP protocol 112) pass between them again, or stop keepalived on one; if it is dead or frozen there, end it
       and run `ip address del ADDRESS/PREFIX dev INTERFACE`. If clients still reach the wrong machine, announce an IPv4 address
       from the master with `arping -U -c 3 -I INTERFACE ADDRESS`."
@@ -177,4 +177,5 @@ import:
 covers: advertisements, priorities, preemption, a track script, and an address that stays while keepalived is frozen or dead. The setting
   `priority` is cluster.priorities, where 100 is the default, too
 leaves_out: several scripts, the time that a script takes, sync groups, authentication, gratuitous ARP, and `state`, which changes nothing
-  unless the priority is 255
+  unless the priority is 255. Also the death of only one of keepalived's two processes, after which no second master appears; here,
+  both die

@@ -79,10 +79,23 @@ recovery:
   - after: no_store
     recognise: "The holder logs `failed to renew lease` (newer versions: `Failed`), no replica takes over, and
       `kubectl get lease -n NAMESPACE` fails or hangs."
-    do: "Bring the API server and a majority of etcd back, or repair the network; a replica then takes the lease by itself. Only
-      if etcd's majority is lost for good, stop all API servers, restore all members from one snapshot, and restart the API
-      servers and the controllers; this loses all later changes."
-    source: Kubernetes's manual, "Operating etcd clusters for Kubernetes"; client-go, tools/leaderelection
+    do:
+      - "Bring the API server and a majority of etcd back, or repair the network; a replica then takes the lease by itself. Go
+        on only if etcd's majority is lost for good."
+      - "Save what is left before you stop anything. `etcdctl --endpoints=URL endpoint status -w table` shows the raft index of
+        a survivor. For the one with the highest index, run `etcdctl --endpoints=URL snapshot save FILE`; this needs no quorum.
+        Use an older backup only if no member has its data."
+      - "Warning: the next steps lose all changes that the snapshot lacks. Make sure that the lost members of etcd stay off.
+        Stop all API servers, then all members. Keep their data directories."
+      - "On each member, restore the same file: `etcdutl snapshot restore FILE --data-dir NEW_DIR --name OWN_NAME
+        --initial-cluster NAME1=PEER_URL1,NAME2=PEER_URL2,NAME3=PEER_URL3 --initial-advertise-peer-urls OWN_PEER_URL` (etcd 3.4
+        has `etcdctl` in place of `etcdutl`). List all members in `--initial-cluster`. Without the last three flags, each member
+        becomes a cluster of its own that accepts writes, and no error appears. Add `--bump-revision 1000000000
+        --mark-compacted` if `snapshot restore --help` lists them; older releases do not."
+      - "Set each member's `data-dir` to NEW_DIR, and start all members. Check that `etcdctl member list` shows all of them.
+        Then start the API servers, and restart the controllers."
+    source: Kubernetes's manual, "Operating etcd clusters for Kubernetes"; etcd's manual, "Disaster recovery"; client-go,
+      tools/leaderelection
   - after: no_candidate
     recognise: "`kubectl get lease NAME -n NAMESPACE -o yaml` works, but `renewTime` stays older than the lease duration."
     do: "Start a replica on a healthy node; it takes the lease after one lease duration. Do not delete the lease, because a

@@ -112,18 +112,31 @@ recovery:
   - after: lost_quorum
     recognise: "`rs.status()` shows too few reachable voters and no `PRIMARY`; or a primary is left with an arbiter, and writes
       with `w: \"majority\"` hang."
-    do: "Bring members back, or repair the network; if a primary is left, you can instead give the missing member `votes: 0` and
-      `priority: 0`, which leaves new writes with one copy. Only if there is no primary anywhere and the missing members stay
-      off, back up a survivor and run `rs.reconfig(cfg, {force: true})` there with only the survivors in `cfg.members`; this can
-      roll back even majority writes."
+    do:
+      - "Bring members back, or repair the network. This loses nothing."
+      - "If a primary is left and majority writes hang, you can give the missing member `votes: 0` and `priority: 0` in `cfg =
+        rs.conf()`, and run `rs.reconfig(cfg)`. New writes then have only one copy. When the member is back, restore both values
+        with `rs.reconfigForPSASet(INDEX, cfg)`, where INDEX is its place in `cfg.members`, from 0; `rs.reconfig` refuses that."
+      - "Go on only if there is no primary anywhere, and the missing members stay off. Back up the survivor with the newest
+        data: stop it, copy its `dbPath`, and start it again."
+      - "Warning: this step can roll back even majority writes. On that survivor, take `cfg = rs.conf()`, keep only the
+        survivors in `cfg.members`, and run `rs.reconfig(cfg, {force: true})`."
+      - "If the set had an arbiter, MongoDB can refuse this: the configuration `would change the implicit default write
+        concern`. Then start an empty `mongod` with the same `replSetName` as a new arbiter. Run `cfg.members.push({_id:
+        UNUSED_ID, host: \"NEW:27017\", arbiterOnly: true})`, and force the configuration again."
+      - "After such a refusal, set your default write concern with `setDefaultRWConcern` once the set is healthy. The error asks
+        for this command, but it needs a primary."
     source: MongoDB's manual, "Reconfigure Self-Managed Replica Set for Unavailable Members" and "Mitigate Performance Issues
       with PSA Replica Set"
   - after: no_candidate
     recognise: "`rs.status()` shows a reachable majority but no `PRIMARY`, and in `rs.conf()` these members are arbiters or have
       `priority: 0`."
-    do: "Bring back a member whose priority is above 0. Only if there is no primary anywhere and those members stay off, back up
-      the secondary with the newest data, give it `priority: 1` in `cfg = rs.conf()` (it must not be hidden or delayed), and run
-      `rs.reconfig(cfg, {force: true})` there; this loses the writes that it lacks."
+    do:
+      - "Bring back a member whose priority is above 0. This loses nothing. Go on only if there is no primary anywhere, and
+        those members stay off."
+      - "Back up the secondary with the newest data: stop it, copy its `dbPath`, and start it again."
+      - "Warning: this step loses the writes that this secondary lacks. Give it `priority: 1` in `cfg = rs.conf()` (it must not
+        be hidden or delayed), and run `rs.reconfig(cfg, {force: true})` there."
     source: MongoDB's manual, "Replica Set Elections" and "Reconfigure Self-Managed Replica Set for Unavailable Members"
   - after: two_leaders
     recognise: "`db.hello().isWritablePrimary` is true on two members; the one with the lower `term` in `rs.status()` is the old

@@ -71,6 +71,8 @@ remedies:
     source: Patroni's manual, "Replication modes"
   - set: {cluster.overrides: {}}
     say: the same tags and settings on all members
+    how: under `tags` in patroni.yml of each member that has this tag, then reload Patroni there
+    paste: "nofailover: false"
     for: [stays_down]
     cost: a member that had the tag nofailover can become leader
   - {set: {cluster.nodes: 2}, if: members < 2, for: [stays_down]}
@@ -104,29 +106,53 @@ recovery:
   - after: no_store
     recognise: "Patroni logs `Error communicating with DCS` and `DCS is not accessible`, and the primary becomes read-only
       unless `failsafe_mode` keeps it."
-    do: "Bring the store's majority back, or repair the network; Patroni recovers by itself, so do not run `pg_ctl promote`.
-      Only if the store is lost for good, stop its remaining servers and create an empty one at the same addresses while all
-      members run; Patroni fills it again."
+    do:
+      - "Bring the store's majority back, or repair the network; Patroni recovers by itself, so do not run `pg_ctl promote`.
+        Keep all members running: with `failsafe_mode`, the primary steps down as soon as one of them stops. Go on only if the
+        store is lost for good."
+      - "Save what is left: copy `patroni.dynamic.json` from the primary's data directory. If a server of etcd still runs, run
+        `etcdctl --endpoints=URL snapshot save FILE` for it; this needs no quorum."
+      - "Warning: an empty store lacks the keys of all other programs that used the old one. Stop the store's remaining servers.
+        Create an empty store at the same addresses, but with a new `initial-cluster-token`. With the old token, Patroni takes
+        the store for a stale copy, logs `StaleEtcdNode`, and does not use it."
+      - "Patroni fills the new store by itself. Check that `patronictl list` shows all members and a leader before you stop any
+        of them."
     source: Patroni's manual, "FAQ" and "DCS Failsafe Mode"
   - after: no_candidate
-    recognise: "`patronictl list` shows no leader, and replicas log `i am not the healthiest node`; or, with
-      `synchronous_mode_strict`, it shows no synchronous standby, and commits hang."
-    do: "Bring the old primary back, or a replica if commits hang. Only if there is no leader and the old primary is surely off,
-      run `patronictl failover --candidate NAME` for the replica with the most WAL and without the tag `nofailover`; this loses
-      the commits that it lacks."
+    recognise: "`patronictl list` shows no leader, and replicas log `i am not the healthiest node`, or with the tag
+      `nofailover`, `I am not allowed to promote`. Or, with `synchronous_mode_strict`, it shows no synchronous standby, and
+      commits hang."
+    do:
+      - "Bring the old primary back, or a replica if commits hang. This loses nothing. Go on only if there is no leader, and the
+        old primary is surely off."
+      - "Keep the old primary from starting, and copy its data directory with its WAL if you can reach its disk. Find the
+        replica with the most WAL: `SELECT pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()` on each."
+      - "Warning: the next steps lose the commits that the new primary lacks."
+      - "If that replica has the tag `nofailover`, set the tag to `false` in its `patroni.yml`, and reload Patroni there
+        (SIGHUP). `patronictl failover` refuses a member with this tag."
+      - "If there is still no leader, run `patronictl failover --candidate NAME` for that replica."
     source: Patroni's manual, "Replication modes" and "Patroni REST API", Failover
   - after: two_leaders
     recognise: "`SELECT pg_is_in_recovery()` returns `f` on two members, but `patronictl list` names only one of them as the
       leader."
-    do: "Stop Patroni and PostgreSQL on the other one, or switch its machine off. Copy its data directory before Patroni starts
-      there again, because `pg_rewind` erases the commits that only it has."
+    do:
+      - "Before you repair the network, stop Patroni and PostgreSQL on the member that is not the leader, or switch its machine
+        off. Keep Patroni from starting there."
+      - "Copy that member's data directory with its WAL."
+      - "Only then repair the network, and start Patroni there. Warning: Patroni can run `pg_rewind` by itself, which erases the
+        commits that only this member has."
     source: Patroni's manual, "Watchdog support" and "Replication modes"
   - after: lost_writes
-    recognise: "`patronictl history` shows the LSN at which the old timeline ended; `pg_waldump` finds `COMMIT` records beyond
-      it in the old primary's WAL of that timeline."
-    do: "Copy the old primary's data directory with its WAL before Patroni starts there again, because `pg_rewind` or
-      `patronictl reinit` erases these commits. Start the copy without Patroni and apart from the cluster, and move the missing
-      rows by hand."
+    recognise: "`patronictl history` shows the LSN at which the old timeline ended, as a decimal number N. `printf '%X/%X\\n'
+      $((N >> 32)) $((N & 0xFFFFFFFF))` turns it into the form for `pg_waldump --start`, which finds `COMMIT` records beyond it
+      in the old primary's WAL of that timeline."
+    do:
+      - "Before you repair the network, stop Patroni on the old primary. If its machine is off, keep Patroni from starting with
+        it. A Patroni that reaches the cluster again can run `pg_rewind` by itself within seconds."
+      - "Copy the old primary's data directory with its WAL."
+      - "Only then repair the network, and start Patroni there. Warning: `pg_rewind` or `patronictl reinit` now erases the lost
+        commits on this member."
+      - "Start the copy without Patroni and apart from the cluster, and move the missing rows by hand."
     source: Patroni's manual, "Replication modes" and "patronictl"
 
 import:

@@ -82,15 +82,21 @@ recovery:
   - after: lost_quorum
     recognise: "`redis-cli -p 26379 SENTINEL CKQUORUM mymaster` answers `NOQUORUM`, and the sentinels log `+sdown master` but no
       `+switch-master`."
-    do: "Bring sentinels back, or repair the network, until both `quorum` and a majority are connected. Only if the master is
-      surely off and no other sentinels can have promoted a replica, run `SENTINEL FAILOVER mymaster` on one sentinel; it asks
-      nobody, so during a partition it makes a second master."
+    do:
+      - "Bring sentinels back, or repair the network, until both `quorum` and a majority are connected."
+      - "Go on only if the master is surely off and no other sentinels can have promoted a replica. Copy the master's RDB and
+        AOF files if you can reach its disk."
+      - "Warning: this step loses the writes that the replica lacks, and during a partition it makes a second master. Run
+        `SENTINEL FAILOVER mymaster` on one sentinel; it asks no other sentinel."
     source: Redis's manual, "High availability with Redis Sentinel"
   - after: no_candidate
     recognise: "A sentinel logs `-failover-abort-no-good-slave`, or the master refuses writes with `NOREPLICAS`."
-    do: "Bring a replica back, or the master with its data; a master that returns empty also empties its replicas. Only if the
-      master is surely off for good, run `REPLICAOF NO ONE` on the best replica and point the other replicas and all sentinels
-      at it (`SENTINEL REMOVE`, `MONITOR` and `SET`); this loses the writes that it lacks."
+    do:
+      - "Bring a replica back, or the master with its data. Never start the master without its data, because it then empties its
+        replicas. Go on only if the master is surely off for good."
+      - "Copy the RDB and AOF files of the master, if you can reach its disk, and those of the replicas."
+      - "Warning: this step loses the writes that the new master lacks. Run `REPLICAOF NO ONE` on the best replica, and point the other replicas
+        and all sentinels at it (`SENTINEL REMOVE`, `MONITOR` and `SET`)."
     source: Redis's manual, "High availability with Redis Sentinel" and "Redis replication"
   - after: two_leaders
     recognise: "`redis-cli -h HOST ROLE` answers `master` on two servers; `SENTINEL MASTER mymaster` on the sentinel with the

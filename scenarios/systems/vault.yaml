@@ -67,6 +67,8 @@ remedies:
   - version: "1.18"
     for: [leader_changes, outage]
     cost: all servers need the upgrade, which brings pre-vote
+    how: upgrade, restart and unseal one server at a time, the active one last. Before the next one, wait until
+      `vault operator raft autopilot state` calls it healthy
     source: Vault's changelog, 1.18.0
   - layout: third_site
     say: one server in a third site
@@ -75,6 +77,8 @@ remedies:
     source: Vault's manual, "Vault with integrated storage reference architecture"
   - set: {cluster.overrides: {}}
     say: the same settings on all members
+    how: correct the configurations, then restart and unseal one server at a time, the active one last. Before the next one,
+      wait until `vault operator raft autopilot state` calls it healthy
     for: [outage, leader_changes]
     cost: no member has settings of its own
   - set: {cluster.nodes: "{members + 1 + members - members / 2 * 2}"}
@@ -83,7 +87,8 @@ remedies:
 
 tunable: [performance_multiplier]
 change:
-  where: in storage "raft" of every server's configuration, then restart one server after the other, the active one last
+  where: in storage "raft" of every server's configuration. Then restart and unseal one server at a time, the active one last.
+    Before the next one, wait until `vault operator raft autopilot state` calls it healthy
   each: "{name} = {value}"
   meanwhile: servers with a smaller performance_multiplier ask for votes earlier, and can replace a leader that is only slow
 
@@ -105,10 +110,20 @@ metrics:
 
 recovery:
   - after: lost_quorum
-    recognise: "Requests to every unsealed server keep failing with `local node not active but active cluster node not found`."
-    do: "Bring servers back with their data and addresses, and unseal them, until a majority is connected. Only if the missing
-      servers will never return, stop all others, give each the same `raft/peers.json` in its storage `path` that lists only
-      these survivors, then start and unseal them; this can lose acknowledged writes and commit unfinished ones."
+    recognise: "Unsealed servers keep logging `pre-vote campaign failed` (before 1.18: `Election timeout reached`). Requests
+      fail with `local node not active but active cluster node not found`. Or, if the active server died, the others still
+      redirect to it (307): requests then fail with an error such as `connection refused`, and `vault status` names the dead
+      server as active."
+    do:
+      - "Bring servers back with their data and addresses and unseal them, or repair the network, until a majority is connected.
+        This loses nothing. Go on only if the missing servers will never return."
+      - "Stop all surviving servers, and copy the storage `path` of each."
+      - "Warning: the next steps can lose acknowledged writes, and commit unfinished ones. Make sure that the missing servers
+        stay off."
+      - "Give each survivor the same file `raft/peers.json` in its storage `path`, with one entry for each survivor: `[{\"id\":
+        \"NODE_ID\", \"address\": \"IP:8201\", \"non_voter\": false}]`. NODE_ID is the server's `node_id`, or else in the file
+        `node-id` there. The address is that of `cluster_addr`. A plain list of addresses does not work."
+      - "Start and unseal the survivors. Check that `vault operator raft list-peers` shows all of them, and one leader."
     source: Vault's manual, "Integrated Storage", Outage Recovery
 
 import:

@@ -63,7 +63,8 @@ remedies:
 tunable: [syncLimit]
 tunable_on_request: [tickTime / initLimit]
 change:
-  where: in zoo.cfg of every server, then restart one server after the other, the leader last
+  where: in zoo.cfg of every server, then restart one server at a time, the leader last. Before the next one, wait until
+    `echo srvr | nc HOST 2181` shows its mode
   each: "{name}={value}"
   keeps: {tickTime: {minSessionTimeout: 2, maxSessionTimeout: 20}}
   meanwhile:
@@ -89,11 +90,20 @@ recovery:
   - after: lost_quorum
     recognise: "`echo srvr | nc HOST 2181` keeps answering `This ZooKeeper instance is not currently serving requests` on every
       server that runs."
-    do: "Bring servers back with their data, or repair the network, until a majority is connected; never start a majority with
-      empty data directories. Only if the majority is lost for good, stop the survivors, keep their files, and restore one
-      snapshot on every server of a new ensemble while clients are blocked (`/commands/restore` of the admin server, from 3.9
-      on); this loses all later writes."
-    source: ZooKeeper's manual, "Snapshot and Restore Guide"
+    do:
+      - "Bring servers back with their data, or repair the network, until a majority is connected. This loses nothing. Never
+        start a majority with empty data directories: it can elect an empty leader. Go on only if the majority is lost for
+        good."
+      - "Keep the surviving servers running, and copy their `dataDir` and `dataLogDir`. A snapshot file alone is not enough,
+        because the newest writes are only in the transaction log."
+      - "Warning: this step loses the writes that only the lost servers had, and these servers must stay off. Replace lost
+        servers by empty ones with the same address and `myid`. Start only as many as the survivors need for a majority: one, in
+        an ensemble of three. Wait until `echo srvr | nc HOST 2181` shows `Mode: follower` there, then start the next one."
+      - "Only if no server has data, block the clients, and restore one backup on every server of a new ensemble (from 3.9 on:
+        `/commands/restore` of the admin server, with an `Authorization` header). Warning: this loses all writes after the
+        backup."
+    source: ZooKeeper's manual, "Snapshot and Restore Guide" and "Data File Management"; the empty servers were tried only in an
+      ensemble of three
 
 import:
   programs: [zkServer.sh, "zookeeper-server-start*", start-zookeeper]

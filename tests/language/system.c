@@ -323,6 +323,8 @@ Test(system, a_file_with_values_of_the_wrong_kind_is_refused)
         {"terms: {leeder: primary}\n", "unknown key `leeder`"},
         {"terms: {leader: \"%s\"}\n", "`%s` should be a word of at most 31 letters"},
         {"recovery: [{after: a, recognise: b, do: c, source: d}]\n", NULL},
+        {"recovery: [{after: a, do: [b, c]}]\n", NULL},
+        {"recovery: [{after: a, do: [b, [c]]}]\n", "expected a text, found a list"},
         {"recovery: [{recognize: b}]\n", "unknown key `recognize`"},
         {"recovery: {after: a}\n", "expected a list of entries, found a mapping"},
         {"[]\n", "expected a mapping of keys, found a list"},

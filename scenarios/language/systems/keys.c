@@ -237,7 +237,10 @@ static const struct system_key change_keys[] = {
 static const struct system_key recovery_keys[] = {
     {"after", SHAPE_TEXT, "the failure", NULL},
     {"recognise", SHAPE_TEXT, "how a person recognises it", NULL},
-    {"do", SHAPE_TEXT, "what that person should do", NULL},
+    {"do", SHAPE_STEPS,
+     "what that person should do: a text, or a list of steps. Begin with the harmless steps, then "
+     "save what is left, and warn before a step that loses data",
+     NULL},
     {"source", SHAPE_TEXT, "where the makers say so", NULL},
     {0},
 };

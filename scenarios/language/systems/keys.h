@@ -9,6 +9,7 @@ enum system_shape {
     SHAPE_VALUE,    /* a text, or a text for each version */
     SHAPE_VALUES,   /* a mapping of names to such values */
     SHAPE_IF,       /* a value, or a list of texts */
+    SHAPE_STEPS,    /* a text, or a list of texts */
     SHAPE_TERMS,    /* a mapping of usual words to the system's own */
     SHAPE_CHANGES,  /* a mapping of keys to any values */
     SHAPE_RULES,    /* a list of texts, and of mappings of texts */

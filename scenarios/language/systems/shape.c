@@ -82,6 +82,8 @@ static bool has_shape(struct reader *r, const struct yaml *value, enum system_sh
         return has_parts(r, value, YAML_MAP, SHAPE_VALUE);
     case SHAPE_IF:
         return has_shape(r, value, value->kind == YAML_LIST ? SHAPE_TEXTS : SHAPE_VALUE, NULL);
+    case SHAPE_STEPS:
+        return has_shape(r, value, value->kind == YAML_LIST ? SHAPE_TEXTS : SHAPE_TEXT, NULL);
     case SHAPE_TERMS:
         return has_terms(r, value);
     case SHAPE_CHANGES:
