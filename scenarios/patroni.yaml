@@ -44,7 +44,7 @@ variants:
       expect: [safety_violations == 0, availability > 99.9%]
   - name: replicas too far behind
     set:
-      patroni.maximum_lag_on_failover: 102400
+      patroni.maximum_lag_on_failover: 100 writes
       faults:
         - {at: 40s, for: 25s, block: {from: leader, to: [n1, n2, n3]}}
         - {at: 60s, for: 80s, crash: leader}

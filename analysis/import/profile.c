@@ -253,5 +253,7 @@ const char *setting_default(const struct profile *profile, const struct yaml_ent
 
 const char *setting_unit(const struct yaml_entry *setting)
 {
+    if (setting_is_size(setting->value))
+        return "bytes";
     return or_nothing(yaml_find(setting->value, "unit", NULL))->text;
 }

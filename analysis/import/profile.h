@@ -4,6 +4,7 @@
 #define CONCLAVE_IMPORT_PROFILE_H
 
 #include "analysis/import/items.h"
+#include "scenarios/language/systems/size.h"
 #include "scenarios/language/systems/system.h"
 
 struct profile {
@@ -48,7 +49,7 @@ const struct yaml_entry *setting_for(const struct profile *profile, const struct
 /* The setting whose name the item misses by a letter or two; or NULL. */
 const struct yaml_entry *misspelt_setting(const struct profile *profile, const struct item *item);
 const char *setting_default(const struct profile *profile, const struct yaml_entry *setting);
-const char *setting_unit(const struct yaml_entry *setting); /* "" if it has none */
+const char *setting_unit(const struct yaml_entry *setting); /* of a plain number; or "" */
 /* If the text begins with the name, in any case and with any of `-_.`: what follows. Else NULL. */
 const char *behind_name(const char *text, const char *name);
 

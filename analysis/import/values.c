@@ -93,6 +93,18 @@ static bool read_with_unit(struct cluster *c, const struct given *g)
                           g->setting->key->text, value_shown(value).text);
 }
 
+/* Only --set can use the units of a scenario. The system itself would not understand them. */
+static bool read_plain_size(struct cluster *c, const struct given *g)
+{
+    uint64_t bytes;
+    const char *why;
+    if (g->item->file->text == NULL || read_count(g->value, strlen(g->value), &bytes, &why))
+        return true;
+    return cluster_refuse(c, g->item, "write a whole number without a unit",
+                          "%s needs a whole number of bytes for `%s`, not `%.40s`",
+                          c->profile.system.name, g->setting->key->text, g->value);
+}
+
 /* `rounds: {advert_int: {version: 3}}`: the system rounds this number, unless the other setting has
  * the other value. */
 void given_round(struct cluster *c, const struct given *all, struct given *g)
@@ -146,6 +158,8 @@ bool given_read(struct cluster *c, struct given *g)
         *g = (struct given){.setting = g->setting};
         return true;
     }
+    if (setting_is_size(g->setting->value))
+        return read_plain_size(c, g);
     if (strcmp(numbers, "leading") == 0)
         return read_leading(c, g);
     if (strcmp(numbers, "else default") == 0)

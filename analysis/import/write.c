@@ -76,6 +76,14 @@ struct phrase draft_time(sim_ns time)
 
 /* ---- The cluster --------------------------------------------------------------------------- */
 
+/* The value as a scenario writes it. */
+static const char *value_of(const struct draft *d, const struct cluster *c, const struct given *g)
+{
+    char size[UNIT_TEXT_MAX];
+    return builder_format(d->arena, "%s",
+                          size_with_unit(g->setting->value, given_value(c, g), size));
+}
+
 static void write_priorities(struct draft *d, const struct cluster *c)
 {
     bool any = false;
@@ -120,7 +128,7 @@ static void write_overrides(struct draft *d, const struct cluster *c, const stru
             const char *key
                 = builder_format(d->arena, "%s.%s", c->profile.system.name, g->setting->key->text);
             draft_value(d, g->item, g->item == NULL ? "its default" : g->why, "      ", key,
-                        given_value(c, g));
+                        value_of(d, c, g));
         }
     }
 }
@@ -196,11 +204,11 @@ static void write_system(struct draft *d, const struct cluster *c)
     for (const struct given *g = c->given; g < c->given + c->setting_count; g++) {
         const char *name = g->setting->key->text;
         if (g->value != NULL)
-            draft_value(d, g->item, g->why, "  ", name, g->value);
+            draft_value(d, g->item, g->why, "  ", name, value_of(d, c, g));
         else if (is_guess(c, g))
-            draft_value(d, NULL, "a guess: the default", "  ", name, given_value(c, g));
+            draft_value(d, NULL, "a guess: the default", "  ", name, value_of(d, c, g));
         if (is_guess(c, g))
-            assume_setting(d, c, name, given_value(c, g));
+            assume_setting(d, c, name, value_of(d, c, g));
     }
     if (c->store_nodes.count > 1)
         write_store(d, c);

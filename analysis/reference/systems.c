@@ -7,6 +7,7 @@
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
 #include "analysis/reference/nature.h"
+#include "scenarios/language/systems/size.h"
 #include "scenarios/language/systems/system.h"
 #include "scenarios/language/text/wording.h"
 
@@ -60,13 +61,19 @@ bool system_runs(const char *name, const char *algorithm)
     return runs;
 }
 
+/* The unit of the default. */
+static const char *unit_of(const struct yaml *setting)
+{
+    return setting_is_size(setting) ? "bytes" : text_of(setting, "unit");
+}
+
 /* ---- Text ---------------------------------------------------------------------------------- */
 
 /* Writes `100 ms`, or `false, from 3.5 on true`. */
 static void write_default(char *text, size_t size, const struct yaml *setting)
 {
     const struct yaml *value = yaml_find(setting, "default", NULL);
-    const char *unit = text_of(setting, "unit");
+    const char *unit = unit_of(setting);
     *text = '\0';
     if (value == NULL)
         return;
@@ -78,6 +85,29 @@ static void write_default(char *text, size_t size, const struct yaml *setting)
                             value->entries[i].key->text, one->text);
         else
             (void) snprintf(text, size, "%s%s%s", one->text, *unit == '\0' ? "" : " ", unit);
+    }
+}
+
+static void print_units(const struct yaml *setting)
+{
+    const struct yaml *size = yaml_find(setting, "size", NULL);
+    const char *other = text_of(size, "other_unit"), *below = text_of(size, "other_unit_below");
+    char text[512];
+    if (size == NULL)
+        return;
+    text_print("Units: B; kB, MB, GB, TB (powers of 1000); KiB, MiB, GiB, TiB (of 1024).", 6, 86);
+    if (*other != '\0') {
+        (void) snprintf(text, sizeof text, "Also %.40s, of %.20s bytes each: `100 %.40s`.", other,
+                        text_of(size, "bytes_each"), other);
+        text_print(text, 6, 86);
+    }
+    if (*below != '\0') {
+        (void) snprintf(text, sizeof text,
+                        "A plain number below %.20s means %.40s, unless the scenario has `assumed` "
+                        "or `observed`. Other plain numbers, and all in a real configuration, mean "
+                        "bytes.",
+                        below, other);
+        text_print(text, 6, 86);
     }
 }
 
@@ -138,6 +168,7 @@ static void print_system(const struct system *s)
         write_default(standard, sizeof standard, settings->entries[i].value);
         text_printf("  %s   default: %s\n", settings->entries[i].key->text, standard);
         text_print(text_of(settings->entries[i].value, "about"), 6, 86);
+        print_units(settings->entries[i].value);
     }
     print_list("The system refuses other values", yaml_find(s->file, "refuses", NULL), "because");
     print_list("Advice of the vendor", yaml_find(s->file, "advice", NULL), "say");
@@ -185,7 +216,7 @@ static void put_system(const struct system *s)
         json_begin(&j, NULL, '{');
         json_text(&j, "name", settings->entries[i].key->text);
         json_text(&j, "about", text_of(setting, "about"));
-        json_text(&j, "unit", text_of(setting, "unit"));
+        json_text(&j, "unit", unit_of(setting));
         json_text(&j, "default", system_value_of(s, yaml_find(setting, "default", NULL))->text);
         json_end(&j, '}');
     }

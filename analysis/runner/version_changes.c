@@ -71,6 +71,10 @@ const struct advice_change advice_changes[] = {
     {"0.4.0", "survive, tune",
      "for Kafka with ZooKeeper and for Curator, earlier limits for pauses could be one tick too "
      "long: a session of 18 s rides out 12 s, not 14 s"},
+    {"0.5.0", "review",
+     "replace the pages of 0.4.0 if you keep them for emergencies. Their restore of etcd makes "
+     "separate clusters, their steps for etcd, ZooKeeper and Patroni lose data that could be "
+     "saved, and their rollout for Vault loses the quorum, because it unseals no server"},
     {NULL, NULL, NULL},
 };
 
@@ -258,6 +262,13 @@ const struct version_change version_changes[] = {
     {"0.4.0", NULL, EVERY_ALGORITHM,
      "with `transport: tcp`, timers are rounded up and a connection remembers its losses, as on "
      "Linux. So repetitions come a few per cent later, and heavy loss causes more elections",
+     NULL},
+    {"0.5.0", NULL, "patroni",
+     "with `system: patroni`, maximum_lag_on_failover takes a unit: `100 writes` or `1MiB`. A "
+     "plain number below 65536 counts writes again, as in 0.3.0, unless the scenario has `assumed` "
+     "or `observed`; other plain numbers count bytes, as in 0.4.0. Two cases cannot keep their "
+     "meaning, also in stored runs: 65536 or more writes in a scenario of 0.3.0, and fewer than "
+     "65536 bytes in a scenario of 0.4.0 that has neither key. Add the unit there",
      NULL},
     {0},
 };

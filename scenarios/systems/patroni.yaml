@@ -33,8 +33,9 @@ settings:
     about: in synchronous_mode, a leader without a replica acknowledges no writes
     default: false
   maximum_lag_on_failover:
-    about: a replica that lacks more bytes than this does not become leader. Conclave counts 1024 bytes for each write
+    about: a replica that lacks more than this does not become leader
     default: 1048576
+    size: {other_unit: writes, bytes_each: 1024, other_unit_below: 65536}
     from: maximum_lag_on_failover * 1024
   nofailover:
     about: "the tag of a member that never becomes leader. Set it for one member: `cluster.overrides: {n3: {patroni.nofailover: true}}`"

@@ -1,10 +1,12 @@
 #include "analysis/search/cure/recipe.h"
 
+#include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "analysis/base/builder.h"
 #include "scenarios/language/systems/translation.h"
+#include "scenarios/language/text/units.h"
 
 struct writing {
     const struct tune_space *space;
@@ -69,6 +71,18 @@ static const char *new_value(const struct writing *w, const struct tune_setting 
     return value != NULL && strcmp(value, s->written) != 0 ? value : NULL;
 }
 
+/* The system itself takes a size as a plain number of bytes. */
+static const char *for_system(const struct tune_setting *s, const char *value,
+                              char text[UNIT_TEXT_MAX])
+{
+    int64_t bytes;
+    const char *why;
+    if (!s->is_size || !read_size(value, strlen(value), &bytes, &why))
+        return value;
+    (void) snprintf(text, UNIT_TEXT_MAX, "%" PRId64, bytes);
+    return text;
+}
+
 static void write_lines(const struct writing *w, FILE *out)
 {
     const char *begin = text_of(w->change, "begin"), *end = text_of(w->change, "end");
@@ -80,7 +94,8 @@ static void write_lines(const struct writing *w, FILE *out)
         if (new_value(w, s) == NULL)
             continue;
         fputs(first ? "" : between, out);
-        write_each(text_of(w->change, "each"), s->name, new_value(w, s), out);
+        char bytes[UNIT_TEXT_MAX];
+        write_each(text_of(w->change, "each"), s->name, for_system(s, new_value(w, s), bytes), out);
         if (s->kind == TUNE_UNITS && tune_steps(w->space, &w->cure->point, i) < 0)
             write_kept(w->change, s, between, out);
         first = false;

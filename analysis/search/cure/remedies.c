@@ -9,6 +9,7 @@
 #include "analysis/harm/times.h"
 #include "analysis/search/cure/ruling.h"
 #include "scenarios/language/read/catalog.h"
+#include "scenarios/language/systems/size.h"
 #include "scenarios/language/systems/translation.h"
 
 #define DEFAULTS 5     /* without a source, so many times the default is the longest timeout */
@@ -124,6 +125,10 @@ static bool read_change(struct listing *l, const struct yaml_entry *entry, struc
     if (value == NULL)
         return arena_check(l->arena, l->failure) && fail_file(l, entry->value, why);
     if (strlen(name) < TUNE_NAME_MAX && tune_setting_read(&now, l->scenario, name, strlen(name))) {
+        char size[UNIT_TEXT_MAX];
+        if (now.is_size)
+            value = builder_format(
+                l->arena, "%s", size_with_unit(setting_called(l->system, name)->spec, value, size));
         if (strcmp(now.written, value) == 0)
             return true;
         name = builder_format(l->arena, "%s", now.key);
@@ -206,8 +211,8 @@ static bool read_paste(struct listing *l, const struct yaml *paste, struct remed
     r->paste = "";
     for (const char *at = paste->text, *why = NULL; *at != '\0';) {
         const bool is_formula = at[0] == '{' && at[1] != ' ' && at[1] != '\n';
-        const size_t length = is_formula ? strcspn(at, "}") + (strchr(at, '}') != NULL)
-                                         : 1 + strcspn(at + 1, "{");
+        const size_t length
+            = is_formula ? strcspn(at, "}") + (strchr(at, '}') != NULL) : 1 + strcspn(at + 1, "{");
         const char *part = builder_format(l->arena, "%.*s", (int) length, at);
         if (is_formula)
             part = formula_fill(l->arena, part, &(struct formula_names){find_name, l}, &why);

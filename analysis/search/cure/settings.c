@@ -5,6 +5,7 @@
 
 #include "analysis/search/cure/space.h"
 #include "scenarios/language/read/catalog.h"
+#include "scenarios/language/systems/size.h"
 #include "scenarios/language/systems/translation.h"
 #include "sim/assert.h"
 #include "sim/scenario.h"
@@ -94,6 +95,9 @@ static void read_system(struct tune_setting *t, const struct system *system,
     const double standard = strtod(default_of(system, setting), NULL) * (double) t->unit;
     t->is_default = strcmp(default_of(system, setting), t->written) == 0;
     t->of_default = standard > 0 ? (double) setting->value.number / standard : 0;
+    t->is_size = setting_is_size(setting->spec);
+    if (t->is_size)
+        write_size(t->written, setting->value.number);
 }
 
 /* ---- Both ------------------------------------------------------------------------------------ */
@@ -126,6 +130,8 @@ static bool read_end(const struct tune_setting *t, const char *text, size_t leng
                      const char **why)
 {
     uint64_t count;
+    if (t->is_size)
+        return read_size(text, length, end, why);
     if (t->kind != TUNE_UNITS || (t->unit > 1 && !read_count(text, length, &count, why)))
         return read_duration(text, length, end, why);
     if (!read_count(text, length, &count, why))

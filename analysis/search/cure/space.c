@@ -314,6 +314,8 @@ bool tune_value(const struct tune_space *space, const struct tune_point *point, 
         = round_time((double) t->present.max / (double) t->present.min * (double) value);
     if (value == t->present.min)
         (void) snprintf(text, TUNE_VALUE_MAX, "%s", t->written);
+    else if (t->is_size)
+        write_size(text, value);
     else if (t->kind == TUNE_UNITS)
         (void) snprintf(text, TUNE_VALUE_MAX, "%.15g", (double) value / (double) t->unit);
     else if (t->kind == TUNE_RANGE)

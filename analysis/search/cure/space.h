@@ -31,6 +31,7 @@ struct tune_setting {
     int64_t unit;                 /* of TUNE_UNITS: the size of 1, or 1 if the number is no time */
     const char *other;            /* of a switch: the other position */
     char written[TUNE_VALUE_MAX]; /* the present value as text */
+    bool is_size;                 /* of TUNE_UNITS: it counts bytes, and its texts have a unit */
     bool is_default;              /* of a system's setting: the user has not changed it */
     double of_default;            /* of a number: its ratio to the default; 0: unknown */
     const struct tune_setting *counted_in; /* it grows when this setting shrinks; or NULL */

@@ -438,6 +438,8 @@ static void look_at_old_names(struct look *l)
     X(other_effects, look_at_effects, EFFECTS,                                                     \
       "the system does not use this value as it is: etcd counts whole ticks, and ZooKeeper "       \
       "limits the timeouts of its clients")                                                        \
+    X(plain_sizes, look_at_sizes, SPELLING,                                                        \
+      "a setting of the system has two units, and its number names neither")                       \
     X(half_rules, look_at_rules, CLUSTER,                                                          \
       "one option follows etcd, but the others follow the Raft paper")                             \
     X(vendor, look_at_vendor, CLUSTER, "the makers of the system advise against this setting")     \

@@ -14,6 +14,7 @@ enum advice_topic {
     ADVICE_ON_FAULTS = 2,  /* the scenario's own faults and hiccups */
     ADVICE_ON_FILE = 4,    /* the rest, which matters only if the scenario runs as it is written */
     ADVICE_ON_EFFECTS = 8, /* the remarks of scenario_remarks(); they concern every answer, too */
+    ADVICE_ON_SPELLING = 16, /* a value could be written more clearly: a note, and no warning */
 };
 
 /* One kind of advice: its name, and one sentence about the problem. */
@@ -57,11 +58,11 @@ struct advice_list {
 void advice_add(struct advice_list *list, const struct scenario *scenario, bool tells);
 /* Whether some of the advice would disappear if another scenario used the setting. */
 bool advice_may_be_used(const struct advice_list *list);
-/* The number of warnings that advice_print() prints. */
+/* The number of warnings that advice_print() prints. Notes do not count. */
 unsigned advice_count(const struct advice_list *list);
 /* The same without the warnings of this kind. */
 unsigned advice_count_without(const struct advice_list *list, const char *kind);
-/* Adds a diagnostic "warning: …" for each piece of advice. */
+/* Adds a diagnostic "warning: …" or "note: …" for each piece of advice. */
 void advice_collect(const struct advice_list *list, struct diagnostics *all);
 /* Prints `file:line:column: warning: …`, then the line and a caret. */
 void advice_print(const struct advice_list *list, FILE *out);

@@ -88,6 +88,11 @@ static bool is_said(const struct advice *a)
     return a->told && !a->used;
 }
 
+static bool is_warning(const struct advice *a)
+{
+    return is_said(a) && advice_kinds[a->kind].topic != ADVICE_ON_SPELLING;
+}
+
 bool advice_may_be_used(const struct advice_list *list)
 {
     for (size_t i = 0; i < list->count; i++)
@@ -100,7 +105,7 @@ unsigned advice_count(const struct advice_list *list)
 {
     unsigned count = 0;
     for (size_t i = 0; i < list->count; i++)
-        count += is_said(&list->items[i]);
+        count += is_warning(&list->items[i]);
     return count;
 }
 
@@ -108,7 +113,7 @@ unsigned advice_count_without(const struct advice_list *list, const char *kind)
 {
     unsigned count = 0;
     for (size_t i = 0; i < list->count; i++)
-        count += is_said(&list->items[i])
+        count += is_warning(&list->items[i])
                  && strcmp(advice_kinds[list->items[i].kind].name, kind) != 0;
     return count;
 }
@@ -119,7 +124,7 @@ void advice_collect(const struct advice_list *list, struct diagnostics *all)
         const struct advice *a = &list->items[i];
         if (is_said(a))
             diagnostics_add(all, a->file, a->line, a->column, a->line_text, strlen(a->line_text),
-                            NULL, "warning: %s", a->words);
+                            NULL, "%s: %s", is_warning(a) ? "warning" : "note", a->words);
     }
 }
 

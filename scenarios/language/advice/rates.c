@@ -57,6 +57,13 @@ void look_at_effects(struct look *l)
                  *variant == '\0' ? "" : " in the variant `", variant, *variant == '\0' ? "" : "`");
 }
 
+void look_at_sizes(struct look *l)
+{
+    const struct translation *t = scenario_translation(l->scenario);
+    for (const struct remark *note = t != NULL ? t->notes : NULL; note != NULL; note = note->next)
+        tell(l, note->at, "%s", note->text);
+}
+
 void look_at_rules(struct look *l)
 {
     for (unsigned i = 0; i < l->part_count; i++) {

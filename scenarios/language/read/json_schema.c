@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "scenarios/language/read/catalog.h"
+#include "scenarios/language/systems/size.h"
 #include "scenarios/language/systems/system.h"
 
 /* A section can be empty, for example if all its keys are commented out. */
@@ -291,12 +292,14 @@ static void write_setting(FILE *out, const struct system *system, const struct y
     const struct yaml *about = yaml_find(setting->value, "about", NULL);
     const struct yaml *standard
         = system_value_of(system, yaml_find(setting->value, "default", NULL));
-    const char *text = standard != NULL ? standard->text : "";
+    char size[UNIT_TEXT_MAX];
+    const char *text = size_with_unit(setting->value, standard != NULL ? standard->text : "", size);
     const bool truth = strcmp(text, "true") == 0 || strcmp(text, "false") == 0;
-    const bool time = yaml_find(setting->value, "unit", NULL) != NULL;
+    const bool has_unit
+        = yaml_find(setting->value, "unit", NULL) != NULL || setting_is_size(setting->value);
     begin_property(out, setting->key->text, about != NULL ? about->text : NULL, first);
     fprintf(out, "\"type\": %s, \"default\": ",
-            time              ? "[\"string\", \"number\"]"
+            has_unit          ? "[\"string\", \"number\"]"
             : truth           ? "\"boolean\""
             : is_number(text) ? "\"integer\""
                               : "\"string\"");

@@ -2,6 +2,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "scenarios/language/systems/size.h"
 #include "scenarios/language/systems/translation.h"
 #include "scenarios/language/text/units.h"
 
@@ -139,7 +140,8 @@ bool remark_effects(struct translation *t)
     for (uint32_t i = 0; i < t->setting_count; i++) {
         const struct setting *s = &t->settings[i];
         struct formula_value effect;
-        if (s->given == NULL || s->value.kind == FORMULA_WORD)
+        /* The system uses a size as it is. Only the model counts in larger steps. */
+        if (s->given == NULL || s->value.kind == FORMULA_WORD || setting_is_size(s->spec))
             continue;
         const unsigned before = t->reader->diagnostics->count;
         if (!setting_from_options(t, s, &effect)) {

@@ -4,6 +4,7 @@
 
 #include <string.h>
 
+#include "scenarios/language/systems/size.h"
 #include "scenarios/language/systems/translation.h"
 #include "scenarios/language/text/decimal.h"
 #include "scenarios/language/text/units.h"
@@ -57,6 +58,8 @@ static bool read_setting(struct translation *t, struct setting *s, const struct 
     uint64_t count = 0;
     if (!need_scalar(t->reader, value, "a single value"))
         return false;
+    if (setting_is_size(s->spec))
+        return size_read(t, s, value);
     s->value = (struct formula_value){FORMULA_WORD, 0, value->text};
     if (unit != NULL) {
         s->value.kind = FORMULA_TIME;

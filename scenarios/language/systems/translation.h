@@ -25,6 +25,7 @@ struct translation {
     uint32_t option_count;
     const struct yaml *section; /* the settings of the cluster, as the scenario has them */
     sim_ns restarts_after;      /* a killed member starts again after this time; 0: never */
+    const struct remark *notes; /* about sizes without a unit, also those of single nodes */
 };
 
 /* Finds a setting for a formula; `translation` is a struct translation. */

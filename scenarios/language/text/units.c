@@ -72,6 +72,32 @@ static const struct unit drift_words[] = {{"ppb", 1}, {"ppm", 1000}, {"%", 10000
 static const struct measure drifts = {drift_words, "is not a multiple of 1ppb",
                                       "needs a unit: ppm ppb %", "needs a unit: ppm ppb %"};
 
+/* From large to small, because write_size() needs this order. */
+static const struct unit size_units[]
+    = {{"TiB", 1LL << 40}, {"GiB", 1 << 30}, {"MiB", 1 << 20}, {"KiB", 1 << 10}, {"B", 1}};
+
+static const struct unit size_words[] = {
+    {"b", 1},
+    {"byte", 1},
+    {"bytes", 1},
+    {"kb", 1000},
+    {"kib", 1 << 10},
+    {"ki", 1 << 10},
+    {"mb", 1000000},
+    {"mib", 1 << 20},
+    {"mi", 1 << 20},
+    {"gb", 1000000000},
+    {"gib", 1 << 30},
+    {"gi", 1 << 30},
+    {"tb", 1000000000000},
+    {"tib", 1LL << 40},
+    {"ti", 1LL << 40},
+    {NULL, 0},
+};
+static const struct measure sizes
+    = {size_words, "is not a whole number of bytes", NULL,
+       "has the wrong unit; those of bytes are B kB MB GB TB KiB MiB GiB TiB"};
+
 /* Between the ends of a range; a longer one before one that it begins with. */
 static const char *const range_signs[] = {"...", "..", "\u2026", "to"};
 
@@ -391,6 +417,25 @@ bool read_count(const char *text, size_t length, uint64_t *value, const char **w
     return true;
 }
 
+bool read_size(const char *text, size_t length, int64_t *bytes, const char **why)
+{
+    struct decimal number;
+    size_t rest;
+    uint64_t value;
+    if (!read_decimal(text, length, false, &number, &rest, why))
+        return false;
+    const struct unit *unit = find_unit(&sizes, text, length, rest);
+    if (rest + (unit != NULL ? strlen(unit->name) : 0) != length || number.unclear_comma) {
+        *why = number.unclear_comma ? number_with_unclear_comma : sizes.wrong_unit;
+        return false;
+    }
+    if (!scale_exactly(&number, unit != NULL ? (uint64_t) unit->size : 1, INT64_MAX, sizes.too_fine,
+                       &value, why))
+        return false;
+    *bytes = (int64_t) value;
+    return true;
+}
+
 bool read_fixed(const char *text, size_t length, int64_t *value, const char **why)
 {
     struct decimal number;
@@ -468,6 +513,14 @@ void write_range(char text[UNIT_TEXT_MAX], struct sim_range value)
         memcpy(text, min, sizeof min);
     else
         snprintf(text, UNIT_TEXT_MAX, "%.30s..%.30s", min, max);
+}
+
+void write_size(char text[UNIT_TEXT_MAX], int64_t bytes)
+{
+    const struct unit *unit = size_units;
+    while (unit->size > 1 && (bytes == 0 || bytes % unit->size != 0))
+        unit++;
+    (void) snprintf(text, UNIT_TEXT_MAX, "%" PRId64 "%s", bytes / unit->size, unit->name);
 }
 
 void write_rate(char text[UNIT_TEXT_MAX], uint64_t value)

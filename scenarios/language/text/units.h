@@ -22,6 +22,8 @@ bool read_factor(const char *text, size_t length, uint32_t *value,
                  const char **why); /* 1x is 1000 */
 bool read_drift(const char *text, size_t length, int64_t *ppb, const char **why);
 bool read_drift_range(const char *text, size_t length, struct sim_range *ppb, const char **why);
+/* Bytes: "4096", "100B", "1.5MiB". A kB is 1000 bytes, and a KiB is 1024. */
+bool read_size(const char *text, size_t length, int64_t *bytes, const char **why);
 bool read_count(const char *text, size_t length, uint64_t *value, const char **why);
 bool read_fixed(const char *text, size_t length, int64_t *value, const char **why); /* 1 is 2^32 */
 
@@ -42,6 +44,7 @@ void write_duration_units(char *text, size_t size);
 #define UNIT_TEXT_MAX 64
 void write_duration(char text[UNIT_TEXT_MAX], sim_ns value);
 void write_range(char text[UNIT_TEXT_MAX], struct sim_range value);
+void write_size(char text[UNIT_TEXT_MAX], int64_t bytes); /* always with a unit: B, KiB, MiB … */
 void write_rate(char text[UNIT_TEXT_MAX], uint64_t value);
 void write_factor(char text[UNIT_TEXT_MAX], uint32_t value);
 void write_drift(char text[UNIT_TEXT_MAX], int64_t ppb);
