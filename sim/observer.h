@@ -156,6 +156,8 @@ bool world_is_stopping(const struct world *w, node_id node);
 bool world_acts(const struct world *w, node_id node);
 /* Whether clients take the node for a leader: it acts, or its machine has kept the leadership. */
 bool world_serves(const struct world *w, node_id node);
+/* The member that last began to lead, unless it returned to an old term; or NODE_NONE. */
+node_id world_newest_leader(const struct world *w);
 /* Whether the member led in this term before, and another one has led in a newer term since. So it
  * is an old leader, even if it has just begun to act again. */
 bool world_returns_to_term(const struct world *w, node_id node, uint64_t term);

@@ -153,6 +153,13 @@ struct overlap_row {
     bool open;            /* the run ended first: `end` is the run's end */
 };
 
+/* The stale writes that one old leader made after one new leader had begun. */
+struct stale_write_row {
+    sim_ns begin, end; /* when the new leader began, and when the last of these writes arrived */
+    node_id older, newer;
+    uint64_t count;
+};
+
 /* Acknowledged writes that the log of one new leader lacks. */
 struct write_loss_row {
     sim_ns at; /* when the first of them was seen to be lost */
@@ -204,6 +211,8 @@ struct run_result {
     uint32_t overlap_count;
     const struct write_loss_row *write_losses; /* in the order of time */
     uint32_t write_loss_count;
+    const struct stale_write_row *stale_writes; /* in the order of their first writes */
+    uint32_t stale_write_count;
 };
 
 /* The row of the fault that record.fault names. NULL for 0, and for a hiccup without a row. */

@@ -36,9 +36,10 @@ static struct symptom symptom_of_election(const struct election_row *row)
 static uint32_t count_of(const struct run_result *r, enum symptom_kind kind)
 {
     const uint32_t counts[] = {
-        [SYMPTOM_ELECTION] = r->election_count,      [SYMPTOM_NO_LEADER] = r->outage_count,
-        [SYMPTOM_NO_WRITES] = r->write_outage_count, [SYMPTOM_VIOLATION] = r->violation_count,
-        [SYMPTOM_TWO_WRITERS] = r->overlap_count,    [SYMPTOM_LOST_WRITES] = r->write_loss_count};
+        [SYMPTOM_ELECTION] = r->election_count,       [SYMPTOM_NO_LEADER] = r->outage_count,
+        [SYMPTOM_NO_WRITES] = r->write_outage_count,  [SYMPTOM_VIOLATION] = r->violation_count,
+        [SYMPTOM_TWO_WRITERS] = r->overlap_count,     [SYMPTOM_LOST_WRITES] = r->write_loss_count,
+        [SYMPTOM_STALE_WRITES] = r->stale_write_count};
     return counts[kind];
 }
 
@@ -61,6 +62,10 @@ static struct sim_range time_of(const struct run_result *r, const struct symptom
         return harms_count_overlap(of->scenario, &r->overlaps[i])
                    ? (struct sim_range){r->overlaps[i].begin, r->overlaps[i].end}
                    : (struct sim_range){TIME_NONE, TIME_NONE};
+    case SYMPTOM_STALE_WRITES:
+        return harms_count_stale_writes(of->scenario, r, &r->stale_writes[i])
+                   ? (struct sim_range){r->stale_writes[i].begin, r->stale_writes[i].end}
+                   : (struct sim_range){TIME_NONE, TIME_NONE};
     case SYMPTOM_LOST_WRITES:
         return (struct sim_range){r->write_losses[i].at, r->write_losses[i].at};
     }
@@ -71,7 +76,8 @@ static bool shows(const struct run_result *r, const struct symptom *s)
 {
     /* If the leader was not lost, another first candidate may begin the same election later. */
     const bool may_move = (s->kind == SYMPTOM_ELECTION && s->begin == s->caused_by)
-                          || s->kind == SYMPTOM_TWO_WRITERS || s->kind == SYMPTOM_LOST_WRITES;
+                          || s->kind == SYMPTOM_TWO_WRITERS || s->kind == SYMPTOM_STALE_WRITES
+                          || s->kind == SYMPTOM_LOST_WRITES;
     const sim_ns last = may_move ? s->end : s->caused_by;
     for (uint32_t i = 0; i < count_of(r, s->kind); i++) {
         struct sim_range t = time_of(r, s, i);
@@ -304,6 +310,7 @@ static void tell_outcome(FILE *out, const struct run_record *record, const struc
                  [SYMPTOM_NO_WRITES] = {"outage", "outages"},
                  [SYMPTOM_VIOLATION] = {"violation", "violations"},
                  [SYMPTOM_TWO_WRITERS] = {"overlap", "such overlaps"},
+                 [SYMPTOM_STALE_WRITES] = {"stale write", "stale writes"},
                  [SYMPTOM_LOST_WRITES] = {"loss", "such losses"}};
     const char *noun = nouns[b->symptom.kind].one;
     const struct phrase left = phrase_time(b->left);

@@ -14,6 +14,7 @@ enum symptom_kind {
     SYMPTOM_NO_WRITES,
     SYMPTOM_VIOLATION,
     SYMPTOM_TWO_WRITERS,
+    SYMPTOM_STALE_WRITES,
     SYMPTOM_LOST_WRITES
 };
 
@@ -21,7 +22,7 @@ struct symptom {
     enum symptom_kind kind;
     sim_ns begin, end;
     sim_ns caused_by;                /* a fault that begins later is no cause */
-    const struct scenario *scenario; /* only for SYMPTOM_TWO_WRITERS */
+    const struct scenario *scenario; /* only for SYMPTOM_TWO_WRITERS and SYMPTOM_STALE_WRITES */
 };
 
 enum blame_outcome {

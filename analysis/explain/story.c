@@ -263,6 +263,40 @@ static bool tell_two_writers(struct search *s, const struct overlap_row *row)
            && tell_faults(s, symptom, s->takeover_fault != NO_FAULT ? s->takeover_fault : deaf);
 }
 
+static bool tell_stale_writes(struct search *s, const struct stale_write_row *row)
+{
+    const struct run_result *r = &s->record->result;
+    if (!tell_leader(s, leadership_of(r, row->older, row->begin), false)
+        || !tell_leader(s, leadership_of(r, row->newer, row->begin), true))
+        return false;
+    FILE *out = begin_step(s, row->older, "The old leader {node} made ");
+    if (row->count == 1)
+        fputs("a stale write", out);
+    else
+        fprintf(out, "the last of %s", phrase_counted(row->count, "stale write").text);
+    fprintf(out, ", %s after ", phrase_time(row->end - row->begin).text);
+    own_words_put(out, s->record->scenario, row->newer,
+                  "{node} had taken over. Fencing would have refused a write with an old token.");
+    end_step(s, row->end, false);
+    const struct symptom symptom
+        = {SYMPTOM_STALE_WRITES, row->begin, row->end, row->begin, s->record->scenario};
+    return tell_faults(s, symptom, s->takeover_fault);
+}
+
+/* `at` is the begin of an incident of HARM_TWO_WRITERS. */
+static bool tell_writers_at(struct search *s, sim_ns at)
+{
+    const struct run_result *r = &s->record->result;
+    for (uint32_t i = 0; i < r->overlap_count; i++)
+        if (r->overlaps[i].begin == at && harms_count_overlap(s->record->scenario, &r->overlaps[i]))
+            return tell_two_writers(s, &r->overlaps[i]);
+    for (uint32_t i = 0; i < r->stale_write_count; i++)
+        if (r->stale_writes[i].begin == at
+            && harms_count_stale_writes(s->record->scenario, r, &r->stale_writes[i]))
+            return tell_stale_writes(s, &r->stale_writes[i]);
+    sim_unreachable();
+}
+
 /* ---- Lost writes ----------------------------------------------------------------------------- */
 
 static bool tell_acknowledged(struct search *s, const struct write_loss_row *row,
@@ -308,20 +342,24 @@ static bool tell_lost_writes(struct search *s, const struct write_loss_row *row)
     return tell_faults(s, symptom, traced);
 }
 
+static bool tell_loss_at(struct search *s, sim_ns at)
+{
+    const struct run_result *r = &s->record->result;
+    for (uint32_t i = 0; i < r->write_loss_count; i++)
+        if (r->write_losses[i].at == at)
+            return tell_lost_writes(s, &r->write_losses[i]);
+    sim_unreachable();
+}
+
 bool story_find(const struct run_record *record, uint64_t events_max, enum harm_kind harm,
                 struct story *story, struct failure *failure)
 {
-    const struct run_result *r = &record->result;
     const struct harms harms = harms_of(record, 0);
     struct search s = {record, events_max, failure, story, .takeover_fault = NO_FAULT};
-    uint32_t i = 0;
     sim_assert(harms_have(&harms, harm));
     *story = (struct story){.harm = harm};
-    const bool two = harm == HARM_TWO_WRITERS;
-    while ((two ? r->overlaps[i].begin : r->write_losses[i].at) != harms.of[harm].at)
-        i++;
-    const bool good
-        = two ? tell_two_writers(&s, &r->overlaps[i]) : tell_lost_writes(&s, &r->write_losses[i]);
+    const sim_ns at = harms.of[harm].at;
+    const bool good = harm == HARM_TWO_WRITERS ? tell_writers_at(&s, at) : tell_loss_at(&s, at);
     history_clear(&s.history);
     return good && arena_check(&story->steps.arena, failure);
 }

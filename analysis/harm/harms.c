@@ -149,6 +149,23 @@ bool harms_count_overlap(const struct scenario *scenario, const struct overlap_r
     return overlap->end - overlap->begin > times_handover(scenario);
 }
 
+bool harms_count_stale_writes(const struct scenario *scenario, const struct run_result *result,
+                              const struct stale_write_row *row)
+{
+    /* Fencing takes an old leader's write only before the first write of the new leader. And in a
+     * plain handover, the last write of the old leader may still be on its way. */
+    const struct workload *load = &scenario->workload;
+    if (load->guard == GUARD_FENCING
+        || row->end - row->begin
+               <= sim_add(times_handover(scenario), distribution_upper(&load->duration)))
+        return false;
+    for (uint32_t i = 0; i < result->overlap_count && result->overlaps[i].begin <= row->end; i++)
+        if (result->overlaps[i].end >= row->begin
+            && harms_count_overlap(scenario, &result->overlaps[i]))
+            return false;
+    return true;
+}
+
 static void find_two_writers(struct harm *h, const struct run_record *record, sim_ns from)
 {
     const struct run_result *r = &record->result;
@@ -158,6 +175,13 @@ static void find_two_writers(struct harm *h, const struct run_record *record, si
             add_period(h, (struct period){row->begin, row->end, row->open}, from);
     }
     h->by_design = h->runs > 0 && needs_of(record->scenario).what == NEEDS_NOBODY;
+    for (uint32_t i = 0; i < r->stale_write_count; i++) {
+        const struct stale_write_row *row = &r->stale_writes[i];
+        if (row->end <= from || !harms_count_stale_writes(record->scenario, r, row))
+            continue;
+        add_period(h, (struct period){row->begin, row->end, false}, from);
+        h->stale_writes += row->count;
+    }
 }
 
 static void find_lost_writes(struct harm *h, const struct run_record *record, sim_ns from)
@@ -223,6 +247,7 @@ void harms_add(struct harms *all, const struct harms *more)
         h->by_design = m->by_design && (h->by_design || h->runs == 0);
         h->runs += m->runs;
         h->count += m->count;
+        h->stale_writes += m->stale_writes;
         h->seconds += m->seconds;
         h->longest = fmax(h->longest, m->longest);
         h->unfinished += m->unfinished;

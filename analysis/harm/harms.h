@@ -35,6 +35,9 @@ struct harm {
     sim_ns at;
     uint64_t seed;
     bool by_design; /* the system accepts this harm; see words.c for the reasons */
+    /* Of HARM_TWO_WRITERS, in all runs together: the writes of harms_count_stale_writes(). A
+     * database does not keep this number. */
+    uint64_t stale_writes;
 };
 
 /* How a cluster stays down. */
@@ -67,5 +70,10 @@ double harms_time_down(const struct harms *harms);
 bool harms_end_in_outage(const struct run_record *record);
 /* Whether the overlap is longer than a handover, and so a part of HARM_TWO_WRITERS. */
 bool harms_count_overlap(const struct scenario *scenario, const struct overlap_row *overlap);
+/* Whether these writes are an incident of HARM_TWO_WRITERS of their own: they came later than a
+ * handover explains, although the two leaders did not overlap. An old leader does so if it is
+ * paused between its check and its write. The incident lasts from row->begin to row->end. */
+bool harms_count_stale_writes(const struct scenario *scenario, const struct run_result *result,
+                              const struct stale_write_row *row);
 
 #endif

@@ -69,6 +69,9 @@ static void say_two_writers(struct speaker *s, const struct harm *h)
             h->unfinished > 0 ? ", and still could at the end" : "");
     if (h->by_design)
         say(s, ", because a leader needs no majority");
+    if (h->stale_writes > 0) /* rounded up, so that it is never 0 */
+        say(s, ", and a delayed old leader made %s",
+            phrase_counted((h->stale_writes + h->runs - 1) / h->runs, "stale write").text);
 }
 
 static void say_outages(struct speaker *s, const struct harm *h)

@@ -235,7 +235,9 @@ static const struct topic topics[] = {
      "With a `workload`, an outage also includes the time in which writes fail. Lost writes are "
      "measured as the time in which clients made them, so the figure does not depend on their "
      "rate. Two leaders that overlap for a few round trips are only handing over; the metric "
-     "`effective_split_brain_time` counts that time, too.\n",
+     "`effective_split_brain_time` counts that time, too. An old leader also counts as a "
+     "second writer if it makes a stale write later than a handover and a write take, as after a "
+     "long pause. That incident lasts from the begin of the new leader to this write.\n",
      print_harms},
     {"causes", "the root causes that why and sweep --causes name",
      "To find the cause of an election, Conclave starts at its first candidate and goes back in "

@@ -125,6 +125,7 @@ void worker_free(struct worker *w)
     X(outages, outage_count)                                                                       \
     X(overlaps, overlap_count)                                                                     \
     X(write_losses, write_loss_count)                                                              \
+    X(stale_writes, stale_write_count)                                                             \
     X(member_events, member_event_count)                                                           \
     X(write_outages, write_outage_count)
 

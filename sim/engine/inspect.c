@@ -90,6 +90,11 @@ bool world_serves(const struct world *w, node_id node)
     return is_kept || world_acts(w, node);
 }
 
+node_id world_newest_leader(const struct world *w)
+{
+    return w->newest_leader;
+}
+
 bool world_returns_to_term(const struct world *w, node_id node, uint64_t term)
 {
     sim_assert(node < w->total);

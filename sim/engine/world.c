@@ -515,6 +515,7 @@ const struct run_result *world_finish(struct world *w)
     r->liveness_checks = invariants_liveness_checks(w->invariants);
     r->outages = collector_outages(w->collector, &r->outage_count);
     r->overlaps = collector_overlaps(w->collector, &r->overlap_count);
+    r->stale_writes = collector_stale_writes(w->collector, &r->stale_write_count);
     r->write_losses = invariants_write_losses(w->invariants, &r->write_loss_count);
     r->clients = clients_view(w->clients);
     r->write_outages = r->clients->outages;

@@ -185,7 +185,7 @@ static void stop_leading(struct collector *c, node_id node)
         }
 }
 
-static void start_leading(struct collector *c, const struct record *r)
+static void start_leading(struct collector *c, const struct world *w, const struct record *r)
 {
     stop_leading(c, r->node);
     void *leading = c->leading;
@@ -199,9 +199,39 @@ static void start_leading(struct collector *c, const struct record *r)
     c->leading[c->leading_count++] = (struct leading_member){.term = r->term, .node = r->node};
     if (c->first_term == 0)
         c->first_term = r->term;
+    if (r->node != c->newest && world_newest_leader(w) == r->node) {
+        c->newest = r->node;
+        c->newest_since = r->at;
+    }
     /* Without a workload no write shows the token to the guard: we assume one at once. */
     if (c->scenario->workload.interval == 0 && r->term > c->newest_token)
         c->newest_token = r->term;
+}
+
+/* An old leader that has outlasted the new one is the only writer again. Of its writes, only those
+ * that it began before the new leader did get a row. */
+static void note_stale_write(struct collector *c, const struct world *w, const struct record *r)
+{
+    sim_assert(c->newest != NODE_NONE);
+    sim_assert(c->newest != r->node);
+    if (!world_serves(w, c->newest) && r->value > c->newest_since)
+        return;
+    struct stale_write_row *rows = c->stale_writes;
+    uint32_t at = c->stale_write_count;
+    for (; at > 0 && rows[at - 1].begin == c->newest_since; at--)
+        if (rows[at - 1].older == r->node) {
+            rows[at - 1].end = r->at;
+            rows[at - 1].count++;
+            return;
+        }
+    if (!memory_reserve(c->memory, &c->stale_writes, &c->stale_write_capacity, sizeof *rows,
+                        c->stale_write_count + 1)) {
+        c->out_of_memory = true;
+        return;
+    }
+    rows = c->stale_writes;
+    rows[c->stale_write_count++] = (struct stale_write_row){
+        .begin = c->newest_since, .end = r->at, .older = r->node, .newer = c->newest, .count = 1};
 }
 
 static void on_operation(struct collector *c, const struct world *w, const struct record *r)
@@ -211,7 +241,10 @@ static void on_operation(struct collector *c, const struct world *w, const struc
     if (r->detail != OPERATION_ACCEPTED)
         return;
     c->accepted++;
-    c->stale += r->flags & 1;
+    if (r->flags & 1) {
+        c->stale++;
+        note_stale_write(c, w, r);
+    }
     if (r->term <= c->newest_token)
         return;
     c->newest_token = r->term;
@@ -319,7 +352,7 @@ static void on_record(void *context, const struct world *w, const struct record 
         c->last_term = r->term;
     switch (r->kind) {
     case RECORD_LED:
-        start_leading(c, r);
+        start_leading(c, w, r);
         break;
     case RECORD_STEPPED_DOWN:
     case RECORD_CRASHED:
@@ -392,6 +425,9 @@ void collector_reset(struct collector *c)
                             .sorted_capacity = c->sorted_capacity,
                             .overlaps = c->overlaps,
                             .overlap_capacity = c->overlap_capacity,
+                            .newest = NODE_NONE,
+                            .stale_writes = c->stale_writes,
+                            .stale_write_capacity = c->stale_write_capacity,
                             .values = c->values,
                             .elections = c->elections,
                             .outages = c->outages};
@@ -412,6 +448,8 @@ void collector_destroy(struct collector *c)
     memory_release(c->memory, c->values, metric_count() * sizeof *c->values);
     memory_release(c->memory, c->sorted, c->sorted_capacity * sizeof *c->sorted);
     memory_release(c->memory, c->overlaps, c->overlap_capacity * sizeof(struct overlap_row));
+    memory_release(c->memory, c->stale_writes,
+                   c->stale_write_capacity * sizeof(struct stale_write_row));
     outages_close(&c->outages);
     memory_release(c->memory, c, sizeof *c);
 }
@@ -445,6 +483,12 @@ const struct overlap_row *collector_overlaps(const struct collector *c, uint32_t
 {
     *count = c->overlap_count;
     return c->overlaps;
+}
+
+const struct stale_write_row *collector_stale_writes(const struct collector *c, uint32_t *count)
+{
+    *count = c->stale_write_count;
+    return c->stale_writes;
 }
 
 const struct metric_value *collector_metrics(struct collector *c, const struct run_result *result)

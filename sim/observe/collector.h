@@ -28,5 +28,7 @@ const struct metric_value *collector_metrics(struct collector *c, const struct r
 const struct outage_row *collector_outages(const struct collector *c, uint32_t *count);
 /* The same for the periods with two effective leaders. */
 const struct overlap_row *collector_overlaps(const struct collector *c, uint32_t *count);
+/* The same for the stale writes. */
+const struct stale_write_row *collector_stale_writes(const struct collector *c, uint32_t *count);
 
 #endif

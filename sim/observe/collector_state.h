@@ -24,6 +24,10 @@ struct collector {
     void *overlaps; /* of struct overlap_row */
     uint32_t overlap_count, overlap_capacity;
     struct leading_member older, newer; /* of the effective leaders */
+    node_id newest;                     /* the last member that began to lead */
+    sim_ns newest_since;
+    void *stale_writes; /* of struct stale_write_row */
+    uint32_t stale_write_count, stale_write_capacity;
 
     uint64_t disturbances; /* crashes, pauses, clock jumps and held messages */
     uint64_t operations, accepted, stale, newest_token;

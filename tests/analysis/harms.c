@@ -73,6 +73,52 @@ Test(harms, two_masters_are_two_writers_but_a_handover_is_not)
     cr_expect_not(harms_have(&start, HARM_TWO_WRITERS));
 }
 
+#define CURATOR(guard, fault)                                                                      \
+    "system: curator\ncurator: {sessionTimeoutMs: 5000}\ncluster: {nodes: 2}\nduration: 10m\n"     \
+    "network: {latency: 0.3ms}\nworkload: {interval: 200ms, duration: 50ms, guard: " guard "}\n"   \
+    "faults: [{every: 3m, for: 8s, " fault ": leader}]\n"
+
+Test(harms, a_leader_that_writes_after_a_long_pause_is_a_second_writer_unless_it_is_fenced)
+{
+    const struct harms paused = harms_from(CURATOR("none", "pause"), 0);
+    cr_assert_eq(harms_worst(&paused), HARM_TWO_WRITERS);
+    cr_expect_eq(paused.of[HARM_TWO_WRITERS].count, 3);
+    cr_expect_eq(paused.of[HARM_TWO_WRITERS].stale_writes, 3);
+    cr_expect_float_eq(paused.of[HARM_TWO_WRITERS].longest, 3.3, 1.1);
+    const struct harms later = harms_from(CURATOR("none", "pause"), 200 * SECOND);
+    cr_expect_eq(later.of[HARM_TWO_WRITERS].stale_writes, 2);
+    const struct harms fenced = harms_from(CURATOR("fencing", "pause"), 0);
+    cr_expect_not(harms_have(&fenced, HARM_TWO_WRITERS));
+}
+
+Test(harms, a_write_that_is_on_its_way_during_a_handover_is_no_second_writer)
+{
+    struct finished f = finish_run("algorithm: raft\ncluster: {nodes: 3}\nduration: 20s\n"
+                                   "network: {latency: 0.3ms}\n"
+                                   "workload: {interval: 20ms, duration: 50ms, guard: none}\n"
+                                   "faults: [{every: 3s, transfer: follower}]\n",
+                                   1);
+    const struct harms h = harms_of(&f.record, 0);
+    cr_expect_gt(f.record.result.stale_write_count, 0);
+    cr_expect_not(harms_have(&h, HARM_TWO_WRITERS));
+    finished_close(&f);
+}
+
+Test(harms, the_stale_writes_of_an_overlap_do_not_count_twice_nor_after_its_end)
+{
+    struct finished f
+        = finish_run(KEEPALIVED "cluster: {nodes: 2, priorities: {n1: 150, n2: 100}}\n"
+                                "workload: {interval: 1s}\n"
+                                "faults: [{at: 30s, for: 20s, isolate: n2}]\n",
+                     1);
+    const struct harms h = harms_of(&f.record, 0);
+    cr_assert_eq(f.record.result.stale_write_count, 1);
+    cr_expect_lt(f.record.result.stale_writes[0].end, 52 * SECOND);
+    cr_expect_eq(h.of[HARM_TWO_WRITERS].count, 1);
+    cr_expect_eq(h.of[HARM_TWO_WRITERS].stale_writes, 0);
+    finished_close(&f);
+}
+
 #define ISOLATED_PRIMARY(interval)                                                                 \
     "system: patroni\ncluster: {nodes: 2}\nduration: 4m\nworkload: {interval: " interval "}\n"     \
     "faults: [{at: 60s, isolate: leader}]\n"

@@ -44,6 +44,22 @@ Test(story, two_writers_are_told_by_their_longest_overlap_and_its_fault)
     finished_close(&f);
 }
 
+Test(story, a_stale_write_is_told_with_the_pause_that_delayed_it)
+{
+    struct finished f = finish_run("duration: 2m\nsystem: curator\ncluster: {nodes: 2}\n"
+                                   "curator: {sessionTimeoutMs: 5000}\n"
+                                   "workload: {interval: 200ms, duration: 50ms}\n"
+                                   "faults: [{at: 60s, for: 8s, pause: leader}]\n",
+                                   1);
+    struct story story = story_of(&f, HARM_TWO_WRITERS);
+    cr_expect_eq(story.blame.fault, 0);
+    cr_expect_eq(story.blame.outcome, BLAME_CONFIRMED);
+    cr_expect(has_step(&story, 60 * SECOND));
+    cr_expect(has_step(&story, f.record.result.stale_writes[0].end));
+    told_clear(&story.steps);
+    finished_close(&f);
+}
+
 Test(story, lost_writes_begin_with_the_cut_that_kept_them_from_the_replica_not_with_the_crash)
 {
     struct finished f = finish_run("duration: 2m\nsystem: redis_sentinel\ncluster: {nodes: 2}\n"
