@@ -17,9 +17,11 @@ settings:
   cleanup_dead_servers:
     about: autopilot removes dead servers. One that returns has no vote at first
     default: true
+    weakened: autopilot removes a server that is away for long, and that server has no vote when it returns
   min_quorum:
     about: autopilot leaves at least this many servers
     default: 0
+    weakened: autopilot can shrink the cluster further when it removes dead servers
   server_stabilization_time:
     about: autopilot gives a new server a vote when it has been healthy for this time
     unit: s
@@ -66,6 +68,13 @@ remedies:
     for: [stays_down]
     cost: a server that autopilot has removed must join again
     source: Consul's autopilot, which does this by default
+  - set: {min_quorum: "{members}"}
+    if: cleanup_dead_servers and min_quorum < members
+    how: on any server
+    paste: consul operator autopilot set-config -min-quorum={members}
+    for: [stays_down, outage]
+    cost: autopilot removes a dead server only after a new one has joined
+    source: Consul's manual, "Bootstrap parameters"
   - set: {cluster.overrides: {}}
     say: the same settings on all members
     for: [outage, leader_changes]
@@ -79,6 +88,8 @@ remedies:
     for: [stays_down]
     source: Consul's reference architecture, five servers
 
+shortest_timeout: {value: 1, source: Consul's manual recommends it for production}
+longest_timeout: {value: 10, source: Consul allows no more}
 tunable: [raft_multiplier]
 change:
   where: in the configuration of every server, then restart one server at a time. Before the next one, wait until

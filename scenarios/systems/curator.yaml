@@ -22,13 +22,22 @@ options:
 # ZooKeeper does not use TCP's keep-alive. A client closes a connection that is silent for two thirds of its session.
 network: {transport: tcp, keep_alive: "{max(1ms, max(2 * tickTime, min(20 * tickTime, sessionTimeoutMs)) * 2 / 3)}"}
 
+outage_stops: the work that only the leader does
 leader_change_cost:
   time: 5s
   because: the application stops its work on the old leader, and starts it on the new one
 
 remedies:
+  - set: {workload.guard: fencing}
+    say: fencing
+    for: [two_writers]
+    cost: the program and every resource that it writes to must support the token
+    how: send the sequence number of the latch's node with each write, and let the resource refuse a number below the
+      highest that it has seen
+    source: Kleppmann 2016, "How to do distributed locking"
   - {set: {cluster.nodes: 2}, if: members < 2, for: [stays_down]}
 
+shortest_timeout: {value: 20000, source: Apache Storm ships it}
 tunable: [sessionTimeoutMs]
 change:
   where: in the program, with CuratorFrameworkFactory.builder(); then restart one instance after the other

@@ -69,6 +69,8 @@ remedies:
   - set: {cluster.nodes: "{members + 1 + members - members / 2 * 2}"}
     for: [stays_down]
     source: etcd's FAQ, "What is failure tolerance?"
+
+shortest_timeout: {value: 500, source: etcd's manual uses it in its example of tuning}
 longest_timeout: {value: 5000, source: k3s and Kubespray ship it}
 tunable: [heartbeat-interval + election-timeout, heartbeat-interval, pre-vote = true]
 change:

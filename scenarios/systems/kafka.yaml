@@ -48,6 +48,7 @@ options:
   early_high_watermark: {"3.3": false, "4.1": true}
 network: {transport: tcp}
 
+outage_stops: changes of metadata
 leader_change_cost:
   time: 1s
   because: standby controllers have the metadata in memory, so brokers only have to find the new controller
@@ -75,6 +76,7 @@ remedies:
     cost: only a dynamic quorum (from 3.9 on) can add controllers; one with controller.quorum.voters is static
     source: Kafka's manual, "KRaft", three or five controllers
 
+shortest_timeout: {value: 1000, source: Kafka's draft KIP-1236 proposes it as the minimum}
 tunable: [controller.quorum.fetch.timeout.ms + controller.quorum.election.timeout.ms, controller.quorum.fetch.timeout.ms]
 change:
   where: in server.properties of every controller, then restart one controller at a time, the active one last. Before the next

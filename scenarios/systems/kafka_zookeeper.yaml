@@ -22,6 +22,7 @@ options:
 # ZooKeeper does not use TCP's keep-alive. A client closes a connection that is silent for two thirds of its session.
 network: {transport: tcp, keep_alive: "{max(1ms, max(2 * tickTime, min(20 * tickTime, zookeeper.session.timeout.ms)) * 2 / 3)}"}
 
+outage_stops: changes of metadata
 leader_change_cost:
   time: 10s
   because: the new controller reads the state of all partitions from ZooKeeper
@@ -34,6 +35,7 @@ remedies:
     source: Kafka's default since 2.5
   - {set: {cluster.nodes: 2}, if: members < 2, for: [stays_down]}
 
+shortest_timeout: {value: 6000, source: Kafka shipped it before 2.5}
 tunable: [zookeeper.session.timeout.ms]
 change:
   where: in server.properties of every broker, then restart one broker after the other, the controller last

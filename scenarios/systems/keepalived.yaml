@@ -21,13 +21,16 @@ settings:
     about: a machine that returns leaves the address to a master with a lower priority
     default: false
     from: not preempt
+    weakened: a machine with a higher priority takes the address back when it returns, which breaks connections again
   preempt_delay:
     about: how long a machine that returns waits before it takes the address back
     unit: s
     default: 0
+    weakened: a machine that returns takes the address back sooner, perhaps before its service is ready
   track_script:
     about: a vrrp_script checks the local service. The fault `unhealthy` makes the script fail
     default: false
+    weakened: a master keeps the address when its service is dead
   vrrp_script.interval:
     about: time between two runs of the script
     unit: s
@@ -44,6 +47,7 @@ settings:
     default: 0
     signed: true
     from: script_bonus - script_penalty
+    weakened: with weight 0, no machine has the address if the script fails on all of them
 
 options:
   # keepalived rounds advert_int to what fits into a packet. The first line counts with version 2, the second with version 3.
@@ -60,6 +64,7 @@ options:
   script_bonus: "{max(0, vrrp_script.weight)}"
   script_penalty: "{max(0, 0 - vrrp_script.weight)}"
 
+outage_stops: traffic to the address
 leader_change_cost:
   time: 2s
   because: neighbours must learn where the address is, and open connections break
@@ -87,6 +92,7 @@ remedies:
     source: keepalived.conf(5), track_script
   - {set: {cluster.nodes: 2}, if: members < 2, for: [stays_down]}
 
+longest_timeout: {value: 3, source: OpenStack's Puppet module for Neutron ships it}
 tunable: [advert_int]
 tunable_on_request: [down_timer_adverts] # VRRP fixes it at 3
 change:

@@ -42,6 +42,7 @@ network: {transport: tcp}
 
 # The kubelet starts a container again that has ended. Its back-off begins with 10 s.
 restarts_after: 10s
+outage_stops: the controller's work
 leader_change_cost:
   time: 30s
   because: the old holder exits, and the new one fills its caches before it works
@@ -53,8 +54,17 @@ remedies:
     how: in manager.Options of the program
     paste: "LeaderElectionReleaseOnCancel: true,"
     source: controller-runtime, manager.Options
+  - set: {workload.guard: fencing}
+    say: fencing
+    for: [two_writers]
+    cost: the program and every resource that it writes to must support the token
+    how: send the lease's leaseTransitions with each write, and let the resource refuse a number below the
+      highest that it has seen
+    source: Kleppmann 2016, "How to do distributed locking"
   - {set: {cluster.nodes: 2}, if: members < 2, for: [stays_down]}
-longest_timeout: {value: 137, source: OpenShift's operators ship it}
+
+shortest_timeout: {value: 5, source: kube-vip ships it}
+longest_timeout: {value: 270, source: OpenShift's operators ship it for a single node}
 tunable: [leader-elect-lease-duration + leader-elect-renew-deadline, leader-elect-retry-period]
 change:
   where: as flags of every replica, which restarts (in Go, they are fields of manager.Options)

@@ -13,9 +13,11 @@ settings:
   cleanup_dead_servers:
     about: autopilot removes dead servers. One that returns has no vote at first
     default: true
+    weakened: autopilot removes a server that is away for long, and that server has no vote when it returns
   min_quorum:
     about: autopilot leaves at least this many servers
     default: 0
+    weakened: autopilot can shrink the cluster further when it removes dead servers
   server_stabilization_time:
     about: autopilot gives a new server a vote when it has been healthy for this time
     unit: s
@@ -42,6 +44,7 @@ options:
   dead_server_after: 40s
 network: {transport: tcp}
 
+outage_stops: scheduling
 leader_change_cost:
   time: 5s
   because: the new leader fills its queue of evaluations again before it schedules work
@@ -57,6 +60,12 @@ remedies:
     for: [stays_down]
     cost: a server that autopilot has removed must join again
     source: Nomad's autopilot, which does this by default
+  - set: {min_quorum: "{members}"}
+    if: cleanup_dead_servers and min_quorum < members
+    how: on any server
+    paste: nomad operator autopilot set-config -min-quorum={members}
+    for: [stays_down, outage]
+    cost: autopilot removes a dead server only after a new one has joined
   - set: {cluster.overrides: {}}
     say: the same settings on all members
     for: [outage, leader_changes]
@@ -70,6 +79,7 @@ remedies:
     for: [stays_down]
     source: Nomad's manual, "Consensus Protocol", deployment table
 
+longest_timeout: {value: 10, source: Nomad allows no more}
 tunable: [raft_multiplier]
 change:
   where: in the configuration of every server, then restart one server at a time. Before the next one, wait until

@@ -25,21 +25,26 @@ settings:
   failsafe_mode:
     about: a leader without its store goes on while all other members answer
     default: false
+    weakened: the leader steps down whenever it loses its store
   synchronous_mode:
     about: a write waits for one replica that the leader chooses, and only this replica may lead next. If the workload names a guard,
       also write `acknowledged_by` as `majority`; else clients do not wait
     default: false
+    weakened: a failover can lose writes that the leader has acknowledged
   synchronous_mode_strict:
     about: in synchronous_mode, a leader without a replica acknowledges no writes
     default: false
+    weakened: a leader without a replica acknowledges writes that a failover can lose
   maximum_lag_on_failover:
     about: a replica that lacks more than this does not become leader
     default: 1048576
     size: {other_unit: writes, bytes_each: 1024, other_unit_below: 65536}
     from: maximum_lag_on_failover * 1024
+    weakened: a failover can lose as much data as maximum_lag_on_failover allows, and the latest writes
   nofailover:
     about: "the tag of a member that never becomes leader. Set it for one member: `cluster.overrides: {n3: {patroni.nofailover: true}}`"
     default: false
+    weakened: a member that had the tag nofailover can become leader
 
 # From 3.2 on, Patroni itself shortens loop_wait and then retry_timeout until loop_wait + 2 * retry_timeout <= ttl.
 options:
@@ -78,6 +83,8 @@ remedies:
     cost: a member that had the tag nofailover can become leader
   - {set: {cluster.nodes: 2}, if: members < 2, for: [stays_down]}
 
+shortest_timeout: {value: 20, source: Pigsty ships it for a fast failover}
+longest_timeout: {value: 120, source: Pigsty ships it for wide networks}
 tunable: [ttl + retry_timeout, loop_wait, retry_timeout, failsafe_mode = true]
 change:
   where: on any member

@@ -25,10 +25,12 @@ settings:
   min-replicas-to-write:
     about: a master refuses writes if fewer replicas than this are connected (in redis.conf)
     default: 0
+    weakened: a master with fewer replicas accepts writes that a failover can lose
   min-replicas-max-lag:
     about: a replica that the master has not heard for longer does not count as connected (in redis.conf)
     unit: s
     default: 10
+    weakened: a master that is cut off accepts writes until min-replicas-max-lag has passed
 
 refuses:
   - {if: quorum < 1, because: quorum must be at least 1}
@@ -64,7 +66,29 @@ remedies:
     how: on every Redis server
     paste: "redis-cli CONFIG SET min-replicas-to-write 1\nredis-cli CONFIG REWRITE"
     source: Redis's manual, "High availability with Redis Sentinel"
+  - set: {min-replicas-to-write: 1}
+    if: min-replicas-to-write > 1
+    for: [stays_down, outage]
+    cost: a master with a single replica accepts writes
+    how: on every Redis server
+    paste: "redis-cli CONFIG SET min-replicas-to-write 1\nredis-cli CONFIG REWRITE"
+    source: Redis's manual, "High availability with Redis Sentinel"
+  # The old master must refuse writes before the sentinels promote a replica. Replicas report once a second, so the lag stays
+  # 2 s below down-after-milliseconds, and is at least 2 s. It has no effect without min-replicas-to-write.
+  - set:
+      min-replicas-to-write: "{max(1, min-replicas-to-write)}"
+      min-replicas-max-lag: "{max(2, down-after-milliseconds / 1s - 2)}"
+    if: min(min-replicas-max-lag, down-after-milliseconds) > max(2s, down-after-milliseconds - 2s)
+    for: [two_writers, lost_writes]
+    cost: a master refuses writes as soon as its replicas are silent for min-replicas-max-lag, so shorter hiccups stop writes
+    how: on every Redis server
+    paste: |-
+      redis-cli CONFIG SET min-replicas-to-write {max(1, min-replicas-to-write)}
+      redis-cli CONFIG SET min-replicas-max-lag {max(2, down-after-milliseconds / 1s - 2)}
+      redis-cli CONFIG REWRITE
   - {set: {cluster.nodes: 2}, if: members < 2, for: [stays_down]}
+
+shortest_timeout: {value: 5000, source: Spotahome's Redis operator ships it}
 longest_timeout: {value: 60000, source: Bitnami's image ships it}
 tunable: [down-after-milliseconds]
 change:

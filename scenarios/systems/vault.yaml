@@ -13,6 +13,7 @@ settings:
   cleanup_dead_servers:
     about: autopilot removes dead servers
     default: false
+    weakened: a dead server counts for the quorum until a person removes it
   dead_server_last_contact_threshold:
     about: a server counts as dead when it has been silent for this time
     unit: s
@@ -20,6 +21,7 @@ settings:
   min_quorum:
     about: autopilot leaves at least this many servers
     default: 0
+    weakened: autopilot can shrink the cluster further when it removes dead servers
   server_stabilization_time:
     about: autopilot gives a new server a vote when it has been healthy for this time
     unit: s
@@ -52,6 +54,7 @@ options:
   gossip: false
 network: {transport: tcp}
 
+outage_stops: requests
 leader_change_cost:
   time: 10s
   because: the new active server loads its mounts and leases before it answers requests
@@ -85,6 +88,8 @@ remedies:
     for: [stays_down]
     source: Vault's manual, "Integrated Storage", deployment table
 
+shortest_timeout: {value: 1, source: Vault's manual recommends it for production}
+longest_timeout: {value: 10, source: Vault's manual allows no more}
 tunable: [performance_multiplier]
 change:
   where: in storage "raft" of every server's configuration. Then restart and unseal one server at a time, the active one last.

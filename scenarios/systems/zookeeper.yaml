@@ -45,6 +45,7 @@ options:
 # ZooKeeper does not use TCP's keep-alive. Leader and follower close a connection that is silent for syncLimit ticks.
 network: {transport: tcp, keep_alive: "{max(1ms, syncLimit * tickTime)}"}
 
+outage_stops: reads and writes
 leader_change_cost:
   time: 5s
   because: all servers close the connections of their clients, and the clients reconnect
@@ -60,6 +61,8 @@ remedies:
     for: [stays_down]
     source: zookeeperAdmin.md, an odd number of servers
 
+shortest_timeout: {value: 2, source: the official image ships it}
+longest_timeout: {value: 10, source: ClickHouse's manual uses it}
 tunable: [syncLimit]
 tunable_on_request: [tickTime / initLimit]
 change:

@@ -180,6 +180,38 @@ Test(cures, a_master_that_needs_its_only_replica_survives_less)
                   CURE_TRADE, "redis_sentinel.min-replicas-to-write=1");
 }
 
+Test(cures, a_master_that_needs_both_replicas_must_do_with_one)
+{
+    expect_answer("{" SENTINELS ", cluster: {nodes: 3}, faults: [{at: 15s, crash: leader}], "
+                  "redis_sentinel: {down-after-milliseconds: 1000, min-replicas-to-write: 2}}",
+                  CURE_CHOOSE, "redis_sentinel.min-replicas-to-write=1");
+}
+
+Test(cures, an_old_master_must_refuse_writes_before_the_sentinels_replace_it)
+{
+    expect_answer("{" SENTINELS ", cluster: {nodes: 3}, faults: [{at: 15s, isolate: leader}], "
+                  "redis_sentinel: {down-after-milliseconds: 5000, min-replicas-to-write: 1}}",
+                  CURE_CHOOSE, "redis_sentinel.min-replicas-max-lag=3");
+}
+
+Test(cures, min_quorum_keeps_the_vote_of_a_server_that_is_away)
+{
+#define AWAY                                                                                       \
+    "duration: 6m, cluster: {nodes: 3}, "                                                          \
+    "faults: [{at: 30s, for: 3m, crash: follower}, {at: 3m, crash: leader}]"
+    expect_answer("{system: consul, " AWAY "}", CURE_CHOOSE, "consul.min_quorum=3");
+    expect_answer("{system: nomad, " AWAY "}", CURE_CHOOSE, "nomad.min_quorum=3");
+}
+
+Test(cures, a_leader_that_wakes_up_from_a_long_pause_needs_fencing)
+{
+#define FROZEN                                                                                     \
+    "duration: 30m, cluster: {nodes: 2}, workload: {interval: 1s, duration: 500ms}, "              \
+    "faults: [{every: 10m, for: 6m, pause: leader}]"
+    expect_answer("{system: kubernetes, " FROZEN "}", CURE_CHOOSE, "workload.guard=fencing");
+    expect_answer("{system: curator, " FROZEN "}", CURE_CHOOSE, "workload.guard=fencing");
+}
+
 Test(cures, a_timeout_that_outlasts_the_run_is_no_cure)
 {
     expect_answer("{duration: 30s, " PAIR ", faults: [{at: 20s, isolate: n1}]}", CURE_NO_CURE,

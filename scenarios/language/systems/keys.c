@@ -195,6 +195,10 @@ static const struct system_key setting_keys[] = {
      "is the start of a range. It is not needed if an option is just {setting}",
      NULL},
     {"other_names", SHAPE_TEXTS, "other names of the setting", NULL},
+    {"weakened", SHAPE_TEXT,
+     "for a setting that buys safety or placement: a clause that says what the user gives up if "
+     "the setting moves towards its default. It follows \"But\"",
+     NULL},
     {0},
 };
 
@@ -204,9 +208,9 @@ static const struct system_key cost_keys[] = {
     {0},
 };
 
-static const struct system_key longest_keys[] = {
+static const struct system_key timeout_keys[] = {
     {"value", SHAPE_TEXT, "the value, in the unit of the setting", NULL},
-    {"source", SHAPE_TEXT, "who ships or recommends it", NULL},
+    {"source", SHAPE_TEXT, "a clause that says who ships or recommends it", NULL},
     {0},
 };
 
@@ -332,6 +336,10 @@ const struct system_key system_file_keys[] = {
      "the time after which the system starts a killed member again. The trials of `survive` use "
      "it; the fault `kill` does not",
      NULL},
+    {"outage_stops", SHAPE_TEXT,
+     "what an outage stops. It continues \"The loss of the leader's machine stops\". Without this "
+     "key, writes",
+     NULL},
     {"leader_change_cost", SHAPE_KEYS,
      "what a change of leader costs beyond the outage. It is an assumption, not a measurement. "
      "Without this key, 1 s",
@@ -346,11 +354,15 @@ const struct system_key system_file_keys[] = {
      "the same for settings that vary only if --vary names them, because a standard fixes them "
      "or other limits depend on them",
      NULL},
+    {"shortest_timeout", SHAPE_KEYS,
+     "where the range of sensible timeouts begins: the shortest value that vendors ship or the "
+     "makers recommend. It applies to the longest setting in the first entry of `tunable`. "
+     "Without this key, half the default",
+     timeout_keys},
     {"longest_timeout", SHAPE_KEYS,
-     "where `tune` stops: the longest value that vendors ship or the makers recommend. It "
-     "applies to the longest setting in the first entry of `tunable`. Without this key, five "
-     "times the default",
-     longest_keys},
+     "where that range ends: the longest such value. The range must contain the default of every "
+     "version. Without this key, seven times the default",
+     timeout_keys},
     {"remedies", SHAPE_ENTRIES, "what the makers recommend against a harm, the best first",
      remedy_keys},
     {"change", SHAPE_KEYS, "how people change settings. `tune` prints the lines to paste",
