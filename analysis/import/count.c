@@ -12,13 +12,19 @@ const char *with_show(struct cluster *c, const char *remedy)
     return *show != '\0' ? arena_format(&c->arena, "%s; %s", remedy, show) : remedy;
 }
 
-static bool ask(struct cluster *c, const struct item *item, const char *why)
+/* In the plural. */
+static const char *nodes_called(const struct cluster *c)
 {
     const char *nodes = profile_text(&c->profile, "nodes_are");
+    return *nodes != '\0' ? nodes : "servers";
+}
+
+static bool ask(struct cluster *c, const struct item *item, const char *why)
+{
     return cluster_refuse(c, item, with_show(c, "add their number, for example `--nodes 3`"),
                           "this is %s, but it does not say how many %s the cluster has%s%s",
-                          c->profile.system.name, *nodes != '\0' ? nodes : "servers",
-                          why != NULL ? ": " : "", or_empty(why));
+                          c->profile.system.name, nodes_called(c), why != NULL ? ": " : "",
+                          or_empty(why));
 }
 
 uint32_t item_number(const struct item *item)
@@ -342,8 +348,10 @@ bool cluster_count(struct cluster *c, const struct member_list *listed)
         c->nodes = (struct counted){listed->count, listed->first->member.item, NULL};
     if (c->request.nodes > 0 && c->request.nodes != c->nodes.count) {
         if (complete)
-            cluster_note(c, c->nodes.item, "this lists %u voter%s, but --nodes says %u",
-                         listed->count, plural(listed->count, "", "s"), c->request.nodes);
+            cluster_note(c, c->nodes.item, "this lists %u %s, but --nodes says %u", listed->count,
+                         watchers->count > 0 ? nodes_called(c)
+                                             : plural(listed->count, "voter", "voters"),
+                         c->request.nodes);
         c->nodes = (struct counted){c->request.nodes, NULL, "--nodes"};
     } else if (c->input.file_count == 0) {
         c->nodes = (struct counted){3, NULL, "an assumption; see `--nodes`"};

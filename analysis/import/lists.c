@@ -162,6 +162,13 @@ static bool is_stray(const struct reading *r, const char *place, const char *tex
     return strchr(text, '=') != NULL || (place > r->item->value && place[-1] != ',');
 }
 
+/* A sentinel takes a client that copies the data, such as `redis-cli --rdb`, for a replica. Such a
+ * client has the port 0. */
+static bool is_phantom(const char *form, const char *text)
+{
+    return strcmp(form, "address port") == 0 && path_matches("* 0", text);
+}
+
 static void add_entries(struct reading *r, const char *pattern, const char *form)
 {
     const bool named
@@ -173,7 +180,7 @@ static void add_entries(struct reading *r, const char *pattern, const char *form
         /* In `host:2888:3888;2181`, the address for clients follows the semicolon. */
         const bool for_clients
             = at > r->item->value && at[-1] == ';' && strchr(text, ':') == strrchr(text, ':');
-        if (length > 0 && !for_clients && !is_one_of(text, "null \\")) {
+        if (length > 0 && !for_clients && !is_one_of(text, "null \\") && !is_phantom(form, text)) {
             if (is_stray(r, at, text)) {
                 r->list.unclear = r->item;
                 return;

@@ -168,6 +168,7 @@ static void place_configs(struct cluster *c, const struct member_list *without, 
     const bool watched = profile_key(&c->profile, "counts")->count > 0;
     const enum seat_role role
         = watched || seat_with(c->election, SEAT_VOTER) == NULL ? SEAT_SILENT : SEAT_VOTER;
+    const char *kept = watched ? "members" : "voters";
     uint32_t next = 0, left_out = 0;
     for (unsigned pass = 0; pass < 3; pass++)
         for (const struct seat *seat = c->election->seats; seat != NULL; seat = seat->next) {
@@ -189,8 +190,8 @@ static void place_configs(struct cluster *c, const struct member_list *without, 
         }
     if (left_out > 0 && c->request.nodes == 0)
         cluster_note(c, c->nodes.item,
-                     "the input has %u more %s than voters; the scenario has only the voters",
-                     left_out, left_out == 1 ? "server" : "servers");
+                     "the input has %u more %s than %s; the scenario has only the %s", left_out,
+                     left_out == 1 ? "server" : "servers", kept, kept);
 }
 
 bool cluster_find_members(struct cluster *c)

@@ -129,6 +129,26 @@ Test(sentinel, a_unit_is_ignored_as_sentinel_does)
     imported_free(&i);
 }
 
+#define WATCHED                                                                                    \
+    "sentinel monitor m 10.0.0.1 6379 2\nsentinel known-replica m 10.0.0.2 6379\n"                 \
+    "sentinel known-replica m 10.0.0.3 6380\n"
+
+Test(sentinel, a_replica_with_port_0_is_no_server)
+{
+    struct imported i
+        = import_text("sentinel.conf", WATCHED "sentinel known-replica m 10.0.0.9 0\n",
+                      (struct import_request){0});
+    expect_lines(&i, "nodes: 3  ");
+    imported_free(&i);
+}
+
+Test(sentinel, a_note_does_not_call_redis_servers_voters)
+{
+    struct imported i = import_text("sentinel.conf", WATCHED, (struct import_request){.nodes = 2});
+    expect_notes(&i, "this lists 3 Redis servers, but --nodes says 2");
+    imported_free(&i);
+}
+
 Test(patroni, times_that_patroni_changes_are_named)
 {
     const struct import_request three = {.nodes = 3};
