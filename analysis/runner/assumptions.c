@@ -308,11 +308,13 @@ static void find_regions(const struct finder *f)
     uint32_t count;
     const char *names = names_of(f, lacks_region, &count);
     if (count > 0)
-        add(f, (struct assumed){
-                   .key = "cluster.regions",
-                   .value = layout_text(f, "regions"),
-                   .claim = builder_format(f->arena, "the loss of a region never hits %s", names),
-                   .remedy = "Else complete `cluster.regions`."});
+        add(f, (struct assumed){.key = "cluster.regions",
+                                .value = layout_text(f, "regions"),
+                                .claim = builder_format(
+                                    f->arena,
+                                    "%s %s in no region, so the loss of a region never hits %s",
+                                    names, plural(count, "is", "are"), plural(count, "it", "them")),
+                                .remedy = "Else complete `cluster.regions`."});
 }
 
 static const struct {
@@ -324,7 +326,7 @@ static const struct {
     {COVERS_MACHINES | COVERS_REGIONS, find_outside_store},
     {COVERS_MACHINES, find_service_count},
     {COVERS_MACHINES, find_service_machines},
-    {COVERS_REGIONS, find_regions},
+    {COVERS_MACHINES | COVERS_REGIONS, find_regions},
 };
 
 /* ---- The list -------------------------------------------------------------------------------- */

@@ -135,6 +135,13 @@ Test(assumptions, a_store_counts_until_it_has_a_place)
                 "");
 }
 
+Test(assumptions, a_member_counts_until_it_has_a_region)
+{
+#define PLACED "duration: 5s\nsystem: etcd\ncluster: {nodes: 3, regions: "
+    expect_keys(PLACED "{a: [n1], b: [n2]}}", COVERS_MACHINES, "cluster.regions ");
+    expect_keys(PLACED "{a: [n1], b: [n2, n3]}}", COVERS_MACHINES | COVERS_REGIONS, "");
+}
+
 Test(assumptions, the_number_of_sentinels_counts_until_each_has_a_machine)
 {
 #define SENTINELS "duration: 5s\nsystem: redis_sentinel\ncluster: {nodes: 2, machines: "

@@ -55,6 +55,14 @@ Test(advice, a_scenario_with_default_settings_gets_no_advice)
     expect_no_advice("duration: 30s\ncluster: {nodes: 5}\nalgorithm: bully\n");
 }
 
+Test(advice, members_without_a_region_get_a_note_and_no_warning)
+{
+#define PLACED "duration: 30s\nalgorithm: raft\ncluster: {regions: {a: [n1], b: [n2]}, "
+    expect_advice(PLACED "nodes: 3}\n", "3:11: note: n3 is in no region");
+    expect_advice(PLACED "nodes: 13}\n", "note: n3, n4, n5, n6, n7, n8, n9, n10 and 3 more are in");
+    expect_no_advice(PLACED "nodes: 2}\n");
+}
+
 Test(advice, an_expectation_about_clients_needs_a_workload)
 {
     expect_advice(HEAD "expect: [downtime.max < 5s, write_outage.p99 < 2s]\n",

@@ -8,6 +8,7 @@
 #include "scenarios/language/read/renamed.h"
 #include "scenarios/language/systems/translation.h"
 #include "sim/guest.h"
+#include "sim/members.h"
 #include "sim/metrics.h"
 
 /* ---- What a scenario says -------------------------------------------------------------------- */
@@ -398,6 +399,27 @@ static void look_at_homeless(struct look *l)
         }
 }
 
+#define NAMED_MAX 8u /* members in one note */
+
+/* A spare gets no note, because it may never join. */
+static void look_at_unplaced(struct look *l)
+{
+    const struct scenario *s = l->scenario;
+    char names[NAMED_MAX * 16 + 32] = "";
+    uint32_t count = 0;
+    for (node_id id = 0; s->region_count > 0 && id < scenario_first_members(s); id++)
+        if (s->region_of[id] == NODE_NONE && ++count <= NAMED_MAX)
+            (void) snprintf(names + strlen(names), sizeof names - strlen(names), "%sn%u",
+                            count > 1 ? ", " : "", id + 1);
+    if (count > NAMED_MAX)
+        (void) snprintf(names + strlen(names), sizeof names - strlen(names), " and %u more",
+                        count - NAMED_MAX);
+    if (count > 0)
+        tell(l, key_of(yaml_find(l->root, "cluster", NULL), "regions"),
+             "%s %s in no region, so the loss of a region never hits %s", names,
+             count == 1 ? "is" : "are", count == 1 ? "it" : "them");
+}
+
 static void look_at_old_names(struct look *l)
 {
     for (const struct renamed_key *k = renamed_keys; k->section != NULL; k++) {
@@ -476,6 +498,8 @@ static void look_at_old_names(struct look *l)
       "service")                                                                                   \
     X(services_without_region, look_at_homeless, FILE,                                             \
       "a service that is in no region survives the loss of every region")                          \
+    X(members_without_region, look_at_unplaced, GAPS,                                              \
+      "a member that is in no region survives the loss of every region")                           \
     X(idle_options, look_at_switches, CLUSTER,                                                     \
       "the options of a technique have no effect while the technique is switched off")             \
     X(unmeasured, look_at_unmeasured, FILE,                                                        \

@@ -15,6 +15,8 @@ enum advice_topic {
     ADVICE_ON_FILE = 4,    /* the rest, which matters only if the scenario runs as it is written */
     ADVICE_ON_EFFECTS = 8, /* the remarks of scenario_remarks(); they concern every answer, too */
     ADVICE_ON_SPELLING = 16, /* a value could be written more clearly: a note, and no warning */
+    /* Also a note. An answer that skips ADVICE_ON_FILE names the gap among its assumptions. */
+    ADVICE_ON_GAPS = ADVICE_ON_FILE | ADVICE_ON_SPELLING,
 };
 
 /* One kind of advice: its name, and one sentence about the problem. */

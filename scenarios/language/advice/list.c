@@ -90,7 +90,7 @@ static bool is_said(const struct advice *a)
 
 static bool is_warning(const struct advice *a)
 {
-    return is_said(a) && advice_kinds[a->kind].topic != ADVICE_ON_SPELLING;
+    return is_said(a) && (advice_kinds[a->kind].topic & ADVICE_ON_SPELLING) == 0;
 }
 
 bool advice_may_be_used(const struct advice_list *list)
