@@ -121,10 +121,10 @@ struct trouble {
 static struct observation trouble_at(const void *context, size_t i)
 {
     const struct trouble *t = context;
-    const struct findings *run = &t->contender->runs[i];
-    const double price = t->contender->traits.change_cost * run->of[FINDING_CHANGES];
-    return (struct observation){run->seed, t->prefers ? run->of[FINDING_PREFERRED]
-                                                      : run->of[FINDING_OUTAGES] + price};
+    const struct scores *run = &t->contender->runs[i];
+    const double price = t->contender->traits.change_cost * run->of[SCORE_CHANGES];
+    return (struct observation){run->seed, t->prefers ? run->of[SCORE_PREFERRED]
+                                                      : run->of[SCORE_OUTAGES] + price};
 }
 
 static double trouble_of(const struct contender *c, bool prefers)

@@ -242,11 +242,11 @@ static bool add_run(struct gathering *g, const struct grouped_run *run)
     if (!find_harms(g, run, &r, end, &harms))
         return false;
     harms_add(&c->harms, &harms);
-    struct findings *findings = &c->runs[c->run_count++];
-    *findings = findings_from(&r, &harms, &c->traits);
+    struct scores *scores = &c->runs[c->run_count++];
+    *scores = scores_from(&r, &harms, &c->traits);
     if (g->into->preferred != NULL) {
         const double value = fmax(next_value(&g->rows[ROWS_PREFERRED], run->id), 0);
-        findings->of[FINDING_PREFERRED] = g->into->preferred->less_is_better ? value : -value;
+        scores->of[SCORE_PREFERRED] = g->into->preferred->less_is_better ? value : -value;
     }
     return true;
 }
@@ -285,7 +285,7 @@ static bool read_preferred(struct gathering *g)
 
 static int by_seed(const void *a, const void *b)
 {
-    const struct findings *x = a, *y = b;
+    const struct scores *x = a, *y = b;
     return (x->seed > y->seed) - (x->seed < y->seed);
 }
 
@@ -310,7 +310,7 @@ bool contenders_read(struct database *database, const struct run_groups *groups,
     good = good && read_runs(&g, prefer) && (prefer == NULL || read_preferred(&g));
     for (size_t i = 0; good && i < into->count; i++)
         if (into->all[i].runs != NULL)
-            qsort(into->all[i].runs, into->all[i].run_count, sizeof(struct findings), by_seed);
+            qsort(into->all[i].runs, into->all[i].run_count, sizeof(struct scores), by_seed);
     document_free(g.document);
     arena_free(&g.arena);
     return good;

@@ -167,29 +167,29 @@ static double missed_share(const struct readings *r)
     return r->faults > 0 && of_run < 1 ? (double) r->missed_faults / (double) r->faults : of_run;
 }
 
-struct findings findings_from(const struct readings *r, const struct harms *harms,
-                              const struct traits *t)
+struct scores scores_from(const struct readings *r, const struct harms *harms,
+                          const struct traits *t)
 {
     const bool two_writers = harms_have(harms, HARM_TWO_WRITERS);
     const double stale = !two_writers && t->fenced ? 0 : reading(r, READING_STALE_WRITES);
     const struct harm *lost = &harms->of[HARM_LOST_WRITES];
-    return (struct findings){
-        .seed = r->seed,
-        .of = {
-            [FINDING_NO_LEADER] = reading(r, READING_AVAILABILITY) == 0,
-            [FINDING_MISSED_FAULTS] = missed_share(r),
-            [FINDING_LONGEST] = reading(r, READING_LONGEST),
-            [FINDING_BROKEN] = harms_have(harms, HARM_BROKEN_PROMISE),
-            [FINDING_STAYS_DOWN] = harms_have(harms, HARM_STAYS_DOWN),
-            [FINDING_FAILED] = (double) r->failed_expectations,
-            [FINDING_TWO_WRITERS] = harms->of[HARM_TWO_WRITERS].seconds,
-            [FINDING_STALE_WRITES] = stale + reading(r, READING_STALE_LOCK_WRITES),
-            [FINDING_LOST_WRITES]
-            = t->interval > 0 ? round(lost->seconds / t->interval) : (double) lost->count,
-            [FINDING_OUTAGES] = harms_time_down(harms),
-            [FINDING_CHANGES] = (double) harms->of[HARM_LEADER_CHANGES].count,
-            [FINDING_MESSAGES] = reading(r, READING_MESSAGES),
-        }};
+    return (struct scores){.seed = r->seed,
+                           .of = {
+                               [SCORE_NO_LEADER] = reading(r, READING_AVAILABILITY) == 0,
+                               [SCORE_MISSED_FAULTS] = missed_share(r),
+                               [SCORE_LONGEST] = reading(r, READING_LONGEST),
+                               [SCORE_BROKEN] = harms_have(harms, HARM_BROKEN_PROMISE),
+                               [SCORE_STAYS_DOWN] = harms_have(harms, HARM_STAYS_DOWN),
+                               [SCORE_FAILED] = (double) r->failed_expectations,
+                               [SCORE_TWO_WRITERS] = harms->of[HARM_TWO_WRITERS].seconds,
+                               [SCORE_STALE_WRITES] = stale + reading(r, READING_STALE_LOCK_WRITES),
+                               [SCORE_LOST_WRITES] = t->interval > 0
+                                                         ? round(lost->seconds / t->interval)
+                                                         : (double) lost->count,
+                               [SCORE_OUTAGES] = harms_time_down(harms),
+                               [SCORE_CHANGES] = (double) harms->of[HARM_LEADER_CHANGES].count,
+                               [SCORE_MESSAGES] = reading(r, READING_MESSAGES),
+                           }};
 }
 
 static struct readings readings_of(const struct run_record *record)
@@ -209,34 +209,34 @@ static struct readings readings_of(const struct run_record *record)
     return r;
 }
 
-struct findings findings_of(const struct run_record *record, const struct traits *traits)
+struct scores scores_of(const struct run_record *record, const struct traits *traits)
 {
     const struct readings r = readings_of(record);
     const struct harms harms = harms_of(record, 0);
-    return findings_from(&r, &harms, traits);
+    return scores_from(&r, &harms, traits);
 }
 
 /* ---- Over all runs --------------------------------------------------------------------------- */
 
-double contender_mean(const struct contender *c, enum finding finding)
+double contender_mean(const struct contender *c, enum score score)
 {
     double sum = 0;
     sim_assert(c->run_count > 0);
     for (size_t i = 0; i < c->run_count; i++)
-        sum += c->runs[i].of[finding];
+        sum += c->runs[i].of[score];
     return sum / (double) c->run_count;
 }
 
 double contender_lost_time(const struct contender *c)
 {
-    return contender_mean(c, FINDING_OUTAGES)
-           + c->traits.change_cost * contender_mean(c, FINDING_CHANGES);
+    return contender_mean(c, SCORE_OUTAGES)
+           + c->traits.change_cost * contender_mean(c, SCORE_CHANGES);
 }
 
-size_t contender_runs_with(const struct contender *c, enum finding finding)
+size_t contender_runs_with(const struct contender *c, enum score score)
 {
     size_t count = 0;
     for (size_t i = 0; i < c->run_count; i++)
-        count += c->runs[i].of[finding] > 0;
+        count += c->runs[i].of[score] > 0;
     return count;
 }

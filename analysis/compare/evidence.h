@@ -8,26 +8,26 @@
 
 /* The figures of a run. Less is better. Times are in seconds. Those that harms.h defines come from
  * there. */
-enum finding {
-    FINDING_NO_LEADER,     /* 1 if nobody ever led */
-    FINDING_MISSED_FAULTS, /* share of the faults, or of the run, before the first leader */
-    FINDING_LONGEST,       /* the longest outage */
-    FINDING_BROKEN,        /* 1 if a promise was broken */
-    FINDING_STAYS_DOWN,    /* 1 if the cluster stays down */
-    FINDING_FAILED,        /* number of expectations that failed */
-    FINDING_TWO_WRITERS,   /* time with two leaders that can write, unless overlaps were brief */
-    FINDING_STALE_WRITES,
-    FINDING_LOST_WRITES,
-    FINDING_OUTAGES,   /* time without a leader or, with a workload, without writes */
-    FINDING_CHANGES,   /* of the leader */
-    FINDING_MESSAGES,  /* per second */
-    FINDING_PREFERRED, /* the metric of --prefer, negated if more is better */
-    FINDING_COUNT
+enum score {
+    SCORE_NO_LEADER,     /* 1 if nobody ever led */
+    SCORE_MISSED_FAULTS, /* share of the faults, or of the run, before the first leader */
+    SCORE_LONGEST,       /* the longest outage */
+    SCORE_BROKEN,        /* 1 if a promise was broken */
+    SCORE_STAYS_DOWN,    /* 1 if the cluster stays down */
+    SCORE_FAILED,        /* number of expectations that failed */
+    SCORE_TWO_WRITERS,   /* time with two leaders that can write, unless overlaps were brief */
+    SCORE_STALE_WRITES,
+    SCORE_LOST_WRITES,
+    SCORE_OUTAGES,   /* time without a leader or, with a workload, without writes */
+    SCORE_CHANGES,   /* of the leader */
+    SCORE_MESSAGES,  /* per second */
+    SCORE_PREFERRED, /* the metric of --prefer, negated if more is better */
+    SCORE_COUNT
 };
 
-struct findings {
+struct scores {
     uint64_t seed;
-    double of[FINDING_COUNT];
+    double of[SCORE_COUNT];
 };
 
 #define TOLERATES_UNKNOWN UINT32_MAX
@@ -64,7 +64,7 @@ uint64_t evidence_mix(uint64_t hash, const char *text);
 struct contender {
     const char *name;
     struct traits traits;
-    struct findings *runs; /* at least one, by ascending seed */
+    struct scores *runs; /* at least one, by ascending seed */
     size_t run_count;
     /* The metric of --prefer over all runs and its 95 % interval, negated if more is better. */
     struct {
@@ -75,7 +75,7 @@ struct contender {
     struct fingerprint fingerprint;
 };
 
-/* X(NAME, metric): the metrics from which findings are made. */
+/* X(NAME, metric): the metrics from which scores are made. */
 #define READINGS(X)                                                                                \
     X(AVAILABILITY, "availability")                                                                \
     X(CLIENTS, "client_availability")                                                              \
@@ -105,18 +105,18 @@ struct readings {
 double reading(const struct readings *readings, enum reading_id id);
 /* Counts a fault that began at this time. READING_STARTUP must have its value. */
 void readings_add_fault(struct readings *readings, sim_ns begin);
-struct findings findings_from(const struct readings *readings, const struct harms *harms,
-                              const struct traits *traits);
+struct scores scores_from(const struct readings *readings, const struct harms *harms,
+                          const struct traits *traits);
 
 struct traits traits_of(const struct scenario *scenario);
-/* The findings of a finished run of a scenario with these traits. FINDING_PREFERRED is 0. */
-struct findings findings_of(const struct run_record *record, const struct traits *traits);
+/* The scores of a finished run of a scenario with these traits. SCORE_PREFERRED is 0. */
+struct scores scores_of(const struct run_record *record, const struct traits *traits);
 
 /* The mean over the runs. */
-double contender_mean(const struct contender *c, enum finding finding);
+double contender_mean(const struct contender *c, enum score score);
 /* The mean of the outages and of the price for the changes of leader. */
 double contender_lost_time(const struct contender *c);
-/* The number of runs in which the finding is above 0. */
-size_t contender_runs_with(const struct contender *c, enum finding finding);
+/* The number of runs in which the score is above 0. */
+size_t contender_runs_with(const struct contender *c, enum score score);
 
 #endif

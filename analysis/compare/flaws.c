@@ -18,24 +18,24 @@ struct phrase flaws_in_runs(size_t some, size_t all)
     return phrase_format("in %zu of %zu runs", some, all);
 }
 
-static struct phrase how_often(const struct contender *c, enum finding finding)
+static struct phrase how_often(const struct contender *c, enum score score)
 {
-    return flaws_in_runs(contender_runs_with(c, finding), c->run_count);
+    return flaws_in_runs(contender_runs_with(c, score), c->run_count);
 }
 
-/* In the order in which they are told. FINDING_COUNT: the judgement finds it. */
+/* In the order in which they are told. SCORE_COUNT: the judgement finds it. */
 static const struct {
     unsigned flaw;
-    enum finding finding;
+    enum score score;
     enum judgement_step step;
 } kinds[] = {
-    {HARM_BROKEN_PROMISE, FINDING_BROKEN, STEP_PROMISES},
-    {HARM_STAYS_DOWN, FINDING_STAYS_DOWN, STEP_WORKS},
-    {HARM_TWO_WRITERS, FINDING_TWO_WRITERS, STEP_WRITES},
-    {HARM_LOST_WRITES, FINDING_LOST_WRITES, STEP_WRITES},
-    {FLAW_STALE_WRITES, FINDING_STALE_WRITES, STEP_WRITES},
-    {FLAW_DEFECT, FINDING_COUNT, STEP_WORKS},
-    {FLAW_EXPECTATION, FINDING_FAILED, STEP_EXPECTATIONS},
+    {HARM_BROKEN_PROMISE, SCORE_BROKEN, STEP_PROMISES},
+    {HARM_STAYS_DOWN, SCORE_STAYS_DOWN, STEP_WORKS},
+    {HARM_TWO_WRITERS, SCORE_TWO_WRITERS, STEP_WRITES},
+    {HARM_LOST_WRITES, SCORE_LOST_WRITES, STEP_WRITES},
+    {FLAW_STALE_WRITES, SCORE_STALE_WRITES, STEP_WRITES},
+    {FLAW_DEFECT, SCORE_COUNT, STEP_WORKS},
+    {FLAW_EXPECTATION, SCORE_FAILED, STEP_EXPECTATIONS},
 };
 #define KIND_COUNT (sizeof kinds / sizeof *kinds)
 
@@ -43,7 +43,7 @@ unsigned flaws_of(const struct contender *c, enum defect defect)
 {
     unsigned flaws = defect != DEFECT_NONE && defect != DEFECT_STAYS_DOWN ? FLAW(FLAW_DEFECT) : 0;
     for (size_t i = 0; i < KIND_COUNT; i++)
-        if (kinds[i].finding != FINDING_COUNT && contender_runs_with(c, kinds[i].finding) > 0)
+        if (kinds[i].score != SCORE_COUNT && contender_runs_with(c, kinds[i].score) > 0)
             flaws |= FLAW(kinds[i].flaw);
     /* Stale writes are a part of these two harms. */
     if ((flaws & (FLAW(HARM_TWO_WRITERS) | FLAW(HARM_LOST_WRITES))) != 0)
@@ -67,14 +67,14 @@ static void say_defect(FILE *out, const struct contenders *all, const struct con
     const struct harm *outage = &c->harms.of[HARM_OUTAGE];
     switch (defect) {
     case DEFECT_NO_LEADER:
-        SAY("elected no leader %s", how_often(c, FINDING_NO_LEADER).text);
+        SAY("elected no leader %s", how_often(c, SCORE_NO_LEADER).text);
         return;
     case DEFECT_NO_SPARE:
         SAY("cannot replace its leader, because it tolerates no failure");
         return;
     case DEFECT_LATE:
         SAY("elects its first leader so late that it misses %.0f %% of the scenario",
-            100 * contender_mean(c, FINDING_MISSED_FAULTS));
+            100 * contender_mean(c, SCORE_MISSED_FAULTS));
         return;
     case DEFECT_TOO_PATIENT:
         SAY("waits %s for a lost leader, which is longer than a run",
@@ -98,7 +98,7 @@ static void say_defect(FILE *out, const struct contenders *all, const struct con
 
 static void say_down(FILE *out, const struct contenders *all, const struct contender *c)
 {
-    SAY("stays down %s", how_often(c, FINDING_STAYS_DOWN).text);
+    SAY("stays down %s", how_often(c, SCORE_STAYS_DOWN).text);
     if (c->harms.down == DOWN_RESTLESS)
         SAY(" (its leader keeps changing)");
     else
@@ -111,21 +111,21 @@ static void say_flaw(FILE *out, const struct contenders *all, const struct conte
 {
     const struct failed_expectation *failed = &all->failed[c - all->all];
     if (flaw == HARM_BROKEN_PROMISE)
-        SAY("broke a promise of its algorithm %s", how_often(c, FINDING_BROKEN).text);
+        SAY("broke a promise of its algorithm %s", how_often(c, SCORE_BROKEN).text);
     else if (flaw == HARM_STAYS_DOWN)
         say_down(out, all, c);
     else if (flaw == HARM_TWO_WRITERS)
         SAY("had two leaders that could both write %s (%s per run)",
-            how_often(c, FINDING_TWO_WRITERS).text,
-            phrase_seconds(contender_mean(c, FINDING_TWO_WRITERS)).text);
+            how_often(c, SCORE_TWO_WRITERS).text,
+            phrase_seconds(contender_mean(c, SCORE_TWO_WRITERS)).text);
     else if (flaw == HARM_LOST_WRITES)
         SAY("lost up to %s of acknowledged writes %s",
             phrase_seconds(c->harms.of[HARM_LOST_WRITES].longest).text,
-            how_often(c, FINDING_LOST_WRITES).text);
+            how_often(c, SCORE_LOST_WRITES).text);
     else if (flaw == FLAW_STALE_WRITES)
         SAY("accepted writes of an old leader %s (%s per run)",
-            how_often(c, FINDING_STALE_WRITES).text,
-            flaws_number(contender_mean(c, FINDING_STALE_WRITES)).text);
+            how_often(c, SCORE_STALE_WRITES).text,
+            flaws_number(contender_mean(c, SCORE_STALE_WRITES)).text);
     else
         SAY("failed `%s` %s", failed->text, flaws_in_runs(failed->runs, c->run_count).text);
 }
@@ -149,8 +149,8 @@ void flaws_write(FILE *out, const struct contenders *all, const struct contender
 void flaws_write_losses(FILE *out, const struct contenders *all, const struct contender *c,
                         bool briefly)
 {
-    const struct phrase changes = flaws_number(contender_mean(c, FINDING_CHANGES));
-    SAY("has %s", phrase_seconds(contender_mean(c, FINDING_OUTAGES)).text);
+    const struct phrase changes = flaws_number(contender_mean(c, SCORE_CHANGES));
+    SAY("has %s", phrase_seconds(contender_mean(c, SCORE_OUTAGES)).text);
     if (briefly) {
         SAY(" and %s", changes.text);
         return;

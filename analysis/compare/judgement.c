@@ -9,15 +9,15 @@
 #define LONG_OUTAGE 10.0    /* s; a shorter outage never shows that a failover is missing */
 #define FAILOVER_TIMEOUTS 3 /* a failover takes at most so many timeouts, a second round included */
 
-/* What the steps after the first one compare. FINDING_OUTAGES stands for the whole lost time. */
+/* What the steps after the first one compare. SCORE_OUTAGES stands for the whole lost time. */
 static const struct criterion {
     enum judgement_step step;
-    enum finding finding;
+    enum score score;
 } criteria[] = {
-    {STEP_PREFERRED, FINDING_PREFERRED}, {STEP_PROMISES, FINDING_BROKEN},
-    {STEP_EXPECTATIONS, FINDING_FAILED}, {STEP_WRITES, FINDING_TWO_WRITERS},
-    {STEP_WRITES, FINDING_STALE_WRITES}, {STEP_WRITES, FINDING_LOST_WRITES},
-    {STEP_LOST_TIME, FINDING_OUTAGES},   {STEP_MESSAGES, FINDING_MESSAGES},
+    {STEP_PREFERRED, SCORE_PREFERRED}, {STEP_PROMISES, SCORE_BROKEN},
+    {STEP_EXPECTATIONS, SCORE_FAILED}, {STEP_WRITES, SCORE_TWO_WRITERS},
+    {STEP_WRITES, SCORE_STALE_WRITES}, {STEP_WRITES, SCORE_LOST_WRITES},
+    {STEP_LOST_TIME, SCORE_OUTAGES},   {STEP_MESSAGES, SCORE_MESSAGES},
 };
 #define CRITERIA_END (criteria + sizeof criteria / sizeof *criteria)
 
@@ -27,7 +27,7 @@ enum premise { AS_SIMULATED, WITH_NATURAL_GUARDS, WITHOUT_PRICE };
 struct entry {
     const struct contender *contender;
     enum premise premise;
-    double mean[FINDING_COUNT];
+    double mean[SCORE_COUNT];
     struct standing standing;
 };
 
@@ -50,14 +50,14 @@ bool is_only_faster(const struct contender *a, const struct contender *b)
            && a->traits.patience < b->traits.patience;
 }
 
-static bool harms_writes(enum finding f)
+static bool harms_writes(enum score f)
 {
-    return f == FINDING_TWO_WRITERS || f == FINDING_STALE_WRITES || f == FINDING_LOST_WRITES;
+    return f == SCORE_TWO_WRITERS || f == SCORE_STALE_WRITES || f == SCORE_LOST_WRITES;
 }
 
 struct column {
     const struct entry *entry;
-    enum finding finding;
+    enum score score;
 };
 
 static struct observation column_at(const void *context, size_t i)
@@ -65,20 +65,20 @@ static struct observation column_at(const void *context, size_t i)
     const struct column *column = context;
     const struct contender *c = column->entry->contender;
     const enum premise premise = column->entry->premise;
-    struct observation o = {c->runs[i].seed, c->runs[i].of[column->finding]};
-    if (column->finding == FINDING_OUTAGES && premise != WITHOUT_PRICE)
-        o.value += c->traits.change_cost * c->runs[i].of[FINDING_CHANGES];
-    if (harms_writes(column->finding) && premise == WITH_NATURAL_GUARDS && c->traits.guard_left_out)
+    struct observation o = {c->runs[i].seed, c->runs[i].of[column->score]};
+    if (column->score == SCORE_OUTAGES && premise != WITHOUT_PRICE)
+        o.value += c->traits.change_cost * c->runs[i].of[SCORE_CHANGES];
+    if (harms_writes(column->score) && premise == WITH_NATURAL_GUARDS && c->traits.guard_left_out)
         o.value = 0;
     return o;
 }
 
 static bool differ_beyond_chance(const struct contest *c, const struct entry *a,
-                                 const struct entry *b, enum finding f)
+                                 const struct entry *b, enum score f)
 {
     const size_t a_runs = a->contender->run_count, b_runs = b->contender->run_count;
-    if (f == FINDING_OUTAGES && a_runs == 1 && b_runs == 1) { /* a storm has many elections */
-        const double few = a->mean[FINDING_CHANGES], many = b->mean[FINDING_CHANGES];
+    if (f == SCORE_OUTAGES && a_runs == 1 && b_runs == 1) { /* a storm has many elections */
+        const double few = a->mean[SCORE_CHANGES], many = b->mean[SCORE_CHANGES];
         return chance_of_sums(a->mean[f], few, b->mean[f], many) < c->chance_max
                || (few < many && chance_of_sums(few, few, many, many) < c->chance_max);
     }
@@ -89,7 +89,7 @@ static bool differ_beyond_chance(const struct contest *c, const struct entry *a,
 }
 
 static bool is_clearly_less(const struct contest *c, const struct entry *a, const struct entry *b,
-                            enum finding f)
+                            enum score f)
 {
     return is_noticeably_less(a->mean[f], b->mean[f]) && differ_beyond_chance(c, a, b, f);
 }
@@ -99,30 +99,30 @@ static double ordinary_failovers(const struct entry *e)
 {
     const struct traits *t = &e->contender->traits;
     if (t->patience == 0)
-        return e->mean[FINDING_OUTAGES] / 2;
-    return fmax(e->mean[FINDING_CHANGES], 1) * (t->patience + t->change_cost);
+        return e->mean[SCORE_OUTAGES] / 2;
+    return fmax(e->mean[SCORE_CHANGES], 1) * (t->patience + t->change_cost);
 }
 
 /* Whether `a` would beat `b` if the means were exact. */
 static bool seems_better(const struct contest *c, const struct entry *a, const struct entry *b,
-                         enum finding f)
+                         enum score f)
 {
     const double x = a->mean[f], y = b->mean[f];
     const bool sizes_differ = a->contender->traits.nodes != b->contender->traits.nodes;
     const bool only_slower = is_only_faster(b->contender, a->contender);
-    if (f == FINDING_PREFERRED)
+    if (f == SCORE_PREFERRED)
         return y - x > PREFERRED_TIE * fmax(fabs(x), fabs(y));
-    if (f == FINDING_LOST_WRITES && !a->contender->traits.replicates)
+    if (f == SCORE_LOST_WRITES && !a->contender->traits.replicates)
         return false; /* nobody has counted them */
     /* A later failover shortens the overlap of two leaders, but does not remove its cause. */
     if (harms_writes(f) && only_slower && (x > 0 || c->request->patience_is_no_cure))
         return false;
     /* Runs in which no leader was lost do not show what a longer timeout costs. */
-    if (f == FINDING_MESSAGES && (sizes_differ || (only_slower && a->mean[FINDING_LONGEST] == 0)))
+    if (f == SCORE_MESSAGES && (sizes_differ || (only_slower && a->mean[SCORE_LONGEST] == 0)))
         return false;
     if (sizes_differ && harms_writes(f))
         return 2 * x < y;
-    if (sizes_differ && f == FINDING_OUTAGES && y - x <= ordinary_failovers(b))
+    if (sizes_differ && f == SCORE_OUTAGES && y - x <= ordinary_failovers(b))
         return false;
     return is_noticeably_less(x, y);
 }
@@ -131,12 +131,12 @@ static bool seems_better(const struct contest *c, const struct entry *a, const s
 static bool is_suspect(const struct contest *c, const struct entry *a, const struct entry *b,
                        const struct criterion *now)
 {
-    if (now->step >= STEP_LOST_TIME && a->mean[FINDING_STAYS_DOWN] > 0
-        && b->mean[FINDING_STAYS_DOWN] == 0)
+    if (now->step >= STEP_LOST_TIME && a->mean[SCORE_STAYS_DOWN] > 0
+        && b->mean[SCORE_STAYS_DOWN] == 0)
         return true;
     for (const struct criterion *k = criteria; k < now; k++)
-        if (k->step != STEP_PREFERRED && seems_better(c, b, a, k->finding)
-            && (k->step == STEP_LOST_TIME || b->mean[k->finding] == 0))
+        if (k->step != STEP_PREFERRED && seems_better(c, b, a, k->score)
+            && (k->step == STEP_LOST_TIME || b->mean[k->score] == 0))
             return true;
     return false;
 }
@@ -144,15 +144,15 @@ static bool is_suspect(const struct contest *c, const struct entry *a, const str
 static bool beats(const struct contest *c, const struct entry *a, const struct entry *b,
                   const struct criterion *k)
 {
-    if (!seems_better(c, a, b, k->finding) || is_suspect(c, a, b, k))
+    if (!seems_better(c, a, b, k->score) || is_suspect(c, a, b, k))
         return false;
     /* One run proves that a promise can break. */
-    if (k->step == STEP_PROMISES && a->mean[k->finding] == 0)
+    if (k->step == STEP_PROMISES && a->mean[k->score] == 0)
         return true;
     /* A quantile over all elections can differ although the runs' own values do not show it. */
     if (k->step == STEP_PREFERRED && a->contender->preferred.high < b->contender->preferred.low)
         return true;
-    return differ_beyond_chance(c, a, b, k->finding);
+    return differ_beyond_chance(c, a, b, k->score);
 }
 
 /* ---- Whether a contender works --------------------------------------------------------------- */
@@ -162,15 +162,15 @@ static bool is_left(const struct entry *e)
     return e->standing.out_at == STEP_COUNT;
 }
 
-static bool is_ahead(const struct entry *a, const struct entry *b, enum finding f)
+static bool is_ahead(const struct entry *a, const struct entry *b, enum score f)
 {
     return a->mean[f] != b->mean[f] ? a->mean[f] < b->mean[f]
-                                    : a->mean[FINDING_OUTAGES] < b->mean[FINDING_OUTAGES];
+                                    : a->mean[SCORE_OUTAGES] < b->mean[SCORE_OUTAGES];
 }
 
 /* Of the entries from `from` to before `to` that are left, the best in this figure; or NULL. */
 static const struct entry *front_runner(const struct entry *from, const struct entry *to,
-                                        enum finding f)
+                                        enum score f)
 {
     const struct entry *best = NULL;
     for (const struct entry *e = from; e < to; e++)
@@ -182,11 +182,11 @@ static const struct entry *front_runner(const struct entry *from, const struct e
 static enum defect own_defect(const struct entry *e)
 {
     const struct traits *t = &e->contender->traits;
-    if (e->mean[FINDING_NO_LEADER] >= 0.5)
+    if (e->mean[SCORE_NO_LEADER] >= 0.5)
         return DEFECT_NO_LEADER;
     if (t->tolerates == 0)
         return DEFECT_NO_SPARE;
-    if (t->patience > t->duration && e->mean[FINDING_CHANGES] == 0)
+    if (t->patience > t->duration && e->mean[SCORE_CHANGES] == 0)
         return DEFECT_TOO_PATIENT;
     return DEFECT_NONE;
 }
@@ -205,7 +205,7 @@ static void strike_defective(struct contest *c)
 
 static void strike_late(struct contest *c)
 {
-    const enum finding f = FINDING_MISSED_FAULTS;
+    const enum score f = SCORE_MISSED_FAULTS;
     const struct entry *first = front_runner(c->entries, c->end, f);
     for (struct entry *e = c->entries; first != NULL && e < c->end; e++) {
         const double more = e->mean[f] - first->mean[f];
@@ -227,8 +227,8 @@ static bool outlasts_failover(double outage, const struct entry *e)
  * with two writers: a later step states this trade. */
 static bool does_more_harm(const struct entry *a, const struct entry *b)
 {
-    for (enum finding f = 0; f < FINDING_COUNT; f++)
-        if ((harms_writes(f) || f == FINDING_BROKEN) && is_noticeably_less(b->mean[f], a->mean[f]))
+    for (enum score f = 0; f < SCORE_COUNT; f++)
+        if ((harms_writes(f) || f == SCORE_BROKEN) && is_noticeably_less(b->mean[f], a->mean[f]))
             return true;
     return false;
 }
@@ -237,15 +237,15 @@ static bool does_more_harm(const struct entry *a, const struct entry *b)
  * if the expectations ask for so much patience. */
 static bool oversleeps(const struct entry *e, const struct entry *awake)
 {
-    const double longest = e->mean[FINDING_LONGEST];
+    const double longest = e->mean[SCORE_LONGEST];
     return is_only_faster(awake->contender, e->contender) && longest > LONG_OUTAGE
            && FAILOVER_TIMEOUTS * longest < e->contender->traits.patience
-           && awake->mean[FINDING_FAILED] <= e->mean[FINDING_FAILED];
+           && awake->mean[SCORE_FAILED] <= e->mean[SCORE_FAILED];
 }
 
 static void strike_those_that_stay_down(struct contest *c)
 {
-    const enum finding f = FINDING_STAYS_DOWN;
+    const enum score f = SCORE_STAYS_DOWN;
     const struct entry *up = front_runner(c->entries, c->end, f);
     for (struct entry *e = c->entries; up != NULL && e < c->end; e++) {
         if (e->standing.defect != DEFECT_NONE || e->mean[f] == 0)
@@ -260,16 +260,16 @@ static void strike_those_that_stay_down(struct contest *c)
 /* Such a cluster serves again, but only because the fault ends. */
 static void strike_those_without_failover(struct contest *c)
 {
-    const struct entry *up = front_runner(c->entries, c->end, FINDING_LONGEST);
+    const struct entry *up = front_runner(c->entries, c->end, SCORE_LONGEST);
     for (struct entry *e = c->entries; up != NULL && e < c->end; e++) {
         if (e->standing.defect != DEFECT_NONE)
             continue;
-        const double longest = e->mean[FINDING_LONGEST];
+        const double longest = e->mean[SCORE_LONGEST];
         const bool stuck = outlasts_failover(longest, e);
         const bool needlessly
-            = stuck && !does_more_harm(up, e) && 2 * up->mean[FINDING_LONGEST] < longest;
-        if ((needlessly || oversleeps(e, up)) && up->mean[FINDING_STAYS_DOWN] == 0
-            && is_clearly_less(c, up, e, FINDING_OUTAGES))
+            = stuck && !does_more_harm(up, e) && 2 * up->mean[SCORE_LONGEST] < longest;
+        if ((needlessly || oversleeps(e, up)) && up->mean[SCORE_STAYS_DOWN] == 0
+            && is_clearly_less(c, up, e, SCORE_OUTAGES))
             e->standing.out_at = STEP_WORKS;
         if (stuck || !is_left(e))
             e->standing.defect = DEFECT_NO_FAILOVER;
@@ -281,7 +281,7 @@ static void strike_those_without_failover(struct contest *c)
 static void strike_beaten(const struct contest *c, struct entry *from, const struct entry *to,
                           const struct criterion *k)
 {
-    const struct entry *best = front_runner(from, to, k->finding);
+    const struct entry *best = front_runner(from, to, k->score);
     for (struct entry *e = from; best != NULL && e < to; e++)
         if (is_left(e) && beats(c, best, e, k))
             e->standing.out_at = k->step;
@@ -316,30 +316,30 @@ static int by_rank(const void *a, const void *b)
     const struct entry *x = a, *y = b;
     if (x->standing.out_at != y->standing.out_at)
         return x->standing.out_at > y->standing.out_at ? -1 : 1;
-    if (!is_left(x) && x->mean[FINDING_OUTAGES] != y->mean[FINDING_OUTAGES])
-        return x->mean[FINDING_OUTAGES] < y->mean[FINDING_OUTAGES] ? -1 : 1;
+    if (!is_left(x) && x->mean[SCORE_OUTAGES] != y->mean[SCORE_OUTAGES])
+        return x->mean[SCORE_OUTAGES] < y->mean[SCORE_OUTAGES] ? -1 : 1;
     return by_place(x, y);
 }
 
 static void enter(struct contest *c, enum premise premise)
 {
     const struct judgement_request *r = c->request;
-    bool occurs[FINDING_COUNT] = {false};
+    bool occurs[SCORE_COUNT] = {false};
     for (size_t i = 0; i < r->count; i++) {
         struct entry *e = &c->entries[i];
         *e = (struct entry){&r->contenders[i], premise, .standing = {.out_at = STEP_COUNT}};
-        for (enum finding f = 0; f < FINDING_COUNT; f++) {
+        for (enum score f = 0; f < SCORE_COUNT; f++) {
             for (size_t run = 0; run < e->contender->run_count; run++)
                 e->mean[f] += column_at(&(struct column){e, f}, run).value;
             e->mean[f] /= (double) e->contender->run_count;
             occurs[f] = occurs[f] || e->mean[f] != 0;
         }
-        e->mean[FINDING_PREFERRED] = r->prefers ? e->contender->preferred.value : 0;
+        e->mean[SCORE_PREFERRED] = r->prefers ? e->contender->preferred.value : 0;
     }
     /* Each contender can be lucky in each figure, unless that is 0 in all runs. */
     size_t tests = 0;
     for (const struct criterion *k = criteria; k < CRITERIA_END; k++)
-        tests += occurs[k->finding] ? r->count : 0;
+        tests += occurs[k->score] ? r->count : 0;
     c->chance_max = CHANCE_ALLOWED / fmax((double) tests, 1);
 }
 
@@ -352,12 +352,12 @@ static size_t place_of(const struct contest *c, const struct entry *e)
  * user can weigh; or NULL. */
 static const struct entry *find_trade(const struct contest *c)
 {
-    const struct entry *safe = front_runner(c->entries, c->end, FINDING_OUTAGES);
+    const struct entry *safe = front_runner(c->entries, c->end, SCORE_OUTAGES);
     for (const struct entry *e = c->entries; safe != NULL && e < c->end; e++)
         if (e->standing.out_at == STEP_WRITES
-            && (2 * e->mean[FINDING_OUTAGES] < safe->mean[FINDING_OUTAGES]
+            && (2 * e->mean[SCORE_OUTAGES] < safe->mean[SCORE_OUTAGES]
                 || (is_only_faster(e->contender, safe->contender)
-                    && is_clearly_less(c, e, safe, FINDING_OUTAGES))))
+                    && is_clearly_less(c, e, safe, SCORE_OUTAGES))))
             return e;
     return NULL;
 }
@@ -368,11 +368,11 @@ static void find_doubt(const struct contest *c, struct judgement *j)
     const struct entry *best = c->entries;
     for (const struct criterion *k = criteria; k < CRITERIA_END; k++)
         for (const struct entry *e = best + 1; e < c->end && is_left(e); e++)
-            if (seems_better(c, best, e, k->finding) || seems_better(c, e, best, k->finding)) {
+            if (seems_better(c, best, e, k->score) || seems_better(c, e, best, k->score)) {
                 j->ruling = RULING_UNDECIDED;
                 j->rival = place_of(c, e);
                 j->step = k->step;
-                j->favourite = seems_better(c, e, best, k->finding) ? j->rival : j->best;
+                j->favourite = seems_better(c, e, best, k->score) ? j->rival : j->best;
                 return;
             }
 }
@@ -400,7 +400,7 @@ static struct judgement decide(struct contest *c, enum premise premise)
                           .rival = rival == NULL ? CONTENDER_NONE : place_of(c, rival),
                           .step = rival == NULL ? STEP_COUNT : rival->standing.out_at};
     if (best->standing.defect > DEFECT_STAYS_DOWN
-        || (best->mean[FINDING_BROKEN] > 0 && !c->request->prefers)) {
+        || (best->mean[SCORE_BROKEN] > 0 && !c->request->prefers)) {
         j.ruling = RULING_UNFIT;
     } else if (trade != NULL) {
         j.ruling = RULING_TRADE;

@@ -157,8 +157,8 @@ static void say_both_flaws(const struct telling *t, enum judgement_step step)
     const bool swap = step != STEP_WORKS && !fails(t, t->other, step);
     const struct contender *worse = swap ? t->best : t->other, *better = swap ? t->other : t->best;
     const bool faster = step == STEP_WRITES
-                        && is_noticeably_less(contender_mean(worse, FINDING_OUTAGES),
-                                              contender_mean(better, FINDING_OUTAGES));
+                        && is_noticeably_less(contender_mean(worse, SCORE_OUTAGES),
+                                              contender_mean(better, SCORE_OUTAGES));
     SAY(t, faster ? "%s is faster, but " : "%s ", worse->name);
     say_flaws(t, worse, flaws_at(step));
     if (step == STEP_WORKS)
@@ -181,8 +181,8 @@ static void say_difference(const struct telling *t, enum judgement_step step, co
             is_noticeably_less(contender_lost_time(t->best), contender_lost_time(t->other))
                 ? "no more time than"
                 : "about as much time as",
-            t->other->name, flaws_number(contender_mean(t->best, FINDING_MESSAGES)).text,
-            flaws_number(contender_mean(t->other, FINDING_MESSAGES)).text);
+            t->other->name, flaws_number(contender_mean(t->best, SCORE_MESSAGES)).text,
+            flaws_number(contender_mean(t->other, SCORE_MESSAGES)).text);
     else if (step >= STEP_LOST_TIME)
         say_both_losses(t, subject);
     else
@@ -463,7 +463,7 @@ static void say_choice(struct telling *t, size_t baseline)
         return;
     say_sizes(t);
     say_all_remaining_flaws(t);
-    if (ruling != RULING_UNFIT && contender_mean(t->best, FINDING_MISSED_FAULTS) > 0.5)
+    if (ruling != RULING_UNFIT && contender_mean(t->best, SCORE_MISSED_FAULTS) > 0.5)
         SAY(t, " Most of the scenario is over before the first leader is elected.");
 }
 

@@ -109,7 +109,7 @@ static void head_advice(const struct contenders *c, const char *variant, struct 
     v->ruling = v->choice == GROUP_NONE ? VERDICT_OPEN : VERDICT_RESERVED;
     if (v->choice == GROUP_NONE) {
         v->headline = "No settings keep all conditions";
-    } else if (contender_runs_with(&c->all[v->choice], FINDING_BROKEN) > 0) {
+    } else if (contender_runs_with(&c->all[v->choice], SCORE_BROKEN) > 0) {
         v->headline = "The cluster breaks a promise, also with the best settings";
     } else if (v->choice == 0) {
         v->headline = "The search found no better settings";

@@ -91,14 +91,14 @@ bool remedy_effect(const struct run_record *before, const struct run_record *aft
                    enum remedy_effect *effect)
 {
     const struct run_record *records[] = {before, after};
-    struct findings findings[2];
+    struct scores scores[2];
     struct contender both[2];
     for (unsigned i = 0; i < 2; i++) {
         both[i] = (struct contender){
-            .traits = traits_of(records[i]->scenario), .runs = &findings[i], .run_count = 1};
-        findings[i] = findings_of(records[i], &both[i].traits);
+            .traits = traits_of(records[i]->scenario), .runs = &scores[i], .run_count = 1};
+        scores[i] = scores_of(records[i], &both[i].traits);
         /* A scenario that shows a problem often expects that problem. */
-        findings[i].of[FINDING_FAILED] = 0;
+        scores[i].of[SCORE_FAILED] = 0;
     }
     struct judgement j;
     if (!judge(&(struct judgement_request){.contenders = both, .count = 2}, &j))

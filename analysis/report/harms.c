@@ -9,7 +9,7 @@
 
 static int by_seed(const void *seed, const void *run)
 {
-    const uint64_t a = *(const uint64_t *) seed, b = ((const struct findings *) run)->seed;
+    const uint64_t a = *(const uint64_t *) seed, b = ((const struct scores *) run)->seed;
     return (a > b) - (a < b);
 }
 
@@ -22,10 +22,9 @@ bool report_read_writer_times(struct report *r)
     for (size_t i = 0; good && i < r->groups.run_count; i++) {
         const struct grouped_run *run = &r->groups.runs[i];
         const struct contender *c = &all.all[run->group];
-        const struct findings *found
+        const struct scores *found
             = bsearch(&run->seed, c->runs, c->run_count, sizeof *c->runs, by_seed);
-        times[i]
-            = (struct writer_time){run->id, found == NULL ? 0 : found->of[FINDING_TWO_WRITERS]};
+        times[i] = (struct writer_time){run->id, found == NULL ? 0 : found->of[SCORE_TWO_WRITERS]};
     }
     contenders_free(&all);
     r->writer_times = times;

@@ -11,7 +11,7 @@
 #define RUNS 100
 
 struct field_of_variants {
-    struct findings runs[VARIANTS_MAX][RUNS];
+    struct scores runs[VARIANTS_MAX][RUNS];
     struct contender all[VARIANTS_MAX];
     size_t count;
 };
@@ -20,10 +20,10 @@ static struct field_of_variants field;
 /* Adds a cluster of three, whose runs all have these outages and changes of leader. */
 static struct contender *add(const char *name, double outages, double changes)
 {
-    struct findings *runs = field.runs[field.count];
+    struct scores *runs = field.runs[field.count];
     for (unsigned i = 0; i < RUNS; i++)
-        runs[i] = (struct findings){
-            i, {[FINDING_OUTAGES] = outages, [FINDING_CHANGES] = changes, [FINDING_MESSAGES] = 40}};
+        runs[i] = (struct scores){
+            i, {[SCORE_OUTAGES] = outages, [SCORE_CHANGES] = changes, [SCORE_MESSAGES] = 40}};
     field.all[field.count] = (struct contender){
         .name = name,
         .traits = {.nodes = 3, .tolerates = 1, .duration = 600, .patience = 1, .change_cost = 1},
@@ -32,10 +32,10 @@ static struct contender *add(const char *name, double outages, double changes)
     return &field.all[field.count++];
 }
 
-static struct contender *set(struct contender *c, enum finding finding, double value, unsigned runs)
+static struct contender *set(struct contender *c, enum score score, double value, unsigned runs)
 {
     for (unsigned i = 0; i < runs; i++)
-        c->runs[i].of[finding] = value;
+        c->runs[i].of[score] = value;
     return c;
 }
 
@@ -53,7 +53,7 @@ static void says(const char *beginning)
     struct failed_expectation failed[VARIANTS_MAX];
     for (size_t i = 0; i < field.count; i++)
         failed[i] = (struct failed_expectation){expectation,
-                                                contender_runs_with(&field.all[i], FINDING_FAILED)};
+                                                contender_runs_with(&field.all[i], SCORE_FAILED)};
     size_t size = 0;
     struct judgement j = judged();
     FILE *out = text_stream(&text, &size);
@@ -69,21 +69,21 @@ static void says(const char *beginning)
 
 Test(verdict, a_cluster_that_elects_nobody_is_not_safe)
 {
-    set(add("dead", 0, 0), FINDING_NO_LEADER, 1, RUNS);
+    set(add("dead", 0, 0), SCORE_NO_LEADER, 1, RUNS);
     add("alive", 9, 3);
     says("Choose alive: dead elected no leader in all 100 runs.");
 }
 
 Test(verdict, a_late_start_does_not_spare_a_variant_the_faults)
 {
-    set(add("late", 1, 1), FINDING_MISSED_FAULTS, 0.75, RUNS);
+    set(add("late", 1, 1), SCORE_MISSED_FAULTS, 0.75, RUNS);
     add("early", 4, 4);
     says("Choose early: late elects its first leader so late that it misses 75 % of the scenario.");
 }
 
 Test(verdict, one_broken_promise_outweighs_any_speed)
 {
-    set(add("fast", 1, 1), FINDING_BROKEN, 1, 1);
+    set(add("fast", 1, 1), SCORE_BROKEN, 1, 1);
     add("slow", 50, 1);
     says("Choose slow: fast broke a promise of its algorithm in 1 of 100 runs; slow in none of 100 "
          "runs.");
@@ -91,16 +91,16 @@ Test(verdict, one_broken_promise_outweighs_any_speed)
 
 Test(verdict, nothing_is_chosen_if_all_break_promises)
 {
-    set(add("a", 1, 1), FINDING_BROKEN, 1, 50);
-    set(add("b", 9, 1), FINDING_BROKEN, 1, 50);
+    set(add("a", 1, 1), SCORE_BROKEN, 1, 50);
+    set(add("b", 9, 1), SCORE_BROKEN, 1, 50);
     says("No variant keeps its promises: a broke a promise of its algorithm in 50 of 100 runs. "
          "None of them is a good choice.");
 }
 
 Test(verdict, an_expectation_that_all_fail_comes_first)
 {
-    set(add("a", 9, 5), FINDING_FAILED, 1, RUNS);
-    set(add("b", 1, 5), FINDING_FAILED, 1, RUNS);
+    set(add("a", 9, 5), SCORE_FAILED, 1, RUNS);
+    set(add("b", 1, 5), SCORE_FAILED, 1, RUNS);
     says("No variant passes the expectations: b failed `elections < 3` in all 100 runs. b comes "
          "closest");
 }
@@ -108,16 +108,16 @@ Test(verdict, an_expectation_that_all_fail_comes_first)
 Test(verdict, a_rare_failure_of_the_faster_variant_leaves_the_question_open)
 {
     add("slow", 9, 1);
-    set(add("fast", 1, 1), FINDING_FAILED, 1, 2);
+    set(add("fast", 1, 1), SCORE_FAILED, 1, 2);
     says("The runs do not decide between slow and fast. fast failed `elections < 3` in 2 of 100");
 }
 
 Test(verdict, safe_writes_that_more_than_double_the_lost_time_are_a_trade)
 {
     struct contender *safe = add("safe", 2.5, 1);
-    set(add("bully", 1, 1), FINDING_TWO_WRITERS, 30, RUNS);
+    set(add("bully", 1, 1), SCORE_TWO_WRITERS, 30, RUNS);
     says("Choose safe: bully is faster, but had two leaders that could both write in all 100 runs");
-    set(safe, FINDING_OUTAGES, 3.5, RUNS);
+    set(safe, SCORE_OUTAGES, 3.5, RUNS);
     says("Only you can weigh this trade: bully is faster, but had two leaders");
 }
 
@@ -134,10 +134,10 @@ Test(verdict, messages_decide_only_if_the_lost_time_differs_by_less_than_a_tenth
     add("a", 10, 0);
     struct contender *b = add("b", 10.9, 0);
     says("The runs show no difference that matters between a and b.");
-    set(b, FINDING_MESSAGES, 20, RUNS);
+    set(b, SCORE_MESSAGES, 20, RUNS);
     says(
         "Choose b: it loses about as much time as a, and sends 20 messages a second instead of 40");
-    set(b, FINDING_OUTAGES, 12, RUNS);
+    set(b, SCORE_OUTAGES, 12, RUNS);
     says("Choose a");
 }
 
@@ -155,13 +155,13 @@ Test(verdict, in_an_earlier_database_overlaps_of_a_few_round_trips_are_no_two_wr
 #define SWEEPS 200u
 
 /* Each of 20 faults deposes the leader with a chance of `percent`, for 1 to 2 s. */
-static void draw_run(struct findings *run, struct rng *stream, unsigned percent, double scale)
+static void draw_run(struct scores *run, struct rng *stream, unsigned percent, double scale)
 {
     for (unsigned fault = 0; fault < 20; fault++)
         if (rng_below(stream, 100) < percent)
-            run->of[FINDING_OUTAGES] += scale * (1 + (double) rng_below(stream, 1000) / 1000);
-    run->of[FINDING_FAILED] = rng_below(stream, 5) == 0;
-    run->of[FINDING_MESSAGES] = 20 + (double) rng_below(stream, 40);
+            run->of[SCORE_OUTAGES] += scale * (1 + (double) rng_below(stream, 1000) / 1000);
+    run->of[SCORE_FAILED] = rng_below(stream, 5) == 0;
+    run->of[SCORE_MESSAGES] = 20 + (double) rng_below(stream, 40);
 }
 
 /* In how many sweeps is there a winner? All variants but the first lose `scale` times as much. */

@@ -132,14 +132,14 @@ static void expect_year_like_plain_run(const char *yaml)
     struct running r;
     struct testbed testbed;
     struct stalls stalls;
-    struct findings year;
+    struct scores year;
     struct failure failure = {0};
     const double share = (double) run(&r, yaml)->ended_at / 1e9 / YEAR_SECONDS;
     cr_assert(testbed_open(&testbed, r.scenario, 1, &failure) && stalls_open(&stalls, r.scenario));
     cr_assert(
         stalls_year(&stalls, &testbed, (struct stall_sample){1, YEARS_MAX, 4}, &year, &failure));
-    const double changes = share * year.of[FINDING_CHANGES];
-    double lost = share * year.of[FINDING_OUTAGES];
+    const double changes = share * year.of[SCORE_CHANGES];
+    double lost = share * year.of[SCORE_OUTAGES];
     lost += changes * (double) r.scenario->leader_change_cost / 1e9;
     cr_expect_float_eq(changes / running_metric(&r, "elections"), 1, 0.2);
     cr_expect_float_eq(lost / running_metric(&r, "lost_time"), 1, 0.15,

@@ -51,9 +51,9 @@ struct cure {
     struct harms harms;               /* of the scenario's runs */
     struct toll toll;
     struct cure_verdict verdict;
-    struct crash crash;   /* from a small sample; `harms.runs` is 0 before the guards */
-    double margin;        /* it also holds if the faults last so many times as long; or 0 */
-    struct findings year; /* what a year of the hiccups costs, if `has_year` */
+    struct crash crash; /* from a small sample; `harms.runs` is 0 before the guards */
+    double margin;      /* it also holds if the faults last so many times as long; or 0 */
+    struct scores year; /* what a year of the hiccups costs, if `has_year` */
     bool has_year;
     struct cure *next; /* in the order of the search */
 

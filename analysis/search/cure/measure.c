@@ -243,12 +243,12 @@ static bool take_year(struct cures *cures, struct cure *c, struct failure *failu
 {
     if (!cure_weigh_year(cures, c, failure))
         return false;
-    c->toll.of[HARM_BROKEN_PROMISE] = c->year.of[FINDING_BROKEN];
+    c->toll.of[HARM_BROKEN_PROMISE] = c->year.of[SCORE_BROKEN];
     c->toll.of[HARM_STAYS_DOWN] = !c->testbed.elects;
-    c->toll.of[HARM_TWO_WRITERS] = c->year.of[FINDING_TWO_WRITERS];
-    c->toll.of[HARM_LOST_WRITES] = c->year.of[FINDING_LOST_WRITES];
-    c->toll.of[HARM_OUTAGE] = c->year.of[FINDING_OUTAGES];
-    c->toll.of[HARM_LEADER_CHANGES] = c->year.of[FINDING_CHANGES];
+    c->toll.of[HARM_TWO_WRITERS] = c->year.of[SCORE_TWO_WRITERS];
+    c->toll.of[HARM_LOST_WRITES] = c->year.of[SCORE_LOST_WRITES];
+    c->toll.of[HARM_OUTAGE] = c->year.of[SCORE_OUTAGES];
+    c->toll.of[HARM_LEADER_CHANGES] = c->year.of[SCORE_CHANGES];
     return true;
 }
 

@@ -18,12 +18,12 @@ struct weighing {
 };
 
 struct cost {
-    double of[FINDING_COUNT];
+    double of[SCORE_COUNT];
 };
 
 static void add_cost(struct cost *sum, const struct cost *c, double weight)
 {
-    for (unsigned i = 0; i < FINDING_COUNT; i++)
+    for (unsigned i = 0; i < SCORE_COUNT; i++)
         sum->of[i] += weight * c->of[i];
 }
 
@@ -89,20 +89,19 @@ static bool note_outcome(void *context, const struct run_record *record)
     const struct fault_row *f = &r->faults[0];
     const struct outage_row *last = &r->outages[r->outage_count - 1];
     const struct harms harms = harms_of(record, f->begin);
-    const struct cost found = {{[FINDING_BROKEN] = harms_have(&harms, HARM_BROKEN_PROMISE),
-                                [FINDING_TWO_WRITERS] = harms.of[HARM_TWO_WRITERS].seconds,
-                                [FINDING_LOST_WRITES] = harms.of[HARM_LOST_WRITES].seconds,
-                                [FINDING_OUTAGES] = harms_time_down(&harms),
-                                [FINDING_CHANGES] = (double) harms.of[HARM_LEADER_CHANGES].count}};
+    const struct cost found = {{[SCORE_BROKEN] = harms_have(&harms, HARM_BROKEN_PROMISE),
+                                [SCORE_TWO_WRITERS] = harms.of[HARM_TWO_WRITERS].seconds,
+                                [SCORE_LOST_WRITES] = harms.of[HARM_LOST_WRITES].seconds,
+                                [SCORE_OUTAGES] = harms_time_down(&harms),
+                                [SCORE_CHANGES] = (double) harms.of[HARM_LEADER_CHANGES].count}};
     const sim_ns interval = record->scenario->workload.interval;
     o->cost = found;
     o->met_leader = r->outages[0].end <= f->begin;
     o->down = harms_have(&harms, HARM_STAYS_DOWN);
-    o->only_held_up = found.of[FINDING_CHANGES] == 0 && last->begin == f->begin
-                      && last->end == f->end
-                      && found.of[FINDING_OUTAGES] <= (double) (f->end - f->begin + interval) / 1e9
-                                                          + o->weighing->traits.handover;
-    if (found.of[FINDING_CHANGES] > 1 && f->target_count == 1
+    o->only_held_up = found.of[SCORE_CHANGES] == 0 && last->begin == f->begin && last->end == f->end
+                      && found.of[SCORE_OUTAGES] <= (double) (f->end - f->begin + interval) / 1e9
+                                                        + o->weighing->traits.handover;
+    if (found.of[SCORE_CHANGES] > 1 && f->target_count == 1
         && r->leaderships[r->leadership_count - 1].node == r->fault_targets[f->target_begin])
         o->returned = r->fault_targets[f->target_begin];
     return true;
@@ -166,12 +165,12 @@ static bool add_stratum(const struct weighing *w, const struct fault_spec *fault
         if (!try_once(w, *fault, length, 0, seed, &o))
             return false;
         /* An election that comes anyway belongs to the quiet time. */
-        if (o.cost.of[FINDING_CHANGES] > 0 && length < w->testbed->timeout
+        if (o.cost.of[SCORE_CHANGES] > 0 && length < w->testbed->timeout
             && !try_once(w, *w->testbed->hiccups[HICCUP_DISK_STALL], 0, length, seed, &control))
             return false;
-        if (!o.met_leader || control.cost.of[FINDING_CHANGES] > 0)
+        if (!o.met_leader || control.cost.of[SCORE_CHANGES] > 0)
             continue;
-        double *outage = &o.cost.of[FINDING_OUTAGES];
+        double *outage = &o.cost.of[SCORE_OUTAGES];
         if (o.down)
             *outage = YEAR_REPAIR;
         else if (o.only_held_up)
@@ -254,7 +253,7 @@ static struct cost mix(const struct weighing *w, const struct cost *common,
     struct cost sum = {0}, year = *common;
     double shares = 0;
     for (node_id id = 0; id < scenario_first_members(s); id++) {
-        const double changes = common->of[FINDING_CHANGES] + while_leading[id].of[FINDING_CHANGES];
+        const double changes = common->of[SCORE_CHANGES] + while_leading[id].of[SCORE_CHANGES];
         const bool leads = favourite == NODE_NONE ? s->priorities[id] >= 0 : id == favourite;
         const double share = (leads ? 1 : 1e-12) / (w->sample.failures + fmax(changes, 0));
         add_cost(&sum, &while_leading[id], share);
@@ -281,7 +280,7 @@ static bool add_class(const struct weighing *w, const struct stall_class *c, str
     return true;
 }
 
-static bool add_year(const struct weighing *w, node_id favourite, struct findings *mean)
+static bool add_year(const struct weighing *w, node_id favourite, struct scores *mean)
 {
     const struct stalls *all = w->stalls;
     struct cost common = {0},
@@ -292,20 +291,20 @@ static bool add_year(const struct weighing *w, node_id favourite, struct finding
     for (const struct stall_class *c = all->classes; good && c < all->classes + all->count; c++)
         good = c->use != STALL_WEIGHED || add_class(w, c, &common, while_leading);
     const struct cost year = mix(w, &common, while_leading, favourite);
-    for (unsigned i = 0; i < FINDING_COUNT; i++)
+    for (unsigned i = 0; i < SCORE_COUNT; i++)
         mean->of[i] += fmax(year.of[i], 0) / w->sample.years;
     free(while_leading);
     return good;
 }
 
 bool stalls_year(const struct stalls *stalls, struct testbed *testbed, struct stall_sample sample,
-                 struct findings *year, struct failure *failure)
+                 struct scores *year, struct failure *failure)
 {
     struct weighing w = {testbed, stalls, sample, traits_of(testbed->source), 0, failure};
     node_id favourite = NODE_NONE;
     const bool any = stalls_have_rates(stalls) && testbed->elects;
     bool good = !any || find_favourite(&w, &favourite);
-    *year = (struct findings){0};
+    *year = (struct scores){0};
     for (; good && any && w.year < sample.years; w.year++)
         good = add_year(&w, favourite, year);
     return good;

@@ -18,7 +18,7 @@ struct stall_sample {
 
 /* *year becomes the mean cost of the classes with STALL_WEIGHED. */
 bool stalls_year(const struct stalls *stalls, struct testbed *testbed, struct stall_sample sample,
-                 struct findings *year, struct failure *failure);
+                 struct scores *year, struct failure *failure);
 
 /* False if the run hit a limit. */
 bool year_accepts(const struct run_record *record, struct failure *failure);

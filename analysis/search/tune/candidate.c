@@ -83,12 +83,12 @@ const struct tune_setting *tune_setting_of(const struct tune *t, const char *key
 
 double tune_time_down(const struct tune_candidate *c)
 {
-    return fmin(c->year.time_down + c->cure->year.of[FINDING_OUTAGES], YEAR_SECONDS);
+    return fmin(c->year.time_down + c->cure->year.of[SCORE_OUTAGES], YEAR_SECONDS);
 }
 
 double tune_changes_a_year(const struct tune_candidate *c)
 {
-    return c->year.changes + c->cure->year.of[FINDING_CHANGES];
+    return c->year.changes + c->cure->year.of[SCORE_CHANGES];
 }
 
 double tune_lost_time(const struct tune *t, const struct tune_candidate *c)
