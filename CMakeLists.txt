@@ -202,7 +202,7 @@ target_link_libraries(conclave_analysis PRIVATE ${CMAKE_DL_LIBS})
 
 # The program contains the gnuplot scripts, the report's style and the measured figures of algorithms, so
 # that it works in any folder.
-file(GLOB embedded CONFIGURE_DEPENDS analysis/plot/*.gp analysis/report/page.* analysis/review/review.css
+file(GLOB embedded CONFIGURE_DEPENDS analysis/plot/*.gp analysis/report/page.* analysis/advice/review/review.css
   analysis/cli/complete.* results/algorithms.csv)
 set(embedded_source ${CMAKE_CURRENT_BINARY_DIR}/generated/embedded.c)
 add_custom_command(OUTPUT ${embedded_source} DEPENDS ${embedded} cmake/embed.cmake

@@ -2,8 +2,8 @@
 #include <string.h>
 #include <strings.h>
 
+#include "analysis/advice/review/command.h"
 #include "analysis/cli/requests.h"
-#include "analysis/review/command.h"
 
 static const struct cli_option option_alerts
     = {"--alerts", VALUE_TEXT, FILE_WRITTEN, "FILE", "write alerting rules for Prometheus"};

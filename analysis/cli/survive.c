@@ -1,10 +1,10 @@
 /* conclave survive: which failures and hiccups does a cluster survive? */
 #include <string.h>
 
+#include "analysis/advice/survive/command.h"
 #include "analysis/cli/requests.h"
 #include "analysis/plot/plot.h"
 #include "analysis/plot/survive.h"
-#include "analysis/search/survive/command.h"
 
 static enum exit_status run(struct cli *cli)
 {

@@ -1,10 +1,10 @@
 /* conclave tune: finds better settings for a scenario, and says what each choice costs. */
 #include <string.h>
 
+#include "analysis/advice/tune/command.h"
 #include "analysis/cli/requests.h"
 #include "analysis/plot/plot.h"
 #include "analysis/plot/tune.h"
-#include "analysis/search/tune/command.h"
 #include "sim/metrics.h"
 
 static const struct cli_option option_budget

@@ -1,7 +1,7 @@
 /* conclave why: explains the causes of a harm or of an election. */
 #include "analysis/explain/why.h"
+#include "analysis/advice/cure/of_run.h"
 #include "analysis/cli/requests.h"
-#include "analysis/search/cure/of_run.h"
 
 static const struct cli_option option_outage
     = {"--outage", VALUE_NUMBER, FILE_NONE, "N",

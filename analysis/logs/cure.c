@@ -1,7 +1,7 @@
 #include "analysis/logs/cure.h"
 
+#include "analysis/advice/cure/words.h"
 #include "analysis/base/builder.h"
-#include "analysis/search/cure/words.h"
 
 bool cure_describe(const struct scenario *scenario, struct arena *arena, const char **sentence,
                    struct failure *failure)

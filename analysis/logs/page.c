@@ -5,8 +5,8 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
+#include "analysis/base/sheet.h"
 #include "analysis/logs/narrate.h"
-#include "analysis/report/sheet.h"
 #include "scenarios/language/text/wording.h"
 
 #define ROWS_MAX 2000u

@@ -2,7 +2,7 @@
 #ifndef CONCLAVE_PLOT_SURVIVE_H
 #define CONCLAVE_PLOT_SURVIVE_H
 
-#include "analysis/search/survive/print.h"
+#include "analysis/advice/survive/print.h"
 
 /* The ending of `path` names the format. False: *failure says why. */
 bool survive_draw(const struct surveys *all, const char *path, FILE *file, struct failure *failure);

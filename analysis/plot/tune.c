@@ -2,8 +2,8 @@
 
 #include <math.h>
 
+#include "analysis/advice/tune/answer.h"
 #include "analysis/plot/plot.h"
-#include "analysis/search/tune/answer.h"
 
 struct point {
     const struct tune_candidate *candidate;

@@ -4,7 +4,7 @@
 
 #include <stdio.h>
 
-#include "analysis/search/tune/search.h"
+#include "analysis/advice/tune/search.h"
 
 /* Draws into `file`, in the format of `path`, which plot_format_find() must know. False: *failure
  * says why. */

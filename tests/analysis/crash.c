@@ -1,4 +1,4 @@
-#include "analysis/search/testbed/crash.h"
+#include "analysis/advice/testbed/crash.h"
 
 #include <criterion/criterion.h>
 

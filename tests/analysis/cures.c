@@ -1,7 +1,7 @@
 #include <criterion/criterion.h>
 #include <math.h>
 
-#include "analysis/search/cure/words.h"
+#include "analysis/advice/cure/words.h"
 
 /* ---- The ruling alone ------------------------------------------------------------------------ */
 

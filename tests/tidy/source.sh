@@ -20,11 +20,12 @@ layers=(
     'runner program'
     'compare'
     'explain'
+    'advice'
     'search'
     'plot'
     'playground'
     'report'
-    'logs review'
+    'logs'
     'reference'
     'cli'
 )

@@ -3,9 +3,9 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/advice/cure/of_run.h"
 #include "analysis/explain/storm.h"
 #include "analysis/harm/words.h"
-#include "analysis/search/cure/of_run.h"
 
 /* ---- The harm -------------------------------------------------------------------------------- */
 

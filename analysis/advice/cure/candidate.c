@@ -1,0 +1,109 @@
+/* Makes the candidates of a search. */
+#include <string.h>
+
+#include "analysis/advice/cure/measure.h"
+#include "analysis/base/builder.h"
+#include "scenarios/language/advice/advice.h"
+#include "scenarios/language/systems/translation.h"
+
+static void count_advice(void *context, const struct yaml *at, const char *say, bool about_trip)
+{
+    (void) at;
+    (void) say;
+    (void) about_trip;
+    ++*(unsigned *) context;
+}
+
+static bool has_more_warnings(const struct scenario *s, const struct scenario *present)
+{
+    unsigned vendor[2] = {0}, others[2];
+    for (unsigned i = 0; i < 2; i++) {
+        struct advice_list list = {.skipped = ADVICE_ON_FAULTS | ADVICE_ON_FILE};
+        advice_add(&list, i == 0 ? s : present, true);
+        others[i] = advice_count_without(&list, "vendor");
+        advice_clear(&list);
+        (void) advice_of_vendor(i == 0 ? s : present, "if", count_advice, &vendor[i]);
+    }
+    return others[0] > others[1] || vendor[0] > vendor[1];
+}
+
+/* Systems round and limit their settings, so other values need not have another effect. */
+static bool have_same_effect(const struct scenario *a, const struct scenario *b)
+{
+    const uint32_t all = a->nodes + a->services;
+    if (a->algorithm->config_size != b->algorithm->config_size || a->nodes != b->nodes
+        || a->services != b->services || a->workload.guard != b->workload.guard
+        || workload_asks_majority(&a->workload) != workload_asks_majority(&b->workload)
+        || memcmp(a->priorities, b->priorities, a->nodes * sizeof *a->priorities) != 0
+        || memcmp(a->region_of, b->region_of, all * sizeof *a->region_of) != 0
+        || a->host_count != b->host_count)
+        return false;
+    for (node_id id = 0; id < all; id++)
+        if (memcmp(a->configs[id], b->configs[id], a->algorithm->config_size) != 0)
+            return false;
+    return true;
+}
+
+static bool add_remedy(struct cure *c, const struct remedy *remedy)
+{
+    if (c->remedies[1] != NULL || c->remedies[0] == remedy)
+        return false;
+    c->remedies[c->remedies[0] != NULL] = remedy;
+    for (unsigned i = 0; i < remedy->changes.count; i++)
+        if (!cure_changes_add(&c->changes, remedy->changes.list[i]))
+            return false;
+    return true;
+}
+
+static bool add_timeouts(struct cures *cures, struct cure *c, const struct tune_point *point)
+{
+    char values[TUNE_SETTINGS_MAX][TUNE_VALUE_MAX];
+    struct override changes[TUNE_SETTINGS_MAX];
+    const int count = tune_changes(&cures->space, point, values, changes);
+    c->point = *point;
+    for (int i = 0; i < count; i++) {
+        changes[i].value = builder_format(&cures->arena, "%s", changes[i].value);
+        if (!cure_changes_add(&c->changes, changes[i]))
+            return false;
+    }
+    return count >= 0;
+}
+
+bool cure_make(struct cures *cures, const struct cure *base, const struct remedy *remedy,
+               const struct tune_point *point, struct cure **made, struct failure *failure)
+{
+    const struct scenario *present = cures->request.scenario;
+    struct cure c = {0}, **last = &cures->present;
+    struct diagnostics wrong = {0};
+    bool fits = true;
+    *made = NULL;
+    for (unsigned i = 0; base != NULL && i < 2 && base->remedies[i] != NULL; i++)
+        fits = fits && add_remedy(&c, base->remedies[i]);
+    fits = fits && (remedy == NULL || add_remedy(&c, remedy));
+    point = point == NULL && base != NULL ? &base->point : point;
+    if (!fits || (point != NULL && !add_timeouts(cures, &c, point)) || cures->arena.failed)
+        return arena_check(&cures->arena, failure);
+    c.scenario = scenario_changed(present, c.changes.list, c.changes.count, &wrong);
+    const bool no_memory = wrong.out_of_memory || (c.scenario == NULL && c.changes.count == 0);
+    diagnostics_clear(&wrong);
+    if (c.scenario == NULL)
+        return !no_memory || failure_set(failure, "out of memory");
+    while (*last != NULL && !have_same_effect((*last)->scenario, c.scenario))
+        last = &(*last)->next;
+    c.waits = point != NULL && times_timeout(c.scenario) > times_timeout(present);
+    /* The makers know what their remedies cost, and the guards show it. */
+    const bool warned = *last == NULL && point != NULL && c.changes.count > 0
+                        && has_more_warnings(c.scenario, base != NULL ? base->scenario : present);
+    if (*last == NULL && !warned && (*last = arena_take(&cures->arena, sizeof c)) != NULL)
+        **last = c;
+    else
+        scenario_free(c.scenario);
+    *made = *last;
+    return arena_check(&cures->arena, failure);
+}
+
+bool cure_open_testbed(struct cures *cures, struct cure *c, struct failure *failure)
+{
+    return c->testbed.scenario != NULL
+           || testbed_open(&c->testbed, c->scenario, cures->request.jobs, failure);
+}

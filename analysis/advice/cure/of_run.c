@@ -1,0 +1,45 @@
+#include "analysis/advice/cure/of_run.h"
+
+#include "analysis/advice/cure/words.h"
+#include "analysis/base/builder.h"
+#include "analysis/base/origins.h"
+
+/* Users' own algorithms have no remedies, and a program is too slow for a search. */
+static bool is_worth_a_search(const struct run_record *record, const struct harms *harms)
+{
+    /* A member with a higher priority may take over once after the start. */
+    const bool is_start = record->result.fault_count == 0 && harms_worst(harms) >= HARM_OUTAGE
+                          && harms->of[HARM_LEADER_CHANGES].count <= 1;
+    return harms_worst(harms) != HARM_COUNT && !is_start && record->result.status == WORLD_ENDED
+           && plugin_file_of_scenario(record->scenario) == NULL;
+}
+
+bool cure_of_run(const struct run_record *record, struct json *j, FILE *out, const char *before,
+                 struct failure *failure)
+{
+    const struct harms harms = harms_of(record, 0);
+    /* A longer timeout would only hide a broken promise from these faults. */
+    const struct cure_request request
+        = {record->scenario, .budget = CURE_BUDGET_QUICK, .seed = record->result.seed,
+           .no_waiting = harms_have(&harms, HARM_BROKEN_PROMISE)};
+    struct cures cures;
+    struct failure own = {0};
+    const bool searches = is_worth_a_search(record, &harms);
+    const bool found = searches && cures_find(&cures, &request, &own) && cures_best(&cures) != NULL;
+    if (found && j != NULL) {
+        cures_write_json(j, &cures);
+    } else if (found) {
+        fputs(before, out);
+        cures_write_sentence(out, &cures);
+        fputc('\n', out);
+    } else if (j != NULL) {
+        json_raw(j, "cures", "[]");
+    }
+    /* A scenario that the search refuses still has its explanation. */
+    const bool good = own.set && !own.user ? failure_set(failure, "%s", failure_text(&own))
+                                           : !searches || arena_check(&cures.arena, failure);
+    failure_clear(&own);
+    if (searches)
+        cures_close(&cures);
+    return good;
+}

@@ -1,0 +1,148 @@
+#include "analysis/advice/cure/recipe.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "analysis/base/builder.h"
+#include "scenarios/language/systems/translation.h"
+#include "scenarios/language/text/units.h"
+
+struct writing {
+    const struct tune_space *space;
+    const struct cure *cure;
+    const struct yaml *change; /* of the system's file */
+};
+
+static const char *text_of(const struct yaml *map, const char *key)
+{
+    const struct yaml *value = yaml_find(map, key, NULL);
+    return value != NULL ? value->text : "";
+}
+
+/* Puts the name and the value of a setting in the place of {name} and {value}. */
+static void write_each(const char *pattern, const char *name, const char *value, FILE *out)
+{
+    static const char name_word[] = "{name}", value_word[] = "{value}";
+    while (*pattern != '\0') {
+        if (strncmp(pattern, name_word, sizeof name_word - 1) == 0) {
+            fputs(name, out);
+            pattern += sizeof name_word - 1;
+        } else if (strncmp(pattern, value_word, sizeof value_word - 1) == 0) {
+            fputs(value, out);
+            pattern += sizeof value_word - 1;
+        } else {
+            fputc(*pattern++, out);
+        }
+    }
+}
+
+/* Limits whose default is a multiple of a setting that shrinks get their present values. */
+static void write_kept(const struct yaml *change, const struct tune_setting *s, const char *between,
+                       FILE *out)
+{
+    const struct yaml *kept = yaml_find(yaml_find(change, "keeps", NULL), s->name, NULL);
+    for (uint32_t i = 0; kept != NULL && kept->kind == YAML_MAP && i < kept->count; i++) {
+        const double factor = strtod(kept->entries[i].value->text, NULL);
+        char value[TUNE_VALUE_MAX];
+        (void) snprintf(value, sizeof value, "%.15g",
+                        factor * (double) s->present.min / (double) s->unit);
+        fputs(between, out);
+        write_each(text_of(change, "each"), kept->entries[i].key->text, value, out);
+    }
+}
+
+static const char *value_in(const struct cure_changes *changes, const char *key)
+{
+    for (unsigned i = 0; i < changes->count; i++)
+        if (strcmp(changes->list[i].key, key) == 0)
+            return changes->list[i].value;
+    return NULL;
+}
+
+/* NULL if the setting stays, or if the step of a remedy changes it. */
+static const char *new_value(const struct writing *w, const struct tune_setting *s)
+{
+    const struct cure *c = w->cure;
+    const char *value = value_in(&c->changes, s->key);
+    for (unsigned i = 0; i < 2 && c->remedies[i] != NULL; i++)
+        if (c->remedies[i]->paste != NULL && value_in(&c->remedies[i]->changes, s->key) != NULL)
+            return NULL;
+    return value != NULL && strcmp(value, s->written) != 0 ? value : NULL;
+}
+
+/* The system itself takes a size as a plain number of bytes. */
+static const char *for_system(const struct tune_setting *s, const char *value,
+                              char text[UNIT_TEXT_MAX])
+{
+    int64_t bytes;
+    const char *why;
+    if (!s->is_size || !read_size(value, strlen(value), &bytes, &why))
+        return value;
+    (void) snprintf(text, UNIT_TEXT_MAX, "%" PRId64, bytes);
+    return text;
+}
+
+static void write_lines(const struct writing *w, FILE *out)
+{
+    const char *begin = text_of(w->change, "begin"), *end = text_of(w->change, "end");
+    const char *between = yaml_find(w->change, "one_line", NULL) != NULL ? " " : "\n";
+    bool first = *begin == '\0';
+    fputs(begin, out);
+    for (unsigned i = 0; i < w->space->setting_count; i++) {
+        const struct tune_setting *s = &w->space->settings[i];
+        if (new_value(w, s) == NULL)
+            continue;
+        fputs(first ? "" : between, out);
+        char bytes[UNIT_TEXT_MAX];
+        write_each(text_of(w->change, "each"), s->name, for_system(s, new_value(w, s), bytes), out);
+        if (s->kind == TUNE_UNITS && tune_steps(w->space, &w->cure->point, i) < 0)
+            write_kept(w->change, s, between, out);
+        first = false;
+    }
+    if (*end != '\0')
+        fprintf(out, "%s%s", between, end);
+}
+
+/* The text for all settings, or that of the first setting that changes; or NULL. */
+static const char *find_meanwhile(const struct writing *w)
+{
+    const struct yaml *texts = yaml_find(w->change, "meanwhile", NULL);
+    if (texts == NULL || texts->kind != YAML_MAP)
+        return texts != NULL ? texts->text : NULL;
+    for (unsigned i = 0; i < w->space->setting_count; i++) {
+        const struct yaml *own = yaml_find(texts, w->space->settings[i].name, NULL);
+        if (own != NULL && new_value(w, &w->space->settings[i]) != NULL)
+            return own->text;
+    }
+    return NULL;
+}
+
+struct recipe recipe_of(const struct cures *cures, const struct cure *cure, struct arena *arena)
+{
+    const struct translation *system = scenario_translation(cures->request.scenario);
+    const struct writing w
+        = {&cures->space, cure,
+           system != NULL ? yaml_find(system->system->file, "change", NULL) : NULL};
+    struct recipe recipe = {.count = 0};
+    bool any = false;
+    for (unsigned i = 0; i < 2 && cure->remedies[i] != NULL; i++)
+        if (cure->remedies[i]->how != NULL)
+            recipe.steps[recipe.count++]
+                = (struct recipe_step){cure->remedies[i]->how, .lines = cure->remedies[i]->paste};
+    for (unsigned i = 0; i < w.space->setting_count; i++)
+        any |= new_value(&w, &w.space->settings[i]) != NULL;
+    if (w.change == NULL || !any)
+        return recipe;
+    struct builder b;
+    write_lines(&w, builder_open(&b, arena));
+    recipe.steps[recipe.count++]
+        = (struct recipe_step){text_of(w.change, "where"), builder_close(&b), find_meanwhile(&w)};
+    return recipe;
+}
+
+void recipe_write_step(FILE *out, const struct recipe_step *step)
+{
+    fprintf(out, step->lines != NULL ? "Make the change %s:" : "To make the change, %s.",
+            step->where);
+}

@@ -1,0 +1,28 @@
+/* How people apply a cure to a real cluster, as the system's file in scenarios/systems says. */
+#ifndef CONCLAVE_ADVICE_CURE_RECIPE_H
+#define CONCLAVE_ADVICE_CURE_RECIPE_H
+
+#include <stdio.h>
+
+#include "analysis/advice/cure/cure.h"
+
+struct recipe_step {
+    const char *where;     /* "on any member"; without `lines`, a clause that says what to do */
+    const char *lines;     /* in the system's own syntax, ready to paste; or NULL */
+    const char *meanwhile; /* what happens while the members differ; or NULL */
+};
+
+/* A step for each remedy that has its own instructions, and then one for the other settings. A
+ * plain algorithm has no steps. */
+struct recipe {
+    struct recipe_step steps[3];
+    unsigned count;
+};
+
+/* The arena owns the texts, and records a lack of memory. */
+struct recipe recipe_of(const struct cures *cures, const struct cure *cure, struct arena *arena);
+
+/* The sentence before the lines: "Make the change on any member:", or "To make the change, …." */
+void recipe_write_step(FILE *out, const struct recipe_step *step);
+
+#endif

@@ -1,0 +1,343 @@
+#include "analysis/advice/cure/remedies.h"
+
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "algorithms/techniques.h"
+#include "analysis/advice/cure/ruling.h"
+#include "analysis/base/builder.h"
+#include "analysis/harm/times.h"
+#include "scenarios/language/read/catalog.h"
+#include "scenarios/language/systems/size.h"
+#include "scenarios/language/systems/translation.h"
+
+#define DEFAULTS 5     /* without a source, so many times the default is the longest timeout */
+#define ROUND_TRIPS 10 /* a timeout may always take so many */
+#define UNREST (HARM_BIT(HARM_STAYS_DOWN) | HARM_BIT(HARM_OUTAGE) | HARM_BIT(HARM_LEADER_CHANGES))
+#define UNSAFETY                                                                                   \
+    (HARM_BIT(HARM_BROKEN_PROMISE) | HARM_BIT(HARM_TWO_WRITERS) | HARM_BIT(HARM_LOST_WRITES))
+
+/* The techniques that cure something. `value` turns on an option that is no switch. */
+static const struct {
+    const char *technique, *value;
+    uint32_t meant_for;
+    const char *cost;
+} cures_of_algorithms[] = {
+    {"quorum", "majority", UNSAFETY | UNREST, "a minority can no longer elect a leader"},
+    {"randomized_timeouts", NULL, UNREST, NULL},
+    {"pre_vote", NULL, UNREST, "each election takes one more round trip"},
+    {"handoff", NULL, HARM_BIT(HARM_OUTAGE), NULL},
+    {"fencing", NULL, UNSAFETY, "the guarded resource must check the term of each operation"},
+};
+
+struct listing {
+    const struct scenario *scenario;
+    const struct translation *system; /* or NULL */
+    struct arena *arena;
+    struct remedy *first, **last;
+    struct failure *failure;
+};
+
+bool cure_changes_add(struct cure_changes *changes, struct override change)
+{
+    unsigned i = 0;
+    while (i < changes->count && strcmp(changes->list[i].key, change.key) != 0)
+        i++;
+    if (i == CURE_CHANGES_MAX)
+        return false;
+    changes->list[i] = change;
+    changes->count += i == changes->count;
+    return true;
+}
+
+static void append(struct listing *l, const struct remedy *remedy)
+{
+    struct remedy *kept = remedy->changes.count > 0 ? arena_take(l->arena, sizeof *kept) : NULL;
+    if (kept == NULL)
+        return;
+    *kept = *remedy;
+    *l->last = kept;
+    l->last = &kept->next;
+}
+
+/* ---- The file of a system -------------------------------------------------------------------- */
+
+static const char *text_of(const struct yaml *map, const char *key)
+{
+    const struct yaml *value = yaml_find(map, key, NULL);
+    return value != NULL ? value->text : NULL;
+}
+
+static bool find_name(void *context, const char *name, size_t length, struct formula_value *value)
+{
+    const struct listing *l = context;
+    const struct {
+        const char *name;
+        uint32_t count;
+    } counts[] = {{"members", scenario_first_members(l->scenario)},
+                  {"services", l->scenario->services},
+                  {"regions", l->scenario->region_count}};
+    struct translation own = *l->system; /* find_setting() notes what it reads */
+    for (size_t i = 0; i < sizeof counts / sizeof *counts; i++)
+        if (strlen(counts[i].name) == length && memcmp(counts[i].name, name, length) == 0) {
+            *value = (struct formula_value){FORMULA_NUMBER, counts[i].count, NULL};
+            return true;
+        }
+    return find_setting(&own, name, length, value);
+}
+
+static bool fail_file(const struct listing *l, const struct yaml *at, const char *why)
+{
+    return failure_set_user(l->failure, "%s:%u:%u: in this remedy, `%.80s` %s", at->source->name,
+                            at->line, at->column, at->text, why);
+}
+
+static bool read_harms(const struct listing *l, const struct yaml *list, uint32_t *harms)
+{
+    for (uint32_t i = 0; i < list->count; i++) {
+        const struct yaml *word = list->entries[i].value;
+        unsigned kind = 0;
+        while (kind < HARM_COUNT && strcmp(harm_keys[kind], word->text) != 0)
+            kind++;
+        if (kind == HARM_COUNT)
+            return fail_file(l, word,
+                             "is no harm; use broken_promise, stays_down, two_writers, "
+                             "lost_writes, outage or leader_changes");
+        *harms |= HARM_BIT(kind);
+    }
+    return true;
+}
+
+/* A key is a setting of the system, or else a key of the scenario. */
+static bool read_change(struct listing *l, const struct yaml_entry *entry, struct cure_changes *to)
+{
+    const char *name = entry->key->text, *why = NULL, *value;
+    struct tune_setting now;
+    if (entry->value->kind == YAML_SCALAR) {
+        value = formula_fill(l->arena, entry->value->text, &(struct formula_names){find_name, l},
+                             &why);
+    } else {
+        struct builder b;
+        yaml_write(builder_open(&b, l->arena), entry->value);
+        value = builder_close(&b);
+    }
+    if (value == NULL)
+        return arena_check(l->arena, l->failure) && fail_file(l, entry->value, why);
+    if (strlen(name) < TUNE_NAME_MAX && tune_setting_read(&now, l->scenario, name, strlen(name))) {
+        char size[UNIT_TEXT_MAX];
+        if (now.is_size)
+            value = builder_format(
+                l->arena, "%s", size_with_unit(setting_called(l->system, name)->spec, value, size));
+        if (strcmp(now.written, value) == 0)
+            return true;
+        name = builder_format(l->arena, "%s", now.key);
+    }
+    return cure_changes_add(to, (struct override){name, value})
+           || fail_file(l, entry->key, "is one setting too many");
+}
+
+/* The last of the nodes from `begin` to `end` in the region that has more of them; or NODE_NONE. */
+static node_id last_of_larger(const struct scenario *s, node_id begin, node_id end)
+{
+    uint32_t counts[2] = {0};
+    node_id last[2] = {NODE_NONE, NODE_NONE};
+    for (node_id id = begin; id < end; id++)
+        if (s->region_of[id] < 2) {
+            counts[s->region_of[id]]++;
+            last[s->region_of[id]] = id;
+        }
+    const unsigned larger = counts[1] > counts[0];
+    return counts[larger] > 1 ? last[larger] : NODE_NONE;
+}
+
+/* Whether a majority of these nodes outlives each region after the move. Else the move would only
+ * shift the weak spot, as with two members in each region. */
+static bool spreads_enough(const struct scenario *s, node_id first, node_id end, node_id moved)
+{
+    uint32_t counts[3] = {0};
+    for (node_id id = first; id < end; id++)
+        if (scenario_same_host(s, id, moved) || s->region_of[id] < 2)
+            counts[scenario_same_host(s, id, moved) ? 2 : s->region_of[id]]++;
+    return 2 * counts[0] < end - first && 2 * counts[1] < end - first
+           && 2 * counts[2] < end - first;
+}
+
+/* With two regions, one of them holds the majority. So the machine of one voter moves out: that of
+ * a service if the algorithm has some, or else that of a member. */
+static void add_third_site(struct listing *l, struct cure_changes *to)
+{
+    const struct scenario *s = l->scenario;
+    const node_id first = s->services > 0 ? s->nodes : 0;
+    const node_id end = s->services > 0 ? s->nodes + s->services : scenario_first_members(s);
+    const node_id moved = last_of_larger(s, first, end);
+    struct builder b;
+    if (s->region_count != 2 || moved == NODE_NONE || !spreads_enough(s, first, end, moved))
+        return;
+    FILE *out = builder_open(&b, l->arena);
+    for (uint32_t region = 0; region < 3; region++) {
+        const char *between = "";
+        fputs(region == 0 ? "{" : "], ", out);
+        yaml_write_text(out, region < 2 ? s->regions[region].name : "third_site");
+        fputs(": [", out);
+        for (node_id id = 0; id < s->nodes + s->services; id++) {
+            if (scenario_same_host(s, id, moved) ? region != 2 : s->region_of[id] != region)
+                continue;
+            fprintf(out, "%s%c%u", between, id < s->nodes ? 'n' : 's',
+                    (id < s->nodes ? id : id - s->nodes) + 1);
+            between = ", ";
+        }
+    }
+    fputs("]}", out);
+    (void) cure_changes_add(to, (struct override){"cluster.regions", builder_close(&b)});
+}
+
+/* Versions are listed from the oldest to the newest. */
+static bool is_newer(const struct system *system, const char *version)
+{
+    const struct yaml *versions = yaml_find(system->file, "versions", NULL);
+    bool passed = false;
+    for (uint32_t i = 0; versions != NULL && i < versions->count; i++) {
+        if (strcmp(versions->entries[i].value->text, version) == 0)
+            return passed;
+        passed |= strcmp(versions->entries[i].value->text, system->version) == 0;
+    }
+    return false;
+}
+
+/* A brace before a space belongs to the system's syntax, and any other one begins a formula. */
+static bool read_paste(struct listing *l, const struct yaml *paste, struct remedy *r)
+{
+    r->paste = "";
+    for (const char *at = paste->text, *why = NULL; *at != '\0';) {
+        const bool is_formula = at[0] == '{' && at[1] != ' ' && at[1] != '\n';
+        const size_t length
+            = is_formula ? strcspn(at, "}") + (strchr(at, '}') != NULL) : 1 + strcspn(at + 1, "{");
+        const char *part = builder_format(l->arena, "%.*s", (int) length, at);
+        if (is_formula)
+            part = formula_fill(l->arena, part, &(struct formula_names){find_name, l}, &why);
+        if (part == NULL)
+            return arena_check(l->arena, l->failure) && fail_file(l, paste, why);
+        r->paste = builder_format(l->arena, "%s%s", r->paste, part);
+        at += length;
+    }
+    return r->how != NULL || fail_file(l, paste, "needs `how`, which says where to paste it");
+}
+
+static bool read_remedy(struct listing *l, const struct yaml *entry)
+{
+    const struct system *system = l->system->system;
+    const struct yaml *set = yaml_find(entry, "set", NULL), *harms = yaml_find(entry, "for", NULL);
+    const struct yaml *condition = yaml_find(entry, "if", NULL);
+    const char *version = text_of(entry, "version"), *why = NULL;
+    struct remedy r = {.name = text_of(entry, "say"),
+                       .meant_for = harms == NULL ? UINT32_MAX : 0,
+                       .cost = text_of(entry, "cost"),
+                       .how = text_of(entry, "how"),
+                       .source = text_of(entry, "source")};
+    if (harms != NULL && !read_harms(l, harms, &r.meant_for))
+        return false;
+    if (condition != NULL
+        && !formula_is_true(condition->text, &(struct formula_names){find_name, l}, &why))
+        return why == NULL || fail_file(l, condition, why);
+    if (version != NULL && !is_newer(system, version))
+        return true;
+    if (version != NULL)
+        r.changes.list[r.changes.count++]
+            = (struct override){"system", builder_format(l->arena, "%s %s", system->name, version)};
+    const struct yaml *layout = yaml_find(entry, "layout", NULL);
+    if (layout != NULL && strcmp(layout->text, "third_site") != 0)
+        return fail_file(l, layout, "is no layout; use third_site");
+    if (layout != NULL)
+        add_third_site(l, &r.changes);
+    for (uint32_t i = 0; set != NULL && i < set->count; i++)
+        if (!read_change(l, &set->entries[i], &r.changes))
+            return false;
+    const struct yaml *paste = yaml_find(entry, "paste", NULL);
+    if (paste != NULL && !read_paste(l, paste, &r))
+        return false;
+    r.is_note = set != NULL && yaml_find(set, "cluster.nodes", NULL) != NULL;
+    append(l, &r);
+    return true;
+}
+
+/* ---- Plain algorithms ------------------------------------------------------------------------ */
+
+static void add_techniques(struct listing *l)
+{
+    const struct algorithm *a = l->scenario->algorithm;
+    for (size_t i = 0; i < sizeof cures_of_algorithms / sizeof *cures_of_algorithms; i++) {
+        const struct technique *t = technique_find(cures_of_algorithms[i].technique);
+        const struct technique_answer has = technique_of(t, a);
+        struct remedy r = {.changes.count = 1,
+                           .meant_for = cures_of_algorithms[i].meant_for,
+                           .cost = cures_of_algorithms[i].cost,
+                           .source = t->source};
+        if (has.state != TECHNIQUE_BY_OPTION)
+            continue;
+        if (t->everywhere != NULL) {
+            const int length = (int) strcspn(t->everywhere, ":");
+            r.changes.list[0]
+                = (struct override){builder_format(l->arena, "%.*s", length, t->everywhere),
+                                    t->everywhere + length + 2};
+        } else {
+            const bool is_switch = catalog_option(a, has.key, strlen(has.key))->type == FIELD_BOOL;
+            r.changes.list[0]
+                = (struct override){builder_format(l->arena, "%s.%s", a->name, has.key),
+                                    is_switch          ? "true"
+                                    : has.word != NULL ? has.word
+                                                       : cures_of_algorithms[i].value};
+        }
+        if (r.changes.list[0].value != NULL)
+            append(l, &r);
+    }
+}
+
+static void add_switches(struct listing *l, const struct tune_space *space)
+{
+    for (const struct tune_setting *t = space->settings; t < space->settings + space->setting_count;
+         t++)
+        if (t->kind == TUNE_SWITCH)
+            append(l, &(struct remedy){{{{t->key, t->other}}, 1}, .meant_for = UINT32_MAX});
+}
+
+bool remedies_read(const struct scenario *scenario, const struct tune_space *space,
+                   struct arena *arena, struct remedy **first, struct failure *failure)
+{
+    struct listing l = {scenario, scenario_translation(scenario), arena, .failure = failure};
+    const struct yaml *list
+        = l.system != NULL ? yaml_find(l.system->system->file, "remedies", NULL) : NULL;
+    l.last = &l.first;
+    for (uint32_t i = 0; list != NULL && i < list->count; i++)
+        if (!read_remedy(&l, list->entries[i].value))
+            return false;
+    if (l.system == NULL)
+        add_techniques(&l);
+    add_switches(&l, space);
+    *first = l.first;
+    return arena_check(arena, failure);
+}
+
+/* ---- The longest timeout --------------------------------------------------------------------- */
+
+struct ceiling ceiling_of(const struct scenario *scenario, const struct tune_space *space)
+{
+    const struct translation *system = scenario_translation(scenario);
+    const struct yaml *longest
+        = system != NULL ? yaml_find(system->system->file, "longest_timeout", NULL) : NULL;
+    const struct tune_setting *timeout = tune_timeout(space);
+    const char *value = longest != NULL ? text_of(longest, "value") : NULL;
+    struct ceiling c = {1, NULL};
+    if (timeout == NULL)
+        return c;
+    if (value != NULL)
+        c = (struct ceiling){strtod(value, NULL) * (double) timeout->unit
+                                 / (double) timeout->present.min,
+                             text_of(longest, "source")};
+    else
+        c.factor = DEFAULTS / (timeout->of_default > 0 ? timeout->of_default : 1);
+    if (system == NULL)
+        c.factor = fmax(c.factor, ROUND_TRIPS * (double) times_round_trip(scenario)
+                                      / (double) timeout->present.min);
+    return c;
+}

@@ -1,0 +1,86 @@
+/* Decides what a change is worth, and what the answer is. These functions only compare figures.
+ * Times are in seconds. */
+#ifndef CONCLAVE_ADVICE_CURE_RULING_H
+#define CONCLAVE_ADVICE_CURE_RULING_H
+
+#include "analysis/harm/harms.h"
+
+/* X(NAME, key in JSON) */
+#define CURE_RULINGS(X)                                                                            \
+    X(KEEP, "keep")                                                                                \
+    X(CHOOSE, "choose")                                                                            \
+    X(TRADE, "trade")                                                                              \
+    X(NO_CURE, "no_cure")                                                                          \
+    X(CANNOT_TELL, "cannot_tell")
+
+#define CURE_RULING_ENUM(name, key) CURE_##name,
+enum cure_ruling { CURE_RULINGS(CURE_RULING_ENUM) CURE_RULING_COUNT };
+#undef CURE_RULING_ENUM
+extern const char *const cure_ruling_keys[CURE_RULING_COUNT];
+
+#define HARM_BIT(kind) (1u << (kind))
+#define GRAVE_HARMS (HARM_BIT(HARM_OUTAGE) - 1)
+/* Two changes are equally good if they differ by at most this share of a harm. */
+#define CURE_EQUAL 0.15
+
+/* What one set of settings suffers. */
+struct toll {
+    /* In the mean of the runs. Broken promises and staying down are shares of the runs, changes of
+     * leader are a number, and the others are seconds. HARM_OUTAGE includes staying down. */
+    double of[HARM_COUNT];
+    double late;     /* share of the runs that met a fault without a leader, or outlasted one */
+    uint64_t failed; /* bit i: expectation i failed in a run */
+    /* The guards: a crashed and an unhealthy leader. */
+    double crash;        /* the usual outage; INFINITY: the cluster stays down */
+    bool stays_sick;     /* the cluster does not recover from an unhealthy leader */
+    bool breaks_promise; /* with one of these leaders */
+};
+
+/* What the scenario and the user say about the weight of harms. */
+struct stakes {
+    double change_cost; /* leader_change_cost */
+    bool priced;        /* the user has stated it, so it decides a trade */
+    bool steady;        /* the trouble comes again and again */
+    bool asks_crash;    /* a crash that leaves the cluster down is a problem of its own */
+    double faults;      /* in a run; each may cost one failover */
+    double crashes;     /* so many crashes belong to the time that a run stands for */
+    double least_gain;  /* in a run; less is not worth a change */
+};
+
+enum worth {
+    WORTH_HARMFUL, /* it adds a grave harm */
+    WORTH_NOTHING,
+    WORTH_LITTLE, /* it lessens a harm, so it may help together with another change */
+    WORTH_TRADE,
+    WORTH_CURE
+};
+
+/* Why a change is only a trade. */
+enum drawback {
+    DRAWBACK_NONE,
+    DRAWBACK_CRASH,       /* a crash now leaves the cluster down */
+    DRAWBACK_SICKNESS,    /* so does an unhealthy leader */
+    DRAWBACK_EXPECTATION, /* it fails one that the present settings pass */
+    DRAWBACK_LOST_TIME
+};
+
+struct cure_verdict {
+    enum worth worth;
+    enum drawback drawback;
+    uint32_t removes; /* HARM_BIT() of each harm that loses at least half of its size */
+    double left;      /* the share of the problem that remains */
+    double gain;      /* in lost time, with the crashes that belong to a run */
+};
+
+/* The harms that a cure is sought for: the grave ones, or else the others. */
+uint32_t toll_problems(const struct toll *toll, const struct stakes *stakes);
+/* `waits`: the change makes timeouts longer. */
+struct cure_verdict cure_judge(const struct toll *before, const struct toll *after,
+                               const struct stakes *stakes, bool waits);
+/* Whether a later candidate is clearly better than an earlier one. */
+bool cure_is_better(const struct cure_verdict *later, const struct cure_verdict *earlier);
+/* `best` is NULL if no change is worth a trade. Never returns CURE_CANNOT_TELL. */
+enum cure_ruling cure_rule(const struct toll *before, const struct stakes *stakes,
+                           const struct cure_verdict *best);
+
+#endif

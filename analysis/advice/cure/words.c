@@ -1,0 +1,231 @@
+#include "analysis/advice/cure/words.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "analysis/base/builder.h"
+#include "scenarios/language/systems/translation.h"
+#include "scenarios/language/text/wording.h"
+
+#define TIME(seconds) phrase_estimate(seconds, ROUND_NEAREST).text
+#define DEARER 1.15 /* a smaller difference between two small samples can be chance */
+
+/* Clauses as a list: "A, B, and C". A NULL stream only counts them, and so finds the total. */
+struct clauses {
+    FILE *out;
+    const struct wording *wording;
+    unsigned total, count;
+};
+
+__attribute__((format(printf, 2, 3))) static void add(struct clauses *c, const char *format, ...)
+{
+    va_list arguments;
+    if (c->count++ > 0 && c->out != NULL)
+        fputs(c->count == c->total ? ", and " : ", ", c->out);
+    va_start(arguments, format);
+    if (c->out != NULL)
+        wording_print_list(c->out, c->wording, format, arguments);
+    va_end(arguments);
+}
+
+struct phrase cure_number(double number)
+{
+    double unit = 1;
+    while (number >= 100 * unit)
+        unit *= 10;
+    return number < 10 ? phrase_format("%.2g", number)
+                       : phrase_format("%.0f", round(number / unit) * unit);
+}
+
+/* ---- Names ----------------------------------------------------------------------------------- */
+
+static bool is_named(const struct cure *c, const char *key)
+{
+    for (unsigned i = 0; i < 2 && c->remedies[i] != NULL; i++)
+        for (unsigned k = 0; c->remedies[i]->name != NULL && k < c->remedies[i]->changes.count; k++)
+            if (strcmp(c->remedies[i]->changes.list[k].key, key) == 0)
+                return true;
+    return false;
+}
+
+void cure_write_name(FILE *out, const struct cure *c)
+{
+    const struct translation *system = scenario_translation(c->scenario);
+    const char *owner = system != NULL ? system->system->name : c->scenario->algorithm->name;
+    const size_t length = strlen(owner);
+    unsigned count = 0;
+    for (unsigned i = 0; i < 2 && c->remedies[i] != NULL; i++)
+        if (c->remedies[i]->name != NULL)
+            fprintf(out, "%s%s", count++ == 0 ? "" : ", ", c->remedies[i]->name);
+    for (const struct override *o = c->changes.list; o < c->changes.list + c->changes.count; o++) {
+        const bool is_own = strncmp(o->key, owner, length) == 0 && o->key[length] == '.';
+        if (is_named(c, o->key))
+            continue;
+        fputs(count++ == 0 ? "" : ", ", out);
+        if (strcmp(o->key, "system") != 0)
+            fprintf(out, "%s ", is_own ? o->key + length + 1 : o->key);
+        fputs(o->value, out);
+    }
+}
+
+/* ---- Effects --------------------------------------------------------------------------------- */
+
+static void add_harm(struct clauses *all, const struct cures *cures, const struct cure *c,
+                     enum harm_kind kind)
+{
+    const double was = cures->present->toll.of[kind], is = c->toll.of[kind];
+    const char *per = cures->plan.as_year ? " a year" : "";
+    switch (kind) {
+    case HARM_BROKEN_PROMISE:
+        add(all, is == 0 ? "no broken promise" : "fewer broken promises");
+        return;
+    case HARM_STAYS_DOWN:
+        if (cures->of_crash)
+            add(all, "the cluster recovers from a crash, usually in %s", TIME(c->toll.crash));
+        else if (is > 0)
+            add(all, "the cluster recovers in most runs");
+        else if (c->toll.of[HARM_OUTAGE] == 0)
+            add(all, "the cluster stays up");
+        else
+            add(all, "the cluster recovers, with %s of outages on average",
+                TIME(c->toll.of[HARM_OUTAGE]));
+        return;
+    case HARM_TWO_WRITERS:
+        if (is == 0)
+            add(all, "only one leader writes");
+        else
+            add(all, "two leaders for %s%s instead of %s", TIME(is), per, TIME(was));
+        return;
+    case HARM_LOST_WRITES:
+        if (is == 0)
+            add(all, "no lost writes");
+        else
+            add(all, "%s of lost writes%s instead of %s", TIME(is), per, TIME(was));
+        return;
+    case HARM_OUTAGE:
+        add(all, "%s%s%s instead of %s", is > 0 ? TIME(is) : "no outage",
+            is > 0 ? " of outages" : "", per, TIME(was));
+        return;
+    case HARM_LEADER_CHANGES:
+        add(all, "%s %s of leader%s instead of %s", is > 0 ? cure_number(is).text : "no",
+            is == 0 || strcmp(cure_number(is).text, "1") == 0 ? "change" : "changes", per,
+            cure_number(was).text);
+        return;
+    case HARM_COUNT:
+        break;
+    }
+    sim_unreachable();
+}
+
+static void add_effects(struct clauses *all, const struct cures *cures, const struct cure *c)
+{
+    const uint32_t grave = c->verdict.removes & GRAVE_HARMS;
+    for (unsigned kind = 0; kind < HARM_COUNT; kind++)
+        if (((grave != 0 ? grave : c->verdict.removes) & HARM_BIT(kind)) != 0)
+            add_harm(all, cures, c, kind);
+}
+
+void cure_write_effect(FILE *out, const struct cures *cures, const struct cure *c)
+{
+    struct clauses counted = {0};
+    add_effects(&counted, cures, c);
+    add_effects(&(struct clauses){out, &c->scenario->wording, .total = counted.count}, cures, c);
+}
+
+/* ---- Costs ----------------------------------------------------------------------------------- */
+
+static void add_costs(struct clauses *all, const struct cures *cures, const struct cure *c)
+{
+    const struct toll *was = &cures->present->toll, *is = &c->toll;
+    const uint64_t failed = was->late < 1 ? is->failed & ~was->failed : 0;
+    if (isinf(is->crash) && !isinf(was->crash))
+        add(all, "a crash of the leader then leaves the cluster down");
+    if (is->stays_sick && !was->stays_sick)
+        add(all, "an unhealthy leader is then not replaced");
+    if (c->verdict.worth == WORTH_HARMFUL && is->of[HARM_TWO_WRITERS] > was->of[HARM_TWO_WRITERS])
+        add(all, "two leaders can then write for %s", TIME(is->of[HARM_TWO_WRITERS]));
+    if (c->verdict.worth == WORTH_HARMFUL && is->of[HARM_LOST_WRITES] > was->of[HARM_LOST_WRITES])
+        add(all, "%s of writes are then lost", TIME(is->of[HARM_LOST_WRITES]));
+    for (uint32_t i = 0; i < 64; i++)
+        if ((failed >> i & 1) != 0)
+            add(all, "the expectation `%s` then fails", c->scenario->expectations[i].text);
+    if (is->of[HARM_OUTAGE] > DEARER * was->of[HARM_OUTAGE] && was->of[HARM_OUTAGE] > 0)
+        add(all, "clients wait longer (%s%s instead of %s)", TIME(is->of[HARM_OUTAGE]),
+            cures->plan.as_year ? " a year" : "", TIME(was->of[HARM_OUTAGE]));
+    else if (is->of[HARM_OUTAGE] > cures->stakes.least_gain && was->of[HARM_OUTAGE] == 0)
+        add(all, "clients wait for %s", TIME(is->of[HARM_OUTAGE]));
+    if (isfinite(is->crash) && is->crash > (c->waits ? 1 : DEARER) * was->crash)
+        add(all, "a crash usually costs %s instead of %s", TIME(is->crash), TIME(was->crash));
+    if (c->waits && (c->verdict.removes & HARM_BIT(HARM_TWO_WRITERS)) != 0)
+        add(all, "a longer fault still causes two leaders");
+    else if (c->waits && (c->verdict.removes & HARM_BIT(HARM_LOST_WRITES)) != 0)
+        add(all, "a longer fault still causes lost writes");
+    for (unsigned i = 0; i < 2 && c->remedies[i] != NULL; i++)
+        if (c->remedies[i]->cost != NULL)
+            add(all, "%s", c->remedies[i]->cost);
+}
+
+bool cure_has_cost(const struct cures *cures, const struct cure *c)
+{
+    struct clauses all = {0};
+    add_costs(&all, cures, c);
+    return all.count > 0;
+}
+
+void cure_write_cost(FILE *out, const struct cures *cures, const struct cure *c)
+{
+    struct clauses counted = {0};
+    add_costs(&counted, cures, c);
+    add_costs(&(struct clauses){out, &c->scenario->wording, .total = counted.count}, cures, c);
+}
+
+void cures_write_sentence(FILE *out, const struct cures *cures)
+{
+    const struct cure *c = cures_best(cures);
+    sim_assert(c != NULL);
+    fputs(cures->ruling == CURE_CHOOSE ? "Cure: " : "Trade-off: ", out);
+    cure_write_name(out, c);
+    fputs(" (", out);
+    cure_write_effect(out, cures, c);
+    fputs(cure_has_cost(cures, c) ? "), but " : ")", out);
+    cure_write_cost(out, cures, c);
+    fputc('.', out);
+}
+
+/* ---- JSON ------------------------------------------------------------------------------------ */
+
+void cure_write_settings(struct json *j, const struct cure *c)
+{
+    json_begin(j, "settings", '[');
+    for (unsigned i = 0; i < c->changes.count; i++) {
+        json_begin(j, NULL, '{');
+        json_text(j, "key", c->changes.list[i].key);
+        json_text(j, "value", c->changes.list[i].value);
+        json_end(j, '}');
+    }
+    json_end(j, ']');
+}
+
+void cure_write_json(struct json *j, struct cures *cures, const struct cure *c)
+{
+    struct builder b;
+    json_begin(j, NULL, '{');
+    cure_write_settings(j, c);
+    json_begin(j, "removes", '[');
+    for (unsigned kind = 0; kind < HARM_COUNT; kind++)
+        if ((c->verdict.removes & HARM_BIT(kind)) != 0)
+            json_text(j, NULL, harm_keys[kind]);
+    json_end(j, ']');
+    cure_write_cost(builder_open(&b, &cures->arena), cures, c);
+    json_text(j, "cost", builder_close(&b));
+    json_text(j, "source", c->remedies[0] != NULL ? c->remedies[0]->source : NULL);
+    json_end(j, '}');
+}
+
+void cures_write_json(struct json *j, struct cures *cures)
+{
+    json_begin(j, "cures", '[');
+    for (unsigned i = 0; i < cures->count; i++)
+        cure_write_json(j, cures, cures->list[i]);
+    json_end(j, ']');
+}

@@ -1,0 +1,44 @@
+/* A review in words, for the terminal, the page and JSON. The review's arena owns all texts. */
+#ifndef CONCLAVE_ADVICE_REVIEW_ANSWER_H
+#define CONCLAVE_ADVICE_REVIEW_ANSWER_H
+
+#include "analysis/advice/review/input.h"
+#include "analysis/advice/review/review.h"
+#include "analysis/advice/survive/print.h"
+
+struct reviews {
+    struct surveys surveys;
+    struct review list[SURVEYS_MAX]; /* as many as surveys */
+    struct review_input input;
+};
+
+/* "nothing to change", "2 changes, and 1 option"; without a capital and a full stop. */
+const char *review_headline(const struct review *r, const struct review_input *input);
+/* What the cluster does not survive, the worst first; a sentence in each line. */
+const char *review_harms(const struct review *r);
+/* What it survives, and at what cost; a sentence in each line. */
+const char *review_survival(const struct review *r);
+/* What `tune` says about a problem of the scenario that no change removes; or "". */
+const char *review_open_problem(const struct review *r);
+
+/* "Change" or "Option" */
+const char *change_kind(const struct change *c);
+/* "failsafe_mode true" */
+const char *change_name(const struct review *r, const struct change *c);
+/* What the change is for, what it does, and what it costs, in sentences. */
+const char *change_reason(const struct review *r, const struct change *c);
+/* Who recommends it; or NULL. */
+const char *change_source(const struct change *c);
+/* The options that repeat the review with the change: "--set etcd.pre-vote=true". */
+const char *change_options(const struct review *r, const struct change *c);
+const char *check_evidence(const struct review *r, enum check check);
+const char *check_question(const struct review *r, enum check check);
+
+/* Returns the first line of *text without its line break, and moves *text on; NULL at the end. */
+const char *review_next_line(const char **text, struct arena *arena);
+
+/* print.c: both write to standard output. `has_page`: the user gets the page, too. */
+void reviews_print(const struct reviews *all, bool has_page);
+void reviews_print_json(const struct reviews *all);
+
+#endif

@@ -1,0 +1,198 @@
+/* The evidence for each answer of the checklist. */
+#include <math.h>
+
+#include "analysis/advice/review/review.h"
+#include "analysis/advice/survive/answer.h"
+#include "analysis/harm/words.h"
+
+#define SAY_OF(r, out, ...) wording_print(out, &(r)->scenario->wording, __VA_ARGS__)
+#define ABOUT(seconds) phrase_estimate(seconds, ROUND_NEAREST).text
+
+static void write_guard(FILE *out, const struct review *r)
+{
+    const enum operation_guard guard = r->checklist.guard;
+    if (guard == GUARD_QUORUM)
+        fputs(" A write counts only when a quorum has it.", out);
+    else if (guard == GUARD_FENCING)
+        SAY_OF(r, out, " Fencing refuses the writes of an old leader.");
+    else
+        SAY_OF(r, out,
+               " But neither a quorum nor fencing guards the writes: an old leader must "
+               "stop by itself.");
+}
+
+static void write_split_brain(FILE *out, const struct review *r)
+{
+    const struct survey *v = r->survey;
+    const struct checklist *c = &r->checklist;
+    const struct phrase pause = phrase_time(trial_window(&v->testbed));
+    for (size_t i = 0; i < v->case_count; i++)
+        if (harms_have(&v->outcomes[i].harms, HARM_TWO_WRITERS)) {
+            fputs("After ", out);
+            case_write_line(out, v, i);
+            SAY_OF(r, out, ", two leaders accept writes at the same time.");
+            return;
+        }
+    if (harms_have(&c->pause.harms, HARM_TWO_WRITERS)) {
+        SAY_OF(r, out,
+               "A leader that was paused for %s goes on working beside the new one: ", pause.text);
+        harm_write(out, &r->scenario->wording, &c->pause.harms, HARM_TWO_WRITERS);
+        fputs(". Neither a quorum nor fencing stops it.", out);
+        return;
+    }
+    SAY_OF(r, out, "No two leaders wrote in %s with cuts, and in %s with a pause of %s.",
+           phrase_counted(c->partitions.harms.runs, "trial").text,
+           phrase_count(c->pause.harms.runs).text, pause.text);
+    write_guard(out, r);
+}
+
+static void write_round_trip(FILE *out, const struct review *r)
+{
+    const struct starts *starts = &r->survey->starts;
+    const struct tune_candidate *now = r->tune.now;
+    fprintf(out, "A slow round trip takes %s. ",
+            ABOUT((double) times_round_trip(r->scenario) / 1e9));
+    if (starts->troubled > 0)
+        fprintf(out, "Without any failure, %u of %u short runs had an outage.", starts->troubled,
+                starts->plain);
+    else if (now == NULL)
+        fprintf(out, "None of %u short runs without a failure had an outage.", starts->plain);
+    else if (now->year.deposed > 0)
+        SAY_OF(r, out, "In %s without faults, a healthy leader was deposed %s.",
+               ABOUT(now->year.quiet_seconds), phrase_counted(now->year.deposed, "time").text);
+    else
+        SAY_OF(r, out, "In %s without faults, the leader stayed.", ABOUT(now->year.quiet_seconds));
+    if (now != NULL && now->is_short)
+        fprintf(out, " The makers advise: %s.", now->ignored);
+}
+
+static void write_stalls(FILE *out, const struct review *r)
+{
+    const struct tune *t = &r->tune;
+    const struct ride_out *ride_out = &r->survey->ride_out;
+    const enum check_answer answer = r->checklist.answers[CHECK_STALLS];
+    if (!isinf(ride_out_shortest(ride_out)))
+        SAY_OF(r, out, "The leader rides out hiccups of %s (%s). ",
+               ride_out_phrase(r->survey, ride_out_weakest(ride_out)).text,
+               hiccup_words[ride_out_weakest(ride_out)]);
+    if (!r->is_tuned)
+        fputs("The algorithm names no timeouts.", out);
+    else if (!r->checklist.knows_stalls)
+        fputs("How long your machines stall is not known: measure it with `conclave probe`, or "
+              "state it with `--ride-out`.",
+              out);
+    else if (t->request.ride_out > 0 && (answer == ANSWER_YES || t->now->unmet != 0))
+        fprintf(out, "You have asked for %s.", ABOUT(t->request.ride_out));
+    else if (answer == ANSWER_NOT_CHECKED)
+        fputs("The runs do not show whether the stalls cause elections.", out);
+    else if (!t->now->rides_out_recording)
+        fputs("The recorded stalls are longer.", out);
+    else
+        fprintf(out, "The stalls of the scenario cause %s.",
+                answer == ANSWER_YES ? "no election" : "elections that longer timeouts avoid");
+}
+
+static void write_renewal(FILE *out, const struct review *r)
+{
+    const struct checklist *c = &r->checklist;
+    const double limit = r->survey->ride_out.seconds[c->renewal_hiccup];
+    if (c->renewal == 0) {
+        SAY_OF(r, out,
+               "The leader of this system renews no lease, and sends no heartbeats at a "
+               "time that Conclave knows.");
+        return;
+    }
+    SAY_OF(r, out,
+           c->renews_lease ? "The leader renews its lease every %s. "
+                           : "The leader and its followers are in touch every %s. ",
+           ABOUT(c->renewal));
+    const char *hiccup = c->renewal_hiccup == HICCUP_STORE ? "an absent store" : "a cut";
+    if (isinf(limit))
+        fprintf(out, "It outlasts %s of any length.", hiccup);
+    else
+        fprintf(out, "At the worst moment, it outlasts %s of %s%s.", hiccup,
+                limit < c->renewal ? "only " : "", phrase_estimate(limit, ROUND_DOWN).text);
+}
+
+static struct phrase cost_of(const struct review *r, double outage)
+{
+    const double interval = (double) trial_interval(&r->survey->testbed) / 1e9;
+    if (isinf(outage))
+        return phrase_format("leaves the cluster down");
+    return outage <= interval
+               ? phrase_format("usually costs at most %s", phrase_estimate(interval, ROUND_UP).text)
+               : phrase_format("usually costs %s", ABOUT(outage));
+}
+
+static void write_handover(FILE *out, const struct review *r)
+{
+    const struct checklist *c = &r->checklist;
+    const bool has_measure = !harms_have(&c->kill.harms, HARM_TWO_WRITERS);
+    fprintf(out, "A clean shutdown %s, and %s %s.", cost_of(r, c->stop.usual).text,
+            has_measure ? "a killed process" : "the loss of the machine",
+            cost_of(r, has_measure ? c->kill.usual : r->survey->crash.usual).text);
+    if (r->changes.of_shutdown.cure != NULL) {
+        fputc(' ', out);
+        cures_write_sentence(out, r->changes.of_shutdown.cures);
+    }
+    if (c->answers[CHECK_HANDOVER] == ANSWER_NO_NEED)
+        fputs(" The others notice the end of the process before their timeout.", out);
+}
+
+static void write_cases(FILE *out, const struct review *r, const struct outcome *all,
+                        const char *without)
+{
+    if (all->harms.runs == 0) {
+        fputs(without, out);
+        return;
+    }
+    if (outcome_is_defeat(all)) {
+        const struct failure_case *worst = all->worst.trial.failure;
+        fprintf(out, "After %s ", case_words[worst->kind].before);
+        case_write_targets(out, r->scenario, worst);
+        fputs(", ", out);
+        wording_put(out, &r->scenario->wording, outcome_reason(all).text);
+    } else if (outcome_fate(all) == FATE_UNAFFECTED) {
+        fprintf(out, "None of %s had an outage", phrase_counted(all->harms.runs, "trial").text);
+    } else {
+        fprintf(out, "The longest outage in %s took %s",
+                phrase_counted(all->harms.runs, "trial").text, outcome_phrase(all).text);
+    }
+    fputs(harms_worst(&all->harms) == HARM_LOST_WRITES ? ", but writes were lost." : ".", out);
+}
+
+void check_write_evidence(FILE *out, const struct review *review, enum check check)
+{
+    static const char alone[] = "The cluster has only one machine.";
+    if (review->survey->case_count == 0) {
+        fputs("The cluster does not work even without failures.", out);
+        return;
+    }
+    const struct outcome maintenance = survey_outcome(review->survey, CASE_MAINTENANCE);
+    switch (check) {
+    case CHECK_SPLIT_BRAIN:
+        write_split_brain(out, review);
+        return;
+    case CHECK_ROUND_TRIP:
+        write_round_trip(out, review);
+        return;
+    case CHECK_STALLS:
+        write_stalls(out, review);
+        return;
+    case CHECK_RENEWAL:
+        write_renewal(out, review);
+        return;
+    case CHECK_HANDOVER:
+        write_handover(out, review);
+        return;
+    case CHECK_PARTITIONS:
+        write_cases(out, review, &review->checklist.partitions, alone);
+        return;
+    case CHECK_MAINTENANCE:
+        write_cases(out, review, &maintenance, alone);
+        return;
+    case CHECK_COUNT:
+        break;
+    }
+    sim_unreachable();
+}

@@ -1,0 +1,16 @@
+/* A review as a page for a design document. */
+#ifndef CONCLAVE_ADVICE_REVIEW_PAGE_H
+#define CONCLAVE_ADVICE_REVIEW_PAGE_H
+
+#include "analysis/advice/review/answer.h"
+#include "analysis/base/sheet.h"
+
+void review_write_page(const struct sheet *sheet, const struct reviews *all);
+
+/* layout.c: the regions, machines and processes. Markdown gets a table instead of the picture. */
+void review_put_layout(const struct sheet *sheet, const struct review *r);
+/* trade.c: what longer and shorter timeouts would gain and cost; the review must be tuned. Markdown
+ * gets only the table. */
+void review_put_trade(const struct sheet *sheet, const struct review *r);
+
+#endif

@@ -1,0 +1,197 @@
+/* The answer of `review` in the terminal, and as JSON. */
+#include <string.h>
+
+#include "analysis/advice/review/answer.h"
+#include "analysis/advice/review/recovery.h"
+#include "analysis/base/builder.h"
+#include "analysis/base/text.h"
+
+#define HARMS_SHOWN 4u /* so that the answer fits on one screen */
+
+/* ---- The terminal ---------------------------------------------------------------------------- */
+
+static void print_harms(const struct review *r)
+{
+    const char *text = review_harms(r), *line;
+    unsigned count = 0, lines = 0;
+    for (const char *at = text; (at = strchr(at, '\n')) != NULL; at++)
+        lines++;
+    /* The last line can be about lost writes, or about --require. */
+    while ((line = review_next_line(&text, r->arena)) != NULL) {
+        if (++count < HARMS_SHOWN || count == lines || lines <= HARMS_SHOWN + 1)
+            text_line(line);
+        else if (count == HARMS_SHOWN)
+            text_printf("… and %u more; the page has all of them.\n", lines - HARMS_SHOWN);
+    }
+}
+
+static void print_change(const struct review *r, unsigned index)
+{
+    const struct change *c = &r->changes.list[index];
+    text_printf("%s%s %u:  ", index == 0 ? "\n" : "", change_kind(c), index + 1);
+    if (!change_is_of_tune(c)) /* whose answer has the name */
+        text_printf("%s. ", change_name(r, c));
+    text_printf("%s%s", change_reason(r, c), c->recipe.count > 0 ? " " : " To try it, add:\n");
+    if (c->recipe.count == 0)
+        text_printf("             %s\n", change_options(r, c));
+    for (unsigned i = 0; i < c->recipe.count; i++) {
+        const char *lines = c->recipe.steps[i].lines, *line;
+        text_printf("%s", i > 0 ? "           " : "");
+        recipe_write_step(text_out(), &c->recipe.steps[i]);
+        text_printf("\n");
+        while (lines != NULL && (line = review_next_line(&lines, r->arena)) != NULL)
+            printf("             %s\n", line); /* people copy these lines: never break them */
+    }
+}
+
+/* The page says how to replace each guess. */
+static void print_assumptions(const struct assumptions *list)
+{
+    for (unsigned left_out = 0; left_out < 2; left_out++) {
+        const char *before = NULL;
+        for (const struct assumed *a = list->first; a != NULL; a = a->next) {
+            if (a->is_left_out != left_out || (before != NULL && strcmp(before, a->claim) == 0))
+                continue;
+            text_printf("%s%s",
+                        before != NULL ? "; "
+                        : left_out     ? "Left out, because Conclave has no model of it: "
+                                       : "Assumed: ",
+                        a->claim);
+            before = a->claim;
+        }
+        text_printf("%s", before != NULL ? ".\n" : "");
+    }
+}
+
+static void print_one(const struct reviews *all)
+{
+    const struct review *r = all->list;
+    text_printf("%s: %s.\n\n%s", r->scenario->title, review_headline(r, &all->input),
+                review_survival(r));
+    print_harms(r);
+    if (*review_open_problem(r) != '\0')
+        text_line(review_open_problem(r));
+    for (unsigned i = 0; i < r->changes.count && i < CHANGES_SHOWN; i++)
+        print_change(r, i);
+}
+
+static void print_variants(const struct reviews *all)
+{
+    char alignment[GRID_COLUMNS_MAX + 1];
+    const struct grid g = surveys_side_by_side(&all->surveys, alignment);
+    grid_write_text(text_out(), &g, text_columns());
+    text_line("");
+    for (const struct review *r = all->list; r < all->list + all->surveys.count; r++) {
+        struct builder b;
+        answer_write_breaches(builder_open(&b, r->arena), r->survey);
+        text_printf("%s: %s.\n%s", r->survey->name, review_headline(r, &all->input),
+                    builder_close(&b));
+        for (unsigned i = 0; i < r->changes.count && i < CHANGES_SHOWN; i++)
+            text_printf("  %s %u:  %s\n", change_kind(&r->changes.list[i]), i + 1,
+                        change_name(r, &r->changes.list[i]));
+    }
+}
+
+void reviews_print(const struct reviews *all, bool has_page)
+{
+    if (all->surveys.count == 1)
+        print_one(all);
+    else
+        print_variants(all);
+    const struct assumptions list = surveys_assumptions(&all->surveys);
+    if (list.first != NULL || !has_page)
+        text_line("");
+    print_assumptions(&list);
+    if (!has_page)
+        text_line("-o review.html writes a page with all failures, and a checklist.");
+}
+
+/* ---- JSON ------------------------------------------------------------------------------------ */
+
+static void json_verdict(struct json *j, const struct reviews *all, const struct review *r)
+{
+    json_begin(j, NULL, '{');
+    json_text(j, "variant", r->survey->name);
+    json_text(j, "verdict", review_verdict_keys[r->verdict]);
+    json_text(j, "headline", review_headline(r, &all->input));
+    json_text(j, "ruling", r->is_tuned ? cure_ruling_keys[r->tune.ruling] : NULL);
+    alert_rules_write_json(j, &r->alerts);
+    json_end(j, '}');
+}
+
+static void json_changes(struct json *j, const struct review *r)
+{
+    for (const struct change *c = r->changes.list; c < r->changes.list + r->changes.count; c++) {
+        json_begin(j, NULL, '{');
+        json_text(j, "variant", r->survey->name);
+        json_text(j, "name", change_name(r, c));
+        json_bool(j, "optional", c->is_optional);
+        json_text(j, "harm", harm_keys[c->harm]);
+        json_text(j, "reason", change_reason(r, c));
+        json_text(j, "source", change_source(c));
+        cure_write_settings(j, c->cure);
+        json_begin(j, "steps", '[');
+        for (unsigned i = 0; i < c->recipe.count; i++) {
+            json_begin(j, NULL, '{');
+            json_text(j, "where", c->recipe.steps[i].where);
+            json_text(j, "lines", c->recipe.steps[i].lines);
+            json_end(j, '}');
+        }
+        json_end(j, ']');
+        json_end(j, '}');
+    }
+}
+
+static void json_checklist(struct json *j, const struct review *r)
+{
+    for (unsigned check = 0; check < CHECK_COUNT; check++) {
+        json_begin(j, NULL, '{');
+        json_text(j, "variant", r->survey->name);
+        json_text(j, "check", check_words[check].key);
+        json_text(j, "answer", check_answer_words[r->checklist.answers[check]].key);
+        json_text(j, "evidence", check_evidence(r, check));
+        json_end(j, '}');
+    }
+}
+
+static void json_recovery(struct json *j, const struct review *r)
+{
+    for (unsigned emergency = 0; emergency < EMERGENCY_COUNT; emergency++) {
+        const struct recovery recovery = recovery_of(r, emergency);
+        if (*recovery.failures == '\0')
+            continue;
+        json_begin(j, NULL, '{');
+        json_text(j, "variant", r->survey->name);
+        json_text(j, "after", recovery.key);
+        json_text(j, "failures", recovery.failures);
+        json_text(j, "recognise", recovery.recognise);
+        json_text(j, "do", recovery.action);
+        json_text(j, "source", recovery.source);
+        json_end(j, '}');
+    }
+}
+
+void reviews_print_json(const struct reviews *all)
+{
+    static const struct {
+        const char *key;
+        void (*write)(struct json *j, const struct review *r);
+    } lists[]
+        = {{"changes", json_changes}, {"checklist", json_checklist}, {"recovery", json_recovery}};
+    const struct review *end = all->list + all->surveys.count;
+    struct json j = {.out = stdout};
+    json_begin(&j, NULL, '{');
+    json_begin(&j, "verdicts", '[');
+    for (const struct review *r = all->list; r < end; r++)
+        json_verdict(&j, all, r);
+    json_end(&j, ']');
+    json_unsigned(&j, "warnings", all->input.warning_count);
+    for (size_t i = 0; i < sizeof lists / sizeof *lists; i++) {
+        json_begin(&j, lists[i].key, '[');
+        for (const struct review *r = all->list; r < end; r++)
+            lists[i].write(&j, r);
+        json_end(&j, ']');
+    }
+    surveys_write_json(&j, &all->surveys);
+    json_end(&j, '}');
+}

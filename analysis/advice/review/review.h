@@ -1,0 +1,49 @@
+/* The review of one cluster. It collects what `survive`, `tune` and the search for cures find, and
+ * has no judgement of its own about harms or cures. The result is data: answer.h puts it into
+ * words. */
+#ifndef CONCLAVE_ADVICE_REVIEW_REVIEW_H
+#define CONCLAVE_ADVICE_REVIEW_REVIEW_H
+
+#include "analysis/advice/review/alert_rules.h"
+#include "analysis/advice/review/changes.h"
+#include "analysis/advice/review/checklist.h"
+#include "analysis/advice/tune/answer.h"
+
+/* X(NAME, key in JSON) */
+#define REVIEW_VERDICTS(X)                                                                         \
+    X(NOTHING, "nothing_to_change")                                                                \
+    X(CHANGE, "change")                                                                            \
+    X(NO_CURE, "no_cure")                                                                          \
+    X(CANNOT_TELL, "cannot_tell")
+
+#define REVIEW_VERDICT_ENUM(name, key) REVIEW_##name,
+enum review_verdict { REVIEW_VERDICTS(REVIEW_VERDICT_ENUM) REVIEW_VERDICT_COUNT };
+#undef REVIEW_VERDICT_ENUM
+extern const char *const review_verdict_keys[REVIEW_VERDICT_COUNT];
+
+struct review {
+    const struct scenario *scenario;
+    struct survey *survey; /* borrowed; `survive` prints a list of them */
+    struct tune tune;
+    struct tune_answer tune_answer;
+    bool is_tuned; /* false: the algorithm names no timeouts */
+    struct checklist checklist;
+    struct changes changes;
+    struct alert_rules alerts;
+    enum review_verdict verdict;
+    struct arena *arena;
+};
+
+struct review_options {
+    struct survey_options survey;
+    double ride_out;  /* the longest stall of the user's machines, in seconds; or 0 */
+    bool only_alerts; /* nobody reads the answer, so the survey and the alerts are enough */
+};
+
+/* *review is zero except for `survey`, and must not move. The scenario and the name must outlive
+ * it. False: *failure says why. Call review_close() in any case. */
+bool review_make(struct review *review, const struct scenario *scenario, const char *name,
+                 const struct review_options *options, struct failure *failure);
+void review_close(struct review *review);
+
+#endif

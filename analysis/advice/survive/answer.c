@@ -1,0 +1,369 @@
+#include "analysis/advice/survive/answer.h"
+
+#include <math.h>
+
+#include "analysis/advice/cure/words.h"
+#include "analysis/harm/words.h"
+#include "scenarios/language/text/wording.h"
+
+#define NAMED_MAX 5u
+
+/* ---- Figures --------------------------------------------------------------------------------- */
+
+struct phrase outcome_phrase(const struct outcome *outcome)
+{
+    if (outcome->harms.runs == 0)
+        return phrase_format("-");
+    if (harms_have(&outcome->harms, HARM_BROKEN_PROMISE))
+        return phrase_format("unsafe");
+    if (outcome_fate(outcome) != FATE_FAILS_OVER)
+        return phrase_format("%s", fate_words[outcome_fate(outcome)]);
+    return phrase_estimate(trial_outage(&outcome->worst), ROUND_UP);
+}
+
+struct phrase lost_writes_phrase(const struct outcome *outcome)
+{
+    const double seconds = outcome_lost_writes(outcome);
+    if (!harms_have(&outcome->harms, HARM_LOST_WRITES))
+        return (struct phrase){""};
+    return isinf(seconds) ? phrase_format("no limit") : phrase_seconds(seconds);
+}
+
+struct phrase ride_out_phrase(const struct survey *survey, enum hiccup kind)
+{
+    const double seconds = survey->ride_out.seconds[kind];
+    if (survey->case_count == 0
+        || (kind == HICCUP_STORE && survey_outcome(survey, CASE_STORE).harms.runs == 0))
+        return (struct phrase){""};
+    if (isinf(seconds))
+        return phrase_format("%s", survey->stops_writes[kind] ? "writes stop" : "any length");
+    return phrase_estimate(seconds, ROUND_DOWN);
+}
+
+/* ---- Equal cases ----------------------------------------------------------------------------- */
+
+/* A line shows one time, and the loss of a service costs another time than that of a member. */
+static bool are_equal(const struct survey *v, size_t a, size_t b)
+{
+    const struct scenario *s = v->testbed.source;
+    if (outcome_fate(&v->outcomes[a]) == FATE_FAILS_OVER
+        && target_is_service(s, v->cases[a].first) != target_is_service(s, v->cases[b].first))
+        return false;
+    return v->cases[a].kind == v->cases[b].kind && outcomes_agree(&v->outcomes[a], &v->outcomes[b]);
+}
+
+bool case_begins_line(const struct survey *survey, size_t index, struct outcome *line)
+{
+    *line = (struct outcome){0};
+    for (size_t i = 0; i < survey->case_count; i++)
+        if (are_equal(survey, i, index)) {
+            if (i < index)
+                return false;
+            outcome_add(line, &survey->outcomes[i]);
+        }
+    return true;
+}
+
+struct share {
+    size_t equal, of_kind;
+};
+
+static struct share share_of(const struct survey *v, size_t index)
+{
+    struct share share = {0, 0};
+    for (size_t i = 0; i < v->case_count; i++) {
+        share.equal += are_equal(v, i, index);
+        share.of_kind += v->cases[i].kind == v->cases[index].kind;
+    }
+    return share;
+}
+
+static bool are_few(const struct survey *v, size_t index)
+{
+    return share_of(v, index).equal <= (case_words[v->cases[index].kind].between ? 1 : NAMED_MAX);
+}
+
+static void write_names(FILE *out, const struct survey *v, size_t index)
+{
+    size_t left = share_of(v, index).equal;
+    if (!are_few(v, index)) {
+        case_write_targets(out, v->testbed.source, &v->cases[index]);
+        fprintf(out, " (and %zu more)", left - 1);
+        return;
+    }
+    for (size_t i = 0; i < v->case_count; i++)
+        if (are_equal(v, i, index)) {
+            case_write_targets(out, v->testbed.source, &v->cases[i]);
+            left--;
+            fputs(left > 1 ? ", " : left == 1 ? " or " : "", out);
+        }
+}
+
+void case_write_equals(FILE *out, const struct survey *survey, size_t index)
+{
+    const struct share share = share_of(survey, index);
+    if (share.equal == share.of_kind
+        && (share.equal > 1 || survey->cases[index].first.node != NODE_NONE))
+        fputs("any", out);
+    else if (are_few(survey, index) && survey->cases[index].kind != CASE_MAINTENANCE)
+        write_names(out, survey, index);
+    else
+        fprintf(out, "%zu of %zu", share.equal, share.of_kind);
+}
+
+/* ---- The answer ------------------------------------------------------------------------------ */
+
+void case_write_line(FILE *out, const struct survey *v, size_t index)
+{
+    const enum case_kind kind = v->cases[index].kind;
+    const struct share share = share_of(v, index);
+    if (kind == CASE_MAINTENANCE && share.equal == share.of_kind) {
+        fputs(case_words[kind].all, out);
+    } else {
+        fprintf(out, "%s ", case_words[kind].before);
+        write_names(out, v, index);
+    }
+}
+
+static void write_defeat(FILE *out, const struct survey *v, size_t index, const char *remark,
+                         bool with_cure)
+{
+    fputs("Does not survive ", out);
+    case_write_line(out, v, index);
+    fputs(": ", out);
+    wording_put(out, &v->testbed.source->wording, outcome_reason(&v->outcomes[index]).text);
+    wording_put(out, &v->testbed.source->wording, remark);
+    fputc('.', out);
+    if (with_cure && outcome_has_cure(&v->outcomes[index])) {
+        fputc(' ', out);
+        cures_write_sentence(out, v->outcomes[index].cures);
+    }
+    fputc('\n', out);
+}
+
+/* Whether a graver failure of the same target fails for the same reason. The table has both. */
+static bool repeats_a_defeat(const struct survey *v, size_t index)
+{
+    const struct failure_case *c = &v->cases[index];
+    for (size_t i = 0; i < index; i++) {
+        const struct failure_case *other = &v->cases[i];
+        const bool graver = c->kind == CASE_ONE_WAY
+                                ? other->kind == CASE_LINK
+                                : (c->kind == CASE_PROCESS || c->kind == CASE_MACHINE_CUT
+                                   || c->kind == CASE_REPLACEMENT)
+                                      && other->kind == CASE_MACHINE
+                                      && other->first.node == c->first.node;
+        if (graver && outcomes_agree(&v->outcomes[i], &v->outcomes[index]))
+            return true;
+    }
+    return false;
+}
+
+bool case_is_named_defeat(const struct survey *survey, size_t index)
+{
+    struct outcome line;
+    return outcome_is_defeat(&survey->outcomes[index]) && case_begins_line(survey, index, &line)
+           && !repeats_a_defeat(survey, index);
+}
+
+static void write_defeats(FILE *out, const struct survey *v, enum harm_kind harm, bool whole)
+{
+    const char *remark = v->harms.of[harm].by_design ? ", because a leader needs no majority" : "";
+    enum case_kind last = CASE_KIND_COUNT;
+    for (size_t i = 0; i < v->case_count; i++)
+        if (harms_worst(&v->outcomes[i].harms) == harm && case_is_named_defeat(v, i)
+            && (whole || v->cases[i].kind != last || last != CASE_MAINTENANCE)) {
+            write_defeat(out, v, i, remark, whole);
+            remark = "";
+            last = v->cases[i].kind;
+        }
+}
+
+static void write_failure(FILE *out, const struct survey *v, const struct failure_case *c)
+{
+    fprintf(out, "%s ", case_words[c->kind].before);
+    case_write_targets(out, v->testbed.source, c);
+}
+
+/* One sentence, for the failure that loses the most. The table has the others. */
+static void write_lost_writes(FILE *out, const struct survey *v)
+{
+    const struct wording *wording = &v->testbed.source->wording;
+    struct outcome all = {0};
+    if (!harms_have(&v->harms, HARM_LOST_WRITES))
+        return;
+    for (size_t i = 0; i < v->case_count; i++)
+        outcome_add(&all, &v->outcomes[i]);
+    if (isinf(outcome_lost_writes(&all))) {
+        wording_print(
+            out, wording, "While two leaders write, the acknowledged writes of one are lost%s.\n",
+            all.harms.of[HARM_LOST_WRITES].by_design ? ", because replication is asynchronous"
+                                                     : "");
+        return;
+    }
+    fputs("After ", out);
+    write_failure(out, v, all.losing.trial.failure);
+    fputs(", ", out);
+    harm_write(out, wording, &all.losing.harms, HARM_LOST_WRITES);
+    fputs(".\n", out);
+}
+
+/* The figures of the crash come from many more trials. A shorter time beside them would promise too
+ * much. */
+static void write_survival(FILE *out, const struct survey *v, enum case_kind kind)
+{
+    const struct outcome all = survey_outcome(v, kind);
+    if (all.harms.runs == 0 || outcome_is_defeat(&all))
+        return;
+    fprintf(out, "Survives %s", case_words[kind].all);
+    if (outcome_fate(&all) == FATE_UNAFFECTED)
+        fputs(", without an outage", out);
+    else if (kind == CASE_STORE || crash_stays_down(&v->crash)
+             || trial_outage(&all.worst) > v->crash.bound)
+        fprintf(out, "; the longest outage in %s took %s",
+                phrase_counted(all.harms.runs, "trial").text, outcome_phrase(&all).text);
+    else if (kind != CASE_MACHINE)
+        wording_print(out, &v->testbed.source->wording,
+                      "; in %s, no outage was longer than after the loss of the leader's machine",
+                      phrase_counted(all.harms.runs, "trial").text);
+    fputs(".\n", out);
+}
+
+void answer_write_crash(FILE *out, const struct survey *v)
+{
+    const struct scenario *s = v->testbed.source;
+    if (!crash_stays_down(&v->crash))
+        wording_print(out, &s->wording, "The loss of the leader's machine %s: %s.\n",
+                      s->workload.kind == WORKLOAD_OPERATIONS ? "stops writes" : "causes an outage",
+                      crash_phrase(&v->crash).text);
+}
+
+static void write_harms(FILE *out, const struct survey *survey, bool whole)
+{
+    if (survey->case_count == 0) {
+        wording_print(out, &survey->testbed.source->wording,
+                      "Cannot tell: even without any failure, %u of %u short runs had no steady "
+                      "leader that could write. Look for the cause with `conclave check`.\n",
+                      survey->starts.troubled, survey->starts.plain);
+        return;
+    }
+    for (unsigned harm = 0; harm < HARM_LOST_WRITES; harm++)
+        write_defeats(out, survey, harm, whole);
+    write_lost_writes(out, survey);
+}
+
+void answer_write_harms(FILE *out, const struct survey *survey)
+{
+    write_harms(out, survey, false);
+}
+
+void answer_write(FILE *out, const struct survey *survey)
+{
+    write_harms(out, survey, true);
+    if (survey->case_count == 0)
+        return;
+    write_survival(out, survey, CASE_MACHINE);
+    answer_write_crash(out, survey);
+    write_survival(out, survey, CASE_REGION);
+    write_survival(out, survey, CASE_STORE);
+    write_survival(out, survey, CASE_MAINTENANCE);
+    answer_write_breaches(out, survey);
+}
+
+void answer_write_breaches(FILE *out, const struct survey *survey)
+{
+    if (survey_breaches(survey) > 0)
+        fprintf(out, "FAIL: %zu of %zu cases do not meet --require.\n", survey_breaches(survey),
+                survey->case_count);
+}
+
+/* ---- Notes ----------------------------------------------------------------------------------- */
+
+/* Where services choose the leader, as for Patroni, the model answers clients from memory. */
+static bool models_writes_to_disk(const struct scenario *s)
+{
+    return s->algorithm->on_operation != NULL && s->services == 0;
+}
+
+/* A leader that stays is no good news if it cannot write. */
+static const char *warning_of(const struct survey *v, enum hiccup kind)
+{
+    if (!isinf(v->ride_out.seconds[kind]))
+        return NULL;
+    if (v->stops_writes[kind])
+        return "writes stop until it ends";
+    if (kind == HICCUP_DISK_STALL && !models_writes_to_disk(v->testbed.source))
+        return "the model does not show whether writes wait for the disk";
+    return NULL;
+}
+
+void answer_write_ride_out(FILE *out, const struct survey *v)
+{
+    const struct wording *wording = &v->testbed.source->wording;
+    unsigned kinds[HICCUP_COUNT], count = 0;
+    for (unsigned kind = 0; kind < HICCUP_COUNT; kind++)
+        if (*ride_out_phrase(v, kind).text != '\0' && warning_of(v, kind) == NULL)
+            kinds[count++] = kind;
+    for (unsigned i = 0; i < count; i++) {
+        wording_put(out, wording, i == 0 ? "The leader rides out" : i + 1 < count ? "," : " and");
+        fprintf(out, " a %s of %s", hiccup_words[kinds[i]], ride_out_phrase(v, kinds[i]).text);
+    }
+    fputs(count > 0 ? ".\n" : "", out);
+}
+
+static void write_endless_hiccups(FILE *out, const struct survey *v)
+{
+    const struct wording *wording = &v->testbed.source->wording;
+    for (unsigned kind = 0; kind < HICCUP_COUNT; kind++)
+        if (*ride_out_phrase(v, kind).text != '\0' && warning_of(v, kind) != NULL)
+            wording_print(out, wording, "No %s causes a failover, however long it is; %s.\n",
+                          hiccup_words[kind], warning_of(v, kind));
+}
+
+static void write_members_that_never_led(FILE *out, const struct survey *v)
+{
+    const struct scenario *s = v->testbed.source;
+    unsigned count = 0;
+    for (node_id id = 0; id < s->nodes; id++)
+        if (node_is_arbiter(s, id))
+            wording_print(out, &s->wording, "n%u is an arbiter, and can never be leader.\n",
+                          id + 1);
+    for (node_id id = 0; id < s->nodes; id++)
+        if (!starts_cover(&v->starts, s, id))
+            fprintf(out, "%sn%u", count++ > 0 ? ", " : "No trial began with ", id + 1);
+    if (count > 0)
+        wording_put(out, &s->wording,
+                    " as leader: with all members running, another one always led.\n");
+}
+
+static void write_notes(FILE *out, const struct survey *survey, bool with_ride_out)
+{
+    const struct scenario *s = survey->testbed.source;
+    fputs("Each outage is the longest in the trials of its row. A row with few trials can miss a "
+          "rare, slow election.\n",
+          out);
+    if (harms_have(&survey->harms, HARM_LOST_WRITES))
+        fprintf(out, "The trials write every %s, so they can miss a shorter loss of writes.\n",
+                phrase_time(trial_interval(&survey->testbed)).text);
+    if (with_ride_out)
+        answer_write_ride_out(out, survey);
+    write_endless_hiccups(out, survey);
+    if (cluster_is_large(s))
+        fputs("Of nodes with the same settings and region, the worst one stands for all.\n", out);
+    write_members_that_never_led(out, survey);
+    if (survey->starts.troubled > 0)
+        fprintf(out,
+                "Even without a failure, %u of %u short runs had an outage. So an outage above may "
+                "have another cause than its failure.\n",
+                survey->starts.troubled, survey->starts.plain);
+}
+
+void answer_write_notes(FILE *out, const struct survey *survey)
+{
+    write_notes(out, survey, true);
+}
+
+void answer_write_limits(FILE *out, const struct survey *survey)
+{
+    write_notes(out, survey, false);
+}

@@ -1,0 +1,38 @@
+/* What a survey says, in words. Each sentence is a line. */
+#ifndef CONCLAVE_ADVICE_SURVIVE_ANSWER_H
+#define CONCLAVE_ADVICE_SURVIVE_ANSWER_H
+
+#include "analysis/advice/survive/survey.h"
+#include "analysis/base/phrase.h"
+
+/* What the cluster does not survive, and then what it survives: the worst harm comes first. */
+void answer_write(FILE *out, const struct survey *survey);
+/* The hiccups that the cluster rides out, and the limits of the trials. */
+void answer_write_notes(FILE *out, const struct survey *survey);
+
+/* Parts of these two, for answers with another order. The harms come without their cures, and
+ * with only one failure during maintenance. */
+void answer_write_harms(FILE *out, const struct survey *survey);
+void answer_write_crash(FILE *out, const struct survey *v);
+void answer_write_breaches(FILE *out, const struct survey *survey);
+void answer_write_ride_out(FILE *out, const struct survey *v);
+void answer_write_limits(FILE *out, const struct survey *survey);
+
+/* Cases of one kind whose outcomes agree share a line. If this case is the first of its line, the
+ * function returns true, and *line is the outcome of them all. */
+bool case_begins_line(const struct survey *survey, size_t index, struct outcome *line);
+/* Whether the answer has a sentence "Does not survive …" for this case. */
+bool case_is_named_defeat(const struct survey *survey, size_t index);
+/* Names the failures of the case's line: "the loss of region eu or us". */
+void case_write_line(FILE *out, const struct survey *v, size_t index);
+/* Names the targets of the case's line: "eu or us", "any". */
+void case_write_equals(FILE *out, const struct survey *survey, size_t index);
+
+/* "down", "2.1 s"; "-" without trials. */
+struct phrase outcome_phrase(const struct outcome *outcome);
+/* "19 s", "no limit"; "" if no writes were lost. */
+struct phrase lost_writes_phrase(const struct outcome *outcome);
+/* "900 ms", "any length", "writes stop"; "" if the cluster has no such hiccup. */
+struct phrase ride_out_phrase(const struct survey *survey, enum hiccup kind);
+
+#endif

@@ -1,0 +1,95 @@
+#include "analysis/advice/survive/command.h"
+
+#include "analysis/base/interrupt.h"
+#include "analysis/base/output.h"
+#include "analysis/runner/advise.h"
+
+/* Beyond these, the trials would take hours. */
+#define PROCESSES_MAX 200u
+#define REGIONS_MAX 12u
+
+bool surveys_fit(const struct plan *plan, const char *command, struct failure *failure)
+{
+    if (plan->variant_count > SURVEYS_MAX)
+        return failure_set_user(failure, "%s takes at most %u variants; choose with --variant",
+                                command, SURVEYS_MAX);
+    for (unsigned i = 0; i < plan->variant_count; i++) {
+        const struct scenario *s = plan->scenarios[i];
+        if (scenario_draws(s))
+            return failure_set_user(failure,
+                                    "%s has `draw:`, so each seed is another cluster; %s needs one",
+                                    s->file, command);
+        if (s->nodes + s->services > PROCESSES_MAX || s->region_count > REGIONS_MAX)
+            return failure_set_user(failure, "%s: %s takes at most %u processes in %u regions",
+                                    s->file, command, PROCESSES_MAX, REGIONS_MAX);
+    }
+    return true;
+}
+
+enum exit_status surveys_status(const struct surveys *all)
+{
+    if (all->arena->failed)
+        return cli_fail(EXIT_MACHINE, "out of memory");
+    for (unsigned i = 0; i < all->count; i++)
+        if (all->list[i].case_count == 0 || survey_breaches(&all->list[i]) > 0)
+            return EXIT_FAILED;
+    return EXIT_WELL;
+}
+
+static enum exit_status conclude(const struct survive_request *request, const struct surveys *all)
+{
+    if (request->json)
+        surveys_print_json(all);
+    else if (!request->quiet)
+        surveys_print(all, request->markdown, request->details);
+    return surveys_status(all);
+}
+
+static enum exit_status survey_all(const struct survive_request *request, const struct plan *plan,
+                                   const struct survey_options *options)
+{
+    struct surveys all = {.path = request->plan.load.path, .arena = options->arena};
+    struct failure failure = {0};
+    struct output picture = {0};
+    interrupt_catch();
+    bool good = surveys_fit(plan, "survive", &failure)
+                && (request->picture == NULL || output_open(&picture, request->picture, &failure));
+    for (; good && all.count < plan->variant_count; all.count++)
+        good = survey_make(&all.list[all.count], plan->scenarios[all.count], plan->names[all.count],
+                           options, &failure);
+    progress_end(options->progress);
+    enum exit_status status = good ? conclude(request, &all) : EXIT_MACHINE;
+    if (picture.file != NULL) {
+        const bool drawn = status != EXIT_MACHINE
+                           && request->draw(&all, request->picture, picture.file, &failure);
+        (void) output_close(&picture, drawn, &failure);
+    }
+    if (failure.set)
+        status = cli_fail_with(&failure);
+    for (unsigned i = 0; i < all.count; i++)
+        survey_close(&all.list[i]);
+    return status;
+}
+
+enum exit_status survive_scenario(const struct survive_request *request)
+{
+    struct arena arena = {0};
+    struct progress progress = progress_begin(request->quiet);
+    struct survey_options options = {.jobs = request->jobs, .progress = &progress, .arena = &arena};
+    struct loaded loaded = {0};
+    struct plan plan = {0};
+    enum exit_status status = load_document(request->plan.load.path, &loaded);
+    if (status == EXIT_WELL)
+        status = requirements_read(&options.required, &request->require, &arena);
+    if (status == EXIT_WELL)
+        status = plan_make(&request->plan, &loaded, &plan);
+    if (status == EXIT_WELL && !request->quiet)
+        advise_on_answer(plan.scenarios, plan.variant_count, false);
+    if (status == EXIT_WELL)
+        status = survey_all(request, &plan, &options);
+    plan_free(&plan);
+    load_free(&loaded);
+    requirements_close(&options.required);
+    arena_free(&arena);
+    return status;
+}

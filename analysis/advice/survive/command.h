@@ -1,0 +1,24 @@
+/* `conclave survive`, from its request to its output. */
+#ifndef CONCLAVE_ADVICE_SURVIVE_COMMAND_H
+#define CONCLAVE_ADVICE_SURVIVE_COMMAND_H
+
+#include "analysis/advice/survive/print.h"
+#include "analysis/runner/plan.h"
+
+struct survive_request {
+    struct plan_request plan;
+    struct text_list require;
+    unsigned jobs;
+    const char *picture; /* its path, or NULL */
+    bool (*draw)(const struct surveys *all, const char *path, FILE *file, struct failure *failure);
+    bool json, markdown, details, quiet;
+};
+
+enum exit_status survive_scenario(const struct survive_request *request);
+
+/* Whether surveys can be made of these variants. False: *failure says why, and names `command`. */
+bool surveys_fit(const struct plan *plan, const char *command, struct failure *failure);
+/* EXIT_FAILED: a survey is incomplete, or a case breaks a requirement. Checks the arena, too. */
+enum exit_status surveys_status(const struct surveys *all);
+
+#endif

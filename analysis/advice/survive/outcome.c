@@ -1,0 +1,157 @@
+#include "analysis/advice/survive/outcome.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "analysis/advice/cure/cure.h"
+
+#define RESTLESS_CHANGES 4u
+
+#define KEY(name, key, words) key,
+#define WORDS(name, key, words) words,
+const char *const fate_keys[] = {FATES(KEY)}, *const fate_words[] = {FATES(WORDS)};
+
+enum fate fate_of(const struct harms *harms)
+{
+    if (harms_have(harms, HARM_STAYS_DOWN))
+        return FATE_DOWN;
+    if (harms_have(harms, HARM_TWO_WRITERS))
+        return FATE_TWO_LEADERS;
+    return harms_have(harms, HARM_OUTAGE) || harms_have(harms, HARM_LEADER_CHANGES)
+               ? FATE_FAILS_OVER
+               : FATE_UNAFFECTED;
+}
+
+enum fate outcome_fate(const struct outcome *outcome)
+{
+    return fate_of(&outcome->worst.harms);
+}
+
+bool outcome_is_defeat(const struct outcome *outcome)
+{
+    return harms_worst(&outcome->harms) < HARM_LOST_WRITES;
+}
+
+bool replacement_is_unfinished(const struct trial_result *result)
+{
+    return result->trial.failure->kind == CASE_REPLACEMENT && !result->spare_votes;
+}
+
+/* ---- The worst trials ------------------------------------------------------------------------ */
+
+static double lost_writes(const struct harms *harms)
+{
+    if (harms_have(harms, HARM_LOST_WRITES) && harms->of[HARM_TWO_WRITERS].unfinished > 0)
+        return INFINITY;
+    return harms->of[HARM_LOST_WRITES].longest;
+}
+
+double outcome_lost_writes(const struct outcome *outcome)
+{
+    return lost_writes(&outcome->losing.harms);
+}
+
+#define RANKS 6
+
+/* The first rank that differs decides. The last one prefers a short command. */
+static void rank(const struct trial_result *r, double ranks[RANKS])
+{
+    const enum fate fate = fate_of(&r->harms);
+    ranks[0] = harms_have(&r->harms, HARM_BROKEN_PROMISE);
+    ranks[1] = fate;
+    ranks[2] = fate < FATE_TWO_LEADERS && replacement_is_unfinished(r);
+    ranks[3] = fate == FATE_TWO_LEADERS ? lost_writes(&r->harms) : 0;
+    ranks[4] = fate == FATE_DOWN ? 0 : trial_outage(r);
+    ranks[5] = *r->trial.detour == '\0';
+}
+
+static bool is_worse(const struct trial_result *a, const struct trial_result *b)
+{
+    double x[RANKS], y[RANKS];
+    rank(a, x);
+    rank(b, y);
+    for (unsigned i = 0; i < RANKS; i++)
+        if (x[i] > y[i] || x[i] < y[i])
+            return x[i] > y[i];
+    return false;
+}
+
+void outcome_add(struct outcome *outcome, const struct outcome *more)
+{
+    if (outcome->harms.runs == 0 || is_worse(&more->worst, &outcome->worst)) {
+        outcome->worst = more->worst;
+        outcome->shortage = more->shortage;
+        outcome->lacks_store = more->lacks_store;
+        outcome->lacks_quorum = more->lacks_quorum;
+    }
+    if (outcome_lost_writes(more) > outcome_lost_writes(outcome))
+        outcome->losing = more->losing;
+    if (lost_writes(&outcome->worst.harms) >= outcome_lost_writes(outcome))
+        outcome->losing = outcome->worst;
+    outcome->breaks_requirement |= more->breaks_requirement;
+    harms_add(&outcome->harms, &more->harms);
+}
+
+void outcome_add_trial(struct outcome *outcome, const struct trial_result *result)
+{
+    outcome_add(outcome, &(struct outcome){result->harms, *result, *result,
+                                           .breaks_requirement = result->breaks_requirement});
+}
+
+/* ---- Reasons --------------------------------------------------------------------------------- */
+
+static const char *why_down(const struct outcome *o)
+{
+    const struct harms *harms = &o->worst.harms;
+    if (o->worst.trial.failure->kind == CASE_STORE && harms->down == DOWN_NO_LEADER)
+        return "nobody can lead without the store";
+    if (*o->shortage.text != '\0')
+        return o->shortage.text;
+    if (harms->of[HARM_LEADER_CHANGES].count >= RESTLESS_CHANGES)
+        return "the leader keeps changing";
+    switch (harms->down) {
+    case DOWN_NO_LEADER:
+    case DOWN_NEVER_LED:
+        return o->worst.ends_with_leader ? "the leader cannot work, and nobody replaces it"
+                                         : "nobody becomes leader";
+    case DOWN_NO_WRITES:
+        return "there is a leader, but too few members can acknowledge its writes";
+    case DOWN_RESTLESS:
+        return "outages keep returning";
+    }
+    sim_unreachable();
+}
+
+static const char *reason_of(const struct outcome *o)
+{
+    const enum fate fate = outcome_fate(o);
+    if (harms_have(&o->harms, HARM_BROKEN_PROMISE))
+        return "the algorithm breaks a promise";
+    if (fate == FATE_DOWN)
+        return why_down(o);
+    if (fate == FATE_TWO_LEADERS)
+        return "two leaders accept writes at the same time";
+    if (o->worst.trial.failure->kind == CASE_REPLACEMENT)
+        return o->worst.spare_votes ? "remove, then add: the new member votes"
+                                    : "remove, then add: the new member gets no vote";
+    if (harms_have(&o->worst.harms, HARM_LEADER_CHANGES))
+        return "a new leader takes over";
+    return fate == FATE_FAILS_OVER ? "writes wait" : "no failover";
+}
+
+struct phrase outcome_reason(const struct outcome *outcome)
+{
+    return phrase_format("%s", reason_of(outcome));
+}
+
+bool outcomes_agree(const struct outcome *a, const struct outcome *b)
+{
+    return outcome_fate(a) == outcome_fate(b) && a->breaks_requirement == b->breaks_requirement
+           && harms_have(&a->harms, HARM_LOST_WRITES) == harms_have(&b->harms, HARM_LOST_WRITES)
+           && strcmp(reason_of(a), reason_of(b)) == 0;
+}
+
+bool outcome_has_cure(const struct outcome *outcome)
+{
+    return outcome->cures != NULL && cures_best(outcome->cures) != NULL;
+}

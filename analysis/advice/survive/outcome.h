@@ -1,0 +1,53 @@
+/* What the trials of one failure, or of several, have shown. */
+#ifndef CONCLAVE_ADVICE_SURVIVE_OUTCOME_H
+#define CONCLAVE_ADVICE_SURVIVE_OUTCOME_H
+
+#include "analysis/advice/testbed/trial.h"
+#include "analysis/base/phrase.h"
+
+/* X(NAME, word in JSON, words): from the best to the worst, in the order of the harms. */
+#define FATES(X)                                                                                   \
+    X(UNAFFECTED, "unaffected", "unaffected")                                                      \
+    X(FAILS_OVER, "fails_over", "recovers")                                                        \
+    X(TWO_LEADERS, "two_leaders", "two leaders")                                                   \
+    X(DOWN, "down", "down")
+
+#define FATE_ENUM(name, key, words) FATE_##name,
+enum fate { FATES(FATE_ENUM) FATE_COUNT };
+#undef FATE_ENUM
+extern const char *const fate_keys[FATE_COUNT], *const fate_words[FATE_COUNT];
+
+struct cures;
+
+/* All zero: no trials yet. */
+struct outcome {
+    struct harms harms;         /* of all trials; `runs` is their number */
+    struct trial_result worst;  /* by its harms other than lost writes, and then by its outage */
+    struct trial_result losing; /* the one that lost the most writes, if any did */
+    struct phrase shortage;     /* why too few nodes are left after `worst`; or "" */
+    bool lacks_store, lacks_quorum;  /* they are the store; some are left, but no quorum */
+    struct scenario *trial_scenario; /* that `cures` is about; owned by the survey */
+    struct cures *cures;             /* of a defeat that the answer names; else NULL */
+    bool breaks_requirement;         /* in any trial */
+};
+
+void outcome_add_trial(struct outcome *outcome, const struct trial_result *result);
+void outcome_add(struct outcome *outcome, const struct outcome *more);
+
+enum fate fate_of(const struct harms *harms);
+/* Of the worst trial. */
+enum fate outcome_fate(const struct outcome *outcome);
+/* Whether the cluster does not survive: a harm is worse than lost writes. */
+bool outcome_is_defeat(const struct outcome *outcome);
+/* Whether a replacement ended before the new member had a vote. */
+bool replacement_is_unfinished(const struct trial_result *result);
+/* In seconds; INFINITY if one of two leaders loses its writes for as long as the failure lasts. */
+double outcome_lost_writes(const struct outcome *outcome);
+/* Whether a search has found a cure for it, or a trade. */
+bool outcome_has_cure(const struct outcome *outcome);
+/* Why, in the usual words of wording.h. */
+struct phrase outcome_reason(const struct outcome *outcome);
+/* Whether two outcomes differ only in their figures. */
+bool outcomes_agree(const struct outcome *a, const struct outcome *b);
+
+#endif

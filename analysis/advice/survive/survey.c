@@ -1,0 +1,372 @@
+#include "analysis/advice/survive/survey.h"
+
+#include <math.h>
+
+#include "analysis/advice/cure/cure.h"
+#include "analysis/advice/survive/answer.h"
+#include "analysis/base/builder.h"
+#include "analysis/explain/shortage.h"
+#include "scenarios/language/language.h"
+#include "scenarios/language/text/units.h"
+
+#define WINDOW_GROWTH 4
+#define REPLACEMENT_WINDOWS 64        /* so long a new member may take to get its vote */
+#define COSTLY_EVENTS 2000            /* in a timeout; such a cluster gets fewer trials */
+#define PREPARATION_MIN (10 * SECOND) /* etcd refuses changes soon after connections opened */
+
+struct work {
+    const struct survey *survey;
+    const struct survey_options *options;
+    const struct crash_sample *crashes;
+    struct failure *failure;
+};
+
+/* ---- One trial ------------------------------------------------------------------------------- */
+
+/* What a detour does must not count against the failure. */
+static void add_trial(const struct work *w, struct outcome *outcome, struct trial_result result)
+{
+    const struct start *start = &w->survey->starts.of[result.leader];
+    for (unsigned i = 0; i < start->count && *result.trial.detour != '\0'; i++)
+        if (start->seeds[i].seed == result.trial.seed && start->seeds[i].detour_breaks_requirement)
+            result.breaks_requirement = false;
+    outcome_add_trial(outcome, &result);
+}
+
+/* Once a case is known to stay down, waiting would tell nothing new. The trial only looks for the
+ * other harms, which appear early. */
+static bool try_briefly(const struct work *w, struct trial trial, struct trial_result *result)
+{
+    struct run_record record;
+    trial.window = trial_window(&w->survey->testbed);
+    const bool good = trial_simulate(&w->survey->testbed, &trial, &record, w->failure)
+                      && trial_observe(&trial, &record, &w->options->required, result, w->failure);
+    run_record_free(&record);
+    if (good && result->harms.of[HARM_OUTAGE].unfinished > 0)
+        result->harms.of[HARM_OUTAGE] = (struct harm){0};
+    return good;
+}
+
+static bool try_patiently(const struct work *w, struct trial trial, struct trial_result *result)
+{
+    const struct testbed *testbed = &w->survey->testbed;
+    for (unsigned windows = 1;; windows *= WINDOW_GROWTH) {
+        if (!trial_wait(testbed, &trial, trial_calm(testbed), &w->options->required, result,
+                        w->failure))
+            return false;
+        if (!replacement_is_unfinished(result) || fate_of(&result->harms) == FATE_DOWN
+            || windows >= REPLACEMENT_WINDOWS)
+            return true;
+        trial.window = sim_times(trial.window, WINDOW_GROWTH);
+    }
+}
+
+/* A planned step, such as a stop for maintenance, gets time to take effect. */
+static struct trial plan_trial(const struct testbed *testbed, const struct failure_case *c,
+                               const struct start *start, unsigned number)
+{
+    struct trial trial = start_trial(testbed, start, number);
+    sim_ns preparation = case_has_preparation(c) ? trial_window(testbed) : 0;
+    if (c->kind == CASE_REPLACEMENT) {
+        preparation = preparation < PREPARATION_MIN ? PREPARATION_MIN : preparation;
+        trial.window = preparation;
+    }
+    trial.failure = c;
+    trial.at += preparation;
+    return trial;
+}
+
+/* ---- One case -------------------------------------------------------------------------------- */
+
+/* A failover varies with the phase of the timers, so it gets the most trials. */
+static unsigned trials_for(const struct testbed *testbed, const struct failure_case *c,
+                           enum fate fate)
+{
+    unsigned count = fate == FATE_FAILS_OVER ? START_TRIALS : 2;
+    if (case_has_preparation(c))
+        count /= 2;
+    if (testbed->events_per_timeout > COSTLY_EVENTS)
+        count /= 2;
+    return count > 0 ? count : 1;
+}
+
+/* The trials begin with a seed in which the failure hits the leader of the store. */
+static unsigned first_seed(const struct scenario *s, const struct start *start, struct target lost)
+{
+    for (unsigned i = 0; i < start->count; i++)
+        if (target_has(s, lost, start->seeds[i].store_leader))
+            return i;
+    return 0;
+}
+
+static bool try_with_leader(const struct work *w, const struct failure_case *c,
+                            const struct start *start, struct outcome *outcome)
+{
+    const struct testbed *testbed = &w->survey->testbed;
+    const unsigned first = first_seed(testbed->source, start, c->first);
+    struct harms seen = {0};
+    for (unsigned i = 0; i < trials_for(testbed, c, fate_of(&seen)); i++) {
+        const struct trial trial = plan_trial(testbed, c, start, (first + i) % START_TRIALS);
+        const bool down = harms_have(&outcome->harms, HARM_STAYS_DOWN);
+        struct trial_result result;
+        if (down ? !try_briefly(w, trial, &result) : !try_patiently(w, trial, &result))
+            return false;
+        result.leader = (node_id) (start - w->survey->starts.of);
+        add_trial(w, outcome, result);
+        harms_add(&seen, &result.harms);
+        if (harms_have(&outcome->harms, HARM_STAYS_DOWN))
+            break;
+    }
+    return true;
+}
+
+/* Whether the case is the loss of this leader's machine, and of nothing else. */
+static bool is_crash_of(const struct survey *v, const struct failure_case *c, node_id leader)
+{
+    const struct scenario *s = v->testbed.source;
+    if (c->kind != CASE_MACHINE && c->kind != CASE_REGION)
+        return false;
+    for (node_id id = 0; id < s->nodes + s->services; id++)
+        if (target_has(s, c->first, id) != scenario_same_host(s, id, leader))
+            return false;
+    return true;
+}
+
+/* The loss of the leader's machine is measured only once. Returns whether this member led in it. */
+static bool add_crashes(const struct work *w, const struct failure_case *c, node_id leader,
+                        struct outcome *outcome)
+{
+    const size_t count = is_crash_of(w->survey, c, leader) ? w->crashes->count : 0;
+    bool found = false;
+    for (size_t i = 0; i < count; i++) {
+        struct trial_result result = w->crashes->results[i];
+        result.trial.failure = c;
+        if (result.leader == leader)
+            add_trial(w, outcome, result);
+        found |= result.leader == leader;
+    }
+    return found;
+}
+
+static bool find_shortage(const struct work *w, struct outcome *outcome)
+{
+    struct run_record record;
+    struct shortage s;
+    const bool good
+        = trial_simulate(&w->survey->testbed, &outcome->worst.trial, &record, w->failure)
+          && shortage_find(&record, EVENTS_MAX_DEFAULT, record.result.ended_at, &s, w->failure);
+    if (good && s.nodes != NULL) {
+        outcome->shortage = shortage_reason(&s);
+        outcome->lacks_store = s.is_store;
+        outcome->lacks_quorum = s.lack != LACK_OF_COUNT && s.together > 0;
+    }
+    run_record_free(&record);
+    return good;
+}
+
+static bool try_case(void *context, size_t index, struct failure *failure)
+{
+    struct work w = *(const struct work *) context;
+    const struct survey *v = w.survey;
+    const struct failure_case *c = &v->cases[index];
+    struct outcome *outcome = &v->outcomes[index];
+    w.failure = failure;
+    for (node_id id = 0; id < v->testbed.source->nodes; id++)
+        if (!add_crashes(&w, c, id, outcome) && v->starts.of[id].count > 0
+            && !try_with_leader(&w, c, &v->starts.of[id], outcome))
+            return false;
+    return outcome_fate(outcome) != FATE_DOWN || outcome->worst.harms.down == DOWN_RESTLESS
+           || find_shortage(&w, outcome);
+}
+
+/* ---- All cases ------------------------------------------------------------------------------- */
+
+/* Returns who can lead, by member; NULL: out of memory. A large cluster has cases for only a
+ * few members, and the leader of the worst crash must be among them. */
+static const bool *list_cases(struct survey *v, const struct crash_sample *crashes,
+                              struct arena *arena)
+{
+    const struct scenario *s = v->testbed.source;
+    bool *leaders = arena_array(arena, s->nodes, sizeof *leaders);
+    if (leaders == NULL)
+        return NULL;
+    for (node_id id = 0; id < s->nodes; id++)
+        leaders[id] = v->starts.of[id].count > 0;
+    const struct trial_result *worst = NULL;
+    for (const struct trial_result *r = crashes->results; r < crashes->results + crashes->count;
+         r++)
+        if (worst == NULL || harms_worst(&r->harms) < harms_worst(&worst->harms)
+            || (harms_worst(&r->harms) == harms_worst(&worst->harms)
+                && trial_outage(r) > trial_outage(worst)))
+            worst = r;
+    if (worst != NULL)
+        leaders[worst->leader] = true;
+    const size_t count = cases_list(s, leaders, NULL);
+    v->cases = arena_array(arena, count, sizeof *v->cases);
+    v->outcomes = arena_array(arena, count, sizeof *v->outcomes);
+    if (v->cases != NULL && v->outcomes != NULL)
+        v->case_count = cases_list(s, leaders, v->cases);
+    return v->case_count > 0 ? leaders : NULL;
+}
+
+/* Only one member of each class has led. The loss of another one looks harmless, but is not. Trials
+ * point to their cases, so those that remain go into a new list. */
+static bool keep_worst_of_each_class(struct survey *v, struct arena *arena)
+{
+    struct failure_case *classes = arena_array(arena, v->case_count, sizeof *classes);
+    size_t kept = 0;
+    for (size_t i = 0; i < v->case_count && classes != NULL; i++) {
+        size_t to = 0;
+        while (to < kept && !cases_are_alike(v->testbed.source, &classes[to], &v->cases[i]))
+            to++;
+        if (to == kept)
+            v->outcomes[kept++] = v->outcomes[i];
+        else
+            outcome_add(&v->outcomes[to], &v->outcomes[i]);
+        classes[to] = *v->outcomes[to].worst.trial.failure;
+    }
+    v->cases = classes;
+    v->case_count = kept;
+    return classes != NULL;
+}
+
+/* If chance showed a harm for only some of the members that are alike, all get all their trials. */
+static void share_among_symmetric(struct survey *v, const bool *leaders)
+{
+    const struct scenario *s = v->testbed.source;
+    for (size_t i = 0; i < v->case_count; i++) {
+        struct outcome all = {0};
+        bool differ = false;
+        for (size_t k = 0; k < v->case_count; k++)
+            if (cases_are_symmetric(s, leaders, &v->cases[i], &v->cases[k])) {
+                outcome_add(&all, &v->outcomes[k]);
+                differ |= !outcomes_agree(&v->outcomes[i], &v->outcomes[k]);
+            }
+        for (size_t k = 0; k < v->case_count && differ; k++)
+            if (cases_are_symmetric(s, leaders, &v->cases[i], &v->cases[k])) {
+                all.harms.runs = v->outcomes[k].harms.runs;
+                v->outcomes[k] = all;
+            }
+    }
+}
+
+/* ---- Hiccups --------------------------------------------------------------------------------- */
+
+/* Writes count as stopped if they fail for most of one long hiccup. */
+static bool find_stopped_writes(struct survey *v, enum hiccup kind, struct failure *failure)
+{
+    const struct testbed *testbed = &v->testbed;
+    const sim_ns at = starts_settled(testbed), length = trial_window(testbed);
+    char fault[DETOUR_TEXT_MAX], time[UNIT_TEXT_MAX], lasting[UNIT_TEXT_MAX];
+    struct run_record record;
+    write_duration(time, at);
+    write_duration(lasting, length);
+    (void) snprintf(fault, sizeof fault, "{at: %s, for: %s, %s: %s}", time, lasting,
+                    fault_kinds[testbed->hiccups[kind]->kind]->name,
+                    kind == HICCUP_STORE ? "store" : "leader");
+    const struct trial trial = {NULL, fault, 1, at, at, length + trial_calm(testbed)};
+    const bool good = trial_simulate(testbed, &trial, &record, failure);
+    if (good) {
+        const struct harms harms = harms_of(&record, at);
+        v->stops_writes[kind] = harms_time_down(&harms) > (double) length / 2e9;
+    }
+    run_record_free(&record);
+    return good;
+}
+
+static bool try_hiccups(struct survey *v, struct failure *failure)
+{
+    if (!ride_out_measure(&v->testbed, ride_out_phases(&v->testbed), &v->ride_out, failure))
+        return false;
+    for (unsigned kind = 0; kind < HICCUP_COUNT; kind++)
+        if (v->testbed.hiccups[kind] != NULL && isinf(v->ride_out.seconds[kind])
+            && !find_stopped_writes(v, kind, failure))
+            return false;
+    return true;
+}
+
+/* ---- The survey ------------------------------------------------------------------------------ */
+
+/* The failure lasts for ever, so no longer timeout can help. */
+static bool find_cure(struct survey *v, struct outcome *o, const struct survey_options *options,
+                      struct failure *failure)
+{
+    o->trial_scenario = trial_scenario(&v->testbed, &o->worst.trial, failure);
+    if (o->trial_scenario == NULL)
+        return false;
+    o->cures = arena_take(options->arena, sizeof *o->cures);
+    const struct cure_request request = {o->trial_scenario,
+                                         .budget = CURE_BUDGET_QUICK,
+                                         .seed = o->worst.trial.seed,
+                                         .jobs = options->jobs,
+                                         .is_trial = true,
+                                         .only = HARM_BIT(harms_worst(&o->harms)),
+                                         .no_waiting = true};
+    return o->cures != NULL ? cures_find(o->cures, &request, failure)
+                            : arena_check(options->arena, failure);
+}
+
+bool survey_make(struct survey *survey, const struct scenario *scenario, const char *name,
+                 const struct survey_options *options, struct failure *failure)
+{
+    struct starts *starts = &survey->starts;
+    struct crash_sample crashes
+        = {starts, {1, CRASHES_CAREFUL}, &options->required, .arena = options->arena};
+    *survey = (struct survey){.name = name};
+    starts->of = arena_array(options->arena, scenario->nodes, sizeof *starts->of);
+    if (starts->of == NULL)
+        return failure_set(failure, "out of memory");
+    if (!testbed_open(&survey->testbed, scenario, options->jobs, failure)
+        || !starts_find(starts, &survey->testbed, START_SEEDS, &options->required, failure)
+        || !crash_measure_sample(&survey->testbed, &crashes, &survey->crash, failure))
+        return false;
+    /* So much trouble without a cause would hide what a failure does. */
+    if (starts->troubled > starts->plain / 4)
+        return true;
+    const bool *leaders = list_cases(survey, &crashes, options->arena);
+    if (leaders == NULL)
+        return failure_set(failure, "out of memory");
+    struct work work = {survey, options, .crashes = &crashes};
+    if (!batch_run_tasks(&(struct batch_tasks){try_case, &work, survey->case_count, options->jobs,
+                                               options->progress, "failure"},
+                         failure))
+        return false;
+    for (size_t i = 0; i < survey->case_count; i++)
+        harms_add(&survey->harms, &survey->outcomes[i].harms);
+    if (!cluster_is_large(scenario))
+        share_among_symmetric(survey, leaders);
+    else if (!keep_worst_of_each_class(survey, options->arena))
+        return failure_set(failure, "out of memory");
+    for (size_t i = 0; i < survey->case_count; i++)
+        if (case_is_named_defeat(survey, i)
+            && !find_cure(survey, &survey->outcomes[i], options, failure))
+            return false;
+    return try_hiccups(survey, failure);
+}
+
+void survey_close(struct survey *survey)
+{
+    for (size_t i = 0; i < survey->case_count; i++) {
+        if (survey->outcomes[i].cures != NULL)
+            cures_close(survey->outcomes[i].cures);
+        scenario_free(survey->outcomes[i].trial_scenario);
+    }
+    testbed_close(&survey->testbed);
+}
+
+struct outcome survey_outcome(const struct survey *survey, enum case_kind kind)
+{
+    struct outcome all = {0};
+    for (size_t i = 0; i < survey->case_count; i++)
+        if (survey->cases[i].kind == kind)
+            outcome_add(&all, &survey->outcomes[i]);
+    return all;
+}
+
+size_t survey_breaches(const struct survey *survey)
+{
+    size_t count = 0;
+    for (size_t i = 0; i < survey->case_count; i++)
+        count += survey->outcomes[i].breaks_requirement;
+    return count;
+}

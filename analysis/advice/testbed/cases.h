@@ -1,0 +1,93 @@
+/* The lasting failures that trials bring upon a cluster. */
+#ifndef CONCLAVE_ADVICE_TESTBED_CASES_H
+#define CONCLAVE_ADVICE_TESTBED_CASES_H
+
+#include <stdio.h>
+
+#include "sim/scenario.h"
+
+/* X(NAME, failure and scope in JSON, label in tables, all such cases, words before the target,
+ * words between two targets) */
+#define CASE_KINDS(X)                                                                              \
+    X(MACHINE, "crash", "machine", "machine lost", "the loss of any one machine",                  \
+      "the loss of machine", NULL)                                                                 \
+    X(PROCESS, "kill", "process", "process killed", "the death of any one process",                \
+      "the death of process", NULL)                                                                \
+    X(REGION, "crash", "region", "region lost", "the loss of any one region",                      \
+      "the loss of region", NULL)                                                                  \
+    X(MACHINE_CUT, "cut", "machine", "machine cut off", "the isolation of any one machine",        \
+      "the isolation of machine", NULL)                                                            \
+    X(REGION_CUT, "cut", "region", "region cut off", "the isolation of any one region",            \
+      "the isolation of region", NULL)                                                             \
+    X(LINK, "link", "region", "link cut", "the cut of any one link", "a cut between", " and ")     \
+    X(ONE_WAY, "one_way", "region", "one-way cut", "any one-way cut", "a one-way cut from",        \
+      " to ")                                                                                      \
+    X(STORE, "store", "store", "store away", "the loss of the store", "the loss of the", NULL)     \
+    X(MAINTENANCE, "maintenance", "machine", "loss in maintenance",                                \
+      "the loss of a machine during maintenance", "the loss of", " during maintenance of ")        \
+    X(REPLACEMENT, "replace", "process", "dead member replaced",                                   \
+      "the replacement of a dead member", "the replacement of", NULL)
+
+#define CASE_ENUM(name, ...) CASE_##name,
+enum case_kind { CASE_KINDS(CASE_ENUM) CASE_KIND_COUNT };
+#undef CASE_ENUM
+
+extern const struct case_words {
+    const char *failure, *scope, *label, *all, *before, *between;
+} case_words[CASE_KIND_COUNT];
+
+/* In a smaller cluster, every case is tried. */
+static inline bool cluster_is_large(const struct scenario *s)
+{
+    return scenario_first_members(s) > 5;
+}
+
+/* A region or a machine, or else one node. */
+struct target {
+    const struct region *group;
+    node_id node; /* of a machine: one of its nodes; of a region or the store: NODE_NONE */
+};
+
+struct failure_case {
+    enum case_kind kind;
+    struct target first, second; /* `second` only if the kind has words between two targets */
+};
+
+/* An arbiter votes, but has no data, and never leads. */
+bool node_is_arbiter(const struct scenario *s, node_id id);
+/* Whether the scenario gives two nodes the same role, settings, region and links. */
+bool nodes_are_alike(const struct scenario *s, node_id a, node_id b);
+bool cases_are_alike(const struct scenario *s, const struct failure_case *a,
+                     const struct failure_case *b);
+/* Stricter: the two cases must have the same outcome. `leaders` says by member who can lead. Of
+ * members that look alike but never lead, an algorithm can still prefer one. */
+bool cases_are_symmetric(const struct scenario *s, const bool *leaders,
+                         const struct failure_case *a, const struct failure_case *b);
+
+/* The machine of a node. */
+struct target target_machine(const struct scenario *s, node_id id);
+/* Whether the target is a service, or a machine without a member. */
+bool target_is_service(const struct scenario *s, struct target target);
+/* False for NODE_NONE. */
+bool target_has(const struct scenario *s, struct target target, node_id id);
+
+/* The nodes that can fail: no spare, and no store that is outside. */
+bool node_takes_part(const struct scenario *s, node_id id);
+
+/* Lists the cases by kind, and returns their number; with `cases` NULL, it only counts them. A
+ * large cluster gets cases only for the members in `leaders`, which is by node, and for the first
+ * and the last of the nodes that are alike. */
+size_t cases_list(const struct scenario *s, const bool *leaders, struct failure_case *cases);
+
+void target_write(FILE *out, const struct scenario *s, struct target target);
+/* "eu", "eu to us" */
+void case_write_targets(FILE *out, const struct scenario *s, const struct failure_case *c);
+/* Whether a planned step, such as a stop for maintenance, comes before the failure. */
+bool case_has_preparation(const struct failure_case *c);
+/* Writes the end of a `kill` of a member, such as ", for: 10s", if the system starts it again. */
+void case_write_restart(FILE *out, const struct scenario *s);
+/* Writes entries of `faults:` in flow style. Except for such a restart, the failure never ends. */
+void case_write_faults(FILE *out, const struct scenario *s, const struct failure_case *c,
+                       sim_ns prepared_at, sim_ns at);
+
+#endif

@@ -1,0 +1,188 @@
+#include "analysis/advice/testbed/crash.h"
+
+#include <math.h>
+#include <stdlib.h>
+
+#define PATIENT_SEEDS 8u   /* so many crashes also look for delayed trouble */
+#define BRIEF_CALM_SHARE 8 /* of a timeout, for the other crashes */
+#define QUICK_MEMBER_TRIALS 2u
+#define START_SHARE 3u
+#define FIRST_ROUND 4u /* if the cluster stays down, so many long trials are enough */
+#define ROUND_GROWTH 4u
+
+struct round {
+    const struct testbed *testbed;
+    const struct requirements *required;
+    struct trial_result *results;
+};
+
+/* ---- One crash ------------------------------------------------------------------------------- */
+
+static bool shares_machines(const struct scenario *s)
+{
+    for (uint32_t i = 0; i < s->host_count; i++)
+        if (s->hosts[i].count > 1)
+            return true;
+    return false;
+}
+
+/* The selector `leader` hits only one process. So a shared machine must be named, and the result
+ * arrives with a guess at the leader. If that was wrong, the run has shown the right one. */
+static bool try_crash(void *context, size_t number, struct failure *failure)
+{
+    static const struct region leader = {.name = "leader"};
+    const struct round *r = context;
+    const struct testbed *testbed = r->testbed;
+    struct trial_result *result = &r->results[number];
+    struct failure_case loss = {CASE_MACHINE, .first = {&leader, NODE_NONE}};
+    struct trial trial = result->trial;
+    const sim_ns calm = trial.seed <= PATIENT_SEEDS ? trial_calm(testbed)
+                                                    : testbed->timeout / BRIEF_CALM_SHARE + 1;
+    const bool names_machine = shares_machines(testbed->source);
+    bool good = true, hit = false;
+    trial.failure = &loss;
+    for (unsigned attempt = 0; attempt < 2 && good && !hit && result->leader != NODE_NONE;
+         attempt++) {
+        if (names_machine)
+            loss.first = target_machine(testbed->source, result->leader);
+        good = trial_wait(testbed, &trial, calm, r->required, result, failure);
+        hit = !names_machine || target_has(testbed->source, loss.first, result->leader);
+    }
+    result->leader = hit ? result->leader : NODE_NONE;
+    result->trial.failure = NULL;
+    return good;
+}
+
+/* ---- The sample ------------------------------------------------------------------------------ */
+
+static node_id likely_leader(const struct testbed *testbed, const struct starts *starts)
+{
+    node_id best = 0;
+    unsigned most = 0;
+    for (node_id id = 0; id < testbed->source->nodes; id++)
+        if (*starts->of[id].detour == '\0' && starts->of[id].count > most) {
+            best = id;
+            most = starts->of[id].count;
+        }
+    return best;
+}
+
+/* Returns the number of trials. The members take turns, so that the first rounds meet each. */
+static size_t list_trials(const struct testbed *testbed, const struct crash_sample *sample)
+{
+    const unsigned each
+        = sample->seeds.count < CRASHES_CAREFUL ? QUICK_MEMBER_TRIALS : START_TRIALS;
+    const node_id likely = likely_leader(testbed, sample->starts);
+    size_t count = 0;
+    for (unsigned i = 0; i < sample->seeds.count; i++) {
+        sample->results[count++] = (struct trial_result){
+            trial_plan(testbed, "", starts_settled(testbed), sample->seeds.first + i, 0),
+            .leader = likely};
+        for (node_id id = 0; id < testbed->source->nodes && i < each; id++) {
+            const struct start *start = &sample->starts->of[id];
+            const bool is_plain_seed = *start->detour == '\0' && i < start->count;
+            if (start->count > 0 && !is_plain_seed)
+                sample->results[count++]
+                    = (struct trial_result){start_trial(testbed, start, i), .leader = id};
+        }
+    }
+    return count;
+}
+
+static int by_length(const void *a, const void *b)
+{
+    const double x = *(const double *) a, y = *(const double *) b;
+    return (x > y) - (x < y);
+}
+
+static bool find_figures(const struct testbed *testbed, const struct crash_sample *sample,
+                         struct crash *crash, struct failure *failure)
+{
+    if (sample->count == 0 || harms_have(&crash->harms, HARM_STAYS_DOWN))
+        return true;
+    double *outages = arena_array(sample->arena, sample->count, sizeof *outages);
+    if (outages == NULL)
+        return failure_set(failure, "out of memory");
+    for (size_t i = 0; i < sample->count; i++)
+        outages[i] = trial_outage(&sample->results[i]);
+    qsort(outages, sample->count, sizeof *outages, by_length);
+    crash->usual = outages[sample->count / 2];
+    crash->bound = outages[sample->count - 1] + (double) trial_interval(testbed) / 1e9;
+    return true;
+}
+
+bool crash_measure_sample(const struct testbed *testbed, struct crash_sample *sample,
+                          struct crash *crash, struct failure *failure)
+{
+    *crash = (struct crash){.usual = INFINITY, .bound = INFINITY};
+    sample->count = 0;
+    sample->results = arena_array(
+        sample->arena, sample->seeds.count + (size_t) testbed->source->nodes * START_TRIALS,
+        sizeof *sample->results);
+    if (sample->results == NULL)
+        return failure_set(failure, "out of memory");
+    const size_t planned = testbed->elects ? list_trials(testbed, sample) : 0;
+    for (size_t done = 0, size = FIRST_ROUND;
+         done < planned && !harms_have(&crash->harms, HARM_STAYS_DOWN); size *= ROUND_GROWTH) {
+        struct round round = {testbed, sample->required, sample->results + done};
+        const struct batch_tasks tasks
+            = {try_crash, &round, size < planned - done ? size : planned - done,
+               .jobs = testbed->jobs};
+        if (!batch_run_tasks(&tasks, failure))
+            return false;
+        for (size_t i = 0; i < tasks.count; i++, done++)
+            if (round.results[i].leader != NODE_NONE) {
+                harms_add(&crash->harms, &round.results[i].harms);
+                sample->results[sample->count++] = round.results[i];
+            }
+    }
+    return find_figures(testbed, sample, crash, failure);
+}
+
+bool crash_measure(const struct testbed *testbed, unsigned crashes, struct crash *crash,
+                   struct failure *failure)
+{
+    struct arena arena = {0};
+    struct starts starts = {.of = arena_array(&arena, testbed->source->nodes, sizeof *starts.of)};
+    struct crash_sample sample = {&starts, {1, crashes}, .arena = &arena};
+    const unsigned seeds = crashes < CRASHES_CAREFUL ? crashes / START_SHARE + 1 : START_SEEDS;
+    const bool good = starts.of == NULL
+                          ? failure_set(failure, "out of memory")
+                          : starts_find(&starts, testbed, seeds, NULL, failure)
+                                && crash_measure_sample(testbed, &sample, crash, failure);
+    arena_free(&arena);
+    return good;
+}
+
+/* ---- Words ----------------------------------------------------------------------------------- */
+
+bool crash_stays_down(const struct crash *crash)
+{
+    return isinf(crash->bound);
+}
+
+struct phrase crash_phrase(const struct crash *crash)
+{
+    if (crash_stays_down(crash))
+        return phrase_format("the cluster stays down");
+    const struct phrase usual = phrase_estimate(crash->usual, ROUND_NEAREST),
+                        bound = phrase_estimate(crash->bound, ROUND_UP);
+    /* Some seeds have no leader at the time of the crash, and do not count. */
+    if (crash->harms.runs < CRASHES_CAREFUL * 3 / 4)
+        return phrase_format("usually %s; the longest of %s took %s", usual.text,
+                             phrase_counted(crash->harms.runs, "trial").text, bound.text);
+    return phrase_format("usually %s; 99 of 100 within %s", usual.text, bound.text);
+}
+
+void crash_write_json(struct json *j, const struct crash *crash)
+{
+    static const char key[] = "crash";
+    if (crash_stays_down(crash)) {
+        json_text(j, key, NULL);
+        return;
+    }
+    json_begin(j, key, '{');
+    json_real(j, "p50", true, crash->usual);
+    json_real(j, "p99", true, crash->bound);
+    json_end(j, '}');
+}

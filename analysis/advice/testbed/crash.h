@@ -1,0 +1,50 @@
+/* Measures the loss of the leader's machine, in the same way for every command. All processes of
+ * the machine crash, at a random phase of the timers, and each member that can lead has its turn.
+ * A light workload with the scenario's write concern runs, so an outage is a time without
+ * writes. */
+#ifndef CONCLAVE_ADVICE_TESTBED_CRASH_H
+#define CONCLAVE_ADVICE_TESTBED_CRASH_H
+
+#include "analysis/advice/testbed/starts.h"
+#include "analysis/base/json.h"
+#include "analysis/base/phrase.h"
+
+/* Numbers of crashes after a plain start. A member that rarely or never wins it adds a few. */
+#define CRASHES_CAREFUL 300u /* for figures that users see */
+#define CRASHES_QUICK 40u    /* to compare candidates; the first ones of the careful sample */
+
+struct crash {
+    struct harms harms; /* of all crashes; `runs` is their number */
+    /* In seconds. Both are INFINITY if the cluster stays down after any of the crashes, or never
+     * has a leader to lose. */
+    double usual; /* the median outage */
+    double bound; /* the longest outage, and one interval of the workload. With CRASHES_CAREFUL, it
+                   * holds for 99 of 100 crashes. */
+};
+
+/* These functions return false if *failure says why. */
+
+bool crash_measure(const struct testbed *testbed, unsigned crashes, struct crash *crash,
+                   struct failure *failure);
+
+/* The same for a caller that has the starts, and wants to see each crash. */
+struct crash_sample {
+    const struct starts *starts;
+    struct seeds seeds;                  /* of plain starts */
+    const struct requirements *required; /* or NULL */
+    struct arena *arena;
+    /* Results. The trials have no `failure`: it is the loss of the machine of their `leader`. */
+    struct trial_result *results;
+    size_t count;
+};
+bool crash_measure_sample(const struct testbed *testbed, struct crash_sample *sample,
+                          struct crash *crash, struct failure *failure);
+
+bool crash_stays_down(const struct crash *crash);
+/* "usually 1.2 s; 99 of 100 within 3.3 s", or "the cluster stays down". A small sample gives
+ * "usually 1.2 s; the longest of 40 trials took 2.1 s". */
+struct phrase crash_phrase(const struct crash *crash);
+/* Writes the key "crash": {"p50", "p99"}, or null if the cluster stays down. */
+void crash_write_json(struct json *j, const struct crash *crash);
+
+#endif

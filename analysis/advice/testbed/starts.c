@@ -1,0 +1,224 @@
+#include "analysis/advice/testbed/starts.h"
+
+#include <string.h>
+
+#include "scenarios/language/text/units.h"
+
+#define DETOUR_SEEDS 6u
+#define AWAY_MAX 16u /* so many names fit into a detour */
+
+struct search {
+    struct starts *starts;
+    const struct testbed *testbed;
+    const struct requirements *required;
+    struct failure *failure;
+    struct trial trial; /* the present one */
+};
+
+bool starts_cover(const struct starts *starts, const struct scenario *s, node_id id)
+{
+    for (node_id other = 0; other < s->nodes && cluster_is_large(s); other++)
+        if (starts->of[other].count > 0 && nodes_are_alike(s, id, other))
+            return true;
+    return starts->of[id].count > 0 || !node_takes_part(s, id) || node_is_arbiter(s, id);
+}
+
+struct trial start_trial(const struct testbed *testbed, const struct start *start, unsigned number)
+{
+    sim_assert(start->count > 0);
+    return trial_plan(testbed, start->detour, start->ready,
+                      start->seeds[number % start->count].seed, number / start->count);
+}
+
+/* Results name only the leaders of the cluster, but they say which node a fault has hit. */
+static bool find_store_leader(struct search *h, struct trial t, node_id *leader)
+{
+    char faults[2 * DETOUR_TEXT_MAX], time[UNIT_TEXT_MAX];
+    struct run_record record;
+    if (h->testbed->source->services < 2 || h->testbed->source->algorithm->store_term == NULL)
+        return true;
+    write_duration(time, t.ready);
+    (void) snprintf(faults, sizeof faults, "%s%s{at: %s, pause: store_leader}", t.detour,
+                    *t.detour != '\0' ? ", " : "", time);
+    t.detour = faults;
+    t.window = trial_round(h->testbed, 1);
+    const bool good = trial_simulate(h->testbed, &t, &record, h->failure);
+    const struct run_result *r = &record.result;
+    for (uint32_t i = 0; good && i < r->fault_count; i++)
+        if (r->faults[i].begin == t.ready && r->faults[i].target_count == 1)
+            *leader = r->fault_targets[r->faults[i].target_begin];
+    run_record_free(&record);
+    return good;
+}
+
+static bool keep(struct search *h, const struct trial_result *result)
+{
+    const struct trial *t = &result->trial;
+    struct start *start = &h->starts->of[result->leader];
+    if (start->count == 0 ? starts_cover(h->starts, h->testbed->source, result->leader)
+                          : start->count == START_TRIALS || strcmp(start->detour, t->detour) != 0)
+        return true;
+    (void) snprintf(start->detour, sizeof start->detour, "%s", t->detour);
+    start->ready = t->ready;
+    struct start_seed *kept = &start->seeds[start->count++];
+    *kept
+        = (struct start_seed){t->seed, *t->detour != '\0' && result->breaks_requirement, NODE_NONE};
+    return find_store_leader(h, *t, &kept->store_leader);
+}
+
+/* Only a start that stays calm counts, so that all trouble in a trial comes from its failure. */
+static bool note_start(void *context, const struct run_record *record)
+{
+    struct search *h = context;
+    struct trial *t = &h->trial;
+    struct trial_result result;
+    uint32_t leaderships = 0;
+    t->seed = record->result.seed;
+    if (!trial_observe(t, record, h->required, &result, h->failure))
+        return false;
+    for (uint32_t i = 0; i < record->result.leadership_count; i++)
+        leaderships += record->result.leaderships[i].end > t->ready;
+    const bool calm = harms_worst(&result.harms) == HARM_COUNT && leaderships == 1
+                      && result.leader != NODE_NONE;
+    h->starts->plain += *t->detour == '\0';
+    h->starts->troubled += *t->detour == '\0' && !calm;
+    return !calm || keep(h, &result);
+}
+
+static bool try_seeds(struct search *h, const char *detour, sim_ns ready, unsigned seeds)
+{
+    h->trial = (struct trial){NULL, detour, 0, ready, ready, trial_calm(h->testbed)};
+    struct scenario *s = trial_scenario(h->testbed, &h->trial, h->failure);
+    struct batch batch = {s, {1, seeds}, .jobs = h->testbed->jobs};
+    const bool good = s != NULL && batch_run(&batch, note_start, h, h->failure);
+    scenario_free(s);
+    return good;
+}
+
+/* The time until an old leader follows the new one. Services that tell it, as sentinels do, have
+ * periods that do not shrink with the timeouts. */
+static sim_ns rejoining(const struct testbed *testbed)
+{
+    const sim_ns window = trial_window(testbed);
+    return testbed->source->services > 0 && window < MINUTE ? MINUTE : window;
+}
+
+static bool try_transfer(struct search *h, node_id to, sim_ns at)
+{
+    char detour[DETOUR_TEXT_MAX], time[UNIT_TEXT_MAX];
+    write_duration(time, at);
+    (void) snprintf(detour, sizeof detour, "{at: %s, transfer: n%u}", time, to + 1);
+    return try_seeds(h, detour, at + rejoining(h->testbed), DETOUR_SEEDS);
+}
+
+struct absence {
+    node_id members[AWAY_MAX];
+    unsigned count;
+};
+
+/* Appends a fault to the detour. A crash leaves nothing behind, unlike a killed keepalived. */
+static void add_absence(char detour[DETOUR_TEXT_MAX], const struct absence *away, sim_ns at,
+                        sim_ns length)
+{
+    char time[UNIT_TEXT_MAX], lasting[UNIT_TEXT_MAX];
+    size_t used = strlen(detour);
+    write_duration(time, at);
+    write_duration(lasting, length);
+    used += (size_t) snprintf(detour + used, DETOUR_TEXT_MAX - used, "%s{at: %s, for: %s, crash: [",
+                              used > 0 ? ", " : "", time, lasting);
+    for (unsigned i = 0; i < away->count && used < DETOUR_TEXT_MAX; i++)
+        used += (size_t) snprintf(detour + used, DETOUR_TEXT_MAX - used, "n%u%s",
+                                  away->members[i] + 1, i + 1 < away->count ? ", " : "]}");
+    sim_assert(used < DETOUR_TEXT_MAX);
+}
+
+/* The members that are known to lead go away for a while. */
+static bool try_failover(struct search *h, sim_ns at)
+{
+    char detour[DETOUR_TEXT_MAX] = "";
+    const sim_ns window = trial_window(h->testbed);
+    struct absence away = {0};
+    for (node_id id = 0; id < h->testbed->source->nodes && away.count < AWAY_MAX; id++)
+        if (h->starts->of[id].count > 0)
+            away.members[away.count++] = id;
+    if (away.count == 0)
+        return true;
+    add_absence(detour, &away, at, window);
+    return try_seeds(h, detour, at + window + rejoining(h->testbed), DETOUR_SEEDS);
+}
+
+/* Some members miss writes, and return when the rest goes away. Then this member has the newest
+ * data, which counts more in ZooKeeper than its low id. `writer`, if any, belongs to the rest. */
+static bool try_newest_data(struct search *h, node_id member, node_id writer, sim_ns at)
+{
+    char detour[DETOUR_TEXT_MAX] = "";
+    const sim_ns window = trial_window(h->testbed);
+    const uint32_t others = scenario_first_members(h->testbed->source) - 1;
+    struct absence behind = {0}, rest = {0};
+    if (others < 2 || others > AWAY_MAX || starts_cover(h->starts, h->testbed->source, member))
+        return true;
+    if (writer != NODE_NONE)
+        rest.members[rest.count++] = writer;
+    const unsigned lagging = (others + rest.count) / 2;
+    for (node_id id = others + 1; id-- > 0;) {
+        struct absence *half = behind.count < lagging ? &behind : &rest;
+        if (id != member && id != writer && (half == &behind || rest.count < others / 2))
+            half->members[half->count++] = id;
+    }
+    add_absence(detour, &behind, at, window);
+    add_absence(detour, &rest, at + window, window);
+    return try_seeds(h, detour, at + 2 * window + rejoining(h->testbed), DETOUR_SEEDS);
+}
+
+/* With an even number of members, each majority has two members with all acknowledged writes. So
+ * one member alone has the newest data only if half of the members miss a write, and the leader
+ * that sent it goes away. Returns the usual first leader of such a cluster, or NODE_NONE. */
+static node_id lone_writer(const struct search *h)
+{
+    const uint32_t members = scenario_first_members(h->testbed->source);
+    const struct start *of = h->starts->of;
+    node_id best = NODE_NONE;
+    for (node_id id = 0; id < members && members % 2 == 0; id++)
+        if (of[id].count > (best == NODE_NONE ? 0 : of[best].count) && *of[id].detour == '\0')
+            best = id;
+    return best;
+}
+
+static uint32_t count_covered(const struct search *h)
+{
+    uint32_t count = 0;
+    for (node_id id = 0; id < h->testbed->source->nodes; id++)
+        count += starts_cover(h->starts, h->testbed->source, id);
+    return count;
+}
+
+sim_ns starts_settled(const struct testbed *testbed)
+{
+    return trial_round(testbed, testbed->settled + testbed->timeout);
+}
+
+bool starts_find(struct starts *starts, const struct testbed *testbed, unsigned seeds,
+                 const struct requirements *required, struct failure *failure)
+{
+    const struct scenario *s = testbed->source;
+    const sim_ns settled = starts_settled(testbed);
+    struct search h = {starts, testbed, required, .failure = failure};
+    if (!try_seeds(&h, "", settled, seeds))
+        return false;
+    for (node_id id = 0; id < s->nodes && starts->troubled < starts->plain; id++)
+        if (s->algorithm->on_admin != NULL && !starts_cover(starts, s, id)
+            && !try_transfer(&h, id, settled))
+            return false;
+    for (uint32_t before = s->spares, now = count_covered(&h); now > before && now < s->nodes;) {
+        if (!try_failover(&h, settled))
+            return false;
+        before = now;
+        now = count_covered(&h);
+    }
+    const node_id writer = lone_writer(&h);
+    for (node_id id = 0; id < s->nodes && starts->troubled < starts->plain; id++)
+        if (!try_newest_data(&h, id, NODE_NONE, settled)
+            || (writer != NODE_NONE && !try_newest_data(&h, id, writer, settled)))
+            return false;
+    return true;
+}

@@ -1,0 +1,58 @@
+/* A scenario's cluster, ready for short experiments: it starts, settles, and meets a single fault.
+ * All times follow from the cluster's own timeouts, so that no quiet time is wasted. */
+#ifndef CONCLAVE_ADVICE_TESTBED_TESTBED_H
+#define CONCLAVE_ADVICE_TESTBED_TESTBED_H
+
+#include "analysis/harm/times.h"
+#include "analysis/runner/batch.h"
+
+/* X(NAME, key in JSON, words): the faults that a testbed brings along. */
+#define HICCUPS(X)                                                                                 \
+    X(PAUSE, "pause", "pause")                                                                     \
+    X(DISK_STALL, "disk_stall", "disk stall")                                                      \
+    X(CUT, "cut", "network cut")                                                                   \
+    X(STORE, "store", "store outage")
+
+#define HICCUP_ENUM(name, key, words) HICCUP_##name,
+enum hiccup { HICCUPS(HICCUP_ENUM) HICCUP_COUNT };
+#undef HICCUP_ENUM
+extern const char *const hiccup_keys[HICCUP_COUNT], *const hiccup_words[HICCUP_COUNT];
+
+struct testbed {
+    const struct scenario *source; /* borrowed */
+    struct scenario *scenario;     /* owned; each experiment sets its faults and its duration */
+    const struct fault_spec *kill, *crash;          /* of the leader, which stays away */
+    const struct fault_spec *hiccups[HICCUP_COUNT]; /* NULL: the cluster has no store */
+    sim_ns timeout;                                 /* see times_timeout() */
+    sim_ns settled;                                 /* by this time the start is over */
+    bool elects;                                    /* false: nobody ever leads */
+    double events_per_timeout;                      /* without faults */
+    unsigned jobs;
+    uint64_t runs; /* so far */
+};
+
+struct experiment {
+    const struct fault_spec *faults;
+    uint32_t fault_count;
+    sim_ns duration;
+    bool as_written; /* with the scenario's `chaos` and `settle` */
+    bool writes;     /* add a light workload if the scenario has none */
+    bool full_load;  /* false: a heavy workload becomes a light one, which costs less */
+};
+
+/* These functions return false if *failure says why, also after an interrupt. */
+
+/* `source` must outlive the testbed, and have no `draw:`. Call testbed_close() in any case. */
+bool testbed_open(struct testbed *testbed, const struct scenario *source, unsigned jobs,
+                  struct failure *failure);
+void testbed_close(struct testbed *testbed);
+bool testbed_run(struct testbed *testbed, const struct experiment *experiment, struct seeds seeds,
+                 run_visitor *visit, void *context, struct failure *failure);
+
+/* The time from the begin of an occurrence to its latest end; 0 if the fault has no `for`. */
+sim_ns testbed_fault_length(const struct testbed *testbed, const struct fault_spec *fault);
+/* Changes *fault so that it happens once, at a random phase of the settled cluster's timers. The
+ * experiment borrows it, and lasts until the cluster has had time to react. */
+struct experiment testbed_single(const struct testbed *testbed, struct fault_spec *fault);
+
+#endif

@@ -1,0 +1,481 @@
+/* The answer of a search in words. */
+#include "analysis/advice/tune/answer.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "analysis/advice/tune/candidate.h"
+#include "analysis/base/builder.h"
+#include "scenarios/language/language.h"
+#include "scenarios/language/systems/translation.h"
+
+/* ---- Figures and names ----------------------------------------------------------------------- */
+
+struct phrase tune_time(double seconds, const char *endless)
+{
+    return isinf(seconds) ? phrase_format("%s", endless) : phrase_estimate(seconds, ROUND_NEAREST);
+}
+
+struct phrase tune_bound(const struct tune_candidate *c)
+{
+    return crash_stays_down(&c->cure->crash) ? phrase_format("no end")
+                                             : phrase_estimate(c->cure->crash.bound, ROUND_UP);
+}
+
+const char *tune_name(const struct tune *t, const struct tune_candidate *c)
+{
+    struct builder b;
+    cure_write_name(builder_open(&b, t->request.arena), c->cure);
+    return builder_close(&b);
+}
+
+const char *tune_row_mark(const struct tune *t, const struct tune_candidate *c)
+{
+    return c == t->now ? "now" : c == t->best ? "recommended" : c == t->other ? "the trade" : "";
+}
+
+static const char *maker_of(const struct tune *t)
+{
+    const struct translation *system = scenario_translation(t->request.scenario);
+    return system != NULL ? system->system->name : "the system";
+}
+
+/* Defaults that `import` or `logs` has guessed are not the user's. */
+static bool is_guessed(const struct tune *t)
+{
+    for (unsigned i = 0; i < t->cures.space.setting_count; i++)
+        if (scenario_guesses(t->request.scenario, t->cures.space.settings[i].key))
+            return true;
+    return false;
+}
+
+/* The word before "settings". */
+const char *tune_your(const struct tune *t)
+{
+    return is_guessed(t) ? "the assumed" : "your";
+}
+
+static const char *capital_your(const struct tune *t)
+{
+    return is_guessed(t) ? "The assumed" : "Your";
+}
+
+/* ---- Parts of sentences ---------------------------------------------------------------------- */
+
+/* "1.2 s instead of 4 s", or "4 s, as now" */
+static void write_pair(const char *then, const char *now, FILE *out)
+{
+    if (strcmp(then, now) == 0)
+        fprintf(out, "%s, as now", then);
+    else
+        fprintf(out, "%s instead of %s", then, now);
+}
+
+static void write_crash(const struct tune *t, const struct tune_candidate *c, FILE *out)
+{
+    const struct tune_candidate *now = t->now;
+    if (crash_stays_down(&c->cure->crash)) {
+        SAY(t, out, "the cluster stays down if its leader crashes");
+        return;
+    }
+    const bool compares = c != now && !crash_stays_down(&now->cure->crash);
+    fputs("a crash usually costs ", out);
+    if (compares)
+        write_pair(TIME(c->cure->crash.usual), TIME(now->cure->crash.usual), out);
+    else
+        fputs(TIME(c->cure->crash.usual), out);
+    /* A bound depends on a few rare crashes, so the difference of two would mislead. */
+    if (tune_has_bound(t, c))
+        fprintf(out, " (99 of 100: within %s)", tune_bound(c).text);
+}
+
+/* ---- The answer ------------------------------------------------------------------------------ */
+
+static void write_shorter(const struct tune *t, FILE *out)
+{
+    const struct tune_candidate *c = t->shorter;
+    if (c == NULL || (c->unmet & UNMET_LEADER) != 0)
+        return;
+    const double gain = tune_lost_time(t, t->now) - tune_lost_time(t, c);
+    const enum hiccup risk = tune_risk(t, c);
+    fprintf(out, " Shorter ones (%s) would ", tune_name(t, c));
+    if ((c->unmet & UNMET_RIDE_OUT) != 0)
+        fprintf(out, "not ride out %s.", TIME(t->request.ride_out));
+    else if (!c->rides_out_recording)
+        fputs("not have ridden out the recording.", out);
+    else if (c->year.deposed > 0)
+        SAY(t, out, "depose healthy leaders.");
+    else if (!tune_knows_years(t))
+        fputs("have ridden out the recording, but it cannot show that they are safe.", out);
+    else if (tune_is_less_calm(t, c))
+        SAY(t, out, "cause %s changes of leader %s instead of %s.",
+            cure_number(c->cure->toll.of[HARM_LEADER_CHANGES]).text,
+            t->cures.plan.as_year ? "a year with these hiccups" : "with these faults",
+            cure_number(t->now->cure->toll.of[HARM_LEADER_CHANGES]).text);
+    else if (gain <= 0)
+        fputs("gain nothing in this scenario.", out);
+    else if (t->request.ride_out > 0 || risk == HICCUP_COUNT)
+        fprintf(out, "save only %s a year.", TIME(gain));
+    else
+        fprintf(out, "save %s a year, but only if no %s lasts longer than %s.", TIME(gain),
+                hiccup_words[risk], TIME(c->ride_out.seconds[risk]));
+}
+
+static bool is_far_below_default(const struct tune_space *space)
+{
+    const struct tune_setting *timeout = tune_timeout(space);
+    return timeout != NULL && timeout->kind == TUNE_UNITS && timeout->of_default > 0
+           && timeout->of_default < 0.5;
+}
+
+/* Runs on machines that never stall cannot vouch for settings that the makers would find short.
+ * Their own advice for production is no such setting. */
+bool tune_is_doubtful(const struct tune *t)
+{
+    const struct tune_candidate *now = t->now, *longer = t->longer;
+    return t->request.ride_out == 0 && t->request.scenario->hiccup_count == 0 && tune_knows_years(t)
+           && longer != NULL && (now->differs != NULL || longer->differs == NULL)
+           && ride_out_shortest(&longer->ride_out) > ride_out_shortest(&now->ride_out)
+           && (is_far_below_default(&t->cures.space) || now->is_short);
+}
+
+static void write_doubt(const struct tune *t, FILE *out)
+{
+    const struct ride_out *now = &t->now->ride_out;
+    fprintf(out, "Keep %s settings only if no %s lasts longer than %s: they %s of %s.",
+            tune_your(t), hiccup_words[ride_out_weakest(now)], TIME(ride_out_shortest(now)),
+            is_far_below_default(&t->cures.space) ? "are far shorter than the defaults"
+                                                  : "do not follow the advice of the makers",
+            maker_of(t));
+    fprintf(out, " Longer ones (%s) would ride out %s; then ", tune_name(t, t->longer),
+            TIME(ride_out_shortest(&t->longer->ride_out)));
+    write_crash(t, t->longer, out);
+    fputc('.', out);
+}
+
+static void write_keep(const struct tune *t, FILE *out)
+{
+    if (tune_is_doubtful(t)) {
+        write_doubt(t, out);
+        return;
+    }
+    fprintf(out, "Keep %s settings: they ride out hiccups of %s, and ", tune_your(t),
+            TIME(ride_out_shortest(&t->now->ride_out)));
+    write_crash(t, t->now, out);
+    fputc('.', out);
+    write_shorter(t, out);
+}
+
+/* If the weakest kind of hiccup gains nothing, this names one that does. */
+static void write_gain(const struct tune *t, FILE *out)
+{
+    const struct ride_out *best = &t->best->ride_out, *now = &t->now->ride_out;
+    unsigned kind = HICCUP_COUNT;
+    for (unsigned i = 0; i < HICCUP_COUNT; i++)
+        if (ride_out_shortest(best) < 1.1 * ride_out_shortest(now)
+            && best->seconds[i] > 1.1 * now->seconds[i])
+            kind = i;
+    if (kind == HICCUP_COUNT) {
+        fputs("the cluster then rides out hiccups of ", out);
+        write_pair(TIME(ride_out_shortest(best)), TIME(ride_out_shortest(now)), out);
+    } else {
+        fprintf(out, "the cluster then rides out a %s of ", hiccup_words[kind]);
+        write_pair(TIME(best->seconds[kind]), TIME(now->seconds[kind]), out);
+    }
+}
+
+static void write_preferred(const struct tune *t, FILE *out)
+{
+    const struct metric_info *metric = &metric_infos[t->request.preferred];
+    fprintf(out, " On average over the runs, %s is ", metric->name);
+    write_pair(phrase_metric(metric->unit, tune_preferred(t->best)).text,
+               phrase_metric(metric->unit, tune_preferred(t->now)).text, out);
+    fputc('.', out);
+}
+
+/* A choice that the user's options or the makers have made. */
+static void write_choice(const struct tune *t, FILE *out)
+{
+    const struct tune_candidate *now = t->now, *best = t->best;
+    const enum hiccup risk = tune_risk(t, best);
+    fprintf(out, "Choose %s", tune_name(t, best));
+    if (t->reason == REASON_MAKERS)
+        fprintf(out, ", as the makers of %s advise for production", maker_of(t));
+    fputs(": ", out);
+    if (risk == HICCUP_COUNT) {
+        write_gain(t, out);
+        fputs(best->cure->crash.usual > 1.05 * now->cure->crash.usual ? ", but " : ", and ", out);
+    }
+    write_crash(t, best, out);
+    if (risk != HICCUP_COUNT)
+        SAY(t, out,
+            ". The risk: a %s of more than %s then deposes the leader; %s "
+            "settings ride out %s",
+            hiccup_words[risk], TIME(best->ride_out.seconds[risk]), tune_your(t),
+            TIME(now->ride_out.seconds[risk]));
+    fputc('.', out);
+    if (t->request.preferred != UINT32_MAX)
+        write_preferred(t, out);
+    if (best->cure->verdict.worth >= WORTH_TRADE || best->cure->verdict.worth == WORTH_HARMFUL) {
+        fputs(" In this scenario: ", out);
+        cure_write_effect(out, &t->cures, best->cure);
+        fputs(best->cure->verdict.removes != 0 && cure_has_cost(&t->cures, best->cure) ? ", but "
+                                                                                       : "",
+              out);
+        cure_write_cost(out, &t->cures, best->cure);
+        fputc('.', out);
+    } else if (t->cures.problem < HARM_OUTAGE) {
+        fputs(" The problem above remains.", out);
+    }
+}
+
+/* A limit that comes from an assumption of the scenario, and not from the system. */
+static void write_keep_alive(const struct tune_candidate *c, FILE *out)
+{
+    const double keep_alive = (double) c->cure->scenario->keep_alive / 1e9;
+    const struct yaml *network = yaml_find(scenario_tree(c->cure->scenario), "network", NULL);
+    const struct yaml *given = network != NULL ? yaml_find(network, "keep_alive", NULL) : NULL;
+    if (given != NULL && is_system_default(scenario_translation(c->cure->scenario), given))
+        return;
+    if (c->cure->scenario->transport == TRANSPORT_TCP
+        && c->ride_out.seconds[HICCUP_CUT] < keep_alive
+        && c->ride_out.seconds[HICCUP_PAUSE] > keep_alive)
+        fprintf(out,
+                " The scenario assumes that a connection breaks after %s of silence; if yours last "
+                "longer, set `network.keep_alive`.",
+                TIME(keep_alive));
+}
+
+/* Longer timeouts do not always ride out more, because TCP repeats packets at its own times. */
+static void write_limit(const struct tune *t, const struct tune_candidate *longest, FILE *out)
+{
+    const struct tune_candidate *most = t->now;
+    if (ride_out_shortest(&longest->ride_out) > ride_out_shortest(&most->ride_out))
+        most = longest;
+    fprintf(out, "none ride out %s. The limit is about %s (%s), with %s.",
+            TIME(t->request.ride_out), TIME(ride_out_shortest(&most->ride_out)),
+            hiccup_words[ride_out_weakest(&most->ride_out)],
+            most == t->now ? phrase_format("%s settings", tune_your(t)).text : tune_name(t, most));
+    if (t->limit != NULL && most == longest)
+        fprintf(out, " If you go further, %s.", t->limit);
+    write_keep_alive(longest, out);
+}
+
+static void write_nothing(const struct tune *t, FILE *out)
+{
+    const struct tune_candidate *longest = t->longer != NULL ? t->longer : t->now;
+    fputs("No settings keep all conditions: ", out);
+    if (t->relaxed != NULL)
+        fprintf(out, "those that meet your options fail the expectation `%s`.",
+                tune_lost_expectation(t, t->relaxed));
+    else if (!longest->cure->testbed.elects)
+        SAY(t, out, "the cluster elects no leader.");
+    else if ((longest->unmet & UNMET_RIDE_OUT) != 0)
+        write_limit(t, longest, out);
+    else
+        SAY(t, out, "each one that was tried %s%sharms the scenario or deposes healthy leaders.",
+            t->request.required.count > 0 ? "breaks a condition of --require, " : "",
+            t->request.ride_out > 0 ? "rides out less than --ride-out, " : "");
+}
+
+static void write_recording(const struct tune *t, FILE *out)
+{
+    const struct stall_class *worst = stalls_demanded(&t->cures.stalls);
+    bool lower_bounds = false;
+    for (uint32_t i = 0; i < t->cures.stalls.count; i++) {
+        const struct stall_class *s = &t->cures.stalls.classes[i];
+        lower_bounds |= s->use == STALL_DEMANDED && s->sources != NULL
+                        && s->sources->recording->lower_bounds;
+    }
+    const struct tune_candidate *c = t->other != NULL ? t->other : t->best;
+    if (worst == NULL)
+        return;
+    if (lower_bounds) {
+        fprintf(out,
+                "Some recorded stalls are only lower bounds; the longest took %s or more. Longer "
+                "ones would need longer timeouts, so measure the stalls with `conclave probe`.\n",
+                TIME(worst->longest));
+        return;
+    }
+    fprintf(out, "%s settings would %shave ridden out ", c == t->now ? capital_your(t) : "These",
+            c->rides_out_recording ? "" : "not always ");
+    if (worst->sources == NULL) {
+        fprintf(out,
+                "the slow syncs in the histogram of `disk.sync`, which took up to %s. A histogram "
+                "does not say how often they come, so there is no yearly figure.\n",
+                TIME(worst->longest));
+        return;
+    }
+    fputs("the recording", out);
+    if (worst->longest > 0)
+        fprintf(out, ", whose longest stall (%s) lasted %s", fault_kinds[worst->fault.kind]->name,
+                TIME(worst->longest));
+    if (c->rides_out_recording && !t->now->rides_out_recording)
+        fprintf(out, "; %s are too short for it", is_guessed(t) ? "the assumed ones" : "yours");
+    fprintf(out, ". It covers only %s: rarer stalls remain unseen, so there is no yearly figure.\n",
+            TIME((double) worst->sources->recording->period / 1e9));
+}
+
+static void write_sentences(const struct tune *t, FILE *out)
+{
+    tune_write_problem(t, out);
+    if (t->best == NULL) {
+        write_nothing(t, out);
+    } else if (t->ruling == CURE_CHOOSE && t->reason == REASON_SCENARIO) {
+        fputs("Choose ", out);
+        tune_write_cure(out, &t->cures, t->best->cure);
+    } else if (t->ruling == CURE_CHOOSE) {
+        write_choice(t, out);
+    } else if (t->other != NULL) {
+        tune_write_trade(t, out);
+    } else if (t->ruling == CURE_NO_CURE) {
+        tune_write_no_cure(t, out);
+    } else if (t->ruling == CURE_CANNOT_TELL) {
+        tune_write_doubt(t, out);
+    } else {
+        write_keep(t, out);
+    }
+}
+
+static const char *headline_of(const struct tune *t)
+{
+    static const char *const headlines[] = {[CURE_KEEP] = "Keep the settings",
+                                            [CURE_CHOOSE] = "Choose ",
+                                            [CURE_TRADE] = "Trade-off: ",
+                                            [CURE_NO_CURE] = "No setting helps",
+                                            [CURE_CANNOT_TELL] = "The scenario cannot show a cure"};
+    const struct tune_candidate *named = t->ruling == CURE_CHOOSE  ? t->best
+                                         : t->ruling == CURE_TRADE ? t->other
+                                                                   : NULL;
+    if (t->best == NULL)
+        return "No settings keep all conditions";
+    return builder_format(t->request.arena, "%s%s", headlines[t->ruling],
+                          named != NULL ? tune_name(t, named) : "");
+}
+
+/* ---- What else the user should know ---------------------------------------------------------- */
+
+static void write_expectations(const struct tune *t, FILE *out)
+{
+    const struct tune_candidate *c = t->best != NULL ? t->best : t->now;
+    const struct scenario *s = t->request.scenario;
+    if (t->relaxed != NULL && t->relaxed != t->other) {
+        fprintf(out, "If you relax the expectation `%s`, you can have %s: ",
+                tune_lost_expectation(t, t->relaxed), tune_name(t, t->relaxed));
+        write_crash(t, t->relaxed, out);
+        fputs(".\n", out);
+    }
+    for (uint32_t i = 0; i < s->expectation_count && i < 64; i++)
+        if (((c->failed[0] | c->failed[1]) >> i & 1) != 0)
+            fprintf(out, "%s settings fail the expectation `%s` in some runs.\n",
+                    c == t->now ? capital_your(t) : "The recommended", s->expectations[i].text);
+}
+
+static void write_present(const struct tune *t, FILE *out)
+{
+    const struct tune_candidate *now = t->now;
+    if (now->year.deposed > 0)
+        SAY(t, out, "%s settings deposed a healthy leader %s in %s without faults.\n",
+            capital_your(t), phrase_counted(now->year.deposed, "time").text,
+            TIME(now->year.quiet_seconds));
+    if (now->is_short)
+        fprintf(out, "%s settings do not follow the advice of the makers of %s: %s.\n",
+                capital_your(t), maker_of(t), now->ignored);
+    if (now->differs != NULL)
+        fprintf(out, "The makers of %s advise: %s.\n", maker_of(t), now->differs);
+    if (tune_members_differ(t))
+        fputs("Some members have settings of their own (`cluster.overrides`), and keep them here. "
+              "Remove them from the scenario to find settings for all members.\n",
+              out);
+}
+
+static void write_ceiling(const struct tune *t, FILE *out)
+{
+    const struct tune_space *space = &t->cures.space;
+    const struct tune_setting *timeout = tune_timeout(space);
+    const struct ceiling *ceiling = &t->cures.ceiling;
+    const struct tune_point *point = &t->best->cure->point;
+    char value[TUNE_VALUE_MAX];
+    if (timeout == NULL)
+        return;
+    const unsigned i = (unsigned) (timeout - space->settings);
+    const double factor = fmax(point->stretch, 1) * tune_factor(tune_steps(space, point, i));
+    const bool beyond = factor > 1.01 * fmax(ceiling->factor, 1);
+    const bool limits
+        = t->ruling == CURE_NO_CURE && !t->cures.of_crash && t->request.limit_count == 0;
+    if (!beyond && !limits)
+        return;
+    (void) tune_value(space, &(struct tune_point){.stretch = ceiling->factor}, i, value);
+    fprintf(out, "%s %s %s, the longest sensible value (%s).\n",
+            beyond ? "Your options demand more than" : "The search does not go beyond",
+            timeout->name, value,
+            ceiling->source != NULL ? ceiling->source : "five times the default");
+}
+
+static void write_best(const struct tune *t, FILE *out)
+{
+    const struct tune_candidate *best = t->best, *named = t->other != NULL ? t->other : best;
+    if (named->cure->margin > 0)
+        fprintf(out,
+                "These timeouts have a margin: they also cope with faults that last %g times "
+                "as long.\n",
+                named->cure->margin);
+    write_ceiling(t, out);
+    write_recording(t, out);
+    if (best != t->now && best->year.deposed > 0)
+        SAY(t, out,
+            "The recommended settings still depose healthy leaders, so look at the network and the "
+            "disks, too.\n");
+    /* The lengths that are ridden out are rounded down by up to a tenth. */
+    const double sync = (double) scenario_disk_upper(best->cure->scenario) / 1e9;
+    if (sync > 1.1 * best->ride_out.seconds[HICCUP_DISK_STALL])
+        fprintf(out,
+                "Rare syncs take up to %s (`disk.sync`), but these settings ride out disk stalls "
+                "of only %s. The runs were too short to count them reliably: give --ride-out, or a "
+                "longer --budget.\n",
+                TIME(sync), TIME(best->ride_out.seconds[HICCUP_DISK_STALL]));
+    for (unsigned i = 0; i < 2 && best->cure->remedies[i] != NULL; i++)
+        if (best->cure->remedies[i]->source != NULL)
+            fprintf(out, "Source: %s.\n", best->cure->remedies[i]->source);
+}
+
+static void write_assumptions(const struct tune *t, FILE *out)
+{
+    const struct tune_request *r = &t->request;
+    SAY(t, out,
+        "Assumed: the leader fails %g %s a year (--failures), half of them with its machine, and "
+        "a change of leader is as bad as %s of outage (`leader_change_cost`).",
+        t->cures.request.failures, t->cures.request.failures == 1 ? "time" : "times",
+        TIME(t->cures.stakes.change_cost));
+    if (t->now->year.unreplaced)
+        SAY(t, out, " A cluster that stays down is repaired in %s.", TIME(YEAR_REPAIR));
+    if (t->kill_count == 0 && !tune_shows_runs(t))
+        fputs(" The yearly figures leave out the scenario's `faults:`.", out);
+    if (r->scenario->hiccup_count > 0)
+        fputs(" Hiccups come one at a time; if they often overlap, they cost more.", out);
+    else if (r->ride_out == 0)
+        fputs(" If you know how long your machines can stall, say so with --ride-out.", out);
+    fputc('\n', out);
+}
+
+static void write_notes(const struct tune *t, FILE *out)
+{
+    tune_write_other_cures(t, out);
+    write_expectations(t, out);
+    write_present(t, out);
+    if (t->best != NULL)
+        write_best(t, out);
+    assumptions_print(out, &t->assumptions);
+    write_assumptions(t, out);
+}
+
+bool tune_answer_make(const struct tune *t, struct tune_answer *answer, struct failure *failure)
+{
+    struct builder b;
+    write_sentences(t, builder_open(&b, t->request.arena));
+    answer->sentences = builder_close(&b);
+    write_notes(t, builder_open(&b, t->request.arena));
+    answer->notes = builder_close(&b);
+    answer->headline = headline_of(t);
+    return arena_check(t->request.arena, failure);
+}

@@ -1,0 +1,68 @@
+/* What a finished search prints, draws and stores. */
+#ifndef CONCLAVE_ADVICE_TUNE_ANSWER_H
+#define CONCLAVE_ADVICE_TUNE_ANSWER_H
+
+#include "analysis/advice/cure/words.h"
+#include "analysis/advice/tune/search.h"
+#include "analysis/base/phrase.h"
+#include "analysis/store/writer.h"
+#include "scenarios/language/text/wording.h"
+
+/* Writes in the system's own words. */
+#define SAY(t, out, ...) wording_print(out, &(t)->request.scenario->wording, __VA_ARGS__)
+#define TIME(seconds) tune_time(seconds, "any length").text
+
+struct tune_answer {
+    const char *headline;  /* the ruling in a few words, without a full stop */
+    const char *sentences; /* what to do and why, without a line break */
+    const char *notes;     /* what else is worth knowing, each on a line of its own */
+};
+
+/* A function with a `failure` returns false if *failure says why. */
+
+/* ---- answer.c */
+
+/* Texts live in the arena of the request. */
+bool tune_answer_make(const struct tune *t, struct tune_answer *answer, struct failure *failure);
+
+/* Whether the answer keeps the settings only if the machines never stall, and names `longer`. */
+bool tune_is_doubtful(const struct tune *t);
+/* What the candidate changes: "heartbeat-interval 50, election-timeout 500". */
+const char *tune_name(const struct tune *t, const struct tune_candidate *c);
+/* The word before "settings": guesses are not the user's. */
+const char *tune_your(const struct tune *t);
+/* "recommended", "now", "the trade" or "". */
+const char *tune_row_mark(const struct tune *t, const struct tune_candidate *c);
+/* A time with two or three digits, because estimates have no more; `endless` for INFINITY. */
+struct phrase tune_time(double seconds, const char *endless);
+/* The bound for 99 of 100 crashes, which is rounded up. */
+struct phrase tune_bound(const struct tune_candidate *c);
+
+/* ---- problem.c */
+
+/* The sentences with which the answer begins, the worst harm first; each ends with a space. */
+void tune_write_problem(const struct tune *t, FILE *out);
+/* "nopreempt true: 1 change of master instead of 8. But …." */
+void tune_write_cure(FILE *out, const struct cures *cures, const struct cure *c);
+void tune_write_trade(const struct tune *t, FILE *out);
+void tune_write_no_cure(const struct tune *t, FILE *out);
+void tune_write_doubt(const struct tune *t, FILE *out);
+/* Notes about the cures that the answer does not name, and about the runs. */
+void tune_write_other_cures(const struct tune *t, FILE *out);
+
+/* ---- table.c, json.c */
+
+/* Whether the table has the figures of the scenario's runs in the place of yearly ones. */
+bool tune_shows_runs(const struct tune *t);
+/* The answer, the table, and how to make the change. `out` is text_out(). */
+void tune_print(const struct tune *t, const struct tune_answer *answer, FILE *out);
+void tune_print_json(struct tune *t, const struct tune_answer *answer, FILE *out);
+
+/* ---- database.c */
+
+/* Runs the whole scenario with the settings of each row, and stores these *runs and the answer.
+ * Close the store before the search. */
+bool tune_store(struct tune *t, const struct tune_answer *answer, struct store *store,
+                uint64_t *runs, struct failure *failure);
+
+#endif

@@ -1,0 +1,347 @@
+/* Measures one candidate, and finds the user's conditions that it does not meet. */
+#include "analysis/advice/tune/candidate.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "analysis/base/builder.h"
+#include "scenarios/language/systems/translation.h"
+
+#define GLANCE_PHASES 4u
+#define WRITTEN_RUNS 4u       /* of the whole scenario for each share, */
+#define WRITTEN_EVENTS 40000u /* unless they need more events */
+#define AS_LONG 0.95          /* two measurements of the same limit differ by less */
+#define MORE_CHANGES 1.15
+#define FAST_ROUND_TRIP (50 * MILLISECOND) /* advice for production assumes a fast network */
+
+enum run_kind { RUN_WRITTEN, RUN_FAILURE };
+
+struct watching {
+    const struct tune *tune;
+    struct tune_candidate *candidate;
+};
+
+/* ---- The makers' advice ---------------------------------------------------------------------- */
+
+struct listening {
+    struct arena *arena;
+    sim_ns round_trip;
+    const char *heard; /* the first piece, or the last one about the round trip */
+    bool about_round_trip;
+};
+
+static void hear(void *context, const struct yaml *at, const char *say, bool about_round_trip)
+{
+    struct listening *l = context;
+    char taken[UNIT_TEXT_MAX];
+    (void) at;
+    write_duration(taken, l->round_trip);
+    l->about_round_trip |= about_round_trip;
+    if (l->heard == NULL || about_round_trip)
+        l->heard = builder_format(l->arena, "%s%s%s", say,
+                                  about_round_trip ? "; here, the longest one takes " : "",
+                                  about_round_trip ? taken : "");
+}
+
+struct tune_candidate *tune_candidate_of(struct tune *t, struct cure *cure)
+{
+    struct tune_candidate **last = &t->now;
+    while (*last != NULL && (*last)->cure != cure)
+        last = &(*last)->next;
+    if (*last != NULL || cure == NULL)
+        return *last;
+    struct listening differs = {.arena = t->request.arena}, ignored = differs;
+    ignored.round_trip = advice_of_vendor(cure->scenario, "differs", hear, &differs);
+    (void) advice_of_vendor(cure->scenario, "if", hear, &ignored);
+    t->is_fast = ignored.round_trip <= FAST_ROUND_TRIP;
+    *last = arena_take(t->request.arena, sizeof **last);
+    if (*last != NULL)
+        **last = (struct tune_candidate){
+            cure, .timeout = times_timeout(cure->scenario), .ignored = ignored.heard,
+            .is_short = ignored.about_round_trip, .differs = differs.heard};
+    return *last;
+}
+
+/* ---- Figures --------------------------------------------------------------------------------- */
+
+const char *tune_value_of(const struct tune_candidate *c, const struct tune_setting *setting)
+{
+    const struct cure_changes *changes = &c->cure->changes;
+    for (unsigned i = 0; i < changes->count; i++)
+        if (strcmp(changes->list[i].key, setting->key) == 0)
+            return changes->list[i].value;
+    return setting->written;
+}
+
+const struct tune_setting *tune_setting_of(const struct tune *t, const char *key)
+{
+    for (unsigned i = 0; i < t->cures.space.setting_count; i++)
+        if (strcmp(t->cures.space.settings[i].key, key) == 0)
+            return &t->cures.space.settings[i];
+    return NULL;
+}
+
+double tune_time_down(const struct tune_candidate *c)
+{
+    return fmin(c->year.time_down + c->cure->year.of[SCORE_OUTAGES], YEAR_SECONDS);
+}
+
+double tune_changes_a_year(const struct tune_candidate *c)
+{
+    return c->year.changes + c->cure->year.of[SCORE_CHANGES];
+}
+
+double tune_lost_time(const struct tune *t, const struct tune_candidate *c)
+{
+    return tune_time_down(c) + tune_changes_a_year(c) * t->cures.stakes.change_cost;
+}
+
+double tune_preferred(const struct tune_candidate *c)
+{
+    return c->preferred_count > 0 ? c->preferred_sum / c->preferred_count : 0;
+}
+
+bool tune_has_bound(const struct tune *t, const struct tune_candidate *c)
+{
+    return c == t->now || c == t->best;
+}
+
+const char *tune_lost_expectation(const struct tune *t, const struct tune_candidate *c)
+{
+    const uint64_t *now = t->now->failed;
+    const uint64_t lost = (c->failed[RUN_WRITTEN] | (c->failed[RUN_FAILURE] & ~now[RUN_FAILURE]))
+                          & ~now[RUN_WRITTEN];
+    for (uint32_t i = 0; i < 64 && t->now->cure->testbed.elects; i++)
+        if ((lost >> i & 1) != 0)
+            return c->cure->scenario->expectations[i].text;
+    return NULL;
+}
+
+enum hiccup tune_risk(const struct tune *t, const struct tune_candidate *c)
+{
+    const double *own = c->ride_out.seconds, *now = t->now->ride_out.seconds;
+    unsigned risk = HICCUP_COUNT;
+    for (unsigned i = 0; i < HICCUP_COUNT; i++)
+        if (own[i] < AS_LONG * now[i] && (risk == HICCUP_COUNT || own[i] < own[risk]))
+            risk = i;
+    return (enum hiccup) risk;
+}
+
+bool tune_knows_years(const struct tune *t)
+{
+    return stalls_demanded(&t->cures.stalls) == NULL;
+}
+
+bool tune_is_less_calm(const struct tune *t, const struct tune_candidate *c)
+{
+    return c->cure->toll.of[HARM_LEADER_CHANGES]
+           > MORE_CHANGES * t->now->cure->toll.of[HARM_LEADER_CHANGES];
+}
+
+bool tune_prefers_speed(const struct tune *t)
+{
+    static const char *const of_outages[]
+        = {"downtime",      "write_outage",  "failover_time", "detection_time",
+           "election_time", "recovery_time", "availability",  "client_availability"};
+    if (t->request.preferred == UINT32_MAX)
+        return false;
+    const char *name = metric_infos[t->request.preferred].name;
+    for (size_t i = 0; i < sizeof of_outages / sizeof *of_outages; i++)
+        if (strncmp(name, of_outages[i], strlen(of_outages[i])) == 0)
+            return true;
+    return false;
+}
+
+/* ---- Expectations, --require and --prefer ---------------------------------------------------- */
+
+/* Counts, shares and rates are meant for the whole scenario. A limit for a time also holds for the
+ * short run around a single failure. */
+static bool fails(const struct expression *e, const struct run_record *record, enum run_kind kind)
+{
+    static const enum metric_unit others[]
+        = {UNIT_COUNT, UNIT_RATIO, UNIT_PER_HOUR, UNIT_PER_SECOND};
+    for (size_t i = 0; kind == RUN_FAILURE && i < sizeof others / sizeof *others; i++)
+        if (expression_has_unit(e, others[i]))
+            return false;
+    /* Undecided only says that a fault came just before the end of the run. */
+    return expression_evaluate(e, record->result.metrics) == TRUTH_FALSE;
+}
+
+static void watch(const struct watching *w, const struct run_record *record, enum run_kind kind)
+{
+    const struct tune_request *request = &w->tune->request;
+    const struct scenario *s = record->scenario;
+    struct tune_candidate *c = w->candidate;
+    for (unsigned i = 0; i < request->required.count; i++)
+        c->unmet |= fails(request->required.list[i], record, kind) ? UNMET_REQUIRE : 0;
+    for (uint32_t i = 0; i < s->expectation_count && i < 64; i++)
+        if (!s->expectations[i].sometimes && fails(s->expectations[i].expression, record, kind))
+            c->failed[kind] |= UINT64_C(1) << i;
+    if (request->preferred == UINT32_MAX || !record->result.metrics[request->preferred].defined)
+        return;
+    if (kind == RUN_WRITTEN
+        || (tune_prefers_speed(w->tune) && metric_infos[request->preferred].unit == UNIT_SECONDS)) {
+        c->preferred_sum += record->result.metrics[request->preferred].lo;
+        c->preferred_count++;
+    }
+}
+
+static void watch_failure(void *context, const struct run_record *record)
+{
+    watch(context, record, RUN_FAILURE);
+}
+
+static bool watch_written(void *context, const struct run_record *record)
+{
+    watch(context, record, RUN_WRITTEN);
+    return true;
+}
+
+static bool run_written(struct tune *t, struct watching *w, unsigned shares,
+                        struct failure *failure)
+{
+    const struct tune_request *r = &t->request;
+    struct diagnostics wrong = {0};
+    if (r->required.count + r->scenario->expectation_count == 0 && r->preferred == UINT32_MAX)
+        return true;
+    struct scenario *s
+        = scenario_changed(w->candidate->cure->scenario, t->kills, t->kill_count, &wrong);
+    diagnostics_clear(&wrong);
+    if (s == NULL)
+        return failure_set(failure, "out of memory");
+    s->duration = t->cures.plan.cut ? t->cures.plan.duration : s->duration;
+    struct batch batch = {s,
+                          {1, (uint64_t) shares * WRITTEN_RUNS},
+                          .jobs = r->jobs,
+                          .budget = (uint64_t) shares * WRITTEN_EVENTS};
+    const bool good = batch_run(&batch, watch_written, w, failure);
+    t->cures.runs += batch.runs;
+    t->cures.events += batch.events;
+    scenario_free(s);
+    return good;
+}
+
+bool tune_run(struct tune *t, struct tune_candidate *c, enum scrutiny scrutiny,
+              struct failure *failure)
+{
+    static const unsigned shares[]
+        = {[SCRUTINY_GLANCE] = 1, [SCRUTINY_ROW] = YEARS_MAX / 4, [SCRUTINY_FULL] = YEARS_MAX};
+    const unsigned crashes = shares[scrutiny] * (t->phases / YEARS_MAX);
+    struct watching w = {t, c};
+    const struct year_request request = {t->cures.request.failures,
+                                         crashes,
+                                         shares[scrutiny],
+                                         t->request.budget,
+                                         crash_stays_down(&t->now->cure->crash),
+                                         watch_failure,
+                                         &w};
+    if (c->scrutiny >= scrutiny)
+        return true;
+    c->scrutiny = scrutiny;
+    c->preferred_sum = c->preferred_count = 0;
+    if (!cure_open_testbed(&t->cures, c->cure, failure)
+        || !year_measure(&c->year, &c->cure->testbed, &request, failure)
+        || !run_written(t, &w, shares[scrutiny], failure))
+        return false;
+    c->unmet |= tune_lost_expectation(t, c) != NULL ? UNMET_EXPECTATION : 0;
+    c->unmet |= !c->cure->testbed.elects ? UNMET_LEADER : 0;
+    return true;
+}
+
+/* ---- Hiccups --------------------------------------------------------------------------------- */
+
+static bool try_ride_out(const struct tune *t, struct tune_candidate *c, unsigned phases,
+                         struct failure *failure)
+{
+    struct testbed *testbed = &c->cure->testbed;
+    bool holds = true;
+    for (unsigned i = HICCUP_COUNT; i-- > 0 && holds && t->request.ride_out > 0;)
+        if (testbed->hiccups[i] != NULL
+            && !ride_out_holds(testbed, testbed->hiccups[i], t->request.ride_out, phases, &holds,
+                               failure))
+            return false;
+    c->unmet |= holds ? 0 : UNMET_RIDE_OUT;
+    return true;
+}
+
+static bool try_recordings(const struct tune *t, struct tune_candidate *c, struct failure *failure)
+{
+    const struct stalls *all = &t->cures.stalls;
+    c->rides_out_recording = true;
+    for (const struct stall_class *s = all->classes; s < all->classes + all->count; s++)
+        if (s->use == STALL_DEMANDED && c->rides_out_recording
+            && !ride_out_holds(&c->cure->testbed, &s->fault, s->longest, t->phases,
+                               &c->rides_out_recording, failure))
+            return false;
+    return true;
+}
+
+/* ---- All together ---------------------------------------------------------------------------- */
+
+/* Longer timeouts that the user demands may cost what they must. Shorter ones must do no harm. */
+static bool try_scenario(struct tune *t, struct tune_candidate *c, struct failure *failure)
+{
+    const struct cure *cure = c->cure, *now = t->now->cure;
+    if (c == t->now || cure->verdict.worth >= WORTH_TRADE)
+        return true;
+    if (!cure_examine(&t->cures, c->cure, false, failure) || !try_recordings(t, c, failure))
+        return false;
+    const bool is_shorter = c->timeout < t->now->timeout;
+    if (cure->toll.of[HARM_BROKEN_PROMISE] > now->toll.of[HARM_BROKEN_PROMISE]
+        || cure->verdict.drawback == DRAWBACK_CRASH
+        || (is_shorter
+            && (cure->verdict.worth == WORTH_HARMFUL || tune_is_less_calm(t, c)
+                || !c->rides_out_recording)))
+        c->unmet |= UNMET_SAFETY;
+    return true;
+}
+
+bool tune_check(struct tune *t, struct tune_candidate *c, enum scrutiny scrutiny,
+                struct failure *failure)
+{
+    const uint32_t fatal = c == t->now ? 0 : ~(uint32_t) UNMET_EXPECTATION;
+    if (c->checked >= scrutiny || (c->unmet & fatal) != 0)
+        return true;
+    if (scrutiny == SCRUTINY_FULL && c != t->now && !tune_check(t, c, SCRUTINY_GLANCE, failure))
+        return false;
+    c->checked = scrutiny;
+    progress_say(t->request.progress, "trying a timeout of %s", phrase_time(c->timeout).text);
+    if (!cure_open_testbed(&t->cures, c->cure, failure)
+        || ((c->unmet & fatal) == 0
+            && !try_ride_out(t, c, scrutiny == SCRUTINY_FULL ? t->phases : GLANCE_PHASES, failure))
+        || ((c->unmet & fatal) == 0 && !tune_run(t, c, scrutiny, failure)))
+        return false;
+    if (c->timeout < t->now->timeout && c->year.deposed > 0)
+        c->unmet |= UNMET_SAFETY;
+    return scrutiny != SCRUTINY_FULL || (c->unmet & fatal) != 0 || try_scenario(t, c, failure);
+}
+
+bool tune_complete(struct tune *t, struct tune_candidate *c, struct failure *failure)
+{
+    const bool careful = tune_has_bound(t, c);
+    const double asked = t->request.ride_out;
+    struct testbed *testbed = &c->cure->testbed;
+    if (!tune_run(t, c, careful ? SCRUTINY_FULL : SCRUTINY_ROW, failure)
+        || !cure_weigh_year(&t->cures, c->cure, failure) || !try_recordings(t, c, failure)
+        || ((careful || !c->cure->guarded)
+            && !crash_measure(testbed, careful ? CRASHES_CAREFUL : CRASHES_QUICK, &c->cure->crash,
+                              failure))
+        || !ride_out_measure(testbed, careful ? t->phases : t->phases / 2, &c->ride_out, failure)
+        || (c->checked != SCRUTINY_FULL && (c->unmet & UNMET_RIDE_OUT) == 0
+            && !try_ride_out(t, c, t->phases, failure)))
+        return false;
+    /* The measured lengths are rounded down, and the user's own length has had its own test. */
+    for (unsigned i = 0; i < HICCUP_COUNT && (c->unmet & UNMET_RIDE_OUT) == 0; i++)
+        c->ride_out.seconds[i] = fmax(c->ride_out.seconds[i], asked);
+    return true;
+}
+
+bool tune_members_differ(const struct tune *t)
+{
+    const struct scenario *s = t->request.scenario;
+    for (node_id id = 0; id < s->nodes; id++)
+        if (s->configs[id] != s->config
+            && memcmp(s->configs[id], s->config, s->algorithm->config_size) != 0)
+            return true;
+    return false;
+}

@@ -1,0 +1,142 @@
+/* The answer of a search as JSON; analysis/reference/json_keys.c explains the keys. */
+#include "analysis/base/json.h"
+
+#include <math.h>
+
+#include "analysis/advice/tune/answer.h"
+#include "analysis/advice/tune/candidate.h"
+#include "analysis/harm/words.h"
+
+static void put_finite(struct json *j, const char *key, double value)
+{
+    json_real(j, key, isfinite(value), value);
+}
+
+static void put_figures(struct json *j, const struct tune *t, const struct tune_candidate *c)
+{
+    const struct year *y = &c->year;
+    const struct quantile p99 = lengths_quantile(&y->outages, 0.99);
+    put_finite(j, "rides_out", ride_out_shortest(&c->ride_out));
+    json_begin(j, "hiccups", '[');
+    for (unsigned i = 0; i < HICCUP_COUNT; i++) {
+        if (c->cure->testbed.hiccups[i] == NULL)
+            continue;
+        json_begin(j, NULL, '{');
+        json_text(j, "hiccup", hiccup_keys[i]);
+        put_finite(j, "seconds", c->ride_out.seconds[i]);
+        json_end(j, '}');
+    }
+    json_end(j, ']');
+    put_finite(j, "crash_outage_p50", c->cure->crash.usual);
+    put_finite(j, "crash_outage_p99", c->cure->crash.bound);
+    json_unsigned(j, "crashes", c->cure->crash.harms.runs);
+    if (!tune_knows_years(t))
+        json_bool(j, "rides_out_recording", c->rides_out_recording);
+    json_real(j, "lost_time_per_year", tune_knows_years(t), tune_lost_time(t, c));
+    json_real(j, "leader_changes_per_year", tune_knows_years(t), tune_changes_a_year(c));
+    put_finite(j, "outage_p50", lengths_quantile(&y->outages, 0.5).value);
+    put_finite(j, "outage_p99", p99.value);
+    put_finite(j, "outage_p99_low", p99.low);
+    put_finite(j, "outage_p99_high", p99.high);
+    json_unsigned(j, "outages", y->outages.count);
+    json_unsigned(j, "leaders_deposed", y->deposed);
+    put_finite(j, "quiet_seconds", y->quiet_seconds);
+    put_finite(j, "leaders_deposed_per_month_at_most", year_deposed_per_month(y));
+    put_finite(j, "messages_per_second", y->messages_per_second);
+    if (t->request.failures > 0)
+        json_real(j, "minutes_without_leader_per_year", tune_knows_years(t),
+                  tune_time_down(c) / 60);
+}
+
+static void put_setting(struct json *j, const char *key, const char *value)
+{
+    json_begin(j, NULL, '{');
+    json_text(j, "key", key);
+    json_text(j, "value", value);
+    json_end(j, '}');
+}
+
+static void put_candidate(struct json *j, const struct tune *t, const struct tune_candidate *c)
+{
+    const struct tune_space *space = &t->cures.space;
+    const struct cure_changes *changes = &c->cure->changes;
+    json_begin(j, NULL, '{');
+    json_begin(j, "settings", '[');
+    for (unsigned i = 0; i < space->setting_count; i++)
+        put_setting(j, space->settings[i].key, tune_value_of(c, &space->settings[i]));
+    for (unsigned i = 0; i < changes->count; i++)
+        if (tune_setting_of(t, changes->list[i].key) == NULL)
+            put_setting(j, changes->list[i].key, changes->list[i].value);
+    json_end(j, ']');
+    json_bool(j, "now", c == t->now);
+    json_bool(j, "recommended", c == t->best);
+    json_bool(j, "allowed",
+              (c->unmet & (UNMET_OPTIONS | UNMET_LEADER)) == 0 && c->year.deposed == 0);
+    json_text(j, "ignored_advice", c->ignored);
+    put_figures(j, t, c);
+    json_end(j, '}');
+}
+
+/* Those of the scenario. The answer also begins with a crash that leaves the cluster down. */
+static void write_harms(struct json *j, const struct cure *now)
+{
+    json_begin(j, "harms", '[');
+    for (unsigned kind = 0; kind < HARM_COUNT; kind++)
+        if (harms_have(&now->harms, kind))
+            harm_write_json(j, &now->harms, kind, NULL);
+        else if (kind == HARM_STAYS_DOWN && harms_have(&now->crash.harms, kind))
+            harm_write_json(j, &now->crash.harms, kind, NULL);
+    json_end(j, ']');
+}
+
+/* What the user's options have chosen comes first. */
+static void write_cures(struct json *j, struct tune *t)
+{
+    const struct cure *chosen = t->ruling == CURE_CHOOSE ? t->best->cure : NULL;
+    json_begin(j, "cures", '[');
+    if (chosen != NULL)
+        cure_write_json(j, &t->cures, chosen);
+    for (unsigned i = 0; i < t->cures.count; i++)
+        if (t->cures.list[i] != chosen)
+            cure_write_json(j, &t->cures, t->cures.list[i]);
+    json_end(j, ']');
+}
+
+/* The keys have room for one step. The last one has the timeouts. */
+static void write_change(struct json *j, const struct recipe *recipe)
+{
+    struct recipe_step last = {0};
+    for (unsigned i = 0; i < recipe->count; i++)
+        if (recipe->steps[i].lines != NULL)
+            last = recipe->steps[i];
+    json_text(j, "change", last.lines);
+    json_text(j, "change_where", last.where);
+    json_text(j, "while_members_differ", last.meanwhile);
+}
+
+void tune_print_json(struct tune *t, const struct tune_answer *answer, FILE *out)
+{
+    struct json j = {.out = out};
+    uint64_t runs = t->cures.runs + t->examples.runs;
+    for (const struct cure *c = t->cures.present; c != NULL; c = c->next)
+        runs += c->testbed.runs;
+    json_begin(&j, NULL, '{');
+    json_text(&j, "answer", answer->sentences);
+    json_text(&j, "notes", answer->notes);
+    write_change(&j, &t->recipe);
+    json_bool(&j, "found", t->best != NULL);
+    json_bool(&j, "kills_leaders", t->kill_count > 0 && t->real == NULL);
+    json_unsigned(&j, "runs", runs);
+    json_text(&j, "ruling", cure_ruling_keys[t->ruling]);
+    write_cures(&j, t);
+    write_harms(&j, t->real != NULL ? t->examples.present : t->cures.present);
+    crash_write_json(&j, &t->now->cure->crash);
+    assumptions_json(&j, &t->assumptions);
+    json_begin(&j, "candidates", '[');
+    put_candidate(&j, t, t->now);
+    for (unsigned i = 0; i < t->row_count; i++)
+        if (t->rows[i] != t->now)
+            put_candidate(&j, t, t->rows[i]);
+    json_end(&j, ']');
+    json_end(&j, '}');
+}

@@ -1,0 +1,237 @@
+/* What the answer says about the scenario's problem, and about its cures. */
+#include <math.h>
+
+#include "analysis/advice/tune/answer.h"
+#include "analysis/advice/tune/candidate.h"
+#include "analysis/harm/words.h"
+
+/* The end of the fault is the real cure. The first row that fits counts. */
+static const struct {
+    uint32_t effects;
+    const char *cure;
+} real_cures[] = {
+    {FAULT_STALLS, "end the stalls of the disk"},
+    {FAULT_PAUSES, "end the stalls of the machines"},
+    {FAULT_CUTS | FAULT_HOLDS | FAULT_LOSES | FAULT_DELAYS, "repair the network"},
+};
+
+/* Bit i: the scenario has the kind fault_kinds[i]. */
+static uint64_t kinds_of(const struct tune *t)
+{
+    const struct scenario *s = t->cures.request.scenario;
+    uint64_t kinds = 0;
+    for (uint32_t i = 0; i < s->fault_count && !t->cures.plan.as_year; i++)
+        kinds |= UINT64_C(1) << s->faults[i].kind;
+    for (uint32_t i = 0; i < s->hiccup_count; i++)
+        if (s->hiccups[i].recording == NULL || s->hiccups[i].recording->count > 0)
+            kinds |= UINT64_C(1) << s->hiccups[i].fault.kind;
+    return kinds;
+}
+
+static void write_toll(const struct tune *t, FILE *out)
+{
+    const struct scenario *s = t->cures.request.scenario;
+    const struct toll *toll = &t->now->cure->toll;
+    const uint64_t kinds = kinds_of(t);
+    const struct phrase changes = cure_number(toll->of[HARM_LEADER_CHANGES]);
+    const bool faults = s->fault_count + s->chaos.faults > 0;
+    if (!faults && s->hiccup_count == 0)
+        fputs("Without any fault, the cluster has ", out);
+    else
+        fputs(faults && !t->cures.plan.as_year ? "The faults " : "The hiccups ", out);
+    for (unsigned i = 0; i < 64; i++)
+        if ((kinds >> i & 1) != 0)
+            fprintf(out, "%s%s%s", (kinds & ((UINT64_C(1) << i) - 1)) == 0 ? "(" : ", ",
+                    fault_kinds[i]->name, kinds >> i == 1 ? ") " : "");
+    fputs(faults || s->hiccup_count > 0 ? "cause " : "", out);
+    if (toll->of[HARM_LEADER_CHANGES] > 0)
+        SAY(t, out, "%s %s of leader and ", changes.text,
+            fabs(toll->of[HARM_LEADER_CHANGES] - 1) < 0.005 ? "change" : "changes");
+    fprintf(out, "%s without writes ", TIME(toll->of[HARM_OUTAGE]));
+    if (t->cures.plan.as_year)
+        fputs("a year. ", out);
+    else
+        fprintf(out, "in %s. ", phrase_time(t->cures.plan.duration).text);
+}
+
+void tune_write_problem(const struct tune *t, FILE *out)
+{
+    const struct cure *now = t->now->cure;
+    const struct wording *wording = &t->request.scenario->wording;
+    const bool as_year = t->cures.plan.as_year;
+    if (!tune_has_problem(t) || t->cures.doubt == DOUBT_OBSERVED)
+        return;
+    for (unsigned kind = 0; kind < HARM_OUTAGE; kind++) {
+        if (kind == HARM_STAYS_DOWN && now->testbed.elects && crash_stays_down(&now->crash)
+            && now->toll.of[kind] == 0)
+            SAY(t, out,
+                "The cluster stays down if its leader crashes; `conclave survive` says why. ");
+        if (now->toll.of[kind] == 0)
+            continue;
+        if (harms_have(&now->harms, kind))
+            harm_write_sentence(out, wording, &now->harms, kind);
+        else if (as_year && kind > HARM_STAYS_DOWN)
+            SAY(t, out, "Rare long hiccups cause %s of %s a year.", TIME(now->toll.of[kind]),
+                kind == HARM_TWO_WRITERS ? "two leaders" : "lost writes");
+        else
+            fputs("Rare long hiccups break a promise of the algorithm.", out);
+        fputc(' ', out);
+    }
+    if (t->cures.problem >= HARM_OUTAGE && t->cures.problem < HARM_COUNT)
+        write_toll(t, out);
+}
+
+/* NULL if the faults have different cures, or none. */
+static const char *real_cure(const struct tune *t)
+{
+    const uint64_t kinds = t->cures.of_crash ? 0 : kinds_of(t);
+    uint32_t effects = 0;
+    for (unsigned i = 0; i < 64; i++)
+        effects |= (kinds >> i & 1) != 0 ? fault_kinds[i]->effects : 0;
+    for (size_t i = 0; effects != 0 && i < sizeof real_cures / sizeof *real_cures; i++)
+        if ((effects & ~(real_cures[i].effects | (i == 1 ? FAULT_STALLS : 0))) == 0)
+            return real_cures[i].cure;
+    return NULL;
+}
+
+void tune_write_cure(FILE *out, const struct cures *cures, const struct cure *c)
+{
+    cure_write_name(out, c);
+    fputs(": ", out);
+    cure_write_effect(out, cures, c);
+    fputs(cure_has_cost(cures, c) ? ". But " : "", out);
+    cure_write_cost(out, cures, c);
+    fputc('.', out);
+}
+
+void tune_write_trade(const struct tune *t, FILE *out)
+{
+    const struct toll *was = &t->now->cure->toll;
+    const struct cure *c = t->other->cure;
+    const double saved = was->of[HARM_LEADER_CHANGES] - c->toll.of[HARM_LEADER_CHANGES];
+    const double price = t->cures.stakes.change_cost;
+    const char *expectation = tune_lost_expectation(t, t->other);
+    if (t->ruling == CURE_KEEP)
+        SAY(t, out, "Keep %s settings, because of %s. The alternative is ", tune_your(t),
+            t->cures.ruling == CURE_KEEP ? "your price for a change of leader" : "your options");
+    else
+        fputs("There is a trade, ", out);
+    tune_write_cure(out, &t->cures, c);
+    if (expectation != NULL && c->verdict.drawback != DRAWBACK_EXPECTATION)
+        fprintf(out, " It fails the expectation `%s`.", expectation);
+    if (c->verdict.drawback == DRAWBACK_LOST_TIME && t->cures.problem >= HARM_OUTAGE && saved > 0
+        && c->verdict.gain < 0)
+        SAY(t, out, " It pays if a change of leader costs you more than %s.",
+            phrase_estimate(price - c->verdict.gain / saved, ROUND_UP).text);
+    if (real_cure(t) != NULL)
+        fprintf(out, " The real cure is to %s.", real_cure(t));
+}
+
+void tune_write_no_cure(const struct tune *t, FILE *out)
+{
+    fputs(t->request.limit_count > 0 ? "No value within --vary helps" : "No setting helps", out);
+    if (real_cure(t) != NULL)
+        fprintf(out, ": %s", real_cure(t));
+    fputc('.', out);
+}
+
+static void write_unreproduced(const struct tune *t, FILE *out)
+{
+    const struct observed *logs = &scenario_provenance(t->cures.request.scenario)->observed;
+    const struct toll *toll = &t->cures.present->toll;
+    SAY(t, out, "This scenario does not reproduce your logs (%s changes of leader instead of %u",
+        cure_number(toll->of[HARM_LEADER_CHANGES]).text, logs->changes);
+    if (logs->no_leader > 0)
+        SAY(t, out, "; %s without a leader instead of %s or more", TIME(toll->of[HARM_OUTAGE]),
+            TIME((double) logs->no_leader / 1e9));
+    if (logs->two_leaders > 0)
+        SAY(t, out, "; %s with two leaders instead of %s", TIME(toll->of[HARM_TWO_WRITERS]),
+            TIME((double) logs->two_leaders / 1e9));
+    fputs("), so it cannot show a cure.", out);
+}
+
+void tune_write_doubt(const struct tune *t, FILE *out)
+{
+    const struct cures *cures = &t->cures;
+    switch (cures->doubt) {
+    case DOUBT_OBSERVED:
+        write_unreproduced(t, out);
+        return;
+    case DOUBT_RARE:
+        fputs("So few runs cannot show a cure; `conclave hunt` and `conclave shrink` make a "
+              "scenario that shows the harm more often.",
+              out);
+        return;
+    case DOUBT_BUDGET:
+        fputs("The search ended before it found a cure. Shorten the scenario, or allow more with "
+              "--budget 10d.",
+              out);
+        return;
+    case DOUBT_NONE:
+    case DOUBT_DRAWS:
+        break;
+    }
+    sim_unreachable();
+}
+
+/* ---- Notes ----------------------------------------------------------------------------------- */
+
+static void write_examples(const struct tune *t, FILE *out)
+{
+    const struct cures *cures = &t->examples;
+    const struct cure *cure = cures_best(cures);
+    for (unsigned kind = 0; kind < HARM_OUTAGE; kind++) {
+        if (cures->present->toll.of[kind] == 0)
+            continue;
+        fputs("With the example faults, ", out);
+        harm_write(out, &t->request.scenario->wording, &cures->present->harms, kind);
+        fputs(".\n", out);
+    }
+    if (cure == NULL)
+        return;
+    fputs("If you expect faults like the examples, consider ", out);
+    tune_write_cure(out, cures, cure);
+    fputc('\n', out);
+}
+
+static void write_plan(const struct tune *t, FILE *out)
+{
+    const struct cure_plan *plan = &t->cures.plan;
+    if (plan->cut)
+        fprintf(out, "The scenario is long, so only its first %s were searched for harms.\n",
+                phrase_time(plan->duration).text);
+    if (!tune_has_problem(t) || t->cures.of_crash)
+        return;
+    if (plan->as_year)
+        fputs("A year also has the rare long hiccups. A short sweep seldom meets them, so it can "
+              "give another answer.\n",
+              out);
+    else if (plan->gap > 0 || plan->duration > t->request.scenario->duration)
+        fprintf(out,
+                "These runs took %s%s%s, so that every fault came. A sweep of the scenario as "
+                "written meets fewer, and can give another answer.\n",
+                phrase_time(plan->duration).text, plan->gap > 0 ? ", with rare faults every " : "",
+                plan->gap > 0 ? phrase_time(plan->gap).text : "");
+}
+
+void tune_write_other_cures(const struct tune *t, FILE *out)
+{
+    const struct cures *cures = &t->cures;
+    for (unsigned i = 0; i < cures->count && cures->ruling != CURE_CANNOT_TELL; i++) {
+        const struct cure *c = cures->list[i];
+        if ((t->best != NULL && c == t->best->cure) || (t->other != NULL && c == t->other->cure))
+            continue;
+        fputs(cures->ruling == CURE_NO_CURE ? "A part of it has a remedy, " : "Another way is ",
+              out);
+        tune_write_cure(out, cures, c);
+        fputc('\n', out);
+    }
+    if (cures->note != NULL) {
+        fputs("More members would help, ", out);
+        tune_write_cure(out, cures, cures->note);
+        fputc('\n', out);
+    }
+    if (t->real != NULL)
+        write_examples(t, out);
+    write_plan(t, out);
+}

@@ -1,0 +1,359 @@
+#include "analysis/advice/tune/search.h"
+
+#include <math.h>
+
+#include "analysis/advice/tune/candidate.h"
+#include "analysis/base/builder.h"
+
+#define CLEARLY_BETTER 0.05 /* of the metric of --prefer */
+#define BUDGET_FACTOR_MAX 100.0
+
+/* ---- The user's conditions ------------------------------------------------------------------- */
+
+/* *pick becomes the candidate if it is still NULL and the candidate meets all conditions. */
+static bool offer(struct tune *t, struct tune_candidate *c, struct tune_candidate **pick,
+                  struct failure *failure)
+{
+    if (c == NULL || *pick != NULL)
+        return arena_check(t->request.arena, failure);
+    if (!tune_check(t, c, t->relaxed != NULL ? SCRUTINY_GLANCE : SCRUTINY_FULL, failure)
+        || (c->unmet == 0 && !tune_check(t, c, SCRUTINY_FULL, failure)))
+        return false;
+    *pick = c->unmet == 0 ? c : NULL;
+    t->relaxed = t->relaxed == NULL && c->unmet == UNMET_EXPECTATION ? c : t->relaxed;
+    return true;
+}
+
+/* The best cure first. Those with less margin follow, since they may keep an expectation. */
+static bool offer_cures(struct tune *t, enum worth worth, struct tune_candidate **pick,
+                        struct failure *failure)
+{
+    const struct cures *cures = &t->cures;
+    for (unsigned i = 0; i < cures->count; i++)
+        if (cures->list[i]->verdict.worth >= worth
+            && !offer(t, tune_candidate_of(t, cures->list[i]), pick, failure))
+            return false;
+    for (struct cure *c = cures->present->next; c != NULL && cures->count > 0; c = c->next)
+        if (c->waits && c->verdict.worth >= worth
+            && !cure_is_better(&cures->list[0]->verdict, &c->verdict)
+            && !offer(t, tune_candidate_of(t, c), pick, failure))
+            return false;
+    return true;
+}
+
+static bool is_spent(const struct tune *t)
+{
+    return t->cures.events >= 2 * t->cures.request.budget;
+}
+
+/* The smallest change from `base` that meets the options. */
+static bool meet_options(struct tune *t, struct tune_candidate *base, struct tune_grid *grid,
+                         struct failure *failure)
+{
+    const bool may_shorten = (t->now->unmet & (UNMET_REQUIRE | UNMET_RANGE)) != 0;
+    if (((t->now->unmet & UNMET_REQUIRE) != 0 && !offer_cures(t, WORTH_TRADE, &t->best, failure))
+        || (t->best == NULL && !tune_list_grid(t, base, grid, failure)))
+        return false;
+    for (unsigned i = 0; i < grid->count && t->best == NULL && !is_spent(t); i++) {
+        struct tune_candidate *c = grid->all[i];
+        if ((may_shorten || c->timeout >= base->timeout) && !offer(t, c, &t->best, failure))
+            return false;
+        if ((t->now->unmet & UNMET_RIDE_OUT) != 0 && c->timeout > t->now->timeout
+            && (t->longer == NULL || c->timeout > t->longer->timeout))
+            t->longer = c;
+    }
+    return true;
+}
+
+/* Less is better. Shares near 100 % would all be ties, so what is missing counts. */
+static double preferred_cost(const struct tune *t, const struct tune_candidate *c)
+{
+    const struct metric_info *metric = &metric_infos[t->request.preferred];
+    const double value = tune_preferred(c);
+    return metric->less_is_better ? value : metric->unit == UNIT_RATIO ? 1 - value : -value;
+}
+
+static bool is_preferred(const struct tune *t, const struct tune_candidate *a,
+                         const struct tune_candidate *b)
+{
+    return preferred_cost(t, a)
+           < preferred_cost(t, b) - CLEARLY_BETTER * fabs(preferred_cost(t, b));
+}
+
+/* A glance at the cures and at one candidate for each timeout; then the leader of these must prove
+ * itself in more runs. */
+static bool follow_preference(struct tune *t, struct tune_grid *grid, struct failure *failure)
+{
+    unsigned count = 0;
+    if (!tune_list_grid(t, t->best, grid, failure))
+        return false;
+    for (unsigned i = 0; i < grid->count; i++)
+        if ((tune_prefers_speed(t) || grid->all[i]->timeout >= t->now->timeout)
+            && (count == 0 || grid->all[i]->timeout != grid->all[count - 1]->timeout))
+            grid->all[count++] = grid->all[i];
+    for (unsigned i = 0; i < t->cures.count && count < TUNE_GRID_MAX - 1; i++)
+        grid->all[count++] = tune_candidate_of(t, t->cures.list[i]);
+    grid->all[count++ % TUNE_GRID_MAX] = t->now;
+    if (!arena_check(t->request.arena, failure))
+        return false;
+    for (unsigned i = 0; i < count && !is_spent(t); i++)
+        if (!tune_check(t, grid->all[i], SCRUTINY_GLANCE, failure))
+            return false;
+    for (;;) {
+        struct tune_candidate *leading = t->best;
+        for (unsigned i = 0; i < count; i++) {
+            struct tune_candidate *c = grid->all[i];
+            if (c->unmet == 0 && c->preferred_count > 0 && is_preferred(t, c, leading)
+                && (c->checked == SCRUTINY_FULL || !is_spent(t)))
+                leading = c;
+        }
+        if (leading->checked == SCRUTINY_FULL) {
+            t->reason = leading != t->best ? REASON_OPTIONS : t->reason;
+            t->best = leading;
+            return true;
+        }
+        if (!tune_check(t, leading, SCRUTINY_FULL, failure))
+            return false;
+    }
+}
+
+/* ---- Reasons for shorter timeouts ------------------------------------------------------------ */
+
+static bool has_defaults(const struct tune_space *space)
+{
+    for (unsigned i = 0; i < space->setting_count; i++)
+        if (!space->settings[i].is_default)
+            return false;
+    return true;
+}
+
+/* With --ride-out, the shortest timeouts that ride it out win, if they gain enough. */
+static bool shorten(struct tune *t, struct tune_grid *grid, struct failure *failure)
+{
+    const bool advised = t->now->differs != NULL && t->is_fast && has_defaults(&t->cures.space);
+    const bool allowed = t->request.ride_out > 0 && t->now->year.time_down > CURE_GAIN_MIN;
+    struct tune_candidate *pick = NULL, *const relaxed = t->relaxed;
+    if (!advised && !allowed)
+        return true;
+    if (!tune_list_grid(t, t->now, grid, failure))
+        return false;
+    for (unsigned end = grid->count, begin; end > 0 && pick == NULL; end = begin) {
+        for (begin = end - 1;
+             begin > 0 && grid->all[begin - 1]->timeout == grid->all[begin]->timeout;)
+            begin--;
+        struct tune_candidate *c = grid->all[begin];
+        if (c->timeout < t->now->timeout && (allowed || c->differs == NULL) && !is_spent(t)
+            && !offer(t, c, &pick, failure))
+            return false;
+    }
+    t->relaxed = relaxed;
+    if (pick == NULL || !cure_weigh_year(&t->cures, pick->cure, failure))
+        return pick == NULL;
+    if (advised && pick->differs == NULL)
+        t->reason = REASON_MAKERS;
+    else if (tune_lost_time(t, t->now) - tune_lost_time(t, pick) >= CURE_GAIN_MIN)
+        t->reason = REASON_OPTIONS;
+    t->best = t->reason != REASON_SCENARIO ? pick : t->best;
+    return true;
+}
+
+/* ---- The ruling ------------------------------------------------------------------------------ */
+
+static void rule(struct tune *t)
+{
+    const struct tune_request *r = &t->request;
+    const bool has_preference
+        = r->ride_out > 0 || r->required.count > 0 || r->preferred != UINT32_MAX;
+    const enum cure_ruling found = t->cures.ruling;
+    if (t->best != t->now) {
+        t->ruling = t->best != NULL ? CURE_CHOOSE : CURE_NO_CURE;
+        return;
+    }
+    t->ruling = found == CURE_CHOOSE ? CURE_TRADE : found;
+    if (t->cures.count > 0 && found != CURE_NO_CURE && found != CURE_CANNOT_TELL)
+        t->other = tune_candidate_of(t, t->cures.list[0]);
+    /* The present settings do what the user has asked for, and the harm is not grave. */
+    if (t->ruling == CURE_TRADE && has_preference && t->cures.problem >= HARM_OUTAGE)
+        t->ruling = CURE_KEEP;
+}
+
+static bool decide(struct tune *t, struct failure *failure)
+{
+    struct tune_grid *grid = arena_take(t->request.arena, sizeof *grid);
+    const bool cured = t->cures.ruling == CURE_CHOOSE;
+    struct tune_candidate *base = cured ? tune_candidate_of(t, t->cures.list[0]) : t->now;
+    if (grid == NULL || base == NULL)
+        return failure_set(failure, "out of memory");
+    if (cured && !offer_cures(t, WORTH_CURE, &t->best, failure))
+        return false;
+    if (t->best == NULL && (t->now->unmet & UNMET_OPTIONS) == 0)
+        t->best = t->now;
+    if (t->best == NULL) {
+        t->reason = REASON_OPTIONS;
+        if (!meet_options(t, base, grid, failure))
+            return false;
+    }
+    if (t->best != NULL && t->request.preferred != UINT32_MAX) {
+        if (!follow_preference(t, grid, failure))
+            return false;
+    } else if (t->best == t->now && !tune_has_problem(t) && !shorten(t, grid, failure)) {
+        return false;
+    }
+    rule(t);
+    return true;
+}
+
+bool tune_has_problem(const struct tune *t)
+{
+    return t->cures.ruling != CURE_KEEP || t->cures.count > 0;
+}
+
+/* ---- The table ------------------------------------------------------------------------------- */
+
+static bool add_row(struct tune *t, struct tune_candidate *c, struct failure *failure)
+{
+    for (unsigned i = 0; i < t->row_count; i++)
+        if (t->rows[i] == c)
+            return true;
+    if (c == NULL || t->row_count == TUNE_ROWS_MAX)
+        return arena_check(t->request.arena, failure);
+    unsigned at = t->row_count++;
+    for (; at > 0 && c->timeout < t->rows[at - 1]->timeout; at--)
+        t->rows[at] = t->rows[at - 1];
+    t->rows[at] = c;
+    return tune_complete(t, c, failure);
+}
+
+/* Without a problem, the rows show what shorter and longer timeouts would do. */
+static bool add_rows(struct tune *t, struct failure *failure)
+{
+    const struct scenario *s = t->now->cure->scenario;
+    if (!add_row(t, t->best, failure) || !add_row(t, t->other, failure)
+        || !add_row(t, t->relaxed, failure))
+        return false;
+    t->longer = t->best == NULL ? t->longer : NULL;
+    if (tune_has_problem(t) && t->longer == NULL && !t->request.shows_trade)
+        return true;
+    if (!tune_find_step(t, -TUNE_STEPS, &t->shorter, failure)
+        || (t->longer == NULL && !tune_find_step(t, TUNE_STEPS, &t->longer, failure)))
+        return false;
+    if (t->shorter != NULL && t->best == t->now
+        && s->fault_count + s->chaos.faults + s->hiccup_count > 0
+        && !cure_examine(&t->cures, t->shorter->cure, false, failure))
+        return false;
+    return add_row(t, t->longer, failure) && add_row(t, t->shorter, failure);
+}
+
+/* ---- The search ------------------------------------------------------------------------------ */
+
+static void plan_kills(struct tune *t, const struct scenario *s)
+{
+    const double timeout = fmax((double) times_timeout(s) / 1e9, 2 * t->request.ride_out);
+    const long long away = (long long) ceil(6 * timeout);
+    if (s->fault_count + s->chaos.faults > 0)
+        return;
+    const char *faults = builder_format(t->request.arena,
+                                        "[{at: %llds..%llds, for: %llds, kill: leader}, "
+                                        "{at: %llds..%llds, for: %llds, crash: leader}]",
+                                        away, 2 * away, away, 4 * away, 5 * away, away);
+    write_duration(t->kill_duration, 7 * away * SECOND);
+    t->kills[t->kill_count++] = (struct override){"faults", faults};
+    if (s->duration < 7 * away * SECOND)
+        t->kills[t->kill_count++] = (struct override){"duration", t->kill_duration};
+}
+
+struct cure_changes tune_changes_of(const struct tune *t, const struct tune_candidate *c)
+{
+    struct cure_changes all = {0};
+    for (unsigned i = 0; i < t->kill_count && t->real == NULL; i++)
+        all.list[all.count++] = t->kills[i];
+    if (tune_has_problem(t) && t->request.scenario->workload.interval == 0) {
+        char interval[UNIT_TEXT_MAX];
+        write_duration(interval, t->cures.plan.interval);
+        all.list[all.count++] = (struct override){"workload.interval",
+                                                  builder_format(t->request.arena, "%s", interval)};
+    }
+    for (unsigned i = 0; i < c->cure->changes.count; i++)
+        (void) cure_changes_add(&all, c->cure->changes.list[i]);
+    return all;
+}
+
+static bool find_cures(struct tune *t, struct failure *failure)
+{
+    const struct tune_request *r = &t->request;
+    const double days = fmin(fmax((double) r->budget / (double) DAY, 1), BUDGET_FACTOR_MAX);
+    struct diagnostics wrong = {0};
+    if (scenario_faults_are_invented(r->scenario)) {
+        t->real = scenario_changed(r->scenario, &(struct override){"faults", "[]"}, 1, &wrong);
+        diagnostics_clear(&wrong);
+        if (t->real == NULL)
+            return failure_set(failure, "out of memory");
+        const struct cure_request examples = {r->scenario, CURE_BUDGET_QUICK, .jobs = r->jobs,
+                                              .is_trial = true, .no_waiting = true};
+        if (!cures_find(&t->examples, &examples, failure))
+            return false;
+    }
+    const struct cure_request request = {t->real != NULL ? t->real : r->scenario,
+                                         (uint64_t) (days * (double) CURE_BUDGET_FULL),
+                                         .jobs = r->jobs,
+                                         .progress = r->progress,
+                                         .thorough = true,
+                                         .failures = r->failures,
+                                         .limits = r->limits,
+                                         .limit_count = r->limit_count};
+    return cures_find(&t->cures, &request, failure);
+}
+
+static bool open_present(struct tune *t, struct failure *failure)
+{
+    const struct tune_space *space = &t->cures.space;
+    char value[TUNE_VALUE_MAX];
+    struct tune_candidate *shorter, *longer;
+    if (tune_candidate_of(t, t->cures.present) == NULL)
+        return failure_set(failure, "out of memory");
+    t->phases = ride_out_phases(&t->now->cure->testbed);
+    for (unsigned i = 0; i < space->setting_count; i++)
+        t->now->unmet |= tune_value(space, &(struct tune_point){0}, i, value) ? 0 : UNMET_RANGE;
+    if (t->request.limit_count > 0
+        && !(tune_find_step(t, -1, &shorter, failure) && tune_find_step(t, 1, &longer, failure)))
+        return false;
+    if (t->request.limit_count > 0 && shorter == NULL && longer == NULL)
+        return failure_set_user(failure, "no other settings can be tried: each one is beyond the "
+                                         "limits of --vary, is refused, or gives a warning");
+    return tune_check(t, t->now, SCRUTINY_FULL, failure) && add_row(t, t->now, failure);
+}
+
+bool tune_search(struct tune *t, struct failure *failure)
+{
+    const struct tune_request *r = &t->request;
+    const struct scenario *s = r->scenario;
+    const bool has_faults = s->fault_count + s->chaos.faults + s->hiccup_count > 0;
+    if (scenario_draws(s))
+        return failure_set_user(failure, "`tune` needs fixed settings, but this scenario draws "
+                                         "them for each seed (`draw:`)");
+    /* The search itself can do without timeouts, and this says why `tune` cannot. */
+    if (!tune_space_open(&t->cures.space, s, r->limits, r->limit_count, failure)
+        || !find_cures(t, failure))
+        return false;
+    plan_kills(t, t->cures.request.scenario);
+    assumptions_add(&t->assumptions, r->arena, s,
+                    COVERS_MACHINES | COVERS_WRITES | COVERS_TIMEOUTS
+                        | (has_faults ? COVERS_FAULTS : 0));
+    if (!arena_check(r->arena, failure) || !open_present(t, failure) || !decide(t, failure)
+        || !add_rows(t, failure))
+        return false;
+    if (t->best != NULL)
+        t->recipe = recipe_of(&t->cures, t->best->cure, r->arena);
+    return arena_check(r->arena, failure);
+}
+
+void tune_close(struct tune *t)
+{
+    for (struct tune_candidate *c = t->now; c != NULL; c = c->next) {
+        year_free(&c->year);
+        scenario_free(c->stored);
+    }
+    cures_close(&t->cures);
+    cures_close(&t->examples);
+    scenario_free(t->real);
+}

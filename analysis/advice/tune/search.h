@@ -1,0 +1,117 @@
+/* The answer of `tune`: the cure for the scenario (cure/cure.h), under the user's conditions. A
+ * simulation can show that timeouts are too short, but not that real machines allow shorter ones.
+ * So shorter timeouts need a reason from the user or from the system's makers. The result does not
+ * depend on the number of jobs. */
+#ifndef CONCLAVE_ADVICE_TUNE_SEARCH_H
+#define CONCLAVE_ADVICE_TUNE_SEARCH_H
+
+#include "analysis/advice/cure/recipe.h"
+#include "analysis/advice/testbed/requirements.h"
+#include "analysis/advice/testbed/ride_out.h"
+#include "analysis/advice/tune/year.h"
+#include "analysis/runner/assumptions.h"
+
+#define TUNE_ROWS_MAX 5u
+
+/* The conditions that a candidate does not meet. */
+enum unmet {
+    UNMET_RIDE_OUT = 1 << 0,
+    UNMET_REQUIRE = 1 << 1,
+    UNMET_RANGE = 1 << 2,       /* --vary excludes it; only of the present settings */
+    UNMET_EXPECTATION = 1 << 3, /* it fails one that the present settings pass */
+    UNMET_SAFETY = 1 << 4,      /* it harms the scenario, or deposes healthy leaders */
+    UNMET_LEADER = 1 << 5,      /* nobody ever leads */
+    UNMET_OPTIONS = UNMET_RIDE_OUT | UNMET_REQUIRE | UNMET_RANGE
+};
+
+/* How closely a candidate was looked at. */
+enum scrutiny {
+    SCRUTINY_NONE,
+    SCRUTINY_GLANCE,
+    SCRUTINY_ROW /* enough to show it */,
+    SCRUTINY_FULL
+};
+
+/* What `tune` knows about settings, beyond their harms. */
+struct tune_candidate {
+    struct cure *cure;
+    sim_ns timeout;      /* see times_timeout() */
+    const char *ignored; /* advice of the makers that it does not follow; or NULL */
+    bool is_short;       /* that advice is about the round trip */
+    const char *differs; /* their advice for production, if it has another value; or NULL */
+    enum scrutiny scrutiny, checked; /* by tune_run(), and by tune_check() */
+    uint32_t unmet;
+    uint64_t failed[2];   /* expectations, in the whole scenario and around a failure */
+    double preferred_sum; /* the metric of --prefer */
+    unsigned preferred_count;
+    struct year year;
+    struct ride_out ride_out; /* only of the rows */
+    bool rides_out_recording;
+    struct scenario *stored; /* of its runs in the database; owned; or NULL */
+    struct tune_candidate *next;
+};
+
+struct tune_request {
+    const struct scenario *scenario; /* with the present settings; must outlive the search */
+    const char *const *limits;       /* --vary */
+    unsigned limit_count;
+    struct requirements required;
+    uint32_t preferred; /* metric of --prefer, or UINT32_MAX */
+    double failures;    /* a year; 0: CURE_FAILURES */
+    double ride_out;    /* in seconds; or 0 */
+    sim_ns budget;      /* simulated time without faults for each finalist; 0: what is cheap */
+    bool shows_trade;   /* the rows always have shorter and longer timeouts */
+    unsigned jobs;
+    struct progress *progress; /* or NULL */
+    struct arena *arena;       /* for the results; check it before they are used */
+};
+
+/* What decides the ruling. */
+enum tune_reason {
+    REASON_SCENARIO, /* its harms, or that it has none */
+    REASON_OPTIONS,  /* --ride-out, --require, --vary or --prefer */
+    REASON_MAKERS    /* the user has the defaults, and the makers advise others for production */
+};
+
+struct tune {
+    struct tune_request request;
+    struct cures cures;
+    /* If `import` has invented the faults: the scenario without them, which `cures` is about, and
+     * the remedies that would help with them. */
+    struct scenario *real;
+    struct cures examples;
+    unsigned phases; /* see ride_out.h; the same for all candidates */
+    bool is_fast;    /* the network is one for which advice for production is meant */
+
+    enum cure_ruling ruling;
+    enum tune_reason reason;
+    struct tune_candidate *now; /* the first of the list of all candidates */
+    /* Each can be NULL. */
+    struct tune_candidate *best;                /* the one to choose, perhaps `now` */
+    struct tune_candidate *other;               /* the other side of a trade */
+    struct tune_candidate *relaxed;             /* would be chosen but for an expectation */
+    struct tune_candidate *shorter, *longer;    /* show the trade; without `best`, the extremes */
+    struct tune_candidate *rows[TUNE_ROWS_MAX]; /* the shortest timeouts first */
+    unsigned row_count;
+
+    struct assumptions assumptions;
+    /* A scenario without faults gets a killed and a crashed leader wherever it runs as a whole. */
+    struct override kills[2];
+    unsigned kill_count; /* of these changes */
+    char kill_duration[UNIT_TEXT_MAX];
+    const char *limit; /* what is wrong with longer settings; or NULL */
+
+    struct recipe recipe; /* of `best` */
+};
+
+/* *t is zero except for its request. False: *failure says why. Call tune_close() in any case. */
+bool tune_search(struct tune *t, struct failure *failure);
+void tune_close(struct tune *t);
+
+/* Whether the answer begins with a problem that the scenario has. */
+bool tune_has_problem(const struct tune *t);
+/* Writes what files and databases change in the user's scenario so that their runs show something,
+ * and then the candidate's own changes. */
+struct cure_changes tune_changes_of(const struct tune *t, const struct tune_candidate *c);
+
+#endif

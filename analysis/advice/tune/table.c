@@ -1,0 +1,95 @@
+/* The answer of a search on a terminal. */
+#include <math.h>
+#include <string.h>
+
+#include "analysis/advice/tune/answer.h"
+#include "analysis/advice/tune/candidate.h"
+#include "analysis/base/builder.h"
+#include "analysis/base/grid.h"
+#include "analysis/base/text.h"
+
+/* "100 / 1000": the values of the timeouts in which the rows differ, and the row's other changes.
+ * Without `c`, the names of these timeouts. */
+static const char *settings_cell(const struct tune *t, const struct tune_candidate *c)
+{
+    const struct tune_space *space = &t->cures.space;
+    struct builder b;
+    FILE *out = builder_open(&b, t->request.arena);
+    for (unsigned i = 0; i < space->setting_count; i++) {
+        const struct tune_setting *s = &space->settings[i];
+        bool shown = i == 0;
+        for (unsigned k = 0; k < t->row_count; k++)
+            shown |= strcmp(tune_value_of(t->rows[k], s), s->written) != 0;
+        if (shown)
+            fprintf(out, "%s%s", i == 0 ? "" : " / ", c != NULL ? tune_value_of(c, s) : s->name);
+    }
+    bool has_more = false;
+    for (unsigned i = 0; c != NULL && i < c->cure->changes.count; i++)
+        has_more |= tune_setting_of(t, c->cure->changes.list[i].key) == NULL;
+    fputs(has_more ? ", and the remedy" : "", out);
+    return builder_close(&b);
+}
+
+bool tune_shows_runs(const struct tune *t)
+{
+    bool all_ran = tune_has_problem(t) && !t->cures.plan.as_year && !t->cures.of_crash;
+    for (unsigned i = 0; i < t->row_count; i++)
+        all_ran = all_ran && t->rows[i]->cure->harms.runs > 0;
+    return all_ran;
+}
+
+static void add_row(struct grid *g, const struct tune *t, const struct tune_candidate *c)
+{
+    const double shortest = ride_out_shortest(&c->ride_out), *toll = c->cure->toll.of;
+    const char *weakest
+        = isinf(shortest) ? "all kinds" : hiccup_words[ride_out_weakest(&c->ride_out)];
+    const bool runs = tune_shows_runs(t), years = tune_knows_years(t);
+    GRID_ROW(g, tune_row_mark(t, c),
+             c->cure->testbed.elects
+                 ? phrase_format("%s (%s)", tune_time(shortest, "any").text, weakest).text
+                 : "-",
+             years                    ? ""
+             : c->rides_out_recording ? "yes"
+                                      : "no",
+             tune_time(c->cure->crash.usual, "no end").text,
+             tune_has_bound(t, c) ? tune_bound(c).text : "-",
+             runs || years ? TIME(runs ? toll[HARM_OUTAGE] : tune_time_down(c)) : "",
+             runs || years
+                 ? cure_number(runs ? toll[HARM_LEADER_CHANGES] : tune_changes_a_year(c)).text
+                 : "",
+             cure_number(c->year.messages_per_second).text, settings_cell(t, c));
+}
+
+static void print_lines(FILE *out, const char *before, const char *text)
+{
+    for (; *text != '\0'; text += *text == '\n') {
+        const size_t length = strcspn(text, "\n");
+        fprintf(out, "%s%.*s\n", before, (int) length, text);
+        text += length;
+    }
+}
+
+void tune_print(const struct tune *t, const struct tune_answer *answer, FILE *out)
+{
+    struct grid g = {.arena = t->request.arena, .alignment = "lllrrrrrl", .heading_count = 2};
+    const char *per = tune_shows_runs(t) ? "in a run" : "a year";
+    GRID_ROW(&g, "", "rides out hiccups of", "and the", "a crash", "99 of", "outages", "elections",
+             "messages", "settings");
+    GRID_ROW(&g, "", "(the worst kind)", "recording", "usually", "100", per, per, "/s", "(*)");
+    for (unsigned i = 0; i < t->row_count; i++)
+        add_row(&g, t, t->rows[i]);
+    fprintf(out, "%s\n\n", answer->sentences);
+    grid_write_text(out, &g, text_columns());
+    fprintf(out, "  (*) %s\n", settings_cell(t, NULL));
+    print_lines(out, "\n", answer->notes);
+    for (const struct recipe_step *s = t->recipe.steps; s < t->recipe.steps + t->recipe.count;
+         s++) {
+        fputc('\n', out);
+        recipe_write_step(out, s);
+        fputs(s->lines != NULL ? "\n\n" : "\n", out);
+        if (s->lines != NULL) /* people copy these lines: never break them */
+            print_lines(stdout, "    ", s->lines);
+        if (s->meanwhile != NULL)
+            fprintf(out, "\nDuring the rollout, %s.\n", s->meanwhile);
+    }
+}

@@ -1,0 +1,181 @@
+#include "analysis/base/sheet.h"
+
+#include <string.h>
+
+#include "analysis/base/builder.h"
+#include "analysis/base/json.h"
+#include "analysis/base/markdown.h"
+
+extern const char page_css[];
+
+static const struct {
+    const char *markdown, *open, *close;
+} blocks[SHEET_BLOCK_COUNT] = {[SHEET_TITLE] = {"# ", "<h1>", "</h1>"},
+                               [SHEET_SCOPE] = {"\n", "<p class=\"scenario\">", "</p>"},
+                               [SHEET_HEADING] = {"\n## ", "<h2>", "</h2>"},
+                               [SHEET_SUBHEADING] = {"\n### ", "<h3>", "</h3>"},
+                               [SHEET_PARAGRAPH] = {"\n", "<p>", "</p>"},
+                               [SHEET_HARM] = {"\n", "<p class=\"harm\">", "</p>"},
+                               [SHEET_NOTE] = {"\n", "<p class=\"note\">", "</p>"}};
+
+void sheet_put_html(const struct sheet *sheet, const char *markup)
+{
+    fputs(sheet->markdown ? "" : markup, sheet->out);
+}
+
+void sheet_begin(const struct sheet *sheet, const char *title, const char *style)
+{
+    if (sheet->markdown)
+        return;
+    fputs("<!doctype html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n"
+          "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n<title>",
+          sheet->out);
+    xml_escape(sheet->out, title);
+    fprintf(sheet->out, " — Conclave</title>\n<style>\n%s%s</style>\n</head>\n<body>\n<main>\n",
+            page_css, style);
+}
+
+void sheet_end(const struct sheet *sheet)
+{
+    sheet_put_html(sheet, "</main>\n</body>\n</html>\n");
+}
+
+/* ---- Text ------------------------------------------------------------------------------------ */
+
+/* At the begin of a line, Markdown takes "- ", "+ " and "1. " for the mark of a list. */
+static const char *begin_block(const struct sheet *sheet, enum sheet_block block, const char *text)
+{
+    fputs(sheet->markdown ? blocks[block].markdown : blocks[block].open, sheet->out);
+    if (!sheet->markdown || strchr(blocks[block].markdown, '#') != NULL)
+        return text;
+    text += strspn(text, " \t\r\n");
+    const size_t digits = strspn(text, "0123456789");
+    if (text[digits] == '\0' || strchr(digits > 0 ? ".)" : "-+", text[digits]) == NULL
+        || (digits > 0 && text[digits + 1] != ' '))
+        return text;
+    fprintf(sheet->out, "%.*s\\%c", (int) digits, text, text[digits]);
+    return text + digits + 1;
+}
+
+static void end_block(const struct sheet *sheet, enum sheet_block block)
+{
+    fprintf(sheet->out, "%s\n", sheet->markdown ? "" : blocks[block].close);
+}
+
+void sheet_put(const struct sheet *sheet, enum sheet_block block, const char *format, ...)
+{
+    va_list list;
+    va_start(list, format);
+    const char *text = begin_block(sheet, block, builder_format_list(sheet->arena, format, list));
+    va_end(list);
+    (sheet->markdown ? markdown_escape : xml_escape)(sheet->out, text);
+    end_block(sheet, block);
+}
+
+/* Markdown cannot escape inside of code, so code with a line break stays plain text. */
+static void write_marked(const struct sheet *sheet, FILE *out, const char *text)
+{
+    while (*text != '\0') {
+        const size_t code = *text == '`' ? strcspn(text + 1, "`\r\n") : 0;
+        const bool is_code = code > 0 && text[code + 1] == '`';
+        const size_t length = is_code ? code + 2 : 1 + strcspn(text + 1, "`");
+        if (is_code && sheet->markdown) {
+            fwrite(text, 1, length, out);
+        } else if (is_code) {
+            fputs("<code>", out);
+            xml_escape_part(out, text + 1, code);
+            fputs("</code>", out);
+        } else {
+            const char *plain = builder_format(sheet->arena, "%.*s", (int) length, text);
+            (sheet->markdown ? markdown_escape : xml_escape)(out, plain);
+        }
+        text += length;
+    }
+}
+
+void sheet_put_marked(const struct sheet *sheet, enum sheet_block block, const char *text)
+{
+    write_marked(sheet, sheet->out, begin_block(sheet, block, text));
+    end_block(sheet, block);
+}
+
+void sheet_put_led(const struct sheet *sheet, const char *lead, const char *text)
+{
+    fprintf(sheet->out, sheet->markdown ? "\n**%s** " : "<p><b>%s</b> ", lead);
+    write_marked(sheet, sheet->out, text);
+    end_block(sheet, SHEET_PARAGRAPH);
+}
+
+void sheet_put_steps(const struct sheet *sheet, const char *lead, const char *const *steps,
+                     unsigned count)
+{
+    fprintf(sheet->out, sheet->markdown ? "\n**%s**\n\n" : "<p><b>%s</b></p>\n<ol>\n", lead);
+    for (unsigned i = 0; i < count; i++) {
+        if (sheet->markdown)
+            fprintf(sheet->out, "%u. ", i + 1);
+        sheet_put_html(sheet, "<li>");
+        write_marked(sheet, sheet->out, steps[i]);
+        fputs(sheet->markdown ? "\n" : "</li>\n", sheet->out);
+    }
+    sheet_put_html(sheet, "</ol>\n");
+}
+
+/* In a table of Markdown, code could not hold a `|`. So it is plain text there. */
+void sheet_add_marked(const struct sheet *sheet, struct grid *grid, const char *text)
+{
+    struct builder b;
+    FILE *out = builder_open(&b, sheet->arena);
+    if (!sheet->markdown)
+        write_marked(sheet, out, text);
+    for (const char *at = text; sheet->markdown && *at != '\0'; at++)
+        if (*at != '`')
+            fputc(*at, out);
+    const char *built = builder_close(&b);
+    GRID_CELL(grid, .text = sheet->markdown ? built : text, .markup = built);
+}
+
+void sheet_put_code(const struct sheet *sheet, const char *lines)
+{
+    if (!sheet->markdown) {
+        fputs("<pre>", sheet->out);
+        xml_escape(sheet->out, lines);
+        fputs("</pre>\n", sheet->out);
+        return;
+    }
+    /* Only a fence that is at least as long can end the block. */
+    size_t fence = 3;
+    for (const char *at = lines; (at = strchr(at, '`')) != NULL; at += strspn(at, "`"))
+        fence = strspn(at, "`") < fence ? fence : strspn(at, "`") + 1;
+    const size_t length = strlen(lines);
+    for (unsigned side = 0; side < 2; side++) {
+        fputs(side == 1 && length > 0 && lines[length - 1] == '\n' ? "" : "\n", sheet->out);
+        for (size_t i = 0; i < fence; i++)
+            fputc('`', sheet->out);
+        fprintf(sheet->out, "\n%s", side == 0 ? lines : "");
+    }
+}
+
+/* ---- Containers ------------------------------------------------------------------------------ */
+
+void sheet_put_table(const struct sheet *sheet, const struct grid *grid, const char *label)
+{
+    if (sheet->markdown) {
+        fputc('\n', sheet->out);
+        grid_write_markdown(sheet->out, grid);
+    } else {
+        grid_write_html(sheet->out, grid, label, "plain");
+    }
+}
+
+/* The common viewers of Markdown show this element, too. */
+void sheet_begin_fold(const struct sheet *sheet, const char *summary)
+{
+    fputs("\n<details><summary>", sheet->out);
+    xml_escape(sheet->out, summary);
+    fputs("</summary>\n", sheet->out);
+}
+
+void sheet_end_fold(const struct sheet *sheet)
+{
+    fputs("\n</details>\n", sheet->out);
+}
