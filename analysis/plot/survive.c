@@ -7,8 +7,8 @@ extern const char survive_gp[];
 static unsigned shade_of(const struct outcome *o)
 {
     if (harms_have(&o->harms, HARM_BROKEN_PROMISE))
-        return FATE_TWO_LEADERS;
-    return o->harms.runs == 0 ? FATE_COUNT : outcome_fate(o);
+        return OUTCOME_TWO_LEADERS;
+    return o->harms.runs == 0 ? OUTCOME_KIND_COUNT : outcome_kind(o);
 }
 
 static void write_chart(const struct surveys *all, const enum case_kind *kinds, unsigned count,

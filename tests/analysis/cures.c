@@ -5,7 +5,7 @@
 
 /* ---- The ruling alone ------------------------------------------------------------------------ */
 
-#define TOLL(outage, changes, ...)                                                                 \
+#define IMPACT(outage, changes, ...)                                                               \
     {                                                                                              \
         .of[HARM_OUTAGE] = outage, .of[HARM_LEADER_CHANGES] = changes, __VA_ARGS__                 \
     }
@@ -15,44 +15,45 @@
 // clang-format off
 static const struct {
     const char *rule;
-    struct toll before, after;
-    struct stakes stakes;
+    struct impact before, after;
+    struct weights weights;
     bool waits;
     enum cure_ruling ruling;
 } rows[] = {
     {"less of everything is a cure",
-     TOLL(17, 8, .crash = 3), TOLL(6, 1, .crash = 3), {STEADY}, false, CURE_CHOOSE},
+     IMPACT(17, 8, .crash = 3), IMPACT(6, 1, .crash = 3), {STEADY}, false, CURE_CHOOSE},
     {"more lost time is a trade",
-     TOLL(21, 8, .crash = 1), TOLL(34, 1, .crash = 6), {STEADY}, true, CURE_TRADE},
+     IMPACT(21, 8, .crash = 1), IMPACT(34, 1, .crash = 6), {STEADY}, true, CURE_TRADE},
     {"the user's price decides a trade",
-     TOLL(21, 8, .crash = 1), TOLL(34, 1, .crash = 6), {STEADY, .priced = true}, true, CURE_KEEP},
+     IMPACT(21, 8, .crash = 1), IMPACT(34, 1, .crash = 6), {STEADY, .priced = true},
+     true, CURE_KEEP},
     {"one fault may cost one failover",
-     TOLL(1.5, 1, .crash = 1), TOLL(4, 0, .crash = 6), {ONCE}, true, CURE_KEEP},
-    {"a list of stalls is a habit",
-     TOLL(21, 8, .crash = 1), TOLL(34, 1, .crash = 6),
+     IMPACT(1.5, 1, .crash = 1), IMPACT(4, 0, .crash = 6), {ONCE}, true, CURE_KEEP},
+    {"a list of stalls counts as recurring",
+     IMPACT(21, 8, .crash = 1), IMPACT(34, 1, .crash = 6),
      {.change_cost = 1, .faults = 40, .crashes = 1}, true, CURE_TRADE},
     {"a third less is no cure",
-     TOLL(60, 0, .crash = 1), TOLL(40, 0, .crash = 1), {ONCE}, false, CURE_NO_CURE},
+     IMPACT(60, 0, .crash = 1), IMPACT(40, 0, .crash = 1), {ONCE}, false, CURE_NO_CURE},
     {"a cure adds no broken promise",
-     TOLL(60, 0, .of[HARM_STAYS_DOWN] = 1, .crash = 1),
-     TOLL(1, 1, .of[HARM_BROKEN_PROMISE] = 0.1, .crash = 1), {ONCE}, false, CURE_NO_CURE},
+     IMPACT(60, 0, .of[HARM_STAYS_DOWN] = 1, .crash = 1),
+     IMPACT(1, 1, .of[HARM_BROKEN_PROMISE] = 0.1, .crash = 1), {ONCE}, false, CURE_NO_CURE},
     {"surviving less is a trade",
-     TOLL(0, 1, .of[HARM_TWO_WRITERS] = 30, .crash = 30),
-     TOLL(0, 0, .crash = INFINITY), {ONCE}, false, CURE_TRADE},
+     IMPACT(0, 1, .of[HARM_TWO_WRITERS] = 30, .crash = 30),
+     IMPACT(0, 0, .crash = INFINITY), {ONCE}, false, CURE_TRADE},
     {"so is an unhealthy leader that stays",
-     TOLL(17, 8, .crash = 3),
-     TOLL(6, 1, .crash = 3, .stays_sick = true), {STEADY}, false, CURE_TRADE},
+     IMPACT(17, 8, .crash = 3),
+     IMPACT(6, 1, .crash = 3, .stays_unhealthy = true), {STEADY}, false, CURE_TRADE},
     {"time does not pay for lost writes",
-     TOLL(5, 1, .of[HARM_LOST_WRITES] = 9, .crash = 30),
-     TOLL(30, 1, .crash = 30), {ONCE}, false, CURE_CHOOSE},
+     IMPACT(5, 1, .of[HARM_LOST_WRITES] = 9, .crash = 30),
+     IMPACT(30, 1, .crash = 30), {ONCE}, false, CURE_CHOOSE},
     {"a timeout that outlasts one fault is a trade",
-     TOLL(30, 1, .of[HARM_LOST_WRITES] = 1, .crash = 30),
-     TOLL(45, 0, .crash = 90), {ONCE}, true, CURE_TRADE},
+     IMPACT(30, 1, .of[HARM_LOST_WRITES] = 1, .crash = 30),
+     IMPACT(45, 0, .crash = 90), {ONCE}, true, CURE_TRADE},
     {"a slow start cures nothing",
-     TOLL(9, 9, .crash = 1), TOLL(0, 0, .late = 1, .crash = 1), {ONCE}, true, CURE_NO_CURE},
+     IMPACT(9, 9, .crash = 1), IMPACT(0, 0, .late = 1, .crash = 1), {ONCE}, true, CURE_NO_CURE},
     {"a fatal crash is a problem of its own",
-     TOLL(0, 0, .crash = INFINITY),
-     TOLL(0, 0, .crash = 30), {ONCE, .asks_crash = true}, false, CURE_CHOOSE},
+     IMPACT(0, 0, .crash = INFINITY),
+     IMPACT(0, 0, .crash = 30), {ONCE, .asks_crash = true}, false, CURE_CHOOSE},
 };
 // clang-format on
 
@@ -60,9 +61,9 @@ Test(cures, the_ruling_follows_from_the_harms_before_and_after)
 {
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
         const struct cure_verdict v
-            = cure_judge(&rows[i].before, &rows[i].after, &rows[i].stakes, rows[i].waits);
+            = cure_judge(&rows[i].before, &rows[i].after, &rows[i].weights, rows[i].waits);
         cr_expect_eq(
-            cure_rule(&rows[i].before, &rows[i].stakes, v.worth >= WORTH_TRADE ? &v : NULL),
+            cure_rule(&rows[i].before, &rows[i].weights, v.rating >= RATING_TRADE ? &v : NULL),
             rows[i].ruling, "%s", rows[i].rule);
     }
 }

@@ -80,7 +80,8 @@ bool cure_make(struct cures *cures, const struct cure *base, const struct remedy
     for (unsigned i = 0; base != NULL && i < 2 && base->remedies[i] != NULL; i++)
         fits = fits && add_remedy(&c, base->remedies[i]);
     fits = fits && (remedy == NULL || add_remedy(&c, remedy));
-    point = point == NULL && base != NULL ? &base->point : point;
+    if (point == NULL && base != NULL)
+        point = &base->point;
     if (!fits || (point != NULL && !add_timeouts(cures, &c, point)) || cures->arena.failed)
         return arena_check(&cures->arena, failure);
     c.scenario = scenario_changed(present, c.changes.list, c.changes.count, &wrong);
@@ -91,7 +92,7 @@ bool cure_make(struct cures *cures, const struct cure *base, const struct remedy
     while (*last != NULL && !have_same_effect((*last)->scenario, c.scenario))
         last = &(*last)->next;
     c.waits = point != NULL && times_timeout(c.scenario) > times_timeout(present);
-    /* The makers know what their remedies cost, and the guards show it. */
+    /* The makers know what their remedies cost, and the trials show it. */
     const bool warned = *last == NULL && point != NULL && c.changes.count > 0
                         && has_more_warnings(c.scenario, base != NULL ? base->scenario : present);
     if (*last == NULL && !warned && (*last = arena_take(&cures->arena, sizeof c)) != NULL)

@@ -7,15 +7,15 @@
 #include "scenarios/language/read/assumed.h"
 
 #define MARGIN 1.5 /* the next fault may last so many times as long */
-#define RUNGS_MAX 24u
+#define STEPS_MAX 24u
 #define OBSERVED_FACTOR 2.5
 #define PROGRAM_SLOWNESS 30 /* an event in another process takes at least so many times as long */
 
 struct search {
     struct cures *cures;
     struct remedy *remedies;
-    struct tune_point rungs[RUNGS_MAX]; /* ever longer timeouts */
-    unsigned rung_count;
+    struct tune_point steps[STEPS_MAX]; /* ever longer timeouts */
+    unsigned step_count;
     struct cure *best; /* so far, also if it is worth little; or NULL */
     struct failure *failure;
 };
@@ -23,25 +23,25 @@ struct search {
 /* ---- Candidates ------------------------------------------------------------------------------ */
 
 /* Round factors up to the ceiling, or to the limit of --vary. */
-static void list_rungs(struct search *s)
+static void list_steps(struct search *s)
 {
     static const double factors[] = {1.5, 2, 3, 5, 7, 10};
     const size_t each = sizeof factors / sizeof *factors;
     const double limit = tune_stretch_limit(&s->cures->space);
     const double top = limit > 0 ? limit : s->cures->ceiling.factor;
-    for (size_t i = 0; top > 1.05 && s->rung_count < RUNGS_MAX; i++) {
+    for (size_t i = 0; top > 1.05 && s->step_count < STEPS_MAX; i++) {
         const size_t decade = i / each;
         const double factor = factors[i % each] * pow(10, (double) decade);
         const bool last = factor > top / 1.1;
-        s->rungs[s->rung_count++] = (struct tune_point){.stretch = last ? top : factor};
+        s->steps[s->step_count++] = (struct tune_point){.stretch = last ? top : factor};
         if (last)
             break;
     }
 }
 
-static bool is_complete(const struct cure *c, enum worth worth)
+static bool is_complete(const struct cure *c, enum rating rating)
 {
-    return c != NULL && c->verdict.worth >= worth && c->verdict.left <= CURE_EQUAL;
+    return c != NULL && c->verdict.rating >= rating && c->verdict.left <= CURE_EQUAL;
 }
 
 static bool is_note(const struct cure *c)
@@ -64,20 +64,22 @@ static bool try(struct search *s, const struct cure *base, const struct remedy *
     progress_say(cures->request.progress, "trying %.60s", c->changes.list[0].key);
     if (!cure_examine(cures, c, true, s->failure))
         return false;
-    if (is_note(c))
-        cures->note = cures->note == NULL && c->verdict.worth == WORTH_CURE ? c : cures->note;
-    else if (c->verdict.worth >= WORTH_LITTLE
-             && (s->best == NULL || cure_is_better(&c->verdict, &s->best->verdict)))
+    if (is_note(c)) {
+        if (cures->note == NULL && c->verdict.rating == RATING_CURE)
+            cures->note = c;
+    } else if (c->verdict.rating >= RATING_LITTLE
+               && (s->best == NULL || cure_is_better(&c->verdict, &s->best->verdict))) {
         s->best = c;
+    }
     return true;
 }
 
 static bool try_remedies(struct search *s, const struct cure *base)
 {
     const struct cures *cures = s->cures;
-    const uint32_t problems = toll_problems(&cures->present->toll, &cures->stakes);
+    const uint32_t problems = impact_problems(&cures->present->impact, &cures->weights);
     for (const struct remedy *r = s->remedies; r != NULL; r = r->next) {
-        const bool done = is_complete(s->best, WORTH_CURE);
+        const bool done = is_complete(s->best, RATING_CURE);
         struct cure *c;
         if ((r->meant_for & problems) == 0 || (r->is_note && (base != NULL || done))
             || (done && (base != NULL || !cures->request.thorough)))
@@ -89,13 +91,13 @@ static bool try_remedies(struct search *s, const struct cure *base)
 }
 
 /* Timeouts that are longer than those which remove the harm only cost more. */
-static bool try_rungs(struct search *s, const struct cure *base)
+static bool try_steps(struct search *s, const struct cure *base)
 {
     struct cure *c = NULL;
     for (unsigned i = 0;
-         i < s->rung_count && !is_complete(s->best, WORTH_CURE) && !is_complete(c, WORTH_TRADE);
+         i < s->step_count && !is_complete(s->best, RATING_CURE) && !is_complete(c, RATING_TRADE);
          i++)
-        if (!try(s, base, NULL, &s->rungs[i], &c))
+        if (!try(s, base, NULL, &s->steps[i], &c))
             return false;
     return true;
 }
@@ -113,23 +115,23 @@ static bool has_lengths(const struct scenario *s)
     return false;
 }
 
-/* The next fault may be longer than those that the user has seen. So the first rung wins that also
+/* The next fault may be longer than those that the user has seen. So the first step wins that also
  * copes with longer faults, or else the last one that is worth as much. */
 static bool add_margin(struct search *s)
 {
     struct cures *cures = s->cures;
     struct cure *const first = s->best;
-    if (first == NULL || !first->waits || first->verdict.worth < WORTH_TRADE
+    if (first == NULL || !first->waits || first->verdict.rating < RATING_TRADE
         || !has_lengths(first->scenario))
         return true;
     const bool as_year = cures->plan.as_year;
     double least = INFINITY;
-    for (unsigned i = 0; i < s->rung_count; i++) {
+    for (unsigned i = 0; i < s->step_count; i++) {
         struct cure *c;
         double left;
-        if (s->rungs[i].stretch < first->point.stretch)
+        if (s->steps[i].stretch < first->point.stretch)
             continue;
-        if (!cure_make(cures, first, NULL, &s->rungs[i], &c, s->failure))
+        if (!cure_make(cures, first, NULL, &s->steps[i], &c, s->failure))
             return false;
         if (c == NULL || c == cures->present)
             continue;
@@ -144,7 +146,7 @@ static bool add_margin(struct search *s)
             return true;
         s->best = c;
         least = left;
-        c->margin = holds && !as_year && is_complete(c, WORTH_TRADE) ? MARGIN : 0;
+        c->margin = holds && !as_year && is_complete(c, RATING_TRADE) ? MARGIN : 0;
         if (holds || cures->events >= 2 * cures->request.budget)
             return true;
     }
@@ -159,11 +161,11 @@ static void list_cures(const struct search *s)
     struct cures *cures = s->cures;
     struct cure *waiting = NULL;
     cures->count = 0;
-    if (s->best == NULL || s->best->verdict.worth < WORTH_TRADE)
+    if (s->best == NULL || s->best->verdict.rating < RATING_TRADE)
         return;
     cures->list[cures->count++] = s->best;
     for (struct cure *c = cures->present->next; c != NULL; c = c->next) {
-        if (c == s->best || c->verdict.worth < WORTH_TRADE || is_note(c))
+        if (c == s->best || c->verdict.rating < RATING_TRADE || is_note(c))
             continue;
         if (c->remedies[0] == NULL
             && (waiting == NULL || cure_is_better(&c->verdict, &waiting->verdict)))
@@ -180,12 +182,12 @@ static void list_cures(const struct search *s)
 
 static void name_problem(struct cures *cures)
 {
-    struct toll *toll = &cures->present->toll;
-    uint32_t problems = toll_problems(toll, &cures->stakes);
+    struct impact *impact = &cures->present->impact;
+    uint32_t problems = impact_problems(impact, &cures->weights);
     problems &= cures->request.only != 0 ? cures->request.only : problems;
     for (cures->problem = 0; cures->problem < HARM_COUNT && (problems >> cures->problem & 1) == 0;)
         cures->problem++;
-    cures->of_crash = cures->problem == HARM_STAYS_DOWN && toll->of[HARM_STAYS_DOWN] == 0;
+    cures->of_crash = cures->problem == HARM_STAYS_DOWN && impact->of[HARM_STAYS_DOWN] == 0;
 }
 
 static bool search_round(struct search *s)
@@ -193,21 +195,21 @@ static bool search_round(struct search *s)
     struct cures *cures = s->cures;
     s->best = cures->note = NULL;
     for (struct cure *c = cures->present; c != NULL; c = c->next)
-        c->verdict = (struct cure_verdict){WORTH_NOTHING, .left = 1};
+        c->verdict = (struct cure_verdict){RATING_NOTHING, .left = 1};
     name_problem(cures);
     if (cures->problem < HARM_COUNT) {
         if (!try_remedies(s, NULL))
             return false;
         const struct cure *remedy = s->best;
         /* A change that survives less does so with any other change, too. */
-        const bool combines = remedy != NULL && !is_complete(remedy, WORTH_TRADE);
+        const bool combines = remedy != NULL && !is_complete(remedy, RATING_TRADE);
         if ((combines && !try_remedies(s, remedy))
             || (!cures->of_crash
-                && (!try_rungs(s, NULL) || (combines && !try_rungs(s, remedy)) || !add_margin(s))))
+                && (!try_steps(s, NULL) || (combines && !try_steps(s, remedy)) || !add_margin(s))))
             return false;
     }
     list_cures(s);
-    cures->ruling = cure_rule(&cures->present->toll, &cures->stakes,
+    cures->ruling = cure_rule(&cures->present->impact, &cures->weights,
                               cures->count > 0 ? &cures->list[0]->verdict : NULL);
     if (cures->spent && cures->count == 0)
         cures->doubt = DOUBT_BUDGET;
@@ -221,15 +223,15 @@ static bool search_beside_crash(struct search *s)
     struct cures *cures = s->cures;
     if (!search_round(s))
         return false;
-    if (!cures->of_crash || cures->count > 0 || cures->present->toll.of[HARM_OUTAGE] == 0)
+    if (!cures->of_crash || cures->count > 0 || cures->present->impact.of[HARM_OUTAGE] == 0)
         return true;
     struct cure *const note = cures->note;
-    cures->stakes.asks_crash = false;
+    cures->weights.asks_crash = false;
     if (!search_round(s))
         return false;
     if (cures_best(cures) != NULL)
         return true;
-    cures->stakes.asks_crash = true;
+    cures->weights.asks_crash = true;
     cures->doubt = DOUBT_NONE;
     cures->count = 0;
     cures->note = note;
@@ -242,13 +244,14 @@ static enum doubt doubt_of(const struct cures *cures)
 {
     const struct observed *logs = &scenario_provenance(cures->request.scenario)->observed;
     const struct cure *now = cures->present;
-    const double changes = now->toll.of[HARM_LEADER_CHANGES], seen = logs->changes;
+    const double changes = now->impact.of[HARM_LEADER_CHANGES], seen = logs->changes;
     if (logs->has_changes && !cures->request.is_trial
         && (changes < seen / OBSERVED_FACTOR || changes > OBSERVED_FACTOR * seen + 1))
         return DOUBT_OBSERVED;
     if (!cures->request.is_trial
-        && (OBSERVED_FACTOR * now->toll.of[HARM_OUTAGE] + 1 < (double) logs->no_leader / 1e9
-            || OBSERVED_FACTOR * now->toll.of[HARM_TWO_WRITERS] < (double) logs->two_leaders / 1e9))
+        && (OBSERVED_FACTOR * now->impact.of[HARM_OUTAGE] + 1 < (double) logs->no_leader / 1e9
+            || OBSERVED_FACTOR * now->impact.of[HARM_TWO_WRITERS]
+                   < (double) logs->two_leaders / 1e9))
         return DOUBT_OBSERVED;
     if (cures->problem >= HARM_OUTAGE || cures->of_crash)
         return DOUBT_NONE;
@@ -299,13 +302,14 @@ bool cures_find(struct cures *cures, const struct cure_request *request, struct 
         return failure_set(failure, "out of memory");
     cures->ceiling = ceiling_of(scenario, &cures->space);
     if (!request->no_waiting)
-        list_rungs(&s);
+        list_steps(&s);
     if ((request->limit_count == 0
          && !remedies_read(scenario, &cures->space, &cures->arena, &s.remedies, failure))
         || !cure_make(cures, NULL, NULL, NULL, &present, failure)
         || !cure_measure_present(cures, failure) || !search_all(&s))
         return false;
-    cures->ruling = cures->doubt != DOUBT_NONE ? CURE_CANNOT_TELL : cures->ruling;
+    if (cures->doubt != DOUBT_NONE)
+        cures->ruling = CURE_CANNOT_TELL;
     return true;
 }
 

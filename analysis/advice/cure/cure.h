@@ -49,9 +49,9 @@ struct cure {
     bool waits;                       /* they are longer than the present ones */
     struct scenario *scenario;        /* with the changes; owned */
     struct harms harms;               /* of the scenario's runs */
-    struct toll toll;
+    struct impact impact;
     struct cure_verdict verdict;
-    struct crash crash; /* from a small sample; `harms.runs` is 0 before the guards */
+    struct crash crash; /* from a small sample; `harms.runs` is 0 before the failovers are tried */
     double margin;      /* it also holds if the faults last so many times as long; or 0 */
     struct scores year; /* what a year of the hiccups costs, if `has_year` */
     bool has_year;
@@ -62,7 +62,7 @@ struct cure {
     struct scenario *measured; /* owned */
     struct cure_run *runs;
     unsigned run_count;
-    bool guarded;
+    bool has_failovers;
 };
 
 /* Why the scenario is no evidence. */
@@ -80,7 +80,7 @@ struct cure_plan {
     sim_ns interval; /* of the writes */
     sim_ns gap;      /* above 0: rarer faults and hiccups come this often instead */
     bool cut;        /* the scenario is too long, so `duration` is only its first part */
-    bool as_year;    /* the tolls are those of a year of hiccups, and not of the runs */
+    bool as_year;    /* the impacts are those of a year of hiccups, and not of the runs */
     unsigned seeds;
 };
 
@@ -100,7 +100,7 @@ struct cures {
 
     struct cure_request request;
     struct cure_plan plan;
-    struct stakes stakes;
+    struct weights weights;
     struct tune_space space; /* empty if the algorithm names no timeouts */
     struct ceiling ceiling;
     struct stalls stalls;

@@ -10,7 +10,7 @@
 #define SHARES 16u    /* of the budget; the runs of one candidate get one */
 #define RUN_SHARES 8u /* a single run may take one of so many */
 #define QUICK_CRASHES 6u
-#define SICK_SEEDS 2u
+#define UNHEALTHY_SEEDS 2u
 #define TRIAL_TIMEOUTS 16 /* about so long is a run of the testbed */
 #define YEARS 8u
 #define YEAR_REPEATS 8u
@@ -57,7 +57,8 @@ static bool collect(void *context, const struct run_record *record)
         run->leader = r->leaderships[i].node;
     first = r->ended_at;
     for (uint32_t i = r->fault_count; i-- > 0;)
-        first = r->faults[i].spec < s->fault_count + s->chaos.faults ? r->faults[i].begin : first;
+        if (r->faults[i].spec < s->fault_count + s->chaos.faults)
+            first = r->faults[i].begin;
     if (r->fault_count > 0 && r->faults[r->fault_count - 1].end >= r->ended_at)
         run->open_for = r->ended_at - r->faults[r->fault_count - 1].begin;
     run->late = r->outage_count > 0 && (r->outages[0].open || r->outages[0].end > first);
@@ -109,7 +110,7 @@ static bool run_candidate(struct cures *cures, struct cure *c, unsigned count, u
     return good;
 }
 
-/* ---- Tolls ----------------------------------------------------------------------------------- */
+/* ---- Impacts --------------------------------------------------------------------------------- */
 
 static bool led_before(const struct cures *cures, node_id leader)
 {
@@ -135,91 +136,91 @@ static bool outlasts(const struct cure *c, const struct cure_run *run)
            && run->open_for < 2 * times_timeout(c->scenario);
 }
 
-static void fill_toll(const struct cures *cures, const struct harms *h, struct toll *toll)
+static void fill_impact(const struct cures *cures, const struct harms *h, struct impact *impact)
 {
     const double runs = (double) h->runs;
     const struct harm *lost = &h->of[HARM_LOST_WRITES];
     /* Without a majority, any failover can lose the one write that is on its way. */
     const bool in_flight = lost->by_design && 2 * lost->runs < h->runs
                            && lost->longest < 1.5 * (double) cures->plan.interval / 1e9;
-    toll->of[HARM_BROKEN_PROMISE] = (double) h->of[HARM_BROKEN_PROMISE].runs / runs;
-    toll->of[HARM_STAYS_DOWN] = (double) h->of[HARM_STAYS_DOWN].runs / runs;
-    toll->of[HARM_TWO_WRITERS] = h->of[HARM_TWO_WRITERS].seconds / runs;
-    toll->of[HARM_LOST_WRITES] = in_flight ? 0 : lost->seconds / runs;
-    toll->of[HARM_OUTAGE] = harms_time_down(h) / runs;
-    toll->of[HARM_LEADER_CHANGES] = (double) h->of[HARM_LEADER_CHANGES].count / runs;
+    impact->of[HARM_BROKEN_PROMISE] = (double) h->of[HARM_BROKEN_PROMISE].runs / runs;
+    impact->of[HARM_STAYS_DOWN] = (double) h->of[HARM_STAYS_DOWN].runs / runs;
+    impact->of[HARM_TWO_WRITERS] = h->of[HARM_TWO_WRITERS].seconds / runs;
+    impact->of[HARM_LOST_WRITES] = in_flight ? 0 : lost->seconds / runs;
+    impact->of[HARM_OUTAGE] = harms_time_down(h) / runs;
+    impact->of[HARM_LEADER_CHANGES] = (double) h->of[HARM_LEADER_CHANGES].count / runs;
 }
 
-/* Leaves the guards as they are. A run does not count if other priorities have given it a leader
+/* Leaves the figures of failovers as they are. A run does not count if other priorities have given it a leader
  * that the faults never met. If no run counts, the candidate has missed all faults. */
 static struct harms sum_runs(const struct cures *cures, const struct cure *c,
-                             const struct cure_run *runs, unsigned count, struct toll *toll)
+                             const struct cure_run *runs, unsigned count, struct impact *impact)
 {
     const bool moves = moves_leader(cures, c);
     struct harms sum = {0};
     double late = 0;
-    toll->failed = 0;
+    impact->failed = 0;
     for (const struct cure_run *run = runs; run < runs + count; run++) {
         if (moves && !led_before(cures, run->leader))
             continue;
         harms_add(&sum, &run->harms);
         late += run->late || (c->waits && outlasts(c, run));
-        toll->failed |= run->failed;
+        impact->failed |= run->failed;
     }
-    toll->late = sum.runs > 0 ? late / (double) sum.runs : INFINITY;
+    impact->late = sum.runs > 0 ? late / (double) sum.runs : INFINITY;
     if (sum.runs > 0)
-        fill_toll(cures, &sum, toll);
+        fill_impact(cures, &sum, impact);
     return sum;
 }
 
 /* Harms that the caller does not ask about can only speak against a change. */
-static struct cure_verdict judge_asked(const struct cures *cures, struct toll before,
-                                       struct toll after, bool waits)
+static struct cure_verdict judge_asked(const struct cures *cures, struct impact before,
+                                       struct impact after, bool waits)
 {
     for (unsigned kind = 0; kind < HARM_OUTAGE && cures->request.only != 0; kind++)
         if ((cures->request.only & HARM_BIT(kind)) == 0 && after.of[kind] <= 1.5 * before.of[kind])
             before.of[kind] = after.of[kind] = 0;
-    return cure_judge(&before, &after, &cures->stakes, waits);
+    return cure_judge(&before, &after, &cures->weights, waits);
 }
 
-/* ---- Guards ---------------------------------------------------------------------------------- */
+/* ---- Failovers ------------------------------------------------------------------------------- */
 
 static void count_trials(struct cures *cures, const struct cure *c, uint64_t trials)
 {
     cures->events += trials * (uint64_t) (TRIAL_TIMEOUTS * c->testbed.events_per_timeout);
 }
 
-static bool note_sickness(void *context, const struct run_record *record)
+static bool note_unhealthy(void *context, const struct run_record *record)
 {
-    struct toll *toll = context;
+    struct impact *impact = context;
     const struct harms harms = harms_of(record, 0);
-    toll->stays_sick |= harms_end_in_outage(record);
-    toll->breaks_promise |= harms_have(&harms, HARM_BROKEN_PROMISE);
+    impact->stays_unhealthy |= harms_end_in_outage(record);
+    impact->breaks_promise |= harms_have(&harms, HARM_BROKEN_PROMISE);
     return true;
 }
 
-static bool guard(struct cures *cures, struct cure *c, struct failure *failure)
+static bool try_failovers(struct cures *cures, struct cure *c, struct failure *failure)
 {
-    if (c->guarded)
+    if (c->has_failovers)
         return true;
-    c->guarded = true;
+    c->has_failovers = true;
     if (!cure_open_testbed(cures, c, failure)
         || !crash_measure(&c->testbed, cures->request.thorough ? CRASHES_QUICK : QUICK_CRASHES,
                           &c->crash, failure))
         return false;
-    c->toll.crash = c->crash.usual;
-    c->toll.breaks_promise = harms_have(&c->crash.harms, HARM_BROKEN_PROMISE);
-    struct fault_spec sickness = *c->testbed.hiccups[HICCUP_PAUSE];
-    for (sickness.kind = 0; fault_kinds[sickness.kind]->effects != FAULT_SICKENS;)
-        sickness.kind++;
-    struct experiment e = testbed_single(&c->testbed, &sickness);
+    c->impact.crash = c->crash.usual;
+    c->impact.breaks_promise = harms_have(&c->crash.harms, HARM_BROKEN_PROMISE);
+    struct fault_spec unhealthy = *c->testbed.hiccups[HICCUP_PAUSE];
+    for (unhealthy.kind = 0; fault_kinds[unhealthy.kind]->effects != FAULT_SICKENS;)
+        unhealthy.kind++;
+    struct experiment e = testbed_single(&c->testbed, &unhealthy);
     e.duration += TRIAL_TIMEOUTS * c->testbed.timeout;
     e.writes = true;
     cures->runs += c->crash.harms.runs;
-    count_trials(cures, c, c->crash.harms.runs + SICK_SEEDS);
+    count_trials(cures, c, c->crash.harms.runs + UNHEALTHY_SEEDS);
     return !c->testbed.elects
-           || testbed_run(&c->testbed, &e, (struct seeds){1, SICK_SEEDS}, note_sickness, &c->toll,
-                          failure);
+           || testbed_run(&c->testbed, &e, (struct seeds){1, UNHEALTHY_SEEDS}, note_unhealthy,
+                          &c->impact, failure);
 }
 
 /* ---- A year of hiccups ----------------------------------------------------------------------- */
@@ -243,22 +244,22 @@ static bool take_year(struct cures *cures, struct cure *c, struct failure *failu
 {
     if (!cure_weigh_year(cures, c, failure))
         return false;
-    c->toll.of[HARM_BROKEN_PROMISE] = c->year.of[SCORE_BROKEN];
-    c->toll.of[HARM_STAYS_DOWN] = !c->testbed.elects;
-    c->toll.of[HARM_TWO_WRITERS] = c->year.of[SCORE_TWO_WRITERS];
-    c->toll.of[HARM_LOST_WRITES] = c->year.of[SCORE_LOST_WRITES];
-    c->toll.of[HARM_OUTAGE] = c->year.of[SCORE_OUTAGES];
-    c->toll.of[HARM_LEADER_CHANGES] = c->year.of[SCORE_CHANGES];
+    c->impact.of[HARM_BROKEN_PROMISE] = c->year.of[SCORE_BROKEN];
+    c->impact.of[HARM_STAYS_DOWN] = !c->testbed.elects;
+    c->impact.of[HARM_TWO_WRITERS] = c->year.of[SCORE_TWO_WRITERS];
+    c->impact.of[HARM_LOST_WRITES] = c->year.of[SCORE_LOST_WRITES];
+    c->impact.of[HARM_OUTAGE] = c->year.of[SCORE_OUTAGES];
+    c->impact.of[HARM_LEADER_CHANGES] = c->year.of[SCORE_CHANGES];
     return true;
 }
 
 bool cure_turn_to_year(struct cures *cures, struct failure *failure)
 {
     cures->plan.as_year = true;
-    cures->stakes.steady = true;
-    cures->stakes.crashes = cures->request.failures;
-    cures->stakes.faults = INFINITY;
-    cures->stakes.least_gain = CURE_GAIN_MIN;
+    cures->weights.steady = true;
+    cures->weights.crashes = cures->request.failures;
+    cures->weights.faults = INFINITY;
+    cures->weights.least_gain = CURE_GAIN_MIN;
     return take_year(cures, cures->present, failure);
 }
 
@@ -275,11 +276,11 @@ static struct cure_verdict judge_first(const struct cures *cures, const struct c
                                        const struct cure_run *runs, unsigned count, bool *shown)
 {
     const struct cure *present = cures->present;
-    struct toll before = present->toll, after = present->toll;
+    struct impact before = present->impact, after = present->impact;
     (void) sum_runs(cures, present, present->runs, count, &before);
     (void) sum_runs(cures, c, runs, count, &after);
-    *shown
-        = toll_problems(&before, &cures->stakes) == toll_problems(&present->toll, &cures->stakes);
+    *shown = impact_problems(&before, &cures->weights)
+             == impact_problems(&present->impact, &cures->weights);
     return judge_asked(cures, before, after, c->waits);
 }
 
@@ -295,26 +296,27 @@ bool cure_examine(struct cures *cures, struct cure *c, bool screens, struct fail
         if (shown && c->verdict.left >= 1 - CURE_EQUAL)
             return true;
     }
-    if (cures->of_crash && !guard(cures, c, failure))
+    if (cures->of_crash && !try_failovers(cures, c, failure))
         return false;
-    if (screens && cures->of_crash && isinf(c->toll.crash)) {
-        c->verdict = (struct cure_verdict){WORTH_NOTHING, .left = 1};
+    if (screens && cures->of_crash && isinf(c->impact.crash)) {
+        c->verdict = (struct cure_verdict){RATING_NOTHING, .left = 1};
         return true;
     }
     if (by_runs ? !run_candidate(cures, c, cures->plan.seeds, 0, failure)
                 : !take_year(cures, c, failure))
         return false;
     if (by_runs)
-        c->harms = sum_runs(cures, c, c->runs, cures->plan.seeds, &c->toll);
+        c->harms = sum_runs(cures, c, c->runs, cures->plan.seeds, &c->impact);
     else
-        c->toll.late = present->toll.late;
-    c->toll.crash = c->guarded ? c->toll.crash : present->toll.crash;
-    c->verdict = judge_asked(cures, present->toll, c->toll, c->waits);
-    if (screens && c->verdict.worth < WORTH_TRADE)
+        c->impact.late = present->impact.late;
+    if (!c->has_failovers)
+        c->impact.crash = present->impact.crash;
+    c->verdict = judge_asked(cures, present->impact, c->impact, c->waits);
+    if (screens && c->verdict.rating < RATING_TRADE)
         return true;
-    if (!guard(cures, c, failure))
+    if (!try_failovers(cures, c, failure))
         return false;
-    c->verdict = judge_asked(cures, present->toll, c->toll, c->waits);
+    c->verdict = judge_asked(cures, present->impact, c->impact, c->waits);
     return true;
 }
 
@@ -342,12 +344,12 @@ static bool is_rare(const struct harms *harms)
            && harms->of[worst].runs < harms->runs;
 }
 
-static void set_stakes(struct cures *cures)
+static void set_weights(struct cures *cures)
 {
     const struct scenario *s = cures->request.scenario;
     const struct yaml *key, *price = yaml_find(scenario_tree(s), "leader_change_cost", &key);
     const double span = cure_plan_span(&cures->plan, s), timeout = (double) times_timeout(s) / 1e9;
-    cures->stakes = (struct stakes){
+    cures->weights = (struct weights){
         .change_cost = (double) s->leader_change_cost / 1e9,
         .priced = price != NULL && !is_system_default(scenario_translation(s), key),
         .steady = span > 0,
@@ -355,9 +357,9 @@ static void set_stakes(struct cures *cures)
         .crashes = span > 0 ? cures->request.failures * span / YEAR_SECONDS : 1,
         .least_gain = span > 0 ? CURE_GAIN_MIN * span / YEAR_SECONDS : timeout / 4};
     for (unsigned i = 0; i < cures->plan.seeds; i++)
-        cures->stakes.faults += (double) cures->present->runs[i].faults / cures->plan.seeds;
+        cures->weights.faults += (double) cures->present->runs[i].faults / cures->plan.seeds;
     /* One or two incidents in all runs together can be chance. */
-    cures->stakes.least_gain = fmax(cures->stakes.least_gain, timeout / cures->plan.seeds);
+    cures->weights.least_gain = fmax(cures->weights.least_gain, timeout / cures->plan.seeds);
 }
 
 bool cure_measure_present(struct cures *cures, struct failure *failure)
@@ -370,13 +372,13 @@ bool cure_measure_present(struct cures *cures, struct failure *failure)
     cures->plan.seeds = 1;
     if (cures->events < share && !run_candidate(cures, c, SEEDS, share - cures->events, failure))
         return false;
-    c->harms = sum_runs(cures, c, c->runs, c->run_count, &c->toll);
+    c->harms = sum_runs(cures, c, c->runs, c->run_count, &c->impact);
     if (is_rare(&c->harms) && !run_candidate(cures, c, SEEDS_MAX, share, failure))
         return false;
-    c->harms = sum_runs(cures, c, c->runs, c->run_count, &c->toll);
+    c->harms = sum_runs(cures, c, c->runs, c->run_count, &c->impact);
     cures->plan.seeds = c->run_count;
-    if (!guard(cures, c, failure))
+    if (!try_failovers(cures, c, failure))
         return false;
-    set_stakes(cures);
+    set_weights(cures);
     return true;
 }

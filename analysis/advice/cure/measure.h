@@ -19,12 +19,12 @@ bool cure_open_testbed(struct cures *cures, struct cure *c, struct failure *fail
 
 /* ---- measure.c */
 
-/* Plans the runs, measures the present settings, and fills in the stakes. */
+/* Plans the runs, measures the present settings, and fills in the weights. */
 bool cure_measure_present(struct cures *cures, struct failure *failure);
-/* From now on, tolls are those of a year of hiccups. */
+/* From now on, impacts are those of a year of hiccups. */
 bool cure_turn_to_year(struct cures *cures, struct failure *failure);
 /* Fills in c->verdict. `screens`: a candidate that does not help in the first runs gets no more
- * runs, and only one that helps meets the guards. */
+ * runs, and only one that helps meets a crashed and an unhealthy leader. */
 bool cure_examine(struct cures *cures, struct cure *c, bool screens, struct failure *failure);
 /* *left becomes the share of the problem that remains if the faults last `factor` times as long. */
 bool cure_try_longer(struct cures *cures, const struct cure *c, double factor, double *left,

@@ -24,20 +24,20 @@ extern const char *const cure_ruling_keys[CURE_RULING_COUNT];
 #define CURE_EQUAL 0.15
 
 /* What one set of settings suffers. */
-struct toll {
+struct impact {
     /* In the mean of the runs. Broken promises and staying down are shares of the runs, changes of
      * leader are a number, and the others are seconds. HARM_OUTAGE includes staying down. */
     double of[HARM_COUNT];
     double late;     /* share of the runs that met a fault without a leader, or outlasted one */
     uint64_t failed; /* bit i: expectation i failed in a run */
-    /* The guards: a crashed and an unhealthy leader. */
-    double crash;        /* the usual outage; INFINITY: the cluster stays down */
-    bool stays_sick;     /* the cluster does not recover from an unhealthy leader */
-    bool breaks_promise; /* with one of these leaders */
+    /* With a crashed and with an unhealthy leader. */
+    double crash;         /* the usual outage; INFINITY: the cluster stays down */
+    bool stays_unhealthy; /* the cluster does not recover from an unhealthy leader */
+    bool breaks_promise;  /* with one of these leaders */
 };
 
 /* What the scenario and the user say about the weight of harms. */
-struct stakes {
+struct weights {
     double change_cost; /* leader_change_cost */
     bool priced;        /* the user has stated it, so it decides a trade */
     bool steady;        /* the trouble comes again and again */
@@ -47,25 +47,25 @@ struct stakes {
     double least_gain;  /* in a run; less is not worth a change */
 };
 
-enum worth {
-    WORTH_HARMFUL, /* it adds a grave harm */
-    WORTH_NOTHING,
-    WORTH_LITTLE, /* it lessens a harm, so it may help together with another change */
-    WORTH_TRADE,
-    WORTH_CURE
+enum rating {
+    RATING_HARMFUL, /* it adds a grave harm */
+    RATING_NOTHING,
+    RATING_LITTLE, /* it lessens a harm, so it may help together with another change */
+    RATING_TRADE,
+    RATING_CURE
 };
 
 /* Why a change is only a trade. */
 enum drawback {
     DRAWBACK_NONE,
     DRAWBACK_CRASH,       /* a crash now leaves the cluster down */
-    DRAWBACK_SICKNESS,    /* so does an unhealthy leader */
+    DRAWBACK_UNHEALTHY,   /* so does an unhealthy leader */
     DRAWBACK_EXPECTATION, /* it fails one that the present settings pass */
     DRAWBACK_LOST_TIME
 };
 
 struct cure_verdict {
-    enum worth worth;
+    enum rating rating;
     enum drawback drawback;
     uint32_t removes; /* HARM_BIT() of each harm that loses at least half of its size */
     double left;      /* the share of the problem that remains */
@@ -73,14 +73,14 @@ struct cure_verdict {
 };
 
 /* The harms that a cure is sought for: the grave ones, or else the others. */
-uint32_t toll_problems(const struct toll *toll, const struct stakes *stakes);
+uint32_t impact_problems(const struct impact *impact, const struct weights *weights);
 /* `waits`: the change makes timeouts longer. */
-struct cure_verdict cure_judge(const struct toll *before, const struct toll *after,
-                               const struct stakes *stakes, bool waits);
+struct cure_verdict cure_judge(const struct impact *before, const struct impact *after,
+                               const struct weights *weights, bool waits);
 /* Whether a later candidate is clearly better than an earlier one. */
 bool cure_is_better(const struct cure_verdict *later, const struct cure_verdict *earlier);
 /* `best` is NULL if no change is worth a trade. Never returns CURE_CANNOT_TELL. */
-enum cure_ruling cure_rule(const struct toll *before, const struct stakes *stakes,
+enum cure_ruling cure_rule(const struct impact *before, const struct weights *weights,
                            const struct cure_verdict *best);
 
 #endif

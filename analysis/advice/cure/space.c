@@ -46,7 +46,8 @@ static bool read_dimension(struct tune_space *space, const struct scenario *s, c
     bool varies = true;
     while (text < end) {
         size_t word = strcspn(text, "+/ ");
-        word = word < (size_t) (end - text) ? word : (size_t) (end - text);
+        if (word > (size_t) (end - text))
+            word = (size_t) (end - text);
         unsigned i = setting_of(space, s, text, word);
         if (i == TUNE_SETTINGS_MAX)
             return false;
@@ -63,7 +64,8 @@ static bool read_dimension(struct tune_space *space, const struct scenario *s, c
         d.is_switch = t->kind == TUNE_SWITCH;
         varies = varies && can_vary(t);
         for (; text < end && strchr("+/ ", *text) != NULL; text++)
-            unit = *text == '/' ? t : unit;
+            if (*text == '/')
+                unit = t;
     }
     if (varies && space->dimension_count < TUNE_SETTINGS_MAX)
         space->dimensions[space->dimension_count++] = d;
@@ -100,7 +102,8 @@ static bool read_settings_of(struct tune_space *space, const struct scenario *s,
     const unsigned usual = space->dimension_count;
     if (!read_list(space, s, system, "tunable_on_request", failure))
         return false;
-    space->dimension_count = limited ? space->dimension_count : usual;
+    if (!limited)
+        space->dimension_count = usual;
     return true;
 }
 

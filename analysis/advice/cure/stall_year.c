@@ -219,7 +219,8 @@ static bool weigh(const struct weighing *w, const struct stall_class *c, bool of
     const unsigned count
         = divide(w->testbed, c->bins, of_follower ? STALL_BINS_PER_OCTAVE : 1, strata);
     const unsigned runs = w->sample.repeats / (of_follower ? 4 : 1);
-    fault.arguments.target = of_follower ? c->of_follower : fault.arguments.target;
+    if (of_follower)
+        fault.arguments.target = c->of_follower;
     *sum = (struct cost){0};
     for (unsigned i = 0; i < count; i++)
         if (!add_stratum(w, &fault, c->bins, &strata[i], runs / count + 1, sum))

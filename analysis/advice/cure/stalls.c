@@ -60,7 +60,8 @@ static void count_drawn(struct stall_class *c)
     double longer = 0;
     for (unsigned i = STALL_BINS; f->lengths != NULL && longer < 1 && i-- > 0;) {
         longer += c->bins[i].count;
-        c->longest = c->bins[i].count > 0 ? c->bins[i].seconds / c->bins[i].count : c->longest;
+        if (c->bins[i].count > 0)
+            c->longest = c->bins[i].seconds / c->bins[i].count;
     }
 }
 

@@ -73,7 +73,7 @@ void cure_write_name(FILE *out, const struct cure *c)
 static void add_harm(struct clauses *all, const struct cures *cures, const struct cure *c,
                      enum harm_kind kind)
 {
-    const double was = cures->present->toll.of[kind], is = c->toll.of[kind];
+    const double was = cures->present->impact.of[kind], is = c->impact.of[kind];
     const char *per = cures->plan.as_year ? " a year" : "";
     switch (kind) {
     case HARM_BROKEN_PROMISE:
@@ -81,14 +81,14 @@ static void add_harm(struct clauses *all, const struct cures *cures, const struc
         return;
     case HARM_STAYS_DOWN:
         if (cures->of_crash)
-            add(all, "the cluster recovers from a crash, usually in %s", TIME(c->toll.crash));
+            add(all, "the cluster recovers from a crash, usually in %s", TIME(c->impact.crash));
         else if (is > 0)
             add(all, "the cluster recovers in most runs");
-        else if (c->toll.of[HARM_OUTAGE] == 0)
+        else if (c->impact.of[HARM_OUTAGE] == 0)
             add(all, "the cluster stays up");
         else
             add(all, "the cluster recovers, with %s of outages on average",
-                TIME(c->toll.of[HARM_OUTAGE]));
+                TIME(c->impact.of[HARM_OUTAGE]));
         return;
     case HARM_TWO_WRITERS:
         if (is == 0)
@@ -136,15 +136,15 @@ void cure_write_effect(FILE *out, const struct cures *cures, const struct cure *
 
 static void add_costs(struct clauses *all, const struct cures *cures, const struct cure *c)
 {
-    const struct toll *was = &cures->present->toll, *is = &c->toll;
+    const struct impact *was = &cures->present->impact, *is = &c->impact;
     const uint64_t failed = was->late < 1 ? is->failed & ~was->failed : 0;
     if (isinf(is->crash) && !isinf(was->crash))
         add(all, "a crash of the leader then leaves the cluster down");
-    if (is->stays_sick && !was->stays_sick)
+    if (is->stays_unhealthy && !was->stays_unhealthy)
         add(all, "an unhealthy leader is then not replaced");
-    if (c->verdict.worth == WORTH_HARMFUL && is->of[HARM_TWO_WRITERS] > was->of[HARM_TWO_WRITERS])
+    if (c->verdict.rating == RATING_HARMFUL && is->of[HARM_TWO_WRITERS] > was->of[HARM_TWO_WRITERS])
         add(all, "two leaders can then write for %s", TIME(is->of[HARM_TWO_WRITERS]));
-    if (c->verdict.worth == WORTH_HARMFUL && is->of[HARM_LOST_WRITES] > was->of[HARM_LOST_WRITES])
+    if (c->verdict.rating == RATING_HARMFUL && is->of[HARM_LOST_WRITES] > was->of[HARM_LOST_WRITES])
         add(all, "%s of writes are then lost", TIME(is->of[HARM_LOST_WRITES]));
     for (uint32_t i = 0; i < 64; i++)
         if ((failed >> i & 1) != 0)
@@ -152,7 +152,7 @@ static void add_costs(struct clauses *all, const struct cures *cures, const stru
     if (is->of[HARM_OUTAGE] > DEARER * was->of[HARM_OUTAGE] && was->of[HARM_OUTAGE] > 0)
         add(all, "clients wait longer (%s%s instead of %s)", TIME(is->of[HARM_OUTAGE]),
             cures->plan.as_year ? " a year" : "", TIME(was->of[HARM_OUTAGE]));
-    else if (is->of[HARM_OUTAGE] > cures->stakes.least_gain && was->of[HARM_OUTAGE] == 0)
+    else if (is->of[HARM_OUTAGE] > cures->weights.least_gain && was->of[HARM_OUTAGE] == 0)
         add(all, "clients wait for %s", TIME(is->of[HARM_OUTAGE]));
     if (isfinite(is->crash) && is->crash > (c->waits ? 1 : DEARER) * was->crash)
         add(all, "a crash usually costs %s instead of %s", TIME(is->crash), TIME(was->crash));

@@ -83,7 +83,8 @@ static void add_tuning(struct review *r)
         c.occasion = OCCASION_MEMBERS;
         c.cure = t->cures.note;
     }
-    c.harm = c.harm < HARM_COUNT ? c.harm : HARM_OUTAGE;
+    if (c.harm == HARM_COUNT)
+        c.harm = HARM_OUTAGE;
     add(r, c);
 }
 

@@ -50,7 +50,7 @@ static struct trial plan_trial(const struct review *r, const char *fault, sim_ns
     else
         case_write_restart(out, r->scenario);
     fputc('}', out);
-    trial.detour = builder_close(&b);
+    trial.setup = builder_close(&b);
     trial.window = trial_round(testbed, delay + length + testbed->timeout);
     return trial;
 }
@@ -164,7 +164,7 @@ static enum check_answer answer_stalls(const struct review *r)
         return ANSWER_NOT_CHECKED;
     if ((t->now->unmet & UNMET_RIDE_OUT) != 0 || !t->now->rides_out_recording)
         return ANSWER_NO;
-    if (!has_stalls(r->scenario) || t->now->cure->toll.of[HARM_LEADER_CHANGES] == 0)
+    if (!has_stalls(r->scenario) || t->now->cure->impact.of[HARM_LEADER_CHANGES] == 0)
         return ANSWER_YES;
     /* Other faults of the scenario can have caused the elections. */
     const struct tune_candidate *better = t->ruling == CURE_CHOOSE ? t->best : t->other;

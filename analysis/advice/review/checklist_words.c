@@ -152,7 +152,7 @@ static void write_cases(FILE *out, const struct review *r, const struct outcome 
         case_write_targets(out, r->scenario, worst);
         fputs(", ", out);
         wording_put(out, &r->scenario->wording, outcome_reason(all).text);
-    } else if (outcome_fate(all) == FATE_UNAFFECTED) {
+    } else if (outcome_kind(all) == OUTCOME_UNAFFECTED) {
         fprintf(out, "None of %s had an outage", phrase_counted(all->harms.runs, "trial").text);
     } else {
         fprintf(out, "The longest outage in %s took %s",

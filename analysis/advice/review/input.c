@@ -40,7 +40,8 @@ static struct text_list settings_of(const struct text_list *all, bool for_scenar
 static enum exit_status make_folder(struct review_input *input)
 {
     const char *parent = getenv("TMPDIR");
-    parent = parent != NULL && *parent != '\0' ? parent : "/tmp";
+    if (parent == NULL || *parent == '\0')
+        parent = "/tmp";
     char *folder = load_join(parent, "conclave-XXXXXX", "");
     if (folder == NULL)
         return cli_fail(EXIT_MACHINE, "out of memory");

@@ -170,7 +170,8 @@ static int draw_region(struct drawing *d, uint32_t region, int top)
     node_id any = NODE_NONE;
     for (node_id id = 0; id < node_end(s); id++)
         if (begins_machine(s, region, id)) {
-            row = machine_height(s, id) > row ? machine_height(s, id) : row;
+            if (machine_height(s, id) > row)
+                row = machine_height(s, id);
             any = id;
             count++;
         }

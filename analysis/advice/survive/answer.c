@@ -16,8 +16,8 @@ struct phrase outcome_phrase(const struct outcome *outcome)
         return phrase_format("-");
     if (harms_have(&outcome->harms, HARM_BROKEN_PROMISE))
         return phrase_format("unsafe");
-    if (outcome_fate(outcome) != FATE_FAILS_OVER)
-        return phrase_format("%s", fate_words[outcome_fate(outcome)]);
+    if (outcome_kind(outcome) != OUTCOME_FAILS_OVER)
+        return phrase_format("%s", outcome_words[outcome_kind(outcome)]);
     return phrase_estimate(trial_outage(&outcome->worst), ROUND_UP);
 }
 
@@ -46,7 +46,7 @@ struct phrase ride_out_phrase(const struct survey *survey, enum hiccup kind)
 static bool are_equal(const struct survey *v, size_t a, size_t b)
 {
     const struct scenario *s = v->testbed.source;
-    if (outcome_fate(&v->outcomes[a]) == FATE_FAILS_OVER
+    if (outcome_kind(&v->outcomes[a]) == OUTCOME_FAILS_OVER
         && target_is_service(s, v->cases[a].first) != target_is_service(s, v->cases[b].first))
         return false;
     return v->cases[a].kind == v->cases[b].kind && outcomes_agree(&v->outcomes[a], &v->outcomes[b]);
@@ -216,7 +216,7 @@ static void write_survival(FILE *out, const struct survey *v, enum case_kind kin
     if (all.harms.runs == 0 || outcome_is_defeat(&all))
         return;
     fprintf(out, "Survives %s", case_words[kind].all);
-    if (outcome_fate(&all) == FATE_UNAFFECTED)
+    if (outcome_kind(&all) == OUTCOME_UNAFFECTED)
         fputs(", without an outage", out);
     else if (kind == CASE_STORE || crash_stays_down(&v->crash)
              || trial_outage(&all.worst) > v->crash.bound)

@@ -9,22 +9,23 @@
 
 #define KEY(name, key, words) key,
 #define WORDS(name, key, words) words,
-const char *const fate_keys[] = {FATES(KEY)}, *const fate_words[] = {FATES(WORDS)};
+const char *const outcome_keys[] = {OUTCOME_KINDS(KEY)}, *const outcome_words[]
+                                                         = {OUTCOME_KINDS(WORDS)};
 
-enum fate fate_of(const struct harms *harms)
+enum outcome_kind outcome_kind_of(const struct harms *harms)
 {
     if (harms_have(harms, HARM_STAYS_DOWN))
-        return FATE_DOWN;
+        return OUTCOME_DOWN;
     if (harms_have(harms, HARM_TWO_WRITERS))
-        return FATE_TWO_LEADERS;
+        return OUTCOME_TWO_LEADERS;
     return harms_have(harms, HARM_OUTAGE) || harms_have(harms, HARM_LEADER_CHANGES)
-               ? FATE_FAILS_OVER
-               : FATE_UNAFFECTED;
+               ? OUTCOME_FAILS_OVER
+               : OUTCOME_UNAFFECTED;
 }
 
-enum fate outcome_fate(const struct outcome *outcome)
+enum outcome_kind outcome_kind(const struct outcome *outcome)
 {
-    return fate_of(&outcome->worst.harms);
+    return outcome_kind_of(&outcome->worst.harms);
 }
 
 bool outcome_is_defeat(const struct outcome *outcome)
@@ -56,13 +57,13 @@ double outcome_lost_writes(const struct outcome *outcome)
 /* The first rank that differs decides. The last one prefers a short command. */
 static void rank(const struct trial_result *r, double ranks[RANKS])
 {
-    const enum fate fate = fate_of(&r->harms);
+    const enum outcome_kind kind = outcome_kind_of(&r->harms);
     ranks[0] = harms_have(&r->harms, HARM_BROKEN_PROMISE);
-    ranks[1] = fate;
-    ranks[2] = fate < FATE_TWO_LEADERS && replacement_is_unfinished(r);
-    ranks[3] = fate == FATE_TWO_LEADERS ? lost_writes(&r->harms) : 0;
-    ranks[4] = fate == FATE_DOWN ? 0 : trial_outage(r);
-    ranks[5] = *r->trial.detour == '\0';
+    ranks[1] = kind;
+    ranks[2] = kind < OUTCOME_TWO_LEADERS && replacement_is_unfinished(r);
+    ranks[3] = kind == OUTCOME_TWO_LEADERS ? lost_writes(&r->harms) : 0;
+    ranks[4] = kind == OUTCOME_DOWN ? 0 : trial_outage(r);
+    ranks[5] = *r->trial.setup == '\0';
 }
 
 static bool is_worse(const struct trial_result *a, const struct trial_result *b)
@@ -124,19 +125,19 @@ static const char *why_down(const struct outcome *o)
 
 static const char *reason_of(const struct outcome *o)
 {
-    const enum fate fate = outcome_fate(o);
+    const enum outcome_kind kind = outcome_kind(o);
     if (harms_have(&o->harms, HARM_BROKEN_PROMISE))
         return "the algorithm breaks a promise";
-    if (fate == FATE_DOWN)
+    if (kind == OUTCOME_DOWN)
         return why_down(o);
-    if (fate == FATE_TWO_LEADERS)
+    if (kind == OUTCOME_TWO_LEADERS)
         return "two leaders accept writes at the same time";
     if (o->worst.trial.failure->kind == CASE_REPLACEMENT)
         return o->worst.spare_votes ? "remove, then add: the new member votes"
                                     : "remove, then add: the new member gets no vote";
     if (harms_have(&o->worst.harms, HARM_LEADER_CHANGES))
         return "a new leader takes over";
-    return fate == FATE_FAILS_OVER ? "writes wait" : "no failover";
+    return kind == OUTCOME_FAILS_OVER ? "writes wait" : "no failover";
 }
 
 struct phrase outcome_reason(const struct outcome *outcome)
@@ -146,7 +147,7 @@ struct phrase outcome_reason(const struct outcome *outcome)
 
 bool outcomes_agree(const struct outcome *a, const struct outcome *b)
 {
-    return outcome_fate(a) == outcome_fate(b) && a->breaks_requirement == b->breaks_requirement
+    return outcome_kind(a) == outcome_kind(b) && a->breaks_requirement == b->breaks_requirement
            && harms_have(&a->harms, HARM_LOST_WRITES) == harms_have(&b->harms, HARM_LOST_WRITES)
            && strcmp(reason_of(a), reason_of(b)) == 0;
 }

@@ -6,16 +6,16 @@
 #include "analysis/base/phrase.h"
 
 /* X(NAME, word in JSON, words): from the best to the worst, in the order of the harms. */
-#define FATES(X)                                                                                   \
+#define OUTCOME_KINDS(X)                                                                           \
     X(UNAFFECTED, "unaffected", "unaffected")                                                      \
     X(FAILS_OVER, "fails_over", "recovers")                                                        \
     X(TWO_LEADERS, "two_leaders", "two leaders")                                                   \
     X(DOWN, "down", "down")
 
-#define FATE_ENUM(name, key, words) FATE_##name,
-enum fate { FATES(FATE_ENUM) FATE_COUNT };
-#undef FATE_ENUM
-extern const char *const fate_keys[FATE_COUNT], *const fate_words[FATE_COUNT];
+#define OUTCOME_ENUM(name, key, words) OUTCOME_##name,
+enum outcome_kind { OUTCOME_KINDS(OUTCOME_ENUM) OUTCOME_KIND_COUNT };
+#undef OUTCOME_ENUM
+extern const char *const outcome_keys[OUTCOME_KIND_COUNT], *const outcome_words[OUTCOME_KIND_COUNT];
 
 struct cures;
 
@@ -34,9 +34,9 @@ struct outcome {
 void outcome_add_trial(struct outcome *outcome, const struct trial_result *result);
 void outcome_add(struct outcome *outcome, const struct outcome *more);
 
-enum fate fate_of(const struct harms *harms);
+enum outcome_kind outcome_kind_of(const struct harms *harms);
 /* Of the worst trial. */
-enum fate outcome_fate(const struct outcome *outcome);
+enum outcome_kind outcome_kind(const struct outcome *outcome);
 /* Whether the cluster does not survive: a harm is worse than lost writes. */
 bool outcome_is_defeat(const struct outcome *outcome);
 /* Whether a replacement ended before the new member had a vote. */

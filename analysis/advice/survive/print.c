@@ -110,7 +110,7 @@ static void print_command(const struct printer *p, size_t number, const char *co
 /* The faults that only prepare the failure cause outages of their own. */
 static struct phrase remark_on(const struct trial *trial)
 {
-    if (*trial->detour == '\0' && !case_has_preparation(trial->failure))
+    if (*trial->setup == '\0' && !case_has_preparation(trial->failure))
         return (struct phrase){""};
     return phrase_format("  # the failure begins at %s", phrase_instant(trial->at).text);
 }
@@ -182,7 +182,8 @@ struct grid surveys_side_by_side(const struct surveys *all, char alignment[GRID_
     for (const struct survey *v = first; v < end; v++)
         grid_add(&g, "%s", v->name);
     for (unsigned i = 0, count = surveys_kinds(all, kinds); i < count; i++) {
-        hiccups = kinds[i] == CASE_STORE ? HICCUP_COUNT : hiccups;
+        if (kinds[i] == CASE_STORE)
+            hiccups = HICCUP_COUNT;
         grid_add(&g, "%s", case_words[kinds[i]].label);
         for (const struct survey *v = first; v < end; v++)
             grid_add(&g, "%s", survey_cell(v, kinds[i]).text);
@@ -264,9 +265,9 @@ static void json_failures(const struct printer *p, struct json *j)
         json_text(j, "failure", case_words[v->cases[i].kind].failure);
         json_text(j, "scope", case_words[v->cases[i].kind].scope);
         json_text(j, "target", builder_close(&b));
-        json_text(j, "outcome", fate_keys[outcome_fate(o)]);
+        json_text(j, "outcome", outcome_keys[outcome_kind(o)]);
         json_text(j, "harm", harm < HARM_COUNT ? harm_keys[harm] : NULL);
-        json_real(j, "outage_max", outcome_fate(o) != FATE_DOWN, trial_outage(&o->worst));
+        json_real(j, "outage_max", outcome_kind(o) != OUTCOME_DOWN, trial_outage(&o->worst));
         json_bool(j, "lost_writes", loses);
         json_real(j, "lost_writes_max", !isinf(outcome_lost_writes(o)), outcome_lost_writes(o));
         json_unsigned(j, "trials", o->harms.runs);

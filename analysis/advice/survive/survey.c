@@ -23,12 +23,12 @@ struct work {
 
 /* ---- One trial ------------------------------------------------------------------------------- */
 
-/* What a detour does must not count against the failure. */
+/* What a setup does must not count against the failure. */
 static void add_trial(const struct work *w, struct outcome *outcome, struct trial_result result)
 {
     const struct start *start = &w->survey->starts.of[result.leader];
-    for (unsigned i = 0; i < start->count && *result.trial.detour != '\0'; i++)
-        if (start->seeds[i].seed == result.trial.seed && start->seeds[i].detour_breaks_requirement)
+    for (unsigned i = 0; i < start->count && *result.trial.setup != '\0'; i++)
+        if (start->seeds[i].seed == result.trial.seed && start->seeds[i].setup_breaks_requirement)
             result.breaks_requirement = false;
     outcome_add_trial(outcome, &result);
 }
@@ -54,7 +54,7 @@ static bool try_patiently(const struct work *w, struct trial trial, struct trial
         if (!trial_wait(testbed, &trial, trial_calm(testbed), &w->options->required, result,
                         w->failure))
             return false;
-        if (!replacement_is_unfinished(result) || fate_of(&result->harms) == FATE_DOWN
+        if (!replacement_is_unfinished(result) || outcome_kind_of(&result->harms) == OUTCOME_DOWN
             || windows >= REPLACEMENT_WINDOWS)
             return true;
         trial.window = sim_times(trial.window, WINDOW_GROWTH);
@@ -68,7 +68,8 @@ static struct trial plan_trial(const struct testbed *testbed, const struct failu
     struct trial trial = start_trial(testbed, start, number);
     sim_ns preparation = case_has_preparation(c) ? trial_window(testbed) : 0;
     if (c->kind == CASE_REPLACEMENT) {
-        preparation = preparation < PREPARATION_MIN ? PREPARATION_MIN : preparation;
+        if (preparation < PREPARATION_MIN)
+            preparation = PREPARATION_MIN;
         trial.window = preparation;
     }
     trial.failure = c;
@@ -80,9 +81,9 @@ static struct trial plan_trial(const struct testbed *testbed, const struct failu
 
 /* A failover varies with the phase of the timers, so it gets the most trials. */
 static unsigned trials_for(const struct testbed *testbed, const struct failure_case *c,
-                           enum fate fate)
+                           enum outcome_kind kind)
 {
-    unsigned count = fate == FATE_FAILS_OVER ? START_TRIALS : 2;
+    unsigned count = kind == OUTCOME_FAILS_OVER ? START_TRIALS : 2;
     if (case_has_preparation(c))
         count /= 2;
     if (testbed->events_per_timeout > COSTLY_EVENTS)
@@ -105,7 +106,7 @@ static bool try_with_leader(const struct work *w, const struct failure_case *c,
     const struct testbed *testbed = &w->survey->testbed;
     const unsigned first = first_seed(testbed->source, start, c->first);
     struct harms seen = {0};
-    for (unsigned i = 0; i < trials_for(testbed, c, fate_of(&seen)); i++) {
+    for (unsigned i = 0; i < trials_for(testbed, c, outcome_kind_of(&seen)); i++) {
         const struct trial trial = plan_trial(testbed, c, start, (first + i) % START_TRIALS);
         const bool down = harms_have(&outcome->harms, HARM_STAYS_DOWN);
         struct trial_result result;
@@ -175,7 +176,7 @@ static bool try_case(void *context, size_t index, struct failure *failure)
         if (!add_crashes(&w, c, id, outcome) && v->starts.of[id].count > 0
             && !try_with_leader(&w, c, &v->starts.of[id], outcome))
             return false;
-    return outcome_fate(outcome) != FATE_DOWN || outcome->worst.harms.down == DOWN_RESTLESS
+    return outcome_kind(outcome) != OUTCOME_DOWN || outcome->worst.harms.down == DOWN_RESTLESS
            || find_shortage(&w, outcome);
 }
 
@@ -257,7 +258,7 @@ static bool find_stopped_writes(struct survey *v, enum hiccup kind, struct failu
 {
     const struct testbed *testbed = &v->testbed;
     const sim_ns at = starts_settled(testbed), length = trial_window(testbed);
-    char fault[DETOUR_TEXT_MAX], time[UNIT_TEXT_MAX], lasting[UNIT_TEXT_MAX];
+    char fault[SETUP_TEXT_MAX], time[UNIT_TEXT_MAX], lasting[UNIT_TEXT_MAX];
     struct run_record record;
     write_duration(time, at);
     write_duration(lasting, length);

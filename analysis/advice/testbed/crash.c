@@ -48,7 +48,8 @@ static bool try_crash(void *context, size_t number, struct failure *failure)
         good = trial_wait(testbed, &trial, calm, r->required, result, failure);
         hit = !names_machine || target_has(testbed->source, loss.first, result->leader);
     }
-    result->leader = hit ? result->leader : NODE_NONE;
+    if (!hit)
+        result->leader = NODE_NONE;
     result->trial.failure = NULL;
     return good;
 }
@@ -60,7 +61,7 @@ static node_id likely_leader(const struct testbed *testbed, const struct starts 
     node_id best = 0;
     unsigned most = 0;
     for (node_id id = 0; id < testbed->source->nodes; id++)
-        if (*starts->of[id].detour == '\0' && starts->of[id].count > most) {
+        if (*starts->of[id].setup == '\0' && starts->of[id].count > most) {
             best = id;
             most = starts->of[id].count;
         }
@@ -80,7 +81,7 @@ static size_t list_trials(const struct testbed *testbed, const struct crash_samp
             .leader = likely};
         for (node_id id = 0; id < testbed->source->nodes && i < each; id++) {
             const struct start *start = &sample->starts->of[id];
-            const bool is_plain_seed = *start->detour == '\0' && i < start->count;
+            const bool is_plain_seed = *start->setup == '\0' && i < start->count;
             if (start->count > 0 && !is_plain_seed)
                 sample->results[count++]
                     = (struct trial_result){start_trial(testbed, start, i), .leader = id};

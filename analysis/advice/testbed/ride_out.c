@@ -47,20 +47,20 @@ static void bed_init(struct trial_bed *bed, struct testbed *testbed, struct cond
 }
 
 /* The lengths with two digits, in ascending order: 10 ns, 11 ns, … 99 ns, 100 ns, 110 ns, … */
-static sim_ns length_at(unsigned rung)
+static sim_ns length_at(unsigned step)
 {
-    sim_ns length = 10 + rung % 90;
-    for (unsigned i = 0; i < rung / 90; i++)
+    sim_ns length = 10 + step % 90;
+    for (unsigned i = 0; i < step / 90; i++)
         length *= 10;
     return length;
 }
 
-static unsigned rung_from(sim_ns length)
+static unsigned step_from(sim_ns length)
 {
-    unsigned rung = 0;
-    while (length_at(rung) < length)
-        rung++;
-    return rung;
+    unsigned step = 0;
+    while (length_at(step) < length)
+        step++;
+    return step;
 }
 
 /* A run whose start is not over when the fault begins shows nothing. */
@@ -153,31 +153,31 @@ bool ride_out_holds(struct testbed *testbed, const struct fault_spec *fault, dou
     return good;
 }
 
-/* Lowers *rung, at which this seed loses its leader, to one at which it does not, or to `low`. */
+/* Lowers *step, at which this seed loses its leader, to one at which it does not, or to `low`. */
 static bool bisect(struct trial_bed *bed, const struct fault_spec *fault, uint64_t seed,
-                   unsigned low, unsigned *rung, struct failure *failure)
+                   unsigned low, unsigned *step, struct failure *failure)
 {
-    for (unsigned high = *rung; high - low > 1;) {
+    for (unsigned high = *step; high - low > 1;) {
         const unsigned middle = (low + high) / 2;
         uint64_t lost;
         if (!try_length(bed, fault, length_at(middle), (struct seeds){seed, 1}, &lost, failure))
             return false;
         *(lost != 0 ? &high : &low) = middle;
     }
-    *rung = low;
+    *step = low;
     return true;
 }
 
-/* Lowers *rung until no phase loses its leader, or to `lowest`. Only a phase that is worse than all
+/* Lowers *step until no phase loses its leader, or to `lowest`. Only a phase that is worse than all
  * earlier ones needs a search. Most need a single run. */
 static bool lower(struct trial_bed *bed, const struct fault_spec *fault, unsigned phases,
-                  unsigned lowest, unsigned *rung, struct failure *failure)
+                  unsigned lowest, unsigned *step, struct failure *failure)
 {
-    for (uint64_t done = 0; done<phases && * rung> lowest;) {
+    for (uint64_t done = 0; done<phases && * step> lowest;) {
         const struct seeds rest = {done + 1, phases - done};
         uint64_t lost;
-        if (!try_length(bed, fault, length_at(*rung), rest, &lost, failure)
-            || (lost != 0 && !bisect(bed, fault, lost, lowest, rung, failure)))
+        if (!try_length(bed, fault, length_at(*step), rest, &lost, failure)
+            || (lost != 0 && !bisect(bed, fault, lost, lowest, step, failure)))
             return false;
         done = lost != 0 ? lost : phases;
     }
@@ -187,8 +187,8 @@ static bool lower(struct trial_bed *bed, const struct fault_spec *fault, unsigne
 bool ride_out_longest(struct testbed *testbed, const struct fault_spec *fault, unsigned phases,
                       double *seconds, struct failure *failure)
 {
-    const unsigned lowest = rung_from(testbed->timeout / SHORTEST_SHARE);
-    unsigned rung = testbed->elects ? rung_from(ENDLESS_TIMEOUTS * testbed->timeout) : lowest;
+    const unsigned lowest = step_from(testbed->timeout / SHORTEST_SHARE);
+    unsigned step = testbed->elects ? step_from(ENDLESS_TIMEOUTS * testbed->timeout) : lowest;
     struct condition conditions[CONDITIONS_MAX];
     const unsigned count = list_conditions(testbed, fault, conditions);
     bool endless;
@@ -197,10 +197,10 @@ bool ride_out_longest(struct testbed *testbed, const struct fault_spec *fault, u
     for (unsigned i = 0; !endless && i < count; i++) {
         struct trial_bed bed;
         bed_init(&bed, testbed, conditions[i]);
-        if (!lower(&bed, fault, phases, lowest, &rung, failure))
+        if (!lower(&bed, fault, phases, lowest, &step, failure))
             return false;
     }
-    *seconds = endless ? INFINITY : rung > lowest ? (double) length_at(rung) / 1e9 : 0;
+    *seconds = endless ? INFINITY : step > lowest ? (double) length_at(step) / 1e9 : 0;
     return true;
 }
 

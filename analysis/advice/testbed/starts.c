@@ -4,8 +4,8 @@
 
 #include "scenarios/language/text/units.h"
 
-#define DETOUR_SEEDS 6u
-#define AWAY_MAX 16u /* so many names fit into a detour */
+#define SETUP_SEEDS 6u
+#define AWAY_MAX 16u /* so many names fit into a setup */
 
 struct search {
     struct starts *starts;
@@ -26,21 +26,21 @@ bool starts_cover(const struct starts *starts, const struct scenario *s, node_id
 struct trial start_trial(const struct testbed *testbed, const struct start *start, unsigned number)
 {
     sim_assert(start->count > 0);
-    return trial_plan(testbed, start->detour, start->ready,
-                      start->seeds[number % start->count].seed, number / start->count);
+    return trial_plan(testbed, start->setup, start->ready, start->seeds[number % start->count].seed,
+                      number / start->count);
 }
 
 /* Results name only the leaders of the cluster, but they say which node a fault has hit. */
 static bool find_store_leader(struct search *h, struct trial t, node_id *leader)
 {
-    char faults[2 * DETOUR_TEXT_MAX], time[UNIT_TEXT_MAX];
+    char faults[2 * SETUP_TEXT_MAX], time[UNIT_TEXT_MAX];
     struct run_record record;
     if (h->testbed->source->services < 2 || h->testbed->source->algorithm->store_term == NULL)
         return true;
     write_duration(time, t.ready);
-    (void) snprintf(faults, sizeof faults, "%s%s{at: %s, pause: store_leader}", t.detour,
-                    *t.detour != '\0' ? ", " : "", time);
-    t.detour = faults;
+    (void) snprintf(faults, sizeof faults, "%s%s{at: %s, pause: store_leader}", t.setup,
+                    *t.setup != '\0' ? ", " : "", time);
+    t.setup = faults;
     t.window = trial_round(h->testbed, 1);
     const bool good = trial_simulate(h->testbed, &t, &record, h->failure);
     const struct run_result *r = &record.result;
@@ -56,13 +56,13 @@ static bool keep(struct search *h, const struct trial_result *result)
     const struct trial *t = &result->trial;
     struct start *start = &h->starts->of[result->leader];
     if (start->count == 0 ? starts_cover(h->starts, h->testbed->source, result->leader)
-                          : start->count == START_TRIALS || strcmp(start->detour, t->detour) != 0)
+                          : start->count == START_TRIALS || strcmp(start->setup, t->setup) != 0)
         return true;
-    (void) snprintf(start->detour, sizeof start->detour, "%s", t->detour);
+    (void) snprintf(start->setup, sizeof start->setup, "%s", t->setup);
     start->ready = t->ready;
     struct start_seed *kept = &start->seeds[start->count++];
     *kept
-        = (struct start_seed){t->seed, *t->detour != '\0' && result->breaks_requirement, NODE_NONE};
+        = (struct start_seed){t->seed, *t->setup != '\0' && result->breaks_requirement, NODE_NONE};
     return find_store_leader(h, *t, &kept->store_leader);
 }
 
@@ -80,14 +80,14 @@ static bool note_start(void *context, const struct run_record *record)
         leaderships += record->result.leaderships[i].end > t->ready;
     const bool calm = harms_worst(&result.harms) == HARM_COUNT && leaderships == 1
                       && result.leader != NODE_NONE;
-    h->starts->plain += *t->detour == '\0';
-    h->starts->troubled += *t->detour == '\0' && !calm;
+    h->starts->plain += *t->setup == '\0';
+    h->starts->troubled += *t->setup == '\0' && !calm;
     return !calm || keep(h, &result);
 }
 
-static bool try_seeds(struct search *h, const char *detour, sim_ns ready, unsigned seeds)
+static bool try_seeds(struct search *h, const char *setup, sim_ns ready, unsigned seeds)
 {
-    h->trial = (struct trial){NULL, detour, 0, ready, ready, trial_calm(h->testbed)};
+    h->trial = (struct trial){NULL, setup, 0, ready, ready, trial_calm(h->testbed)};
     struct scenario *s = trial_scenario(h->testbed, &h->trial, h->failure);
     struct batch batch = {s, {1, seeds}, .jobs = h->testbed->jobs};
     const bool good = s != NULL && batch_run(&batch, note_start, h, h->failure);
@@ -105,10 +105,10 @@ static sim_ns rejoining(const struct testbed *testbed)
 
 static bool try_transfer(struct search *h, node_id to, sim_ns at)
 {
-    char detour[DETOUR_TEXT_MAX], time[UNIT_TEXT_MAX];
+    char setup[SETUP_TEXT_MAX], time[UNIT_TEXT_MAX];
     write_duration(time, at);
-    (void) snprintf(detour, sizeof detour, "{at: %s, transfer: n%u}", time, to + 1);
-    return try_seeds(h, detour, at + rejoining(h->testbed), DETOUR_SEEDS);
+    (void) snprintf(setup, sizeof setup, "{at: %s, transfer: n%u}", time, to + 1);
+    return try_seeds(h, setup, at + rejoining(h->testbed), SETUP_SEEDS);
 }
 
 struct absence {
@@ -116,26 +116,26 @@ struct absence {
     unsigned count;
 };
 
-/* Appends a fault to the detour. A crash leaves nothing behind, unlike a killed keepalived. */
-static void add_absence(char detour[DETOUR_TEXT_MAX], const struct absence *away, sim_ns at,
+/* Appends a fault to the setup. A crash leaves nothing behind, unlike a killed keepalived. */
+static void add_absence(char setup[SETUP_TEXT_MAX], const struct absence *away, sim_ns at,
                         sim_ns length)
 {
     char time[UNIT_TEXT_MAX], lasting[UNIT_TEXT_MAX];
-    size_t used = strlen(detour);
+    size_t used = strlen(setup);
     write_duration(time, at);
     write_duration(lasting, length);
-    used += (size_t) snprintf(detour + used, DETOUR_TEXT_MAX - used, "%s{at: %s, for: %s, crash: [",
+    used += (size_t) snprintf(setup + used, SETUP_TEXT_MAX - used, "%s{at: %s, for: %s, crash: [",
                               used > 0 ? ", " : "", time, lasting);
-    for (unsigned i = 0; i < away->count && used < DETOUR_TEXT_MAX; i++)
-        used += (size_t) snprintf(detour + used, DETOUR_TEXT_MAX - used, "n%u%s",
+    for (unsigned i = 0; i < away->count && used < SETUP_TEXT_MAX; i++)
+        used += (size_t) snprintf(setup + used, SETUP_TEXT_MAX - used, "n%u%s",
                                   away->members[i] + 1, i + 1 < away->count ? ", " : "]}");
-    sim_assert(used < DETOUR_TEXT_MAX);
+    sim_assert(used < SETUP_TEXT_MAX);
 }
 
 /* The members that are known to lead go away for a while. */
 static bool try_failover(struct search *h, sim_ns at)
 {
-    char detour[DETOUR_TEXT_MAX] = "";
+    char setup[SETUP_TEXT_MAX] = "";
     const sim_ns window = trial_window(h->testbed);
     struct absence away = {0};
     for (node_id id = 0; id < h->testbed->source->nodes && away.count < AWAY_MAX; id++)
@@ -143,15 +143,15 @@ static bool try_failover(struct search *h, sim_ns at)
             away.members[away.count++] = id;
     if (away.count == 0)
         return true;
-    add_absence(detour, &away, at, window);
-    return try_seeds(h, detour, at + window + rejoining(h->testbed), DETOUR_SEEDS);
+    add_absence(setup, &away, at, window);
+    return try_seeds(h, setup, at + window + rejoining(h->testbed), SETUP_SEEDS);
 }
 
 /* Some members miss writes, and return when the rest goes away. Then this member has the newest
  * data, which counts more in ZooKeeper than its low id. `writer`, if any, belongs to the rest. */
 static bool try_newest_data(struct search *h, node_id member, node_id writer, sim_ns at)
 {
-    char detour[DETOUR_TEXT_MAX] = "";
+    char setup[SETUP_TEXT_MAX] = "";
     const sim_ns window = trial_window(h->testbed);
     const uint32_t others = scenario_first_members(h->testbed->source) - 1;
     struct absence behind = {0}, rest = {0};
@@ -165,9 +165,9 @@ static bool try_newest_data(struct search *h, node_id member, node_id writer, si
         if (id != member && id != writer && (half == &behind || rest.count < others / 2))
             half->members[half->count++] = id;
     }
-    add_absence(detour, &behind, at, window);
-    add_absence(detour, &rest, at + window, window);
-    return try_seeds(h, detour, at + 2 * window + rejoining(h->testbed), DETOUR_SEEDS);
+    add_absence(setup, &behind, at, window);
+    add_absence(setup, &rest, at + window, window);
+    return try_seeds(h, setup, at + 2 * window + rejoining(h->testbed), SETUP_SEEDS);
 }
 
 /* With an even number of members, each majority has two members with all acknowledged writes. So
@@ -179,7 +179,7 @@ static node_id lone_writer(const struct search *h)
     const struct start *of = h->starts->of;
     node_id best = NODE_NONE;
     for (node_id id = 0; id < members && members % 2 == 0; id++)
-        if (of[id].count > (best == NODE_NONE ? 0 : of[best].count) && *of[id].detour == '\0')
+        if (of[id].count > (best == NODE_NONE ? 0 : of[best].count) && *of[id].setup == '\0')
             best = id;
     return best;
 }

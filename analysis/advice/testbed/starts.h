@@ -1,5 +1,5 @@
 /* Finds ways to start a cluster so that each member leads that can. Most members win with some
- * seed. The others need a detour, such as a transfer or an earlier failover. */
+ * seed. The others need a setup, such as a transfer or an earlier failover. */
 #ifndef CONCLAVE_ADVICE_TESTBED_STARTS_H
 #define CONCLAVE_ADVICE_TESTBED_STARTS_H
 
@@ -11,13 +11,13 @@
 
 /* How one member comes to lead. */
 struct start {
-    char detour[DETOUR_TEXT_MAX];
+    char setup[SETUP_TEXT_MAX];
     sim_ns ready;
     unsigned count; /* 0: no way was found */
     struct start_seed {
         uint64_t seed;
         /* What the run shows without any failure. */
-        bool detour_breaks_requirement;
+        bool setup_breaks_requirement;
         node_id store_leader; /* NODE_NONE unless the store elects one */
     } seeds[START_TRIALS];
 };
@@ -27,7 +27,7 @@ struct starts {
     unsigned plain, troubled; /* runs without any fault, and those of them that were not calm */
 };
 
-/* When a start without a detour is over. */
+/* When a start without a setup is over. */
 sim_ns starts_settled(const struct testbed *testbed);
 /* In a large cluster, one member of each class is enough. False: *failure says why. */
 bool starts_find(struct starts *starts, const struct testbed *testbed, unsigned seeds,

@@ -76,7 +76,8 @@ static bool watch_start(void *context, const struct run_record *record)
         return true;
     /* The last leader, because a member with a higher priority may take over from the first. */
     const sim_ns settled = r->leaderships[r->leadership_count - 1].begin + testbed->timeout;
-    testbed->settled = settled > testbed->settled ? settled : testbed->settled;
+    if (settled > testbed->settled)
+        testbed->settled = settled;
     testbed->elects = true;
     return true;
 }

@@ -44,7 +44,7 @@ sim_ns trial_calm(const struct testbed *testbed)
     return trial_round(testbed, at_least_a_period(testbed, CALM_TIMEOUTS * testbed->timeout));
 }
 
-struct trial trial_plan(const struct testbed *testbed, const char *detour, sim_ns ready,
+struct trial trial_plan(const struct testbed *testbed, const char *setup, sim_ns ready,
                         uint64_t seed, unsigned repeat)
 {
     /* No stream of the run has this seed, so the phase is independent of the run. */
@@ -52,7 +52,7 @@ struct trial trial_plan(const struct testbed *testbed, const char *detour, sim_n
     const uint64_t phase
         = rng_below(&stream, (uint64_t) at_least_a_period(testbed, testbed->timeout));
     return (struct trial){NULL,
-                          detour,
+                          setup,
                           seed,
                           ready,
                           trial_round(testbed, ready + (sim_ns) phase),
@@ -82,7 +82,7 @@ static void changes_make(struct changes *c, struct arena *arena, const struct te
     struct builder b;
     FILE *out = builder_open(&b, arena);
     *c = (struct changes){0};
-    fprintf(out, "[%s%s", t->detour, *t->detour != '\0' && t->failure != NULL ? ", " : "");
+    fprintf(out, "[%s%s", t->setup, *t->setup != '\0' && t->failure != NULL ? ", " : "");
     if (t->failure != NULL)
         case_write_faults(out, s, t->failure, t->ready, t->at);
     fputc(']', out);

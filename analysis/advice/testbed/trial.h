@@ -9,13 +9,13 @@
 #include "analysis/harm/harms.h"
 #include "scenarios/language/text/arena.h"
 
-#define DETOUR_TEXT_MAX 256
+#define SETUP_TEXT_MAX 256
 
 struct trial {
     const struct failure_case *failure; /* NULL: none */
-    const char *detour;                 /* faults that move the leadership first; or "" */
+    const char *setup;                  /* faults that move the leadership first; or "" */
     uint64_t seed;
-    sim_ns ready;  /* the start and the detour are over */
+    sim_ns ready;  /* the start and the setup are over */
     sim_ns at;     /* of the failure */
     sim_ns window; /* the scenario goes on for so long after `at` */
 };
@@ -40,7 +40,7 @@ sim_ns trial_round(const struct testbed *testbed, sim_ns time);
 
 /* A trial without a failure yet. The seed and `repeat` choose its time, and so the phase of the
  * timers. */
-struct trial trial_plan(const struct testbed *testbed, const char *detour, sim_ns ready,
+struct trial trial_plan(const struct testbed *testbed, const char *setup, sim_ns ready,
                         uint64_t seed, unsigned repeat);
 /* The longest outage in seconds. */
 double trial_outage(const struct trial_result *result);

@@ -109,9 +109,9 @@ static void write_shorter(const struct tune *t, FILE *out)
         fputs("have ridden out the recording, but it cannot show that they are safe.", out);
     else if (tune_is_less_calm(t, c))
         SAY(t, out, "cause %s changes of leader %s instead of %s.",
-            cure_number(c->cure->toll.of[HARM_LEADER_CHANGES]).text,
+            cure_number(c->cure->impact.of[HARM_LEADER_CHANGES]).text,
             t->cures.plan.as_year ? "a year with these hiccups" : "with these faults",
-            cure_number(t->now->cure->toll.of[HARM_LEADER_CHANGES]).text);
+            cure_number(t->now->cure->impact.of[HARM_LEADER_CHANGES]).text);
     else if (gain <= 0)
         fputs("gain nothing in this scenario.", out);
     else if (t->request.ride_out > 0 || risk == HICCUP_COUNT)
@@ -216,7 +216,8 @@ static void write_choice(const struct tune *t, FILE *out)
     fputc('.', out);
     if (t->request.preferred != UINT32_MAX)
         write_preferred(t, out);
-    if (best->cure->verdict.worth >= WORTH_TRADE || best->cure->verdict.worth == WORTH_HARMFUL) {
+    if (best->cure->verdict.rating >= RATING_TRADE
+        || best->cure->verdict.rating == RATING_HARMFUL) {
         fputs(" In this scenario: ", out);
         cure_write_effect(out, &t->cures, best->cure);
         fputs(best->cure->verdict.removes != 0 && cure_has_cost(&t->cures, best->cure) ? ", but "
@@ -446,7 +447,7 @@ static void write_assumptions(const struct tune *t, FILE *out)
         "Assumed: the leader fails %g %s a year (--failures), half of them with its machine, and "
         "a change of leader is as bad as %s of outage (`leader_change_cost`).",
         t->cures.request.failures, t->cures.request.failures == 1 ? "time" : "times",
-        TIME(t->cures.stakes.change_cost));
+        TIME(t->cures.weights.change_cost));
     if (t->now->year.unreplaced)
         SAY(t, out, " A cluster that stays down is repaired in %s.", TIME(YEAR_REPAIR));
     if (t->kill_count == 0 && !tune_shows_runs(t))

@@ -93,7 +93,7 @@ double tune_changes_a_year(const struct tune_candidate *c)
 
 double tune_lost_time(const struct tune *t, const struct tune_candidate *c)
 {
-    return tune_time_down(c) + tune_changes_a_year(c) * t->cures.stakes.change_cost;
+    return tune_time_down(c) + tune_changes_a_year(c) * t->cures.weights.change_cost;
 }
 
 double tune_preferred(const struct tune_candidate *c)
@@ -134,8 +134,8 @@ bool tune_knows_years(const struct tune *t)
 
 bool tune_is_less_calm(const struct tune *t, const struct tune_candidate *c)
 {
-    return c->cure->toll.of[HARM_LEADER_CHANGES]
-           > MORE_CHANGES * t->now->cure->toll.of[HARM_LEADER_CHANGES];
+    return c->cure->impact.of[HARM_LEADER_CHANGES]
+           > MORE_CHANGES * t->now->cure->impact.of[HARM_LEADER_CHANGES];
 }
 
 bool tune_prefers_speed(const struct tune *t)
@@ -209,7 +209,8 @@ static bool run_written(struct tune *t, struct watching *w, unsigned shares,
     diagnostics_clear(&wrong);
     if (s == NULL)
         return failure_set(failure, "out of memory");
-    s->duration = t->cures.plan.cut ? t->cures.plan.duration : s->duration;
+    if (t->cures.plan.cut)
+        s->duration = t->cures.plan.duration;
     struct batch batch = {s,
                           {1, (uint64_t) shares * WRITTEN_RUNS},
                           .jobs = r->jobs,
@@ -221,27 +222,26 @@ static bool run_written(struct tune *t, struct watching *w, unsigned shares,
     return good;
 }
 
-bool tune_run(struct tune *t, struct tune_candidate *c, enum scrutiny scrutiny,
-              struct failure *failure)
+bool tune_run(struct tune *t, struct tune_candidate *c, enum depth depth, struct failure *failure)
 {
     static const unsigned shares[]
-        = {[SCRUTINY_GLANCE] = 1, [SCRUTINY_ROW] = YEARS_MAX / 4, [SCRUTINY_FULL] = YEARS_MAX};
-    const unsigned crashes = shares[scrutiny] * (t->phases / YEARS_MAX);
+        = {[DEPTH_GLANCE] = 1, [DEPTH_ROW] = YEARS_MAX / 4, [DEPTH_FULL] = YEARS_MAX};
+    const unsigned crashes = shares[depth] * (t->phases / YEARS_MAX);
     struct watching w = {t, c};
     const struct year_request request = {t->cures.request.failures,
                                          crashes,
-                                         shares[scrutiny],
+                                         shares[depth],
                                          t->request.budget,
                                          crash_stays_down(&t->now->cure->crash),
                                          watch_failure,
                                          &w};
-    if (c->scrutiny >= scrutiny)
+    if (c->depth >= depth)
         return true;
-    c->scrutiny = scrutiny;
+    c->depth = depth;
     c->preferred_sum = c->preferred_count = 0;
     if (!cure_open_testbed(&t->cures, c->cure, failure)
         || !year_measure(&c->year, &c->cure->testbed, &request, failure)
-        || !run_written(t, &w, shares[scrutiny], failure))
+        || !run_written(t, &w, shares[depth], failure))
         return false;
     c->unmet |= tune_lost_expectation(t, c) != NULL ? UNMET_EXPECTATION : 0;
     c->unmet |= !c->cure->testbed.elects ? UNMET_LEADER : 0;
@@ -282,38 +282,37 @@ static bool try_recordings(const struct tune *t, struct tune_candidate *c, struc
 static bool try_scenario(struct tune *t, struct tune_candidate *c, struct failure *failure)
 {
     const struct cure *cure = c->cure, *now = t->now->cure;
-    if (c == t->now || cure->verdict.worth >= WORTH_TRADE)
+    if (c == t->now || cure->verdict.rating >= RATING_TRADE)
         return true;
     if (!cure_examine(&t->cures, c->cure, false, failure) || !try_recordings(t, c, failure))
         return false;
     const bool is_shorter = c->timeout < t->now->timeout;
-    if (cure->toll.of[HARM_BROKEN_PROMISE] > now->toll.of[HARM_BROKEN_PROMISE]
+    if (cure->impact.of[HARM_BROKEN_PROMISE] > now->impact.of[HARM_BROKEN_PROMISE]
         || cure->verdict.drawback == DRAWBACK_CRASH
         || (is_shorter
-            && (cure->verdict.worth == WORTH_HARMFUL || tune_is_less_calm(t, c)
+            && (cure->verdict.rating == RATING_HARMFUL || tune_is_less_calm(t, c)
                 || !c->rides_out_recording)))
         c->unmet |= UNMET_SAFETY;
     return true;
 }
 
-bool tune_check(struct tune *t, struct tune_candidate *c, enum scrutiny scrutiny,
-                struct failure *failure)
+bool tune_check(struct tune *t, struct tune_candidate *c, enum depth depth, struct failure *failure)
 {
     const uint32_t fatal = c == t->now ? 0 : ~(uint32_t) UNMET_EXPECTATION;
-    if (c->checked >= scrutiny || (c->unmet & fatal) != 0)
+    if (c->checked >= depth || (c->unmet & fatal) != 0)
         return true;
-    if (scrutiny == SCRUTINY_FULL && c != t->now && !tune_check(t, c, SCRUTINY_GLANCE, failure))
+    if (depth == DEPTH_FULL && c != t->now && !tune_check(t, c, DEPTH_GLANCE, failure))
         return false;
-    c->checked = scrutiny;
+    c->checked = depth;
     progress_say(t->request.progress, "trying a timeout of %s", phrase_time(c->timeout).text);
     if (!cure_open_testbed(&t->cures, c->cure, failure)
         || ((c->unmet & fatal) == 0
-            && !try_ride_out(t, c, scrutiny == SCRUTINY_FULL ? t->phases : GLANCE_PHASES, failure))
-        || ((c->unmet & fatal) == 0 && !tune_run(t, c, scrutiny, failure)))
+            && !try_ride_out(t, c, depth == DEPTH_FULL ? t->phases : GLANCE_PHASES, failure))
+        || ((c->unmet & fatal) == 0 && !tune_run(t, c, depth, failure)))
         return false;
     if (c->timeout < t->now->timeout && c->year.deposed > 0)
         c->unmet |= UNMET_SAFETY;
-    return scrutiny != SCRUTINY_FULL || (c->unmet & fatal) != 0 || try_scenario(t, c, failure);
+    return depth != DEPTH_FULL || (c->unmet & fatal) != 0 || try_scenario(t, c, failure);
 }
 
 bool tune_complete(struct tune *t, struct tune_candidate *c, struct failure *failure)
@@ -321,13 +320,13 @@ bool tune_complete(struct tune *t, struct tune_candidate *c, struct failure *fai
     const bool careful = tune_has_bound(t, c);
     const double asked = t->request.ride_out;
     struct testbed *testbed = &c->cure->testbed;
-    if (!tune_run(t, c, careful ? SCRUTINY_FULL : SCRUTINY_ROW, failure)
+    if (!tune_run(t, c, careful ? DEPTH_FULL : DEPTH_ROW, failure)
         || !cure_weigh_year(&t->cures, c->cure, failure) || !try_recordings(t, c, failure)
-        || ((careful || !c->cure->guarded)
+        || ((careful || !c->cure->has_failovers)
             && !crash_measure(testbed, careful ? CRASHES_CAREFUL : CRASHES_QUICK, &c->cure->crash,
                               failure))
         || !ride_out_measure(testbed, careful ? t->phases : t->phases / 2, &c->ride_out, failure)
-        || (c->checked != SCRUTINY_FULL && (c->unmet & UNMET_RIDE_OUT) == 0
+        || (c->checked != DEPTH_FULL && (c->unmet & UNMET_RIDE_OUT) == 0
             && !try_ride_out(t, c, t->phases, failure)))
         return false;
     /* The measured lengths are rounded down, and the user's own length has had its own test. */

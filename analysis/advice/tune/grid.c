@@ -35,7 +35,8 @@ static void add(const struct walk *w, const struct tune_point *point)
     struct tune_grid *g = w->grid;
     struct tune_candidate *c = g->count < TUNE_GRID_MAX ? make(w, point) : NULL;
     for (unsigned i = 0; i < g->count && c != NULL; i++)
-        c = g->all[i] == c ? NULL : c;
+        if (g->all[i] == c)
+            c = NULL;
     if (c != NULL)
         g->all[g->count++] = c;
 }

@@ -28,12 +28,12 @@ static uint64_t kinds_of(const struct tune *t)
     return kinds;
 }
 
-static void write_toll(const struct tune *t, FILE *out)
+static void write_impact(const struct tune *t, FILE *out)
 {
     const struct scenario *s = t->cures.request.scenario;
-    const struct toll *toll = &t->now->cure->toll;
+    const struct impact *impact = &t->now->cure->impact;
     const uint64_t kinds = kinds_of(t);
-    const struct phrase changes = cure_number(toll->of[HARM_LEADER_CHANGES]);
+    const struct phrase changes = cure_number(impact->of[HARM_LEADER_CHANGES]);
     const bool faults = s->fault_count + s->chaos.faults > 0;
     if (!faults && s->hiccup_count == 0)
         fputs("Without any fault, the cluster has ", out);
@@ -44,10 +44,10 @@ static void write_toll(const struct tune *t, FILE *out)
             fprintf(out, "%s%s%s", (kinds & ((UINT64_C(1) << i) - 1)) == 0 ? "(" : ", ",
                     fault_kinds[i]->name, kinds >> i == 1 ? ") " : "");
     fputs(faults || s->hiccup_count > 0 ? "cause " : "", out);
-    if (toll->of[HARM_LEADER_CHANGES] > 0)
+    if (impact->of[HARM_LEADER_CHANGES] > 0)
         SAY(t, out, "%s %s of leader and ", changes.text,
-            fabs(toll->of[HARM_LEADER_CHANGES] - 1) < 0.005 ? "change" : "changes");
-    fprintf(out, "%s without writes ", TIME(toll->of[HARM_OUTAGE]));
+            fabs(impact->of[HARM_LEADER_CHANGES] - 1) < 0.005 ? "change" : "changes");
+    fprintf(out, "%s without writes ", TIME(impact->of[HARM_OUTAGE]));
     if (t->cures.plan.as_year)
         fputs("a year. ", out);
     else
@@ -63,22 +63,22 @@ void tune_write_problem(const struct tune *t, FILE *out)
         return;
     for (unsigned kind = 0; kind < HARM_OUTAGE; kind++) {
         if (kind == HARM_STAYS_DOWN && now->testbed.elects && crash_stays_down(&now->crash)
-            && now->toll.of[kind] == 0)
+            && now->impact.of[kind] == 0)
             SAY(t, out,
                 "The cluster stays down if its leader crashes; `conclave survive` says why. ");
-        if (now->toll.of[kind] == 0)
+        if (now->impact.of[kind] == 0)
             continue;
         if (harms_have(&now->harms, kind))
             harm_write_sentence(out, wording, &now->harms, kind);
         else if (as_year && kind > HARM_STAYS_DOWN)
-            SAY(t, out, "Rare long hiccups cause %s of %s a year.", TIME(now->toll.of[kind]),
+            SAY(t, out, "Rare long hiccups cause %s of %s a year.", TIME(now->impact.of[kind]),
                 kind == HARM_TWO_WRITERS ? "two leaders" : "lost writes");
         else
             fputs("Rare long hiccups break a promise of the algorithm.", out);
         fputc(' ', out);
     }
     if (t->cures.problem >= HARM_OUTAGE && t->cures.problem < HARM_COUNT)
-        write_toll(t, out);
+        write_impact(t, out);
 }
 
 /* NULL if the faults have different cures, or none. */
@@ -106,10 +106,10 @@ void tune_write_cure(FILE *out, const struct cures *cures, const struct cure *c)
 
 void tune_write_trade(const struct tune *t, FILE *out)
 {
-    const struct toll *was = &t->now->cure->toll;
+    const struct impact *was = &t->now->cure->impact;
     const struct cure *c = t->other->cure;
-    const double saved = was->of[HARM_LEADER_CHANGES] - c->toll.of[HARM_LEADER_CHANGES];
-    const double price = t->cures.stakes.change_cost;
+    const double saved = was->of[HARM_LEADER_CHANGES] - c->impact.of[HARM_LEADER_CHANGES];
+    const double price = t->cures.weights.change_cost;
     const char *expectation = tune_lost_expectation(t, t->other);
     if (t->ruling == CURE_KEEP)
         SAY(t, out, "Keep %s settings, because of %s. The alternative is ", tune_your(t),
@@ -138,14 +138,14 @@ void tune_write_no_cure(const struct tune *t, FILE *out)
 static void write_unreproduced(const struct tune *t, FILE *out)
 {
     const struct observed *logs = &scenario_provenance(t->cures.request.scenario)->observed;
-    const struct toll *toll = &t->cures.present->toll;
+    const struct impact *impact = &t->cures.present->impact;
     SAY(t, out, "This scenario does not reproduce your logs (%s changes of leader instead of %u",
-        cure_number(toll->of[HARM_LEADER_CHANGES]).text, logs->changes);
+        cure_number(impact->of[HARM_LEADER_CHANGES]).text, logs->changes);
     if (logs->no_leader > 0)
-        SAY(t, out, "; %s without a leader instead of %s or more", TIME(toll->of[HARM_OUTAGE]),
+        SAY(t, out, "; %s without a leader instead of %s or more", TIME(impact->of[HARM_OUTAGE]),
             TIME((double) logs->no_leader / 1e9));
     if (logs->two_leaders > 0)
-        SAY(t, out, "; %s with two leaders instead of %s", TIME(toll->of[HARM_TWO_WRITERS]),
+        SAY(t, out, "; %s with two leaders instead of %s", TIME(impact->of[HARM_TWO_WRITERS]),
             TIME((double) logs->two_leaders / 1e9));
     fputs("), so it cannot show a cure.", out);
 }
@@ -181,7 +181,7 @@ static void write_examples(const struct tune *t, FILE *out)
     const struct cures *cures = &t->examples;
     const struct cure *cure = cures_best(cures);
     for (unsigned kind = 0; kind < HARM_OUTAGE; kind++) {
-        if (cures->present->toll.of[kind] == 0)
+        if (cures->present->impact.of[kind] == 0)
             continue;
         fputs("With the example faults, ", out);
         harm_write(out, &t->request.scenario->wording, &cures->present->harms, kind);

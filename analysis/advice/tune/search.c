@@ -16,25 +16,26 @@ static bool offer(struct tune *t, struct tune_candidate *c, struct tune_candidat
 {
     if (c == NULL || *pick != NULL)
         return arena_check(t->request.arena, failure);
-    if (!tune_check(t, c, t->relaxed != NULL ? SCRUTINY_GLANCE : SCRUTINY_FULL, failure)
-        || (c->unmet == 0 && !tune_check(t, c, SCRUTINY_FULL, failure)))
+    if (!tune_check(t, c, t->relaxed != NULL ? DEPTH_GLANCE : DEPTH_FULL, failure)
+        || (c->unmet == 0 && !tune_check(t, c, DEPTH_FULL, failure)))
         return false;
     *pick = c->unmet == 0 ? c : NULL;
-    t->relaxed = t->relaxed == NULL && c->unmet == UNMET_EXPECTATION ? c : t->relaxed;
+    if (t->relaxed == NULL && c->unmet == UNMET_EXPECTATION)
+        t->relaxed = c;
     return true;
 }
 
 /* The best cure first. Those with less margin follow, since they may keep an expectation. */
-static bool offer_cures(struct tune *t, enum worth worth, struct tune_candidate **pick,
+static bool offer_cures(struct tune *t, enum rating rating, struct tune_candidate **pick,
                         struct failure *failure)
 {
     const struct cures *cures = &t->cures;
     for (unsigned i = 0; i < cures->count; i++)
-        if (cures->list[i]->verdict.worth >= worth
+        if (cures->list[i]->verdict.rating >= rating
             && !offer(t, tune_candidate_of(t, cures->list[i]), pick, failure))
             return false;
     for (struct cure *c = cures->present->next; c != NULL && cures->count > 0; c = c->next)
-        if (c->waits && c->verdict.worth >= worth
+        if (c->waits && c->verdict.rating >= rating
             && !cure_is_better(&cures->list[0]->verdict, &c->verdict)
             && !offer(t, tune_candidate_of(t, c), pick, failure))
             return false;
@@ -51,7 +52,7 @@ static bool meet_options(struct tune *t, struct tune_candidate *base, struct tun
                          struct failure *failure)
 {
     const bool may_shorten = (t->now->unmet & (UNMET_REQUIRE | UNMET_RANGE)) != 0;
-    if (((t->now->unmet & UNMET_REQUIRE) != 0 && !offer_cures(t, WORTH_TRADE, &t->best, failure))
+    if (((t->now->unmet & UNMET_REQUIRE) != 0 && !offer_cures(t, RATING_TRADE, &t->best, failure))
         || (t->best == NULL && !tune_list_grid(t, base, grid, failure)))
         return false;
     for (unsigned i = 0; i < grid->count && t->best == NULL && !is_spent(t); i++) {
@@ -97,22 +98,23 @@ static bool follow_preference(struct tune *t, struct tune_grid *grid, struct fai
     if (!arena_check(t->request.arena, failure))
         return false;
     for (unsigned i = 0; i < count && !is_spent(t); i++)
-        if (!tune_check(t, grid->all[i], SCRUTINY_GLANCE, failure))
+        if (!tune_check(t, grid->all[i], DEPTH_GLANCE, failure))
             return false;
     for (;;) {
         struct tune_candidate *leading = t->best;
         for (unsigned i = 0; i < count; i++) {
             struct tune_candidate *c = grid->all[i];
             if (c->unmet == 0 && c->preferred_count > 0 && is_preferred(t, c, leading)
-                && (c->checked == SCRUTINY_FULL || !is_spent(t)))
+                && (c->checked == DEPTH_FULL || !is_spent(t)))
                 leading = c;
         }
-        if (leading->checked == SCRUTINY_FULL) {
-            t->reason = leading != t->best ? REASON_OPTIONS : t->reason;
+        if (leading->checked == DEPTH_FULL) {
+            if (leading != t->best)
+                t->reason = REASON_OPTIONS;
             t->best = leading;
             return true;
         }
-        if (!tune_check(t, leading, SCRUTINY_FULL, failure))
+        if (!tune_check(t, leading, DEPTH_FULL, failure))
             return false;
     }
 }
@@ -153,7 +155,8 @@ static bool shorten(struct tune *t, struct tune_grid *grid, struct failure *fail
         t->reason = REASON_MAKERS;
     else if (tune_lost_time(t, t->now) - tune_lost_time(t, pick) >= CURE_GAIN_MIN)
         t->reason = REASON_OPTIONS;
-    t->best = t->reason != REASON_SCENARIO ? pick : t->best;
+    if (t->reason != REASON_SCENARIO)
+        t->best = pick;
     return true;
 }
 
@@ -184,7 +187,7 @@ static bool decide(struct tune *t, struct failure *failure)
     struct tune_candidate *base = cured ? tune_candidate_of(t, t->cures.list[0]) : t->now;
     if (grid == NULL || base == NULL)
         return failure_set(failure, "out of memory");
-    if (cured && !offer_cures(t, WORTH_CURE, &t->best, failure))
+    if (cured && !offer_cures(t, RATING_CURE, &t->best, failure))
         return false;
     if (t->best == NULL && (t->now->unmet & UNMET_OPTIONS) == 0)
         t->best = t->now;
@@ -231,7 +234,8 @@ static bool add_rows(struct tune *t, struct failure *failure)
     if (!add_row(t, t->best, failure) || !add_row(t, t->other, failure)
         || !add_row(t, t->relaxed, failure))
         return false;
-    t->longer = t->best == NULL ? t->longer : NULL;
+    if (t->best != NULL)
+        t->longer = NULL;
     if (tune_has_problem(t) && t->longer == NULL && !t->request.shows_trade)
         return true;
     if (!tune_find_step(t, -TUNE_STEPS, &t->shorter, failure)
@@ -320,7 +324,7 @@ static bool open_present(struct tune *t, struct failure *failure)
     if (t->request.limit_count > 0 && shorter == NULL && longer == NULL)
         return failure_set_user(failure, "no other settings can be tried: each one is beyond the "
                                          "limits of --vary, is refused, or gives a warning");
-    return tune_check(t, t->now, SCRUTINY_FULL, failure) && add_row(t, t->now, failure);
+    return tune_check(t, t->now, DEPTH_FULL, failure) && add_row(t, t->now, failure);
 }
 
 bool tune_search(struct tune *t, struct failure *failure)

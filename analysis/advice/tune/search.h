@@ -25,21 +25,16 @@ enum unmet {
 };
 
 /* How closely a candidate was looked at. */
-enum scrutiny {
-    SCRUTINY_NONE,
-    SCRUTINY_GLANCE,
-    SCRUTINY_ROW /* enough to show it */,
-    SCRUTINY_FULL
-};
+enum depth { DEPTH_NONE, DEPTH_GLANCE, DEPTH_ROW /* enough to show it */, DEPTH_FULL };
 
 /* What `tune` knows about settings, beyond their harms. */
 struct tune_candidate {
     struct cure *cure;
-    sim_ns timeout;      /* see times_timeout() */
-    const char *ignored; /* advice of the makers that it does not follow; or NULL */
-    bool is_short;       /* that advice is about the round trip */
-    const char *differs; /* their advice for production, if it has another value; or NULL */
-    enum scrutiny scrutiny, checked; /* by tune_run(), and by tune_check() */
+    sim_ns timeout;            /* see times_timeout() */
+    const char *ignored;       /* advice of the makers that it does not follow; or NULL */
+    bool is_short;             /* that advice is about the round trip */
+    const char *differs;       /* their advice for production, if it has another value; or NULL */
+    enum depth depth, checked; /* by tune_run(), and by tune_check() */
     uint32_t unmet;
     uint64_t failed[2];   /* expectations, in the whole scenario and around a failure */
     double preferred_sum; /* the metric of --prefer */

@@ -40,7 +40,7 @@ bool tune_shows_runs(const struct tune *t)
 
 static void add_row(struct grid *g, const struct tune *t, const struct tune_candidate *c)
 {
-    const double shortest = ride_out_shortest(&c->ride_out), *toll = c->cure->toll.of;
+    const double shortest = ride_out_shortest(&c->ride_out), *impact = c->cure->impact.of;
     const char *weakest
         = isinf(shortest) ? "all kinds" : hiccup_words[ride_out_weakest(&c->ride_out)];
     const bool runs = tune_shows_runs(t), years = tune_knows_years(t);
@@ -53,9 +53,9 @@ static void add_row(struct grid *g, const struct tune *t, const struct tune_cand
                                       : "no",
              tune_time(c->cure->crash.usual, "no end").text,
              tune_has_bound(t, c) ? tune_bound(c).text : "-",
-             runs || years ? TIME(runs ? toll[HARM_OUTAGE] : tune_time_down(c)) : "",
+             runs || years ? TIME(runs ? impact[HARM_OUTAGE] : tune_time_down(c)) : "",
              runs || years
-                 ? cure_number(runs ? toll[HARM_LEADER_CHANGES] : tune_changes_a_year(c)).text
+                 ? cure_number(runs ? impact[HARM_LEADER_CHANGES] : tune_changes_a_year(c)).text
                  : "",
              cure_number(c->year.messages_per_second).text, settings_cell(t, c));
 }
