@@ -25,6 +25,11 @@ inside page.html omits '<script|<link|src=|href=|url\('
 inside page.html says 'class="point now"'
 inside page.html says 'etcdctl endpoint status'
 
+# A cure with the present timeouts does not hide behind the point "now".
+echo '{duration: 3m, system: etcd 3.4, cluster: {nodes: 3}, faults: [{every: 30s, for: 8s, isolate: follower}]}' >old.yaml
+review 0 old.yaml -o page.html
+inside page.html says 'r="14" class="point chosen"'
+
 # The folded commands run with the folded scenario.
 review 0 etcd.yml -o page.md --set election-timeout=1500 --set cluster.nodes=2 --json
 awk '/<summary>The scenario/ { inside = 1 } inside && /^```/ { fences++; next } fences == 1' page.md >cluster.yaml

@@ -6,6 +6,7 @@
 #include "analysis/base/builder.h"
 
 enum { WIDTH = 370, HEIGHT = 250, LEFT = 44, RIGHT = 20, TOP = 30, BOTTOM = 42, RADIUS = 9 };
+enum { RING = RADIUS + 5 };
 
 struct axis {
     double end, step; /* it begins at 0 */
@@ -63,6 +64,19 @@ static void draw_axes(FILE *out, const struct axis *x, const struct axis *y)
             WIDTH - RIGHT, HEIGHT - 6);
 }
 
+/* A row that the point "now" would hide, such as a cure with the present timeouts, becomes a ring
+ * around that point. Its letter moves into its name. */
+static void draw_ring(FILE *out, const struct tune *t, unsigned row, double x, double y)
+{
+    const char *mark = tune_row_mark(t, t->rows[row]);
+    const bool left = x > WIDTH - 130;
+    fprintf(out,
+            "<circle cx=\"%.1f\" cy=\"%.1f\" r=\"%d\" class=\"point%s\"/><text x=\"%.1f\" "
+            "y=\"%.1f\" text-anchor=\"%s\" class=\"name halo\">%c%s%s</text>",
+            x, y, RING, *mark != '\0' ? " chosen" : "", x + (left ? -RING : RING),
+            y + RING + RADIUS, left ? "end" : "start", 'A' + row, *mark != '\0' ? ", " : "", mark);
+}
+
 static void draw_point(FILE *out, const struct tune *t, unsigned row, double x, double y)
 {
     const struct tune_candidate *c = t->rows[row];
@@ -82,6 +96,19 @@ static void draw_point(FILE *out, const struct tune *t, unsigned row, double x, 
         fprintf(out, "<text x=\"%.1f\" y=\"%.1f\" text-anchor=\"%s\" class=\"name halo\">%s</text>",
                 x + (left ? -RADIUS : RADIUS + 4), y + (left ? -RADIUS : RADIUS),
                 left ? "end" : "start", mark);
+}
+
+static void draw_row(FILE *out, const struct tune *t, unsigned row, const struct axis *x,
+                     const struct axis *y)
+{
+    const struct tune_candidate *c = t->rows[row];
+    const double across = x_of(x, hiccup_of(c)), down = y_of(y, c->cure->crash.usual);
+    const double from_now
+        = hypot(across - x_of(x, hiccup_of(t->now)), down - y_of(y, t->now->cure->crash.usual));
+    if (c != t->now && from_now < RADIUS)
+        draw_ring(out, t, row, across, down);
+    else
+        draw_point(out, t, row, across, down);
 }
 
 static void draw(FILE *out, const struct tune *t)
@@ -110,8 +137,7 @@ static void draw(FILE *out, const struct tune *t)
     for (unsigned last = 0; last < 2; last++)
         for (unsigned i = 0; i < t->row_count; i++)
             if (is_drawn(t->rows[i]) && (t->rows[i] == t->now) == last)
-                draw_point(out, t, i, x_of(&x, hiccup_of(t->rows[i])),
-                           y_of(&y, t->rows[i]->cure->crash.usual));
+                draw_row(out, t, i, &x, &y);
     fputs("</svg></figure>\n", out);
 }
 
