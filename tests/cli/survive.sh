@@ -117,6 +117,17 @@ outcome store store down
 survive 0 'system: patroni, patroni: {failsafe_mode: true}, cluster: {nodes: 2}' --json
 outcome store store unaffected
 
+# A quorum of all sentinels has no reserve for the maintenance of one.
+survive 0 'system: redis_sentinel, redis_sentinel: {quorum: 3, down-after-milliseconds: 5000}, cluster: {nodes: 3}' --json
+outcome maintenance 'n1 during maintenance of s1' down
+
+# keepalived notices a dead service only with a script.
+survive 0 'system: keepalived, cluster: {nodes: 2, priorities: {n1: 150}}' --json
+outcome unhealthy n1 down
+survive 0 'system: keepalived, keepalived: {track_script: true}, cluster: {nodes: 2, priorities: {n1: 150}}' --json
+outcome unhealthy n1 fails_over
+repeats unhealthy n1 command "$same_outage"
+
 # Without a quorum, a cut gives two leaders. Only --require turns this into a failure.
 bully='algorithm: bully, cluster: {nodes: 3}'
 survive 0 "$bully" --json --require 'downtime.max < 5s'

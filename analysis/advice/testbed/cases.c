@@ -167,6 +167,18 @@ static bool stands_for_machine(const struct listing *l, node_id id)
     return is_tried(l, id);
 }
 
+/* Nobody expects a store to work while its only server is stopped. */
+static bool is_maintained(const struct listing *l, node_id id)
+{
+    const struct scenario *s = l->s;
+    if (id >= s->nodes && s->services == 1 && has_store(s))
+        return false;
+    for (node_id other = s->nodes; other < id; other++)
+        if (processes_on_host(s, id) == 1 && nodes_are_alike(s, id, other))
+            return false;
+    return stands_for_machine(l, id);
+}
+
 static void add(struct listing *l, enum case_kind kind, struct target first, struct target second)
 {
     if (l->cases != NULL)
@@ -174,7 +186,7 @@ static void add(struct listing *l, enum case_kind kind, struct target first, str
     l->count++;
 }
 
-/* `stopped`: the member whose machine is down for maintenance, or NODE_NONE. */
+/* `stopped`: the node whose machine is down for maintenance, or NODE_NONE. */
 static void add_machines(struct listing *l, enum case_kind kind, node_id stopped)
 {
     const struct target second = {stopped == NODE_NONE ? NULL : host_of(l->s, stopped), stopped};
@@ -206,6 +218,9 @@ size_t cases_list(const struct scenario *s, const bool *leaders, struct failure_
     for (node_id id = 0; id < l.processes; id++)
         if (is_tried(&l, id))
             add(&l, CASE_PROCESS, (struct target){.node = id}, none);
+    for (node_id id = 0; id < s->nodes && s->algorithm->health_rule != NULL; id++)
+        if (is_tried(&l, id))
+            add(&l, CASE_UNHEALTHY, (struct target){.node = id}, none);
     add_regions(&l, CASE_REGION);
     if (processes_on_host(s, 0) < s->nodes + s->services)
         add_machines(&l, CASE_MACHINE_CUT, NODE_NONE);
@@ -214,8 +229,8 @@ size_t cases_list(const struct scenario *s, const bool *leaders, struct failure_
     add_regions(&l, CASE_ONE_WAY);
     if (has_store(s))
         add(&l, CASE_STORE, none, none);
-    for (node_id id = 0; id < s->nodes; id++)
-        if (stands_for_machine(&l, id))
+    for (node_id id = 0; id < l.processes; id++)
+        if (is_maintained(&l, id))
             add_machines(&l, CASE_MAINTENANCE, id);
     for (node_id id = 0; id < s->nodes && can_replace(s); id++)
         if (is_tried(&l, id))
@@ -263,6 +278,7 @@ static void write_selector(FILE *out, const struct scenario *s, struct target ta
 static const char *const fault_patterns[CASE_KIND_COUNT] = {
     [CASE_MACHINE] = "{at: @, crash: 1}",
     [CASE_PROCESS] = "{at: @, kill: 1R}",
+    [CASE_UNHEALTHY] = "{at: @, unhealthy: 1}",
     [CASE_REGION] = "{at: @, crash: 1}",
     [CASE_MACHINE_CUT] = "{at: @, partition: [1]}",
     [CASE_REGION_CUT] = "{at: @, partition: [1]}",

@@ -13,6 +13,8 @@
       "the loss of machine", NULL)                                                                 \
     X(PROCESS, "kill", "process", "process killed", "the death of any one process",                \
       "the death of process", NULL)                                                                \
+    X(UNHEALTHY, "unhealthy", "process", "service dead", "the death of the service on any member", \
+      "the death of the service on", NULL)                                                         \
     X(REGION, "crash", "region", "region lost", "the loss of any one region",                      \
       "the loss of region", NULL)                                                                  \
     X(MACHINE_CUT, "cut", "machine", "machine cut off", "the isolation of any one machine",        \
@@ -76,7 +78,8 @@ bool node_takes_part(const struct scenario *s, node_id id);
 
 /* Lists the cases by kind, and returns their number; with `cases` NULL, it only counts them. A
  * large cluster gets cases only for the members in `leaders`, which is by node, and for the first
- * and the last of the nodes that are alike. */
+ * and the last of the nodes that are alike. Of the services that are alike and have machines of
+ * their own, only the first goes down for maintenance. */
 size_t cases_list(const struct scenario *s, const bool *leaders, struct failure_case *cases);
 
 void target_write(FILE *out, const struct scenario *s, struct target target);
