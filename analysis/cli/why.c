@@ -38,9 +38,9 @@ const struct command why_command = {
     .about = "explain the worst harm of a run, an election or an outage",
     .details
     = "Begins with the worst harm of the run: a broken promise, a cluster that stays down, two\n"
-      "leaders that can write, or lost writes. Without these, it explains a storm of elections\n"
-      "and the technique that would have prevented most of them; or an outage that lasted far\n"
-      "longer than a failover; or the first election after the start that had a winner.\n"
+      "leaders that can write, or lost writes. Without these, it explains a storm of elections;\n"
+      "or an outage that lasted far longer than a failover; or the first election after the\n"
+      "start that had a winner and was no planned handover. It ends with a cure, if it finds one.\n"
       "The command repeats the run and records every message, loss, delay and timer. Then it\n"
       "tests the cause: it repeats the run without the blamed fault, and says whether the harm\n"
       "disappears. --election N selects an election, and --violation N a broken promise.\n"

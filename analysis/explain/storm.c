@@ -6,7 +6,6 @@
 
 #include "analysis/base/phrase.h"
 #include "analysis/base/phrase_node.h"
-#include "analysis/base/shell.h"
 #include "analysis/explain/experiment.h"
 #include "analysis/explain/tell.h"
 #include "scenarios/language/text/wording.h"
@@ -209,8 +208,7 @@ bool storm_explain(const struct run_record *record, uint64_t events_max, struct 
            && reasons_complete(record, reasons, failure)
            && (gather(record, storm, keep_counted(&record->result, storm, reasons))
                || failure_set(failure, "out of memory"))
-           && test_main(record, storm, failure)
-           && cure_find(record, events_max, storm->elections == 0, &storm->cure, failure);
+           && test_main(record, storm, failure);
     free(reasons);
     return good;
 }
@@ -352,28 +350,6 @@ static void tell_experiment(FILE *out, const struct run_record *record, const st
                 plural(storm->remaining, "remains", "remain"));
 }
 
-static void tell_cure(FILE *out, const struct run_record *record, const struct storm *storm)
-{
-    if (!storm->cure.found)
-        return;
-    const struct remedy *remedy = &storm->cure.remedy;
-    char first = remedy->name[0];
-    fprintf(out, " %c%s would have prevented ",
-            first >= 'a' && first <= 'z' ? first - 'a' + 'A' : first, remedy->name + 1);
-    if (storm->cure.elections == 0)
-        fputs("all of them", out);
-    else
-        fprintf(out, "%" PRIu32, storm_size(storm) - storm->cure.elections);
-    if (remedy->upgrade != NULL) {
-        fprintf(out, ". There is no such setting in %s: upgrade to version %s.",
-                record->scenario->system, remedy->upgrade);
-        return;
-    }
-    fputs(" (--set", out);
-    shell_put_setting(out, remedy->key, remedy->value);
-    fputs(").", out);
-}
-
 void storm_tell(FILE *out, const struct run_record *record, const struct storm *storm)
 {
     const uint32_t caused = with_kin(storm, storm->main), all = storm_size(storm);
@@ -396,7 +372,6 @@ void storm_tell(FILE *out, const struct run_record *record, const struct storm *
         fputs(" as a result.", out);
     }
     tell_experiment(out, record, storm);
-    tell_cure(out, record, storm);
     if (storm->elections > 0 && storm->failed > 0)
         fprintf(out, " %s had no winner.", phrase_counted(storm->failed, "further attempt").text);
 }

@@ -1,12 +1,10 @@
-/* Explains many elections together: groups with the same cause, and the setting that would have
- * prevented most of them. */
+/* Explains many elections together: groups with the same cause. */
 #ifndef CONCLAVE_EXPLAIN_STORM_H
 #define CONCLAVE_EXPLAIN_STORM_H
 
 #include <stdio.h>
 
 #include "analysis/explain/reasons.h"
-#include "analysis/explain/remedies.h"
 
 #define STORM_ELECTIONS 5u /* a run with fewer elections after the start has no storm */
 
@@ -30,14 +28,13 @@ struct storm {
     /* Of the entry of the scenario behind most elections, the group that names the fault's own
      * effect; or else the largest group. */
     const struct storm_group *main;
-    struct cure cure;
     bool tested;        /* the run was repeated without the faults of `main` */
     uint32_t remaining; /* the elections in that run */
 };
 
 /* Whether the run has enough elections for a storm. */
 bool storm_is(const struct run_result *result);
-/* Repeats the run to explain its elections and to try other settings. Free *storm with
+/* Repeats the run to explain its elections and to test their cause. Free *storm with
  * storm_clear(), also after a failure. False: *failure says why. */
 bool storm_explain(const struct run_record *record, uint64_t events_max, struct storm *storm,
                    struct failure *failure);
@@ -51,8 +48,8 @@ static inline uint32_t storm_size(const struct storm *storm)
 
 /* Writes a clause such as "heartbeats on n3's links were lost". */
 void storm_tell_group(FILE *out, const struct run_record *record, const struct storm_group *group);
-/* Writes the storm in a few sentences: the main cause, the experiment, the cure if there is one,
- * and how many elections had no winner. */
+/* Writes the storm in a few sentences: the main cause, the experiment, and how many elections had
+ * no winner. */
 void storm_tell(FILE *out, const struct run_record *record, const struct storm *storm);
 
 #endif

@@ -225,8 +225,8 @@ static void print_calm(const struct run_record *record)
 
 /* What happened to the whole run, before the explanation of one election: a long outage, or a storm
  * of elections. */
-static bool tell_whole(const struct run_record *record, uint64_t events_max, struct json *j,
-                       struct failure *failure)
+static bool tell_whole(const struct run_record *record, uint64_t events_max,
+                       const struct prevention *prevention, struct json *j, struct failure *failure)
 {
     uint32_t outage;
     if (!why_main_outage(record, &outage, failure)
@@ -235,15 +235,21 @@ static bool tell_whole(const struct run_record *record, uint64_t events_max, str
     if (j == NULL && outage == NO_OUTAGE
         && record->result.election_count == elections_of_start(&record->result))
         print_calm(record);
-    return why_storm(record, events_max, j, failure);
+    return why_storm(record, events_max, prevention, j, failure);
 }
 
 /* Only the explanation of the worst harm ends with a cure. */
 static bool tell_cure(const struct why_request *request, const struct run_record *record,
-                      struct json *j, struct failure *failure)
+                      struct json *j, struct prevention *prevention, struct failure *failure)
 {
-    return request->election != NULL || request->outage != NULL || request->violation != NULL
-           || request->cure(record, j, text_out(), "\n", failure);
+    *prevention = (struct prevention){.tested = false};
+    if (request->election != NULL || request->outage != NULL || request->violation != NULL)
+        return true;
+    if (!request->cure(record, j, text_out(), "\n", prevention, failure))
+        return false;
+    if (j == NULL)
+        prevention_tell(text_out(), record, prevention);
+    return true;
 }
 
 /* A harm that is told step by step. At most one member is not NULL. */
@@ -270,6 +276,7 @@ static bool tell_election_of(const struct why_request *request, const struct sub
     struct explanation e;
     struct blame blame;
     struct shortage shortage;
+    struct prevention prevention = {.tested = false};
     struct json json = {.out = stdout}, *j = request->json ? &json : NULL;
     const struct election_row *row = choose(request, &record->result, failure);
     bool good = row != NULL
@@ -287,13 +294,14 @@ static bool tell_election_of(const struct why_request *request, const struct sub
         if (j == NULL)
             text_line("");
     }
+    if (good && j != NULL) /* the keys of a storm need the cure */
+        good = tell_cure(request, record, j, &prevention, failure);
     if (good && request->election == NULL)
-        good = tell_whole(record, subject->events_max, j, failure);
+        good = tell_whole(record, subject->events_max, &prevention, j, failure);
     if (good && j != NULL) {
         print_json(j, &e, &told);
         blame_json(j, &blame);
         why_harm_json(record, j);
-        good = tell_cure(request, record, j, failure);
     } else if (good) {
         print_text(record, &h, &e, &shortage, &blame, &told);
     }
@@ -345,7 +353,7 @@ static bool tell_steps(const struct why_request *request, const struct subject *
     print_steps(record, steps, j);
     if (j != NULL) {
         why_harm_json(record, j);
-        if (!tell_cure(request, record, j, failure))
+        if (!tell_cure(request, record, j, &(struct prevention){0}, failure))
             return false;
         json_end(j, '}');
     } else if (!asked) {
@@ -401,7 +409,7 @@ static bool tell(const struct why_request *request, const struct subject *subjec
     bool good
         = run_once(subject->scenario, subject->seed, subject->events_max, NULL, &record, failure)
           && run_find_outlook(&record, failure) && tell_run(request, subject, &record, failure)
-          && (request->json || tell_cure(request, &record, NULL, failure));
+          && (request->json || tell_cure(request, &record, NULL, &(struct prevention){0}, failure));
     run_record_free(&record);
     return good;
 }

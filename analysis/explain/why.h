@@ -4,6 +4,7 @@
 
 #include "analysis/base/json.h"
 #include "analysis/base/run_record.h"
+#include "analysis/explain/prevention.h"
 #include "analysis/runner/load.h"
 
 struct why_request {
@@ -14,7 +15,7 @@ struct why_request {
     bool json;
     /* Ends the explanation of the worst harm; see cure_of_run(). */
     bool (*cure)(const struct run_record *record, struct json *j, FILE *out, const char *before,
-                 struct failure *failure);
+                 struct prevention *prevention, struct failure *failure);
 };
 
 /* Repeats the run, and prints the explanation. */

@@ -59,18 +59,18 @@ static void put_groups(struct json *j, const struct run_record *record, const st
     json_end(j, ']');
 }
 
-static void put_cure(struct json *j, const struct storm *storm)
+static void put_prevention(struct json *j, const struct prevention *p)
 {
-    const struct cure *cure = &storm->cure;
-    json_text(j, "technique", cure->found ? cure->remedy.name : NULL);
-    json_text(j, "key", cure->found ? cure->remedy.key : NULL);
-    json_text(j, "value", cure->found ? cure->remedy.value : NULL);
-    json_text(j, "upgrade", cure->found ? cure->remedy.upgrade : NULL);
-    json_number(j, "prevented", cure->found ? storm_size(storm) - cure->elections : 0);
+    const bool found = p->prevented > 0;
+    json_text(j, "technique", found ? p->technique.name : NULL);
+    json_text(j, "key", found ? p->technique.key : NULL);
+    json_text(j, "value", found ? p->technique.value : NULL);
+    json_text(j, "upgrade", found ? p->technique.upgrade : NULL);
+    json_number(j, "prevented", p->prevented);
 }
 
-bool why_storm(const struct run_record *record, uint64_t events_max, struct json *j,
-               struct failure *failure)
+bool why_storm(const struct run_record *record, uint64_t events_max,
+               const struct prevention *prevention, struct json *j, struct failure *failure)
 {
     struct storm storm;
     if (!storm_is(&record->result))
@@ -86,7 +86,7 @@ bool why_storm(const struct run_record *record, uint64_t events_max, struct json
         json_number(j, "attempts",
                     record->result.election_count - elections_of_start(&record->result));
         put_groups(j, record, &storm);
-        put_cure(j, &storm);
+        put_prevention(j, prevention);
         json_real(j, "remaining", storm.tested, storm.remaining);
         json_end(j, '}');
     }

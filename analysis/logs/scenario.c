@@ -3,11 +3,11 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "analysis/advice/cure/of_run.h"
 #include "analysis/base/builder.h"
 #include "analysis/base/output.h"
 #include "analysis/import/side_files.h"
 #include "analysis/import/write.h"
-#include "analysis/logs/cure.h"
 #include "analysis/logs/narrate.h"
 #include "scenarios/language/systems/translation.h"
 
@@ -455,7 +455,7 @@ bool story_find_cure(const struct story *s, const struct logs_request *request, 
         return true;
     bool good = make_scenario(&w);
     if (good && fit_verdict(s, fit) == FIT_SAME) {
-        good = cure_describe(w.cluster->scenario, w.arena, &fit->cure, failure);
+        good = cure_of_scenario(w.cluster->scenario, w.arena, &fit->cure, failure);
     } else if (!good && (failure->user || forgive(&w))) { /* these logs give no scenario */
         failure_clear(failure);
         *fit = (struct fit){0};

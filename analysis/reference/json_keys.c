@@ -217,7 +217,7 @@ static const struct json_key {
      "the receiver, if the link from `node` to it is behind them; or null"},
     {NULL, "storm.groups[].fault", "number of the first fault that caused them, or null"},
     {NULL, "storm.groups[].faults", "number of faults that caused them"},
-    {NULL, "storm.technique", "the technique that would have prevented most elections, or null"},
+    {NULL, "storm.technique", "the technique of the cure, if it prevents elections; or null"},
     {NULL, "storm.key", "the setting that turns the technique on, or null"},
     {NULL, "storm.value", "the value of that setting, or null"},
     {NULL, "storm.upgrade", "if the system lacks that setting: the version that has it; or null"},

@@ -352,7 +352,7 @@ Test(shrink, a_twin_that_does_not_solve_the_problem_is_refused)
     unmake(&m);
 }
 
-Test(shrink, a_cure_has_the_name_of_the_smaller_file_which_names_no_system)
+Test(shrink, the_likeness_names_no_cure_beside_that_of_the_search)
 {
     static const struct likeness likeness
         = {.cures = {{.option = "pre_vote", .key = "etcd.pre-vote", .value = "true"}},
@@ -360,9 +360,9 @@ Test(shrink, a_cure_has_the_name_of_the_smaller_file_which_names_no_system)
     char *text = NULL;
     size_t size = 0;
     FILE *out = open_memstream(&text, &size);
-    likeness_tell(out, &likeness, "raft");
+    likeness_tell(out, &likeness);
     (void) fclose(out);
-    cr_expect_str_eq(text, "The problem still disappears with raft.pre_vote=true.\n");
+    cr_expect_str_empty(text);
     free(text);
 }
 

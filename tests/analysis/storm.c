@@ -5,6 +5,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/explain/prevention.h"
 #include "analysis/harm/harms.h"
 #include "tests/analysis/finished.h"
 #include "tests/analysis/watched.h"
@@ -44,24 +45,24 @@ static void forget_storm(struct told_storm *t)
     unwatch(&t->w);
 }
 
-Test(storm, a_remedy_has_the_name_that_the_system_gives_to_the_setting)
+Test(storm, a_switch_has_the_name_that_the_system_gives_to_the_setting)
 {
     struct finished f = finish_run("duration: 1s\ncluster: {nodes: 3}\nsystem: etcd 3.4\n"
                                    "etcd: {heartbeat-interval: 100}\n",
                                    1);
-    struct remedy remedies[REMEDIES_MAX];
+    struct technique_switch list[SWITCHES_MAX];
     unsigned found = 0;
-    for (unsigned i = 0, count = remedies_list(f.scenario, remedies); i < count; i++) {
-        struct scenario *changed = remedy_apply(&remedies[i], f.scenario);
-        found += strcmp(remedies[i].key, "etcd.pre-vote") == 0 && changed != NULL;
-        cr_expect_eq(strncmp(remedies[i].key, "etcd.", 5), 0, "%s", remedies[i].key);
+    for (unsigned i = 0, count = switches_list(f.scenario, list); i < count; i++) {
+        struct scenario *changed = switch_apply(&list[i], f.scenario);
+        found += strcmp(list[i].key, "etcd.pre-vote") == 0 && changed != NULL;
+        cr_expect_eq(strncmp(list[i].key, "etcd.", 5), 0, "%s", list[i].key);
         scenario_free(changed);
     }
     cr_expect_eq(found, 1);
     finished_close(&f);
 }
 
-Test(storm, heartbeats_that_one_follower_misses_explain_a_storm_and_pre_vote_prevents_it)
+Test(storm, heartbeats_that_one_follower_misses_explain_a_storm)
 {
     struct told_storm t;
     tell_storm(&t, LOSSY);
@@ -69,11 +70,10 @@ Test(storm, heartbeats_that_one_follower_misses_explain_a_storm_and_pre_vote_pre
     cr_expect_eq(group->cause, ROOT_LOSS);
     cr_expect_eq(group->node, 2, "%s", t.text);
     cr_expect_geq(group->elections * 10, t.storm.elections * 9, "%s", t.text);
-    cr_expect(t.storm.cure.found, "%s", t.text);
-    cr_expect_str_eq(t.storm.cure.remedy.name, "pre-vote");
-    cr_expect_not_null(strstr(t.text, "elections happened because heartbeats on the links of n3 "
-                                      "were lost. Pre-vote would have prevented "),
-                       "%s", t.text);
+    cr_expect_not_null(
+        strstr(t.text, "elections happened because heartbeats on the links of n3 were lost."), "%s",
+        t.text);
+    cr_expect_null(strstr(t.text, "prevented"), "%s", t.text);
     forget_storm(&t);
 }
 
@@ -88,7 +88,6 @@ Test(storm, counts_the_elections_that_all_commands_count_and_the_failed_ones_apa
     cr_expect_gt(t.storm.failed, 0);
     cr_expect_eq(1 + t.storm.elections + t.storm.failed, t.w.record.result.election_count);
     cr_expect_eq(t.storm.groups[0].elections, t.storm.elections);
-    cr_expect_str_eq(t.storm.cure.remedy.name, "pre-vote");
     forget_storm(&t);
 }
 
@@ -106,29 +105,67 @@ Test(storm, a_reboot_causes_both_the_failover_and_the_preemption)
     forget_storm(&t);
 }
 
-Test(storm, no_technique_is_named_if_none_prevents_elections)
+static struct prevention prevention_of(const char *scenario, const struct override *changes,
+                                       unsigned count)
 {
-    struct told_storm t;
-    tell_storm(&t, RAFT "faults: [{every: 2s, for: 1s, crash: leader}]\n");
-    cr_expect_eq(t.storm.groups[0].cause, ROOT_CRASH, "%s", t.text);
-    cr_expect_gt(t.storm.groups[0].faults, 5, "%s", t.text);
-    cr_expect_not(t.storm.cure.found, "%s", t.text);
-    cr_expect_null(strstr(t.text, "prevented"), "%s", t.text);
-    forget_storm(&t);
+    struct finished f = finish_run(scenario, 1);
+    struct scenario *cured = scenario_changed(f.scenario, changes, count, &(struct diagnostics){0});
+    struct prevention p;
+    cr_assert_not_null(cured);
+    cr_assert(prevention_find(&f.record, cured, count, &p, &(struct failure){0}));
+    cr_assert(p.tested);
+    scenario_free(cured);
+    finished_close(&f);
+    return p;
+}
+
+Test(storm, a_technique_gets_the_credit_only_for_the_elections_that_it_prevents_by_itself)
+{
+    static const struct override changes[]
+        = {{"raft.pre_vote", "true"}, {"raft.election_timeout", "20s..40s"}};
+    const struct prevention alone = prevention_of(LOSSY, changes, 1);
+    cr_expect_str_eq(alone.technique.name, "pre-vote");
+    cr_expect_gt(alone.prevented, 0);
+    cr_expect_eq(alone.prevented, alone.before - alone.after);
+    const struct prevention waiting = prevention_of(LOSSY, changes + 1, 1);
+    cr_expect_lt(waiting.after, waiting.before);
+    cr_expect_eq(waiting.prevented, 0);
+    const struct prevention both
+        = prevention_of("duration: 5m\ncluster: {nodes: 3}\nalgorithm: raft\n"
+                        "faults: [{every: 50s, for: 5s, pause: leader}]\n",
+                        changes, 2);
+    cr_expect_eq(both.after, 0);
+    cr_expect_eq(both.prevented, 0);
+}
+
+Test(storm, an_upgrade_that_brings_a_technique_is_named_with_its_version)
+{
+    struct finished f = finish_run("duration: 3m\ncluster: {nodes: 3}\nsystem: kafka 3.6\n"
+                                   "faults: [{every: 15s, for: 6s, isolate: follower}]\n",
+                                   1);
+    struct scenario *cured = scenario_changed(f.scenario, &(struct override){"system", "kafka 4.0"},
+                                              1, &(struct diagnostics){0});
+    struct prevention p;
+    cr_assert(prevention_find(&f.record, cured, 1, &p, &(struct failure){0}));
+    cr_expect_str_eq(p.technique.name, "pre-vote");
+    cr_expect_str_eq(p.technique.upgrade, "4.0");
+    cr_expect_eq(p.prevented, p.before);
+    scenario_free(cured);
+    finished_close(&f);
 }
 
 Test(storm, a_technique_that_is_on_is_not_proposed)
 {
     struct watched w;
-    struct remedy off[REMEDIES_MAX], on[REMEDIES_MAX];
+    struct technique_switch off[SWITCHES_MAX], on[SWITCHES_MAX];
     watch(&w, RAFT, 1);
-    unsigned before = remedies_list(w.scenario, off);
+    unsigned before = switches_list(w.scenario, off);
     unwatch(&w);
     watch(&w,
           "duration: 1s\ncluster: {nodes: 3}\nalgorithm: raft\n"
           "raft: {pre_vote: etcd, check_quorum: true}\n",
           1);
-    unsigned after = remedies_list(w.scenario, on);
+    unsigned after = switches_list(w.scenario, on);
     cr_expect_eq(after + 2, before, "%u, %u", before, after);
     for (unsigned i = 0; i < after; i++)
         cr_expect_str_neq(on[i].key, "raft.pre_vote");

@@ -144,10 +144,9 @@ omits 'no write succeeded'
 
 scenario 3 3m 'system: kafka 3.6' 'faults: [{every: 15s, for: 6s, isolate: follower}]'
 why s.yaml
-is storm.upgrade 4.0
 is storm.remaining 0
 ask why s.yaml
-says 'version 4.0' '12 faults'
+says '12 faults' 'would have prevented all 11 elections'
 omits pre_vote
 
 scenario 2 1m 'system: keepalived' 'faults: [{at: 20s, for: 9s, isolate: leader}]'
@@ -209,6 +208,18 @@ is 'cures[0].settings[0].value' true
 ask why s.yaml
 matches 'the leader, stepped down because it learned of a higher term'
 omits 'without a new leader'
+
+# One search finds the cure. The keys of the storm say what that cure does to this run.
+scenario 3 4m 'system: etcd 3.4' 'faults: [{every: 30s, for: 4s, isolate: follower}]'
+why s.yaml
+is storm.technique pre-vote
+is storm.key etcd.pre-vote
+is storm.value true
+holds "j ->> '\$.storm.prevented' = j ->> '\$.storm.elections'"
+ask why s.yaml
+matches '^Cure: pre-vote true'
+says 'In this run, the change would have prevented all'
+omits 'Pre-vote would'
 
 ask why bully-partition --election 3
 matches 'of [0-9]* happened because the network cut '

@@ -15,7 +15,7 @@ static bool is_worth_a_search(const struct run_record *record, const struct harm
 }
 
 bool cure_of_run(const struct run_record *record, struct json *j, FILE *out, const char *before,
-                 struct failure *failure)
+                 struct prevention *prevention, struct failure *failure)
 {
     const struct harms harms = harms_of(record, 0);
     /* A longer timeout would only hide a broken promise from these faults. */
@@ -36,10 +36,31 @@ bool cure_of_run(const struct run_record *record, struct json *j, FILE *out, con
         json_raw(j, "cures", "[]");
     }
     /* A scenario that the search refuses still has its explanation. */
-    const bool good = own.set && !own.user ? failure_set(failure, "%s", failure_text(&own))
-                                           : !searches || arena_check(&cures.arena, failure);
+    bool good = own.set && !own.user ? failure_set(failure, "%s", failure_text(&own))
+                                     : !searches || arena_check(&cures.arena, failure);
     failure_clear(&own);
+    if (good && found && prevention != NULL) {
+        const struct cure *best = cures_best(&cures);
+        good = prevention_find(record, best->scenario, best->changes.count, prevention, failure);
+    }
     if (searches)
         cures_close(&cures);
     return good;
+}
+
+bool cure_of_scenario(const struct scenario *scenario, struct arena *arena, const char **sentence,
+                      struct failure *failure)
+{
+    struct cures cures;
+    const bool good = cures_find(
+        &cures, &(struct cure_request){scenario, .budget = CURE_BUDGET_FULL, .thorough = true},
+        failure);
+    *sentence = NULL;
+    if (good && cures_best(&cures) != NULL) {
+        struct builder b;
+        cures_write_sentence(builder_open(&b, arena), &cures);
+        *sentence = builder_close(&b);
+    }
+    cures_close(&cures);
+    return good && arena_check(arena, failure);
 }

@@ -103,7 +103,7 @@ static bool tell(FILE *out, const struct shrinker *s, const struct run_record *s
     if (goal_is_about_elections(&s->goal) && !tell_cause(out, small, original, failure))
         return false;
     if (s->likeness != NULL)
-        likeness_tell(out, s->likeness, small->scenario->algorithm->name);
+        likeness_tell(out, s->likeness);
     else
         fputs("The cause may have changed: the scenario could not keep the original cause.\n", out);
     return true;
@@ -125,7 +125,8 @@ bool findings_tell(FILE *out, const struct shrinker *s, const struct run_record 
               : run_once(scenario, scenario->seed, EVENTS_MAX_DEFAULT, NULL, &small, failure)
                     && run_find_outlook(&small, failure) && tell(out, s, &small, original, failure)
                     && cure_of_run(original, NULL, out,
-                                   "This cure was tried on the original scenario:\n", failure);
+                                   "This cure was tried on the original scenario:\n", NULL,
+                                   failure);
     run_record_free(&small);
     scenario_free(scenario);
     document_free(document);

@@ -2,6 +2,7 @@
 
 #include <stdlib.h>
 
+#include "analysis/compare/judgement.h"
 #include "analysis/explain/reasons.h"
 
 #define EVENTS_MAX UINT64_C(1000000000)
@@ -58,31 +59,69 @@ static bool find_outage(const struct run_result *result, struct likeness *found)
 
 /* ---- Cures ----------------------------------------------------------------------------------- */
 
+/* What the judgement says about a change, from one run without it and one with it. */
+enum effect {
+    EFFECT_STOPS_CLUSTER, /* the cluster no longer works */
+    EFFECT_HARMS,         /* it is worse, or seems so */
+    EFFECT_HARMLESS,
+    EFFECT_HELPS /* by more than chance explains */
+};
+
+/* False: out of memory. */
+static bool effect_of(const struct run_record *before, const struct run_record *after,
+                      enum effect *effect)
+{
+    const struct run_record *records[] = {before, after};
+    struct scores scores[2];
+    struct contender both[2];
+    for (unsigned i = 0; i < 2; i++) {
+        both[i] = (struct contender){
+            .traits = traits_of(records[i]->scenario), .runs = &scores[i], .run_count = 1};
+        scores[i] = scores_of(records[i], &both[i].traits);
+        /* A scenario that shows a problem often expects that problem. */
+        scores[i].of[SCORE_FAILED] = 0;
+    }
+    struct judgement j;
+    if (!judge(&(struct judgement_request){.contenders = both, .count = 2}, &j))
+        return false;
+    if (j.standings[1].out_at == STEP_WORKS || j.standings[1].defect > j.standings[0].defect
+        || j.standings[1].defect == DEFECT_NO_LEADER)
+        *effect = EFFECT_STOPS_CLUSTER;
+    else if (j.best == 1 && j.standings[0].out_at < STEP_MESSAGES)
+        *effect = EFFECT_HELPS;
+    else if (j.standings[1].out_at < STEP_MESSAGES || (j.step < STEP_MESSAGES && j.favourite == 0))
+        *effect = EFFECT_HARMS;
+    else
+        *effect = EFFECT_HARMLESS;
+    judgement_free(&j);
+    return true;
+}
+
 /* Whether the changed scenario does not show the problem, and has at least the effect `least`. Its
  * seed is that of `before` plus `later`. */
 static bool is_cured(const struct scenario *changed, const struct goal *goal,
-                     const struct run_record *before, uint64_t later, enum remedy_effect least,
+                     const struct run_record *before, uint64_t later, enum effect least,
                      uint64_t events_max)
 {
     struct run_record record = {0};
     struct failure failure = {0};
-    enum remedy_effect effect;
+    enum effect effect = EFFECT_STOPS_CLUSTER;
     bool cured = run_once(changed, before->result.seed + later, events_max, NULL, &record, &failure)
                  && run_record_is_complete(&record) && !goal_met(goal, &record)
-                 && remedy_effect(before, &record, &effect) && effect >= least;
+                 && effect_of(before, &record, &effect) && effect >= least;
     run_record_free(&record);
     failure_clear(&failure);
     return cured;
 }
 
-static bool remedy_cures(const struct remedy *remedy, const struct goal *goal,
+static bool switch_cures(const struct technique_switch *entry, const struct goal *goal,
                          const struct run_record *record, uint64_t events_max, unsigned further)
 {
-    struct scenario *changed = remedy_apply(remedy, record->scenario);
-    bool cures = changed != NULL && is_cured(changed, goal, record, 0, REMEDY_HARMLESS, events_max);
+    struct scenario *changed = switch_apply(entry, record->scenario);
+    bool cures = changed != NULL && is_cured(changed, goal, record, 0, EFFECT_HARMLESS, events_max);
     /* Other seeds have other faults, so their cluster only has to work. */
     for (uint64_t later = 1; cures && later <= further; later++)
-        cures = is_cured(changed, goal, record, later, REMEDY_HARMS, events_max);
+        cures = is_cured(changed, goal, record, later, EFFECT_HARMS, events_max);
     scenario_free(changed);
     return cures;
 }
@@ -93,7 +132,7 @@ static bool twin_cures(const struct likeness *likeness, const struct goal *goal,
     struct diagnostics ignored = {0};
     struct scenario *changed
         = scenario_changed(record->scenario, likeness->twin, likeness->twin_count, &ignored);
-    bool cures = changed != NULL && is_cured(changed, goal, record, 0, REMEDY_HARMS, events_max);
+    bool cures = changed != NULL && is_cured(changed, goal, record, 0, EFFECT_HARMS, events_max);
     scenario_free(changed);
     diagnostics_clear(&ignored);
     return cures;
@@ -116,12 +155,12 @@ bool likeness_find(struct likeness *likeness, const struct goal *goal,
     likeness->has_cause = find_cause(original, goal, EVENTS_MAX, likeness);
     if (twin_count > 0 || !likeness->has_cause)
         return true;
-    struct remedy remedies[REMEDIES_MAX];
-    unsigned count = remedies_list(original->scenario, remedies);
+    struct technique_switch list[SWITCHES_MAX];
+    unsigned count = switches_list(original->scenario, list);
     for (unsigned i = 0; i < count; i++)
-        if (remedy_cures(&remedies[i], goal, original, 2 * original->result.events + 10000,
+        if (switch_cures(&list[i], goal, original, 2 * original->result.events + 10000,
                          FURTHER_SEEDS))
-            likeness->cures[likeness->cure_count++] = remedies[i];
+            likeness->cures[likeness->cure_count++] = list[i];
     return true;
 }
 
@@ -136,7 +175,7 @@ bool likeness_holds(const struct likeness *likeness, const struct goal *goal,
     if (likeness->twin_count > 0 && !twin_cures(likeness, goal, record, events_max))
         return false;
     for (unsigned i = 0; i < likeness->cure_count; i++)
-        if (!remedy_cures(&likeness->cures[i], goal, record, events_max, 0))
+        if (!switch_cures(&likeness->cures[i], goal, record, events_max, 0))
             return false;
     return !likeness->has_cause
            || (find_cause(record, goal, events_max, &found)
@@ -144,17 +183,14 @@ bool likeness_holds(const struct likeness *likeness, const struct goal *goal,
                && found.role == likeness->role);
 }
 
-void likeness_tell(FILE *out, const struct likeness *likeness, const char *algorithm)
+void likeness_tell(FILE *out, const struct likeness *likeness)
 {
     if (likeness->has_outage)
         fprintf(out, "The longest outage still has the same cause: %s.\n",
                 outage_cause_names[likeness->outage]);
-    for (unsigned i = 0; i < likeness->cure_count; i++)
-        fprintf(out, "%s%s.%s=%s", i == 0 ? "The problem still disappears with " : " or with ",
-                algorithm, likeness->cures[i].option, likeness->cures[i].value);
     for (unsigned i = 0; i < likeness->twin_count; i++)
         fprintf(out, "%s%s=%s", i > 0 ? " and " : "The problem disappears with ",
                 likeness->twin[i].key, likeness->twin[i].value);
-    if (likeness->cure_count > 0 || likeness->twin_count > 0)
+    if (likeness->twin_count > 0)
         fputs(".\n", out);
 }

@@ -4,7 +4,7 @@
 #define CONCLAVE_SEARCH_SHRINK_LIKENESS_H
 
 #include "analysis/explain/cause.h"
-#include "analysis/explain/remedies.h"
+#include "analysis/explain/switches.h"
 #include "analysis/search/shrink/goal.h"
 #include "scenarios/language/language.h"
 
@@ -17,7 +17,7 @@ struct likeness {
     enum outage_cause outage;
     bool outage_ends; /* before the run does */
 
-    struct remedy cures[REMEDIES_MAX]; /* with each of them, the problem disappears */
+    struct technique_switch cures[SWITCHES_MAX]; /* with each of them, the problem disappears */
     unsigned cure_count;
 
     /* The changes of --twin, which cure the problem together; borrowed. Then `cures` is empty. */
@@ -33,8 +33,7 @@ bool likeness_find(struct likeness *likeness, const struct goal *goal,
 /* Whether a run that shows the problem also has the likeness. False if memory is out, too. */
 bool likeness_holds(const struct likeness *likeness, const struct goal *goal,
                     const struct run_record *record, uint64_t events_max);
-/* Writes a line about the outage and one about the cures, if there are any. The smaller scenario
- * names the algorithm, also if the original names a system. */
-void likeness_tell(FILE *out, const struct likeness *likeness, const char *algorithm);
+/* Writes a line about the outage and one about --twin, if there are any. */
+void likeness_tell(FILE *out, const struct likeness *likeness);
 
 #endif

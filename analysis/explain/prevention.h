@@ -1,0 +1,28 @@
+/* What a cure does to the storm of one run. The advice finds that cure. */
+#ifndef CONCLAVE_EXPLAIN_PREVENTION_H
+#define CONCLAVE_EXPLAIN_PREVENTION_H
+
+#include <stdio.h>
+
+#include "analysis/explain/switches.h"
+#include "analysis/runner/run_one.h"
+
+/* All zero: nothing is known. The numbers count elections as storm_size() does. */
+struct prevention {
+    bool tested;            /* the run was repeated with the cure */
+    uint32_t before, after; /* elections without the cure, and with it */
+    /* A technique that the cure turns on, and the elections that this technique prevents by itself.
+     * There is no such technique if `prevented` is 0. */
+    struct technique_switch technique;
+    uint32_t prevented;
+};
+
+/* Repeats the run with `cured`, which differs from its scenario in `change_count` settings. Finds
+ * nothing if the run has no storm. False: *failure says why. */
+bool prevention_find(const struct run_record *record, const struct scenario *cured,
+                     unsigned change_count, struct prevention *prevention, struct failure *failure);
+/* Writes a line that follows the sentence of the cure, if the run was repeated. */
+void prevention_tell(FILE *out, const struct run_record *record,
+                     const struct prevention *prevention);
+
+#endif
