@@ -1,5 +1,5 @@
-/* Decides which of several settings is better. Every command that gives advice asks this module;
- * `conclave describe verdict` tells users its rules. */
+/* Decides which of several variants is better, for `sweep`, `compare` and `report`; `conclave
+ * describe verdict` tells users its rules. The advice has a judge of its own. */
 #ifndef CONCLAVE_COMPARE_JUDGEMENT_H
 #define CONCLAVE_COMPARE_JUDGEMENT_H
 

@@ -166,9 +166,13 @@ static const struct topic topics[] = {
      "little below 95 %.\n",
      NULL},
     {"verdict", "how Conclave decides which settings are better",
-     "`sweep`, `compare`, `report` and `tune` use one judgement, and so do the cures that "
-     "`why` and `shrink` name. Each step strikes out the variants that another one clearly "
-     "beats:\n"
+     "Conclave has two judges, for two questions. The advice asks whether a change of your "
+     "settings is worth its cost. It decides for `review`, `tune` and `survive`, and for the cures "
+     "that `why`, `shrink` and `logs` name. The manual of `tune` has its rules. Its limits differ "
+     "from those below, so the two judges can disagree.\n"
+     "\n"
+     "`sweep`, `compare` and `report` ask which of your variants is the best, and share one "
+     "judgement. Each step strikes out the variants that another one clearly beats:\n"
      "\n"
      "  1. works         elects a leader before the faults, replaces it, and does not stay down\n"
      "  2. promises      breaks no promise of its algorithm; one run is proof enough\n"
