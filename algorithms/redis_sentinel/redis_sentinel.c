@@ -316,6 +316,7 @@ static const struct algorithm_words words = {
     .obstacle = obstacle,
     .timers = timer_words,
     .silence = "The sentinels took the leader for dead after {down_after}.",
+    .gave_up = "it had fewer replicas than {min_replicas_to_write}",
     .voting_services = "sentinels",
 };
 

@@ -11,6 +11,8 @@
 #include "analysis/explain/refusals.h"
 #include "analysis/explain/shortage.h"
 #include "analysis/harm/times.h"
+#include "analysis/runner/summary/own_words.h"
+#include "scenarios/language/language.h"
 #include "scenarios/language/text/wording.h"
 
 struct search {
@@ -132,14 +134,59 @@ static void put_round_trip(struct search *s)
             phrase_time(round_trip).text, phrase_time(blame_timeout(scenario)).text);
 }
 
+/* Repeats the run with disks that take no time. Sets *start to the time until its first leader if
+ * the start has then not failed; else to TIME_NONE. */
+static bool try_fast_disks(struct search *s, sim_ns *start)
+{
+    *start = TIME_NONE;
+    if (scenario_disk_upper(s->record->scenario) == 0)
+        return true;
+    struct diagnostics ignored = {0};
+    struct scenario *fast
+        = scenario_changed(s->record->scenario, &(struct override){"disk.sync", "0s"}, 1, &ignored);
+    struct run_record there = {0};
+    const bool good = fast == NULL
+                      || run_once(fast, s->record->result.seed,
+                                  s->record->result.events + EXPERIMENT_EVENTS_MAX / 4, NULL,
+                                  &there, s->failure);
+    if (good && there.result.outage_count > 0 && !outage_start_failed(&there)
+        && there.result.outages[0].end <= s->record->result.outages[0].end / 2)
+        *start = there.result.outages[0].end;
+    run_record_free(&there);
+    scenario_free(fast);
+    diagnostics_clear(&ignored);
+    return good;
+}
+
+static void put_slow_disks(struct search *s, sim_ns start)
+{
+    const struct scenario *scenario = s->record->scenario;
+    fprintf(s->out,
+            " Cause: the disks are too slow for the timeout. A write to the disk takes up to %s",
+            phrase_time(scenario_disk_upper(scenario)).text);
+    if (scenario->algorithm->patience != NULL)
+        fprintf(s->out, ", and the timeout is at most %s",
+                phrase_time(blame_timeout(scenario)).text);
+    fprintf(s->out,
+            ". An experiment confirms the cause: with disks that take no time, the start takes %s.",
+            phrase_time(start).text);
+}
+
 static bool explain_failed_start(struct search *s, const struct outage *outage)
 {
     const struct run_result *result = &s->record->result;
     const struct blame b = blame_start(&s->experiments, outage_symptom(s->record, outage));
     s->into->blame = b;
     s->into->fault = b.fault;
-    if (outage->open && outage->end < blame_reach(s->record->scenario) && b.fault == NO_FAULT)
+    const bool too_short
+        = outage->open && outage->end < blame_reach(s->record->scenario) && b.fault == NO_FAULT;
+    sim_ns fast_start = TIME_NONE;
+    if (!too_short && b.outcome == BLAME_NO_FAULTS && !try_fast_disks(s, &fast_start))
+        return false;
+    if (too_short)
         fputs(" The run may be too short for an election.", s->out);
+    else if (fast_start != TIME_NONE)
+        put_slow_disks(s, fast_start);
     else if (b.outcome == BLAME_NO_FAULTS)
         fputs(" Cause: the settings, the network or the disks, and no fault.", s->out);
     else if (b.fault == NO_FAULT)
@@ -152,7 +199,7 @@ static bool explain_failed_start(struct search *s, const struct outage *outage)
     }
     if (result->election_count == 0)
         fputs(" No node became a candidate.", s->out);
-    if (b.outcome == BLAME_NO_FAULTS)
+    if (b.outcome == BLAME_NO_FAULTS && fast_start == TIME_NONE)
         fputs(" `conclave check` warns of settings that do not fit.", s->out);
     s->election = outage_election(result, outage);
     if (s->election == NULL)
@@ -185,7 +232,7 @@ static bool explain_leader(struct search *s, const struct outage *outage)
     sim_assert(outage->number < result->outage_count);
     if (outage->number == 0 && outage_start_failed(s->record))
         return explain_failed_start(s, outage);
-    if (row != NULL)
+    if (row != NULL && !outage_is_resumption(s->record, row))
         return explain_by_election(s, outage, row);
     if (!look(s, outage->begin, outage->begin))
         return false;
@@ -343,6 +390,18 @@ static void put_healing(struct search *s, uint32_t fault)
     fprintf(s->out, " at %s.", phrase_instant(end).text);
 }
 
+/* Names the setting that asks for more replicas than there are. */
+static void put_refusal(struct search *s, const struct shortage *shortage)
+{
+    const struct scenario *scenario = s->record->scenario;
+    if (shortage->nodes == NULL || shortage->lack != LACK_OF_COUNT || shortage->together == 0
+        || !outage_can_be_refusal(scenario))
+        return;
+    put_words(s, " The leader refused writes because ");
+    own_words_put(s->out, scenario, 0, own_words(scenario)->gave_up);
+    fputc('.', s->out);
+}
+
 /* What kept the outage going, and what ended it. */
 static bool put_end(struct search *s)
 {
@@ -352,6 +411,7 @@ static bool put_end(struct search *s)
     if (!shortage_find(s->record, s->events_max, outage->begin + length / 2, &shortage, s->failure))
         return false;
     shortage_tell(s->out, " ", &shortage);
+    put_refusal(s, &shortage);
     const bool blocked = shortage.nodes == NULL && length > times_timeout(s->record->scenario);
     s->into->blame.stuck = shortage.nodes != NULL;
     const bool won = s->election != NULL && s->election->outcome == ELECTION_WON;

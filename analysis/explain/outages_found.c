@@ -2,6 +2,8 @@
 #include <stdlib.h>
 
 #include "analysis/explain/outage.h"
+#include "analysis/runner/summary/own_words.h"
+#include "sim/cluster/needs.h"
 
 const char *const outage_kind_names[] = {"leader", "writes"};
 
@@ -38,6 +40,22 @@ bool outage_start_failed(const struct run_record *record)
 {
     const struct outage_row *start = &record->result.outages[0];
     return start->open || start->end > blame_reach(record->scenario);
+}
+
+/* If services elect the leader, the members that it needs are not voters, but replicas. */
+bool outage_can_be_refusal(const struct scenario *scenario)
+{
+    const struct algorithm_words *words = own_words(scenario);
+    return needs_of(scenario).what == NEEDS_COUNT && words->voting_services != NULL
+           && words->gave_up != NULL;
+}
+
+bool outage_is_resumption(const struct run_record *record, const struct election_row *row)
+{
+    const struct leadership_row *before = leadership_before(&record->result, row);
+    return outage_can_be_refusal(record->scenario) && row->outcome == ELECTION_WON && before != NULL
+           && before->node == row->winner && before->term == row->term
+           && before->end_reason == LEADERSHIP_LOST_QUORUM;
 }
 
 const struct election_row *outage_election(const struct run_result *result,

@@ -3,6 +3,7 @@
 #include <inttypes.h>
 
 #include "analysis/base/member_words.h"
+#include "analysis/explain/cause.h"
 #include "analysis/runner/summary/own_words.h"
 #include "sim/cluster/membership.h"
 #include "sim/cluster/needs.h"
@@ -143,10 +144,28 @@ static void on_end(void *context, const struct world *w, sim_ns at)
         count(s, w);
 }
 
+static void find_pruned(struct shortage *s, const struct run_record *record)
+{
+    const struct scenario *scenario = record->scenario;
+    const struct member_rules *rules = scenario->algorithm->members;
+    if (!scenario->members_change || rules->changes_by_itself == NULL
+        || !rules->changes_by_itself(scenario->config))
+        return;
+    for (node_id id = 0; id < scenario->nodes; id++) {
+        const struct member_row *removal = removal_of(&record->result, id, s->at);
+        if (removal == NULL || removal->fault != 0)
+            continue;
+        s->pruned |= member_bit(id);
+        if (removal->at > s->pruned_at)
+            s->pruned_at = removal->at;
+    }
+}
+
 bool shortage_find(const struct run_record *record, uint64_t events_max, sim_ns at,
                    struct shortage *shortage, struct failure *failure)
 {
     *shortage = (struct shortage){.at = at, .need = "majority"};
+    find_pruned(shortage, record);
     const struct observer observer = {shortage, INTEREST_ALL, on_record, on_end};
     return run_observed(record, events_max, &observer, failure);
 }
@@ -200,6 +219,12 @@ static void tell_voters(FILE *out, const struct shortage *s)
     if (s->together < member_count(alive & ~s->behind))
         fprintf(out, ". Cuts or pauses leave at most %" PRIu32 " together", s->together);
     fprintf(out, ". A majority is %" PRIu32 ".", s->all / 2 + 1);
+    if (s->pruned != 0) {
+        fputs(" Autopilot had removed ", out);
+        member_words_nodes(out, s->pruned);
+        fprintf(out, " %s %s.", plural(member_count(s->pruned), "at", "by"),
+                phrase_instant(s->pruned_at).text);
+    }
     if (s->is_uncommitted)
         fputs(" Servers act on this set of voters, although it is not the committed one.", out);
 }

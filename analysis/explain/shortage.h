@@ -28,6 +28,9 @@ struct shortage {
     struct member_set set;
     uint32_t dead, behind; /* of all nodes, with member_bit() */
     bool is_uncommitted;   /* servers act on `set` all the same */
+    /* The nodes that the cluster has removed by itself, and when it removed the last of them. */
+    uint32_t pruned;
+    sim_ns pruned_at;
 };
 
 /* Repeats the run, and counts just after `at`. False: *failure says why. */

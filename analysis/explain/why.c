@@ -39,12 +39,27 @@ static bool is_early_takeover(const struct run_result *result, uint32_t index)
            && result->fault_count > 0 && row->decided < result->faults[0].begin;
 }
 
+/* A planned handover surprises nobody. It matters less than a later loss of the leader. */
+static bool is_handover_before_trouble(const struct run_result *result, uint32_t index)
+{
+    if (result->elections[index].trigger != TRIGGER_TRANSFER)
+        return false;
+    for (uint32_t i = index + 1; i < result->election_count; i++) {
+        const struct election_row *row = &result->elections[i];
+        if (row->outcome == ELECTION_WON && row->trigger != TRIGGER_TRANSFER
+            && row->trigger != TRIGGER_TAKEOVER)
+            return true;
+    }
+    return false;
+}
+
 /* The first election after the start that has a winner; else one without; else the start itself. */
 static const struct election_row *first_change(const struct run_result *result)
 {
     const uint32_t start = elections_of_start(result);
     for (uint32_t i = start; i < result->election_count; i++)
-        if (result->elections[i].outcome == ELECTION_WON && !is_early_takeover(result, i))
+        if (result->elections[i].outcome == ELECTION_WON && !is_early_takeover(result, i)
+            && !is_handover_before_trouble(result, i))
             return &result->elections[i];
     return &result->elections[start % result->election_count];
 }
@@ -402,14 +417,55 @@ static bool tell_run(const struct why_request *request, const struct subject *su
     return good;
 }
 
+/* Only a write waits for the disk of a leader that is in office. */
+static void print_hidden_stall(const struct run_record *record, const char *before,
+                               const char *after)
+{
+    const struct scenario *s = record->scenario;
+    if (s->workload.interval > 0 || s->algorithm->on_operation == NULL)
+        return;
+    for (uint32_t fault = 0; fault < record->result.fault_count; fault++) {
+        if (!fault_does(&record->result, fault, FAULT_STALLS))
+            continue;
+        text_printf(
+            "%sThe scenario has no writes, so it cannot show whether a hung disk stops them (",
+            before);
+        tell_fault(text_out(), record, fault);
+        fputs("). Add writes with --set workload.interval=1s", text_out());
+        /* A system brings its guard, but the writes of a plain algorithm have none by default. */
+        if (s->system[0] == '\0' && s->workload.guard == GUARD_QUORUM)
+            fputs(" --set workload.guard=quorum", text_out());
+        text_printf(".\n%s", after);
+        return;
+    }
+}
+
+/* The answer without an option, as text. */
+static bool tell_all(const struct why_request *request, const struct subject *subject,
+                     const struct run_record *record, struct failure *failure)
+{
+    const struct harms harms = harms_of(record, 0);
+    const bool seems_calm = harms_worst(&harms) == HARM_COUNT;
+    if (seems_calm)
+        print_hidden_stall(record, "", "\n");
+    if (!tell_run(request, subject, record, failure))
+        return false;
+    if (!seems_calm)
+        print_hidden_stall(record, "\n", "");
+    return tell_cure(request, record, NULL, &(struct prevention){0}, failure);
+}
+
 static bool tell(const struct why_request *request, const struct subject *subject,
                  struct failure *failure)
 {
     struct run_record record = {0};
-    bool good
+    const bool is_plain = !request->json && request->election == NULL && request->outage == NULL
+                          && request->violation == NULL;
+    const bool good
         = run_once(subject->scenario, subject->seed, subject->events_max, NULL, &record, failure)
-          && run_find_outlook(&record, failure) && tell_run(request, subject, &record, failure)
-          && (request->json || tell_cure(request, &record, NULL, &(struct prevention){0}, failure));
+          && run_find_outlook(&record, failure)
+          && (is_plain ? tell_all(request, subject, &record, failure)
+                       : tell_run(request, subject, &record, failure));
     run_record_free(&record);
     return good;
 }

@@ -109,6 +109,15 @@ bool why_outage_is_final(const struct run_record *record, uint64_t number)
                && number + 1 == r->outage_count + r->write_outage_count);
 }
 
+static bool has_later_election(const struct run_record *record)
+{
+    const struct run_result *r = &record->result;
+    for (uint32_t i = elections_of_start(r); i < r->election_count; i++)
+        if (!outage_is_resumption(record, &r->elections[i]))
+            return true;
+    return false;
+}
+
 bool why_main_outage(const struct run_record *record, uint32_t *number, struct failure *failure)
 {
     const struct run_result *r = &record->result;
@@ -118,7 +127,7 @@ bool why_main_outage(const struct run_record *record, uint32_t *number, struct f
         return true;
     if (!outages_find(record, &found))
         return failure_set(failure, "out of memory");
-    sim_ns longest = r->election_count > elections_of_start(r) ? blame_reach(record->scenario) : -1;
+    sim_ns longest = has_later_election(record) ? blame_reach(record->scenario) : -1;
     for (uint32_t i = outage_start_failed(record) ? 0 : 1; i < found.count; i++)
         if (found.all[i].end - found.all[i].begin > longest) {
             longest = found.all[i].end - found.all[i].begin;

@@ -221,6 +221,41 @@ matches '^Cure: pre-vote true'
 says 'In this run, the change would have prevented all'
 omits 'Pre-vote would'
 
+# ---- The cause that an operator would name -----------------------------------------------------------
+scenario 3 3m 'system: vault' 'faults: [{at: 1m, for: 1m, disk_stall: leader}]'
+ask why s.yaml
+says 'has no writes, so it cannot show' '--set workload.interval=1s'
+ask why s.yaml --set workload.interval=1s
+says 'no write succeeded'
+omits 'cannot show'
+scenario 3 1m 'algorithm: raft' 'faults: [{at: 20s, for: 20s, disk_stall: leader}]'
+ask why s.yaml
+says '--set workload.interval=1s --set workload.guard=quorum'
+
+scenario 3 3m 'system: redis_sentinel' 'redis_sentinel: {min-replicas-to-write: 2}' \
+    'faults: [{at: 30s, for: 20s, crash: n3}]'
+ask why s.yaml
+says 'The master refused writes because it had fewer replicas than min-replicas-to-write (2)'
+omits 'stepped down|won election|election began'
+
+scenario 3 3m 'system: consul' 'consul: {raft_multiplier: 1}' \
+    'faults: [{at: 60s, for: 40s, stop: n1}, {at: 80s, for: 40s, stop: n2}, {at: 100s, for: 40s, stop: n3}]'
+ask why s.yaml
+says 'of 2 voters' 'Autopilot had removed n1 at'
+
+scenario 3 2m 'system: etcd' 'workload: {interval: 100ms}' \
+    'faults: [{at: 20s, transfer: n1}, {at: 1m, for: 3s, disk_stall: n1}]'
+why s.yaml
+blames disk 2 confirmed
+
+scenario 5 20s 'algorithm: raft' 'disk: {sync: 200ms..400ms}'
+ask why s.yaml
+says 'Cause: the disks are too slow' 'takes up to 400 ms' 'An experiment confirms'
+omits 'conclave check'
+
+ask describe verdict
+says 'two judges'
+
 ask why bully-partition --election 3
 matches 'of [0-9]* happened because the network cut '
 omits nobody
