@@ -26,6 +26,12 @@ changed_after() { # RELEASE : the metrics and algorithms that later versions hav
         done | tr -d ' ' | tr ',' '\n'
 }
 
+# A release may have had libraries that this build lacks.
+for algorithm in libraft etcd_raft; do
+    "$work/prefix/bin/conclave" describe $algorithm >"$work/log" 2>&1 || echo $algorithm
+done >"$work/absent"
+sed 's/.*/skipped: the algorithm &, which this build lacks/' "$work/absent"
+
 mapfile -t releases < <(printf '%s\n' */ | sort -V)
 leave_out=''
 if [ -z "${CONCLAVE_THOROUGH:-}" ]; then
@@ -46,6 +52,7 @@ for release in "${releases[@]}"; do
     # The status of a command that did not run counts as an accepted difference.
     awk 'FILENAME == ARGV[1] { out[$0]; next } substr($0, index($0, " ") + 1) in out { print "statuses: " $0 }' \
         "$now/left_out" "$release/answers/statuses" | tee "$work/unknown" >>"$work/differences"
+    grep -wFf "$work/absent" "$work/differences" >>"$work/unknown" || true
 
     sed '/^#/d; /^$/d' "$release/accepted" | cat - "$work/unknown" >"$work/accepted"
     awk '/^#/ { reason = 1; next } /^$/ { reason = 0; next } !reason' "$release/accepted" >"$work/unexplained"
