@@ -158,7 +158,7 @@ conclave_label(once tidy mutants_apply without_page subfolder papers real_cluste
 # slow: with sanitizers, only `./bootstrap release` runs these. They simulate many runs, or mostly run other tools.
 conclave_label(slow ${advice} scenarios foreign_scenarios foreign_sweep foreign_example measured advice alarms tuning
   agreement verdict words regressions sweep mistakes examples install package released report review_alerts schema
-  logs_scenario plugin)
+  logs_scenario plugin assumed pipes completion)
 
 # The longest tests start first, so that all processors have work until the end.
 set(cost 1000)

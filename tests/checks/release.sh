@@ -14,7 +14,7 @@ for word in "$@"; do
     esac
 done
 [ -n "$sample" ] || export CONCLAVE_THOROUGH=1
-# Split a part that takes more than 20 minutes on two cores.
+# Split a part whose sample takes more than 20 minutes on two cores.
 parts=(
     "ci: .ci/run"
     "thorough: ./bootstrap thorough -LE advice" # CI has run those
@@ -26,6 +26,7 @@ parts=(
     "go: ./bootstrap go --all"
     "allocations: ./bootstrap allocations$sample"
     "sanitizers: ./bootstrap sanitizers --rest"
+    "advice-sanitizers: ./bootstrap sanitizers --advice"
     "gcc-sanitizers: ./bootstrap sanitizers$all gcc"
     "clang: ./bootstrap clang$sample"
     "lint: ./bootstrap lint --deep$sample"

@@ -1,13 +1,13 @@
 #!/usr/bin/env bash
-# sanitizers [--all | --rest] [COMPILER]: run the tests with ASan, UBSan and the assertions of debugging builds
+# sanitizers [--all | --advice | --rest] [COMPILER]: run the tests with ASan, UBSan and the assertions of debugging builds
 # The default compiler is clang. Without an option, the slow tests are left out (tests/CMakeLists.txt).
-# --all includes them, and --rest runs only them.
+# --all includes them. --advice runs only the slow tests of advice, and --rest only the other slow tests.
 source tests/checks/library
 
 tests=quick
 case ${1:-} in
-    --all | --rest) tests=${1#--} && shift ;;
-    -*) die "sanitizers knows only the options --all and --rest" ;;
+    --all | --advice | --rest) tests=${1#--} && shift ;;
+    -*) die "sanitizers knows only the options --all, --advice and --rest" ;;
 esac
 need "${test_packages[@]}" "${sanitizer_packages[@]}"
 compiler=${1:-clang}
@@ -28,8 +28,9 @@ repeating='store_faults/*|distribution/*_fit_*|*/*_on_average'
 repeating+='|shrink/a_rate_keeps_*|crash/in_every_system_*|blame/of_two_faults_*|blame/every_system_*'
 case $tests in
     all) run_tests "$folder" -LE once || failed=1 ;;
+    advice) run_tests "$folder" -L advice || failed=1 ;;
     rest)
-        run_tests "$folder" -L slow || failed=1
+        run_tests "$folder" -L slow -LE advice || failed=1
         CRITERION_TEST_PATTERN="@($repeating)" run_tests "$folder" -L criterion -LE slow || failed=1
         ;;
     quick)
