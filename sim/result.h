@@ -181,7 +181,7 @@ struct run_result {
     sim_ns ended_at;
     uint64_t events, messages, records;
     uint64_t messages_between_regions;
-    uint64_t trace_hash;
+    uint64_t trace_hash; /* 0 with `lacks_hash` */
 
     const struct election_row *elections;
     uint32_t election_count;
@@ -213,6 +213,7 @@ struct run_result {
     uint32_t write_loss_count;
     const struct stale_write_row *stale_writes; /* in the order of their first writes */
     uint32_t stale_write_count;
+    bool lacks_hash; /* the world has the option `without_hash` */
 };
 
 /* The row of the fault that record.fault names. NULL for 0, and for a hiccup without a row. */

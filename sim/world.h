@@ -26,6 +26,8 @@ struct world_options {
     uint32_t omitted_spec_count;
     /* The run goes on for so long after the scenario's end. No fault begins in that time. */
     sim_ns overtime;
+    /* Computes no trace hash, which saves about a tenth of the time. The run is the same. */
+    bool without_hash;
 };
 
 /* Makes a world for a scenario, ready to run with the scenario's own seed. NULL when memory is out.

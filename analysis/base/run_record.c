@@ -3,12 +3,19 @@
 #include <stdlib.h>
 
 #include "scenarios/language/language.h"
+#include "sim/assert.h"
 
 void run_record_free(struct run_record *record)
 {
     free(record->block);
     scenario_free(record->drawn);
     *record = (struct run_record){0};
+}
+
+uint64_t run_record_hash(const struct run_record *record)
+{
+    sim_assert(!record->result.lacks_hash);
+    return record->result.trace_hash;
 }
 
 bool run_record_is_complete(const struct run_record *record)

@@ -36,6 +36,10 @@ struct run_record {
 
 void run_record_free(struct run_record *record);
 
+/* The trace hash. Whatever stores, prints or compares one must take it from here, because this
+ * asserts that the run has computed it. */
+uint64_t run_record_hash(const struct run_record *record);
+
 /* Whether the run reached its end, or its algorithm broke a rule of sim/engine/node_rules.h. Any
  * other run was stopped by a limit, and could have shown more. */
 bool run_record_is_complete(const struct run_record *record);

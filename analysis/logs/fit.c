@@ -84,8 +84,11 @@ static bool add_run(void *context, const struct run_record *record)
 bool fit_measure(struct fit_runs *trial, const struct story *s, const struct scenario *scenario,
                  sim_ns zero, sim_ns from, uint32_t seeds)
 {
-    struct batch batch
-        = {scenario, {1, seeds}, .events_max = RUN_EVENTS, .budget = seeds * EVENTS_PER_SEED};
+    struct batch batch = {scenario,
+                          {1, seeds},
+                          .events_max = RUN_EVENTS,
+                          .budget = seeds * EVENTS_PER_SEED,
+                          .without_hash = true};
     *trial = (struct fit_runs){0};
     const bool good
         = batch_run(&batch, add_run, &(struct comparison){s, zero, from, trial}, s->log->failure);

@@ -32,6 +32,7 @@ static bool run_seed(void *context, uint64_t number, struct pool_bench *bench)
         = {.events_max = b->events_max > 0 ? b->events_max : EVENTS_MAX_DEFAULT,
            .memory_max = b->memory_max > 0 ? b->memory_max : MEMORY_MAX_DEFAULT,
            .observer = b->observer,
+           .without_hash = b->without_hash,
            .keeps_draw = b->keeps_draw,
            .finds_outlooks = b->finds_outlooks,
            .calm = b->calm};

@@ -45,10 +45,9 @@ static bool run_on(struct pool_bench *b, const struct scenario *s, uint64_t seed
 {
     if (b->scenario != s) {
         worker_free(b->worker);
-        b->worker = o->causes != NULL ? worker_create_with_causes(s, o->memory_max, o->causes)
-                    : o->calm != NULL
-                        ? worker_create_waiting(s, o->memory_max, *o->calm)
-                        : worker_create(s, o->memory_max, o->observer, o->observer != NULL);
+        const struct worker_options options = {o->memory_max, o->observer, o->observer != NULL,
+                                               o->causes,     o->calm,     o->without_hash};
+        b->worker = worker_create_with(s, &options);
         b->scenario = s;
     }
     if (b->worker == NULL || !worker_run(b->worker, seed, o->events_max, &b->record))

@@ -87,7 +87,7 @@ static enum exit_status compare(const struct replay_request *request, const stru
     struct failure failure = {0};
     char hash[20];
     bool agree = false;
-    (void) snprintf(hash, sizeof hash, "%016" PRIx64, again->result.trace_hash);
+    (void) snprintf(hash, sizeof hash, "%016" PRIx64, run_record_hash(again));
     struct database *d = database_open(request->db, &failure);
     bool read = d != NULL && agreement_check(&agreement, d, text_out(), &agree, &failure);
     database_close(d);

@@ -63,45 +63,44 @@ static bool make_world(struct worker *w, const struct scenario *scenario, uint64
     return w->world != NULL;
 }
 
-struct worker *worker_create(const struct scenario *scenario, uint64_t memory_max,
-                             const struct observer *observers, uint32_t observer_count)
+struct worker *worker_create_with(const struct scenario *scenario, const struct worker_options *o)
 {
-    struct worker *w = calloc(1, sizeof *w);
-    if (w != NULL && make_world(w, scenario, memory_max, observers, observer_count))
-        return w;
-    free(w);
-    return NULL;
-}
-
-struct worker *worker_create_with_causes(const struct scenario *scenario, uint64_t memory_max,
-                                         const struct cause_finder *finder)
-{
+    sim_assert((o->observer_count > 0) + (o->causes != NULL) + (o->calm != NULL) <= 1);
     struct worker *w = calloc(1, sizeof *w);
     if (w == NULL)
         return NULL;
-    struct observer observer;
-    w->finder = finder;
-    w->finder_state = finder->open(&observer);
-    if (w->finder_state != NULL) {
-        if (make_world(w, scenario, memory_max, &observer, 1))
-            return w;
-        finder->close(w->finder_state);
+    struct observer own = {0};
+    w->options.without_hash = o->without_hash;
+    if (o->calm != NULL)
+        own = waiting_open(&w->waiting, scenario, *o->calm, &w->options);
+    if (o->causes != NULL) {
+        w->finder_state = o->causes->open(&own);
+        if (w->finder_state == NULL) {
+            free(w);
+            return NULL;
+        }
+        w->finder = o->causes;
     }
-    free(w);
+    if (own.on_record != NULL
+            ? make_world(w, scenario, o->memory_max, &own, 1)
+            : make_world(w, scenario, o->memory_max, o->observers, o->observer_count))
+        return w;
+    worker_free(w);
     return NULL;
+}
+
+struct worker *worker_create(const struct scenario *scenario, uint64_t memory_max,
+                             const struct observer *observers, uint32_t observer_count)
+{
+    const struct worker_options options = {memory_max, observers, .observer_count = observer_count};
+    return worker_create_with(scenario, &options);
 }
 
 struct worker *worker_create_waiting(const struct scenario *scenario, uint64_t memory_max,
                                      sim_ns calm)
 {
-    struct worker *w = calloc(1, sizeof *w);
-    if (w == NULL)
-        return NULL;
-    const struct observer observer = waiting_open(&w->waiting, scenario, calm, &w->options);
-    if (make_world(w, scenario, memory_max, &observer, 1))
-        return w;
-    free(w);
-    return NULL;
+    const struct worker_options options = {memory_max, .calm = &calm, .without_hash = true};
+    return worker_create_with(scenario, &options);
 }
 
 void worker_free(struct worker *w)
@@ -313,8 +312,9 @@ bool run_failed(struct failure *failure)
 bool run_once(const struct scenario *scenario, uint64_t seed, uint64_t events_max,
               const struct observer *observer, struct run_record *record, struct failure *failure)
 {
-    struct worker *worker
-        = worker_create(scenario, MEMORY_MAX_DEFAULT, observer, observer == NULL ? 0 : 1);
+    const struct worker_options options
+        = {MEMORY_MAX_DEFAULT, observer, observer != NULL, .without_hash = true};
+    struct worker *worker = worker_create_with(scenario, &options);
     bool ran = worker != NULL && worker_run(worker, seed, events_max, record)
                && record->result.status != WORLD_OUT_OF_MEMORY;
     worker_free(worker);
@@ -353,6 +353,7 @@ bool run_without_faults(const struct run_record *record, const struct world_opti
                         uint64_t events_max, struct run_record *into)
 {
     struct worker w = {.options = *omitted};
+    w.options.without_hash = true;
     bool ran = make_world(&w, record->scenario, MEMORY_MAX_DEFAULT, NULL, 0)
                && worker_run(&w, record->result.seed, events_max, into);
     world_destroy(w.world);

@@ -23,13 +23,23 @@ struct cause_finder {
 
 struct worker;
 
-/* Makes a worker for one scenario, with additional observers. The scenario and the observers must
- * outlive it. NULL: out of memory. */
+/* A worker can have observers, `causes` or `calm`, but only one of the three. */
+struct worker_options {
+    uint64_t memory_max;
+    const struct observer *observers; /* they must outlive the worker */
+    uint32_t observer_count;
+    /* Not NULL: finds the root cause of every election. This needs more memory. */
+    const struct cause_finder *causes;
+    const sim_ns *calm; /* not NULL: see worker_create_waiting() */
+    bool without_hash;  /* faster, for runs that nobody stores or prints; see run_record_hash() */
+};
+
+/* Makes a worker for one scenario, which must outlive it. NULL: out of memory. */
+struct worker *worker_create_with(const struct scenario *scenario,
+                                  const struct worker_options *options);
+/* The same, with only these options. */
 struct worker *worker_create(const struct scenario *scenario, uint64_t memory_max,
                              const struct observer *observers, uint32_t observer_count);
-/* The same, but the worker finds the root cause of every election. It needs more memory. */
-struct worker *worker_create_with_causes(const struct scenario *scenario, uint64_t memory_max,
-                                         const struct cause_finder *finder);
 void worker_free(struct worker *worker);
 /* Runs one seed to its end, or to `events_max` events. False: the machine is out of memory, the
  * history is too long, or interrupt_came(). A run that needs more than `memory_max` bytes is no
@@ -47,12 +57,14 @@ void worker_watch(struct worker *worker, worker_watcher *watch, void *context);
 void worker_lend(struct worker *worker);
 
 /* Makes a worker whose runs go on after the scenario's end, until the cluster serves again or
- * waiting is hopeless; see waiting.h for `calm`. Its records have an outlook. */
+ * waiting is hopeless; see waiting.h for `calm`. Its records have an outlook, and no trace hash. */
 struct worker *worker_create_waiting(const struct scenario *scenario, uint64_t memory_max,
                                      sim_ns calm);
 /* Sets the outlook of a finished run. If the run ends in trouble, this repeats it, and waits.
  * harms_of() needs the outlook to tell that a cluster stays down. False: *failure says why. */
 bool run_find_outlook(struct run_record *record, struct failure *failure);
+
+/* The following runs have no trace hash. */
 
 /* Runs one seed with a new worker. `observer` can be NULL. False: *failure says why. */
 bool run_once(const struct scenario *scenario, uint64_t seed, uint64_t events_max,

@@ -125,6 +125,7 @@ bool trial_run(const struct scenario *scenario, uint64_t events_max, struct advi
            .on_record = watch_disk};
     struct batch batch = {scenario,
                           {1, events_max},
+                          .without_hash = true,
                           .keeps_draw = true, /* the advice is about this scenario */
                           .budget = events_max,
                           .budget_cuts = true,

@@ -125,8 +125,10 @@ static enum exit_status hunt(const struct hunt_request *request, const struct pl
                      .expression = e,
                      .less_is_stronger = less != NULL && (more == NULL || less < more),
                      .limit = request->limit};
+    struct pool_options options = request->pool;
+    options.without_hash = true;
     interrupt_catch();
-    const enum pool_end end = pool_run(plan, &request->pool, consume, &h);
+    const enum pool_end end = pool_run(plan, &options, consume, &h);
     progress_end(&h.progress);
     status = report(request, &h, end, text);
     arena_free(&h.arena);

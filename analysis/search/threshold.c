@@ -190,9 +190,9 @@ static enum exit_status run_point(struct search *s, struct point *p)
         = load_scenario(&r->load, s->loaded, r->load.variant, &more, 1, &status);
     if (scenario == NULL)
         return status;
-    struct batch batch
-        = {scenario,           {r->seed_first, r->seed_count}, r->pool.jobs, r->pool.events_max,
-           r->pool.memory_max, .progress = &s->progress};
+    struct batch batch = {
+        scenario,           {r->seed_first, r->seed_count}, r->pool.jobs,        r->pool.events_max,
+        r->pool.memory_max, .progress = &s->progress,       .without_hash = true};
     batch.events_max += batch.events_max == 0; /* --max-events 0 does not mean the default */
     const bool good = batch_run(&batch, count_run, p, &failure);
     progress_end(&s->progress);

@@ -394,7 +394,7 @@ static bool write_run(struct store *s, const struct run_record *record)
     const struct scenario *scenario = record->scenario;
     const struct run_result *r = &record->result;
     char hash[17];
-    (void) snprintf(hash, sizeof hash, "%016" PRIx64, r->trace_hash);
+    (void) snprintf(hash, sizeof hash, "%016" PRIx64, run_record_hash(record));
     struct row row = row_begin(&s->rows, TABLE_RUN);
     row_copied_text(&row, scenario->title);
     row_copied_text(&row, scenario->variant);

@@ -28,7 +28,8 @@ APART uint64_t world_record(struct world *w, struct record *r)
     r->at = w->now;
     r->number = w->records++;
     r->cause = cause_of(w, r->number);
-    trace_hash_record(w->trace_hash, r);
+    if (w->trace_hash != NULL)
+        trace_hash_record(w->trace_hash, r);
     tell_observers(w, r, r->kind);
     if (r->kind == RECORD_SENT && r->node == r->peer)
         tell_observers(w, r, RECORD_KIND_COUNT);
@@ -69,8 +70,9 @@ static APART void tell_of_message(const struct world *w, enum record_kind kind,
 uint64_t world_note_sent(struct world *w, const struct parcel *parcel)
 {
     uint64_t number = w->records++, cause = cause_of(w, number);
-    trace_hash_sent(w->trace_hash, w->now, trace_hash_nodes(parcel->from, parcel->to), cause,
-                    parcel->kind, parcel + 1);
+    if (w->trace_hash != NULL)
+        trace_hash_sent(w->trace_hash, w->now, trace_hash_nodes(parcel->from, parcel->to), cause,
+                        parcel->kind, parcel + 1);
     if (world_is_observed(w, RECORD_SENT))
         tell_of_message(w, RECORD_SENT, parcel, cause);
     return number;
@@ -80,8 +82,9 @@ uint64_t world_note_delivered(struct world *w, const struct parcel *parcel)
 {
     uint64_t cause = network_cause(w, parcel), number = w->records++;
     sim_debug_assert(cause < number);
-    trace_hash_delivered(w->trace_hash, w->now, trace_hash_nodes(parcel->to, parcel->from), cause,
-                         parcel->kind);
+    if (w->trace_hash != NULL)
+        trace_hash_delivered(w->trace_hash, w->now, trace_hash_nodes(parcel->to, parcel->from),
+                             cause, parcel->kind);
     if (world_is_observed(w, RECORD_DELIVERED))
         tell_of_message(w, RECORD_DELIVERED, parcel, cause);
     return number;
@@ -91,7 +94,8 @@ uint64_t world_note_synced(struct world *w, node_id node, bool lied)
 {
     sim_assert(node < w->total);
     uint64_t number = w->records++, cause = cause_of(w, number);
-    trace_hash_synced(w->trace_hash, w->now, trace_hash_nodes(node, NODE_NONE), cause, lied);
+    if (w->trace_hash != NULL)
+        trace_hash_synced(w->trace_hash, w->now, trace_hash_nodes(node, NODE_NONE), cause, lied);
     invariants_note_synced(w->invariants, node, lied);
     if (world_is_observed(w, RECORD_SYNCED))
         tell_in_full(w, (struct record){.number = number,
@@ -107,7 +111,8 @@ uint64_t world_note_synced(struct world *w, node_id node, bool lied)
 uint64_t world_note_timer(struct world *w, node_id node, uint32_t timer)
 {
     uint64_t number = w->records++, cause = cause_of(w, number);
-    trace_hash_timer(w->trace_hash, w->now, trace_hash_nodes(node, NODE_NONE), cause, timer);
+    if (w->trace_hash != NULL)
+        trace_hash_timer(w->trace_hash, w->now, trace_hash_nodes(node, NODE_NONE), cause, timer);
     if (world_is_observed(w, RECORD_TIMER_FIRED))
         tell_in_full(w, (struct record){.number = number,
                                         .cause = cause,

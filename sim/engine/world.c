@@ -281,13 +281,14 @@ static bool create_observers(struct world *w, const struct observer *observers, 
     sim_assert(count == 0 || observers != NULL);
     if (count > OBSERVERS_MAX - 4)
         return false;
-    w->trace_hash = trace_hash_create(&w->memory, w->scenario);
+    if (!w->options.without_hash)
+        w->trace_hash = trace_hash_create(&w->memory, w->scenario);
     w->elections = elections_create(&w->memory, w->scenario);
     w->collector = collector_create(&w->memory, w->scenario);
     w->invariants = invariants_create(&w->memory, w->scenario);
     w->clients = clients_create(&w->memory, w->scenario);
-    if (w->trace_hash == NULL || w->elections == NULL || w->collector == NULL
-        || w->invariants == NULL || w->clients == NULL)
+    if ((w->trace_hash == NULL && !w->options.without_hash) || w->elections == NULL
+        || w->collector == NULL || w->invariants == NULL || w->clients == NULL)
         return false;
     w->watched = invariants_members(w->invariants);
     collector_ask(w->collector, w->elections);
@@ -500,6 +501,7 @@ const struct run_result *world_finish(struct world *w)
                              .messages_between_regions = w->messages_between_regions,
                              .records = w->records,
                              .trace_hash = trace_hash_value(w->trace_hash),
+                             .lacks_hash = w->trace_hash == NULL,
                              .faults = w->fault_rows.items,
                              .fault_count = w->fault_rows.count,
                              .fault_targets = w->fault_targets.items,

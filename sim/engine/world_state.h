@@ -152,7 +152,7 @@ struct world {
     uint32_t observer_count;
     uint8_t dispatch[RECORD_KIND_COUNT + 1][OBSERVERS_MAX]; /* the last: INTEREST_SENT_TO_SELF */
     uint8_t dispatch_count[RECORD_KIND_COUNT + 1];
-    struct trace_hash *trace_hash;
+    struct trace_hash *trace_hash; /* NULL with the option `without_hash` */
     struct elections *elections;
     struct invariants *invariants;
     const struct watched_member *watched; /* by member; of the invariants */

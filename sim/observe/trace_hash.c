@@ -351,6 +351,8 @@ struct trace_hash *trace_hash_create(const struct sim_memory *memory,
 
 void trace_hash_reset(struct trace_hash *t)
 {
+    if (t == NULL)
+        return;
     sim_assert(t->left == TRACE_HASH_LEFT);
     t->value = 0;
 }
@@ -363,5 +365,5 @@ void trace_hash_destroy(struct trace_hash *t)
 
 uint64_t trace_hash_value(const struct trace_hash *t)
 {
-    return t->value;
+    return t == NULL ? 0 : t->value;
 }

@@ -17,7 +17,7 @@ struct trace_hash;
 /* NULL when memory is out. The scenario is borrowed. */
 struct trace_hash *trace_hash_create(const struct sim_memory *memory,
                                      const struct scenario *scenario);
-void trace_hash_reset(struct trace_hash *t);
+void trace_hash_reset(struct trace_hash *t);   /* NULL is fine */
 void trace_hash_destroy(struct trace_hash *t); /* NULL is fine */
 /* Every record, in order. */
 void trace_hash_record(struct trace_hash *t, const struct record *r);
@@ -45,6 +45,6 @@ void trace_hash_timer(struct trace_hash *t, sim_ns at, uint64_t nodes, uint64_t 
                       uint32_t timer);
 void trace_hash_synced(struct trace_hash *t, sim_ns at, uint64_t nodes, uint64_t cause,
                        uint32_t flags);
-uint64_t trace_hash_value(const struct trace_hash *t);
+uint64_t trace_hash_value(const struct trace_hash *t); /* 0 for NULL */
 
 #endif

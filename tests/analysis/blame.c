@@ -109,7 +109,8 @@ static struct blame why_outage(const struct run_record *record, const struct out
 static unsigned expect_only_fault(const struct scenario *s, const struct run_record *calm,
                                   const char *label)
 {
-    struct worker *worker = worker_create_with_causes(s, MEMORY_MAX_DEFAULT, &root_cause_finder);
+    struct worker *worker = worker_create_with(
+        s, &(struct worker_options){MEMORY_MAX_DEFAULT, .causes = &root_cause_finder});
     struct run_record record;
     struct outages_found found;
     unsigned count = 0;

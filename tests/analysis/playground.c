@@ -37,11 +37,12 @@ Test(playground, the_run_has_the_trace_hash_of_a_run_without_a_picture)
     struct document *document = document_open(&source, &wrong);
     struct scenario *scenario = document_scenario(document, NULL, NULL, 0, NULL, &wrong);
     struct run_record record;
-    struct failure failure = {0};
-    cr_assert(run_once(scenario, 3, EVENTS_MAX_DEFAULT, NULL, &record, &failure));
+    struct worker *worker = worker_create(scenario, MEMORY_MAX_DEFAULT, NULL, 0);
+    cr_assert(worker_run(worker, 3, EVENTS_MAX_DEFAULT, &record));
+    worker_free(worker);
     char hash[40];
     (void) snprintf(hash, sizeof hash, "\"trace_hash\": \"%016llx\"",
-                    (unsigned long long) record.result.trace_hash);
+                    (unsigned long long) run_record_hash(&record));
 
     struct playground *p = play(five);
     char *text = told(p);

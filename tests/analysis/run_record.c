@@ -1,5 +1,7 @@
 /* A record outlives its world. */
 #include <criterion/criterion.h>
+#include <criterion/redirect.h>
+#include <signal.h>
 
 #include "tests/analysis/finished.h"
 
@@ -20,4 +22,14 @@ Test(run_record, keeps_what_the_clients_saw_when_its_worker_runs_again)
     run_record_free(&whole);
     run_record_free(&cut);
     finished_close(&f);
+}
+
+Test(run_record, refuses_to_give_a_hash_that_was_not_computed, .signal = SIGABRT,
+     .init = cr_redirect_stderr)
+{
+    struct finished f = finish_run("duration: 1s\ncluster: {nodes: 3}\nalgorithm: raft\n", 1);
+    struct run_record again;
+    struct failure failure = {0};
+    cr_assert(run_once(f.scenario, 1, EVENTS_MAX_DEFAULT, NULL, &again, &failure));
+    (void) run_record_hash(&again);
 }

@@ -456,8 +456,8 @@ Test(why, causes_are_the_same_whether_asked_for_in_a_sweep_or_alone)
 {
     struct watched w;
     watch(&w, RAFT "network: {loss: 5%}\nchaos: {faults: 20}\n", 9);
-    struct worker *worker
-        = worker_create_with_causes(w.scenario, MEMORY_MAX_DEFAULT, &root_cause_finder);
+    struct worker *worker = worker_create_with(
+        w.scenario, &(struct worker_options){MEMORY_MAX_DEFAULT, .causes = &root_cause_finder});
     struct run_record again;
     cr_assert(worker_run(worker, 9, EVENTS_MAX_DEFAULT, &again));
     cr_expect_eq(again.result.trace_hash, w.record.result.trace_hash);

@@ -24,7 +24,7 @@ static uint64_t hash_with(const struct scenario *scenario, uint64_t seed,
     struct run_record record;
     cr_assert_not_null(worker);
     cr_assert(worker_run(worker, seed, EVENTS_MAX_DEFAULT, &record));
-    uint64_t hash = record.result.trace_hash;
+    uint64_t hash = run_record_hash(&record);
     run_record_free(&record);
     worker_free(worker);
     return hash;
@@ -47,6 +47,39 @@ Test(independence, observers_change_nothing)
         history_clear(&history);
     }
     (void) fclose(nowhere);
+    running_close(&r);
+}
+
+/* The trace of a run, as text. The caller frees it. */
+static char *trace_of(const struct scenario *scenario, uint64_t seed, bool without_hash)
+{
+    char *text = NULL;
+    size_t size = 0;
+    struct trace_text trace = {.out = open_memstream(&text, &size), .scenario = scenario};
+    const struct observer observer = trace_text_observer(&trace);
+    const struct worker_options options
+        = {MEMORY_MAX_DEFAULT, &observer, 1, .without_hash = without_hash};
+    struct worker *worker = worker_create_with(scenario, &options);
+    struct run_record record;
+    cr_assert(worker_run(worker, seed, EVENTS_MAX_DEFAULT, &record));
+    cr_expect_eq(record.result.lacks_hash, without_hash);
+    cr_expect_eq(record.result.trace_hash == 0, without_hash);
+    run_record_free(&record);
+    worker_free(worker);
+    cr_assert_eq(fclose(trace.out), 0);
+    return text;
+}
+
+Test(independence, a_run_without_a_hash_has_the_same_records)
+{
+    struct running r;
+    running_open(&r, busy, NULL, 0);
+    for (uint64_t seed = 1; seed <= 3; seed++) {
+        char *with = trace_of(r.scenario, seed, false), *without = trace_of(r.scenario, seed, true);
+        cr_expect(*with != '\0' && strcmp(with, without) == 0, "seed %d", (int) seed);
+        free(with);
+        free(without);
+    }
     running_close(&r);
 }
 

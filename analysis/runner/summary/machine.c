@@ -187,7 +187,7 @@ void summary_print_json(const struct run_record *record, const struct endings *e
     json_text(&j, "outcome", world_status_names[r->status]);
     json_unsigned(&j, "events", r->events);
     json_unsigned(&j, "messages", r->messages);
-    json_text(&j, "trace_hash", phrase_format("%016" PRIx64, r->trace_hash).text);
+    json_text(&j, "trace_hash", phrase_format("%016" PRIx64, run_record_hash(record)).text);
     json_bool(&j, "passed", !run_record_failed(record));
     const struct harms harms = harms_of(record, 0);
     harms_write_json(&j, &harms);

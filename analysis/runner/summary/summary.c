@@ -56,7 +56,7 @@ static void print_header(const struct run_record *record, struct palette p, FILE
             named ? s->system : "", named ? " (" : "", s->algorithm->title, named ? ")" : "",
             scenario_first_members(s), r->seed, phrase_time(r->ended_at).text,
             phrase_count(r->events).text, phrase_count(r->messages).text);
-    fprintf(out, "trace hash %016" PRIx64 "\n", r->trace_hash);
+    fprintf(out, "trace hash %016" PRIx64 "\n", run_record_hash(record));
     if (r->status != WORLD_ENDED)
         fprintf(out, "%sended early: %s%s\n", p.bad, world_status_names[r->status], p.plain);
 }

@@ -34,9 +34,9 @@ static bool shows(struct shrinker *s, struct attempt *a, struct run_record *reco
     struct document *document = document_open(&source, &diagnostics);
     struct scenario *scenario
         = document == NULL ? NULL : document_scenario(document, NULL, NULL, 0, NULL, &diagnostics);
-    struct worker *worker = scenario == NULL ? NULL
-                                             : worker_create(scenario, MEMORY_MAX_DEFAULT, s->watch,
-                                                             s->watch != NULL);
+    const struct worker_options options
+        = {MEMORY_MAX_DEFAULT, s->watch, s->watch != NULL, .without_hash = true};
+    struct worker *worker = scenario == NULL ? NULL : worker_create_with(scenario, &options);
     bool met = false;
     if (worker != NULL && worker_run(worker, s->sketch.seed, EVENTS_MAX, record))
         met = run_record_is_complete(record) && goal_met(&s->goal, record)
