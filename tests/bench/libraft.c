@@ -1,6 +1,7 @@
 /* Compares Conclave with the cluster fixture of the C Raft library (Debian's libraft-dev). Both
  * simulate five Raft servers with heartbeats every 50 ms and without faults. Prints simulated hours
- * per second and the ratio. */
+ * per second and the ratios. The fixture computes no trace hash, so Conclave runs without its
+ * hash, too. */
 #define _POSIX_C_SOURCE 200809L
 #include <stdio.h>
 
@@ -14,6 +15,7 @@ int main(void)
 
 #else
 
+#include <math.h>
 #include <raft.h>
 #include <raft/fixture.h>
 #include <stdlib.h>
@@ -82,7 +84,7 @@ static double rival(void)
     return MINUTES_RIVAL / 60.0 / took;
 }
 
-static double ours(void)
+static double ours(bool without_hash)
 {
     static const char text[] = "duration: 2h\ncluster: {nodes: 5}\nalgorithm: raft\n"
                                "raft: {heartbeat_interval: 50ms}\nnetwork: {latency: 3ms}\n";
@@ -90,7 +92,8 @@ static double ours(void)
     struct diagnostics d = {0};
     struct document *document = document_open(&source, &d);
     struct scenario *s = document_scenario(document, NULL, NULL, 0, NULL, &d);
-    struct worker *w = worker_create(s, MEMORY_MAX_DEFAULT, NULL, 0);
+    struct worker *w = worker_create_with(
+        s, &(struct worker_options){MEMORY_MAX_DEFAULT, .without_hash = without_hash});
     struct run_record record;
     double begun = now();
     if (!worker_run(w, 1, UINT64_MAX, &record))
@@ -106,15 +109,17 @@ static double ours(void)
 /* The fastest of several tries in turn, because other programs can only slow a run down. */
 int main(void)
 {
-    double us = 0, them = 0;
+    double hashed = 0, plain = 0, them = 0;
     for (int i = 0; i < TRIES; i++) {
-        double we = ours(), they = rival();
-        us = we > us ? we : us;
-        them = they > them ? they : them;
+        hashed = fmax(hashed, ours(false));
+        plain = fmax(plain, ours(true));
+        them = fmax(them, rival());
     }
     printf("steady 50 ms heartbeats, five servers, simulated hours a second:\n"
-           "  conclave          %8.2f\n  libraft's fixture %8.2f\n  ratio             %8.1fx\n",
-           us, them, us / them);
+           "  libraft's fixture         %8.2f\n"
+           "  conclave with the hash    %8.2f %6.1fx\n"
+           "  conclave without the hash %8.2f %6.1fx\n",
+           them, hashed, hashed / them, plain, plain / them);
     return 0;
 }
 

@@ -11,9 +11,11 @@ print_ratios() { # log
         printf '%-54s %6s  %s\n' "$name" "${value:--}" "$wanted"
     done <<'END'
 s/^crashes: \([0-9.]*\) times.*/\1/p|at least 1.5|events per second, against the other commit
-s/^  ratio *\([0-9.]*\)x$/\1/p|at least 12|speed, against the test cluster of the C Raft library
+s/^  conclave without the hash .* \([0-9.]*\)x$/\1/p|at least 15|speed, against the test cluster of the C Raft library
+s/^  conclave with the hash .* \([0-9.]*\)x$/\1/p|at least 12|the same with the trace hash, which that cluster lacks
 s/.* on one core, \([0-9.]*\)x on two$/\1/p|at least 1.95|speed of a sweep on two cores, if two processes reach 2
 s/^every row of every run stored: \([0-9.]*\)x.*/\1/p|at most 1.30|time of a sweep that stores all rows, against none
+s/^every row of one-second runs stored: \([0-9.]*\)x.*/\1/p|at most 4|the same for runs of one second
 END
 }
 
@@ -32,7 +34,7 @@ bench_against() { # commit
 log=build-bench/bench.log
 [ $# -eq 0 ] || [ "$1" = --against ] || die "bench knows only the option --against COMMIT"
 [ $# -eq 0 ] || git rev-parse --verify --quiet "${2:-}^{commit}" >/dev/null || die "unknown commit: ${2:-none}"
-need "${test_packages[@]}"
+need "${test_packages[@]}" "libraft-dev:the simulator that the benchmark compares with"
 build_target=benches build_for_speed build-bench -DCONCLAVE_TESTS=ON
 {
     for bench in build-bench/bench_*; do
