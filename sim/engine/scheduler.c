@@ -125,6 +125,24 @@ static inline void insert(struct line *line, event_key key)
     *at = key;
 }
 
+/* The same from the other side: the earlier events move into the place of one that was taken. */
+static inline void insert_from_front(struct line *line, event_key key)
+{
+    sim_debug_assert(line->first > (event_key *) line->block + GUARDS);
+    event_key *at = --line->first;
+    for (; when(at[1]) <= when(key); at++)
+        *at = at[1];
+    *at = key;
+}
+
+/* Some events wait for minutes, such as one for each TCP connection. A timer or a write that comes
+ * soon should not have to pass them all. */
+static inline bool is_nearer_to_front(const struct line *line, event_key key)
+{
+    return when(key) < when(line->first[length_of(line) / 2])
+           && line->first > (event_key *) line->block + GUARDS;
+}
+
 /* Nobody can guess how many messages a new one passes, and a processor that guesses wrong loses
  * more time than the work takes. So the last three are always written again, without a branch: each
  * to its place or to the next one. */
@@ -322,6 +340,8 @@ bool scheduler_push(struct scheduler *s, sim_ns at, uint32_t kind, uint32_t slot
         return push_with_care(s, line, key);
     if (kind == SCHEDULER_MESSAGE)
         insert_message(line, key);
+    else if (is_nearer_to_front(line, key))
+        insert_from_front(line, key);
     else
         insert(line, key);
     return true;

@@ -57,6 +57,25 @@ Test(scheduler, every_structure_gives_the_same_order)
     cr_assert_eq(digest(SCHEDULER_AUTO), expected);
 }
 
+Test(scheduler, early_events_keep_their_order_in_front_of_many_late_ones)
+{
+    enum { LATE = 30, EARLY = 4, KIND = SCHEDULER_MESSAGE + 1 };
+    struct scheduler *s = scheduler_create(&heap_memory, SCHEDULER_AUTO);
+    struct event e;
+    for (uint32_t i = 0; i < LATE; i++)
+        cr_assert(scheduler_push(s, HOUR, KIND, i));
+    for (sim_ns now = 0; now < 1000; now += 2) {
+        static const uint32_t expected[EARLY] = {1, 3, 0, 2};
+        for (uint32_t i = 0; i < EARLY; i++)
+            cr_assert(scheduler_push(s, i % 2 == 0 ? now + 1 : now, KIND, i));
+        for (uint32_t i = 0; i < EARLY; i++)
+            cr_assert(scheduler_pop(s, &e) && e.slot == expected[i]);
+    }
+    for (uint32_t i = 0; i < LATE; i++)
+        cr_assert(scheduler_pop(s, &e) && e.slot == i);
+    scheduler_destroy(s);
+}
+
 Test(scheduler, an_event_after_the_limit_stays_in_the_queue)
 {
     struct scheduler *s = scheduler_create(&heap_memory, SCHEDULER_AUTO);
