@@ -192,6 +192,9 @@ void sentinel_order(struct sentinel *s, struct node *self, node_id server, node_
 /* watch.c: PING, INFO and hello messages, and who is down */
 void sentinel_watch(struct sentinel *s, struct node *self, node_id id);
 void sentinel_check_down(struct sentinel *s, node_id id);
+/* Whether this node answers, and no message to it is due. Then sentinel_watch() has nothing to do,
+ * and neither has sentinel_check_down() unless the node is the master. */
+bool sentinel_is_content(const struct sentinel *s, node_id id);
 void sentinel_on_info(struct sentinel *s, struct node *self, node_id from,
                       const struct redis_info_reply *info);
 void sentinel_on_hello(struct sentinel *s, struct node *self, const struct sentinel_hello *m);

@@ -107,11 +107,12 @@ void sentinel_on_tick(struct sentinel *s, struct node *self)
     begin_callback(s, self);
     set_tick(self);
     check_tilt(s);
-    sentinel_watch(s, self, master);
+    if (!sentinel_is_content(s, master))
+        sentinel_watch(s, self, master);
     if (s->tilt_since == SENTINEL_NEVER)
         sentinel_watch_master(s, self);
     for (node_id id = 0; id < s->total; id++) {
-        if (id == master || id == s->self)
+        if (id == master || id == s->self || sentinel_is_content(s, id))
             continue;
         sentinel_watch(s, self, id);
         if (s->tilt_since == SENTINEL_NEVER)

@@ -65,18 +65,22 @@ static sim_ns info_period(const struct sentinel *s, const struct sentinel_instan
     return id != s->durable.sentinel.master && closely ? CLOSE_INFO_PERIOD : s->config->info_period;
 }
 
+static sim_ns ping_period(const struct sentinel *s)
+{
+    return s->config->down_after < PING_PERIOD ? s->config->down_after : PING_PERIOD;
+}
+
 /* sentinelSendPeriodicCommands() */
 void sentinel_watch(struct sentinel *s, struct node *self, node_id id)
 {
     struct sentinel_instance *i = sentinel_instance(s, id);
-    sim_ns ping_period = s->config->down_after < PING_PERIOD ? s->config->down_after : PING_PERIOD;
     reconnect(s, self, id);
     if (!i->connected)
         return;
     if (id < s->servers && sentinel_since(s, i->informed_at) > info_period(s, i, id))
         ask(s, self, id, REDIS_INFO);
-    if (sentinel_since(s, i->answered_at) > ping_period
-        && sentinel_since(s, i->pinged_at) > ping_period / 2)
+    if (sentinel_since(s, i->answered_at) > ping_period(s)
+        && sentinel_since(s, i->pinged_at) > ping_period(s) / 2)
         ping(s, self, id);
     if (sentinel_since(s, i->published_at) > s->config->publish_period)
         publish(s, self, id);
@@ -115,6 +119,19 @@ void sentinel_check_down(struct sentinel *s, node_id id)
     if (down && !i->down)
         i->down_since = s->now;
     i->down = down;
+}
+
+/* ---- Most ticks ---------------------------------------------------------------------------- */
+
+bool sentinel_is_content(const struct sentinel *s, node_id id)
+{
+    const struct sentinel_instance *i = sentinel_instance(s, id);
+    if (!i->connected || i->down || i->waits_since != SENTINEL_NEVER)
+        return false;
+    /* SENTINEL_NEVER is earlier than each of these limits. */
+    return i->answered_at >= s->now - ping_period(s)
+           && i->published_at >= s->now - s->config->publish_period
+           && (id >= s->servers || i->informed_at >= s->now - info_period(s, i, id));
 }
 
 /* ---- What INFO says ------------------------------------------------------------------------ */
