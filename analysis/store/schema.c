@@ -186,8 +186,6 @@ const struct schema_table schema_tables[TABLE_COUNT] = {
 /* ---- Its SQL --------------------------------------------------------------------------------- */
 
 #define OF_A_RUN " REFERENCES run (id) ON DELETE CASCADE"
-#define SAME_ORIGIN                                                                                \
-    " FROM origin_text WHERE (build, settings, inputs) = (NEW.build, NEW.settings, NEW.inputs)"
 
 static void write_private(sqlite3_str *sql, int version)
 {
@@ -202,7 +200,8 @@ static void write_private(sqlite3_str *sql, int version)
              " text_id INTEGER NOT NULL REFERENCES origin_text (id));");
 }
 
-/* With its trigger, the view takes rows as the tables do. */
+/* With its trigger, the view takes rows as the tables do. The trigger has no INSERT with a SELECT
+ * from the same table, because SQLite would open a temporary table for each run. */
 static void write_origin(sqlite3_str *sql, const char *name)
 {
     sqlite3_str_appendf(
@@ -211,9 +210,10 @@ static void write_origin(sqlite3_str *sql, const char *name)
         " FROM origin_of_run CROSS JOIN origin_text ON origin_text.id = text_id;"
         "CREATE TRIGGER origin_insert INSTEAD OF INSERT ON %s BEGIN"
         " INSERT INTO origin_text (build, settings, inputs)"
-        " SELECT NEW.build, NEW.settings, NEW.inputs WHERE NOT EXISTS (SELECT 1" SAME_ORIGIN ");"
+        " VALUES (NEW.build, NEW.settings, NEW.inputs) ON CONFLICT DO NOTHING;"
         " INSERT INTO origin_of_run (run_id, text_id)"
-        " VALUES (NEW.run_id, (SELECT id" SAME_ORIGIN ")); END;",
+        " VALUES (NEW.run_id, (SELECT id FROM origin_text"
+        " WHERE (build, settings, inputs) = (NEW.build, NEW.settings, NEW.inputs))); END;",
         name, name);
 }
 
