@@ -84,7 +84,7 @@ static APART void look_after_callback(struct world *w, struct node *n, const voi
     w->current = NODE_NONE;
     w->follows = false;
     node_disk(n)->open_write = NO_SLOT;
-    n->must_look = n->always_looks || look_again;
+    n->must_look = w->options.without_checks || look_again;
     if (is_sound)
         process_exit_if_asked(w, n);
 }
@@ -92,14 +92,15 @@ static APART void look_after_callback(struct world *w, struct node *n, const voi
 static bool shows_the_same(const struct world *w, const struct node *n, const void *state)
 {
     const struct node_view now = w->algorithm->view(state);
-    sim_assert(n->id < w->node_count);
+    if (n->id >= w->node_count) /* the invariants watch no service */
+        return (now.role == ROLE_LEADER) == n->leads;
     return invariants_have_seen(&w->watched[n->id], &now);
 }
 
-/* After most callbacks, a member shows the same view as before. */
+/* After most callbacks, a node shows the same view as before. */
 void world_end_callback(struct world *w, struct node *n, const void *state)
 {
-    if (n->must_look || (w->must_ask && !shows_the_same(w, n, state))) {
+    if (n->must_look || (n->must_ask && !shows_the_same(w, n, state))) {
         look_after_callback(w, n, state);
         return;
     }
@@ -391,7 +392,6 @@ struct world *world_create(const struct sim_memory *memory, const struct scenari
         w->options = *options;
     w->node_count = scenario->nodes;
     w->total = scenario->nodes + scenario->services;
-    w->must_ask = !w->algorithm->tells_of_changes || w->options.reports_broken_rules;
     w->region_of = scenario->region_count > 1 ? scenario->region_of : NULL;
     w->set_words = (w->total + 63) / 64;
     pool_init(&w->parcels, (uint32_t) sizeof(struct parcel) + largest_message(w->algorithm));
@@ -412,7 +412,7 @@ struct world *world_create(const struct sim_memory *memory, const struct scenari
 
 static void reset_node(struct world *w, node_id id)
 {
-    bool is_unwatched = w->options.without_checks || id >= w->node_count;
+    bool is_trusted = w->algorithm->tells_of_changes && !w->options.reports_broken_rules;
     struct node *n = &w->nodes[id];
     if (n->running)
         process_forget(w, n);
@@ -421,8 +421,8 @@ static void reset_node(struct world *w, node_id id)
                        .id = id,
                        .rng = rng_stream(w->seed, RNG_NODE, id, 0),
                        .last_send_at = -1,
-                       .must_look = is_unwatched,
-                       .always_looks = is_unwatched};
+                       .must_look = w->options.without_checks,
+                       .must_ask = !is_trusted || id >= w->node_count};
     node_parts_reset(w, n);
     for (uint32_t t = 0; t < w->timer_count; t++)
         if (w->timers[t] != NULL)

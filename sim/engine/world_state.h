@@ -51,7 +51,7 @@ struct node {
     bool must_look; /* whatever view() shows: the present callback has announced something, or the
                           invariants want to see the node again */
     bool has_true_clock;   /* see clock_is_true() */
-    bool always_looks : 1; /* after all callbacks: the invariants do not watch this node */
+    bool must_ask : 1;     /* after each callback: the node may not tell when view() changes */
     bool machine_gone : 1; /* and not only its process: nobody closes or refuses connections */
     bool office_kept : 1;  /* by its machine, since its process was killed */
 };
@@ -90,7 +90,6 @@ struct world {
     node_id followed; /* see `follows` */
     bool follows;     /* the present callback's last announcement: it follows `followed` */
     bool settled, finished;
-    bool must_ask; /* after each callback: the algorithm may not tell when view() changes */
 
     uint32_t node_count, total;          /* members; members and services */
     uint32_t timer_count, running_count; /* running and unpaused members */

@@ -228,3 +228,40 @@ Test(world, every_failing_allocation_is_reported_and_leaks_nothing)
         cr_assert_eq(limited.held, 0, "%zu bytes left after %u allocations", limited.held, allowed);
     }
 }
+
+/* Only a service gets a timer. When it fires, the service leads, but does not announce that. */
+static void start_service(void *state, struct node *self, const void *config, const void *durable)
+{
+    (void) state, (void) config, (void) durable;
+    if (node_is_service(self))
+        node_set_timer(self, TOY_TICK, MILLISECOND);
+}
+
+static void lead_silently(void *state, struct node *self, unsigned timer)
+{
+    (void) self, (void) timer;
+    *(bool *) state = true;
+}
+
+static struct node_view show_role(const void *state)
+{
+    return (struct node_view){.role = *(const bool *) state ? ROLE_LEADER : ROLE_FOLLOWER,
+                              .leader = NODE_NONE,
+                              .voted_for = NODE_NONE};
+}
+
+Test(world, a_service_that_leads_without_an_announcement_breaks_a_rule)
+{
+    struct algorithm silent = toy_algorithm;
+    silent.on_start = start_service;
+    silent.on_timer = lead_silently;
+    silent.view = show_role;
+    toy_init(&t, 2);
+    t.scenario.algorithm = &silent;
+    t.scenario.nodes = t.scenario.services = 1;
+    const struct world_options options = {.reports_broken_rules = true};
+    struct world *w = world_create(&heap_memory, &t.scenario, NULL, 0, &options);
+    cr_expect_eq(world_run(w, SIM_FOREVER, UINT64_MAX), WORLD_BROKEN_RULE);
+    cr_expect_eq(world_finish(w)->ended_at, MILLISECOND);
+    world_destroy(w);
+}
