@@ -84,12 +84,15 @@ static void write_setting(char *text, size_t size, const struct algorithm *a, co
     }
 }
 
-const struct yaml *place_of(const struct look *l, const struct part *p, const char *first,
+const struct yaml *place_of(struct look *l, const struct part *p, const char *first,
                             const char *second)
 {
-    const struct yaml *at = yaml_find(p->section, first, NULL);
-    if (at == NULL && second != NULL)
-        at = yaml_find(p->section, second, NULL);
+    const char *option = first;
+    if (second != NULL && yaml_find(p->section, first, NULL) == NULL
+        && yaml_find(p->section, second, NULL) != NULL)
+        option = second;
+    const struct yaml *at = yaml_find(p->section, option, NULL);
+    l->setting = setting_name_of(scenario_translation(l->scenario), option);
     return at != NULL ? at : yaml_find(l->root, "algorithm", NULL);
 }
 
@@ -535,7 +538,10 @@ void advice_add(struct advice_list *list, const struct scenario *scenario, bool 
     struct look l
         = {.list = list, .scenario = scenario, .root = scenario_tree(scenario), .tells = tells};
     find_parts(&l);
-    for (l.kind = 0; l.kind < sizeof looks / sizeof *looks; l.kind++)
+    for (l.kind = 0; l.kind < sizeof looks / sizeof *looks; l.kind++) {
+        l.setting = NULL;
+        l.basis = BASIS_MODEL;
         if ((advice_kinds[l.kind].topic & list->skipped) == 0)
             looks[l.kind](&l);
+    }
 }

@@ -64,6 +64,17 @@ bool advice_may_be_used(const struct advice_list *list);
 unsigned advice_count(const struct advice_list *list);
 /* The same without the warnings of this kind. */
 unsigned advice_count_without(const struct advice_list *list, const char *kind);
+/* One warning of a list, which owns its texts. */
+struct warning {
+    const struct advice_kind *kind;
+    const char *words;
+    const char *setting; /* that it is about, in the user's words; or NULL */
+    bool is_idle;        /* it only says that something has no effect */
+    enum warning_basis { BASIS_MODEL, BASIS_MAKERS, BASIS_ROUND_TRIP, BASIS_COUNT } basis;
+};
+/* Entry `index` of the list. False: that entry is no warning. The last two bases are advice of the
+ * makers, too. */
+bool advice_warning(const struct advice_list *list, size_t index, struct warning *warning);
 /* Adds a diagnostic "warning: …" or "note: …" for each piece of advice. */
 void advice_collect(const struct advice_list *list, struct diagnostics *all);
 /* Prints `file:line:column: warning: …`, then the line and a caret. */

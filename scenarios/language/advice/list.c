@@ -14,6 +14,8 @@ struct advice {
     char *file; /* where the setting is */
     unsigned line, column;
     char *line_text, *words;
+    char setting[ADVICE_SETTING_MAX];
+    enum warning_basis basis;
 };
 
 static struct advice *advice_at(struct look *l, const struct yaml *at)
@@ -58,6 +60,8 @@ static void note(struct look *l, const struct yaml *at, bool idle, const char *f
     a->words = strdup(words);
     a->told = a->words != NULL;
     a->idle = idle;
+    a->basis = l->basis;
+    (void) snprintf(a->setting, sizeof a->setting, "%s", l->setting != NULL ? l->setting : "");
 }
 
 void tell(struct look *l, const struct yaml *at, const char *format, ...)
@@ -116,6 +120,15 @@ unsigned advice_count_without(const struct advice_list *list, const char *kind)
         count += is_warning(&list->items[i])
                  && strcmp(advice_kinds[list->items[i].kind].name, kind) != 0;
     return count;
+}
+
+bool advice_warning(const struct advice_list *list, size_t index, struct warning *warning)
+{
+    sim_assert(index < list->count);
+    const struct advice *a = &list->items[index];
+    *warning = (struct warning){&advice_kinds[a->kind], a->words,
+                                *a->setting != '\0' ? a->setting : NULL, a->idle, a->basis};
+    return is_warning(a);
 }
 
 void advice_collect(const struct advice_list *list, struct diagnostics *all)

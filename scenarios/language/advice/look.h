@@ -20,6 +20,9 @@ struct look {
     struct part parts[2];
     unsigned part_count, kind;
     bool tells;
+    /* Of the next warning: */
+    const char *setting;
+    enum warning_basis basis;
 };
 
 /* Adds a warning about a setting that cannot work as intended. */
@@ -38,8 +41,8 @@ const struct field *option_of(const struct algorithm *a, const char *name);
 bool option_is_on(const struct look *l, const struct part *p, const struct field *f,
                   const char *words);
 /* Where the document sets the first option, or else the second one (can be NULL), or else the
- * algorithm. */
-const struct yaml *place_of(const struct look *l, const struct part *p, const char *first,
+ * algorithm. The next warning is about that option. */
+const struct yaml *place_of(struct look *l, const struct part *p, const char *first,
                             const char *second);
 bool names_node(const struct scenario *s, const struct selector *selector, node_id id);
 

@@ -352,6 +352,13 @@ static void tell_advice(void *context, const struct yaml *at, const char *say, b
     char taken[UNIT_TEXT_MAX], trial[WORDING_TEXT_MAX] = "";
     write_duration(taken, v->round_trip);
     v->warns |= about_times;
+    v->look->basis = about_times ? BASIS_MAKERS : BASIS_COUNT;
+    if (about_trip)
+        v->look->basis = BASIS_ROUND_TRIP;
+    v->look->setting = NULL;
+    for (uint32_t i = 0; i < v->translation->setting_count; i++)
+        if (v->translation->settings[i].given == at)
+            v->look->setting = v->translation->settings[i].name;
     if (about_times && l->list->trial != NULL)
         write_trial(trial, l);
     tell(v->look, at, "the makers of %s advise: %s%s%s%s%s", v->translation->system->name, say,

@@ -9,7 +9,7 @@
 #include "scenarios/language/text/decimal.h"
 #include "scenarios/language/text/units.h"
 
-/* ---- Settings ------------------------------------------------------------------------------ */
+/* ---- Settings -------------------------------------------------------------------------------- */
 
 bool find_setting(void *context, const char *name, size_t length, struct formula_value *value)
 {
@@ -113,7 +113,7 @@ static bool begin_settings(struct translation *t)
     return true;
 }
 
-/* ---- Options ------------------------------------------------------------------------------- */
+/* ---- Options --------------------------------------------------------------------------------- */
 
 static const struct yaml *text_at(struct reader *r, const struct yaml *place, const char *text)
 {
@@ -198,7 +198,7 @@ static bool check_settings(struct translation *t, const struct yaml *place)
     return true;
 }
 
-/* ---- Sections ------------------------------------------------------------------------------ */
+/* ---- Sections -------------------------------------------------------------------------------- */
 
 static const struct field *option_of(const struct translation *t, const char *name)
 {
@@ -322,7 +322,7 @@ static const struct yaml *translate_section(struct translation *t, const struct 
     return map_of(t->reader, place, t->options, t->option_count);
 }
 
-/* ---- Settings of single nodes -------------------------------------------------------------- */
+/* ---- Settings of single nodes ---------------------------------------------------------------- */
 
 /* Splits the settings of a node into those of the system, without the system's name, and others. */
 static bool split_node(struct translation *t, const struct yaml *node, struct yaml_entry *own,
@@ -400,7 +400,7 @@ static const struct yaml *translate_node(struct translation *t, const struct yam
     return map_of(t->reader, node, entries, other_count + options->count);
 }
 
-/* ---- The tree ------------------------------------------------------------------------------ */
+/* ---- The tree -------------------------------------------------------------------------------- */
 
 /* A copy of the mapping in which `key` has another value. A new key gets the place `at`. */
 static const struct yaml *with(struct reader *r, const struct yaml *map, const char *key,
@@ -423,6 +423,7 @@ static const struct yaml *translate_overrides(struct translation *t, const struc
 {
     const struct yaml *cluster = yaml_find(root, "cluster", NULL);
     const struct yaml *overrides = yaml_find(cluster, "overrides", NULL);
+    t->overrides = overrides;
     for (uint32_t i = 0; overrides != NULL && overrides->kind == YAML_MAP && i < overrides->count;
          i++) {
         const struct yaml_entry *node = &overrides->entries[i];

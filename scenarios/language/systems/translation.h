@@ -23,9 +23,10 @@ struct translation {
     struct yaml_entry *options;     /* what comes out */
     const struct setting **origins; /* of each option: the setting that it comes from, or NULL */
     uint32_t option_count;
-    const struct yaml *section; /* the settings of the cluster, as the scenario has them */
-    sim_ns restarts_after;      /* a killed member starts again after this time; 0: never */
-    const struct remark *notes; /* about sizes without a unit, also those of single nodes */
+    const struct yaml *section;   /* the settings of the cluster, as the scenario has them */
+    const struct yaml *overrides; /* `cluster.overrides`, as the scenario has them; or NULL */
+    sim_ns restarts_after;        /* a killed member starts again after this time; 0: never */
+    const struct remark *notes;   /* about sizes without a unit, also those of single nodes */
 };
 
 /* Finds a setting for a formula; `translation` is a struct translation. */
