@@ -145,16 +145,17 @@ function(conclave_label label)
   endforeach()
 endfunction()
 
-# ci: the tests of packages and of our own tools. CI runs them, and so does `./bootstrap test --all`.
-conclave_label(ci package install subfolder without_page plugin foreign_example released mutants_apply real_clusters)
+# ci: the tests of packages, of our own tools, and of planted mistakes. CI runs them, and so does `./bootstrap test --all`.
+conclave_label(ci package install subfolder without_page plugin foreign_example released mutants_apply real_clusters
+  planted)
 # advice: CI runs all their cases, and only once.
-set(advice review survive tune tune_advice transcripts)
+set(advice findings review survive tune tune_advice transcripts)
 conclave_label(advice ${advice})
 # sampled: these take a sample of their cases, unless CONCLAVE_THOROUGH is set. `./bootstrap thorough` sets it.
 conclave_label(sampled ${advice} analysis scenarios foreign_scenarios foreign_sweep released package install agreement
   measured program words locks)
 # once: these tests read sources, or run much that the compiler cannot change. So one build is enough.
-conclave_label(once tidy mutants_apply without_page subfolder papers real_clusters playground)
+conclave_label(once tidy mutants_apply without_page subfolder papers real_clusters playground planted)
 # slow: with sanitizers, only `./bootstrap release` runs these. They simulate many runs, or mostly run other tools.
 conclave_label(slow ${advice} scenarios foreign_scenarios foreign_sweep foreign_example measured advice alarms tuning
   agreement verdict words regressions sweep mistakes examples install package released report review_alerts schema
@@ -162,7 +163,7 @@ conclave_label(slow ${advice} scenarios foreign_scenarios foreign_sweep foreign_
 
 # The longest tests start first, so that all processors have work until the end.
 set(cost 1000)
-foreach(name playground analysis released scenarios subfolder transcripts review survive algorithms program tune_advice
+foreach(name playground planted analysis released scenarios subfolder transcripts review survive algorithms program tune_advice
     review_alerts examples samples install foreign_scenarios agreement sim signals mistakes plugin)
   if(TEST ${name})
     set_tests_properties(${name} PROPERTIES COST ${cost})

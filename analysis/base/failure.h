@@ -10,6 +10,7 @@
 struct failure {
     char *text; /* owned; can be NULL after a failure, so use failure_text() */
     bool set, user;
+    bool is_over_budget; /* nothing is wrong, but the work has reached its limit */
 };
 
 /* Set the message, in printf's format. Only the first failure is kept. Both always return false, so

@@ -29,9 +29,10 @@ struct run_record {
      * outage; UINT32_MAX: none. */
     const uint32_t *cause_faults;
     enum outlook outlook;
-    void *block;            /* the memory of all arrays */
-    struct scenario *drawn; /* the scenario, if the seed has drawn it; owned; or NULL */
-    double took;            /* seconds of real time; only for JUnit files and progress */
+    uint64_t outlook_events; /* that run_find_outlook() needed */
+    void *block;             /* the memory of all arrays */
+    struct scenario *drawn;  /* the scenario, if the seed has drawn it; owned; or NULL */
+    double took;             /* seconds of real time; only for JUnit files and progress */
 };
 
 void run_record_free(struct run_record *record);

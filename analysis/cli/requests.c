@@ -99,6 +99,19 @@ bool cli_check_jobs(const struct cli *cli)
     return false;
 }
 
+bool cli_read_budget(const struct cli *cli, sim_ns *budget)
+{
+    const char *text = cli_text(cli, &option_budget), *why;
+    *budget = 0;
+    if (text != NULL && !read_duration(text, strlen(text), budget, &why))
+        (void) cli_fail(EXIT_USAGE, "--budget: `%s` %s", text, why);
+    else if (text != NULL && *budget < HOUR)
+        (void) cli_fail(EXIT_USAGE, "--budget must be at least 1h of simulated time, not %s", text);
+    else
+        return true;
+    return false;
+}
+
 bool cli_read_ride_out(const struct cli *cli, double *seconds)
 {
     const char *text = cli_text(cli, &option_ride_out), *why;

@@ -34,7 +34,8 @@ static enum exit_status run(struct cli *cli)
     if (cli->argument_count == 0 && request.import.system == NULL)
         return cli_fail(EXIT_USAGE, "review needs a scenario, the configuration of a real system, "
                                     "or --system; see `conclave review --help`");
-    return cli_check_jobs(cli) && cli_check_nodes(cli) && cli_read_ride_out(cli, &request.ride_out)
+    return cli_check_jobs(cli) && cli_check_nodes(cli) && cli_read_budget(cli, &request.budget)
+                   && cli_read_ride_out(cli, &request.ride_out)
                ? review_cluster(&request)
                : EXIT_USAGE;
 }
@@ -58,7 +59,7 @@ const struct command review_command = {
         TAKES(option_alerts),
         TAKES_AS(option_require, "EXPRESSION",
                  "exit with 1 unless this holds in every failure; repeatable"),
-        TAKES(option_ride_out),
+        TAKES(option_ride_out), TAKES(option_budget),
         TAKES_AS(option_set, "KEY=VALUE",
                  "change a field of the scenario, or a setting of the configuration; repeatable"),
         TAKES(option_vary), TAKES(option_variant), TAKES(option_system), TAKES(option_name),

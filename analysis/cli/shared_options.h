@@ -58,6 +58,8 @@
       "Prometheus histograms, as the text of /metrics or the JSON of a query; repeatable")         \
     X(stalls, "--stalls", VALUE_LIST, FILE_READ, "[MEMBER=]FILE",                                  \
       "a recording of `conclave probe`; repeatable")                                               \
+    X(budget, "--budget", VALUE_TEXT, FILE_NONE, "DURATION",                                       \
+      "simulated time without faults; more than 1d also widens the search; default: a short one")  \
     X(ride_out, "--ride-out", VALUE_TEXT, FILE_NONE, "DURATION",                                   \
       "a hiccup of this length must not cause a change of leader")                                 \
     X(plugin, "--plugin", VALUE_LIST, FILE_READ, "FILE.so",                                        \

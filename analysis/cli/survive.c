@@ -26,7 +26,8 @@ static enum exit_status run(struct cli *cli)
     if (request.picture != NULL && plot_format_find(request.picture) == NULL)
         return cli_fail(EXIT_USAGE, "-o %s: use .svg, .png or .pdf for the picture",
                         request.picture);
-    return cli_check_jobs(cli) ? survive_scenario(&request) : EXIT_USAGE;
+    return cli_check_jobs(cli) && cli_read_budget(cli, &request.budget) ? survive_scenario(&request)
+                                                                        : EXIT_USAGE;
 }
 
 const struct command survive_command = {
@@ -51,6 +52,8 @@ const struct command survive_command = {
         TAKES_AS(option_format, "FORMAT", "text or markdown; default text"),
         TAKES_AS(option_require, "EXPRESSION",
                  "exit with 1 unless this holds in every case; repeatable"),
+        TAKES_AS(option_budget, "DURATION",
+                 "each day allows as much work as the default, for example 10d"),
         TAKES_PLUGINS),
     .many_variants = true,
     .run = run,

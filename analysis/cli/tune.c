@@ -7,9 +7,6 @@
 #include "analysis/plot/tune.h"
 #include "sim/metrics.h"
 
-static const struct cli_option option_budget
-    = {"--budget", VALUE_TEXT, FILE_NONE, "DURATION",
-       "simulated time without faults; more than 1d also widens the search; default: a short one"};
 static const struct cli_option option_failures
     = {"--failures", VALUE_TEXT, FILE_NONE, "N/year",
        "so often the leader is killed or its machine is lost; default 12/year"};
@@ -31,16 +28,6 @@ static enum exit_status read_failures(const struct cli *cli, double *failures)
     return EXIT_WELL;
 }
 
-static enum exit_status read_budget(const struct cli *cli, sim_ns *budget)
-{
-    const char *text = cli_text(cli, &option_budget), *why;
-    if (text != NULL && !read_duration(text, strlen(text), budget, &why))
-        return cli_fail(EXIT_USAGE, "--budget: `%s` %s", text, why);
-    if (text != NULL && *budget < HOUR)
-        return cli_fail(EXIT_USAGE, "--budget must be at least 1h of simulated time, not %s", text);
-    return EXIT_WELL;
-}
-
 static enum exit_status read_search(const struct cli *cli, struct tune_request *r)
 {
     const char *prefer = cli_text(cli, &option_prefer);
@@ -57,9 +44,10 @@ static enum exit_status read_search(const struct cli *cli, struct tune_request *
     if (!cli_check_jobs(cli))
         return EXIT_USAGE;
     enum exit_status status = read_failures(cli, &r->failures);
-    if (status == EXIT_WELL)
-        status = read_budget(cli, &r->budget);
-    return status == EXIT_WELL && !cli_read_ride_out(cli, &r->ride_out) ? EXIT_USAGE : status;
+    if (status != EXIT_WELL)
+        return status;
+    return cli_read_budget(cli, &r->budget) && cli_read_ride_out(cli, &r->ride_out) ? EXIT_WELL
+                                                                                    : EXIT_USAGE;
 }
 
 static enum exit_status run(struct cli *cli)

@@ -184,7 +184,8 @@ struct phrase shortage_reason(const struct shortage *s)
     switch (s->lack) {
     case LACK_OF_MAJORITY:
     case LACK_OF_WEIGHT:
-        return phrase_format("%s %s no majority", part.text, are);
+        return phrase_format("%s %s no majority%s", part.text, are,
+                             s->pruned != 0 ? "; autopilot had removed a server" : "");
     case LACK_OF_QUORUM:
         return phrase_format("%s %s fewer than the quorum of %" PRIu64, part.text, are, s->needed);
     case LACK_OF_COUNT:

@@ -181,6 +181,7 @@ static void find_two_writers(struct harm *h, const struct run_record *record, si
             continue;
         add_period(h, (struct period){row->begin, row->end, false}, from);
         h->stale_writes += row->count;
+        h->stale_incidents++;
     }
 }
 
@@ -248,6 +249,7 @@ void harms_add(struct harms *all, const struct harms *more)
         h->runs += m->runs;
         h->count += m->count;
         h->stale_writes += m->stale_writes;
+        h->stale_incidents += m->stale_incidents;
         h->seconds += m->seconds;
         h->longest = fmax(h->longest, m->longest);
         h->unfinished += m->unfinished;

@@ -38,6 +38,7 @@ struct harm {
     /* Of HARM_TWO_WRITERS, in all runs together: the writes of harms_count_stale_writes(). A
      * database does not keep this number. */
     uint64_t stale_writes;
+    uint64_t stale_incidents; /* so many of `count` are such writes, and no overlap */
 };
 
 /* How a cluster stays down. */
@@ -60,6 +61,11 @@ void harms_add(struct harms *all, const struct harms *more);
 static inline bool harms_have(const struct harms *harms, enum harm_kind kind)
 {
     return harms->of[kind].runs > 0;
+}
+/* Whether two leaders acted at the same time. Else HARM_TWO_WRITERS has only stale writes. */
+static inline bool harms_have_overlap(const struct harms *harms)
+{
+    return harms->of[HARM_TWO_WRITERS].count > harms->of[HARM_TWO_WRITERS].stale_incidents;
 }
 /* HARM_COUNT if nothing went wrong. */
 enum harm_kind harms_worst(const struct harms *harms);

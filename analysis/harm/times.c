@@ -28,6 +28,15 @@ sim_ns times_round_trip(const struct scenario *s)
     return sim_times(longest, 2);
 }
 
+sim_ns times_sync(const struct scenario *s)
+{
+    sim_ns longest = long_latency(&s->disk_sync);
+    for (node_id id = 0; s->machines != NULL && id < s->nodes + s->services; id++)
+        if (s->machines[id] != NULL)
+            longest = longer(longest, long_latency(&s->machines[id]->disk_sync));
+    return longest;
+}
+
 sim_ns times_handover(const struct scenario *s)
 {
     /* Fencing shuts the old leader out with the first write of the new one. */

@@ -6,6 +6,8 @@
 
 /* A long round trip on the slowest link. */
 sim_ns times_round_trip(const struct scenario *scenario);
+/* A long sync on the slowest disk. */
+sim_ns times_sync(const struct scenario *scenario);
 /* Two leaders that overlap no longer than this are only handing over. */
 sim_ns times_handover(const struct scenario *scenario);
 /* About as long as the slowest member waits for a silent leader; above 0, and at most a week. */

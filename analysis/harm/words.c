@@ -62,6 +62,14 @@ static void say_down(struct speaker *s, const struct harm *h)
 static void say_two_writers(struct speaker *s, const struct harm *h)
 {
     const struct phrase mean = phrase_seconds(h->seconds / (double) h->runs);
+    /* Rounded up, so that it is never 0. */
+    const struct phrase stale
+        = phrase_counted((h->stale_writes + h->runs - 1) / h->runs, "stale write");
+    if (!harms_have_overlap(s->harms)) {
+        say(s, "a delayed old leader made %s, up to %s after the new one began", stale.text,
+            phrase_seconds(h->longest).text);
+        return;
+    }
     if (h->unfinished == h->count)
         say(s, "two leaders could write for the remaining %s", phrase_seconds(h->remaining).text);
     else
@@ -69,9 +77,8 @@ static void say_two_writers(struct speaker *s, const struct harm *h)
             h->unfinished > 0 ? ", and still could at the end" : "");
     if (h->by_design)
         say(s, ", because a leader needs no majority");
-    if (h->stale_writes > 0) /* rounded up, so that it is never 0 */
-        say(s, ", and a delayed old leader made %s",
-            phrase_counted((h->stale_writes + h->runs - 1) / h->runs, "stale write").text);
+    if (h->stale_writes > 0)
+        say(s, ", and a delayed old leader made %s", stale.text);
 }
 
 static void say_outages(struct speaker *s, const struct harm *h)

@@ -15,6 +15,15 @@
     {NULL, "harms[].longest", "seconds of the longest incident that ended, or null"}, \
     {NULL, "harms[].remaining", "seconds from an incident to the end, if it lasted; or null"}, \
     {NULL, "harms[].by_design", "whether the system accepts this harm"}
+#define FINDING_KEYS \
+    {NULL, "findings[].finding", "what is wrong, in words; what is not normal comes first"}, \
+    {NULL, "findings[].kind", "timeout, calm, scenario, failure, warning or checklist"}, \
+    {NULL, "findings[].harm", "as in harms; or null"}, \
+    {NULL, "findings[].normal", "whether a healthy cluster has it, too"}, \
+    {NULL, "findings[].settings[]", "key of a setting that causes it, as for --set"}, \
+    {NULL, "findings[].cured", "whether it has a cure; a trade cures only a normal finding"}, \
+    {NULL, "untried[].part", "what the budget has left out: calm, scenario, crash, failures, " \
+     "hiccups, checklist, defaults, cures or timeouts"}
 // clang-format on
 
 /* `[]` stands for each element of a list, and NAME for a key that is the name of something. */
@@ -264,8 +273,9 @@ static const struct json_key {
     {NULL, "cures[].removes[]", "harm of which at most half remains"},
     {NULL, "cures[].cost", "what speaks against the cure, in words"},
     {NULL, "cures[].source", "who recommends it; or null"},
-    {NULL, "kills_leaders", "whether the scenario has no faults, so that -o and --db add failures"},
+    {NULL, "kills_leaders", "whether the scenario shows nothing, so that -o and --db add failures"},
     {NULL, "runs", "number of runs"},
+    FINDING_KEYS,
     HARM_KEYS,
     {NULL, "crash.p50",
      "usual outage after a crash with the present settings; `crash` is null if it has no end"},
@@ -384,8 +394,11 @@ static const struct json_key {
     {NULL, "recovery[].source", "the makers' text about it; or null"},
 
     {"survive", "crash", "null if the cluster stays down after the loss of the leader's machine"},
-    {NULL, "crash.p50", "usual outage after that loss, in seconds"},
+    {NULL, "crash.p50", "usual outage after that loss, in seconds; null if it was not tried"},
     {NULL, "crash.p99", "its bound for 99 of 100 such losses"},
+    FINDING_KEYS,
+    {NULL, "findings[].variant", "name of the variant; empty if there is none"},
+    {NULL, "untried[].variant", "name of the variant; empty if there is none"},
     HARM_KEYS,
     {NULL, "harms[].variant", "name of the variant, if there are variants"},
     {NULL, "assumptions[].key", "a guessed setting on which the answer depends, as for --set"},
@@ -393,7 +406,8 @@ static const struct json_key {
     {NULL, "assumptions[].remedy", "how to replace the guess"},
     {NULL, "variants[].variant", "name of the variant; empty if there is none"},
     {NULL, "variants[].answer", "what Conclave assumed and found; a sentence in each line"},
-    {NULL, "variants[].complete", "false: the cluster has trouble even without failures"},
+    {NULL, "variants[].complete",
+     "false: the cluster has trouble even without failures, or the budget has ended"},
     {NULL, "variants[].trials", "number of runs with a failure"},
     {NULL, "variants[].crash", "as crash, which is that of the first variant"},
     {NULL, "variants[].crash.p50", "as crash.p50"},

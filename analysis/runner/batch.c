@@ -75,7 +75,7 @@ static bool count_task(void *context, uint64_t number, struct run_record *record
     const struct batch_tasks *t = context;
     (void) record;
     tell(t->progress, number + 1, t->count, t->noun);
-    return true;
+    return t->finish == NULL || t->finish(t->context, (size_t) number);
 }
 
 bool batch_run_tasks(const struct batch_tasks *tasks, struct failure *failure)

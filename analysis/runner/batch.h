@@ -52,6 +52,9 @@ struct batch_tasks {
     unsigned jobs;             /* as above */
     struct progress *progress; /* or NULL */
     const char *noun;          /* of a task: "failure" gives "tried 3 of 20 failures" */
+    /* Receives the finished tasks in order, in the caller's thread. False: no more are needed. Can
+     * be NULL. */
+    bool (*finish)(void *context, size_t number);
 };
 
 /* False: *failure is that of the failed task with the lowest number. */

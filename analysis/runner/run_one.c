@@ -334,6 +334,7 @@ bool run_find_outlook(struct run_record *record, struct failure *failure)
     const uint64_t events_max = record->result.events + WAITING_EVENTS_MAX;
     const bool ran = worker != NULL && worker_run(worker, record->result.seed, events_max, &longer);
     record->outlook = longer.outlook;
+    record->outlook_events = longer.result.events;
     run_record_free(&longer);
     worker_free(worker);
     return ran || run_failed(failure);

@@ -35,7 +35,6 @@ remedies:
     how: send the sequence number of the latch's node with each write, and let the resource refuse a number below the
       highest that it has seen
     source: Kleppmann 2016, "How to do distributed locking"
-  - {set: {cluster.nodes: 2}, if: members < 2, for: [stays_down]}
 
 shortest_timeout: {value: 20000, source: Apache Storm ships it}
 tunable: [sessionTimeoutMs]

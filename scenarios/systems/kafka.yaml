@@ -66,10 +66,6 @@ remedies:
     for: [stays_down, outage]
     cost: all controllers need the upgrade, with which candidates no longer back off in step
     source: KAFKA-18345
-  - layout: third_site
-    say: one server in a third site
-    for: [stays_down]
-    cost: it needs a third site, and the simulation assumes the usual latency to it
   - set: {cluster.nodes: "{members + 1 + members - members / 2 * 2}"}
     if: members < 5
     for: [stays_down]

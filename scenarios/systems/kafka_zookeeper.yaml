@@ -33,7 +33,6 @@ remedies:
     for: [leader_changes]
     cost: dead brokers are noticed later, too
     source: Kafka's default since 2.5
-  - {set: {cluster.nodes: 2}, if: members < 2, for: [stays_down]}
 
 shortest_timeout: {value: 6000, source: Kafka shipped it before 2.5}
 tunable: [zookeeper.session.timeout.ms]

@@ -90,7 +90,6 @@ remedies:
     for: [stays_down, outage]
     cost: a script that fails by mistake moves the address
     source: keepalived.conf(5), track_script
-  - {set: {cluster.nodes: 2}, if: members < 2, for: [stays_down]}
 
 longest_timeout: {value: 3, source: OpenStack's Puppet module for Neutron ships it}
 tunable: [advert_int]

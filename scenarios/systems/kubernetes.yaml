@@ -61,7 +61,6 @@ remedies:
     how: send the lease's leaseTransitions with each write, and let the resource refuse a number below the
       highest that it has seen
     source: Kleppmann 2016, "How to do distributed locking"
-  - {set: {cluster.nodes: 2}, if: members < 2, for: [stays_down]}
 
 shortest_timeout: {value: 5, source: kube-vip ships it}
 longest_timeout: {value: 270, source: OpenShift's operators ship it for a single node}

@@ -66,10 +66,6 @@ remedies:
     paste: nomad operator autopilot set-config -min-quorum={members}
     for: [stays_down, outage]
     cost: autopilot removes a dead server only after a new one has joined
-  - set: {cluster.overrides: {}}
-    say: the same settings on all members
-    for: [outage, leader_changes]
-    cost: no member has settings of its own
   - layout: third_site
     say: one server in a third site
     for: [stays_down]

@@ -75,13 +75,6 @@ remedies:
     how: on any member
     paste: patronictl edit-config -s synchronous_mode=true
     source: Patroni's manual, "Replication modes"
-  - set: {cluster.overrides: {}}
-    say: the same tags and settings on all members
-    how: under `tags` in patroni.yml of each member that has this tag, then reload Patroni there
-    paste: "nofailover: false"
-    for: [stays_down]
-    cost: a member that had the tag nofailover can become leader
-  - {set: {cluster.nodes: 2}, if: members < 2, for: [stays_down]}
 
 shortest_timeout: {value: 20, source: Pigsty ships it for a fast failover}
 longest_timeout: {value: 120, source: Pigsty ships it for wide networks}

@@ -86,7 +86,6 @@ remedies:
       redis-cli CONFIG SET min-replicas-to-write {max(1, min-replicas-to-write)}
       redis-cli CONFIG SET min-replicas-max-lag {max(2, down-after-milliseconds / 1s - 2)}
       redis-cli CONFIG REWRITE
-  - {set: {cluster.nodes: 2}, if: members < 2, for: [stays_down]}
 
 shortest_timeout: {value: 5000, source: Spotahome's Redis operator ships it}
 longest_timeout: {value: 60000, source: Bitnami's image ships it}

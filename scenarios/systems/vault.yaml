@@ -78,12 +78,6 @@ remedies:
     for: [stays_down]
     cost: it needs a third site, and the simulation assumes the usual latency to it
     source: Vault's manual, "Vault with integrated storage reference architecture"
-  - set: {cluster.overrides: {}}
-    say: the same settings on all members
-    how: correct the configurations, then restart and unseal one server at a time, the active one last. Before the next one,
-      wait until `vault operator raft autopilot state` calls it healthy
-    for: [outage, leader_changes]
-    cost: no member has settings of its own
   - set: {cluster.nodes: "{members + 1 + members - members / 2 * 2}"}
     for: [stays_down]
     source: Vault's manual, "Integrated Storage", deployment table

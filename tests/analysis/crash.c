@@ -24,7 +24,9 @@ static void measure(struct measured *m, const char *keys, unsigned crashes)
     cr_assert_not_null(m->document);
     m->scenario = document_scenario(m->document, NULL, NULL, 0, NULL, &wrong);
     cr_assert_not_null(m->scenario, "%s", keys);
-    cr_assert(testbed_open(&m->testbed, m->scenario, 1, &failure)
+    static struct budget budget;
+    budget = budget_of(m->scenario, 100 * DAY);
+    cr_assert(testbed_open(&m->testbed, m->scenario, 1, &budget, &failure)
                   && crash_measure(&m->testbed, crashes, &m->crash, &failure),
               "%s: %s", keys, failure_text(&failure));
     diagnostics_clear(&wrong);

@@ -51,20 +51,25 @@ static const struct {
      IMPACT(45, 0, .crash = 90), {ONCE}, true, CURE_TRADE},
     {"a slow start cures nothing",
      IMPACT(9, 9, .crash = 1), IMPACT(0, 0, .late = 1, .crash = 1), {ONCE}, true, CURE_NO_CURE},
-    {"a fatal crash is a problem of its own",
-     IMPACT(0, 0, .crash = INFINITY),
-     IMPACT(0, 0, .crash = 30), {ONCE, .asks_crash = true}, false, CURE_CHOOSE},
+    {"needless changes without a cure are never kept",
+     IMPACT(1, 9, .needless = 8, .crash = 1), IMPACT(1, 9, .needless = 8, .crash = 1),
+     {ONCE}, false, CURE_NO_CURE},
+    {"a shorter outage does not cure needless changes",
+     IMPACT(2, 9, .needless = 8, .crash = 1), IMPACT(0.5, 9, .needless = 8, .crash = 1),
+     {ONCE}, false, CURE_NO_CURE},
 };
 // clang-format on
 
 Test(cures, the_ruling_follows_from_the_harms_before_and_after)
 {
     for (size_t i = 0; i < sizeof rows / sizeof *rows; i++) {
-        const struct cure_verdict v
-            = cure_judge(&rows[i].before, &rows[i].after, &rows[i].weights, rows[i].waits);
-        cr_expect_eq(
-            cure_rule(&rows[i].before, &rows[i].weights, v.rating >= RATING_TRADE ? &v : NULL),
-            rows[i].ruling, "%s", rows[i].rule);
+        struct impact before = rows[i].before, after = rows[i].after;
+        struct weights weights = rows[i].weights;
+        before.timeout = after.timeout = 30;
+        weights.abnormal = impact_abnormal(&before, &weights);
+        const struct cure_verdict v = cure_judge(&before, &after, &weights, rows[i].waits);
+        cr_expect_eq(cure_rule(&before, &weights, v.rating >= RATING_TRADE ? &v : NULL),
+                     rows[i].ruling, "%s", rows[i].rule);
     }
 }
 
@@ -109,18 +114,19 @@ Test(cures, one_slow_member_needs_the_settings_of_the_others)
         CURE_CHOOSE, "cluster.overrides={}");
 }
 
-Test(cures, a_third_site_is_no_cure_if_another_region_keeps_half_of_the_members)
+Test(cures, two_regions_with_half_of_the_members_each_need_one_more_in_a_third_site)
 {
     expect_answer("{duration: 2m, system: zookeeper, cluster: {nodes: 4, regions: {a: [n1, n2], "
                   "b: [n3, n4]}}, faults: [{at: 60s, crash: a}]}",
-                  CURE_NO_CURE, NULL);
+                  CURE_CHOOSE,
+                  "cluster.nodes=5 cluster.regions={a: [n1, n2], b: [n3, n4], third_site: [n5]}");
 }
 
-Test(cures, a_replica_that_may_not_lead_needs_its_tag_removed)
+Test(cures, one_more_replica_is_better_than_removing_the_tag_of_one_that_may_not_lead)
 {
     expect_answer("{duration: 3m, system: patroni, cluster: {nodes: 2, overrides: {n2: "
                   "{patroni.nofailover: true}}}, faults: [{at: 60s, crash: n1}]}",
-                  CURE_CHOOSE, "cluster.overrides={}");
+                  CURE_CHOOSE, "cluster.nodes=3");
 }
 
 Test(cures, a_fault_is_tried_however_rare_it_is)
@@ -164,11 +170,11 @@ Test(cures, a_majority_in_one_of_two_regions_needs_a_third_site)
                   CURE_CHOOSE, "cluster.regions={east: [n1], west: [n3], third_site: [n2]}");
 }
 
-Test(cures, a_smaller_quorum_that_breaks_a_promise_is_no_cure)
+Test(cures, two_halves_need_one_more_member_and_not_a_smaller_quorum)
 {
     expect_answer("{duration: 10s, algorithm: raft, cluster: {nodes: 4}, "
                   "faults: [{at: 3s, partition: halves}]}",
-                  CURE_NO_CURE, NULL);
+                  CURE_CHOOSE, "cluster.nodes=5");
 }
 
 #define SENTINELS "duration: 1m, system: redis_sentinel, workload: {interval: 200ms}"

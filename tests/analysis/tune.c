@@ -141,7 +141,9 @@ Test(tune, ten_quiet_days_mean_fewer_than_nine_deposed_leaders_a_month)
 static void open_rig(struct opened *o, struct testbed *testbed, const char *system)
 {
     open_space_of(o, "system", system, NULL, 0);
-    cr_assert(testbed_open(testbed, o->scenario, 1, &(struct failure){0}));
+    static struct budget budget;
+    budget = budget_of(o->scenario, 100 * DAY);
+    cr_assert(testbed_open(testbed, o->scenario, 1, &budget, &(struct failure){0}));
 }
 
 /* A backup waits 3 + 156/256 s after the last advertisement, which can be 1 s old. A paused master
@@ -173,7 +175,9 @@ static double longest_cut(const char *sync_limit, const char *writes)
     struct diagnostics wrong = {0};
     struct scenario *s = scenario_changed(o.scenario, settings, 3, &wrong);
     cr_assert_not_null(s);
-    cr_assert(testbed_open(&testbed, s, 1, &(struct failure){0}));
+    static struct budget budget;
+    budget = budget_of(s, 100 * DAY);
+    cr_assert(testbed_open(&testbed, s, 1, &budget, &(struct failure){0}));
     cr_assert(ride_out_longest(&testbed, testbed.hiccups[HICCUP_CUT], 16, &seconds,
                                &(struct failure){0}));
     testbed_close(&testbed);

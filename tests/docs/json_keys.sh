@@ -36,6 +36,8 @@ printed threshold lease-fast-clock --variant 'slow holder' --seeds 1..20 --vary 
 printed tune quickstart --vary raft.election_timeout=100ms..200ms --budget 1h --failures 12/year
 printed tune "$root/tests/cli/hiccups/recorded.yaml"
 printed tune "$root/tests/transcripts/scenarios/keepalived-preempt.yaml"
+printed tune "$root/tests/cli/broken/mongodb-day.yaml"
+printed survive "$root/tests/cli/broken/mongodb-day.yaml"
 printed survive layouts --variant 2+1
 printed survive "$root/tests/transcripts/scenarios/operator-slow-api.yaml"
 printed survive "$root/tests/transcripts/scenarios/mongodb-psa.yaml" --set workload.acknowledged_by=majority

@@ -135,7 +135,10 @@ static void expect_year_like_plain_run(const char *yaml)
     struct scores year;
     struct failure failure = {0};
     const double share = (double) run(&r, yaml)->ended_at / 1e9 / YEAR_SECONDS;
-    cr_assert(testbed_open(&testbed, r.scenario, 1, &failure) && stalls_open(&stalls, r.scenario));
+    static struct budget budget;
+    budget = budget_of(r.scenario, 100 * DAY);
+    cr_assert(testbed_open(&testbed, r.scenario, 1, &budget, &failure)
+              && stalls_open(&stalls, r.scenario));
     cr_assert(
         stalls_year(&stalls, &testbed, (struct stall_sample){1, YEARS_MAX, 4}, &year, &failure));
     const double changes = share * year.of[SCORE_CHANGES];

@@ -1,4 +1,5 @@
 /* Makes the candidates of a search. */
+#include <math.h>
 #include <string.h>
 
 #include "analysis/advice/cure/measure.h"
@@ -69,6 +70,14 @@ static bool add_timeouts(struct cures *cures, struct cure *c, const struct tune_
     return count >= 0;
 }
 
+static bool is_moved(const struct tune_point *point)
+{
+    for (unsigned i = 0; i < TUNE_SETTINGS_MAX; i++)
+        if (point->steps[i] != 0)
+            return true;
+    return point->stretch > 0;
+}
+
 bool cure_make(struct cures *cures, const struct cure *base, const struct remedy *remedy,
                const struct tune_point *point, struct cure **made, struct failure *failure)
 {
@@ -80,7 +89,7 @@ bool cure_make(struct cures *cures, const struct cure *base, const struct remedy
     for (unsigned i = 0; base != NULL && i < 2 && base->remedies[i] != NULL; i++)
         fits = fits && add_remedy(&c, base->remedies[i]);
     fits = fits && (remedy == NULL || add_remedy(&c, remedy));
-    if (point == NULL && base != NULL)
+    if (point == NULL && base != NULL && is_moved(&base->point))
         point = &base->point;
     if (!fits || (point != NULL && !add_timeouts(cures, &c, point)) || cures->arena.failed)
         return arena_check(&cures->arena, failure);
@@ -91,7 +100,7 @@ bool cure_make(struct cures *cures, const struct cure *base, const struct remedy
         return !no_memory || failure_set(failure, "out of memory");
     while (*last != NULL && !have_same_effect((*last)->scenario, c.scenario))
         last = &(*last)->next;
-    c.waits = point != NULL && times_timeout(c.scenario) > times_timeout(present);
+    c.waits = times_timeout(c.scenario) > times_timeout(present);
     /* The makers know what their remedies cost, and the trials show it. */
     const bool warned = *last == NULL && point != NULL && c.changes.count > 0
                         && has_more_warnings(c.scenario, base != NULL ? base->scenario : present);
@@ -103,8 +112,61 @@ bool cure_make(struct cures *cures, const struct cure *base, const struct remedy
     return arena_check(&cures->arena, failure);
 }
 
+bool cure_adopt(struct cures *cures, const struct cure *other, struct cure **made,
+                struct failure *failure)
+{
+    return cure_make(cures, other, NULL, NULL, made, failure);
+}
+
+bool cure_is_sensible(const struct cures *cures, const struct cure *c)
+{
+    const struct scenario *present = cures->request.scenario;
+    if (cure_culprits(c) != NULL && has_more_warnings(c->scenario, present))
+        return false;
+    return cures->request.limit_count > 0 || times_timeout(c->scenario) == times_timeout(present)
+           || range_place_of(&cures->range, c->scenario) == RANGE_INSIDE;
+}
+
+bool cure_grows(const struct cure *cure)
+{
+    return cure->remedies[0] != NULL && cure->remedies[0]->kind == REMEDY_GROWS;
+}
+
+const struct cure_changes *cure_culprits(const struct cure *cure)
+{
+    for (unsigned i = 0; i < 2 && cure->remedies[i] != NULL; i++)
+        if (cure->remedies[i]->replaced.count > 0)
+            return &cure->remedies[i]->replaced;
+    return NULL;
+}
+
 bool cure_open_testbed(struct cures *cures, struct cure *c, struct failure *failure)
 {
-    return c->testbed.scenario != NULL
-           || testbed_open(&c->testbed, c->scenario, cures->request.jobs, failure);
+    if (c->testbed.scenario != NULL
+        || testbed_open(&c->testbed, c->scenario, cures->request.jobs, cures->budget, failure))
+        return true;
+    testbed_close(&c->testbed);
+    return false;
+}
+
+unsigned cure_list_steps(const struct cures *cures, struct tune_point steps[CURE_STEPS_MAX])
+{
+    static const double factors[] = {1.5, 2, 3, 5, 7, 10};
+    const size_t each = sizeof factors / sizeof *factors;
+    const struct timeout_range *range = &cures->range;
+    const double limit = tune_stretch_limit(&cures->space);
+    const double top = limit > 0 ? limit : range->longest / range->present;
+    const double bottom = limit > 0 ? 0 : range->shortest / range->present;
+    unsigned count = 0;
+    for (size_t i = 0; top > 1.05 && tune_timeout(&cures->space) != NULL && count < CURE_STEPS_MAX;
+         i++) {
+        const size_t decade = i / each;
+        const double factor = factors[i % each] * pow(10, (double) decade);
+        const bool last = factor > top / 1.1;
+        if (last || factor >= bottom)
+            steps[count++] = (struct tune_point){.stretch = last ? top : factor};
+        if (last)
+            break;
+    }
+    return count;
 }

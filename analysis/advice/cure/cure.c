@@ -2,51 +2,49 @@
 
 #include <math.h>
 
+#include "analysis/advice/cure/layouts.h"
 #include "analysis/advice/cure/measure.h"
-#include "analysis/base/origins.h"
+#include "analysis/base/builder.h"
 #include "scenarios/language/read/assumed.h"
 
 #define MARGIN 1.5 /* the next fault may last so many times as long */
-#define STEPS_MAX 24u
 #define OBSERVED_FACTOR 2.5
-#define PROGRAM_SLOWNESS 30 /* an event in another process takes at least so many times as long */
+#define STORM_CHANGES 4 /* in a run */
+#define SLOW_FAILOVER 5 /* times that of the defaults, beyond what a longer timeout explains */
 
 struct search {
     struct cures *cures;
-    struct remedy *remedies;
-    struct tune_point steps[STEPS_MAX]; /* ever longer timeouts */
+    struct tune_point steps[CURE_STEPS_MAX]; /* ever longer timeouts */
     unsigned step_count;
-    struct cure *best; /* so far, also if it is worth little; or NULL */
+    struct cure *best;  /* so far, also if it helps only a little; or NULL */
+    bool skips_waiting; /* candidates with longer timeouts come later */
     struct failure *failure;
 };
 
 /* ---- Candidates ------------------------------------------------------------------------------ */
 
-/* Round factors up to the ceiling, or to the limit of --vary. */
-static void list_steps(struct search *s)
-{
-    static const double factors[] = {1.5, 2, 3, 5, 7, 10};
-    const size_t each = sizeof factors / sizeof *factors;
-    const double limit = tune_stretch_limit(&s->cures->space);
-    const double top = limit > 0 ? limit : s->cures->ceiling.factor;
-    for (size_t i = 0; top > 1.05 && s->step_count < STEPS_MAX; i++) {
-        const size_t decade = i / each;
-        const double factor = factors[i % each] * pow(10, (double) decade);
-        const bool last = factor > top / 1.1;
-        s->steps[s->step_count++] = (struct tune_point){.stretch = last ? top : factor};
-        if (last)
-            break;
-    }
-}
-
 static bool is_complete(const struct cure *c, enum rating rating)
 {
-    return c != NULL && c->verdict.rating >= rating && c->verdict.left <= CURE_EQUAL;
+    return c != NULL && c->verdict.rating >= rating && c->verdict.is_whole;
 }
 
-static bool is_note(const struct cure *c)
+/* One candidate whose runs are too long must not end the search. */
+static bool examine(struct search *s, struct cure *c)
 {
-    return c->remedies[0] != NULL && c->remedies[0]->is_note;
+    struct cures *cures = s->cures;
+    if (!c->is_too_costly && !cure_examine(cures, c, true, s->failure)) {
+        if (!budget_forgive(cures->budget, PART_CURES, false, s->failure))
+            return false;
+        c->is_too_costly = cures->spent = true;
+    }
+    /* A setting that only makes the problem smaller has not caused it. */
+    const bool is_innocent = !cures->is_normal && cure_culprits(c) != NULL && !c->verdict.is_whole
+                             && c->verdict.left > CURE_EQUAL;
+    if (c->is_too_costly)
+        c->verdict = (struct cure_verdict){RATING_NOTHING, .left = 1};
+    else if (is_innocent && c->verdict.rating > RATING_NOTHING)
+        c->verdict.rating = RATING_NOTHING;
+    return true;
 }
 
 /* *tried is NULL if the candidate cannot be had. */
@@ -54,38 +52,60 @@ static bool try(struct search *s, const struct cure *base, const struct remedy *
                 const struct tune_point *point, struct cure **tried)
 {
     struct cures *cures = s->cures;
+    struct cure *c = NULL;
+    const bool is_spent = cures->events >= cures->request.budget || budget_is_spent(cures->budget);
     *tried = NULL;
-    cures->spent |= cures->events >= cures->request.budget;
-    if (!cures->spent && !cure_make(cures, base, remedy, point, tried, s->failure))
+    cures->spent |= is_spent;
+    if (!is_spent && !cure_make(cures, base, remedy, point, &c, s->failure))
         return false;
-    struct cure *c = *tried = *tried == cures->present ? NULL : *tried;
-    if (c == NULL)
+    if (c == NULL || c == cures->present || !cure_is_sensible(cures, c)
+        || (s->skips_waiting && c->waits))
         return true;
     progress_say(cures->request.progress, "trying %.60s", c->changes.list[0].key);
-    if (!cure_examine(cures, c, true, s->failure))
+    if (!examine(s, c))
         return false;
-    if (is_note(c)) {
+    if (cure_grows(c)) {
         if (cures->note == NULL && c->verdict.rating == RATING_CURE)
             cures->note = c;
     } else if (c->verdict.rating >= RATING_LITTLE
                && (s->best == NULL || cure_is_better(&c->verdict, &s->best->verdict))) {
         s->best = c;
     }
+    *tried = c;
     return true;
 }
 
-static bool try_remedies(struct search *s, const struct cure *base)
+/* With `goes_on`, the other cures are wanted, too. */
+static bool try_remedies(struct search *s, const struct cure *base, enum remedy_kind kind,
+                         bool goes_on)
 {
     const struct cures *cures = s->cures;
     const uint32_t problems = impact_problems(&cures->present->impact, &cures->weights);
-    for (const struct remedy *r = s->remedies; r != NULL; r = r->next) {
-        const bool done = is_complete(s->best, RATING_CURE);
+    for (const struct remedy *r = cures->remedies.first; r != NULL; r = r->next) {
+        const bool done
+            = is_complete(s->best, RATING_CURE) || (kind == REMEDY_GROWS && cures->note != NULL);
         struct cure *c;
-        if ((r->meant_for & problems) == 0 || (r->is_note && (base != NULL || done))
-            || (done && (base != NULL || !cures->request.thorough)))
-            continue;
-        if (!try(s, base, r, NULL, &c))
+        if (r->kind == kind && (r->meant_for & problems) != 0 && (goes_on || !done)
+            && !try(s, base, r, NULL, &c))
             return false;
+    }
+    return true;
+}
+
+/* If only all defaults together help, this leaves out each one that is not needed. */
+static bool narrow_suspects(struct search *s)
+{
+    if (s->best == NULL || s->best->remedies[0] == NULL
+        || s->best->remedies[0] != s->cures->suspects.defaults || s->best->remedies[1] != NULL)
+        return true;
+    for (unsigned i = s->best->changes.count; i-- > 0 && s->best->changes.count > 2;) {
+        struct cure *const all = s->best, *less = NULL;
+        const struct remedy *r = suspects_without(all->remedies[0], i, &s->cures->arena);
+        if (r != NULL && !try(s, NULL, r, NULL, &less))
+            return false;
+        const bool suffices = less != NULL && less->remedies[0] == r
+                              && !cure_is_better(&all->verdict, &less->verdict);
+        s->best = suffices ? less : all;
     }
     return true;
 }
@@ -115,45 +135,45 @@ static bool has_lengths(const struct scenario *s)
     return false;
 }
 
-/* The next fault may be longer than those that the user has seen. So the first step wins that also
- * copes with longer faults, or else the last one that is worth as much. */
+/* The next fault may be longer than those that the user has seen. So this takes the shortest
+ * timeouts that also cope with longer faults. If none do, it takes those that cope best. */
 static bool add_margin(struct search *s)
 {
     struct cures *cures = s->cures;
     struct cure *const first = s->best;
-    if (first == NULL || !first->waits || first->verdict.rating < RATING_TRADE
-        || !has_lengths(first->scenario))
+    if (first == NULL || first->point.stretch == 0 || first->verdict.rating < RATING_TRADE
+        || cures->request.subject == SUBJECT_CALM || !has_lengths(first->scenario))
         return true;
-    const bool as_year = cures->plan.as_year;
     double least = INFINITY;
     for (unsigned i = 0; i < s->step_count; i++) {
         struct cure *c;
-        double left;
+        struct cure_verdict longer;
         if (s->steps[i].stretch < first->point.stretch)
             continue;
         if (!cure_make(cures, first, NULL, &s->steps[i], &c, s->failure))
             return false;
         if (c == NULL || c == cures->present)
             continue;
-        if (!cure_try_longer(cures, c, MARGIN, &left, s->failure))
+        if (!cure_try_altered(cures, c, cure_plan_apply(cures, &cures->plan, c, MARGIN), &longer,
+                              s->failure))
             return false;
-        const bool holds = left <= first->verdict.left + CURE_EQUAL;
-        if (left > least - CURE_EQUAL && !holds)
+        const bool holds = longer.left <= first->verdict.left + CURE_EQUAL;
+        if (longer.left > least - CURE_EQUAL && !holds)
             continue;
-        if (c != first && !cure_examine(cures, c, true, s->failure))
+        if (c != first && !examine(s, c))
             return false;
         if (cure_is_better(&first->verdict, &c->verdict))
             return true;
         s->best = c;
-        least = left;
-        c->margin = holds && !as_year && is_complete(c, RATING_TRADE) ? MARGIN : 0;
+        least = longer.left;
+        c->margin = holds && !cures->plan.as_year && is_complete(c, RATING_TRADE) ? MARGIN : 0;
         if (holds || cures->events >= 2 * cures->request.budget)
             return true;
     }
     return true;
 }
 
-/* ---- The search ------------------------------------------------------------------------------ */
+/* ---- One round ------------------------------------------------------------------------------- */
 
 /* After the best one come the remedies that help alone, and one candidate with longer timeouts. */
 static void list_cures(const struct search *s)
@@ -165,15 +185,14 @@ static void list_cures(const struct search *s)
         return;
     cures->list[cures->count++] = s->best;
     for (struct cure *c = cures->present->next; c != NULL; c = c->next) {
-        if (c == s->best || c->verdict.rating < RATING_TRADE || is_note(c))
+        const struct remedy *r = c->remedies[0];
+        if (c == s->best || c->verdict.rating < RATING_TRADE || cure_grows(c))
             continue;
-        if (c->remedies[0] == NULL
-            && (waiting == NULL || cure_is_better(&c->verdict, &waiting->verdict)))
+        if (r == NULL && (waiting == NULL || cure_is_better(&c->verdict, &waiting->verdict)))
             waiting = c;
-        const bool is_part
-            = c->remedies[0] == s->best->remedies[0] || c->remedies[0] == s->best->remedies[1];
-        if (c->remedies[0] != NULL && c->remedies[1] == NULL && !c->waits && !is_part
-            && cures->count < CURES_MAX - 1)
+        const bool is_part = r == s->best->remedies[0] || r == s->best->remedies[1];
+        if (r != NULL && r->kind > REMEDY_WARNED && c->remedies[1] == NULL && c->point.stretch == 0
+            && !is_part && cures->count < CURES_MAX - 1)
             cures->list[cures->count++] = c;
     }
     if (waiting != NULL && !s->best->waits)
@@ -182,12 +201,69 @@ static void list_cures(const struct search *s)
 
 static void name_problem(struct cures *cures)
 {
-    struct impact *impact = &cures->present->impact;
-    uint32_t problems = impact_problems(impact, &cures->weights);
-    problems &= cures->request.only != 0 ? cures->request.only : problems;
+    const uint32_t problems = impact_problems(&cures->present->impact, &cures->weights);
     for (cures->problem = 0; cures->problem < HARM_COUNT && (problems >> cures->problem & 1) == 0;)
         cures->problem++;
-    cures->of_crash = cures->problem == HARM_STAYS_DOWN && impact->of[HARM_STAYS_DOWN] == 0;
+}
+
+/* Members that differ can make even a normal failover slow. Other settings of the user are suspects
+ * only if something is not normal. */
+static bool try_suspects(struct search *s)
+{
+    const struct cures *cures = s->cures;
+    const struct remedy *equal = cures->request.limit_count == 0 ? cures->suspects.equal : NULL;
+    struct cure *c;
+    if (cures->is_normal)
+        return equal == NULL || try(s, NULL, equal, NULL, &c);
+    return try_remedies(s, NULL, REMEDY_RESTORES, false) && narrow_suspects(s);
+}
+
+static bool try_settings(struct search *s)
+{
+    const struct cures *cures = s->cures;
+    /* If faults cause two writers or lost writes, longer timeouts only outlast these very faults.
+     * So they can add to a remedy, but they cannot replace it. */
+    const bool is_unsafe = (HARM_BIT(cures->problem) & UNREST) == 0 && !cures->weights.is_trial
+                           && cures->weights.faults > 0;
+    s->skips_waiting = is_unsafe;
+    if (!try_suspects(s))
+        return false;
+    s->skips_waiting = false;
+    if (!cures->is_normal && !try_remedies(s, NULL, REMEDY_WARNED, false))
+        return false;
+    /* If a setting is the cause, other remedies only hide it. */
+    if (is_complete(s->best, RATING_CURE))
+        return true;
+    if (!try_remedies(s, NULL, REMEDY_ADDS, cures->request.thorough))
+        return false;
+    /* A second change can complete a remedy, but it does not take a remedy's drawback away. */
+    const struct cure *part = is_complete(s->best, RATING_TRADE) ? NULL : s->best;
+    const bool has_remedy = is_unsafe && s->best != NULL && s->best->verdict.rating == RATING_CURE;
+    if (part != NULL && !try_remedies(s, part, REMEDY_ADDS, false))
+        return false;
+    if (!has_remedy && ((is_unsafe && !try_suspects(s)) || !try_steps(s, NULL)))
+        return false;
+    return (part == NULL || try_steps(s, part))
+           && budget_forgive(cures->budget, PART_CURES, add_margin(s), s->failure);
+}
+
+/* More machines cost money, and a weaker setting costs safety. So both come last, in this order. */
+static bool try_last_resorts(struct search *s)
+{
+    struct cures *cures = s->cures;
+    if (is_complete(s->best, RATING_CURE))
+        return true;
+    if (!try_remedies(s, NULL, REMEDY_GROWS, false))
+        return false;
+    /* Against overlapping restarts, a procedure helps that costs nothing. */
+    if (cures->is_normal || cures->overlap.at > 0)
+        return true;
+    if (cures->note != NULL
+        && (s->best == NULL || cure_is_better(&cures->note->verdict, &s->best->verdict))) {
+        s->best = cures->note;
+        cures->note = NULL;
+    }
+    return try_remedies(s, NULL, REMEDY_WEAKENS, cures->request.thorough);
 }
 
 static bool search_round(struct search *s)
@@ -197,100 +273,153 @@ static bool search_round(struct search *s)
     for (struct cure *c = cures->present; c != NULL; c = c->next)
         c->verdict = (struct cure_verdict){RATING_NOTHING, .left = 1};
     name_problem(cures);
-    if (cures->problem < HARM_COUNT) {
-        if (!try_remedies(s, NULL))
-            return false;
-        const struct cure *remedy = s->best;
-        /* A change that survives less does so with any other change, too. */
-        const bool combines = remedy != NULL && !is_complete(remedy, RATING_TRADE);
-        if ((combines && !try_remedies(s, remedy))
-            || (!cures->of_crash
-                && (!try_steps(s, NULL) || (combines && !try_steps(s, remedy)) || !add_margin(s))))
-            return false;
-    }
+    if (cures->problem < HARM_COUNT && !(try_settings(s) && try_last_resorts(s)))
+        return false;
     list_cures(s);
     cures->ruling = cure_rule(&cures->present->impact, &cures->weights,
                               cures->count > 0 ? &cures->list[0]->verdict : NULL);
-    if (cures->spent && cures->count == 0)
+    if (cures->ruling == CURE_KEEP && cures->count == 0 && !cures->is_normal)
+        cures->ruling = CURE_NO_CURE;
+    if (cures->spent && cures->count == 0) {
         cures->doubt = DOUBT_BUDGET;
+        cures->budget->untried |= 1u << PART_CURES;
+    }
     return true;
 }
 
-/* A single replica cannot outlive a crash, whatever its settings. That must not hide the cure for
- * the scenario's own faults. */
-static bool search_beside_crash(struct search *s)
-{
-    struct cures *cures = s->cures;
-    if (!search_round(s))
-        return false;
-    if (!cures->of_crash || cures->count > 0 || cures->present->impact.of[HARM_OUTAGE] == 0)
-        return true;
-    struct cure *const note = cures->note;
-    cures->weights.asks_crash = false;
-    if (!search_round(s))
-        return false;
-    if (cures_best(cures) != NULL)
-        return true;
-    cures->weights.asks_crash = true;
-    cures->doubt = DOUBT_NONE;
-    cures->count = 0;
-    cures->note = note;
-    name_problem(cures);
-    cures->ruling = CURE_NO_CURE;
-    return true;
-}
+/* ---- The search ------------------------------------------------------------------------------ */
 
 static enum doubt doubt_of(const struct cures *cures)
 {
     const struct observed *logs = &scenario_provenance(cures->request.scenario)->observed;
-    const struct cure *now = cures->present;
-    const double changes = now->impact.of[HARM_LEADER_CHANGES], seen = logs->changes;
-    if (logs->has_changes && !cures->request.is_trial
-        && (changes < seen / OBSERVED_FACTOR || changes > OBSERVED_FACTOR * seen + 1))
+    const struct impact *now = &cures->present->impact;
+    const struct harms *harms = &cures->present->harms;
+    const double changes = now->of[HARM_LEADER_CHANGES], seen = logs->changes;
+    if (cures->request.subject == SUBJECT_SCENARIO
+        && ((logs->has_changes
+             && (changes < seen / OBSERVED_FACTOR || changes > OBSERVED_FACTOR * seen + 1))
+            || OBSERVED_FACTOR * now->of[HARM_OUTAGE] + 1 < (double) logs->no_leader / 1e9
+            || OBSERVED_FACTOR * now->of[HARM_TWO_WRITERS] < (double) logs->two_leaders / 1e9))
         return DOUBT_OBSERVED;
-    if (!cures->request.is_trial
-        && (OBSERVED_FACTOR * now->impact.of[HARM_OUTAGE] + 1 < (double) logs->no_leader / 1e9
-            || OBSERVED_FACTOR * now->impact.of[HARM_TWO_WRITERS]
-                   < (double) logs->two_leaders / 1e9))
-        return DOUBT_OBSERVED;
-    if (cures->problem >= HARM_OUTAGE || cures->of_crash)
+    if (cures->problem == HARM_COUNT || (cures->problem >= HARM_OUTAGE && cures->is_normal))
         return DOUBT_NONE;
-    const uint64_t shown = now->harms.of[cures->problem].runs;
-    return shown < CURE_EVIDENCE && shown < now->harms.runs ? DOUBT_RARE : DOUBT_NONE;
+    const uint64_t shown = harms->of[cures->problem].runs;
+    return shown > 0 && shown < CURE_EVIDENCE && shown < harms->runs ? DOUBT_RARE : DOUBT_NONE;
 }
 
-/* Rare long hiccups decide what drawn hiccups cost, and a few runs do not meet them. */
+/* A harm that the caller tolerates is normal, unless the defaults do not have it. */
+static bool compare_with_defaults(struct cures *cures, struct failure *failure)
+{
+    const struct impact *now = &cures->present->impact;
+    struct cure *c = NULL;
+    if (cures->suspects.defaults == NULL || cures->problem == HARM_COUNT)
+        return true;
+    if (!cure_make(cures, NULL, cures->suspects.defaults, NULL, &c, failure))
+        return false;
+    if (c == NULL || c == cures->present)
+        return true;
+    if (!cure_examine(cures, c, true, failure))
+        return false;
+    if (c->harms.runs == 0)
+        return true;
+    if (cures->problem < HARM_OUTAGE)
+        cures->is_normal = c->verdict.left > 0;
+    else
+        cures->is_normal
+            = SLOW_FAILOVER * c->verdict.left * fmax(now->timeout / c->impact.timeout, 1) > 1;
+    if (!cures->is_normal)
+        cures->weights.at_any_price = true;
+    return true;
+}
+
+/* Drawn hiccups are seldom long, but the long ones do most of the harm. A few runs do not meet
+ * them, so a second round judges a whole year. */
 static bool search_all(struct search *s)
 {
     struct cures *cures = s->cures;
-    const struct scenario *scenario = cures->request.scenario;
-    const bool weighs = cures->request.thorough && stalls_have_rates(&cures->stalls);
-    name_problem(cures);
-    cures->doubt = doubt_of(cures);
+    const struct cure_request *r = &cures->request;
+    const bool weighs
+        = r->thorough && r->subject == SUBJECT_SCENARIO && stalls_have_rates(&cures->stalls);
     if (cures->doubt == DOUBT_OBSERVED || (cures->doubt == DOUBT_RARE && !weighs))
         return true;
-    const bool by_runs = !weighs || scenario->fault_count + scenario->chaos.faults > 0
+    if (r->tolerance != TOLERANCE_NEVER
+        && !budget_forgive(cures->budget, PART_DEFAULTS, compare_with_defaults(cures, s->failure),
+                           s->failure))
+        return false;
+    if (cures->is_normal && (r->tolerance == TOLERANCE_ONLY_BLAME || r->subject == SUBJECT_CALM))
+        return true;
+    if (!cures->is_normal && r->subject != SUBJECT_TRIAL && r->payer != NULL
+        && !cure_find_weak_spot(cures, s->failure))
+        return false;
+    const bool by_runs = !weighs || r->scenario->fault_count + r->scenario->chaos.faults > 0
                          || (cures->problem < HARM_OUTAGE && cures->doubt == DOUBT_NONE);
     cures->doubt = DOUBT_NONE;
-    if (by_runs && !search_beside_crash(s))
+    if (by_runs && !search_round(s))
         return false;
     if (!weighs || cures->ruling != CURE_KEEP || cures->count > 0 || cures->spent)
         return true;
-    return cure_turn_to_year(cures, s->failure) && search_round(s);
+    if (!cure_turn_to_year(cures, s->failure) || !search_round(s))
+        return false;
+    cures->is_normal = cures->is_normal && cures->ruling == CURE_KEEP && cures->count == 0;
+    return true;
 }
 
-bool cures_find(struct cures *cures, const struct cure_request *request, struct failure *failure)
+bool cures_search(struct cures *cures, struct failure *failure)
 {
-    const struct scenario *scenario = request->scenario;
     struct search s = {cures, .failure = failure};
-    struct cure *present;
-    *cures = (struct cures){.request = *request, .problem = HARM_COUNT};
-    cures->request.failures = request->failures > 0 ? request->failures : CURE_FAILURES;
-    const struct plugin_origin *origin = plugin_origin_of(scenario);
-    if (origin != NULL && origin->program != NULL)
-        cures->request.budget /= PROGRAM_SLOWNESS;
-    if (scenario_draws(scenario)) {
+    if (!cures->is_measured)
+        return true;
+    if (!cures->request.no_waiting)
+        s.step_count = cure_list_steps(cures, s.steps);
+    if (!search_all(&s)) {
+        if (!budget_forgive(cures->budget, PART_CURES, false, failure))
+            return false;
+        cures->doubt = DOUBT_BUDGET;
+    }
+    if (cures->doubt != DOUBT_NONE)
         cures->ruling = CURE_CANNOT_TELL;
+    if (cures_best(cures) == NULL || cure_culprits(cures->list[0]) == NULL)
+        return true;
+    return budget_forgive(cures->budget, PART_CURES,
+                          cure_measure_risk(cures, cures->list[0], failure), failure);
+}
+
+static bool list_remedies(struct cures *cures, struct failure *failure)
+{
+    const struct cure_request *r = &cures->request;
+    struct tune_space whole = {0}; /* --vary can leave the timeout out of cures->space */
+    cures->remedies.arena = &cures->arena;
+    suspects_find(&cures->suspects, &cures->remedies, r->scenario);
+    if (tune_has_space(r->scenario) && !tune_space_open(&whole, r->scenario, NULL, 0, failure))
+        return false;
+    if (!range_find(&cures->range, r->scenario, &whole, &cures->suspects, r->ride_out, failure))
+        return false;
+    if (r->limit_count > 0) {
+        cures->remedies.first = NULL;
+        return arena_check(&cures->arena, failure);
+    }
+    if (!remedies_read(&cures->remedies, r->scenario, &cures->space, failure))
+        return false;
+    layouts_list(&cures->remedies, r->scenario);
+    return arena_check(&cures->arena, failure);
+}
+
+bool cures_open(struct cures *cures, const struct cure_request *request, struct failure *failure)
+{
+    static const enum budget_part parts[] = {[SUBJECT_SCENARIO] = PART_SCENARIO,
+                                             [SUBJECT_EXAMPLES] = PART_CURES,
+                                             [SUBJECT_CALM] = PART_CALM,
+                                             [SUBJECT_TRIAL] = PART_CURES};
+    const struct scenario *scenario = request->scenario;
+    struct cure *present;
+    *cures = (struct cures){CURE_CANNOT_TELL, DOUBT_BUDGET, HARM_COUNT, .request = *request,
+                            .own_budget = budget_of(scenario, 0)};
+    cures->is_normal = request->subject != SUBJECT_TRIAL || request->tolerance != TOLERANCE_NEVER;
+    cures->budget = request->payer != NULL ? request->payer : &cures->own_budget;
+    cures->request.budget = (uint64_t) ((double) request->budget * budget_factor(cures->budget));
+    if (request->failures == 0)
+        cures->request.failures = CURE_FAILURES;
+    if (scenario_draws(scenario)) {
         cures->doubt = DOUBT_DRAWS;
         return true;
     }
@@ -300,24 +429,37 @@ bool cures_find(struct cures *cures, const struct cure_request *request, struct 
         return false;
     if (!stalls_open(&cures->stalls, scenario))
         return failure_set(failure, "out of memory");
-    cures->ceiling = ceiling_of(scenario, &cures->space);
-    if (!request->no_waiting)
-        list_steps(&s);
-    if ((request->limit_count == 0
-         && !remedies_read(scenario, &cures->space, &cures->arena, &s.remedies, failure))
-        || !cure_make(cures, NULL, NULL, NULL, &present, failure)
-        || !cure_measure_present(cures, failure) || !search_all(&s))
+    if (!list_remedies(cures, failure) || !cure_make(cures, NULL, NULL, NULL, &present, failure))
         return false;
-    if (cures->doubt != DOUBT_NONE)
-        cures->ruling = CURE_CANNOT_TELL;
+    if (!cure_measure_present(cures, failure)) {
+        const bool is_unjudged
+            = request->tolerance != TOLERANCE_NEVER && cures->suspects.defaults != NULL;
+        return budget_forgive(cures->budget, is_unjudged ? PART_DEFAULTS : parts[request->subject],
+                              false, failure);
+    }
+    name_problem(cures);
+    cures->is_normal = cures->is_normal && cures->weights.abnormal == 0;
+    cures->doubt = doubt_of(cures);
+    cures->ruling = cures->doubt == DOUBT_NONE ? CURE_KEEP : CURE_CANNOT_TELL;
     return true;
+}
+
+bool cures_have_storm(const struct cures *cures)
+{
+    return cures->problem == HARM_STAYS_DOWN && cures->present->impact.needless >= STORM_CHANGES;
+}
+
+bool cures_find(struct cures *cures, const struct cure_request *request, struct failure *failure)
+{
+    return cures_open(cures, request, failure) && cures_search(cures, failure);
 }
 
 void cures_close(struct cures *cures)
 {
     for (struct cure *c = cures->present; c != NULL; c = c->next) {
         testbed_close(&c->testbed);
-        scenario_free(c->measured);
+        for (unsigned load = 0; load < LOAD_COUNT; load++)
+            scenario_free(c->samples[load].scenario);
         scenario_free(c->scenario);
     }
     stalls_close(&cures->stalls);

@@ -1,6 +1,7 @@
-/* Finds what is wrong with a scenario, and what helps. The search runs the scenario, then the
- * system's remedies and longer timeouts with the same seeds, each alone and together. Its result is
- * data, and does not depend on the machine or the number of jobs.
+/* Finds what is wrong with a scenario, and what helps. The search runs the scenario. With the same
+ * seeds, it then tries the user's settings at their defaults, the system's remedies, longer
+ * timeouts and other layouts. Its result is data, and does not depend on the machine or the number
+ * of jobs.
  *
  *     struct cures cures;
  *     bool good = cures_find(&cures, &(struct cure_request){scenario, .budget = CURE_BUDGET_QUICK},
@@ -12,7 +13,8 @@
 #ifndef CONCLAVE_ADVICE_CURE_CURE_H
 #define CONCLAVE_ADVICE_CURE_CURE_H
 
-#include "analysis/advice/cure/remedies.h"
+#include "analysis/advice/cure/excuses.h"
+#include "analysis/advice/cure/range.h"
 #include "analysis/advice/cure/ruling.h"
 #include "analysis/advice/cure/stall_year.h"
 #include "analysis/advice/testbed/crash.h"
@@ -21,25 +23,52 @@
 #define CURE_BUDGET_QUICK UINT64_C(3000000) /* for one more sentence of another answer */
 #define CURE_BUDGET_FULL UINT64_C(30000000)
 
+/* What a search runs. */
+enum cure_subject {
+    SUBJECT_SCENARIO,
+    SUBJECT_EXAMPLES, /* the same, but the faults are invented, so `observed:` does not count */
+    SUBJECT_CALM,     /* the cluster alone, for a long time */
+    SUBJECT_TRIAL     /* one from trial_scenario(); its times follow each candidate's timeouts */
+};
+
+/* When the harm of a trial is normal. */
+enum tolerance {
+    TOLERANCE_NEVER,
+    TOLERANCE_BY_DEFAULTS, /* if the defaults show it, too */
+    TOLERANCE_ONLY_BLAME   /* the same, and then it needs no remedy */
+};
+
 struct cure_request {
-    /* As written, or from trial_scenario(). It must outlive the result. */
-    const struct scenario *scenario;
-    uint64_t budget;
+    const struct scenario *scenario; /* must outlive the result */
+    uint64_t budget;                 /* one of the two above; --budget raises it */
     uint64_t seed; /* the first one, such as that of a run that shows the harm; 0: the scenario's */
     unsigned jobs;
     struct progress *progress; /* or NULL */
-    bool is_trial;             /* the faults are not the user's, so `observed:` does not count */
-    uint32_t only;             /* HARM_BIT() of the harms to cure; 0: the worst ones */
+    struct budget *payer;      /* of several searches; NULL: this one has a budget of its own */
+    enum cure_subject subject;
+    enum tolerance tolerance;
+    uint32_t only; /* HARM_BIT() of the harms to cure; 0: the worst ones */
     /* The rest is for `tune`. */
-    bool thorough;   /* also lists the other cures, and looks at a crash and at a year of hiccups */
+    bool thorough;   /* also runs idle or busy, lists the other cures, and weighs a year */
     bool no_waiting; /* tries no longer timeouts */
     double failures; /* of the leader in a year; 0: CURE_FAILURES */
+    double ride_out; /* in seconds; or 0 */
     const char *const *limits; /* --vary: only these settings change */
     unsigned limit_count;
 };
 
 #define CURE_FAILURES 12
 #define CURE_GAIN_MIN 60.0 /* seconds a year; less is not worth a change */
+
+/* A scenario runs with the load that does more harm, and with the other one: idle or busy. */
+enum { LOAD_WORSE, LOAD_OTHER, LOAD_COUNT };
+
+/* The runs of one candidate under one load. */
+struct cure_sample {
+    struct scenario *scenario; /* owned */
+    struct cure_run *runs;
+    unsigned count;
+};
 
 /* Settings, and what their runs showed. */
 struct cure {
@@ -52,6 +81,8 @@ struct cure {
     struct impact impact;
     struct cure_verdict verdict;
     struct crash crash; /* from a small sample; `harms.runs` is 0 before the failovers are tried */
+    double
+        longest_pause;  /* that shorter timeouts than the present ones ride out; 0: not measured */
     double margin;      /* it also holds if the faults last so many times as long; or 0 */
     struct scores year; /* what a year of the hiccups costs, if `has_year` */
     bool has_year;
@@ -59,9 +90,9 @@ struct cure {
 
     /* For the search alone. */
     struct testbed testbed;
-    struct scenario *measured; /* owned */
-    struct cure_run *runs;
-    unsigned run_count;
+    struct cure_sample samples[LOAD_COUNT];
+    struct impact other_impact; /* under LOAD_OTHER */
+    bool is_too_costly;         /* its runs need more events than the budget allows */
     bool has_failovers;
 };
 
@@ -77,11 +108,18 @@ enum doubt {
 /* How the runs differ from the scenario as written. */
 struct cure_plan {
     sim_ns duration;
-    sim_ns interval; /* of the writes */
+    sim_ns interval; /* of the writes; 0: the cluster is idle */
+    bool is_written; /* the scenario has this load itself, or a heavier one */
     sim_ns gap;      /* above 0: rarer faults and hiccups come this often instead */
     bool cut;        /* the scenario is too long, so `duration` is only its first part */
     bool as_year;    /* the impacts are those of a year of hiccups, and not of the runs */
     unsigned seeds;
+};
+
+/* Hardware whose repair removes the problem. */
+struct weak_spot {
+    enum weak_part { WEAK_NOTHING, WEAK_DISK, WEAK_LINK, WEAK_MACHINE } part;
+    node_id node; /* NODE_NONE: of all nodes */
 };
 
 #define CURES_MAX 6u
@@ -90,19 +128,25 @@ struct cures {
     enum cure_ruling ruling;
     enum doubt doubt;
     enum harm_kind problem; /* the worst harm of the present settings; HARM_COUNT: none */
-    bool of_crash;          /* the problem is that a crash leaves the cluster down */
+    bool is_measured;       /* false: the budget did not suffice for the present settings */
+    bool is_normal;         /* the present settings have only harms that are to be expected */
+    struct weak_spot weak_spot;
+    struct restart_overlap overlap;
     struct cure *present;
     /* Cures and trades, the best first. With CURE_NO_CURE, they remove only a lesser harm. With
      * CURE_KEEP, the user's price for a change of leader speaks against them. */
     struct cure *list[CURES_MAX];
     unsigned count;
-    struct cure *note; /* more members would help; or NULL */
+    struct cure *note; /* more machines would help, but are not the choice; or NULL */
 
     struct cure_request request;
-    struct cure_plan plan;
+    struct cure_plan plan, other_plan; /* by load; the other one has no seeds if it does not run */
+    struct budget *budget, own_budget;
+    struct remedies remedies;
+    struct suspects suspects;
     struct weights weights;
     struct tune_space space; /* empty if the algorithm names no timeouts */
-    struct ceiling ceiling;
+    struct timeout_range range;
     struct stalls stalls;
     uint64_t events, runs; /* so far */
     bool spent;            /* the budget kept a candidate out */
@@ -111,7 +155,18 @@ struct cures {
 
 /* False: *failure says why. Call cures_close() in any case. *cures must not move. */
 bool cures_find(struct cures *cures, const struct cure_request *request, struct failure *failure);
+/* The two halves of cures_find(): the first measures the present settings, and the second looks for
+ * cures. */
+bool cures_open(struct cures *cures, const struct cure_request *request, struct failure *failure);
+bool cures_search(struct cures *cures, struct failure *failure);
 void cures_close(struct cures *cures);
+
+/* Whether the cluster stays down because its leader keeps changing. */
+bool cures_have_storm(const struct cures *cures);
+/* Whether the cure needs more machines. */
+bool cure_grows(const struct cure *cure);
+/* The user's values that the cure suspects; NULL if it suspects none. */
+const struct cure_changes *cure_culprits(const struct cure *cure);
 
 /* The cure of CURE_CHOOSE, or the other side of CURE_TRADE; else NULL. */
 static inline const struct cure *cures_best(const struct cures *cures)

@@ -2,16 +2,20 @@
 
 #include <math.h>
 
+#include "analysis/advice/testbed/ride_out.h"
 #include "analysis/base/builder.h"
 #include "scenarios/language/systems/translation.h"
 
 #define SEEDS 20u
-#define SEEDS_MAX 80u /* for a rare harm */
-#define SHARES 16u    /* of the budget; the runs of one candidate get one */
-#define RUN_SHARES 8u /* a single run may take one of so many */
+#define SEEDS_MAX 80u   /* for a rare harm */
+#define SHARES 16u      /* of the budget; the runs of one candidate get one */
+#define PROBE_SHARES 2u /* of the limit of a run; the other settings may need more events */
 #define QUICK_CRASHES 6u
 #define UNHEALTHY_SEEDS 2u
 #define TRIAL_TIMEOUTS 16 /* about so long is a run of the testbed */
+#define RISK_PHASES 48u
+#define CALM_OUTAGE_SHARE 0.01 /* of a run; a lossy network makes some writes fail */
+#define CLEARLY_WORSE 1.5
 #define YEARS 8u
 #define YEAR_REPEATS 8u
 
@@ -21,6 +25,9 @@ struct cure_run {
     bool late;
     uint64_t failed;
     uint32_t faults;
+    uint32_t needless; /* changes of leader */
+    uint64_t harmless; /* hiccups that have no rows */
+    struct restart_overlap overlap;
     sim_ns open_for; /* the last fault still lasts at the end, and began so long before; or 0 */
 };
 
@@ -29,8 +36,9 @@ struct cure_run {
 struct collecting {
     struct cure_run *runs;
     unsigned count;
-    sim_ns settled; /* the start is over */
-    sim_ns cut_at;  /* above 0: a run had too many events */
+    sim_ns longest_timeout; /* of the sensible ones */
+    sim_ns settled;         /* the start is over */
+    sim_ns cut_at;          /* above 0: a run had too many events */
 };
 
 /* Members that hand the leadership around until the first fault are only starting. */
@@ -52,7 +60,11 @@ static bool collect(void *context, const struct run_record *record)
     struct cure_run *run = &all->runs[all->count++];
     sim_ns first = r->fault_count > 0 ? r->faults[0].begin : r->ended_at;
     *run = (struct cure_run){harms_after_start(record, first < all->settled ? first : all->settled),
-                             NODE_NONE, .faults = r->fault_count};
+                             NODE_NONE, .faults = r->fault_count, .harmless = r->harmless.count,
+                             .overlap = excuses_find_overlap(record)};
+    const uint64_t changes = run->harms.of[HARM_LEADER_CHANGES].count;
+    const uint32_t excused = excuses_count(record, all->longest_timeout);
+    run->needless = changes > excused ? (uint32_t) (changes - excused) : 0;
     for (uint32_t i = 0; i < r->leadership_count && r->leaderships[i].begin <= first; i++)
         run->leader = r->leaderships[i].node;
     first = r->ended_at;
@@ -70,42 +82,56 @@ static bool collect(void *context, const struct run_record *record)
     return true;
 }
 
-/* Adds runs until there are `count`, or until they have taken `budget` events. */
+/* Adds runs until there are `count`, or until they have taken `budget` events. The first run of a
+ * plan may end early, and shows how long the others can be. */
 static bool run_seeds(struct cures *cures, const struct scenario *s, struct collecting *all,
-                      unsigned count, uint64_t budget, struct failure *failure)
+                      unsigned count, uint64_t budget, bool is_probe, struct failure *failure)
 {
     const struct cure_request *r = &cures->request;
-    const bool is_probe = cures->plan.seeds == 0;
-    struct batch batch = {s,
-                          {(r->seed != 0 ? r->seed : s->seed) + all->count, count - all->count},
-                          .jobs = r->jobs,
-                          .events_max = is_probe ? CURE_BUDGET_FULL / RUN_SHARES : CURE_BUDGET_FULL,
-                          .budget = budget,
-                          .finds_outlooks = true};
     const struct testbed *start = &cures->present->testbed;
     const double slower = (double) times_timeout(s) / (double) start->timeout;
+    const sim_ns calm = 0; /* the usual time */
+    if (count <= all->count)
+        return true;
+    struct batch batch
+        = {s,
+           {(r->seed != 0 ? r->seed : s->seed) + all->count, count - all->count},
+           .jobs = r->jobs,
+           .events_max = is_probe ? budget_events_max(cures->budget) / PROBE_SHARES : 0,
+           .budget = budget,
+           .finds_outlooks = r->subject != SUBJECT_TRIAL,
+           .calm = r->subject == SUBJECT_TRIAL ? &calm : NULL};
     all->settled = (sim_ns) fmin(2 * slower * (double) start->settled, (double) s->duration / 2);
-    const bool good = count <= all->count || batch_run(&batch, collect, all, failure);
+    all->longest_timeout = (sim_ns) (cures->range.longest * cures->range.standard);
+    const bool good = budget_run(cures->budget, &batch, collect, all, failure);
     cures->events += batch.events;
     cures->runs += batch.runs;
     return good;
 }
 
-static bool run_candidate(struct cures *cures, struct cure *c, unsigned count, uint64_t budget,
-                          struct failure *failure)
+static struct cure_plan *plan_of(struct cures *cures, unsigned load)
 {
-    if (c->runs == NULL)
-        c->runs = arena_array(&cures->arena, SEEDS_MAX, sizeof *c->runs);
-    if (c->measured == NULL)
-        c->measured = cure_plan_apply(cures, c, 1);
-    if (c->runs == NULL || c->measured == NULL)
+    return load == LOAD_WORSE ? &cures->plan : &cures->other_plan;
+}
+
+static bool run_candidate(struct cures *cures, struct cure *c, unsigned load, unsigned count,
+                          uint64_t budget, struct failure *failure)
+{
+    struct cure_sample *sample = &c->samples[load];
+    struct cure_plan *plan = plan_of(cures, load);
+    const bool is_probe = plan->seeds == 0 && cures->request.subject != SUBJECT_TRIAL;
+    if (sample->runs == NULL)
+        sample->runs = arena_array(&cures->arena, SEEDS_MAX, sizeof *sample->runs);
+    if (sample->scenario == NULL)
+        sample->scenario = cure_plan_apply(cures, plan, c, 1);
+    if (sample->runs == NULL || sample->scenario == NULL)
         return failure_set(failure, "out of memory");
-    struct collecting all = {c->runs, .count = c->run_count};
-    const bool good = run_seeds(cures, c->measured, &all, count, budget, failure);
-    c->run_count = all.count;
-    if (all.cut_at > 0 && cures->plan.seeds == 0) {
-        cures->plan.duration = c->measured->duration = all.cut_at;
-        cures->plan.cut = true;
+    struct collecting all = {sample->runs, .count = sample->count};
+    const bool good = run_seeds(cures, sample->scenario, &all, count, budget, is_probe, failure);
+    sample->count = all.count;
+    if (all.cut_at > 0) {
+        plan->duration = sample->scenario->duration = all.cut_at;
+        plan->cut = true;
     }
     return good;
 }
@@ -114,8 +140,9 @@ static bool run_candidate(struct cures *cures, struct cure *c, unsigned count, u
 
 static bool led_before(const struct cures *cures, node_id leader)
 {
-    for (unsigned i = 0; i < cures->present->run_count; i++)
-        if (cures->present->runs[i].leader == leader)
+    const struct cure_sample *present = &cures->present->samples[LOAD_WORSE];
+    for (unsigned i = 0; i < present->count; i++)
+        if (present->runs[i].leader == leader)
             return true;
     return false;
 }
@@ -141,8 +168,12 @@ static void fill_impact(const struct cures *cures, const struct harms *h, struct
     const double runs = (double) h->runs;
     const struct harm *lost = &h->of[HARM_LOST_WRITES];
     /* Without a majority, any failover can lose the one write that is on its way. */
-    const bool in_flight = lost->by_design && 2 * lost->runs < h->runs
-                           && lost->longest < 1.5 * (double) cures->plan.interval / 1e9;
+    const bool in_flight
+        = lost->by_design && 2 * lost->runs < h->runs
+          && lost->longest < 1.5
+                                 * (double) (cures->plan.interval > 0 ? cures->plan.interval
+                                                                      : cures->other_plan.interval)
+                                 / 1e9;
     impact->of[HARM_BROKEN_PROMISE] = (double) h->of[HARM_BROKEN_PROMISE].runs / runs;
     impact->of[HARM_STAYS_DOWN] = (double) h->of[HARM_STAYS_DOWN].runs / runs;
     impact->of[HARM_TWO_WRITERS] = h->of[HARM_TWO_WRITERS].seconds / runs;
@@ -151,36 +182,51 @@ static void fill_impact(const struct cures *cures, const struct harms *h, struct
     impact->of[HARM_LEADER_CHANGES] = (double) h->of[HARM_LEADER_CHANGES].count / runs;
 }
 
-/* Leaves the figures of failovers as they are. A run does not count if other priorities have given it a leader
- * that the faults never met. If no run counts, the candidate has missed all faults. */
+/* Leaves the figures of failovers as they are. A run does not count if other priorities have given
+ * it a leader that the faults never met. If no run counts, the candidate has missed all faults. */
 static struct harms sum_runs(const struct cures *cures, const struct cure *c,
                              const struct cure_run *runs, unsigned count, struct impact *impact)
 {
     const bool moves = moves_leader(cures, c);
     struct harms sum = {0};
-    double late = 0;
+    double late = 0, needless = 0, longest = 0, overlaps = 0;
     impact->failed = 0;
     for (const struct cure_run *run = runs; run < runs + count; run++) {
         if (moves && !led_before(cures, run->leader))
             continue;
         harms_add(&sum, &run->harms);
         late += run->late || (c->waits && outlasts(c, run));
+        needless += run->needless;
+        longest += fmax(run->harms.of[HARM_OUTAGE].longest, run->harms.of[HARM_OUTAGE].remaining);
+        overlaps += run->overlap.at > 0;
         impact->failed |= run->failed;
     }
     impact->late = sum.runs > 0 ? late / (double) sum.runs : INFINITY;
-    if (sum.runs > 0)
-        fill_impact(cures, &sum, impact);
+    impact->timeout = (double) times_timeout(c->scenario) / 1e9;
+    if (sum.runs == 0)
+        return sum;
+    impact->needless = needless / (double) sum.runs;
+    impact->longest = longest / (double) sum.runs;
+    impact->overlaps = overlaps / (double) sum.runs;
+    fill_impact(cures, &sum, impact);
     return sum;
 }
 
-/* Harms that the caller does not ask about can only speak against a change. */
-static struct cure_verdict judge_asked(const struct cures *cures, struct impact before,
-                                       struct impact after, bool waits)
+/* Harms that the caller does not ask about can only speak against a change. What the system accepts
+ * by design does not speak against its defaults, if these remove something worse. */
+static struct cure_verdict judge(const struct cures *cures, const struct cure *c,
+                                 const struct harms *harms, struct impact before,
+                                 struct impact after, const struct weights *weights)
 {
-    for (unsigned kind = 0; kind < HARM_OUTAGE && cures->request.only != 0; kind++)
-        if ((cures->request.only & HARM_BIT(kind)) == 0 && after.of[kind] <= 1.5 * before.of[kind])
+    const bool restores = cure_culprits(c) != NULL;
+    for (unsigned kind = 0; kind < HARM_OUTAGE; kind++) {
+        if (restores && kind > cures->problem && harms->of[kind].by_design)
             before.of[kind] = after.of[kind] = 0;
-    return cure_judge(&before, &after, &cures->weights, waits);
+        if (weights->only != 0 && (weights->only & HARM_BIT(kind)) == 0
+            && after.of[kind] <= CLEARLY_WORSE * before.of[kind])
+            before.of[kind] = after.of[kind] = 0;
+    }
+    return cure_judge(&before, &after, weights, c->waits && !weights->is_trial);
 }
 
 /* ---- Failovers ------------------------------------------------------------------------------- */
@@ -199,11 +245,10 @@ static bool note_unhealthy(void *context, const struct run_record *record)
     return true;
 }
 
-static bool try_failovers(struct cures *cures, struct cure *c, struct failure *failure)
+bool cure_try_failovers(struct cures *cures, struct cure *c, struct failure *failure)
 {
     if (c->has_failovers)
         return true;
-    c->has_failovers = true;
     if (!cure_open_testbed(cures, c, failure)
         || !crash_measure(&c->testbed, cures->request.thorough ? CRASHES_QUICK : QUICK_CRASHES,
                           &c->crash, failure))
@@ -218,9 +263,20 @@ static bool try_failovers(struct cures *cures, struct cure *c, struct failure *f
     e.writes = true;
     cures->runs += c->crash.harms.runs;
     count_trials(cures, c, c->crash.harms.runs + UNHEALTHY_SEEDS);
-    return !c->testbed.elects
-           || testbed_run(&c->testbed, &e, (struct seeds){1, UNHEALTHY_SEEDS}, note_unhealthy,
-                          &c->impact, failure);
+    c->has_failovers = !c->testbed.elects || c->scenario->algorithm->health_rule == NULL
+                       || testbed_run(&c->testbed, &e, (struct seeds){1, UNHEALTHY_SEEDS},
+                                      note_unhealthy, &c->impact, failure);
+    return c->has_failovers;
+}
+
+bool cure_measure_risk(struct cures *cures, struct cure *c, struct failure *failure)
+{
+    if (c->longest_pause > 0
+        || times_timeout(c->scenario) >= times_timeout(cures->request.scenario))
+        return true;
+    return cure_open_testbed(cures, c, failure)
+           && ride_out_longest(&c->testbed, c->testbed.hiccups[HICCUP_PAUSE], RISK_PHASES,
+                               &c->longest_pause, failure);
 }
 
 /* ---- A year of hiccups ----------------------------------------------------------------------- */
@@ -249,7 +305,7 @@ static bool take_year(struct cures *cures, struct cure *c, struct failure *failu
     c->impact.of[HARM_TWO_WRITERS] = c->year.of[SCORE_TWO_WRITERS];
     c->impact.of[HARM_LOST_WRITES] = c->year.of[SCORE_LOST_WRITES];
     c->impact.of[HARM_OUTAGE] = c->year.of[SCORE_OUTAGES];
-    c->impact.of[HARM_LEADER_CHANGES] = c->year.of[SCORE_CHANGES];
+    c->impact.of[HARM_LEADER_CHANGES] = c->impact.needless = c->year.of[SCORE_CHANGES];
     return true;
 }
 
@@ -259,16 +315,20 @@ bool cure_turn_to_year(struct cures *cures, struct failure *failure)
     cures->weights.steady = true;
     cures->weights.crashes = cures->request.failures;
     cures->weights.faults = INFINITY;
+    cures->weights.abnormal = 0;
+    cures->weights.at_any_price = false;
+    cures->weights.calm_outage = 0;
     cures->weights.least_gain = CURE_GAIN_MIN;
     return take_year(cures, cures->present, failure);
 }
 
 /* ---- Candidates ------------------------------------------------------------------------------ */
 
-static unsigned few_seeds(const struct cures *cures)
+static unsigned few_seeds(const struct cure_plan *plan)
 {
-    const unsigned all = cures->plan.seeds;
-    return all <= 2 ? all : all / 4 > 2 ? all / 4 : 2;
+    if (plan->seeds <= 2)
+        return plan->seeds;
+    return plan->seeds / 4 > 2 ? plan->seeds / 4 : 2;
 }
 
 /* Compares runs with the same ones of the present settings. *shown: these have the problem. */
@@ -277,61 +337,81 @@ static struct cure_verdict judge_first(const struct cures *cures, const struct c
 {
     const struct cure *present = cures->present;
     struct impact before = present->impact, after = present->impact;
-    (void) sum_runs(cures, present, present->runs, count, &before);
-    (void) sum_runs(cures, c, runs, count, &after);
+    (void) sum_runs(cures, present, present->samples[LOAD_WORSE].runs, count, &before);
+    const struct harms harms = sum_runs(cures, c, runs, count, &after);
     *shown = impact_problems(&before, &cures->weights)
              == impact_problems(&present->impact, &cures->weights);
-    return judge_asked(cures, before, after, c->waits);
+    return judge(cures, c, &harms, before, after, &cures->weights);
+}
+
+/* A cure must also cure the cluster under the other load, and must not make it worse there. */
+static bool judge_other_load(struct cures *cures, struct cure *c, struct failure *failure)
+{
+    const struct impact *before = &cures->present->other_impact;
+    const unsigned count = few_seeds(&cures->other_plan);
+    struct weights weights = cures->weights;
+    if (count == 0 || cures->plan.as_year)
+        return true;
+    if (!run_candidate(cures, c, LOAD_OTHER, count, 0, failure))
+        return false;
+    c->other_impact = c->impact;
+    const struct harms harms
+        = sum_runs(cures, c, c->samples[LOAD_OTHER].runs, count, &c->other_impact);
+    weights.abnormal = impact_abnormal(before, &weights);
+    const struct cure_verdict other = judge(cures, c, &harms, *before, c->other_impact, &weights);
+    if (other.rating == RATING_HARMFUL)
+        c->verdict.rating = RATING_HARMFUL;
+    if ((impact_abnormal(&c->other_impact, &weights) & UNREST) != 0 && !other.is_whole) {
+        c->verdict.is_whole = false;
+        c->verdict.left = fmax(c->verdict.left, fmin(other.left, 1));
+    }
+    return true;
 }
 
 bool cure_examine(struct cures *cures, struct cure *c, bool screens, struct failure *failure)
 {
     const struct cure *present = cures->present;
+    const struct cure_sample *sample = &c->samples[LOAD_WORSE];
     const bool by_runs = !cures->plan.as_year;
-    if (screens && by_runs && !cures->of_crash && !moves_leader(cures, c)) {
+    sim_assert(cures->is_measured);
+    if (screens && by_runs && !moves_leader(cures, c)) {
         bool shown;
-        if (!run_candidate(cures, c, few_seeds(cures), 0, failure))
+        if (!run_candidate(cures, c, LOAD_WORSE, few_seeds(&cures->plan), 0, failure))
             return false;
-        c->verdict = judge_first(cures, c, c->runs, few_seeds(cures), &shown);
+        c->verdict = judge_first(cures, c, sample->runs, few_seeds(&cures->plan), &shown);
         if (shown && c->verdict.left >= 1 - CURE_EQUAL)
             return true;
     }
-    if (cures->of_crash && !try_failovers(cures, c, failure))
-        return false;
-    if (screens && cures->of_crash && isinf(c->impact.crash)) {
-        c->verdict = (struct cure_verdict){RATING_NOTHING, .left = 1};
-        return true;
-    }
-    if (by_runs ? !run_candidate(cures, c, cures->plan.seeds, 0, failure)
+    if (by_runs ? !run_candidate(cures, c, LOAD_WORSE, cures->plan.seeds, 0, failure)
                 : !take_year(cures, c, failure))
         return false;
     if (by_runs)
-        c->harms = sum_runs(cures, c, c->runs, cures->plan.seeds, &c->impact);
+        c->harms = sum_runs(cures, c, sample->runs, cures->plan.seeds, &c->impact);
     else
         c->impact.late = present->impact.late;
     if (!c->has_failovers)
         c->impact.crash = present->impact.crash;
-    c->verdict = judge_asked(cures, present->impact, c->impact, c->waits);
+    c->verdict = judge(cures, c, &c->harms, present->impact, c->impact, &cures->weights);
     if (screens && c->verdict.rating < RATING_TRADE)
         return true;
-    if (!try_failovers(cures, c, failure))
+    if (!cure_try_failovers(cures, c, failure))
         return false;
-    c->verdict = judge_asked(cures, present->impact, c->impact, c->waits);
-    return true;
+    c->verdict = judge(cures, c, &c->harms, present->impact, c->impact, &cures->weights);
+    return judge_other_load(cures, c, failure);
 }
 
-bool cure_try_longer(struct cures *cures, const struct cure *c, double factor, double *left,
-                     struct failure *failure)
+bool cure_try_altered(struct cures *cures, const struct cure *c, struct scenario *altered,
+                      struct cure_verdict *verdict, struct failure *failure)
 {
-    const unsigned count = (few_seeds(cures) + cures->plan.seeds) / 2;
+    const unsigned count = (few_seeds(&cures->plan) + cures->plan.seeds) / 2;
     struct collecting all = {.runs = arena_array(&cures->arena, count, sizeof *all.runs)};
-    struct scenario *s = all.runs != NULL ? cure_plan_apply(cures, c, factor) : NULL;
     bool shown;
-    const bool good = s == NULL ? failure_set(failure, "out of memory")
-                                : run_seeds(cures, s, &all, count, 0, failure);
+    const bool good = altered == NULL || cures->arena.failed
+                          ? failure_set(failure, "out of memory")
+                          : run_seeds(cures, altered, &all, count, 0, false, failure);
     if (good)
-        *left = judge_first(cures, c, all.runs, count, &shown).left;
-    scenario_free(s);
+        *verdict = judge_first(cures, c, all.runs, count, &shown);
+    scenario_free(altered);
     return good;
 }
 
@@ -348,37 +428,104 @@ static void set_weights(struct cures *cures)
 {
     const struct scenario *s = cures->request.scenario;
     const struct yaml *key, *price = yaml_find(scenario_tree(s), "leader_change_cost", &key);
-    const double span = cure_plan_span(&cures->plan, s), timeout = (double) times_timeout(s) / 1e9;
+    const struct cure_sample *sample = &cures->present->samples[LOAD_WORSE];
+    const enum cure_subject subject = cures->request.subject;
+    const double duration = (double) cures->plan.duration / 1e9,
+                 timeout = (double) times_timeout(s) / 1e9;
+    const double span = subject == SUBJECT_CALM ? duration : cure_plan_span(&cures->plan, s);
+    const bool has_faults
+        = subject != SUBJECT_CALM && s->fault_count + s->chaos.faults + s->hiccup_count > 0;
     cures->weights = (struct weights){
         .change_cost = (double) s->leader_change_cost / 1e9,
         .priced = price != NULL && !is_system_default(scenario_translation(s), key),
         .steady = span > 0,
-        .asks_crash = cures->request.thorough && cures->present->testbed.elects,
+        .is_trial = subject == SUBJECT_TRIAL,
+        .wants_all = cures->request.thorough,
+        .at_any_price = !has_faults || range_place_of(&cures->range, s) != RANGE_INSIDE,
+        .calm_outage = subject == SUBJECT_CALM ? CALM_OUTAGE_SHARE * duration : 0,
+        .only = cures->request.only,
         .crashes = span > 0 ? cures->request.failures * span / YEAR_SECONDS : 1,
         .least_gain = span > 0 ? CURE_GAIN_MIN * span / YEAR_SECONDS : timeout / 4};
-    for (unsigned i = 0; i < cures->plan.seeds; i++)
-        cures->weights.faults += (double) cures->present->runs[i].faults / cures->plan.seeds;
+    for (unsigned i = 0; i < sample->count; i++)
+        cures->weights.faults
+            += (double) (sample->runs[i].faults + sample->runs[i].harmless) / sample->count;
     /* One or two incidents in all runs together can be chance. */
     cures->weights.least_gain = fmax(cures->weights.least_gain, timeout / cures->plan.seeds);
+}
+
+static bool run_present(struct cures *cures, unsigned load, struct impact *impact,
+                        struct failure *failure)
+{
+    struct cure *c = cures->present;
+    const struct cure_sample *sample = &c->samples[load];
+    struct cure_plan *plan = plan_of(cures, load);
+    const uint64_t share = cures->request.budget / SHARES, before = cures->events;
+    if (!run_candidate(cures, c, load, 1, 0, failure))
+        return false;
+    plan->seeds = 1;
+    const uint64_t first = cures->events - before;
+    if (first < share && !run_candidate(cures, c, load, SEEDS, share - first, failure))
+        return false;
+    const struct harms harms = sum_runs(cures, c, sample->runs, sample->count, impact);
+    if (is_rare(&harms) && !run_candidate(cures, c, load, SEEDS_MAX, share, failure))
+        return false;
+    (void) sum_runs(cures, c, sample->runs, sample->count, impact);
+    plan->seeds = sample->count;
+    return true;
+}
+
+/* The worst abnormal harm that only one of the loads has decides, or else the lost time. */
+static bool other_load_is_worse(const struct cures *cures)
+{
+    const struct impact *written = &cures->present->impact, *other = &cures->present->other_impact;
+    const uint32_t of_other = impact_abnormal(other, &cures->weights);
+    const uint32_t differing = of_other ^ impact_abnormal(written, &cures->weights);
+    if (differing != 0)
+        return (differing & (0 - differing) & of_other) != 0;
+    return of_other != 0
+           && impact_lost_time(other, &cures->weights)
+                  > CLEARLY_WORSE * impact_lost_time(written, &cures->weights);
+}
+
+static void swap_loads(struct cures *cures)
+{
+    struct cure *c = cures->present;
+    const struct cure_sample sample = c->samples[LOAD_WORSE];
+    const struct cure_plan plan = cures->plan;
+    c->samples[LOAD_WORSE] = c->samples[LOAD_OTHER];
+    c->samples[LOAD_OTHER] = sample;
+    cures->plan = cures->other_plan;
+    cures->other_plan = plan;
+    c->other_impact = c->impact;
 }
 
 bool cure_measure_present(struct cures *cures, struct failure *failure)
 {
     struct cure *c = cures->present;
-    const uint64_t share = cures->request.budget / SHARES;
-    cures->plan = cure_plan_of(c->scenario);
-    if (!cure_open_testbed(cures, c, failure) || !run_candidate(cures, c, 1, 0, failure))
+    const struct cure_sample *sample = &c->samples[LOAD_WORSE];
+    const bool has_other_load
+        = c->scenario->workload.kind == WORKLOAD_OPERATIONS
+          && (cures->request.thorough || cures->request.subject == SUBJECT_CALM);
+    if (!cure_open_testbed(cures, c, failure))
         return false;
-    cures->plan.seeds = 1;
-    if (cures->events < share && !run_candidate(cures, c, SEEDS, share - cures->events, failure))
-        return false;
-    c->harms = sum_runs(cures, c, c->runs, c->run_count, &c->impact);
-    if (is_rare(&c->harms) && !run_candidate(cures, c, SEEDS_MAX, share, failure))
-        return false;
-    c->harms = sum_runs(cures, c, c->runs, c->run_count, &c->impact);
-    cures->plan.seeds = c->run_count;
-    if (!try_failovers(cures, c, failure))
+    cures->plan = cure_plan_of(cures, true);
+    cures->other_plan = cure_plan_of(cures, false);
+    if (!run_present(cures, LOAD_WORSE, &c->impact, failure)
+        || !cure_try_failovers(cures, c, failure))
         return false;
     set_weights(cures);
+    c->other_impact = c->impact;
+    if (has_other_load && !run_present(cures, LOAD_OTHER, &c->other_impact, failure))
+        return false;
+    if (has_other_load && other_load_is_worse(cures))
+        swap_loads(cures);
+    c->harms = sum_runs(cures, c, sample->runs, sample->count, &c->impact);
+    set_weights(cures);
+    if (cures->request.subject != SUBJECT_TRIAL)
+        cures->weights.abnormal = impact_abnormal(&c->impact, &cures->weights);
+    for (unsigned i = 0; i < sample->count && c->impact.overlaps > 0.5 && cures->overlap.at == 0;
+         i++)
+        cures->overlap = sample->runs[i].overlap;
+    cures->is_measured = true;
     return true;
 }

@@ -15,7 +15,18 @@
  * they give a new warning. */
 bool cure_make(struct cures *cures, const struct cure *base, const struct remedy *remedy,
                const struct tune_point *point, struct cure **made, struct failure *failure);
+/* The candidate with the changes of one from another search. */
+bool cure_adopt(struct cures *cures, const struct cure *other, struct cure **made,
+                struct failure *failure);
+/* Whether a search may offer the candidate: it brings no new warning, and its timeouts are the
+ * present ones or sensible. */
+bool cure_is_sensible(const struct cures *cures, const struct cure *c);
 bool cure_open_testbed(struct cures *cures, struct cure *c, struct failure *failure);
+
+#define CURE_STEPS_MAX 24u
+/* Lists ever longer timeouts, up to the end of the sensible range or of --vary. Returns their
+ * number. */
+unsigned cure_list_steps(const struct cures *cures, struct tune_point steps[CURE_STEPS_MAX]);
 
 /* ---- measure.c */
 
@@ -26,18 +37,31 @@ bool cure_turn_to_year(struct cures *cures, struct failure *failure);
 /* Fills in c->verdict. `screens`: a candidate that does not help in the first runs gets no more
  * runs, and only one that helps meets a crashed and an unhealthy leader. */
 bool cure_examine(struct cures *cures, struct cure *c, bool screens, struct failure *failure);
-/* *left becomes the share of the problem that remains if the faults last `factor` times as long. */
-bool cure_try_longer(struct cures *cures, const struct cure *c, double factor, double *left,
-                     struct failure *failure);
+/* Lets the candidate meet a crashed and an unhealthy leader, once. */
+bool cure_try_failovers(struct cures *cures, struct cure *c, struct failure *failure);
+/* Fills in c->longest_pause if the candidate has shorter timeouts than the present settings. */
+bool cure_measure_risk(struct cures *cures, struct cure *c, struct failure *failure);
+/* Judges some runs of `altered`, which comes from cure_plan_apply(), and frees it. It can be
+ * NULL. */
+bool cure_try_altered(struct cures *cures, const struct cure *c, struct scenario *altered,
+                      struct cure_verdict *verdict, struct failure *failure);
 /* Fills in c->year. */
 bool cure_weigh_year(struct cures *cures, struct cure *c, struct failure *failure);
 
+/* ---- weak_spot.c */
+
+/* Fills in cures->weak_spot. */
+bool cure_find_weak_spot(struct cures *cures, struct failure *failure);
+
 /* ---- plan.c */
 
-struct cure_plan cure_plan_of(const struct scenario *scenario);
+/* The present settings have their testbed. `is_written`: with the scenario's own load, and else
+ * with the other one. */
+struct cure_plan cure_plan_of(const struct cures *cures, bool is_written);
 /* The candidate's scenario for the planned runs, with faults that last `factor` times as long. The
  * caller owns it. NULL: no memory. */
-struct scenario *cure_plan_apply(struct cures *cures, const struct cure *c, double factor);
+struct scenario *cure_plan_apply(struct cures *cures, const struct cure_plan *plan,
+                                 const struct cure *c, double factor);
 /* The real time that a run stands for, in seconds; 0 if all faults come only once. */
 double cure_plan_span(const struct cure_plan *plan, const struct scenario *scenario);
 

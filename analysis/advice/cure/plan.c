@@ -1,14 +1,19 @@
-/* The runs of a search are the scenario as written, but every fault must come, and clients must
- * write. */
+/* The runs of a search are the scenario as written, but every fault must come. They run with the
+ * scenario's load, and with the other one. */
 #include <math.h>
 
 #include "analysis/advice/cure/measure.h"
+#include "analysis/advice/testbed/writes.h"
 
 #define OCCURRENCES 4 /* of a rare fault in a run */
 #define APART_TIMEOUTS 20
 #define ADDED_WRITES 8 /* in a timeout */
 #define WRITES_MAX 256
 #define ADDED_INTERVAL_MAX (500 * MILLISECOND)
+#define CALM_EVENTS 15e3 /* in a calm run, after its start */
+#define CALM_TIMEOUTS_MIN 16
+#define CALM_MAX (15 * HOUR)
+#define TRIAL_TIMEOUTS_MAX 40
 
 static sim_ns later(sim_ns a, sim_ns b)
 {
@@ -34,15 +39,42 @@ static bool is_rare(const struct scenario *s, const struct fault_spec *f)
     return f != NULL && mean_gap(f) > s->duration / 2;
 }
 
-struct cure_plan cure_plan_of(const struct scenario *s)
+static sim_ns interval_of(const struct testbed *testbed, bool is_written)
 {
-    const sim_ns timeout = times_timeout(s), own = s->workload.interval;
-    struct cure_plan plan = {.duration = s->duration, .interval = own};
-    if (own == 0)
-        plan.interval = timeout / ADDED_WRITES < ADDED_INTERVAL_MAX ? timeout / ADDED_WRITES + 1
-                                                                    : ADDED_INTERVAL_MAX;
-    if (s->workload.kind == WORKLOAD_OPERATIONS)
-        plan.interval = later(plan.interval, timeout / WRITES_MAX);
+    const struct workload *own = &testbed->source->workload;
+    if (own->kind != WORKLOAD_OPERATIONS)
+        return own->interval;
+    if ((own->interval > 0) != is_written)
+        return 0;
+    /* With long timeouts, a few writes would miss short outages. */
+    const sim_ns wanted = testbed->timeout / ADDED_INTERVAL_MAX;
+    if (is_written)
+        return later(own->interval, testbed->timeout / WRITES_MAX);
+    return trial_round(
+        testbed, writes_interval(testbed->source,
+                                 (unsigned) fmin(fmax((double) wanted, ADDED_WRITES), WRITES_MAX)));
+}
+
+static sim_ns calm_duration(const struct testbed *testbed)
+{
+    const double timeouts = CALM_EVENTS / (testbed->events_per_timeout + 1);
+    const double span = fmin(timeouts * (double) testbed->timeout, (double) CALM_MAX);
+    return trial_round(
+        testbed,
+        sim_add(2 * testbed->settled, later((sim_ns) span, CALM_TIMEOUTS_MIN * testbed->timeout)));
+}
+
+struct cure_plan cure_plan_of(const struct cures *cures, bool is_written)
+{
+    const struct testbed *testbed = &cures->present->testbed;
+    const struct scenario *s = testbed->source;
+    const sim_ns timeout = testbed->timeout;
+    struct cure_plan plan
+        = {s->duration, interval_of(testbed, is_written), .is_written = is_written};
+    if (cures->request.subject == SUBJECT_CALM) {
+        plan.duration = calm_duration(testbed);
+        return plan;
+    }
     for (uint32_t i = 0; i < s->fault_count + s->hiccup_count; i++) {
         const struct fault_spec *f = recurring(s, i);
         if (!is_rare(s, f))
@@ -80,6 +112,23 @@ static sim_ns scaled(sim_ns time, double factor)
     return factor == 1 ? time : (sim_ns) fmin((double) time * factor, 1e18);
 }
 
+/* The faults of a trial come when the present cluster has settled. With other timeouts, that time
+ * is another one. The timers of services keep their periods. */
+static double pace_of(const struct cures *cures, const struct cure *c)
+{
+    const struct testbed *present = &cures->present->testbed;
+    const double timeout = (double) times_timeout(c->scenario),
+                 pace = timeout / (double) present->timeout;
+    if (cures->request.subject != SUBJECT_TRIAL)
+        return 1;
+    if (pace > 1)
+        return fmin(pace,
+                    fmax(1, TRIAL_TIMEOUTS_MAX * timeout / (double) present->source->duration));
+    return c->scenario->services > 0
+               ? fmax(pace, fmin(1, (double) MINUTE / (double) trial_window(present)))
+               : pace;
+}
+
 static void adapt_fault(const struct cures *cures, struct fault_spec *f, double factor)
 {
     const sim_ns gap = cures->plan.gap;
@@ -106,10 +155,15 @@ static const struct recording *lengthen(struct arena *arena, const struct record
     return longer;
 }
 
-struct scenario *cure_plan_apply(struct cures *cures, const struct cure *c, double factor)
+struct scenario *cure_plan_apply(struct cures *cures, const struct cure_plan *plan,
+                                 const struct cure *c, double factor)
 {
+    const double pace = pace_of(cures, c);
+    struct override writes[WRITES_CHANGES_MAX];
     struct diagnostics wrong = {0};
-    struct scenario *s = scenario_changed(c->scenario, NULL, 0, &wrong);
+    const unsigned count
+        = plan->is_written ? 0 : writes_changes(c->scenario, plan->interval, &cures->arena, writes);
+    struct scenario *s = scenario_changed(c->scenario, writes, count, &wrong);
     diagnostics_clear(&wrong);
     if (s == NULL)
         return NULL;
@@ -117,7 +171,9 @@ struct scenario *cure_plan_apply(struct cures *cures, const struct cure *c, doub
     struct hiccup_source *hiccups = arena_array(&cures->arena, s->hiccup_count, sizeof *hiccups);
     for (uint32_t i = 0; faults != NULL && i < s->fault_count; i++) {
         faults[i] = s->faults[i];
-        adapt_fault(cures, &faults[i], factor);
+        adapt_fault(cures, &faults[i], factor * pace);
+        faults[i].at
+            = (struct sim_range){scaled(faults[i].at.min, pace), scaled(faults[i].at.max, pace)};
     }
     for (uint32_t i = 0; hiccups != NULL && i < s->hiccup_count; i++) {
         hiccups[i] = s->hiccups[i];
@@ -132,7 +188,14 @@ struct scenario *cure_plan_apply(struct cures *cures, const struct cure *c, doub
     }
     s->faults = faults;
     s->hiccups = hiccups;
-    s->duration = cures->plan.duration;
-    s->workload.interval = cures->plan.interval;
+    s->duration = scaled(plan->duration, pace);
+    s->workload.interval = scaled(plan->interval, pace);
+    if (cures->request.subject == SUBJECT_CALM) {
+        s->fault_count = s->hiccup_count = s->chaos.faults = s->expectation_count = 0;
+        s->settle = 0;
+        /* Longer timeouts also need a longer start. */
+        if (c->waits)
+            s->duration = later(s->duration, CALM_TIMEOUTS_MIN * times_timeout(s));
+    }
     return s;
 }

@@ -52,21 +52,14 @@ static void write_kept(const struct yaml *change, const struct tune_setting *s, 
     }
 }
 
-static const char *value_in(const struct cure_changes *changes, const char *key)
-{
-    for (unsigned i = 0; i < changes->count; i++)
-        if (strcmp(changes->list[i].key, key) == 0)
-            return changes->list[i].value;
-    return NULL;
-}
-
 /* NULL if the setting stays, or if the step of a remedy changes it. */
 static const char *new_value(const struct writing *w, const struct tune_setting *s)
 {
     const struct cure *c = w->cure;
-    const char *value = value_in(&c->changes, s->key);
+    const char *value = cure_changes_value(&c->changes, s->key);
     for (unsigned i = 0; i < 2 && c->remedies[i] != NULL; i++)
-        if (c->remedies[i]->paste != NULL && value_in(&c->remedies[i]->changes, s->key) != NULL)
+        if (c->remedies[i]->paste != NULL
+            && cure_changes_value(&c->remedies[i]->changes, s->key) != NULL)
             return NULL;
     return value != NULL && strcmp(value, s->written) != 0 ? value : NULL;
 }
@@ -118,6 +111,29 @@ static const char *find_meanwhile(const struct writing *w)
     return NULL;
 }
 
+static bool has_line(const struct writing *w, const char *key)
+{
+    for (unsigned i = 0; w->change != NULL && i < w->space->setting_count; i++)
+        if (strcmp(w->space->settings[i].key, key) == 0)
+            return true;
+    return false;
+}
+
+/* The file knows the syntax only for the settings that `tune` varies. Returns "" if that is all. */
+static const char *other_settings(const struct writing *w, const struct remedy *r,
+                                  struct arena *arena)
+{
+    struct builder b;
+    FILE *out = builder_open(&b, arena);
+    for (unsigned i = 0, count = 0; r->how == NULL && i < r->changes.count; i++) {
+        const struct override *o = &r->changes.list[i];
+        if (cure_changes_value(&r->replaced, o->key) != NULL && !has_line(w, o->key))
+            fprintf(out, "%s `%s` to %s", count++ == 0 ? "set" : ", and", strchr(o->key, '.') + 1,
+                    o->value);
+    }
+    return builder_close(&b);
+}
+
 struct recipe recipe_of(const struct cures *cures, const struct cure *cure, struct arena *arena)
 {
     const struct translation *system = scenario_translation(cures->request.scenario);
@@ -126,10 +142,12 @@ struct recipe recipe_of(const struct cures *cures, const struct cure *cure, stru
            system != NULL ? yaml_find(system->system->file, "change", NULL) : NULL};
     struct recipe recipe = {.count = 0};
     bool any = false;
-    for (unsigned i = 0; i < 2 && cure->remedies[i] != NULL; i++)
-        if (cure->remedies[i]->how != NULL)
-            recipe.steps[recipe.count++]
-                = (struct recipe_step){cure->remedies[i]->how, .lines = cure->remedies[i]->paste};
+    for (unsigned i = 0; i < 2 && cure->remedies[i] != NULL && system != NULL; i++) {
+        const struct remedy *r = cure->remedies[i];
+        const char *where = r->how != NULL ? r->how : other_settings(&w, r, arena);
+        if (*where != '\0')
+            recipe.steps[recipe.count++] = (struct recipe_step){where, .lines = r->paste};
+    }
     for (unsigned i = 0; i < w.space->setting_count; i++)
         any |= new_value(&w, &w.space->settings[i]) != NULL;
     if (w.change == NULL || !any)

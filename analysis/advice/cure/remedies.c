@@ -1,20 +1,16 @@
 #include "analysis/advice/cure/remedies.h"
 
-#include <math.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "algorithms/techniques.h"
+#include "analysis/advice/cure/layouts.h"
 #include "analysis/advice/cure/ruling.h"
 #include "analysis/base/builder.h"
-#include "analysis/harm/times.h"
 #include "scenarios/language/read/catalog.h"
 #include "scenarios/language/systems/size.h"
 #include "scenarios/language/systems/translation.h"
 
-#define DEFAULTS 5     /* without a source, so many times the default is the longest timeout */
-#define ROUND_TRIPS 10 /* a timeout may always take so many */
-#define UNREST (HARM_BIT(HARM_STAYS_DOWN) | HARM_BIT(HARM_OUTAGE) | HARM_BIT(HARM_LEADER_CHANGES))
 #define UNSAFETY                                                                                   \
     (HARM_BIT(HARM_BROKEN_PROMISE) | HARM_BIT(HARM_TWO_WRITERS) | HARM_BIT(HARM_LOST_WRITES))
 
@@ -35,7 +31,7 @@ struct listing {
     const struct scenario *scenario;
     const struct translation *system; /* or NULL */
     struct arena *arena;
-    struct remedy *first, **last;
+    struct remedies *list;
     struct failure *failure;
 };
 
@@ -51,14 +47,42 @@ bool cure_changes_add(struct cure_changes *changes, struct override change)
     return true;
 }
 
-static void append(struct listing *l, const struct remedy *remedy)
+const char *cure_changes_value(const struct cure_changes *changes, const char *key)
 {
-    struct remedy *kept = remedy->changes.count > 0 ? arena_take(l->arena, sizeof *kept) : NULL;
+    for (unsigned i = 0; i < changes->count; i++)
+        if (strcmp(changes->list[i].key, key) == 0)
+            return changes->list[i].value;
+    return NULL;
+}
+
+struct remedy *remedies_add(struct remedies *list, const struct remedy *remedy)
+{
+    struct remedy *kept = remedy->changes.count > 0 ? arena_take(list->arena, sizeof *kept) : NULL;
     if (kept == NULL)
-        return;
+        return NULL;
     *kept = *remedy;
-    *l->last = kept;
-    l->last = &kept->next;
+    kept->next = NULL;
+    *(list->first == NULL ? &list->first : &list->last->next) = kept;
+    list->last = kept;
+    return kept;
+}
+
+/* A suspect can have the same change. It then gets the makers' words and lines. */
+static void append(struct listing *l, const struct remedy *r)
+{
+    for (struct remedy *same = l->list->first; same != NULL && r->changes.count == 1;
+         same = same->next) {
+        const char *value = cure_changes_value(&same->changes, r->changes.list[0].key);
+        if (same->changes.count == 1 && same->how == NULL && same->source == NULL && value != NULL
+            && strcmp(value, r->changes.list[0].value) == 0) {
+            same->how = r->how;
+            same->paste = r->paste;
+            same->source = r->source;
+            if (r->cost != NULL && same->kind != REMEDY_WEAKENS)
+                same->cost = r->cost;
+        }
+    }
+    (void) remedies_add(l->list, r);
 }
 
 /* ---- The file of a system -------------------------------------------------------------------- */
@@ -137,61 +161,6 @@ static bool read_change(struct listing *l, const struct yaml_entry *entry, struc
            || fail_file(l, entry->key, "is one setting too many");
 }
 
-/* The last of the nodes from `begin` to `end` in the region that has more of them; or NODE_NONE. */
-static node_id last_of_larger(const struct scenario *s, node_id begin, node_id end)
-{
-    uint32_t counts[2] = {0};
-    node_id last[2] = {NODE_NONE, NODE_NONE};
-    for (node_id id = begin; id < end; id++)
-        if (s->region_of[id] < 2) {
-            counts[s->region_of[id]]++;
-            last[s->region_of[id]] = id;
-        }
-    const unsigned larger = counts[1] > counts[0];
-    return counts[larger] > 1 ? last[larger] : NODE_NONE;
-}
-
-/* Whether a majority of these nodes outlives each region after the move. Else the move would only
- * shift the weak spot, as with two members in each region. */
-static bool spreads_enough(const struct scenario *s, node_id first, node_id end, node_id moved)
-{
-    uint32_t counts[3] = {0};
-    for (node_id id = first; id < end; id++)
-        if (scenario_same_host(s, id, moved) || s->region_of[id] < 2)
-            counts[scenario_same_host(s, id, moved) ? 2 : s->region_of[id]]++;
-    return 2 * counts[0] < end - first && 2 * counts[1] < end - first
-           && 2 * counts[2] < end - first;
-}
-
-/* With two regions, one of them holds the majority. So the machine of one voter moves out: that of
- * a service if the algorithm has some, or else that of a member. */
-static void add_third_site(struct listing *l, struct cure_changes *to)
-{
-    const struct scenario *s = l->scenario;
-    const node_id first = s->services > 0 ? s->nodes : 0;
-    const node_id end = s->services > 0 ? s->nodes + s->services : scenario_first_members(s);
-    const node_id moved = last_of_larger(s, first, end);
-    struct builder b;
-    if (s->region_count != 2 || moved == NODE_NONE || !spreads_enough(s, first, end, moved))
-        return;
-    FILE *out = builder_open(&b, l->arena);
-    for (uint32_t region = 0; region < 3; region++) {
-        const char *between = "";
-        fputs(region == 0 ? "{" : "], ", out);
-        yaml_write_text(out, region < 2 ? s->regions[region].name : "third_site");
-        fputs(": [", out);
-        for (node_id id = 0; id < s->nodes + s->services; id++) {
-            if (scenario_same_host(s, id, moved) ? region != 2 : s->region_of[id] != region)
-                continue;
-            fprintf(out, "%s%c%u", between, id < s->nodes ? 'n' : 's',
-                    (id < s->nodes ? id : id - s->nodes) + 1);
-            between = ", ";
-        }
-    }
-    fputs("]}", out);
-    (void) cure_changes_add(to, (struct override){"cluster.regions", builder_close(&b)});
-}
-
 /* Versions are listed from the oldest to the newest. */
 static bool is_newer(const struct system *system, const char *version)
 {
@@ -234,7 +203,8 @@ static bool read_remedy(struct listing *l, const struct yaml *entry)
                        .meant_for = harms == NULL ? UINT32_MAX : 0,
                        .cost = text_of(entry, "cost"),
                        .how = text_of(entry, "how"),
-                       .source = text_of(entry, "source")};
+                       .source = text_of(entry, "source"),
+                       .kind = REMEDY_ADDS};
     if (harms != NULL && !read_harms(l, harms, &r.meant_for))
         return false;
     if (condition != NULL
@@ -249,14 +219,16 @@ static bool read_remedy(struct listing *l, const struct yaml *entry)
     if (layout != NULL && strcmp(layout->text, "third_site") != 0)
         return fail_file(l, layout, "is no layout; use third_site");
     if (layout != NULL)
-        add_third_site(l, &r.changes);
+        layouts_move_to_third_site(l->scenario, l->arena, &r.changes);
     for (uint32_t i = 0; set != NULL && i < set->count; i++)
         if (!read_change(l, &set->entries[i], &r.changes))
             return false;
     const struct yaml *paste = yaml_find(entry, "paste", NULL);
     if (paste != NULL && !read_paste(l, paste, &r))
         return false;
-    r.is_note = set != NULL && yaml_find(set, "cluster.nodes", NULL) != NULL;
+    const char *members = cure_changes_value(&r.changes, "cluster.nodes");
+    if (members != NULL)
+        layouts_grow(l->scenario, (uint32_t) strtoul(members, NULL, 10), l->arena, &r);
     append(l, &r);
     return true;
 }
@@ -272,7 +244,8 @@ static void add_techniques(struct listing *l)
         struct remedy r = {.changes.count = 1,
                            .meant_for = cures_of_algorithms[i].meant_for,
                            .cost = cures_of_algorithms[i].cost,
-                           .source = t->source};
+                           .source = t->source,
+                           .kind = REMEDY_ADDS};
         if (has.state != TECHNIQUE_BY_OPTION)
             continue;
         if (t->everywhere != NULL) {
@@ -298,46 +271,21 @@ static void add_switches(struct listing *l, const struct tune_space *space)
     for (const struct tune_setting *t = space->settings; t < space->settings + space->setting_count;
          t++)
         if (t->kind == TUNE_SWITCH)
-            append(l, &(struct remedy){{{{t->key, t->other}}, 1}, .meant_for = UINT32_MAX});
+            append(l, &(struct remedy){
+                          {{{t->key, t->other}}, 1}, .meant_for = UINT32_MAX, .kind = REMEDY_ADDS});
 }
 
-bool remedies_read(const struct scenario *scenario, const struct tune_space *space,
-                   struct arena *arena, struct remedy **first, struct failure *failure)
+bool remedies_read(struct remedies *list, const struct scenario *scenario,
+                   const struct tune_space *space, struct failure *failure)
 {
-    struct listing l = {scenario, scenario_translation(scenario), arena, .failure = failure};
-    const struct yaml *list
+    struct listing l = {scenario, scenario_translation(scenario), list->arena, list, failure};
+    const struct yaml *entries
         = l.system != NULL ? yaml_find(l.system->system->file, "remedies", NULL) : NULL;
-    l.last = &l.first;
-    for (uint32_t i = 0; list != NULL && i < list->count; i++)
-        if (!read_remedy(&l, list->entries[i].value))
+    for (uint32_t i = 0; entries != NULL && i < entries->count; i++)
+        if (!read_remedy(&l, entries->entries[i].value))
             return false;
     if (l.system == NULL)
         add_techniques(&l);
     add_switches(&l, space);
-    *first = l.first;
-    return arena_check(arena, failure);
-}
-
-/* ---- The longest timeout --------------------------------------------------------------------- */
-
-struct ceiling ceiling_of(const struct scenario *scenario, const struct tune_space *space)
-{
-    const struct translation *system = scenario_translation(scenario);
-    const struct yaml *longest
-        = system != NULL ? yaml_find(system->system->file, "longest_timeout", NULL) : NULL;
-    const struct tune_setting *timeout = tune_timeout(space);
-    const char *value = longest != NULL ? text_of(longest, "value") : NULL;
-    struct ceiling c = {1, NULL};
-    if (timeout == NULL)
-        return c;
-    if (value != NULL)
-        c = (struct ceiling){strtod(value, NULL) * (double) timeout->unit
-                                 / (double) timeout->present.min,
-                             text_of(longest, "source")};
-    else
-        c.factor = DEFAULTS / (timeout->of_default > 0 ? timeout->of_default : 1);
-    if (system == NULL)
-        c.factor = fmax(c.factor, ROUND_TRIPS * (double) times_round_trip(scenario)
-                                      / (double) timeout->present.min);
-    return c;
+    return arena_check(list->arena, failure);
 }

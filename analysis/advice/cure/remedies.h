@@ -1,5 +1,6 @@
-/* What the makers of a system recommend against a harm: `remedies` in its file (see
- * scenarios/systems/README.md). A plain algorithm has its techniques instead. */
+/* The changes that a search tries. The makers of a system recommend some: `remedies` in its file
+ * (see scenarios/systems/README.md). A plain algorithm has its techniques instead. suspects.h and
+ * layouts.h add those that every cluster has. */
 #ifndef CONCLAVE_ADVICE_CURE_REMEDIES_H
 #define CONCLAVE_ADVICE_CURE_REMEDIES_H
 
@@ -14,6 +15,15 @@ struct cure_changes {
     unsigned count;
 };
 
+/* In the order of preference. */
+enum remedy_kind {
+    REMEDY_RESTORES, /* it moves settings of the user towards their defaults */
+    REMEDY_WARNED,   /* it changes a setting so that a warning about it goes away */
+    REMEDY_ADDS,     /* it turns something on, or changes the layout or the version */
+    REMEDY_GROWS,    /* it needs more machines */
+    REMEDY_WEAKENS   /* it turns off a setting that buys safety or placement */
+};
+
 struct remedy {
     struct cure_changes changes; /* only the values that differ from the present ones */
     const char *name;            /* "equal priorities"; NULL: the changes name it */
@@ -21,21 +31,27 @@ struct remedy {
     const char *cost;            /* a clause: what a simulation cannot see; or NULL */
     const char *source;          /* or NULL */
     const char *how, *paste;     /* `where` and `lines` of struct recipe_step; or NULL */
-    bool is_note;                /* it needs more members, so it is never the choice */
+    enum remedy_kind kind;
+    struct cure_changes replaced; /* the user's values that it suspects; else empty */
+    bool is_default;              /* all its values are the defaults */
     struct remedy *next;
 };
 
-/* *first becomes the list of the remedies that apply to the scenario, in the order of the file. It
- * ends with the switches of `space`. The arena owns it. False: *failure says why. */
-bool remedies_read(const struct scenario *scenario, const struct tune_space *space,
-                   struct arena *arena, struct remedy **first, struct failure *failure);
-
-/* The longest sensible timeout. */
-struct ceiling {
-    double factor;      /* of the present timeouts; at most 1 if they have reached it */
-    const char *source; /* NULL: it is five times the default */
+/* A list that grows at its end. The arena owns it, and records a lack of memory. */
+struct remedies {
+    struct remedy *first, *last;
+    struct arena *arena;
 };
-struct ceiling ceiling_of(const struct scenario *scenario, const struct tune_space *space);
+
+/* Adds a copy, and returns it. NULL: the remedy changes nothing, or memory is out. */
+struct remedy *remedies_add(struct remedies *list, const struct remedy *remedy);
+/* Adds the remedies that apply to the scenario, in the order of the file, and then the switches of
+ * `space`. False: *failure says why. */
+bool remedies_read(struct remedies *list, const struct scenario *scenario,
+                   const struct tune_space *space, struct failure *failure);
+
+/* NULL if the key is not among the changes. */
+const char *cure_changes_value(const struct cure_changes *changes, const char *key);
 
 /* Adds a change, or replaces the one with the same key. False: the list is full. */
 bool cure_changes_add(struct cure_changes *changes, struct override change);

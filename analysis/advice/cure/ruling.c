@@ -12,33 +12,55 @@ const char *const cure_ruling_keys[] = {CURE_RULINGS(KEY)};
 #define RECURRING 3       /* so many incidents are no exception */
 #define LONG_FAILOVER 2.5 /* times the outage after a crash */
 
-static bool is_down_by_crash(const struct impact *impact, const struct weights *weights)
+#define FAILOVER_TIMEOUTS 4 /* a crash that costs more is no measure */
+#define CHANCE_CHANGES 0.25 /* so often, a failover may need a second change of leader */
+
+/* If some changes of leader are needless, a cure must remove those. */
+static double size_of(const struct impact *impact, const struct weights *weights, unsigned kind)
 {
-    return weights->asks_crash && isinf(impact->crash);
+    if (kind == HARM_LEADER_CHANGES && (weights->abnormal & HARM_BIT(kind)) != 0)
+        return impact->needless;
+    return impact->of[kind];
 }
 
-static double size_of(const struct impact *impact, const struct weights *weights, bool with_crash,
-                      unsigned kind)
-{
-    return kind == HARM_STAYS_DOWN && with_crash && is_down_by_crash(impact, weights)
-               ? 1
-               : impact->of[kind];
-}
-
-static uint32_t harms_in(const struct impact *impact)
+static uint32_t harms_in(const struct impact *impact, const struct weights *weights)
 {
     uint32_t found = 0;
     for (unsigned kind = 0; kind < HARM_COUNT; kind++)
-        found |= impact->of[kind] > 0 ? HARM_BIT(kind) : 0;
+        if (size_of(impact, weights, kind) > 0)
+            found |= HARM_BIT(kind);
+    return found;
+}
+
+static bool has_long_outages(const struct impact *impact, const struct weights *weights)
+{
+    const double failover
+        = LONG_FAILOVER * fmin(impact->crash, FAILOVER_TIMEOUTS * impact->timeout);
+    if (weights->calm_outage > 0)
+        return impact->of[HARM_OUTAGE] > weights->calm_outage;
+    return impact->overlaps > 0.5 || impact->longest > 2 * failover
+           || impact->of[HARM_OUTAGE] > failover * fmax(weights->faults, 1);
+}
+
+uint32_t impact_abnormal(const struct impact *impact, const struct weights *weights)
+{
+    const double excused = impact->of[HARM_LEADER_CHANGES] - impact->needless;
+    uint32_t found = harms_in(impact, weights) & GRAVE_HARMS;
+    if (has_long_outages(impact, weights))
+        found |= HARM_BIT(HARM_OUTAGE);
+    if (impact->needless > CHANCE_CHANGES * fmin(weights->faults, fmax(excused, 1)))
+        found |= HARM_BIT(HARM_LEADER_CHANGES);
     return found;
 }
 
 uint32_t impact_problems(const struct impact *impact, const struct weights *weights)
 {
-    const uint32_t found = harms_in(impact);
+    const uint32_t found = harms_in(impact, weights);
+    if (weights->only != 0)
+        return found & weights->only;
     if ((found & GRAVE_HARMS) != 0)
         return found & GRAVE_HARMS;
-    return is_down_by_crash(impact, weights) ? HARM_BIT(HARM_STAYS_DOWN) : found;
+    return (found & weights->abnormal) != 0 ? found & weights->abnormal : found;
 }
 
 static uint32_t worst_of(uint32_t harms)
@@ -46,7 +68,7 @@ static uint32_t worst_of(uint32_t harms)
     return harms & (0 - harms);
 }
 
-static double lost_time(const struct impact *impact, const struct weights *weights)
+double impact_lost_time(const struct impact *impact, const struct weights *weights)
 {
     return impact->of[HARM_OUTAGE] + weights->change_cost * impact->of[HARM_LEADER_CHANGES];
 }
@@ -64,11 +86,11 @@ static void measure_effect(struct cure_verdict *v, const struct impact *before,
                            const struct impact *after, const struct weights *weights)
 {
     const uint32_t problems = impact_problems(before, weights);
-    const bool with_crash = (harms_in(before) & GRAVE_HARMS) == 0;
+
     double sum = 0, count = 0, least = 1;
     for (unsigned kind = 0; kind < HARM_COUNT; kind++) {
-        const double was = size_of(before, weights, with_crash, kind);
-        const double share = was > 0 ? size_of(after, weights, with_crash, kind) / was : 1;
+        const double was = size_of(before, weights, kind);
+        const double share = was > 0 ? size_of(after, weights, kind) / was : 1;
         v->removes |= share <= MOST ? HARM_BIT(kind) : 0;
         if ((problems & HARM_BIT(kind)) == 0)
             continue;
@@ -77,14 +99,25 @@ static void measure_effect(struct cure_verdict *v, const struct impact *before,
         least = fmin(least, share);
     }
     v->left = (problems & GRAVE_HARMS) != 0 ? sum / count : least;
+    v->is_whole = v->left <= CURE_EQUAL;
+    /* A tenth of a storm is still a storm. */
+    if (!weights->is_trial
+        && (problems & weights->abnormal & (weights->wants_all ? UINT32_MAX : UNREST)) != 0)
+        v->is_whole = (v->is_whole || (problems & GRAVE_HARMS) == 0)
+                      && (impact_abnormal(after, weights) & UNREST) == 0;
+    if (v->is_whole)
+        v->removes |= worst_of(problems);
 }
 
 static enum drawback drawback_of_failovers(const struct impact *before, const struct impact *after)
 {
-    return isinf(after->crash) && !isinf(before->crash)                 ? DRAWBACK_CRASH
-           : after->stays_unhealthy && !before->stays_unhealthy         ? DRAWBACK_UNHEALTHY
-           : (after->failed & ~before->failed) != 0 && before->late < 1 ? DRAWBACK_EXPECTATION
-                                                                        : DRAWBACK_NONE;
+    if (isinf(after->crash) && !isinf(before->crash))
+        return DRAWBACK_CRASH;
+    if (after->stays_unhealthy && !before->stays_unhealthy)
+        return DRAWBACK_UNHEALTHY;
+    if ((after->failed & ~before->failed) != 0 && before->late < 1)
+        return DRAWBACK_EXPECTATION;
+    return DRAWBACK_NONE;
 }
 
 /* Logs give each stall an entry of its own, so a list of faults counts as recurring, too. */
@@ -107,28 +140,30 @@ struct cure_verdict cure_judge(const struct impact *before, const struct impact 
     struct cure_verdict v = {RATING_NOTHING, drawback_of_failovers(before, after), .left = 1};
     const uint32_t problems = impact_problems(before, weights);
     const bool grave = (problems & GRAVE_HARMS) != 0;
-    const double was = lost_time(before, weights);
+    const double was = impact_lost_time(before, weights);
     const double dearer
         = isinf(after->crash) || isinf(before->crash) ? 0 : after->crash - before->crash;
-    v.gain = was - lost_time(after, weights) - (waits ? weights->crashes * dearer : 0);
+    v.lost_time = impact_lost_time(after, weights);
+    v.gain = was - v.lost_time - (waits ? weights->crashes * dearer : 0);
+    /* A cluster that is still starting, or still waiting, has not met the faults. */
+    if (after->late <= before->late + LATE_SHARE)
+        measure_effect(&v, before, after, weights);
     if (adds_grave_harm(before, after)) {
         v.rating = RATING_HARMFUL;
         return v;
     }
-    /* A cluster that is still starting, or still waiting, has not met the faults. */
-    if (after->late > before->late + LATE_SHARE)
-        return v;
-    measure_effect(&v, before, after, weights);
     if ((v.removes & problems) == 0) {
         v.rating = v.left < 1 - CURE_EQUAL ? RATING_LITTLE : RATING_NOTHING;
         return v;
     }
     /* Time does not pay for a grave harm. But a timeout that outlasts one single fault only fits
      * this scenario. */
-    const bool pays = v.gain >= fmax(weights->least_gain, SAME_TIME * was);
+    const bool is_free
+        = weights->at_any_price && (weights->faults == 0 || (problems & ~UNREST) == 0);
+    const bool pays = is_free || v.gain >= fmax(weights->least_gain, SAME_TIME * was);
     if (v.drawback == DRAWBACK_NONE && !pays && !(grave && (!waits || comes_again(weights))))
         v.drawback = DRAWBACK_LOST_TIME;
-    const bool matters = grave || pays
+    const bool matters = grave || pays || (problems & weights->abnormal) != 0
                          || ((v.removes & HARM_BIT(HARM_LEADER_CHANGES)) != 0
                              && has_needless_changes(before, weights));
     if (!matters)
@@ -148,14 +183,15 @@ bool cure_is_better(const struct cure_verdict *later, const struct cure_verdict 
         return later->rating > earlier->rating;
     if (a != b)
         return b == 0 || (a != 0 && a < b);
+    /* Of two trades for safety, only the share of safety counts. */
+    if (later->rating == RATING_TRADE && (a & ~UNREST) != 0)
+        return later->left < earlier->left - CURE_EQUAL;
+    if (later->is_whole != earlier->is_whole)
+        return later->is_whole;
+    if (!later->is_whole && later->left <= earlier->left
+        && later->lost_time < MOST * earlier->lost_time)
+        return true;
     return later->left < earlier->left - CURE_EQUAL;
-}
-
-/* Whether the faults cost clearly more than a failover each. */
-static bool is_excessive(const struct impact *impact, const struct weights *weights)
-{
-    return impact->of[HARM_LEADER_CHANGES] > 2 * weights->faults + 1
-           || impact->of[HARM_OUTAGE] > LONG_FAILOVER * impact->crash * fmax(weights->faults, 1);
 }
 
 enum cure_ruling cure_rule(const struct impact *before, const struct weights *weights,
@@ -163,7 +199,7 @@ enum cure_ruling cure_rule(const struct impact *before, const struct weights *we
 {
     const uint32_t grave = impact_problems(before, weights) & GRAVE_HARMS;
     if (best == NULL || (grave != 0 && (best->removes & worst_of(grave)) == 0))
-        return grave != 0 || is_excessive(before, weights) ? CURE_NO_CURE : CURE_KEEP;
+        return grave != 0 || weights->abnormal != 0 ? CURE_NO_CURE : CURE_KEEP;
     if (best->rating == RATING_CURE)
         return CURE_CHOOSE;
     return grave == 0 && weights->priced && best->drawback == DRAWBACK_LOST_TIME ? CURE_KEEP

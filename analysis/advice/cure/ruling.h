@@ -20,6 +20,7 @@ extern const char *const cure_ruling_keys[CURE_RULING_COUNT];
 
 #define HARM_BIT(kind) (1u << (kind))
 #define GRAVE_HARMS (HARM_BIT(HARM_OUTAGE) - 1)
+#define UNREST (HARM_BIT(HARM_STAYS_DOWN) | HARM_BIT(HARM_OUTAGE) | HARM_BIT(HARM_LEADER_CHANGES))
 /* Two changes are equally good if they differ by at most this share of a harm. */
 #define CURE_EQUAL 0.15
 
@@ -28,6 +29,10 @@ struct impact {
     /* In the mean of the runs. Broken promises and staying down are shares of the runs, changes of
      * leader are a number, and the others are seconds. HARM_OUTAGE includes staying down. */
     double of[HARM_COUNT];
+    double needless; /* changes of leader that no fault excuses; see excuses.h */
+    double longest;  /* outage of a run */
+    double overlaps; /* share of the runs in which overlapping restarts stopped the cluster */
+    double timeout;  /* see times_timeout() */
     double late;     /* share of the runs that met a fault without a leader, or outlasted one */
     uint64_t failed; /* bit i: expectation i failed in a run */
     /* With a crashed and with an unhealthy leader. */
@@ -41,7 +46,12 @@ struct weights {
     double change_cost; /* leader_change_cost */
     bool priced;        /* the user has stated it, so it decides a trade */
     bool steady;        /* the trouble comes again and again */
-    bool asks_crash;    /* a crash that leaves the cluster down is a problem of its own */
+    bool is_trial;      /* the failure is Conclave's own, so only the harms of `only` count */
+    bool wants_all;     /* a cure for safety is whole only if no abnormal unrest remains */
+    bool at_any_price;  /* a longer failover does not speak against a cure */
+    double calm_outage; /* above 0: the runs have no faults, and may have so much outage */
+    uint32_t only;      /* HARM_BIT() of the harms to cure; 0: the worst ones */
+    uint32_t abnormal;  /* impact_abnormal() of the present settings */
     double faults;      /* in a run; each may cost one failover */
     double crashes;     /* so many crashes belong to the time that a run stands for */
     double least_gain;  /* in a run; less is not worth a change */
@@ -69,11 +79,19 @@ struct cure_verdict {
     enum drawback drawback;
     uint32_t removes; /* HARM_BIT() of each harm that loses at least half of its size */
     double left;      /* the share of the problem that remains */
+    bool is_whole;    /* so little remains that no other change needs to be tried */
+    double lost_time; /* that remains */
     double gain;      /* in lost time, with the crashes that belong to a run */
 };
 
-/* The harms that a cure is sought for: the grave ones, or else the others. */
+/* The harms that are not normal: grave ones, needless changes of leader, and outages that are
+ * clearly longer than a failover for each fault. */
+uint32_t impact_abnormal(const struct impact *impact, const struct weights *weights);
+/* The harms that a cure is sought for: the grave ones, or else the other abnormal ones, or else
+ * all. */
 uint32_t impact_problems(const struct impact *impact, const struct weights *weights);
+/* The outages, and the price of the changes of leader. */
+double impact_lost_time(const struct impact *impact, const struct weights *weights);
 /* `waits`: the change makes timeouts longer. */
 struct cure_verdict cure_judge(const struct impact *before, const struct impact *after,
                                const struct weights *weights, bool waits);

@@ -5,6 +5,7 @@
 
 #include "analysis/advice/cure/space.h"
 #include "scenarios/language/read/catalog.h"
+#include "scenarios/language/read/describe.h"
 #include "scenarios/language/systems/size.h"
 #include "scenarios/language/systems/translation.h"
 #include "sim/assert.h"
@@ -28,19 +29,25 @@ static void read_option(struct tune_setting *t, const struct scenario *s, const 
         t->kind = TUNE_RANGE;
         memcpy(&t->present, at, sizeof t->present);
         write_range(t->written, t->present);
+    } else if (field->type != FIELD_DURATION) {
+        t->kind = TUNE_SWITCH;
+        field_write(t->written, sizeof t->written, field, s->config, s);
     } else {
-        sim_assert(field->type == FIELD_DURATION);
         t->kind = TUNE_DURATION;
         memcpy(&t->present.min, at, sizeof t->present.min);
         t->present.max = t->present.min;
         write_duration(t->written, t->present.min);
     }
-    struct sim_range standard;
+    struct sim_range standard = {0};
     const char *why;
     if (t->kind != TUNE_SWITCH && field->default_text != NULL
         && read_range(field->default_text, strlen(field->default_text), &standard, &why)
         && standard.min > 0)
         t->of_default = (double) t->present.min / (double) standard.min;
+    if (field->default_text != NULL)
+        (void) snprintf(t->standard, sizeof t->standard, "%s", field->default_text);
+    t->is_default = strcmp(t->standard, t->written) == 0
+                    || (t->of_default == 1 && t->present.max == standard.max);
 }
 
 /* ---- Settings of a system -------------------------------------------------------------------- */
@@ -80,6 +87,7 @@ static void read_switch(struct tune_setting *t, const struct system *system,
 static void read_system(struct tune_setting *t, const struct system *system,
                         const struct setting *setting)
 {
+    (void) snprintf(t->standard, sizeof t->standard, "%.40s", default_of(system, setting));
     if (setting->value.kind == FORMULA_WORD) {
         read_switch(t, system, setting);
         return;
@@ -96,8 +104,10 @@ static void read_system(struct tune_setting *t, const struct system *system,
     t->is_default = strcmp(default_of(system, setting), t->written) == 0;
     t->of_default = standard > 0 ? (double) setting->value.number / standard : 0;
     t->is_size = setting_is_size(setting->spec);
-    if (t->is_size)
+    if (t->is_size) {
         write_size(t->written, setting->value.number);
+        write_size(t->standard, (int64_t) standard);
+    }
 }
 
 /* ---- Both ------------------------------------------------------------------------------------ */

@@ -302,17 +302,8 @@ static int64_t make_up(const struct tune_space *space, const struct tune_point *
     return count < 1e17 ? (int64_t) ceil(count) : 0;
 }
 
-bool tune_value(const struct tune_space *space, const struct tune_point *point, unsigned setting,
-                char text[TUNE_VALUE_MAX])
+static bool write_value(const struct tune_setting *t, int64_t value, char text[TUNE_VALUE_MAX])
 {
-    const struct tune_setting *t = &space->settings[setting];
-    const int steps = tune_steps(space, point, setting);
-    if (t->kind == TUNE_SWITCH) {
-        (void) snprintf(text, TUNE_VALUE_MAX, "%s", steps == 0 ? t->written : t->other);
-        return true;
-    }
-    const int64_t value = t->counted_in != NULL ? make_up(space, point, t)
-                                                : scale(t, factor_of(space, point, setting));
     const sim_ns upper
         = round_time((double) t->present.max / (double) t->present.min * (double) value);
     if (value == t->present.min)
@@ -326,6 +317,26 @@ bool tune_value(const struct tune_space *space, const struct tune_point *point, 
     else
         write_duration(text, value);
     return is_within(t, value);
+}
+
+bool tune_value_times(const struct tune_setting *setting, double factor, char text[TUNE_VALUE_MAX])
+{
+    return setting->kind != TUNE_SWITCH && setting->present.min > 0
+           && write_value(setting, scale(setting, factor), text);
+}
+
+bool tune_value(const struct tune_space *space, const struct tune_point *point, unsigned setting,
+                char text[TUNE_VALUE_MAX])
+{
+    const struct tune_setting *t = &space->settings[setting];
+    const int steps = tune_steps(space, point, setting);
+    if (t->kind == TUNE_SWITCH) {
+        (void) snprintf(text, TUNE_VALUE_MAX, "%s", steps == 0 ? t->written : t->other);
+        return true;
+    }
+    const int64_t value = t->counted_in != NULL ? make_up(space, point, t)
+                                                : scale(t, factor_of(space, point, setting));
+    return write_value(t, value, text);
 }
 
 int tune_changes(const struct tune_space *space, const struct tune_point *point,

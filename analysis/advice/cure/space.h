@@ -24,16 +24,17 @@ enum tune_kind {
 /* An option or a setting that varies. */
 struct tune_setting {
     enum tune_kind kind;
-    char name[TUNE_NAME_MAX];     /* election_timeout */
-    char key[2 * TUNE_NAME_MAX];  /* raft.election_timeout */
-    struct sim_range present;     /* a single value has min == max */
-    struct sim_range limits;      /* --vary: for the lower end; max == 0: no limits */
-    int64_t unit;                 /* of TUNE_UNITS: the size of 1, or 1 if the number is no time */
-    const char *other;            /* of a switch: the other position */
-    char written[TUNE_VALUE_MAX]; /* the present value as text */
-    bool is_size;                 /* of TUNE_UNITS: it counts bytes, and its texts have a unit */
-    bool is_default;              /* of a system's setting: the user has not changed it */
-    double of_default;            /* of a number: its ratio to the default; 0: unknown */
+    char name[TUNE_NAME_MAX];      /* election_timeout */
+    char key[2 * TUNE_NAME_MAX];   /* raft.election_timeout */
+    struct sim_range present;      /* a single value has min == max */
+    struct sim_range limits;       /* --vary: for the lower end; max == 0: no limits */
+    int64_t unit;                  /* of TUNE_UNITS: the size of 1, or 1 if the number is no time */
+    const char *other;             /* of a switch: the other position */
+    char written[TUNE_VALUE_MAX];  /* the present value as text */
+    char standard[TUNE_VALUE_MAX]; /* the default as text; "" if there is none */
+    bool is_size;                  /* of TUNE_UNITS: it counts bytes, and its texts have a unit */
+    bool is_default;               /* the user has not changed it */
+    double of_default;             /* of a number: its ratio to the default; 0: unknown */
     const struct tune_setting *counted_in; /* it grows when this setting shrinks; or NULL */
 };
 
@@ -77,6 +78,9 @@ double tune_factor(int steps);
  * present ones. Returns false if the value is outside the limits. */
 bool tune_value(const struct tune_space *space, const struct tune_point *point, unsigned setting,
                 char text[TUNE_VALUE_MAX]);
+
+/* Writes the value of a number or a time, multiplied and rounded. False: there is none. */
+bool tune_value_times(const struct tune_setting *setting, double factor, char text[TUNE_VALUE_MAX]);
 
 /* Writes the changes from the present values into `changes`, which has room for every setting.
  * Their texts are in `values`. Returns the number of changes, or -1 if a value is outside its

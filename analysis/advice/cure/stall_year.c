@@ -35,13 +35,11 @@ bool year_accepts(const struct run_record *record, struct failure *failure)
         return failure_set_user(
             failure,
             "the algorithm broke a rule of its interface; `conclave hunt` finds such a run");
-    return run_record_is_complete(record)
-           || failure_set_user(failure, "a run of this scenario is too large for `tune` (%s)",
-                               world_status_names[record->result.status]);
+    return true;
 }
 
-bool year_follow(const struct run_record *record, run_visitor *visit, void *context,
-                 struct failure *failure)
+bool year_follow(struct budget *budget, const struct run_record *record, run_visitor *visit,
+                 void *context, struct failure *failure)
 {
     static const sim_ns at_once = 1;
     if (!year_accepts(record, failure))
@@ -51,7 +49,7 @@ bool year_follow(const struct run_record *record, run_visitor *visit, void *cont
         return !failure->set;
     }
     struct batch longer = {record->scenario, {record->result.seed, 1}, .jobs = 1, .calm = &at_once};
-    return batch_run(&longer, visit, context, failure);
+    return budget_run(budget, &longer, visit, context, failure);
 }
 
 /* TCP doubles its pause before each repetition. So a member can stay unheard for as long again as
@@ -110,7 +108,8 @@ static bool note_outcome(void *context, const struct run_record *record)
 static bool follow(void *context, const struct run_record *record)
 {
     const struct outcome *o = context;
-    return year_follow(record, note_outcome, context, o->weighing->failure);
+    return year_follow(o->weighing->testbed->budget, record, note_outcome, context,
+                       o->weighing->failure);
 }
 
 static bool try_once(const struct weighing *w, struct fault_spec fault, sim_ns length, sim_ns more,

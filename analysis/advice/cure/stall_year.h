@@ -20,11 +20,11 @@ struct stall_sample {
 bool stalls_year(const struct stalls *stalls, struct testbed *testbed, struct stall_sample sample,
                  struct scores *year, struct failure *failure);
 
-/* False if the run hit a limit. */
+/* False if the algorithm broke a rule of its interface. */
 bool year_accepts(const struct run_record *record, struct failure *failure);
 /* Gives the run to the visitor. A run that ends in an outage is first repeated until the cluster
  * serves again, or stays down. */
-bool year_follow(const struct run_record *record, run_visitor *visit, void *context,
-                 struct failure *failure);
+bool year_follow(struct budget *budget, const struct run_record *record, run_visitor *visit,
+                 void *context, struct failure *failure);
 
 #endif

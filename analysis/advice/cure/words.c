@@ -30,6 +30,8 @@ __attribute__((format(printf, 2, 3))) static void add(struct clauses *c, const c
 
 struct phrase cure_number(double number)
 {
+    if (number >= 1e6)
+        return phrase_format("%s million", cure_number(number / 1e6).text);
     double unit = 1;
     while (number >= 100 * unit)
         unit *= 10;
@@ -66,6 +68,9 @@ void cure_write_name(FILE *out, const struct cure *c)
             fprintf(out, "%s ", is_own ? o->key + length + 1 : o->key);
         fputs(o->value, out);
     }
+    if (c->remedies[0] != NULL && c->remedies[0]->is_default
+        && c->changes.count == c->remedies[0]->changes.count && c->point.stretch == 0)
+        fputs(c->changes.count == 1 ? ", the default" : ", the defaults", out);
 }
 
 /* ---- Effects --------------------------------------------------------------------------------- */
@@ -80,9 +85,7 @@ static void add_harm(struct clauses *all, const struct cures *cures, const struc
         add(all, is == 0 ? "no broken promise" : "fewer broken promises");
         return;
     case HARM_STAYS_DOWN:
-        if (cures->of_crash)
-            add(all, "the cluster recovers from a crash, usually in %s", TIME(c->impact.crash));
-        else if (is > 0)
+        if (is > 0)
             add(all, "the cluster recovers in most runs");
         else if (c->impact.of[HARM_OUTAGE] == 0)
             add(all, "the cluster stays up");
@@ -107,9 +110,12 @@ static void add_harm(struct clauses *all, const struct cures *cures, const struc
             is > 0 ? " of outages" : "", per, TIME(was));
         return;
     case HARM_LEADER_CHANGES:
-        add(all, "%s %s of leader%s instead of %s", is > 0 ? cure_number(is).text : "no",
-            is == 0 || strcmp(cure_number(is).text, "1") == 0 ? "change" : "changes", per,
-            cure_number(was).text);
+        if (was < 1 && is == 0 && !cures->plan.as_year)
+            add(all, "no change of leader");
+        else
+            add(all, "%s %s of leader%s instead of %s", is > 0 ? cure_number(is).text : "no",
+                is == 0 || strcmp(cure_number(is).text, "1") == 0 ? "change" : "changes", per,
+                cure_number(was).text);
         return;
     case HARM_COUNT:
         break;
@@ -119,9 +125,20 @@ static void add_harm(struct clauses *all, const struct cures *cures, const struc
 
 static void add_effects(struct clauses *all, const struct cures *cures, const struct cure *c)
 {
-    const uint32_t grave = c->verdict.removes & GRAVE_HARMS;
+    const bool is_storm = cures_have_storm(cures)
+                          && (c->verdict.removes & HARM_BIT(HARM_LEADER_CHANGES)) != 0
+                          && !cures->weights.is_trial;
+    const bool is_combined
+        = c->remedies[1] != NULL || (c->remedies[0] != NULL && c->point.stretch > 0);
+    uint32_t told = c->verdict.removes & GRAVE_HARMS;
+    if (is_storm)
+        told = HARM_BIT(HARM_LEADER_CHANGES);
+    else if (told == 0)
+        told = c->verdict.removes;
+    else if (is_combined)
+        told |= c->verdict.removes & HARM_BIT(HARM_LEADER_CHANGES);
     for (unsigned kind = 0; kind < HARM_COUNT; kind++)
-        if (((grave != 0 ? grave : c->verdict.removes) & HARM_BIT(kind)) != 0)
+        if ((told & HARM_BIT(kind)) != 0)
             add_harm(all, cures, c, kind);
 }
 
@@ -138,9 +155,9 @@ static void add_costs(struct clauses *all, const struct cures *cures, const stru
 {
     const struct impact *was = &cures->present->impact, *is = &c->impact;
     const uint64_t failed = was->late < 1 ? is->failed & ~was->failed : 0;
-    if (isinf(is->crash) && !isinf(was->crash))
+    if (cures->is_measured && isinf(is->crash) && !isinf(was->crash))
         add(all, "a crash of the leader then leaves the cluster down");
-    if (is->stays_unhealthy && !was->stays_unhealthy)
+    if (cures->is_measured && is->stays_unhealthy && !was->stays_unhealthy)
         add(all, "an unhealthy leader is then not replaced");
     if (c->verdict.rating == RATING_HARMFUL && is->of[HARM_TWO_WRITERS] > was->of[HARM_TWO_WRITERS])
         add(all, "two leaders can then write for %s", TIME(is->of[HARM_TWO_WRITERS]));
@@ -152,13 +169,21 @@ static void add_costs(struct clauses *all, const struct cures *cures, const stru
     if (is->of[HARM_OUTAGE] > DEARER * was->of[HARM_OUTAGE] && was->of[HARM_OUTAGE] > 0)
         add(all, "clients wait longer (%s%s instead of %s)", TIME(is->of[HARM_OUTAGE]),
             cures->plan.as_year ? " a year" : "", TIME(was->of[HARM_OUTAGE]));
-    else if (is->of[HARM_OUTAGE] > cures->weights.least_gain && was->of[HARM_OUTAGE] == 0)
+    else if (cures->is_measured && is->of[HARM_OUTAGE] > cures->weights.least_gain
+             && was->of[HARM_OUTAGE] == 0)
         add(all, "clients wait for %s", TIME(is->of[HARM_OUTAGE]));
-    if (isfinite(is->crash) && is->crash > (c->waits ? 1 : DEARER) * was->crash)
-        add(all, "a crash usually costs %s instead of %s", TIME(is->crash), TIME(was->crash));
-    if (c->waits && (c->verdict.removes & HARM_BIT(HARM_TWO_WRITERS)) != 0)
+    /* Samples of the same size decide. The figures are those that the rest of the answer has. */
+    const double crash = c->crash.usual, crash_now = cures->present->crash.usual;
+    if (cures->is_measured && isfinite(is->crash)
+        && is->crash > (c->waits ? 1 : DEARER) * was->crash && crash > crash_now)
+        add(all, "a crash usually costs %s instead of %s", TIME(crash), TIME(crash_now));
+    if (c->longest_pause > 0 && isfinite(c->longest_pause))
+        add(all, "a pause of more than %s then deposes the leader",
+            phrase_estimate(c->longest_pause, ROUND_DOWN).text);
+    const bool only_waits = c->waits && c->remedies[0] == NULL && cures->weights.faults > 0;
+    if (only_waits && (c->verdict.removes & HARM_BIT(HARM_TWO_WRITERS)) != 0)
         add(all, "a longer fault still causes two leaders");
-    else if (c->waits && (c->verdict.removes & HARM_BIT(HARM_LOST_WRITES)) != 0)
+    else if (only_waits && (c->verdict.removes & HARM_BIT(HARM_LOST_WRITES)) != 0)
         add(all, "a longer fault still causes lost writes");
     for (unsigned i = 0; i < 2 && c->remedies[i] != NULL; i++)
         if (c->remedies[i]->cost != NULL)

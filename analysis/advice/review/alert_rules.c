@@ -117,7 +117,7 @@ static uint64_t round_up(double seconds, unsigned step)
 static uint64_t failover_wait(const struct plan *p, const struct survey *survey)
 {
     const sim_ns restart = scenario_translation(p->rules->scenario)->restarts_after;
-    const double failover = crash_stays_down(&survey->crash)
+    const double failover = crash_stays_down(&survey->crash) || !crash_is_known(&survey->crash)
                                 ? (double) (survey->testbed.timeout + restart) / 1e9
                                 : survey->crash.bound;
     const unsigned late = strstr(text_of(p, "leaders"), "$recent") != NULL ? 2 : 1;

@@ -1,11 +1,9 @@
 #include "analysis/advice/review/answer.h"
 
-#include <ctype.h>
 #include <string.h>
 
 #include "analysis/base/builder.h"
 #include "analysis/base/shell.h"
-#include "analysis/harm/words.h"
 
 const char *review_next_line(const char **text, struct arena *arena)
 {
@@ -17,17 +15,30 @@ const char *review_next_line(const char **text, struct arena *arena)
 
 /* ---- The answer ------------------------------------------------------------------------------ */
 
+static const char *lack_of_cure(const struct finding *problem)
+{
+    if (problem->cure != NULL)
+        return "has no simple cure";
+    if (problem->cures != NULL && problem->kind == FINDING_SCENARIO
+        && (problem->cures->overlap.at > 0 || problem->cures->weak_spot.part != WEAK_NOTHING))
+        return "has no cure in the settings";
+    return finding_is_settled(problem) ? "has no known cure" : "has no cure so far";
+}
+
 const char *review_headline(const struct review *r, const struct review_input *input)
 {
     const unsigned needed = changes_needed(&r->changes), options = r->changes.count - needed;
+    const struct finding *open = r->survey->findings.first;
     struct builder b;
     FILE *out = builder_open(&b, r->arena);
-    if (r->verdict == REVIEW_CHANGE)
+    while (open != NULL && (open->is_normal || finding_is_cured(open)))
+        open = open->next;
+    if (r->verdict == REVIEW_NO_CURE && open != NULL)
+        fprintf(out, "a problem %s", lack_of_cure(open));
+    else if (r->verdict == REVIEW_CHANGE)
         fprintf(out, "make %s", phrase_counted(needed, "change").text);
     else if (r->verdict == REVIEW_CANNOT_TELL)
         fputs("cannot tell", out);
-    else if (r->verdict == REVIEW_NO_CURE)
-        fputs(options > 0 ? "a problem has no simple cure" : "a problem has no known cure", out);
     else if (input->warning_count > 0)
         fprintf(out, "read the %s about the settings",
                 plural(input->warning_count, "warning", "warnings"));
@@ -36,23 +47,47 @@ const char *review_headline(const struct review *r, const struct review_input *i
                 r->checklist.answers[CHECK_SPLIT_BRAIN] == ANSWER_NO
                     ? ", but split brain is possible"
                     : "");
+    if (r->verdict == REVIEW_CHANGE && open != NULL)
+        fprintf(out, "; another problem %s", lack_of_cure(open));
+    else if (r->verdict != REVIEW_CHANGE && needed > 0)
+        fprintf(out, "; %s against other harms", phrase_counted(needed, "change").text);
     if (options > 0)
         fprintf(out, "; %s to consider", phrase_counted(options, "option").text);
     return builder_close(&b);
 }
 
-const char *review_harms(const struct review *r)
+/* `tune` can say why nothing helps. */
+static bool has_tune_decision(const struct review *r, const struct finding *one)
 {
-    const struct checklist *c = &r->checklist;
+    return r->is_tuned && (one == r->tune.finding || one->kind == FINDING_CHECKLIST)
+           && one->cure == NULL && !one->is_normal
+           && (one->kind == FINDING_SCENARIO || one->kind == FINDING_CALM || r->tune.best == NULL)
+           && (r->tune.ruling == CURE_NO_CURE || r->tune.ruling == CURE_CANNOT_TELL);
+}
+
+const char *review_findings(const struct review *r, bool normal)
+{
+    const struct findings *f = &r->survey->findings;
     struct builder b;
     FILE *out = builder_open(&b, r->arena);
-    answer_write_harms(out, r->survey);
-    if (harms_have(&c->pause.harms, HARM_TWO_WRITERS)
-        && !harms_have(&r->survey->harms, HARM_TWO_WRITERS)) {
-        wording_put(out, &r->scenario->wording, "After a long pause of the leader, ");
-        harm_write(out, &r->scenario->wording, &c->pause.worst.harms, HARM_TWO_WRITERS);
-        fputs(".\n", out);
+    for (const struct finding *one = f->first; one != NULL; one = one->next) {
+        if (one->is_normal != normal || !finding_is_told(one))
+            continue;
+        finding_write(out, f, one);
+        if (has_tune_decision(r, one))
+            fprintf(out, " %s", r->tune_answer.decision);
+        fputc('\n', out);
     }
+    return builder_close(&b);
+}
+
+const char *review_gaps(const struct review *r)
+{
+    struct builder b;
+    FILE *out = builder_open(&b, r->arena);
+    if (r->is_tuned && r->tune.cures->doubt == DOUBT_OBSERVED && r->tune.finding == NULL)
+        fprintf(out, "%s\n", r->tune_answer.decision);
+    answer_write_gaps(out, r->survey);
     answer_write_breaches(out, r->survey);
     return builder_close(&b);
 }
@@ -81,26 +116,6 @@ const char *review_survival(const struct review *r)
     return builder_close(&b);
 }
 
-/* Beside the failures of the survey, a harm must say that it comes from other faults. */
-static const char *answer_of_tune(const struct review *r)
-{
-    const char *text = r->tune_answer.sentences;
-    const struct cures *cures = &r->tune.cures;
-    if (cures->problem >= HARM_OUTAGE || cures->of_crash || r->scenario->fault_count == 0
-        || cures->doubt == DOUBT_OBSERVED || *text == '\0')
-        return text;
-    return builder_format(r->arena, "With the scenario's faults: %c%s",
-                          tolower((unsigned char) *text), text + 1);
-}
-
-const char *review_open_problem(const struct review *r)
-{
-    const enum cure_ruling ruling = r->is_tuned ? r->tune.ruling : CURE_KEEP;
-    if (ruling == CURE_NO_CURE && r->tune.cures.of_crash)
-        return ""; /* the survey has said more */
-    return ruling == CURE_NO_CURE || ruling == CURE_CANNOT_TELL ? answer_of_tune(r) : "";
-}
-
 /* ---- Changes --------------------------------------------------------------------------------- */
 
 const char *change_kind(const struct change *c)
@@ -110,42 +125,24 @@ const char *change_kind(const struct change *c)
 
 const char *change_name(const struct review *r, const struct change *c)
 {
-    const struct cure_changes *changes = &c->cure->changes;
     struct builder b;
-    FILE *out = builder_open(&b, r->arena);
-    if (changes->count == 1 && strcmp(changes->list[0].key, "cluster.nodes") == 0)
-        fprintf(out, "%s members instead of %u", changes->list[0].value,
-                scenario_first_members(r->scenario));
-    else
-        cure_write_name(out, c->cure);
+    cure_write_name(builder_open(&b, r->arena), c->cure);
     return builder_close(&b);
-}
-
-static void write_occasion(FILE *out, const struct review *r, const struct change *c)
-{
-    fputs("After ", out);
-    if (c->occasion == OCCASION_FAILURE)
-        case_write_line(out, r->survey, c->case_index);
-    else if (c->occasion == OCCASION_MEMBERS)
-        fputs("the scenario's faults", out);
-    else
-        wording_put(out, &r->scenario->wording,
-                    c->occasion == OCCASION_PAUSE ? "a long pause of the leader"
-                                                  : "a clean shutdown of the leader");
-    fputs(": ", out);
 }
 
 const char *change_reason(const struct review *r, const struct change *c)
 {
-    if (change_is_of_tune(c))
-        return answer_of_tune(r);
+    /* The answer has told the finding already, unless it is normal. */
+    if (c->is_of_tune)
+        return c->finding != NULL && !c->finding->is_normal ? r->tune_answer.decision
+                                                            : r->tune_answer.sentences;
     struct builder b;
     FILE *out = builder_open(&b, r->arena);
-    write_occasion(out, r, c);
-    cure_write_effect(out, c->cures, c->cure);
-    fputs(cure_has_cost(c->cures, c->cure) ? ". But " : "", out);
-    cure_write_cost(out, c->cures, c->cure);
-    fputc('.', out);
+    if (c->finding->occasion != NULL)
+        fprintf(out, "After %s: ", c->finding->occasion);
+    else
+        fputs(c->finding->kind == FINDING_CALM ? "Without faults: " : "Then ", out);
+    finding_write_effect(out, c->finding);
     return builder_close(&b);
 }
 

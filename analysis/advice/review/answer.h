@@ -14,12 +14,12 @@ struct reviews {
 
 /* "nothing to change", "2 changes, and 1 option"; without a capital and a full stop. */
 const char *review_headline(const struct review *r, const struct review_input *input);
-/* What the cluster does not survive, the worst first; a sentence in each line. */
-const char *review_harms(const struct review *r);
+/* The findings that are not normal, or those that are; the worst first, and one in each line. */
+const char *review_findings(const struct review *r, bool normal);
+/* What was not tried or cannot be told, and what breaks --require; a sentence in each line. */
+const char *review_gaps(const struct review *r);
 /* What it survives, and at what cost; a sentence in each line. */
 const char *review_survival(const struct review *r);
-/* What `tune` says about a problem of the scenario that no change removes; or "". */
-const char *review_open_problem(const struct review *r);
 
 /* "Change" or "Option" */
 const char *change_kind(const struct change *c);

@@ -2,12 +2,11 @@
 
 #include <math.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "analysis/advice/review/review.h"
 #include "analysis/base/builder.h"
+#include "analysis/harm/words.h"
 #include "scenarios/language/read/assumed.h"
-#include "scenarios/language/read/catalog.h"
 
 #define LEADER_TRIALS 15u
 #define CLEARLY 2.0 /* an outage that is so many times shorter has not waited for a timeout */
@@ -18,41 +17,12 @@ const struct check_words check_words[] = {CHECKS(WORDS)},
 
 /* ---- Experiments ----------------------------------------------------------------------------- */
 
-struct round {
-    const struct testbed *testbed;
-    struct trial_result results[LEADER_TRIALS];
-};
-
-static bool run_trial(void *context, size_t number, struct failure *failure)
+static bool run_trial(void *context, const struct testbed *testbed, size_t number,
+                      struct failure *failure)
 {
-    struct round *r = context;
-    const struct trial trial = r->results[number].trial;
-    return trial_wait(r->testbed, &trial, trial_calm(r->testbed), NULL, &r->results[number],
-                      failure);
-}
-
-/* The fault comes a little after the time from which the trial looks for harms, because it also
- * hits the writes that are on their way. With a `length` of 0, the leader stays away. */
-static struct trial plan_trial(const struct review *r, const char *fault, sim_ns length,
-                               uint64_t seed)
-{
-    const struct testbed *testbed = &r->survey->testbed;
-    struct trial trial = trial_plan(testbed, "", starts_settled(testbed), seed, 0);
-    const sim_ns delay = trial_round(testbed, testbed->timeout / 2);
-    char at[UNIT_TEXT_MAX], lasting[UNIT_TEXT_MAX];
-    struct builder b;
-    FILE *out = builder_open(&b, r->arena);
-    write_duration(at, trial.at + delay);
-    write_duration(lasting, length);
-    fprintf(out, "{at: %s, %s", at, fault);
-    if (length > 0)
-        fprintf(out, ", for: %s", lasting);
-    else
-        case_write_restart(out, r->scenario);
-    fputc('}', out);
-    trial.setup = builder_close(&b);
-    trial.window = trial_round(testbed, delay + length + testbed->timeout);
-    return trial;
+    struct trial_result *result = (struct trial_result *) context + number;
+    const struct trial trial = result->trial;
+    return trial_wait(testbed, &trial, trial_calm(testbed), NULL, result, failure);
 }
 
 static int by_harm(const void *a, const void *b)
@@ -68,54 +38,23 @@ static int by_harm(const void *a, const void *b)
 static bool try_on_leader(const struct review *r, const char *fault, sim_ns length,
                           struct leader_trials *trials, struct failure *failure)
 {
-    struct round round = {.testbed = &r->survey->testbed};
+    const struct testbed *testbed = &r->survey->testbed;
+    struct trial_result results[LEADER_TRIALS];
+    struct testbed_tasks tasks = {run_trial, results, .count = LEADER_TRIALS};
     for (unsigned i = 0; i < LEADER_TRIALS; i++)
-        round.results[i].trial = plan_trial(r, fault, length, i + 1);
-    const struct batch_tasks tasks
-        = {run_trial, &round, LEADER_TRIALS, .jobs = round.testbed->jobs};
-    if (!arena_check(r->arena, failure) || !batch_run_tasks(&tasks, failure))
+        results[i].trial
+            = trial_of_leader(testbed, starts_settled(testbed), fault, length, i + 1, r->arena);
+    if (!arena_check(r->arena, failure) || !testbed_run_tasks(testbed, &tasks, failure))
         return false;
-    qsort(round.results, LEADER_TRIALS, sizeof *round.results, by_harm);
-    for (const struct trial_result *t = round.results; t < round.results + LEADER_TRIALS; t++) {
+    qsort(results, LEADER_TRIALS, sizeof *results, by_harm);
+    for (const struct trial_result *t = results; t < results + LEADER_TRIALS; t++) {
         if (harms_worst(&t->harms) <= harms_worst(&trials->harms))
             trials->worst = *t;
         harms_add(&trials->harms, &t->harms);
     }
-    const struct trial_result *middle = &round.results[LEADER_TRIALS / 2];
+    const struct trial_result *middle = &results[LEADER_TRIALS / 2];
     trials->usual = harms_have(&middle->harms, HARM_STAYS_DOWN) ? INFINITY : trial_outage(middle);
     return true;
-}
-
-/* ---- Renewals -------------------------------------------------------------------------------- */
-
-/* The options that say how often a leader shows that it lives. The first one that an algorithm
- * has counts. */
-static const struct {
-    const char *option;
-    unsigned share; /* of the option's time */
-    bool is_lease;
-} renewals[] = {
-    {"retry_period", 1, true},        {"loop_wait", 1, true},        {"session_timeout", 3, true},
-    {"heartbeat_interval", 1, false}, {"advert_int", 1, false},      {"fetch_max_wait", 1, false},
-    {"tick_time", 2, false},          {"commit_interval", 1, false}, {"heartbeat_delay", 1, false},
-    {"heartbeat_timeout", 5, false},
-};
-
-static void find_renewal(const struct scenario *s, struct checklist *c)
-{
-    for (size_t i = 0; i < sizeof renewals / sizeof *renewals && c->renewal == 0; i++) {
-        const char *name = renewals[i].option;
-        const struct field *option = catalog_option(s->algorithm, name, strlen(name));
-        if (option == NULL || option->type != FIELD_DURATION)
-            continue;
-        for (node_id id = 0; id < s->nodes; id++) {
-            sim_ns time;
-            memcpy(&time, (const char *) s->configs[id] + option->offset, sizeof time);
-            c->renewal = fmax(c->renewal, (double) time / 1e9 / renewals[i].share);
-        }
-        c->renews_lease = renewals[i].is_lease;
-    }
-    c->renewal_hiccup = c->renews_lease && s->services > 0 ? HICCUP_STORE : HICCUP_CUT;
 }
 
 /* ---- Answers --------------------------------------------------------------------------------- */
@@ -143,8 +82,10 @@ static enum operation_guard guard_of(const struct scenario *s)
 /* Without a guard, a longer pause or a wrong clock can still bring two leaders. */
 static enum check_answer answer_split_brain(const struct review *r)
 {
+    const struct cures *written = &r->survey->findings.written;
     if (harms_have(&r->survey->harms, HARM_TWO_WRITERS)
-        || harms_have(&r->checklist.pause.harms, HARM_TWO_WRITERS))
+        || harms_have_overlap(&r->checklist.pause.harms)
+        || (written->is_measured && harms_have(&written->present->harms, HARM_TWO_WRITERS)))
         return ANSWER_NO;
     return r->checklist.guard != GUARD_NONE ? ANSWER_YES : ANSWER_BY_TIMING;
 }
@@ -185,37 +126,158 @@ static enum check_answer answer_handover(const struct review *r)
     return is_early ? ANSWER_NO_NEED : ANSWER_NO;
 }
 
-bool checklist_make(struct review *review, struct failure *failure)
+/* ---- Findings -------------------------------------------------------------------------------- */
+
+static void add_line(struct review *r, enum check check, struct finding one)
 {
-    static const enum case_kind cuts[]
-        = {CASE_MACHINE_CUT, CASE_REGION_CUT, CASE_LINK, CASE_ONE_WAY};
-    const struct survey *v = review->survey;
-    const struct tune_candidate *now = review->tune.now;
+    struct builder b;
+    if (r->checklist.answers[check] != ANSWER_NO)
+        return;
+    FILE *out = builder_open(&b, r->arena);
+    wording_put(out, &r->scenario->wording, check_words[check].words);
+    fputs(" No. ", out);
+    check_write_evidence(out, r, check);
+    one.kind = FINDING_CHECKLIST;
+    one.text = builder_close(&b);
+    one.is_minor = one.is_of_survey = true;
+    r->checklist.findings[check] = findings_add(&r->survey->findings, &one);
+}
+
+static const char *worded(const struct review *r, const char *text)
+{
+    struct builder b;
+    wording_put(builder_open(&b, r->arena), &r->scenario->wording, text);
+    return builder_close(&b);
+}
+
+static void add_long_pause(struct review *r)
+{
+    const struct leader_trials *pause = &r->checklist.pause;
+    const char *occasion = worded(r, "a long pause of the leader");
+    struct builder b;
+    if (!harms_have_overlap(&pause->harms))
+        return;
+    FILE *out = builder_open(&b, r->arena);
+    fprintf(out, "After %s, ", occasion);
+    harm_write(out, &r->scenario->wording, &pause->worst.harms, HARM_TWO_WRITERS);
+    fputc('.', out);
+    (void) findings_add(
+        &r->survey->findings,
+        &(struct finding){FINDING_FAILURE, HARM_TWO_WRITERS, builder_close(&b), occasion,
+                          .is_minor = harms_have(&r->survey->harms, HARM_TWO_WRITERS),
+                          .is_optional = true, .is_of_survey = true, .testbed = &r->survey->testbed,
+                          .trial = pause->worst.trial, .tolerance = TOLERANCE_BY_DEFAULTS});
+}
+
+/* The worst finding of the survey about one of these kinds of cases. Bit i stands for kind i. */
+static const struct finding *worst_of_cases(const struct survey *v, uint32_t kinds)
+{
+    for (const struct finding *one = v->findings.first; one != NULL; one = one->next)
+        for (size_t i = 0; i < v->case_count && one->harm < HARM_LOST_WRITES; i++)
+            if (v->outcomes[i].finding == one && (kinds >> v->cases[i].kind & 1) != 0)
+                return one;
+    return NULL;
+}
+
+/* The worst finding that has this kind, or this harm. */
+static const struct finding *worst_of(const struct findings *f, enum finding_kind kind,
+                                      enum harm_kind harm)
+{
+    for (const struct finding *one = f->first; one != NULL; one = one->next)
+        if (one->kind == kind || (harm < HARM_COUNT && one->harm == harm))
+            return one;
+    return NULL;
+}
+
+/* A line that only sums up other findings is as normal as the worst of them. */
+static void add_summary(struct review *r, enum check check, const struct finding *worst)
+{
+    add_line(r, check, (struct finding){.harm = HARM_COUNT, .follows = worst, .is_normal = true});
+}
+
+/* ---- All lines ------------------------------------------------------------------------------- */
+
+#define CUTS (1u << CASE_MACHINE_CUT | 1u << CASE_REGION_CUT | 1u << CASE_LINK | 1u << CASE_ONE_WAY)
+
+static bool try_all(struct review *r, struct failure *failure)
+{
+    struct checklist *c = &r->checklist;
+    c->is_tried
+        = try_on_leader(r, "pause: leader", trial_window(&r->survey->testbed), &c->pause, failure)
+          && try_on_leader(r, "stop: leader", 0, &c->stop, failure)
+          && try_on_leader(r, "kill: leader", 0, &c->kill, failure);
+    return c->is_tried;
+}
+
+bool checklist_try(struct review *review, struct failure *failure)
+{
+    struct survey *v = review->survey;
+    struct budget *budget = &v->findings.budget;
     struct checklist *c = &review->checklist;
-    if (v->case_count == 0)
+    if (v->is_troubled)
         return true;
-    if (!try_on_leader(review, "pause: leader", trial_window(&v->testbed), &c->pause, failure)
-        || !try_on_leader(review, "stop: leader", 0, &c->stop, failure)
-        || !try_on_leader(review, "kill: leader", 0, &c->kill, failure))
+    if (budget_left_out(budget, PART_FAILURES) || budget_left_out(budget, PART_HICCUPS))
+        budget->untried |= 1u << PART_CHECKLIST;
+    else if (!budget_forgive(budget, PART_CHECKLIST, try_all(review, failure), failure))
         return false;
-    for (size_t i = 0; i < sizeof cuts / sizeof *cuts; i++) {
-        const struct outcome more = survey_outcome(v, cuts[i]);
-        if (more.harms.runs > 0)
-            outcome_add(&c->partitions, &more);
+    if (!c->is_tried) {
+        *c = (struct checklist){0};
+        return true;
     }
-    find_renewal(review->scenario, c);
-    c->knows_stalls
-        = review->is_tuned && (review->tune.request.ride_out > 0 || has_stalls(review->scenario));
+    for (size_t i = 0; i < v->case_count; i++)
+        if ((CUTS >> v->cases[i].kind & 1) != 0)
+            outcome_add(&c->partitions, &v->outcomes[i]);
     const struct outcome maintenance = survey_outcome(v, CASE_MAINTENANCE);
+    c->renewal = renewal_of(review->scenario);
     c->guard = guard_of(review->scenario);
     c->answers[CHECK_SPLIT_BRAIN] = answer_split_brain(review);
-    c->answers[CHECK_ROUND_TRIP] = yes_if(
-        v->starts.troubled == 0 && (now == NULL || (now->year.deposed == 0 && !now->is_short)));
-    c->answers[CHECK_STALLS] = answer_stalls(review);
-    if (c->renewal > 0)
-        c->answers[CHECK_RENEWAL] = yes_if(v->ride_out.seconds[c->renewal_hiccup] >= c->renewal);
+    if (c->renewal.seconds > 0)
+        c->answers[CHECK_RENEWAL]
+            = yes_if(v->ride_out.seconds[c->renewal.hiccup] >= c->renewal.seconds);
     c->answers[CHECK_HANDOVER] = answer_handover(review);
     c->answers[CHECK_PARTITIONS] = survives(&c->partitions);
     c->answers[CHECK_MAINTENANCE] = survives(&maintenance);
-    return true;
+    add_long_pause(review);
+    add_line(review, CHECK_RENEWAL,
+             (struct finding){.harm = HARM_COUNT,
+                              .goal.kind = GOAL_RENEWAL,
+                              .tolerance = TOLERANCE_BY_DEFAULTS});
+    add_line(review, CHECK_HANDOVER,
+             (struct finding){.harm = HARM_OUTAGE,
+                              .occasion = worded(review, "a clean shutdown of the leader"),
+                              .is_optional = true,
+                              .testbed = &v->testbed,
+                              .trial = c->stop.worst.trial,
+                              .tolerance = TOLERANCE_BY_DEFAULTS});
+    return arena_check(review->arena, failure);
+}
+
+bool checklist_answer(struct review *review, struct failure *failure)
+{
+    struct survey *v = review->survey;
+    struct findings *f = &v->findings;
+    const struct tune *t = &review->tune;
+    struct checklist *c = &review->checklist;
+    if (!c->is_tried)
+        return true;
+    const struct finding *calm = worst_of(f, FINDING_CALM, HARM_COUNT);
+    const bool is_restless = calm != NULL && !calm->is_normal,
+               is_short = review->has_rows && t->now->is_short;
+    c->knows_stalls = review->has_rows && (t->request.ride_out > 0 || has_stalls(review->scenario));
+    c->answers[CHECK_ROUND_TRIP] = yes_if(v->starts.troubled == 0 && !is_restless && !is_short);
+    c->answers[CHECK_STALLS] = answer_stalls(review);
+    add_summary(review, CHECK_SPLIT_BRAIN, worst_of(f, FINDING_KIND_COUNT, HARM_TWO_WRITERS));
+    add_summary(review, CHECK_ROUND_TRIP,
+                is_short && !is_restless ? worst_of(f, FINDING_WARNING, HARM_COUNT) : calm);
+    add_summary(review, CHECK_PARTITIONS, worst_of_cases(v, CUTS));
+    add_summary(review, CHECK_MAINTENANCE, worst_of_cases(v, 1u << CASE_MAINTENANCE));
+    if (c->knows_stalls && (t->now->unmet & UNMET_RIDE_OUT) != 0)
+        add_line(review, CHECK_STALLS,
+                 (struct finding){.harm = HARM_LEADER_CHANGES,
+                                  .is_searched = true,
+                                  .cures = t->cures,
+                                  .cure = t->ruling == CURE_CHOOSE ? t->best->cure : NULL});
+    else
+        add_summary(review, CHECK_STALLS, worst_of(f, FINDING_SCENARIO, HARM_COUNT));
+    return findings_cure(f, failure);
 }

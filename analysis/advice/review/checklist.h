@@ -5,6 +5,7 @@
 
 #include <stdio.h>
 
+#include "analysis/advice/cure/goal.h"
 #include "analysis/advice/survive/outcome.h"
 
 struct review;
@@ -49,16 +50,21 @@ struct checklist {
     enum check_answer answers[CHECK_COUNT];
     /* The leader pauses until long after its replacement, shuts down cleanly, or is killed. */
     struct leader_trials pause, stop, kill;
-    struct outcome partitions;  /* all cuts of the survey together */
-    double renewal;             /* the time between two, in seconds; 0: not known */
-    bool renews_lease;          /* else the leader sends heartbeats */
-    enum hiccup renewal_hiccup; /* which swallows renewals */
-    enum operation_guard guard; /* of the writes that clients get acknowledged */
-    bool knows_stalls;          /* the user has described the stalls of the machines */
+    struct outcome partitions; /* all cuts of the survey together */
+    struct renewal renewal;
+    const struct finding *findings[CHECK_COUNT]; /* of the lines that fail; else NULL */
+    bool is_tried;                               /* else all answers are "not checked" */
+    enum operation_guard guard;                  /* of the writes that clients get acknowledged */
+    bool knows_stalls; /* the user has described the stalls of the machines */
 };
 
-/* Fills in review->checklist; the survey and `tune` must be done. False: *failure says why. */
-bool checklist_make(struct review *review, struct failure *failure);
+/* Both fill in review->checklist, and add a finding for each line that fails. False: *failure says
+ * why. */
+
+/* The experiments, after the survey. */
+bool checklist_try(struct review *review, struct failure *failure);
+/* The lines that need the cures and `tune`. */
+bool checklist_answer(struct review *review, struct failure *failure);
 
 /* checklist_words.c: writes what the experiment has shown, or why there was none, in sentences. */
 void check_write_evidence(FILE *out, const struct review *review, enum check check);

@@ -25,6 +25,7 @@ static void write_split_brain(FILE *out, const struct review *r)
 {
     const struct survey *v = r->survey;
     const struct checklist *c = &r->checklist;
+    const struct cures *written = &v->findings.written;
     const struct phrase pause = phrase_time(trial_window(&v->testbed));
     for (size_t i = 0; i < v->case_count; i++)
         if (harms_have(&v->outcomes[i].harms, HARM_TWO_WRITERS)) {
@@ -33,6 +34,12 @@ static void write_split_brain(FILE *out, const struct review *r)
             SAY_OF(r, out, ", two leaders accept writes at the same time.");
             return;
         }
+    if (written->is_measured && harms_have(&written->present->harms, HARM_TWO_WRITERS)) {
+        fputs("In the scenario as written: ", out);
+        harm_write(out, &r->scenario->wording, &written->present->harms, HARM_TWO_WRITERS);
+        fputc('.', out);
+        return;
+    }
     if (harms_have(&c->pause.harms, HARM_TWO_WRITERS)) {
         SAY_OF(r, out,
                "A leader that was paused for %s goes on working beside the new one: ", pause.text);
@@ -49,12 +56,15 @@ static void write_split_brain(FILE *out, const struct review *r)
 static void write_round_trip(FILE *out, const struct review *r)
 {
     const struct starts *starts = &r->survey->starts;
-    const struct tune_candidate *now = r->tune.now;
+    const struct tune_candidate *now = r->has_rows ? r->tune.now : NULL;
+    const struct cures *calm = &r->survey->findings.calm;
     fprintf(out, "A slow round trip takes %s. ",
             ABOUT((double) times_round_trip(r->scenario) / 1e9));
     if (starts->troubled > 0)
         fprintf(out, "Without any failure, %u of %u short runs had an outage.", starts->troubled,
                 starts->plain);
+    else if (calm->is_measured && !calm->is_normal)
+        cures_write_problem(out, calm, false);
     else if (now == NULL)
         fprintf(out, "None of %u short runs without a failure had an outage.", starts->plain);
     else if (now->year.deposed > 0)
@@ -77,6 +87,8 @@ static void write_stalls(FILE *out, const struct review *r)
                hiccup_words[ride_out_weakest(ride_out)]);
     if (!r->is_tuned)
         fputs("The algorithm names no timeouts.", out);
+    else if (!r->has_rows)
+        fputs("The budget ended first.", out);
     else if (!r->checklist.knows_stalls)
         fputs("How long your machines stall is not known: measure it with `conclave probe`, or "
               "state it with `--ride-out`.",
@@ -95,23 +107,25 @@ static void write_stalls(FILE *out, const struct review *r)
 static void write_renewal(FILE *out, const struct review *r)
 {
     const struct checklist *c = &r->checklist;
-    const double limit = r->survey->ride_out.seconds[c->renewal_hiccup];
-    if (c->renewal == 0) {
+    const double limit = r->survey->ride_out.seconds[c->renewal.hiccup];
+    if (c->renewal.seconds == 0) {
         SAY_OF(r, out,
                "The leader of this system renews no lease, and sends no heartbeats at a "
                "time that Conclave knows.");
         return;
     }
     SAY_OF(r, out,
-           c->renews_lease ? "The leader renews its lease every %s. "
-                           : "The leader and its followers are in touch every %s. ",
-           ABOUT(c->renewal));
-    const char *hiccup = c->renewal_hiccup == HICCUP_STORE ? "an absent store" : "a cut";
+           c->renewal.is_lease ? "The leader renews its lease every %s. "
+                               : "The leader and its followers are in touch every %s. ",
+           ABOUT(c->renewal.seconds));
+    const char *hiccup = c->renewal.hiccup == HICCUP_STORE ? "an absent store" : "a cut";
     if (isinf(limit))
         fprintf(out, "It outlasts %s of any length.", hiccup);
+    else if (limit == 0)
+        fprintf(out, "At the worst moment, %s of any length deposes it.", hiccup);
     else
         fprintf(out, "At the worst moment, it outlasts %s of %s%s.", hiccup,
-                limit < c->renewal ? "only " : "", phrase_estimate(limit, ROUND_DOWN).text);
+                limit < c->renewal.seconds ? "only " : "", phrase_estimate(limit, ROUND_DOWN).text);
 }
 
 static struct phrase cost_of(const struct review *r, double outage)
@@ -131,10 +145,8 @@ static void write_handover(FILE *out, const struct review *r)
     fprintf(out, "A clean shutdown %s, and %s %s.", cost_of(r, c->stop.usual).text,
             has_measure ? "a killed process" : "the loss of the machine",
             cost_of(r, has_measure ? c->kill.usual : r->survey->crash.usual).text);
-    if (r->changes.of_shutdown.cure != NULL) {
-        fputc(' ', out);
-        cures_write_sentence(out, r->changes.of_shutdown.cures);
-    }
+    if (c->findings[CHECK_HANDOVER] != NULL)
+        finding_write_cure(out, c->findings[CHECK_HANDOVER]);
     if (c->answers[CHECK_HANDOVER] == ANSWER_NO_NEED)
         fputs(" The others notice the end of the process before their timeout.", out);
 }
@@ -158,14 +170,19 @@ static void write_cases(FILE *out, const struct review *r, const struct outcome 
         fprintf(out, "The longest outage in %s took %s",
                 phrase_counted(all->harms.runs, "trial").text, outcome_phrase(all).text);
     }
-    fputs(harms_worst(&all->harms) == HARM_LOST_WRITES ? ", but writes were lost." : ".", out);
+    fputs(harms_worst(&all->harms) == HARM_LOST_WRITES
+              ? ". The cluster recovers, but loses writes; see the table of failures."
+              : ".",
+          out);
 }
 
 void check_write_evidence(FILE *out, const struct review *review, enum check check)
 {
     static const char alone[] = "The cluster has only one machine.";
-    if (review->survey->case_count == 0) {
-        fputs("The cluster does not work even without failures.", out);
+    if (!review->checklist.is_tried) {
+        fputs(review->survey->is_troubled ? "The cluster does not work even without failures."
+                                          : "The budget ended first.",
+              out);
         return;
     }
     const struct outcome maintenance = survey_outcome(review->survey, CASE_MAINTENANCE);

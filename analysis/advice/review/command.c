@@ -83,7 +83,7 @@ static enum exit_status review_all(const struct review_request *request, struct 
     struct files files = {0};
     unsigned *count = &all->surveys.count;
     all->surveys.path = all->input.path;
-    all->surveys.arena = options->survey.arena;
+    all->surveys.arena = options->findings.arena;
     interrupt_catch();
     bool good
         = surveys_fit(plan, "review", &failure) && open_files(request, plan, &files, &failure);
@@ -94,7 +94,7 @@ static enum exit_status review_all(const struct review_request *request, struct 
         good = review_make(&all->list[*count], plan->scenarios[*count], plan->names[*count],
                            options, &failure);
     }
-    progress_end(options->survey.progress);
+    progress_end(options->findings.progress);
     good = close_files(&files, good && write_files(request, all, &files, &failure), &failure);
     const enum exit_status status = good ? conclude(request, all) : cli_fail_with(&failure);
     for (unsigned i = 0; i < *count; i++)
@@ -107,20 +107,24 @@ enum exit_status review_cluster(const struct review_request *request)
     struct arena arena = {0};
     struct progress progress = progress_begin(request->quiet);
     struct review_options options
-        = {{.jobs = request->jobs, .progress = &progress, .arena = &arena},
-           request->ride_out,
+        = {{.runs_scenario = true,
+            .has_survey = true,
+            .budget = request->budget,
+            .jobs = request->jobs,
+            .progress = &progress,
+            .arena = &arena,
+            .ride_out = request->ride_out},
            .only_alerts = request->quiet && !request->json && request->page == NULL};
     struct reviews *all = arena_take(&arena, sizeof *all);
     if (all == NULL)
         return cli_fail(EXIT_MACHINE, "out of memory");
-    enum exit_status status
-        = requirements_read(&options.survey.required, &request->require, &arena);
+    enum exit_status status = requirements_read(&options.required, &request->require, &arena);
     if (status == EXIT_WELL)
         status = review_input_read(&all->input, &request->import, &request->plan, &arena);
     if (status == EXIT_WELL)
         status = review_all(request, all, &options);
     review_input_close(&all->input);
-    requirements_close(&options.survey.required);
+    requirements_close(&options.required);
     arena_free(&arena);
     return status;
 }

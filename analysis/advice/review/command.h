@@ -10,6 +10,7 @@ struct review_request {
     struct plan_request plan;
     struct text_list require;
     double ride_out; /* in seconds; or 0 */
+    sim_ns budget;   /* or 0 */
     unsigned jobs;
     const char *page, *alerts; /* paths, or NULL */
     bool markdown;             /* the form of the page */

@@ -57,7 +57,7 @@ static void put_diagnostics(const struct sheet *p, const struct diagnostics *all
 static void put_remarks(const struct sheet *p, const struct review_input *input)
 {
     const bool notes_warn = input->warning_count > input->warnings.count + input->warnings.omitted;
-    put_diagnostics(p, &input->warnings, SHEET_HARM, false);
+    put_diagnostics(p, &input->warnings, SHEET_NOTE, false);
     put_diagnostics(p, &input->imported.notes, notes_warn ? SHEET_HARM : SHEET_NOTE, true);
 }
 
@@ -69,7 +69,7 @@ static void put_change(const struct writer *w, unsigned index)
     const struct change *c = &w->review->changes.list[index];
     sheet_put_html(p,
                    c->is_optional ? "<div class=\"change optional\">" : "<div class=\"change\">");
-    sheet_put(p, SHEET_SUBHEADING, "%s %u: %s", change_kind(c), index + 1,
+    sheet_put(p, SHEET_SUBHEADING, "%s %u: %s", change_kind(c), c->number,
               change_name(w->review, c));
     sheet_put_marked(p, SHEET_PARAGRAPH, change_reason(w->review, c));
     for (const struct recipe_step *s = c->recipe.steps; s < c->recipe.steps + c->recipe.count;
@@ -97,9 +97,12 @@ static void put_answer(struct writer *w)
     const struct sheet *p = w->sheet;
     const struct review *r = w->review;
     sheet_put_html(p, "<div class=\"answer\">\n");
+    put_lines(p, SHEET_HARM, review_findings(r, false));
+    put_lines(p, SHEET_HARM, review_gaps(r));
     put_lines(p, SHEET_PARAGRAPH, review_survival(r));
-    put_lines(p, SHEET_HARM, review_harms(r));
-    put_lines(p, SHEET_HARM, review_open_problem(r));
+    sheet_put_html(p, "<div class=\"normal\">");
+    put_lines(p, SHEET_PARAGRAPH, review_findings(r, true));
+    sheet_put_html(p, "</div>\n");
     if (w->all->surveys.count == 1)
         put_remarks(p, &w->all->input);
     put_assumptions(w, COVERS_NO_MORE
@@ -122,21 +125,26 @@ static void put_answer(struct writer *w)
 
 static const char *cure_of_line(const struct review *r, size_t index)
 {
-    const struct change *c = &r->changes.of_case[index];
-    if (c->cure == NULL)
-        return c->cures != NULL ? "no setting helps" : "";
-    const unsigned number = changes_number_of(&r->changes, c->cure);
-    if (number == 0)
-        return change_name(r, c);
-    return builder_format(r->arena, "%s (%s %u)", change_name(r, c),
-                          r->changes.list[number - 1].is_optional ? "option" : "change", number);
+    const struct finding *one = r->survey->outcomes[index].finding;
+    if (one == NULL || one->cures == NULL)
+        return "";
+    const struct cure *cure = one->cure != NULL ? one->cure : one->cures->note;
+    if (cure == NULL)
+        return one->cures->doubt == DOUBT_NONE ? "no setting helps" : "not known";
+    const char *name = change_name(r, &(struct change){.cure = cure});
+    const struct change *listed = changes_find_cure(&r->changes, cure);
+    if (listed == NULL)
+        return name;
+    return builder_format(r->arena, "%s (%s %u)", name, listed->is_optional ? "option" : "change",
+                          listed->number);
 }
 
 static void add_failure(struct grid *g, const struct review *r, size_t index,
                         const struct outcome *line)
 {
     const struct wording *wording = &r->scenario->wording;
-    const bool bad = outcome_is_defeat(line) || line->breaks_requirement;
+    const struct finding *finding = r->survey->outcomes[index].finding;
+    const bool bad = (finding != NULL && !finding->is_normal) || line->breaks_requirement;
     char worded[WORDING_TEXT_MAX];
     struct builder b;
     FILE *out = builder_open(&b, g->arena);
@@ -146,7 +154,7 @@ static void add_failure(struct grid *g, const struct review *r, size_t index,
         case_write_equals(out, r->survey, index);
     }
     GRID_CELL(g, .text = builder_close(&b), .row_kind = bad ? "bad" : NULL);
-    GRID_CELL(g, .bold = bad,
+    GRID_CELL(g, .bold = bad || outcome_is_defeat(line),
               .text = builder_format(g->arena, "%s%s",
                                      wording_text(worded, wording, outcome_phrase(line).text),
                                      line->breaks_requirement ? " FAIL" : ""));
@@ -190,7 +198,13 @@ static void put_checklist(const struct writer *w)
     GRID_ROW(&g, "question", "answer", "experiment");
     for (unsigned check = 0; check < CHECK_COUNT; check++) {
         const enum check_answer answer = w->review->checklist.answers[check];
-        GRID_CELL(&g, .text = check_question(w->review, check), .row_kind = kinds[answer]);
+        /* Colour is for what needs attention, and a yes that loses writes is no praise. */
+        const struct finding *finding = w->review->checklist.findings[check];
+        const bool loses = check == CHECK_PARTITIONS
+                           && harms_have(&w->review->checklist.partitions.harms, HARM_LOST_WRITES);
+        const bool is_plain = finding != NULL ? finding->is_normal : loses;
+        GRID_CELL(&g, .text = check_question(w->review, check),
+                  .row_kind = is_plain ? NULL : kinds[answer]);
         GRID_CELL(&g, .text = check_answer_words[answer].words, .bold = true);
         sheet_add_marked(p, &g, check_evidence(w->review, check));
     }
@@ -278,8 +292,10 @@ static void put_commands(const struct writer *w)
         if (strcmp(command_of(w, &line.losing.trial), command_of(w, &line.worst.trial)) != 0)
             put_trial(w, "The most lost writes in that case", &line.losing.trial);
     }
-    put_trial(w, "A long pause", &r->checklist.pause.worst.trial);
-    put_trial(w, "A clean shutdown", &r->checklist.stop.worst.trial);
+    if (r->checklist.is_tried) {
+        put_trial(w, "A long pause", &r->checklist.pause.worst.trial);
+        put_trial(w, "A clean shutdown", &r->checklist.stop.worst.trial);
+    }
     sheet_end_fold(p);
 }
 
@@ -312,7 +328,7 @@ static void put_review(const struct sheet *p, const struct reviews *all, const s
     put_assumptions(&w, COVERS_MACHINES | COVERS_REGIONS);
     if (r->survey->case_count > 0)
         put_failures(&w);
-    if (r->is_tuned)
+    if (r->has_rows)
         review_put_trade(p, r);
     put_assumptions(&w, COVERS_TIMEOUTS);
     put_checklist(&w);

@@ -10,13 +10,13 @@
 
 /* ---- The terminal ---------------------------------------------------------------------------- */
 
-static void print_harms(const struct review *r)
+static void print_findings(const struct review *r, bool normal)
 {
-    const char *text = review_harms(r), *line;
+    const char *text = review_findings(r, normal), *line;
     unsigned count = 0, lines = 0;
     for (const char *at = text; (at = strchr(at, '\n')) != NULL; at++)
         lines++;
-    /* The last line can be about lost writes, or about --require. */
+    /* The last line can be about lost writes. */
     while ((line = review_next_line(&text, r->arena)) != NULL) {
         if (++count < HARMS_SHOWN || count == lines || lines <= HARMS_SHOWN + 1)
             text_line(line);
@@ -28,8 +28,8 @@ static void print_harms(const struct review *r)
 static void print_change(const struct review *r, unsigned index)
 {
     const struct change *c = &r->changes.list[index];
-    text_printf("%s%s %u:  ", index == 0 ? "\n" : "", change_kind(c), index + 1);
-    if (!change_is_of_tune(c)) /* whose answer has the name */
+    text_printf("%s%s %u:  ", index == 0 ? "\n" : "", change_kind(c), c->number);
+    if (!c->is_of_tune) /* whose answer has the name */
         text_printf("%s. ", change_name(r, c));
     text_printf("%s%s", change_reason(r, c), c->recipe.count > 0 ? " " : " To try it, add:\n");
     if (c->recipe.count == 0)
@@ -66,11 +66,13 @@ static void print_assumptions(const struct assumptions *list)
 static void print_one(const struct reviews *all)
 {
     const struct review *r = all->list;
-    text_printf("%s: %s.\n\n%s", r->scenario->title, review_headline(r, &all->input),
-                review_survival(r));
-    print_harms(r);
-    if (*review_open_problem(r) != '\0')
-        text_line(review_open_problem(r));
+    text_printf("%s: %s.\n\n", r->scenario->title, review_headline(r, &all->input));
+    print_findings(r, false);
+    if (findings_first_problem(&r->survey->findings) != NULL && *review_survival(r) != '\0')
+        text_line("");
+    text_printf("%s", review_survival(r));
+    print_findings(r, true);
+    text_printf("%s", review_gaps(r));
     for (unsigned i = 0; i < r->changes.count && i < CHANGES_SHOWN; i++)
         print_change(r, i);
 }
@@ -82,13 +84,14 @@ static void print_variants(const struct reviews *all)
     grid_write_text(text_out(), &g, text_columns());
     text_line("");
     for (const struct review *r = all->list; r < all->list + all->surveys.count; r++) {
-        struct builder b;
-        answer_write_breaches(builder_open(&b, r->arena), r->survey);
-        text_printf("%s: %s.\n%s", r->survey->name, review_headline(r, &all->input),
-                    builder_close(&b));
+        const struct finding *problem = findings_first_problem(&r->survey->findings);
+        text_printf("%s: %s.\n", r->survey->name, review_headline(r, &all->input));
+        if (problem != NULL)
+            text_printf("  %s\n", finding_text(&r->survey->findings, problem));
+        text_printf("%s", review_gaps(r));
         for (unsigned i = 0; i < r->changes.count && i < CHANGES_SHOWN; i++)
-            text_printf("  %s %u:  %s\n", change_kind(&r->changes.list[i]), i + 1,
-                        change_name(r, &r->changes.list[i]));
+            text_printf("  %s %u:  %s\n", change_kind(&r->changes.list[i]),
+                        r->changes.list[i].number, change_name(r, &r->changes.list[i]));
     }
 }
 

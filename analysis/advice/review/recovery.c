@@ -43,8 +43,7 @@ static void write_failures(FILE *out, const struct review *r, enum emergency eme
             case_write_line(out, v, i);
             between = "; ";
         }
-    if (emergency == EMERGENCY_TWO_LEADERS
-        && harms_have(&r->checklist.pause.harms, HARM_TWO_WRITERS))
+    if (emergency == EMERGENCY_TWO_LEADERS && harms_have_overlap(&r->checklist.pause.harms))
         wording_print(out, &r->scenario->wording, "%sa long pause of the leader", between);
 }
 

@@ -5,70 +5,78 @@
 #define KEY(name, key) key,
 const char *const review_verdict_keys[] = {REVIEW_VERDICTS(KEY)};
 
-static bool tune_settings(struct review *r, const struct review_options *options,
-                          struct failure *failure)
+static bool tune_settings(struct review *r, struct failure *failure)
 {
+    struct findings *f = &r->survey->findings;
     if (!tune_has_space(r->scenario))
         return true;
     r->is_tuned = true;
-    r->tune.request = (struct tune_request){
-        r->scenario,         .preferred = UINT32_MAX,      .ride_out = options->ride_out,
-        .shows_trade = true, .jobs = options->survey.jobs, .progress = options->survey.progress,
-        .arena = r->arena};
-    return tune_search(&r->tune, failure) && tune_answer_make(&r->tune, &r->tune_answer, failure);
+    r->tune.request = (struct tune_request){r->scenario,
+                                            f,
+                                            .preferred = UINT32_MAX,
+                                            .ride_out = f->request.ride_out,
+                                            .budget = f->request.budget,
+                                            .shows_trade = true,
+                                            .jobs = f->request.jobs,
+                                            .progress = f->request.progress,
+                                            .arena = r->arena};
+    if (!tune_search(&r->tune, failure))
+        return false;
+    r->has_rows = !r->tune.is_cut;
+    return tune_answer_make(&r->tune, &r->tune_answer, failure);
 }
 
-/* Makers design a cluster for one failure at a time, and for a store that works. Some also accept
- * two leaders; that is a problem only if a trade could remove them. */
-static bool has_open_problem(const struct review *r)
+/* Whether something is unknown that could hide a finding. */
+static bool is_in_doubt(const struct review *r)
 {
-    for (unsigned i = 0; i < r->changes.count; i++)
-        if (r->changes.list[i].harm == HARM_TWO_WRITERS)
-            return true;
-    for (size_t i = 0; i < r->survey->case_count; i++) {
-        const struct outcome *o = &r->survey->outcomes[i];
-        const enum case_kind kind = r->survey->cases[i].kind;
-        if (outcome_is_defeat(o) && !o->harms.of[harms_worst(&o->harms)].by_design
-            && kind != CASE_MAINTENANCE && kind != CASE_STORE)
-            return true;
-    }
-    return false;
+    const struct findings *f = &r->survey->findings;
+    if (!findings_are_complete(f) || r->survey->is_troubled || f->written.doubt == DOUBT_OBSERVED)
+        return true;
+    return r->is_tuned
+           && (r->tune.ruling == CURE_CANNOT_TELL
+               || (r->tune.other == NULL && tune_is_doubtful(&r->tune)));
 }
 
 static enum review_verdict verdict_of(const struct review *r)
 {
-    const struct survey *v = r->survey;
-    const enum cure_ruling ruling = r->is_tuned ? r->tune.ruling : CURE_KEEP;
-    if (changes_needed(&r->changes) > 0)
+    const struct finding *problem = findings_first_problem(&r->survey->findings);
+    if (problem != NULL)
+        return finding_is_cured(problem) ? REVIEW_CHANGE : REVIEW_NO_CURE;
+    if (changes_needed(&r->changes) > 0 && findings_are_complete(&r->survey->findings))
         return REVIEW_CHANGE;
-    if (v->case_count == 0 || ruling == CURE_CANNOT_TELL)
-        return REVIEW_CANNOT_TELL;
-    if (has_open_problem(r) || ruling == CURE_NO_CURE || ruling == CURE_TRADE)
-        return REVIEW_NO_CURE;
-    return r->is_tuned && r->tune.other == NULL && tune_is_doubtful(&r->tune) ? REVIEW_CANNOT_TELL
-                                                                              : REVIEW_NOTHING;
+    return is_in_doubt(r) ? REVIEW_CANNOT_TELL : REVIEW_NOTHING;
 }
 
 bool review_make(struct review *review, const struct scenario *scenario, const char *name,
                  const struct review_options *options, struct failure *failure)
 {
-    review->scenario = scenario;
-    review->arena = options->survey.arena;
-    if (!survey_make(review->survey, scenario, name, &options->survey, failure)
-        || !alert_rules_plan(&review->alerts, review->survey, review->arena, failure))
+    struct survey *v = review->survey;
+    struct findings *f = &v->findings;
+    struct findings_request request = options->findings;
+    review->scenario = request.scenario = scenario;
+    review->arena = request.arena;
+    findings_open(f, &request);
+    if ((!options->only_alerts && !findings_find(f, failure))
+        || !survey_make(v, name, &options->required, failure)
+        || !alert_rules_plan(&review->alerts, v, review->arena, failure))
         return false;
     if (options->only_alerts)
         return true;
-    if (!tune_settings(review, options, failure) || !checklist_make(review, failure)
-        || !changes_find(review, failure))
+    survey_add_findings(v);
+    if (!checklist_try(review, failure) || !findings_cure(f, failure))
         return false;
+    findings_share_crash(f, &v->crash);
+    if (!tune_settings(review, failure) || !checklist_answer(review, failure))
+        return false;
+    changes_find(review);
     review->verdict = verdict_of(review);
+    sim_assert(review->verdict != REVIEW_CHANGE || changes_needed(&review->changes) > 0
+               || review->arena->failed);
     return arena_check(review->arena, failure);
 }
 
 void review_close(struct review *review)
 {
-    changes_close(&review->changes);
     if (review->is_tuned)
         tune_close(&review->tune);
     survey_close(review->survey);

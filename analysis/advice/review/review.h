@@ -1,6 +1,5 @@
-/* The review of one cluster. It collects what `survive`, `tune` and the search for cures find, and
- * has no judgement of its own about harms or cures. The result is data: answer.h puts it into
- * words. */
+/* The review of one cluster. It joins `survive`, `tune` and the checklist. Their findings decide
+ * the verdict. The result is data: answer.h puts it into words. */
 #ifndef CONCLAVE_ADVICE_REVIEW_REVIEW_H
 #define CONCLAVE_ADVICE_REVIEW_REVIEW_H
 
@@ -27,6 +26,7 @@ struct review {
     struct tune tune;
     struct tune_answer tune_answer;
     bool is_tuned; /* false: the algorithm names no timeouts */
+    bool has_rows; /* `tune` has had the budget for its trials */
     struct checklist checklist;
     struct changes changes;
     struct alert_rules alerts;
@@ -35,8 +35,8 @@ struct review {
 };
 
 struct review_options {
-    struct survey_options survey;
-    double ride_out;  /* the longest stall of the user's machines, in seconds; or 0 */
+    struct findings_request findings; /* but for the scenario */
+    struct requirements required;
     bool only_alerts; /* nobody reads the answer, so the survey and the alerts are enough */
 };
 

@@ -143,7 +143,7 @@ static void draw(FILE *out, const struct tune *t)
 
 static const char *present_settings(const struct tune *t)
 {
-    const struct tune_space *space = &t->cures.space;
+    const struct tune_space *space = &t->cures->space;
     struct builder b;
     FILE *out = builder_open(&b, t->request.arena);
     for (unsigned i = 0; i < space->setting_count; i++)

@@ -2,8 +2,6 @@
 
 #include <math.h>
 
-#include "analysis/advice/cure/words.h"
-#include "analysis/harm/words.h"
 #include "scenarios/language/text/wording.h"
 
 #define NAMED_MAX 5u
@@ -32,7 +30,7 @@ struct phrase lost_writes_phrase(const struct outcome *outcome)
 struct phrase ride_out_phrase(const struct survey *survey, enum hiccup kind)
 {
     const double seconds = survey->ride_out.seconds[kind];
-    if (survey->case_count == 0
+    if (survey->case_count == 0 || budget_left_out(&survey->findings.budget, PART_HICCUPS)
         || (kind == HICCUP_STORE && survey_outcome(survey, CASE_STORE).harms.runs == 0))
         return (struct phrase){""};
     if (isinf(seconds))
@@ -62,6 +60,14 @@ bool case_begins_line(const struct survey *survey, size_t index, struct outcome 
             outcome_add(line, &survey->outcomes[i]);
         }
     return true;
+}
+
+size_t case_line_of(const struct survey *survey, size_t index)
+{
+    size_t first = 0;
+    while (!are_equal(survey, first, index))
+        first++;
+    return first;
 }
 
 struct share {
@@ -108,7 +114,7 @@ void case_write_equals(FILE *out, const struct survey *survey, size_t index)
     else if (are_few(survey, index) && survey->cases[index].kind != CASE_MAINTENANCE)
         write_names(out, survey, index);
     else
-        fprintf(out, "%zu of %zu", share.equal, share.of_kind);
+        fprintf(out, "%zu of %zu cases", share.equal, share.of_kind);
 }
 
 /* ---- The answer ------------------------------------------------------------------------------ */
@@ -125,27 +131,10 @@ void case_write_line(FILE *out, const struct survey *v, size_t index)
     }
 }
 
-static void write_defeat(FILE *out, const struct survey *v, size_t index, const char *remark,
-                         bool with_cure)
-{
-    fputs("Does not survive ", out);
-    case_write_line(out, v, index);
-    fputs(": ", out);
-    wording_put(out, &v->testbed.source->wording, outcome_reason(&v->outcomes[index]).text);
-    wording_put(out, &v->testbed.source->wording, remark);
-    fputc('.', out);
-    if (with_cure && outcome_has_cure(&v->outcomes[index])) {
-        fputc(' ', out);
-        cures_write_sentence(out, v->outcomes[index].cures);
-    }
-    fputc('\n', out);
-}
-
-/* Whether a graver failure of the same target fails for the same reason. The table has both. */
-static bool repeats_a_defeat(const struct survey *v, size_t index)
+size_t case_repeated(const struct survey *v, size_t index)
 {
     const struct failure_case *c = &v->cases[index];
-    for (size_t i = 0; i < index; i++) {
+    for (size_t i = 0; i < index && outcome_is_defeat(&v->outcomes[index]); i++) {
         const struct failure_case *other = &v->cases[i];
         const bool graver = c->kind == CASE_ONE_WAY
                                 ? other->kind == CASE_LINK
@@ -154,58 +143,9 @@ static bool repeats_a_defeat(const struct survey *v, size_t index)
                                       && other->kind == CASE_MACHINE
                                       && other->first.node == c->first.node;
         if (graver && outcomes_agree(&v->outcomes[i], &v->outcomes[index]))
-            return true;
+            return case_line_of(v, i);
     }
-    return false;
-}
-
-bool case_is_named_defeat(const struct survey *survey, size_t index)
-{
-    struct outcome line;
-    return outcome_is_defeat(&survey->outcomes[index]) && case_begins_line(survey, index, &line)
-           && !repeats_a_defeat(survey, index);
-}
-
-static void write_defeats(FILE *out, const struct survey *v, enum harm_kind harm, bool whole)
-{
-    const char *remark = v->harms.of[harm].by_design ? ", because a leader needs no majority" : "";
-    enum case_kind last = CASE_KIND_COUNT;
-    for (size_t i = 0; i < v->case_count; i++)
-        if (harms_worst(&v->outcomes[i].harms) == harm && case_is_named_defeat(v, i)
-            && (whole || v->cases[i].kind != last || last != CASE_MAINTENANCE)) {
-            write_defeat(out, v, i, remark, whole);
-            remark = "";
-            last = v->cases[i].kind;
-        }
-}
-
-static void write_failure(FILE *out, const struct survey *v, const struct failure_case *c)
-{
-    fprintf(out, "%s ", case_words[c->kind].before);
-    case_write_targets(out, v->testbed.source, c);
-}
-
-/* One sentence, for the failure that loses the most. The table has the others. */
-static void write_lost_writes(FILE *out, const struct survey *v)
-{
-    const struct wording *wording = &v->testbed.source->wording;
-    struct outcome all = {0};
-    if (!harms_have(&v->harms, HARM_LOST_WRITES))
-        return;
-    for (size_t i = 0; i < v->case_count; i++)
-        outcome_add(&all, &v->outcomes[i]);
-    if (isinf(outcome_lost_writes(&all))) {
-        wording_print(
-            out, wording, "While two leaders write, the acknowledged writes of one are lost%s.\n",
-            all.harms.of[HARM_LOST_WRITES].by_design ? ", because replication is asynchronous"
-                                                     : "");
-        return;
-    }
-    fputs("After ", out);
-    write_failure(out, v, all.losing.trial.failure);
-    fputs(", ", out);
-    harm_write(out, wording, &all.losing.harms, HARM_LOST_WRITES);
-    fputs(".\n", out);
+    return index;
 }
 
 /* The figures of the crash come from many more trials. A shorter time beside them would promise too
@@ -232,34 +172,36 @@ static void write_survival(FILE *out, const struct survey *v, enum case_kind kin
 void answer_write_crash(FILE *out, const struct survey *v)
 {
     const struct scenario *s = v->testbed.source;
-    if (!crash_stays_down(&v->crash))
-        wording_print(out, &s->wording, "The loss of the leader's machine %s: %s.\n",
-                      s->workload.kind == WORKLOAD_OPERATIONS ? "stops writes" : "causes an outage",
-                      crash_phrase(&v->crash).text);
-}
-
-static void write_harms(FILE *out, const struct survey *survey, bool whole)
-{
-    if (survey->case_count == 0) {
-        wording_print(out, &survey->testbed.source->wording,
-                      "Cannot tell: even without any failure, %u of %u short runs had no steady "
-                      "leader that could write. Look for the cause with `conclave check`.\n",
-                      survey->starts.troubled, survey->starts.plain);
+    if (!crash_is_known(&v->crash) || crash_stays_down(&v->crash))
         return;
-    }
-    for (unsigned harm = 0; harm < HARM_LOST_WRITES; harm++)
-        write_defeats(out, survey, harm, whole);
-    write_lost_writes(out, survey);
+    wording_put(out, &s->wording, "The loss of the leader's machine ");
+    if (s->workload.kind == WORKLOAD_OPERATIONS)
+        fprintf(out, "stops %s", findings_outage_stops(s));
+    else
+        fputs("causes an outage", out);
+    fprintf(out, ": %s.\n", crash_phrase(&v->crash).text);
 }
 
-void answer_write_harms(FILE *out, const struct survey *survey)
+void answer_write_gaps(FILE *out, const struct survey *survey)
 {
-    write_harms(out, survey, false);
+    if (survey->is_troubled)
+        wording_print(out, &survey->testbed.source->wording,
+                      "Cannot tell what failures do: even without any, %u of %u short runs had no "
+                      "steady leader that could write.\n",
+                      survey->starts.troubled, survey->starts.plain);
+    findings_write_budget(out, &survey->findings);
 }
 
 void answer_write(FILE *out, const struct survey *survey)
 {
-    write_harms(out, survey, true);
+    for (const struct finding *one = survey->findings.first; one != NULL; one = one->next) {
+        if (!finding_is_told(one))
+            continue;
+        finding_write(out, &survey->findings, one);
+        finding_write_cure(out, one);
+        fputc('\n', out);
+    }
+    answer_write_gaps(out, survey);
     if (survey->case_count == 0)
         return;
     write_survival(out, survey, CASE_MACHINE);
@@ -275,6 +217,8 @@ void answer_write_breaches(FILE *out, const struct survey *survey)
     if (survey_breaches(survey) > 0)
         fprintf(out, "FAIL: %zu of %zu cases do not meet --require.\n", survey_breaches(survey),
                 survey->case_count);
+    if (survey->is_undecided)
+        fputs("FAIL: --require is undecided, because not all cases were tried.\n", out);
 }
 
 /* ---- Notes ----------------------------------------------------------------------------------- */
@@ -306,7 +250,10 @@ void answer_write_ride_out(FILE *out, const struct survey *v)
             kinds[count++] = kind;
     for (unsigned i = 0; i < count; i++) {
         wording_put(out, wording, i == 0 ? "The leader rides out" : i + 1 < count ? "," : " and");
-        fprintf(out, " a %s of %s", hiccup_words[kinds[i]], ride_out_phrase(v, kinds[i]).text);
+        if (v->ride_out.seconds[kinds[i]] == 0)
+            fprintf(out, " no %s", hiccup_words[kinds[i]]);
+        else
+            fprintf(out, " a %s of %s", hiccup_words[kinds[i]], ride_out_phrase(v, kinds[i]).text);
     }
     fputs(count > 0 ? ".\n" : "", out);
 }

@@ -2,17 +2,18 @@
 #ifndef CONCLAVE_ADVICE_SURVIVE_ANSWER_H
 #define CONCLAVE_ADVICE_SURVIVE_ANSWER_H
 
+#include "analysis/advice/findings/words.h"
 #include "analysis/advice/survive/survey.h"
 #include "analysis/base/phrase.h"
 
-/* What the cluster does not survive, and then what it survives: the worst harm comes first. */
+/* The findings with their cures, and then what the cluster survives. */
 void answer_write(FILE *out, const struct survey *survey);
 /* The hiccups that the cluster rides out, and the limits of the trials. */
 void answer_write_notes(FILE *out, const struct survey *survey);
 
-/* Parts of these two, for answers with another order. The harms come without their cures, and
- * with only one failure during maintenance. */
-void answer_write_harms(FILE *out, const struct survey *survey);
+/* Parts of these two, for answers with another order. */
+/* What was not tried, and why. */
+void answer_write_gaps(FILE *out, const struct survey *survey);
 void answer_write_crash(FILE *out, const struct survey *v);
 void answer_write_breaches(FILE *out, const struct survey *survey);
 void answer_write_ride_out(FILE *out, const struct survey *v);
@@ -21,8 +22,11 @@ void answer_write_limits(FILE *out, const struct survey *survey);
 /* Cases of one kind whose outcomes agree share a line. If this case is the first of its line, the
  * function returns true, and *line is the outcome of them all. */
 bool case_begins_line(const struct survey *survey, size_t index, struct outcome *line);
-/* Whether the answer has a sentence "Does not survive …" for this case. */
-bool case_is_named_defeat(const struct survey *survey, size_t index);
+/* The first case of the line that this one belongs to. */
+size_t case_line_of(const struct survey *survey, size_t index);
+/* The first case of the line in which a graver failure of the same target defeats the cluster for
+ * the same reason; `index` if there is none. */
+size_t case_repeated(const struct survey *survey, size_t index);
 /* Names the failures of the case's line: "the loss of region eu or us". */
 void case_write_line(FILE *out, const struct survey *v, size_t index);
 /* Names the targets of the case's line: "eu or us", "any". */

@@ -31,7 +31,8 @@ enum exit_status surveys_status(const struct surveys *all)
     if (all->arena->failed)
         return cli_fail(EXIT_MACHINE, "out of memory");
     for (unsigned i = 0; i < all->count; i++)
-        if (all->list[i].case_count == 0 || survey_breaches(&all->list[i]) > 0)
+        if (all->list[i].is_troubled || all->list[i].is_undecided
+            || survey_breaches(&all->list[i]) > 0)
             return EXIT_FAILED;
     return EXIT_WELL;
 }
@@ -45,29 +46,50 @@ static enum exit_status conclude(const struct survive_request *request, const st
     return surveys_status(all);
 }
 
-static enum exit_status survey_all(const struct survive_request *request, const struct plan *plan,
-                                   const struct survey_options *options)
+static bool survey_one(struct survey *survey, const struct findings_request *request,
+                       const char *name, const struct requirements *required,
+                       struct failure *failure)
 {
-    struct surveys all = {.path = request->plan.load.path, .arena = options->arena};
+    findings_open(&survey->findings, request);
+    if (!findings_find(&survey->findings, failure) || !survey_make(survey, name, required, failure))
+        return false;
+    survey_add_findings(survey);
+    if (!findings_cure(&survey->findings, failure))
+        return false;
+    findings_share_crash(&survey->findings, &survey->crash);
+    return true;
+}
+
+static enum exit_status survey_all(const struct survive_request *request, const struct plan *plan,
+                                   struct findings_request each,
+                                   const struct requirements *required)
+{
+    struct surveys *all = arena_take(each.arena, sizeof *all);
+    if (all == NULL)
+        return cli_fail(EXIT_MACHINE, "out of memory");
+    all->path = request->plan.load.path;
+    all->arena = each.arena;
     struct failure failure = {0};
     struct output picture = {0};
     interrupt_catch();
     bool good = surveys_fit(plan, "survive", &failure)
                 && (request->picture == NULL || output_open(&picture, request->picture, &failure));
-    for (; good && all.count < plan->variant_count; all.count++)
-        good = survey_make(&all.list[all.count], plan->scenarios[all.count], plan->names[all.count],
-                           options, &failure);
-    progress_end(options->progress);
-    enum exit_status status = good ? conclude(request, &all) : EXIT_MACHINE;
+    for (; good && all->count < plan->variant_count; all->count++) {
+        each.scenario = plan->scenarios[all->count];
+        good = survey_one(&all->list[all->count], &each, plan->names[all->count], required,
+                          &failure);
+    }
+    progress_end(each.progress);
+    enum exit_status status = good ? conclude(request, all) : EXIT_MACHINE;
     if (picture.file != NULL) {
         const bool drawn = status != EXIT_MACHINE
-                           && request->draw(&all, request->picture, picture.file, &failure);
+                           && request->draw(all, request->picture, picture.file, &failure);
         (void) output_close(&picture, drawn, &failure);
     }
     if (failure.set)
         status = cli_fail_with(&failure);
-    for (unsigned i = 0; i < all.count; i++)
-        survey_close(&all.list[i]);
+    for (unsigned i = 0; i < all->count; i++)
+        survey_close(&all->list[i]);
     return status;
 }
 
@@ -75,21 +97,26 @@ enum exit_status survive_scenario(const struct survive_request *request)
 {
     struct arena arena = {0};
     struct progress progress = progress_begin(request->quiet);
-    struct survey_options options = {.jobs = request->jobs, .progress = &progress, .arena = &arena};
+    const struct findings_request each = {.has_survey = true,
+                                          .budget = request->budget,
+                                          .jobs = request->jobs,
+                                          .progress = &progress,
+                                          .arena = &arena};
+    struct requirements required = {0};
     struct loaded loaded = {0};
     struct plan plan = {0};
     enum exit_status status = load_document(request->plan.load.path, &loaded);
     if (status == EXIT_WELL)
-        status = requirements_read(&options.required, &request->require, &arena);
+        status = requirements_read(&required, &request->require, &arena);
     if (status == EXIT_WELL)
         status = plan_make(&request->plan, &loaded, &plan);
     if (status == EXIT_WELL && !request->quiet)
         advise_on_answer(plan.scenarios, plan.variant_count, false);
     if (status == EXIT_WELL)
-        status = survey_all(request, &plan, &options);
+        status = survey_all(request, &plan, each, &required);
     plan_free(&plan);
     load_free(&loaded);
-    requirements_close(&options.required);
+    requirements_close(&required);
     arena_free(&arena);
     return status;
 }

@@ -8,6 +8,7 @@
 struct survive_request {
     struct plan_request plan;
     struct text_list require;
+    sim_ns budget; /* or 0 */
     unsigned jobs;
     const char *picture; /* its path, or NULL */
     bool (*draw)(const struct surveys *all, const char *path, FILE *file, struct failure *failure);
@@ -18,7 +19,8 @@ enum exit_status survive_scenario(const struct survive_request *request);
 
 /* Whether surveys can be made of these variants. False: *failure says why, and names `command`. */
 bool surveys_fit(const struct plan *plan, const char *command, struct failure *failure);
-/* EXIT_FAILED: a survey is incomplete, or a case breaks a requirement. Checks the arena, too. */
+/* EXIT_FAILED: a cluster does not work even without failures, or --require is not met. Checks the
+ * arena, too. */
 enum exit_status surveys_status(const struct surveys *all);
 
 #endif

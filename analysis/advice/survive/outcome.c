@@ -3,8 +3,6 @@
 #include <math.h>
 #include <string.h>
 
-#include "analysis/advice/cure/cure.h"
-
 #define RESTLESS_CHANGES 4u
 
 #define KEY(name, key, words) key,
@@ -150,9 +148,4 @@ bool outcomes_agree(const struct outcome *a, const struct outcome *b)
     return outcome_kind(a) == outcome_kind(b) && a->breaks_requirement == b->breaks_requirement
            && harms_have(&a->harms, HARM_LOST_WRITES) == harms_have(&b->harms, HARM_LOST_WRITES)
            && strcmp(reason_of(a), reason_of(b)) == 0;
-}
-
-bool outcome_has_cure(const struct outcome *outcome)
-{
-    return outcome->cures != NULL && cures_best(outcome->cures) != NULL;
 }

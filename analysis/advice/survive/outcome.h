@@ -17,7 +17,7 @@ enum outcome_kind { OUTCOME_KINDS(OUTCOME_ENUM) OUTCOME_KIND_COUNT };
 #undef OUTCOME_ENUM
 extern const char *const outcome_keys[OUTCOME_KIND_COUNT], *const outcome_words[OUTCOME_KIND_COUNT];
 
-struct cures;
+struct finding;
 
 /* All zero: no trials yet. */
 struct outcome {
@@ -25,10 +25,9 @@ struct outcome {
     struct trial_result worst;  /* by its harms other than lost writes, and then by its outage */
     struct trial_result losing; /* the one that lost the most writes, if any did */
     struct phrase shortage;     /* why too few nodes are left after `worst`; or "" */
-    bool lacks_store, lacks_quorum;  /* they are the store; some are left, but no quorum */
-    struct scenario *trial_scenario; /* that `cures` is about; owned by the survey */
-    struct cures *cures;             /* of a defeat that the answer names; else NULL */
-    bool breaks_requirement;         /* in any trial */
+    bool lacks_store, lacks_quorum; /* they are the store; some are left, but no quorum */
+    const struct finding *finding;  /* about the line that this case begins; or NULL */
+    bool breaks_requirement;        /* in any trial */
 };
 
 void outcome_add_trial(struct outcome *outcome, const struct trial_result *result);
@@ -43,8 +42,7 @@ bool outcome_is_defeat(const struct outcome *outcome);
 bool replacement_is_unfinished(const struct trial_result *result);
 /* In seconds; INFINITY if one of two leaders loses its writes for as long as the failure lasts. */
 double outcome_lost_writes(const struct outcome *outcome);
-/* Whether a search has found a cure for it, or a trade. */
-bool outcome_has_cure(const struct outcome *outcome);
+
 /* Why, in the usual words of wording.h. */
 struct phrase outcome_reason(const struct outcome *outcome);
 /* Whether two outcomes differ only in their figures. */

@@ -244,7 +244,9 @@ static void json_answer(const struct printer *p, struct json *j)
     json_text(j, "answer",
               builder_format(p->all->arena, "%s%s", text_of(p, answer_write),
                              assumptions_text(p->survey, 1, p->all->arena)));
-    json_bool(j, "complete", p->survey->case_count > 0);
+    json_bool(j, "complete",
+              p->survey->case_count > 0
+                  && !budget_left_out(&p->survey->findings.budget, PART_FAILURES));
     json_unsigned(j, "trials", p->survey->harms.runs);
     crash_write_json(j, &p->survey->crash);
     json_end(j, '}');
@@ -276,8 +278,9 @@ static void json_failures(const struct printer *p, struct json *j)
         json_text(j, "leader", phrase_format("n%u", o->worst.leader + 1).text);
         json_real(j, "at", true, (double) o->worst.trial.at / 1e9);
         json_bool(j, "passed", !o->breaks_requirement);
-        if (outcome_has_cure(o))
-            cures_write_json(j, o->cures);
+        const struct finding *finding = v->outcomes[case_line_of(v, i)].finding;
+        if (finding != NULL && finding->cure != NULL)
+            cures_write_json(j, finding->cures);
         else
             json_raw(j, "cures", "[]");
         json_text(j, "command", command_of(p, &o->worst));
@@ -299,6 +302,16 @@ static void json_rides_out(const struct printer *p, struct json *j)
         json_bool(j, "stuck", p->survey->stops_writes[kind]);
         json_end(j, '}');
     }
+}
+
+static void json_findings(const struct printer *p, struct json *j)
+{
+    findings_write_json(j, &p->survey->findings, p->survey->name);
+}
+
+static void json_untried(const struct printer *p, struct json *j)
+{
+    findings_write_untried(j, &p->survey->findings, p->survey->name);
 }
 
 static void json_list(struct printer *p, struct json *j, const char *key,
@@ -327,6 +340,8 @@ void surveys_write_json(struct json *j, const struct surveys *all)
     json_harms(all, j);
     crash_write_json(j, &all->list[0].crash);
     assumptions_json(j, &assumed);
+    json_list(&p, j, "findings", json_findings);
+    json_list(&p, j, "untried", json_untried);
     json_list(&p, j, "variants", json_answer);
     json_list(&p, j, "failures", json_failures);
     json_list(&p, j, "rides_out", json_rides_out);

@@ -2,8 +2,6 @@
 
 #include <math.h>
 
-#include "analysis/advice/cure/cure.h"
-#include "analysis/advice/survive/answer.h"
 #include "analysis/base/builder.h"
 #include "analysis/explain/shortage.h"
 #include "scenarios/language/language.h"
@@ -16,7 +14,8 @@
 
 struct work {
     const struct survey *survey;
-    const struct survey_options *options;
+    const struct testbed *testbed; /* of the present task */
+    const struct requirements *required;
     const struct crash_sample *crashes;
     struct failure *failure;
 };
@@ -38,9 +37,9 @@ static void add_trial(const struct work *w, struct outcome *outcome, struct tria
 static bool try_briefly(const struct work *w, struct trial trial, struct trial_result *result)
 {
     struct run_record record;
-    trial.window = trial_window(&w->survey->testbed);
-    const bool good = trial_simulate(&w->survey->testbed, &trial, &record, w->failure)
-                      && trial_observe(&trial, &record, &w->options->required, result, w->failure);
+    trial.window = trial_window(w->testbed);
+    const bool good = trial_simulate(w->testbed, &trial, &record, w->failure)
+                      && trial_observe(&trial, &record, w->required, result, w->failure);
     run_record_free(&record);
     if (good && result->harms.of[HARM_OUTAGE].unfinished > 0)
         result->harms.of[HARM_OUTAGE] = (struct harm){0};
@@ -49,10 +48,9 @@ static bool try_briefly(const struct work *w, struct trial trial, struct trial_r
 
 static bool try_patiently(const struct work *w, struct trial trial, struct trial_result *result)
 {
-    const struct testbed *testbed = &w->survey->testbed;
+    const struct testbed *testbed = w->testbed;
     for (unsigned windows = 1;; windows *= WINDOW_GROWTH) {
-        if (!trial_wait(testbed, &trial, trial_calm(testbed), &w->options->required, result,
-                        w->failure))
+        if (!trial_wait(testbed, &trial, trial_calm(testbed), w->required, result, w->failure))
             return false;
         if (!replacement_is_unfinished(result) || outcome_kind_of(&result->harms) == OUTCOME_DOWN
             || windows >= REPLACEMENT_WINDOWS)
@@ -103,7 +101,7 @@ static unsigned first_seed(const struct scenario *s, const struct start *start, 
 static bool try_with_leader(const struct work *w, const struct failure_case *c,
                             const struct start *start, struct outcome *outcome)
 {
-    const struct testbed *testbed = &w->survey->testbed;
+    const struct testbed *testbed = w->testbed;
     const unsigned first = first_seed(testbed->source, start, c->first);
     struct harms seen = {0};
     for (unsigned i = 0; i < trials_for(testbed, c, outcome_kind_of(&seen)); i++) {
@@ -154,7 +152,7 @@ static bool find_shortage(const struct work *w, struct outcome *outcome)
     struct run_record record;
     struct shortage s;
     const bool good
-        = trial_simulate(&w->survey->testbed, &outcome->worst.trial, &record, w->failure)
+        = trial_simulate(w->testbed, &outcome->worst.trial, &record, w->failure)
           && shortage_find(&record, EVENTS_MAX_DEFAULT, record.result.ended_at, &s, w->failure);
     if (good && s.nodes != NULL) {
         outcome->shortage = shortage_reason(&s);
@@ -165,12 +163,14 @@ static bool find_shortage(const struct work *w, struct outcome *outcome)
     return good;
 }
 
-static bool try_case(void *context, size_t index, struct failure *failure)
+static bool try_case(void *context, const struct testbed *testbed, size_t index,
+                     struct failure *failure)
 {
     struct work w = *(const struct work *) context;
     const struct survey *v = w.survey;
     const struct failure_case *c = &v->cases[index];
     struct outcome *outcome = &v->outcomes[index];
+    w.testbed = testbed;
     w.failure = failure;
     for (node_id id = 0; id < v->testbed.source->nodes; id++)
         if (!add_crashes(&w, c, id, outcome) && v->starts.of[id].count > 0
@@ -288,70 +288,70 @@ static bool try_hiccups(struct survey *v, struct failure *failure)
 
 /* ---- The survey ------------------------------------------------------------------------------ */
 
-/* The failure lasts for ever, so no longer timeout can help. */
-static bool find_cure(struct survey *v, struct outcome *o, const struct survey_options *options,
-                      struct failure *failure)
+static bool try_crashes(struct survey *v, struct crash_sample *crashes, struct failure *failure)
 {
-    o->trial_scenario = trial_scenario(&v->testbed, &o->worst.trial, failure);
-    if (o->trial_scenario == NULL)
-        return false;
-    o->cures = arena_take(options->arena, sizeof *o->cures);
-    const struct cure_request request = {o->trial_scenario,
-                                         .budget = CURE_BUDGET_QUICK,
-                                         .seed = o->worst.trial.seed,
-                                         .jobs = options->jobs,
-                                         .is_trial = true,
-                                         .only = HARM_BIT(harms_worst(&o->harms)),
-                                         .no_waiting = true};
-    return o->cures != NULL ? cures_find(o->cures, &request, failure)
-                            : arena_check(options->arena, failure);
+    struct findings *f = &v->findings;
+    return testbed_open(&v->testbed, f->request.scenario, f->request.jobs, &f->budget, failure)
+           && starts_find(&v->starts, &v->testbed, START_SEEDS, crashes->required, failure)
+           && crash_measure_sample(&v->testbed, crashes, &v->crash, failure);
 }
 
-bool survey_make(struct survey *survey, const struct scenario *scenario, const char *name,
-                 const struct survey_options *options, struct failure *failure)
+static bool try_cases(struct survey *v, const struct crash_sample *crashes, struct failure *failure)
 {
-    struct starts *starts = &survey->starts;
-    struct crash_sample crashes
-        = {starts, {1, CRASHES_CAREFUL}, &options->required, .arena = options->arena};
-    *survey = (struct survey){.name = name};
-    starts->of = arena_array(options->arena, scenario->nodes, sizeof *starts->of);
-    if (starts->of == NULL)
-        return failure_set(failure, "out of memory");
-    if (!testbed_open(&survey->testbed, scenario, options->jobs, failure)
-        || !starts_find(starts, &survey->testbed, START_SEEDS, &options->required, failure)
-        || !crash_measure_sample(&survey->testbed, &crashes, &survey->crash, failure))
-        return false;
-    /* So much trouble without a cause would hide what a failure does. */
-    if (starts->troubled > starts->plain / 4)
-        return true;
-    const bool *leaders = list_cases(survey, &crashes, options->arena);
+    struct findings *f = &v->findings;
+    const bool *leaders = list_cases(v, crashes, f->request.arena);
     if (leaders == NULL)
         return failure_set(failure, "out of memory");
-    struct work work = {survey, options, .crashes = &crashes};
-    if (!batch_run_tasks(&(struct batch_tasks){try_case, &work, survey->case_count, options->jobs,
-                                               options->progress, "failure"},
-                         failure))
+    struct work work = {v, .required = crashes->required, .crashes = crashes};
+    struct testbed_tasks tasks
+        = {try_case, &work, v->case_count, f->request.progress, .noun = "failure"};
+    if (!budget_forgive(&f->budget, PART_FAILURES, testbed_run_tasks(&v->testbed, &tasks, failure),
+                        failure))
         return false;
-    for (size_t i = 0; i < survey->case_count; i++)
-        harms_add(&survey->harms, &survey->outcomes[i].harms);
-    if (!cluster_is_large(scenario))
-        share_among_symmetric(survey, leaders);
-    else if (!keep_worst_of_each_class(survey, options->arena))
+    /* The answer speaks of all cases of a kind, so a kind counts only as a whole. */
+    while (tasks.done < v->case_count && tasks.done > 0
+           && v->cases[tasks.done - 1].kind == v->cases[tasks.done].kind)
+        tasks.done--;
+    v->case_count = tasks.done;
+    for (size_t i = 0; i < v->case_count; i++)
+        harms_add(&v->harms, &v->outcomes[i].harms);
+    if (!cluster_is_large(f->request.scenario))
+        share_among_symmetric(v, leaders);
+    else if (!keep_worst_of_each_class(v, f->request.arena))
         return failure_set(failure, "out of memory");
-    for (size_t i = 0; i < survey->case_count; i++)
-        if (case_is_named_defeat(survey, i)
-            && !find_cure(survey, &survey->outcomes[i], options, failure))
-            return false;
-    return try_hiccups(survey, failure);
+    return true;
+}
+
+bool survey_make(struct survey *survey, const char *name, const struct requirements *required,
+                 struct failure *failure)
+{
+    struct budget *budget = &survey->findings.budget;
+    struct arena *arena = survey->findings.request.arena;
+    struct starts *starts = &survey->starts;
+    struct crash_sample crashes = {starts, {1, CRASHES_CAREFUL}, required, .arena = arena};
+    survey->name = name;
+    survey->testbed.source = survey->findings.request.scenario;
+    starts->of = arena_array(arena, survey->testbed.source->nodes, sizeof *starts->of);
+    if (starts->of == NULL)
+        return failure_set(failure, "out of memory");
+    if (!budget_forgive(budget, PART_CRASH, try_crashes(survey, &crashes, failure), failure))
+        return false;
+    /* So much trouble without a cause would hide what a failure does. */
+    survey->is_troubled = starts->troubled > starts->plain / 4;
+    if (survey->is_troubled)
+        return true;
+    if (budget_left_out(budget, PART_CRASH))
+        budget->untried |= 1u << PART_FAILURES | 1u << PART_HICCUPS;
+    else if (!try_cases(survey, &crashes, failure)
+             || !budget_forgive(budget, PART_HICCUPS, try_hiccups(survey, failure), failure))
+        return false;
+    survey->is_undecided = required->count > 0 && budget_left_out(budget, PART_FAILURES);
+    return true;
 }
 
 void survey_close(struct survey *survey)
 {
-    for (size_t i = 0; i < survey->case_count; i++) {
-        if (survey->outcomes[i].cures != NULL)
-            cures_close(survey->outcomes[i].cures);
-        scenario_free(survey->outcomes[i].trial_scenario);
-    }
+    findings_close(&survey->findings);
     testbed_close(&survey->testbed);
 }
 

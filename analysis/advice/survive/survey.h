@@ -3,34 +3,33 @@
 #ifndef CONCLAVE_ADVICE_SURVIVE_SURVEY_H
 #define CONCLAVE_ADVICE_SURVIVE_SURVEY_H
 
+#include "analysis/advice/findings/findings.h"
 #include "analysis/advice/survive/outcome.h"
 #include "analysis/advice/testbed/crash.h"
 #include "analysis/advice/testbed/ride_out.h"
 
 struct survey {
-    const char *name; /* of the variant, or "" */
+    const char *name;         /* of the variant, or "" */
+    struct findings findings; /* the caller opens them, and survey_close() closes them */
     struct testbed testbed;
     struct starts starts;
     struct failure_case *cases;
     struct outcome *outcomes; /* by case */
-    size_t case_count;        /* 0: the cluster does not work even without failures */
-    struct harms harms;       /* of all trials; `runs` is their number */
+    size_t case_count;        /* of the kinds that the budget has sufficed for */
+    bool is_troubled;   /* the cluster does not work even without failures, so there are no cases */
+    bool is_undecided;  /* the budget has ended before all cases had met --require */
+    struct harms harms; /* of all trials; `runs` is their number */
     struct crash crash;
     struct ride_out ride_out;
     bool stops_writes[HICCUP_COUNT]; /* only of a hiccup that the leader outlasts at any length */
 };
 
-struct survey_options {
-    struct requirements required;
-    unsigned jobs;
-    struct progress *progress; /* or NULL */
-    struct arena *arena;       /* for the survey */
-};
-
-/* The scenario and the name must outlive the survey. False: *failure says why. Call survey_close()
- * in any case. */
-bool survey_make(struct survey *survey, const struct scenario *scenario, const char *name,
-                 const struct survey_options *options, struct failure *failure);
+/* *survey is zero except for its findings, which say what to try, and get what the trials show. The
+ * name must outlive the survey. False: *failure says why. Call survey_close() in any case. */
+bool survey_make(struct survey *survey, const char *name, const struct requirements *required,
+                 struct failure *failure);
+/* findings.c: adds a finding for each line of the cases that has a harm. */
+void survey_add_findings(struct survey *survey);
 void survey_close(struct survey *survey);
 
 /* All cases of this kind together; it has no runs if the cluster has no such case. */

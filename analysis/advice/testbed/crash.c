@@ -9,9 +9,10 @@
 #define START_SHARE 3u
 #define FIRST_ROUND 4u /* if the cluster stays down, so many long trials are enough */
 #define ROUND_GROWTH 4u
+#define CRASH_TIMEOUTS 12 /* about so long is a trial */
+#define SAMPLE_SHARES 8   /* a sample gets one of so many shares of the budget */
 
 struct round {
-    const struct testbed *testbed;
     const struct requirements *required;
     struct trial_result *results;
 };
@@ -28,11 +29,12 @@ static bool shares_machines(const struct scenario *s)
 
 /* The selector `leader` hits only one process. So a shared machine must be named, and the result
  * arrives with a guess at the leader. If that was wrong, the run has shown the right one. */
-static bool try_crash(void *context, size_t number, struct failure *failure)
+static bool try_crash(void *context, const struct testbed *testbed, size_t number,
+                      struct failure *failure)
 {
     static const struct region leader = {.name = "leader"};
     const struct round *r = context;
-    const struct testbed *testbed = r->testbed;
+
     struct trial_result *result = &r->results[number];
     struct failure_case loss = {CASE_MACHINE, .first = {&leader, NODE_NONE}};
     struct trial trial = result->trial;
@@ -96,6 +98,16 @@ static int by_length(const void *a, const void *b)
     return (x > y) - (x < y);
 }
 
+static void add_crash(struct crash *crash, const struct trial_result *result)
+{
+    if (harms_have(&result->harms, HARM_STAYS_DOWN)
+        && !harms_have(&crash->harms, HARM_STAYS_DOWN)) {
+        crash->fatal = *result;
+        (void) snprintf(crash->fatal_setup, sizeof crash->fatal_setup, "%s", result->trial.setup);
+    }
+    harms_add(&crash->harms, &result->harms);
+}
+
 static bool find_figures(const struct testbed *testbed, const struct crash_sample *sample,
                          struct crash *crash, struct failure *failure)
 {
@@ -112,10 +124,19 @@ static bool find_figures(const struct testbed *testbed, const struct crash_sampl
     return true;
 }
 
+/* A cluster whose runs need many events gets fewer crashes. */
+static uint64_t affordable(const struct testbed *testbed, uint64_t wanted)
+{
+    const double each = CRASH_TIMEOUTS * (testbed->events_per_timeout + 1);
+    const double count = (double) testbed->budget->total / SAMPLE_SHARES / each;
+    return (uint64_t) fmin((double) wanted, fmax(count, FIRST_ROUND));
+}
+
 bool crash_measure_sample(const struct testbed *testbed, struct crash_sample *sample,
                           struct crash *crash, struct failure *failure)
 {
-    *crash = (struct crash){.usual = INFINITY, .bound = INFINITY};
+    struct crash found = {.usual = INFINITY, .bound = INFINITY};
+    sample->seeds.count = affordable(testbed, sample->seeds.count);
     sample->count = 0;
     sample->results = arena_array(
         sample->arena, sample->seeds.count + (size_t) testbed->source->nodes * START_TRIALS,
@@ -124,20 +145,22 @@ bool crash_measure_sample(const struct testbed *testbed, struct crash_sample *sa
         return failure_set(failure, "out of memory");
     const size_t planned = testbed->elects ? list_trials(testbed, sample) : 0;
     for (size_t done = 0, size = FIRST_ROUND;
-         done < planned && !harms_have(&crash->harms, HARM_STAYS_DOWN); size *= ROUND_GROWTH) {
-        struct round round = {testbed, sample->required, sample->results + done};
-        const struct batch_tasks tasks
-            = {try_crash, &round, size < planned - done ? size : planned - done,
-               .jobs = testbed->jobs};
-        if (!batch_run_tasks(&tasks, failure))
+         done < planned && !harms_have(&found.harms, HARM_STAYS_DOWN); size *= ROUND_GROWTH) {
+        struct round round = {sample->required, sample->results + done};
+        struct testbed_tasks tasks
+            = {try_crash, &round, .count = size < planned - done ? size : planned - done};
+        if (!testbed_run_tasks(testbed, &tasks, failure))
             return false;
         for (size_t i = 0; i < tasks.count; i++, done++)
             if (round.results[i].leader != NODE_NONE) {
-                harms_add(&crash->harms, &round.results[i].harms);
+                add_crash(&found, &round.results[i]);
                 sample->results[sample->count++] = round.results[i];
             }
     }
-    return find_figures(testbed, sample, crash, failure);
+    if (!find_figures(testbed, sample, &found, failure))
+        return false;
+    *crash = found;
+    return true;
 }
 
 bool crash_measure(const struct testbed *testbed, unsigned crashes, struct crash *crash,
@@ -155,7 +178,30 @@ bool crash_measure(const struct testbed *testbed, unsigned crashes, struct crash
     return good;
 }
 
+struct trial crash_fatal_trial(const struct crash *crash, const struct scenario *scenario,
+                               struct failure_case *loss)
+{
+    struct trial trial = crash->fatal.trial;
+    sim_assert(harms_have(&crash->harms, HARM_STAYS_DOWN));
+    *loss = (struct failure_case){
+        CASE_MACHINE, target_machine(scenario, crash->fatal.leader), {NULL, NODE_NONE}};
+    trial.failure = loss;
+    trial.setup = crash->fatal_setup;
+    return trial;
+}
+
 /* ---- Words ----------------------------------------------------------------------------------- */
+
+bool crash_is_known(const struct crash *crash)
+{
+    return crash->bound > 0;
+}
+
+/* Some seeds have no leader at the time of the crash, and do not count. */
+bool crash_is_careful(const struct crash *crash)
+{
+    return crash->harms.runs >= CRASHES_CAREFUL * 3 / 4;
+}
 
 bool crash_stays_down(const struct crash *crash)
 {
@@ -164,12 +210,13 @@ bool crash_stays_down(const struct crash *crash)
 
 struct phrase crash_phrase(const struct crash *crash)
 {
+    if (!crash_is_known(crash))
+        return phrase_format("not measured");
     if (crash_stays_down(crash))
         return phrase_format("the cluster stays down");
     const struct phrase usual = phrase_estimate(crash->usual, ROUND_NEAREST),
                         bound = phrase_estimate(crash->bound, ROUND_UP);
-    /* Some seeds have no leader at the time of the crash, and do not count. */
-    if (crash->harms.runs < CRASHES_CAREFUL * 3 / 4)
+    if (!crash_is_careful(crash))
         return phrase_format("usually %s; the longest of %s took %s", usual.text,
                              phrase_counted(crash->harms.runs, "trial").text, bound.text);
     return phrase_format("usually %s; 99 of 100 within %s", usual.text, bound.text);
@@ -183,7 +230,7 @@ void crash_write_json(struct json *j, const struct crash *crash)
         return;
     }
     json_begin(j, key, '{');
-    json_real(j, "p50", true, crash->usual);
-    json_real(j, "p99", true, crash->bound);
+    json_real(j, "p50", crash_is_known(crash), crash->usual);
+    json_real(j, "p99", crash_is_known(crash), crash->bound);
     json_end(j, '}');
 }

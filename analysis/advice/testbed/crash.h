@@ -13,6 +13,7 @@
 #define CRASHES_CAREFUL 300u /* for figures that users see */
 #define CRASHES_QUICK 40u    /* to compare candidates; the first ones of the careful sample */
 
+/* All zero: not measured. */
 struct crash {
     struct harms harms; /* of all crashes; `runs` is their number */
     /* In seconds. Both are INFINITY if the cluster stays down after any of the crashes, or never
@@ -20,6 +21,9 @@ struct crash {
     double usual; /* the median outage */
     double bound; /* the longest outage, and one interval of the workload. With CRASHES_CAREFUL, it
                    * holds for 99 of 100 crashes. */
+    /* The first crash after which the cluster stayed down; see crash_fatal_trial(). */
+    struct trial_result fatal;
+    char fatal_setup[SETUP_TEXT_MAX];
 };
 
 /* These functions return false if *failure says why. */
@@ -40,11 +44,18 @@ struct crash_sample {
 bool crash_measure_sample(const struct testbed *testbed, struct crash_sample *sample,
                           struct crash *crash, struct failure *failure);
 
+/* Whether it has enough crashes for a bound that holds for 99 of 100. */
+bool crash_is_careful(const struct crash *crash);
+bool crash_is_known(const struct crash *crash);
+/* A trial that shows HARM_STAYS_DOWN, which the crashes must have. It borrows *crash and *loss. */
+struct trial crash_fatal_trial(const struct crash *crash, const struct scenario *scenario,
+                               struct failure_case *loss);
 bool crash_stays_down(const struct crash *crash);
 /* "usually 1.2 s; 99 of 100 within 3.3 s", or "the cluster stays down". A small sample gives
  * "usually 1.2 s; the longest of 40 trials took 2.1 s". */
 struct phrase crash_phrase(const struct crash *crash);
-/* Writes the key "crash": {"p50", "p99"}, or null if the cluster stays down. */
+/* Writes the key "crash": {"p50", "p99"}, or null if the cluster stays down. Both figures are null
+ * if they are not known. */
 void crash_write_json(struct json *j, const struct crash *crash);
 
 #endif

@@ -90,7 +90,8 @@ static bool try_seeds(struct search *h, const char *setup, sim_ns ready, unsigne
     h->trial = (struct trial){NULL, setup, 0, ready, ready, trial_calm(h->testbed)};
     struct scenario *s = trial_scenario(h->testbed, &h->trial, h->failure);
     struct batch batch = {s, {1, seeds}, .jobs = h->testbed->jobs};
-    const bool good = s != NULL && batch_run(&batch, note_start, h, h->failure);
+    const bool good
+        = s != NULL && budget_run(h->testbed->budget, &batch, note_start, h, h->failure);
     scenario_free(s);
     return good;
 }

@@ -1,6 +1,9 @@
 #include "analysis/advice/testbed/testbed.h"
 
+#include <stdlib.h>
+
 #include "analysis/advice/testbed/cases.h"
+#include "analysis/advice/testbed/writes.h"
 #include "analysis/base/builder.h"
 #include "analysis/compare/evidence.h"
 #include "scenarios/language/language.h"
@@ -10,6 +13,7 @@
 #define START_TIMEOUTS_MAX 512
 #define REACTION_TIMEOUTS 2
 #define WRITES_PER_TIMEOUT 32
+#define TASK_SHARES 4u  /* a task may take one of so many shares of what is left */
 #define THREADS_FROM 8u /* fewer runs are not worth the start of threads */
 
 #define KEY(name, key, words) key,
@@ -28,15 +32,67 @@ bool testbed_run(struct testbed *testbed, const struct experiment *experiment, s
     s->duration = experiment->duration;
     s->settle = experiment->as_written ? testbed->source->settle : 0;
     s->chaos = experiment->as_written ? testbed->source->chaos : (struct chaos){0};
-    const sim_ns own = testbed->source->workload.interval,
-                 light = testbed->timeout / WRITES_PER_TIMEOUT + 1;
+    const sim_ns own = testbed->source->workload.interval, light = testbed->interval;
     const bool thins
         = own < light && !experiment->full_load && s->workload.kind == WORKLOAD_OPERATIONS;
     s->workload.interval = (own == 0 ? experiment->writes : thins) ? light : own;
     struct batch batch = {s, seeds, .jobs = seeds.count >= THREADS_FROM ? testbed->jobs : 1};
-    const bool good = batch_run(&batch, visit, context, failure);
+    const bool good = budget_run(testbed->budget, &batch, visit, context, failure);
     testbed->runs += batch.runs;
     return good;
+}
+
+/* ---- Tasks ----------------------------------------------------------------------------------- */
+
+/* Each task spends a budget of its own. The real one pays for them in their order, so the end does
+ * not depend on the number of jobs. */
+struct tasks_work {
+    const struct testbed *testbed;
+    struct testbed_tasks *tasks;
+    struct budget allowance, *budgets;
+    struct failure *failure;
+};
+
+static bool run_task(void *context, size_t number, struct failure *failure)
+{
+    const struct tasks_work *w = context;
+    struct testbed own = *w->testbed;
+    own.budget = &w->budgets[number];
+    *own.budget = w->allowance;
+    const bool good = w->tasks->run(w->tasks->context, &own, number, failure);
+    return budget_forgive(own.budget, PART_FAILURES, good, failure);
+}
+
+static bool finish_task(void *context, size_t number)
+{
+    const struct tasks_work *w = context;
+    struct budget *own = &w->budgets[number];
+    if (!budget_spend(w->testbed->budget, w->allowance.left - own->left, w->failure))
+        return false;
+    if (own->untried != 0)
+        return budget_spend(own, own->left, w->failure);
+    w->tasks->done++;
+    return true;
+}
+
+bool testbed_run_tasks(const struct testbed *testbed, struct testbed_tasks *tasks,
+                       struct failure *failure)
+{
+    struct budget *all = testbed->budget;
+    tasks->done = 0;
+    if (!budget_spend(all, 0, failure))
+        return false;
+    struct tasks_work work = {testbed,
+                              tasks,
+                              {all->total, .left = (all->left - all->kept) / TASK_SHARES},
+                              calloc(tasks->count + 1, sizeof *work.budgets),
+                              failure};
+    const struct batch_tasks batch
+        = {run_task, &work, tasks->count, testbed->jobs, tasks->progress, tasks->noun, finish_task};
+    const bool good = work.budgets != NULL ? batch_run_tasks(&batch, failure)
+                                           : failure_set(failure, "out of memory");
+    free(work.budgets);
+    return good && !failure->set;
 }
 
 /* ---- Times ----------------------------------------------------------------------------------- */
@@ -95,17 +151,23 @@ static struct scenario *with_own_faults(const struct scenario *source, struct di
     for (uint32_t i = 0; i < source->services; i++)
         fprintf(out, "%ss%u", i == 0 ? ", {at: 0s, pause: [" : ", ", i + 1);
     fputs(source->services > 0 ? "]}]" : "]", out);
-    const struct override faults = {"faults", builder_close(&b)};
-    struct scenario *s = arena.failed ? NULL : scenario_changed(source, &faults, 1, wrong);
+    struct override changes[1 + WRITES_CHANGES_MAX] = {{"faults", builder_close(&b)}};
+    /* Each experiment sets the interval. */
+    const unsigned count = 1 + writes_changes(source, SECOND, &arena, changes + 1);
+    struct scenario *s = arena.failed ? NULL : scenario_changed(source, changes, count, wrong);
     arena_free(&arena);
     return s;
 }
 
 bool testbed_open(struct testbed *testbed, const struct scenario *source, unsigned jobs,
-                  struct failure *failure)
+                  struct budget *budget, struct failure *failure)
 {
     struct diagnostics wrong = {0};
-    *testbed = (struct testbed){.source = source, .jobs = jobs, .timeout = times_timeout(source)};
+    *testbed = (struct testbed){.source = source,
+                                .jobs = jobs,
+                                .budget = budget,
+                                .timeout = times_timeout(source),
+                                .interval = writes_interval(source, WRITES_PER_TIMEOUT)};
     testbed->scenario = with_own_faults(source, &wrong);
     const bool refused = wrong.count > 0 && !wrong.out_of_memory;
     diagnostics_clear(&wrong);

@@ -3,8 +3,8 @@
 #ifndef CONCLAVE_ADVICE_TESTBED_TESTBED_H
 #define CONCLAVE_ADVICE_TESTBED_TESTBED_H
 
+#include "analysis/advice/testbed/budget.h"
 #include "analysis/harm/times.h"
-#include "analysis/runner/batch.h"
 
 /* X(NAME, key in JSON, words): the faults that a testbed brings along. */
 #define HICCUPS(X)                                                                                 \
@@ -24,11 +24,13 @@ struct testbed {
     const struct fault_spec *kill, *crash;          /* of the leader, which stays away */
     const struct fault_spec *hiccups[HICCUP_COUNT]; /* NULL: the cluster has no store */
     sim_ns timeout;                                 /* see times_timeout() */
+    sim_ns interval;                                /* of a light workload */
     sim_ns settled;                                 /* by this time the start is over */
     bool elects;                                    /* false: nobody ever leads */
     double events_per_timeout;                      /* without faults */
     unsigned jobs;
-    uint64_t runs; /* so far */
+    struct budget *budget; /* borrowed; it pays for all runs */
+    uint64_t runs;         /* so far */
 };
 
 struct experiment {
@@ -44,10 +46,24 @@ struct experiment {
 
 /* `source` must outlive the testbed, and have no `draw:`. Call testbed_close() in any case. */
 bool testbed_open(struct testbed *testbed, const struct scenario *source, unsigned jobs,
-                  struct failure *failure);
+                  struct budget *budget, struct failure *failure);
 void testbed_close(struct testbed *testbed);
 bool testbed_run(struct testbed *testbed, const struct experiment *experiment, struct seeds seeds,
                  run_visitor *visit, void *context, struct failure *failure);
+
+/* Tasks with the numbers from 0 to count - 1, which run at the same time. Each gets its own copy of
+ * the testbed for its trials, and may write only its own result. */
+struct testbed_tasks {
+    bool (*run)(void *context, const struct testbed *testbed, size_t number,
+                struct failure *failure);
+    void *context;
+    size_t count;
+    struct progress *progress; /* or NULL */
+    const char *noun;          /* see struct batch_tasks */
+    size_t done;               /* result: the first so many count, also if the budget has ended */
+};
+bool testbed_run_tasks(const struct testbed *testbed, struct testbed_tasks *tasks,
+                       struct failure *failure);
 
 /* The time from the begin of an occurrence to its latest end; 0 if the fault has no `for`. */
 sim_ns testbed_fault_length(const struct testbed *testbed, const struct fault_spec *fault);

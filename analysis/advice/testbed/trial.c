@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <math.h>
 
+#include "analysis/advice/testbed/writes.h"
 #include "analysis/base/builder.h"
 #include "analysis/runner/repeat.h"
 #include "scenarios/language/language.h"
@@ -11,7 +12,7 @@
 
 #define WINDOW_TIMEOUTS 6
 #define CALM_TIMEOUTS 4
-#define WRITES_PER_TIMEOUT 32
+#define PARSE_EVENTS 1500            /* making a scenario takes as long as so many events */
 #define SERVICE_PERIOD (10 * SECOND) /* the timers of services do not shrink with the timeouts */
 
 sim_ns trial_round(const struct testbed *testbed, sim_ns time)
@@ -31,7 +32,7 @@ sim_ns trial_window(const struct testbed *testbed)
 
 sim_ns trial_interval(const struct testbed *testbed)
 {
-    return trial_round(testbed, testbed->timeout / WRITES_PER_TIMEOUT + 1);
+    return trial_round(testbed, testbed->interval);
 }
 
 static sim_ns at_least_a_period(const struct testbed *testbed, sim_ns time)
@@ -59,12 +60,35 @@ struct trial trial_plan(const struct testbed *testbed, const char *setup, sim_ns
                           trial_round(testbed, 1)};
 }
 
+struct trial trial_of_leader(const struct testbed *testbed, sim_ns ready, const char *fault,
+                             sim_ns length, uint64_t seed, struct arena *arena)
+{
+    struct trial trial = trial_plan(testbed, "", ready, seed, 0);
+    /* The fault comes a little after the time from which the trial looks for harms, because it also
+     * hits the writes that are on their way. */
+    const sim_ns delay = trial_round(testbed, testbed->timeout / 2);
+    char at[UNIT_TEXT_MAX], lasting[UNIT_TEXT_MAX];
+    struct builder b;
+    FILE *out = builder_open(&b, arena);
+    write_duration(at, trial.at + delay);
+    write_duration(lasting, length);
+    fprintf(out, "{at: %s, %s", at, fault);
+    if (length > 0)
+        fprintf(out, ", for: %s", lasting);
+    else
+        case_write_restart(out, testbed->source);
+    fputc('}', out);
+    trial.setup = builder_close(&b);
+    trial.window = trial_round(testbed, delay + length + testbed->timeout);
+    return trial;
+}
+
 /* ---- The scenario ---------------------------------------------------------------------------- */
 
 struct changes {
     struct override list[9];
     unsigned count;
-    char duration[UNIT_TEXT_MAX], interval[UNIT_TEXT_MAX];
+    char duration[UNIT_TEXT_MAX];
 };
 
 static void change_if(struct changes *c, bool needed, const char *key, const char *value)
@@ -86,14 +110,11 @@ static void changes_make(struct changes *c, struct arena *arena, const struct te
     if (t->failure != NULL)
         case_write_faults(out, s, t->failure, t->ready, t->at);
     fputc(']', out);
-    const uint32_t guard = scenario_natural_guard(s);
     write_duration(c->duration, sim_add(t->at, t->window));
-    write_duration(c->interval, trial_interval(testbed));
+
     change_if(c, true, "faults", builder_close(&b));
     change_if(c, true, "duration", c->duration);
-    change_if(c, s->workload.kind == WORKLOAD_OPERATIONS, "workload.interval", c->interval);
-    change_if(c, !s->workload.guard_written && *s->system == '\0' && guard != GUARD_NONE,
-              "workload.guard", operation_guard_names[guard]);
+    c->count += writes_changes(s, trial_interval(testbed), arena, c->list + c->count);
     change_if(c, t->failure != NULL && t->failure->kind == CASE_REPLACEMENT && s->spares == 0,
               "cluster.spares", "1");
     change_if(c, s->settle > 0, "settle", "0s");
@@ -144,8 +165,6 @@ static node_id leader_before(const struct run_result *r, sim_ns at)
 
 static bool check_end(const struct run_record *record, struct failure *failure)
 {
-    if (record->result.status == WORLD_OUT_OF_MEMORY)
-        return failure_set(failure, "out of memory");
     return record->result.status == WORLD_ENDED
            || failure_set_user(failure,
                                "a trial with seed %" PRIu64 " did not reach its end (%s); "
@@ -189,15 +208,31 @@ bool trial_observe(const struct trial *trial, const struct run_record *record,
     return true;
 }
 
+/* `calm`: see trial_wait(); 0: the run ends with its window. */
+static bool run_trial(const struct testbed *testbed, const struct trial *trial, sim_ns calm,
+                      struct run_record *record, struct failure *failure)
+{
+    *record = (struct run_record){0};
+    if (!budget_spend(testbed->budget, PARSE_EVENTS, failure))
+        return false;
+    struct scenario *s = trial_scenario(testbed, trial, failure);
+    if (s == NULL)
+        return false;
+    const uint64_t memory = budget_memory_max(s);
+    struct worker *worker
+        = calm > 0 ? worker_create_waiting(s, memory, calm) : worker_create(s, memory, NULL, 0);
+    const bool ran = worker != NULL
+                     && worker_run(worker, trial->seed, budget_events_max(testbed->budget), record);
+    worker_free(worker);
+    record->drawn = s;
+    return ran ? budget_pay(testbed->budget, record, failure) && check_end(record, failure)
+               : run_failed(failure);
+}
+
 bool trial_simulate(const struct testbed *testbed, const struct trial *trial,
                     struct run_record *record, struct failure *failure)
 {
-    struct scenario *s = trial_scenario(testbed, trial, failure);
-    *record = (struct run_record){0};
-    const bool ran
-        = s != NULL && run_once(s, trial->seed, EVENTS_MAX_DEFAULT, NULL, record, failure);
-    record->drawn = s;
-    return ran && check_end(record, failure);
+    return run_trial(testbed, trial, 0, record, failure);
 }
 
 /* A command need not show all the waiting, because `conclave run` waits by itself. */
@@ -213,19 +248,13 @@ bool trial_wait(const struct testbed *testbed, const struct trial *trial, sim_ns
                 const struct requirements *required, struct trial_result *result,
                 struct failure *failure)
 {
-    struct run_record record = {0};
-    struct scenario *s = trial_scenario(testbed, trial, failure);
-    if (s == NULL)
-        return false;
-    struct worker *worker = worker_create_waiting(s, MEMORY_MAX_DEFAULT, calm);
-    const bool good = worker != NULL && worker_run(worker, trial->seed, EVENTS_MAX_DEFAULT, &record)
-                          ? trial_observe(trial, &record, required, result, failure)
-                          : run_failed(failure);
+    struct run_record record;
+    sim_assert(calm > 0);
+    const bool good = run_trial(testbed, trial, calm, &record, failure)
+                      && trial_observe(trial, &record, required, result, failure);
     if (good)
         result->trial.window = window_to_show(testbed, result, record.result.ended_at);
     run_record_free(&record);
-    worker_free(worker);
-    scenario_free(s);
     return good;
 }
 

@@ -42,6 +42,10 @@ sim_ns trial_round(const struct testbed *testbed, sim_ns time);
  * timers. */
 struct trial trial_plan(const struct testbed *testbed, const char *setup, sim_ns ready,
                         uint64_t seed, unsigned repeat);
+/* A trial whose only fault is one like "stop: leader". With a `length` of 0, the leader stays away,
+ * unless its system starts it again. The arena owns the trial's text. */
+struct trial trial_of_leader(const struct testbed *testbed, sim_ns ready, const char *fault,
+                             sim_ns length, uint64_t seed, struct arena *arena);
 /* The longest outage in seconds. */
 double trial_outage(const struct trial_result *result);
 

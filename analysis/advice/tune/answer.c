@@ -43,8 +43,8 @@ static const char *maker_of(const struct tune *t)
 /* Defaults that `import` or `logs` has guessed are not the user's. */
 static bool is_guessed(const struct tune *t)
 {
-    for (unsigned i = 0; i < t->cures.space.setting_count; i++)
-        if (scenario_guesses(t->request.scenario, t->cures.space.settings[i].key))
+    for (unsigned i = 0; i < t->cures->space.setting_count; i++)
+        if (scenario_guesses(t->request.scenario, t->cures->space.settings[i].key))
             return true;
     return false;
 }
@@ -110,7 +110,7 @@ static void write_shorter(const struct tune *t, FILE *out)
     else if (tune_is_less_calm(t, c))
         SAY(t, out, "cause %s changes of leader %s instead of %s.",
             cure_number(c->cure->impact.of[HARM_LEADER_CHANGES]).text,
-            t->cures.plan.as_year ? "a year with these hiccups" : "with these faults",
+            t->cures->plan.as_year ? "a year with these hiccups" : "with these faults",
             cure_number(t->now->cure->impact.of[HARM_LEADER_CHANGES]).text);
     else if (gain <= 0)
         fputs("gain nothing in this scenario.", out);
@@ -121,13 +121,6 @@ static void write_shorter(const struct tune *t, FILE *out)
                 hiccup_words[risk], TIME(c->ride_out.seconds[risk]));
 }
 
-static bool is_far_below_default(const struct tune_space *space)
-{
-    const struct tune_setting *timeout = tune_timeout(space);
-    return timeout != NULL && timeout->kind == TUNE_UNITS && timeout->of_default > 0
-           && timeout->of_default < 0.5;
-}
-
 /* Runs on machines that never stall cannot vouch for settings that the makers would find short.
  * Their own advice for production is no such setting. */
 bool tune_is_doubtful(const struct tune *t)
@@ -136,17 +129,21 @@ bool tune_is_doubtful(const struct tune *t)
     return t->request.ride_out == 0 && t->request.scenario->hiccup_count == 0 && tune_knows_years(t)
            && longer != NULL && (now->differs != NULL || longer->differs == NULL)
            && ride_out_shortest(&longer->ride_out) > ride_out_shortest(&now->ride_out)
-           && (is_far_below_default(&t->cures.space) || now->is_short);
+           && *t->request.scenario->system != '\0'
+           && range_place_of(&t->cures->range, t->request.scenario) == RANGE_BELOW;
 }
 
 static void write_doubt(const struct tune *t, FILE *out)
 {
     const struct ride_out *now = &t->now->ride_out;
-    fprintf(out, "Keep %s settings only if no %s lasts longer than %s: they %s of %s.",
-            tune_your(t), hiccup_words[ride_out_weakest(now)], TIME(ride_out_shortest(now)),
-            is_far_below_default(&t->cures.space) ? "are far shorter than the defaults"
-                                                  : "do not follow the advice of the makers",
-            maker_of(t));
+    fprintf(out, "Keep %s settings only if ", tune_your(t));
+    if (ride_out_shortest(now) > 0)
+        fprintf(out, "no %s lasts longer than %s", hiccup_words[ride_out_weakest(now)],
+                TIME(ride_out_shortest(now)));
+    else
+        fprintf(out, "there is never a %s", hiccup_words[ride_out_weakest(now)]);
+    fprintf(out, ": they are far shorter than the defaults of %s.", maker_of(t));
+    findings_write_unit(out, t->request.findings);
     fprintf(out, " Longer ones (%s) would ride out %s; then ", tune_name(t, t->longer),
             TIME(ride_out_shortest(&t->longer->ride_out)));
     write_crash(t, t->longer, out);
@@ -219,13 +216,13 @@ static void write_choice(const struct tune *t, FILE *out)
     if (best->cure->verdict.rating >= RATING_TRADE
         || best->cure->verdict.rating == RATING_HARMFUL) {
         fputs(" In this scenario: ", out);
-        cure_write_effect(out, &t->cures, best->cure);
-        fputs(best->cure->verdict.removes != 0 && cure_has_cost(&t->cures, best->cure) ? ", but "
-                                                                                       : "",
+        cure_write_effect(out, t->cures, best->cure);
+        fputs(best->cure->verdict.removes != 0 && cure_has_cost(t->cures, best->cure) ? ", but "
+                                                                                      : "",
               out);
-        cure_write_cost(out, &t->cures, best->cure);
+        cure_write_cost(out, t->cures, best->cure);
         fputc('.', out);
-    } else if (t->cures.problem < HARM_OUTAGE) {
+    } else if (t->cures->problem < HARM_OUTAGE) {
         fputs(" The problem above remains.", out);
     }
 }
@@ -281,10 +278,10 @@ static void write_nothing(const struct tune *t, FILE *out)
 
 static void write_recording(const struct tune *t, FILE *out)
 {
-    const struct stall_class *worst = stalls_demanded(&t->cures.stalls);
+    const struct stall_class *worst = stalls_demanded(&t->cures->stalls);
     bool lower_bounds = false;
-    for (uint32_t i = 0; i < t->cures.stalls.count; i++) {
-        const struct stall_class *s = &t->cures.stalls.classes[i];
+    for (uint32_t i = 0; i < t->cures->stalls.count; i++) {
+        const struct stall_class *s = &t->cures->stalls.classes[i];
         lower_bounds |= s->use == STALL_DEMANDED && s->sources != NULL
                         && s->sources->recording->lower_bounds;
     }
@@ -317,14 +314,16 @@ static void write_recording(const struct tune *t, FILE *out)
             TIME((double) worst->sources->recording->period / 1e9));
 }
 
-static void write_sentences(const struct tune *t, FILE *out)
+static void write_decision(const struct tune *t, FILE *out)
 {
-    tune_write_problem(t, out);
     if (t->best == NULL) {
         write_nothing(t, out);
     } else if (t->ruling == CURE_CHOOSE && t->reason == REASON_SCENARIO) {
         fputs("Choose ", out);
-        tune_write_cure(out, &t->cures, t->best->cure);
+        tune_write_cure(out, t->cures, t->best->cure);
+    } else if (t->ruling == CURE_CHOOSE && t->reason == REASON_FINDING) {
+        fputs("Choose ", out);
+        tune_write_finding_cure(t, out);
     } else if (t->ruling == CURE_CHOOSE) {
         write_choice(t, out);
     } else if (t->other != NULL) {
@@ -375,7 +374,7 @@ static void write_expectations(const struct tune *t, FILE *out)
 static void write_present(const struct tune *t, FILE *out)
 {
     const struct tune_candidate *now = t->now;
-    if (now->year.deposed > 0)
+    if (now->year.deposed > 0 && t->finding == NULL)
         SAY(t, out, "%s settings deposed a healthy leader %s in %s without faults.\n",
             capital_your(t), phrase_counted(now->year.deposed, "time").text,
             TIME(now->year.quiet_seconds));
@@ -384,7 +383,9 @@ static void write_present(const struct tune *t, FILE *out)
                 capital_your(t), maker_of(t), now->ignored);
     if (now->differs != NULL)
         fprintf(out, "The makers of %s advise: %s.\n", maker_of(t), now->differs);
-    if (tune_members_differ(t))
+    if (tune_members_differ(t)
+        && (t->best == NULL
+            || cure_changes_value(&t->best->cure->changes, "cluster.overrides") == NULL))
         fputs("Some members have settings of their own (`cluster.overrides`), and keep them here. "
               "Remove them from the scenario to find settings for all members.\n",
               out);
@@ -392,25 +393,25 @@ static void write_present(const struct tune *t, FILE *out)
 
 static void write_ceiling(const struct tune *t, FILE *out)
 {
-    const struct tune_space *space = &t->cures.space;
+    const struct tune_space *space = &t->cures->space;
     const struct tune_setting *timeout = tune_timeout(space);
-    const struct ceiling *ceiling = &t->cures.ceiling;
+    const struct timeout_range *range = &t->cures->range;
+    const double ceiling = range->longest / range->present;
     const struct tune_point *point = &t->best->cure->point;
     char value[TUNE_VALUE_MAX];
     if (timeout == NULL)
         return;
     const unsigned i = (unsigned) (timeout - space->settings);
     const double factor = fmax(point->stretch, 1) * tune_factor(tune_steps(space, point, i));
-    const bool beyond = factor > 1.01 * fmax(ceiling->factor, 1);
-    const bool limits
-        = t->ruling == CURE_NO_CURE && !t->cures.of_crash && t->request.limit_count == 0;
+    const bool beyond = factor > 1.01 * fmax(ceiling, 1);
+    const bool limits = t->ruling == CURE_NO_CURE && t->cures->ruling == CURE_NO_CURE
+                        && t->request.limit_count == 0;
     if (!beyond && !limits)
         return;
-    (void) tune_value(space, &(struct tune_point){.stretch = ceiling->factor}, i, value);
+    (void) tune_value(space, &(struct tune_point){.stretch = ceiling}, i, value);
     fprintf(out, "%s %s %s, the longest sensible value (%s).\n",
             beyond ? "Your options demand more than" : "The search does not go beyond",
-            timeout->name, value,
-            ceiling->source != NULL ? ceiling->source : "five times the default");
+            timeout->name, value, range->reason);
 }
 
 static void write_best(const struct tune *t, FILE *out)
@@ -446,8 +447,8 @@ static void write_assumptions(const struct tune *t, FILE *out)
     SAY(t, out,
         "Assumed: the leader fails %g %s a year (--failures), half of them with its machine, and "
         "a change of leader is as bad as %s of outage (`leader_change_cost`).",
-        t->cures.request.failures, t->cures.request.failures == 1 ? "time" : "times",
-        TIME(t->cures.weights.change_cost));
+        t->cures->request.failures, t->cures->request.failures == 1 ? "time" : "times",
+        TIME(t->cures->weights.change_cost));
     if (t->now->year.unreplaced)
         SAY(t, out, " A cluster that stays down is repaired in %s.", TIME(YEAR_REPAIR));
     if (t->kill_count == 0 && !tune_shows_runs(t))
@@ -461,7 +462,12 @@ static void write_assumptions(const struct tune *t, FILE *out)
 
 static void write_notes(const struct tune *t, FILE *out)
 {
+    findings_write_budget(out, t->request.findings);
     tune_write_other_cures(t, out);
+    if (t->is_cut) {
+        assumptions_print(out, &t->assumptions);
+        return;
+    }
     write_expectations(t, out);
     write_present(t, out);
     if (t->best != NULL)
@@ -473,8 +479,11 @@ static void write_notes(const struct tune *t, FILE *out)
 bool tune_answer_make(const struct tune *t, struct tune_answer *answer, struct failure *failure)
 {
     struct builder b;
-    write_sentences(t, builder_open(&b, t->request.arena));
-    answer->sentences = builder_close(&b);
+    write_decision(t, builder_open(&b, t->request.arena));
+    answer->decision = builder_close(&b);
+    tune_write_problem(t, builder_open(&b, t->request.arena));
+    answer->sentences
+        = builder_format(t->request.arena, "%s%s", builder_close(&b), answer->decision);
     write_notes(t, builder_open(&b, t->request.arena));
     answer->notes = builder_close(&b);
     answer->headline = headline_of(t);

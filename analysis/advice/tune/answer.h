@@ -2,7 +2,7 @@
 #ifndef CONCLAVE_ADVICE_TUNE_ANSWER_H
 #define CONCLAVE_ADVICE_TUNE_ANSWER_H
 
-#include "analysis/advice/cure/words.h"
+#include "analysis/advice/findings/words.h"
 #include "analysis/advice/tune/search.h"
 #include "analysis/base/phrase.h"
 #include "analysis/store/writer.h"
@@ -15,6 +15,7 @@
 struct tune_answer {
     const char *headline;  /* the ruling in a few words, without a full stop */
     const char *sentences; /* what to do and why, without a line break */
+    const char *decision;  /* the part of them that follows the findings */
     const char *notes;     /* what else is worth knowing, each on a line of its own */
 };
 
@@ -40,10 +41,12 @@ struct phrase tune_bound(const struct tune_candidate *c);
 
 /* ---- problem.c */
 
-/* The sentences with which the answer begins, the worst harm first; each ends with a space. */
+/* The findings with which the answer begins; each ends with a space. */
 void tune_write_problem(const struct tune *t, FILE *out);
 /* "nopreempt true: 1 change of master instead of 8. But …." */
 void tune_write_cure(FILE *out, const struct cures *cures, const struct cure *c);
+/* The same for the finding of the answer. */
+void tune_write_finding_cure(const struct tune *t, FILE *out);
 void tune_write_trade(const struct tune *t, FILE *out);
 void tune_write_no_cure(const struct tune *t, FILE *out);
 void tune_write_doubt(const struct tune *t, FILE *out);

@@ -75,9 +75,9 @@ const char *tune_value_of(const struct tune_candidate *c, const struct tune_sett
 
 const struct tune_setting *tune_setting_of(const struct tune *t, const char *key)
 {
-    for (unsigned i = 0; i < t->cures.space.setting_count; i++)
-        if (strcmp(t->cures.space.settings[i].key, key) == 0)
-            return &t->cures.space.settings[i];
+    for (unsigned i = 0; i < t->cures->space.setting_count; i++)
+        if (strcmp(t->cures->space.settings[i].key, key) == 0)
+            return &t->cures->space.settings[i];
     return NULL;
 }
 
@@ -93,7 +93,7 @@ double tune_changes_a_year(const struct tune_candidate *c)
 
 double tune_lost_time(const struct tune *t, const struct tune_candidate *c)
 {
-    return tune_time_down(c) + tune_changes_a_year(c) * t->cures.weights.change_cost;
+    return tune_time_down(c) + tune_changes_a_year(c) * t->cures->weights.change_cost;
 }
 
 double tune_preferred(const struct tune_candidate *c)
@@ -103,7 +103,7 @@ double tune_preferred(const struct tune_candidate *c)
 
 bool tune_has_bound(const struct tune *t, const struct tune_candidate *c)
 {
-    return c == t->now || c == t->best;
+    return (c == t->now || c == t->best) && crash_is_careful(&c->cure->crash);
 }
 
 const char *tune_lost_expectation(const struct tune *t, const struct tune_candidate *c)
@@ -129,7 +129,7 @@ enum hiccup tune_risk(const struct tune *t, const struct tune_candidate *c)
 
 bool tune_knows_years(const struct tune *t)
 {
-    return stalls_demanded(&t->cures.stalls) == NULL;
+    return stalls_demanded(&t->cures->stalls) == NULL;
 }
 
 bool tune_is_less_calm(const struct tune *t, const struct tune_candidate *c)
@@ -209,15 +209,15 @@ static bool run_written(struct tune *t, struct watching *w, unsigned shares,
     diagnostics_clear(&wrong);
     if (s == NULL)
         return failure_set(failure, "out of memory");
-    if (t->cures.plan.cut)
-        s->duration = t->cures.plan.duration;
+    if (t->cures->plan.cut)
+        s->duration = t->cures->plan.duration;
     struct batch batch = {s,
                           {1, (uint64_t) shares * WRITTEN_RUNS},
-                          .jobs = r->jobs,
+                          .jobs = t->cures->request.jobs,
                           .budget = (uint64_t) shares * WRITTEN_EVENTS};
-    const bool good = batch_run(&batch, watch_written, w, failure);
-    t->cures.runs += batch.runs;
-    t->cures.events += batch.events;
+    const bool good = budget_run(t->cures->budget, &batch, watch_written, w, failure);
+    t->cures->runs += batch.runs;
+    t->cures->events += batch.events;
     scenario_free(s);
     return good;
 }
@@ -228,7 +228,7 @@ bool tune_run(struct tune *t, struct tune_candidate *c, enum depth depth, struct
         = {[DEPTH_GLANCE] = 1, [DEPTH_ROW] = YEARS_MAX / 4, [DEPTH_FULL] = YEARS_MAX};
     const unsigned crashes = shares[depth] * (t->phases / YEARS_MAX);
     struct watching w = {t, c};
-    const struct year_request request = {t->cures.request.failures,
+    const struct year_request request = {t->cures->request.failures,
                                          crashes,
                                          shares[depth],
                                          t->request.budget,
@@ -239,7 +239,7 @@ bool tune_run(struct tune *t, struct tune_candidate *c, enum depth depth, struct
         return true;
     c->depth = depth;
     c->preferred_sum = c->preferred_count = 0;
-    if (!cure_open_testbed(&t->cures, c->cure, failure)
+    if (!cure_open_testbed(t->cures, c->cure, failure)
         || !year_measure(&c->year, &c->cure->testbed, &request, failure)
         || !run_written(t, &w, shares[depth], failure))
         return false;
@@ -266,7 +266,7 @@ static bool try_ride_out(const struct tune *t, struct tune_candidate *c, unsigne
 
 static bool try_recordings(const struct tune *t, struct tune_candidate *c, struct failure *failure)
 {
-    const struct stalls *all = &t->cures.stalls;
+    const struct stalls *all = &t->cures->stalls;
     c->rides_out_recording = true;
     for (const struct stall_class *s = all->classes; s < all->classes + all->count; s++)
         if (s->use == STALL_DEMANDED && c->rides_out_recording
@@ -284,7 +284,7 @@ static bool try_scenario(struct tune *t, struct tune_candidate *c, struct failur
     const struct cure *cure = c->cure, *now = t->now->cure;
     if (c == t->now || cure->verdict.rating >= RATING_TRADE)
         return true;
-    if (!cure_examine(&t->cures, c->cure, false, failure) || !try_recordings(t, c, failure))
+    if (!cure_examine(t->cures, c->cure, false, failure) || !try_recordings(t, c, failure))
         return false;
     const bool is_shorter = c->timeout < t->now->timeout;
     if (cure->impact.of[HARM_BROKEN_PROMISE] > now->impact.of[HARM_BROKEN_PROMISE]
@@ -305,7 +305,7 @@ bool tune_check(struct tune *t, struct tune_candidate *c, enum depth depth, stru
         return false;
     c->checked = depth;
     progress_say(t->request.progress, "trying a timeout of %s", phrase_time(c->timeout).text);
-    if (!cure_open_testbed(&t->cures, c->cure, failure)
+    if (!cure_open_testbed(t->cures, c->cure, failure)
         || ((c->unmet & fatal) == 0
             && !try_ride_out(t, c, depth == DEPTH_FULL ? t->phases : GLANCE_PHASES, failure))
         || ((c->unmet & fatal) == 0 && !tune_run(t, c, depth, failure)))
@@ -317,12 +317,12 @@ bool tune_check(struct tune *t, struct tune_candidate *c, enum depth depth, stru
 
 bool tune_complete(struct tune *t, struct tune_candidate *c, struct failure *failure)
 {
-    const bool careful = tune_has_bound(t, c);
+    const bool careful = c == t->now || c == t->best;
     const double asked = t->request.ride_out;
     struct testbed *testbed = &c->cure->testbed;
     if (!tune_run(t, c, careful ? DEPTH_FULL : DEPTH_ROW, failure)
-        || !cure_weigh_year(&t->cures, c->cure, failure) || !try_recordings(t, c, failure)
-        || ((careful || !c->cure->has_failovers)
+        || !cure_weigh_year(t->cures, c->cure, failure) || !try_recordings(t, c, failure)
+        || ((careful ? !crash_is_careful(&c->cure->crash) : !c->cure->has_failovers)
             && !crash_measure(testbed, careful ? CRASHES_CAREFUL : CRASHES_QUICK, &c->cure->crash,
                               failure))
         || !ride_out_measure(testbed, careful ? t->phases : t->phases / 2, &c->ride_out, failure)

@@ -43,7 +43,9 @@ static enum exit_status search(struct tune *t, const struct tune_command_request
     uint64_t stored = 0;
     struct store *store
         = db != NULL && path_keeps_results(db, &failure) ? store_open(db, &failure) : NULL;
-    const bool good = !failure.set && tune_search(t, &failure)
+    const bool good = !failure.set && tune_fits(&t->request, &failure)
+                      && findings_find(t->request.findings, &failure)
+                      && findings_cure(t->request.findings, &failure) && tune_search(t, &failure)
                       && tune_answer_make(t, &answer, &failure)
                       && (store == NULL || tune_store(t, &answer, store, &stored, &failure));
     store_close(store);
@@ -56,7 +58,7 @@ static enum exit_status search(struct tune *t, const struct tune_command_request
     else if (status == EXIT_WELL && !request->quiet)
         print(t, &answer, request, stored);
     if (status == EXIT_WELL
-        && !(arena_check(t->request.arena, &failure) && arena_check(&t->cures.arena, &failure)))
+        && !(arena_check(t->request.arena, &failure) && arena_check(&t->cures->arena, &failure)))
         return cli_fail_with(&failure);
     return status == EXIT_WELL && t->best == NULL ? EXIT_FAILED : status;
 }
@@ -70,9 +72,16 @@ static enum exit_status load_and_search(struct tune *t, const struct tune_comman
         if (!request->quiet)
             advise_on_answer(&s, 1, true);
         interrupt_catch();
-        t->request.scenario = s;
+        struct tune_request *r = &t->request;
+        r->scenario = s;
+        findings_open(r->findings, &(struct findings_request){
+                                       s, .runs_scenario = true, .budget = r->budget,
+                                       .jobs = r->jobs, .progress = r->progress, .arena = r->arena,
+                                       .failures = r->failures, .ride_out = r->ride_out,
+                                       .limits = r->limits, .limit_count = r->limit_count});
         status = search(t, request, &loaded);
         tune_close(t);
+        findings_close(r->findings);
     }
     scenario_free(s);
     load_free(&loaded);
@@ -85,12 +94,15 @@ enum exit_status tune_scenario(const struct tune_command_request *request)
     struct progress progress = progress_begin(request->quiet);
     struct requirements required = {0};
     struct tune *t = arena_take(&arena, sizeof *t);
-    enum exit_status status = t == NULL ? cli_fail(EXIT_MACHINE, "out of memory")
-                                        : requirements_read(&required, &request->require, &arena);
+    struct findings *findings = arena_take(&arena, sizeof *findings);
+    enum exit_status status = t == NULL || findings == NULL
+                                  ? cli_fail(EXIT_MACHINE, "out of memory")
+                                  : requirements_read(&required, &request->require, &arena);
     if (status == EXIT_WELL && request->output != NULL)
         status = tune_check_file(request);
     if (status == EXIT_WELL) {
         t->request = request->search;
+        t->request.findings = findings;
         t->request.required = required;
         t->request.progress = &progress;
         t->request.arena = &arena;

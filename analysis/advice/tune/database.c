@@ -50,5 +50,9 @@ bool tune_store(struct tune *t, const struct tune_answer *answer, struct store *
     for (unsigned i = 0; i < t->row_count && good; i++)
         good = t->rows[i] == t->now || store_row(t, t->rows[i], &s);
     *runs = (uint64_t) t->row_count * SEEDS;
+    if (t->is_cut) {
+        good = good && (t->best == t->now || store_row(t, t->best, &s));
+        *runs = t->best == t->now ? SEEDS : 2 * SEEDS;
+    }
     return good && store_commit(store, failure) && store_advice(store, &advice, failure);
 }

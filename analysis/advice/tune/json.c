@@ -12,6 +12,29 @@ static void put_finite(struct json *j, const char *key, double value)
     json_real(j, key, isfinite(value), value);
 }
 
+/* Without the budget for its trials, a candidate has the same keys, but no figures. */
+static void put_no_figures(struct json *j)
+{
+    static const char *const keys[] = {"rides_out",
+                                       "crash_outage_p50",
+                                       "crash_outage_p99",
+                                       "lost_time_per_year",
+                                       "leader_changes_per_year",
+                                       "outage_p50",
+                                       "outage_p99",
+                                       "outage_p99_low",
+                                       "outage_p99_high",
+                                       "leaders_deposed_per_month_at_most",
+                                       "messages_per_second"},
+                             *const counts[]
+                             = {"crashes", "outages", "leaders_deposed", "quiet_seconds"};
+    json_raw(j, "hiccups", "[]");
+    for (size_t i = 0; i < sizeof keys / sizeof *keys; i++)
+        json_text(j, keys[i], NULL);
+    for (size_t i = 0; i < sizeof counts / sizeof *counts; i++)
+        json_unsigned(j, counts[i], 0);
+}
+
 static void put_figures(struct json *j, const struct tune *t, const struct tune_candidate *c)
 {
     const struct year *y = &c->year;
@@ -58,7 +81,7 @@ static void put_setting(struct json *j, const char *key, const char *value)
 
 static void put_candidate(struct json *j, const struct tune *t, const struct tune_candidate *c)
 {
-    const struct tune_space *space = &t->cures.space;
+    const struct tune_space *space = &t->cures->space;
     const struct cure_changes *changes = &c->cure->changes;
     json_begin(j, NULL, '{');
     json_begin(j, "settings", '[');
@@ -73,7 +96,10 @@ static void put_candidate(struct json *j, const struct tune *t, const struct tun
     json_bool(j, "allowed",
               (c->unmet & (UNMET_OPTIONS | UNMET_LEADER)) == 0 && c->year.deposed == 0);
     json_text(j, "ignored_advice", c->ignored);
-    put_figures(j, t, c);
+    if (t->is_cut)
+        put_no_figures(j);
+    else
+        put_figures(j, t, c);
     json_end(j, '}');
 }
 
@@ -92,13 +118,19 @@ static void write_harms(struct json *j, const struct cure *now)
 /* What the user's options have chosen comes first. */
 static void write_cures(struct json *j, struct tune *t)
 {
-    const struct cure *chosen = t->ruling == CURE_CHOOSE ? t->best->cure : NULL;
+    const struct tune_candidate *named = t->ruling == CURE_CHOOSE ? t->best : t->other;
+    const bool is_of_finding = named != NULL && t->finding != NULL
+                               && (t->reason == REASON_FINDING || t->finding->cures != t->cures)
+                               && t->reason != REASON_OPTIONS;
+    const struct cure *chosen = t->ruling == CURE_CHOOSE || is_of_finding ? named->cure : NULL;
     json_begin(j, "cures", '[');
-    if (chosen != NULL)
-        cure_write_json(j, &t->cures, chosen);
-    for (unsigned i = 0; i < t->cures.count; i++)
-        if (t->cures.list[i] != chosen)
-            cure_write_json(j, &t->cures, t->cures.list[i]);
+    if (is_of_finding)
+        cure_write_json(j, t->finding->cures, t->finding->cure);
+    else if (chosen != NULL)
+        cure_write_json(j, t->cures, chosen);
+    for (unsigned i = 0; i < t->cures->count; i++)
+        if (t->cures->list[i] != chosen)
+            cure_write_json(j, t->cures, t->cures->list[i]);
     json_end(j, ']');
 }
 
@@ -117,23 +149,31 @@ static void write_change(struct json *j, const struct recipe *recipe)
 void tune_print_json(struct tune *t, const struct tune_answer *answer, FILE *out)
 {
     struct json j = {.out = out};
-    uint64_t runs = t->cures.runs + t->examples.runs;
-    for (const struct cure *c = t->cures.present; c != NULL; c = c->next)
+    uint64_t runs = t->cures->runs + t->examples.runs;
+    for (const struct cure *c = t->cures->present; c != NULL; c = c->next)
         runs += c->testbed.runs;
     json_begin(&j, NULL, '{');
     json_text(&j, "answer", answer->sentences);
     json_text(&j, "notes", answer->notes);
     write_change(&j, &t->recipe);
     json_bool(&j, "found", t->best != NULL);
-    json_bool(&j, "kills_leaders", t->kill_count > 0 && t->real == NULL);
+    json_bool(&j, "kills_leaders", tune_adds_kills(t));
     json_unsigned(&j, "runs", runs);
     json_text(&j, "ruling", cure_ruling_keys[t->ruling]);
+    json_begin(&j, "findings", '[');
+    findings_write_json(&j, t->request.findings, NULL);
+    json_end(&j, ']');
+    json_begin(&j, "untried", '[');
+    findings_write_untried(&j, t->request.findings, NULL);
+    json_end(&j, ']');
     write_cures(&j, t);
-    write_harms(&j, t->real != NULL ? t->examples.present : t->cures.present);
+    write_harms(&j, t->examples.present != NULL ? t->examples.present : t->cures->present);
     crash_write_json(&j, &t->now->cure->crash);
     assumptions_json(&j, &t->assumptions);
     json_begin(&j, "candidates", '[');
     put_candidate(&j, t, t->now);
+    if (t->is_cut && t->best != t->now)
+        put_candidate(&j, t, t->best);
     for (unsigned i = 0; i < t->row_count; i++)
         if (t->rows[i] != t->now)
             put_candidate(&j, t, t->rows[i]);

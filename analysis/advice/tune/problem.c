@@ -15,76 +15,32 @@ static const struct {
     {FAULT_CUTS | FAULT_HOLDS | FAULT_LOSES | FAULT_DELAYS, "repair the network"},
 };
 
-/* Bit i: the scenario has the kind fault_kinds[i]. */
-static uint64_t kinds_of(const struct tune *t)
+static bool is_of_answer(const struct tune *t, const struct finding *one)
 {
-    const struct scenario *s = t->cures.request.scenario;
-    uint64_t kinds = 0;
-    for (uint32_t i = 0; i < s->fault_count && !t->cures.plan.as_year; i++)
-        kinds |= UINT64_C(1) << s->faults[i].kind;
-    for (uint32_t i = 0; i < s->hiccup_count; i++)
-        if (s->hiccups[i].recording == NULL || s->hiccups[i].recording->count > 0)
-            kinds |= UINT64_C(1) << s->hiccups[i].fault.kind;
-    return kinds;
-}
-
-static void write_impact(const struct tune *t, FILE *out)
-{
-    const struct scenario *s = t->cures.request.scenario;
-    const struct impact *impact = &t->now->cure->impact;
-    const uint64_t kinds = kinds_of(t);
-    const struct phrase changes = cure_number(impact->of[HARM_LEADER_CHANGES]);
-    const bool faults = s->fault_count + s->chaos.faults > 0;
-    if (!faults && s->hiccup_count == 0)
-        fputs("Without any fault, the cluster has ", out);
-    else
-        fputs(faults && !t->cures.plan.as_year ? "The faults " : "The hiccups ", out);
-    for (unsigned i = 0; i < 64; i++)
-        if ((kinds >> i & 1) != 0)
-            fprintf(out, "%s%s%s", (kinds & ((UINT64_C(1) << i) - 1)) == 0 ? "(" : ", ",
-                    fault_kinds[i]->name, kinds >> i == 1 ? ") " : "");
-    fputs(faults || s->hiccup_count > 0 ? "cause " : "", out);
-    if (impact->of[HARM_LEADER_CHANGES] > 0)
-        SAY(t, out, "%s %s of leader and ", changes.text,
-            fabs(impact->of[HARM_LEADER_CHANGES] - 1) < 0.005 ? "change" : "changes");
-    fprintf(out, "%s without writes ", TIME(impact->of[HARM_OUTAGE]));
-    if (t->cures.plan.as_year)
-        fputs("a year. ", out);
-    else
-        fprintf(out, "in %s. ", phrase_time(t->cures.plan.duration).text);
+    return one == t->finding || (!one->is_normal && !one->is_of_survey && finding_is_told(one));
 }
 
 void tune_write_problem(const struct tune *t, FILE *out)
 {
-    const struct cure *now = t->now->cure;
-    const struct wording *wording = &t->request.scenario->wording;
-    const bool as_year = t->cures.plan.as_year;
-    if (!tune_has_problem(t) || t->cures.doubt == DOUBT_OBSERVED)
-        return;
-    for (unsigned kind = 0; kind < HARM_OUTAGE; kind++) {
-        if (kind == HARM_STAYS_DOWN && now->testbed.elects && crash_stays_down(&now->crash)
-            && now->impact.of[kind] == 0)
-            SAY(t, out,
-                "The cluster stays down if its leader crashes; `conclave survive` says why. ");
-        if (now->impact.of[kind] == 0)
-            continue;
-        if (harms_have(&now->harms, kind))
-            harm_write_sentence(out, wording, &now->harms, kind);
-        else if (as_year && kind > HARM_STAYS_DOWN)
-            SAY(t, out, "Rare long hiccups cause %s of %s a year.", TIME(now->impact.of[kind]),
-                kind == HARM_TWO_WRITERS ? "two leaders" : "lost writes");
-        else
-            fputs("Rare long hiccups break a promise of the algorithm.", out);
-        fputc(' ', out);
-    }
-    if (t->cures.problem >= HARM_OUTAGE && t->cures.problem < HARM_COUNT)
-        write_impact(t, out);
+    const struct findings *f = t->request.findings;
+    for (const struct finding *one = f->first; one != NULL; one = one->next)
+        if (is_of_answer(t, one)) {
+            finding_write(out, f, one);
+            fputc(' ', out);
+        }
+}
+
+static bool is_about_faults(const struct tune *t)
+{
+    return t->finding != NULL && t->finding->kind == FINDING_SCENARIO;
 }
 
 /* NULL if the faults have different cures, or none. */
 static const char *real_cure(const struct tune *t)
 {
-    const uint64_t kinds = t->cures.of_crash ? 0 : kinds_of(t);
+    const uint64_t kinds = is_about_faults(t) && t->cures->weak_spot.part == WEAK_NOTHING
+                               ? cures_fault_kinds(t->cures)
+                               : 0;
     uint32_t effects = 0;
     for (unsigned i = 0; i < 64; i++)
         effects |= (kinds >> i & 1) != 0 ? fault_kinds[i]->effects : 0;
@@ -104,22 +60,34 @@ void tune_write_cure(FILE *out, const struct cures *cures, const struct cure *c)
     fputc('.', out);
 }
 
+void tune_write_finding_cure(const struct tune *t, FILE *out)
+{
+    cure_write_name(out, t->finding->cure);
+    fputs(": ", out);
+    finding_write_effect(out, t->finding);
+}
+
 void tune_write_trade(const struct tune *t, FILE *out)
 {
+    if (t->is_cut || t->finding->cures != t->cures) {
+        fputs("There is a trade, ", out);
+        tune_write_finding_cure(t, out);
+        return;
+    }
     const struct impact *was = &t->now->cure->impact;
     const struct cure *c = t->other->cure;
     const double saved = was->of[HARM_LEADER_CHANGES] - c->impact.of[HARM_LEADER_CHANGES];
-    const double price = t->cures.weights.change_cost;
+    const double price = t->cures->weights.change_cost;
     const char *expectation = tune_lost_expectation(t, t->other);
     if (t->ruling == CURE_KEEP)
         SAY(t, out, "Keep %s settings, because of %s. The alternative is ", tune_your(t),
-            t->cures.ruling == CURE_KEEP ? "your price for a change of leader" : "your options");
+            t->cures->ruling == CURE_KEEP ? "your price for a change of leader" : "your options");
     else
         fputs("There is a trade, ", out);
-    tune_write_cure(out, &t->cures, c);
+    tune_write_cure(out, t->cures, c);
     if (expectation != NULL && c->verdict.drawback != DRAWBACK_EXPECTATION)
         fprintf(out, " It fails the expectation `%s`.", expectation);
-    if (c->verdict.drawback == DRAWBACK_LOST_TIME && t->cures.problem >= HARM_OUTAGE && saved > 0
+    if (c->verdict.drawback == DRAWBACK_LOST_TIME && t->cures->problem >= HARM_OUTAGE && saved > 0
         && c->verdict.gain < 0)
         SAY(t, out, " It pays if a change of leader costs you more than %s.",
             phrase_estimate(price - c->verdict.gain / saved, ROUND_UP).text);
@@ -137,8 +105,8 @@ void tune_write_no_cure(const struct tune *t, FILE *out)
 
 static void write_unreproduced(const struct tune *t, FILE *out)
 {
-    const struct observed *logs = &scenario_provenance(t->cures.request.scenario)->observed;
-    const struct impact *impact = &t->cures.present->impact;
+    const struct observed *logs = &scenario_provenance(t->cures->request.scenario)->observed;
+    const struct impact *impact = &t->cures->present->impact;
     SAY(t, out, "This scenario does not reproduce your logs (%s changes of leader instead of %u",
         cure_number(impact->of[HARM_LEADER_CHANGES]).text, logs->changes);
     if (logs->no_leader > 0)
@@ -152,26 +120,17 @@ static void write_unreproduced(const struct tune *t, FILE *out)
 
 void tune_write_doubt(const struct tune *t, FILE *out)
 {
-    const struct cures *cures = &t->cures;
-    switch (cures->doubt) {
-    case DOUBT_OBSERVED:
+    const struct cures *cures = t->finding != NULL ? t->finding->cures : t->cures;
+    if (t->cures->doubt == DOUBT_OBSERVED && t->finding == NULL)
         write_unreproduced(t, out);
-        return;
-    case DOUBT_RARE:
+    else if (cures == NULL || cures->doubt == DOUBT_RARE)
         fputs("So few runs cannot show a cure; `conclave hunt` and `conclave shrink` make a "
               "scenario that shows the harm more often.",
               out);
-        return;
-    case DOUBT_BUDGET:
-        fputs("The search ended before it found a cure. Shorten the scenario, or allow more with "
-              "--budget 10d.",
-              out);
-        return;
-    case DOUBT_NONE:
-    case DOUBT_DRAWS:
-        break;
-    }
-    sim_unreachable();
+    else if (t->finding != NULL)
+        fputs("The search ended before it found a cure.", out);
+    else
+        fputs("Cannot tell whether the settings are good: the trials did not finish.", out);
 }
 
 /* ---- Notes ----------------------------------------------------------------------------------- */
@@ -180,7 +139,7 @@ static void write_examples(const struct tune *t, FILE *out)
 {
     const struct cures *cures = &t->examples;
     const struct cure *cure = cures_best(cures);
-    for (unsigned kind = 0; kind < HARM_OUTAGE; kind++) {
+    for (unsigned kind = 0; kind < HARM_OUTAGE && cures->is_measured; kind++) {
         if (cures->present->impact.of[kind] == 0)
             continue;
         fputs("With the example faults, ", out);
@@ -196,11 +155,11 @@ static void write_examples(const struct tune *t, FILE *out)
 
 static void write_plan(const struct tune *t, FILE *out)
 {
-    const struct cure_plan *plan = &t->cures.plan;
+    const struct cure_plan *plan = &t->cures->plan;
     if (plan->cut)
         fprintf(out, "The scenario is long, so only its first %s were searched for harms.\n",
                 phrase_time(plan->duration).text);
-    if (!tune_has_problem(t) || t->cures.of_crash)
+    if (!is_about_faults(t))
         return;
     if (plan->as_year)
         fputs("A year also has the rare long hiccups. A short sweep seldom meets them, so it can "
@@ -216,12 +175,25 @@ static void write_plan(const struct tune *t, FILE *out)
 
 void tune_write_other_cures(const struct tune *t, FILE *out)
 {
-    const struct cures *cures = &t->cures;
+    const struct cures *cures = t->cures;
+    for (const struct finding *one = t->request.findings->first; one != NULL; one = one->next) {
+        if (one == t->finding || !is_of_answer(t, one) || one->cure == NULL
+            || one->cures == &t->request.findings->calm
+            || (one->cures == cures && one->goal.kind == GOAL_NONE))
+            continue;
+        fputs("Another problem has a cure of its own, ", out);
+        cure_write_name(out, one->cure);
+        fputs(": ", out);
+        finding_write_effect(out, one);
+        fputc('\n', out);
+    }
     for (unsigned i = 0; i < cures->count && cures->ruling != CURE_CANNOT_TELL; i++) {
         const struct cure *c = cures->list[i];
         if ((t->best != NULL && c == t->best->cure) || (t->other != NULL && c == t->other->cure))
             continue;
-        fputs(cures->ruling == CURE_NO_CURE ? "A part of it has a remedy, " : "Another way is ",
+        fputs(cures->ruling == CURE_NO_CURE || t->reason == REASON_FINDING
+                  ? "A part of it has a remedy, "
+                  : "Another way is ",
               out);
         tune_write_cure(out, cures, c);
         fputc('\n', out);
@@ -231,7 +203,7 @@ void tune_write_other_cures(const struct tune *t, FILE *out)
         tune_write_cure(out, cures, cures->note);
         fputc('\n', out);
     }
-    if (t->real != NULL)
+    if (t->request.findings->real != NULL)
         write_examples(t, out);
     write_plan(t, out);
 }

@@ -2,8 +2,11 @@
 
 #include <math.h>
 
+#include "analysis/advice/testbed/writes.h"
 #include "analysis/advice/tune/candidate.h"
 #include "analysis/base/builder.h"
+#include "analysis/base/phrase.h"
+#include "scenarios/language/text/wording.h"
 
 #define CLEARLY_BETTER 0.05 /* of the metric of --prefer */
 #define BUDGET_FACTOR_MAX 100.0
@@ -29,7 +32,7 @@ static bool offer(struct tune *t, struct tune_candidate *c, struct tune_candidat
 static bool offer_cures(struct tune *t, enum rating rating, struct tune_candidate **pick,
                         struct failure *failure)
 {
-    const struct cures *cures = &t->cures;
+    const struct cures *cures = t->cures;
     for (unsigned i = 0; i < cures->count; i++)
         if (cures->list[i]->verdict.rating >= rating
             && !offer(t, tune_candidate_of(t, cures->list[i]), pick, failure))
@@ -44,7 +47,7 @@ static bool offer_cures(struct tune *t, enum rating rating, struct tune_candidat
 
 static bool is_spent(const struct tune *t)
 {
-    return t->cures.events >= 2 * t->cures.request.budget;
+    return t->cures->events >= 2 * t->cures->request.budget;
 }
 
 /* The smallest change from `base` that meets the options. */
@@ -92,8 +95,8 @@ static bool follow_preference(struct tune *t, struct tune_grid *grid, struct fai
         if ((tune_prefers_speed(t) || grid->all[i]->timeout >= t->now->timeout)
             && (count == 0 || grid->all[i]->timeout != grid->all[count - 1]->timeout))
             grid->all[count++] = grid->all[i];
-    for (unsigned i = 0; i < t->cures.count && count < TUNE_GRID_MAX - 1; i++)
-        grid->all[count++] = tune_candidate_of(t, t->cures.list[i]);
+    for (unsigned i = 0; i < t->cures->count && count < TUNE_GRID_MAX - 1; i++)
+        grid->all[count++] = tune_candidate_of(t, t->cures->list[i]);
     grid->all[count++ % TUNE_GRID_MAX] = t->now;
     if (!arena_check(t->request.arena, failure))
         return false;
@@ -132,7 +135,7 @@ static bool has_defaults(const struct tune_space *space)
 /* With --ride-out, the shortest timeouts that ride it out win, if they gain enough. */
 static bool shorten(struct tune *t, struct tune_grid *grid, struct failure *failure)
 {
-    const bool advised = t->now->differs != NULL && t->is_fast && has_defaults(&t->cures.space);
+    const bool advised = t->now->differs != NULL && t->is_fast && has_defaults(&t->cures->space);
     const bool allowed = t->request.ride_out > 0 && t->now->year.time_down > CURE_GAIN_MIN;
     struct tune_candidate *pick = NULL, *const relaxed = t->relaxed;
     if (!advised && !allowed)
@@ -149,7 +152,7 @@ static bool shorten(struct tune *t, struct tune_grid *grid, struct failure *fail
             return false;
     }
     t->relaxed = relaxed;
-    if (pick == NULL || !cure_weigh_year(&t->cures, pick->cure, failure))
+    if (pick == NULL || !cure_weigh_year(t->cures, pick->cure, failure))
         return pick == NULL;
     if (advised && pick->differs == NULL)
         t->reason = REASON_MAKERS;
@@ -162,32 +165,119 @@ static bool shorten(struct tune *t, struct tune_grid *grid, struct failure *fail
 
 /* ---- The ruling ------------------------------------------------------------------------------ */
 
+/* Whether the finding has another search than the one that has the candidates. */
+static bool is_foreign(const struct tune *t, const struct finding *finding)
+{
+    return finding != NULL && (finding->cures != t->cures || finding->goal.kind != GOAL_NONE);
+}
+
+/* The answer is about the first problem. But a cure for the scenario itself comes before a problem
+ * that has none, or needs more machines. */
+static void choose_finding(struct tune *t)
+{
+    struct findings *f = t->request.findings;
+    struct finding *first = NULL, *own = NULL;
+    const bool is_cured = !f->written.is_normal && f->written.ruling == CURE_CHOOSE;
+    t->cures = f->calm.is_measured && !f->calm.is_normal && !is_cured ? &f->calm : &f->written;
+    for (struct finding *one = f->first; one != NULL; one = one->next) {
+        if (one->is_of_survey || one->follows != NULL)
+            continue;
+        if (!is_foreign(t, one))
+            own = one;
+        if (first == NULL && !one->is_normal && (one->cures != &f->calm || t->cures == &f->calm))
+            first = one;
+    }
+    const bool has_cure = first != NULL && finding_is_cured(first) && !cure_grows(first->cure);
+    t->finding = first != NULL && (has_cure || t->cures->ruling != CURE_CHOOSE) ? first : own;
+    if (t->finding != NULL && t->finding->is_normal && t->cures->ruling == CURE_KEEP
+        && t->cures->count == 0)
+        t->finding = NULL;
+}
+
+/* *candidate is NULL if the finding has no cure. */
+static bool adopt_cure(struct tune *t, struct tune_candidate **candidate, struct failure *failure)
+{
+    struct cure *cure = NULL;
+    if (t->finding->cure != NULL && !cure_adopt(t->cures, t->finding->cure, &cure, failure))
+        return false;
+    *candidate = tune_candidate_of(t, cure);
+    return arena_check(t->request.arena, failure);
+}
+
+/* Settings are kept only if nothing speaks against them, and everything was tried. */
+static void withhold_keep(struct tune *t)
+{
+    struct findings *f = t->request.findings;
+    const bool were_excused
+        = f->calm.is_measured && f->calm.present->impact.of[HARM_LEADER_CHANGES] > 0;
+    if (t->ruling != CURE_KEEP || t->finding != NULL)
+        return;
+    if (t->now->year.deposed > 0 && !were_excused) {
+        struct builder b;
+        wording_print(builder_open(&b, t->request.arena), &t->request.scenario->wording,
+                      "Without any fault, a healthy leader was deposed %s in %s.",
+                      phrase_counted(t->now->year.deposed, "time").text,
+                      phrase_seconds(t->now->year.quiet_seconds).text);
+        t->finding = findings_add(
+            f, &(struct finding){FINDING_CALM, HARM_LEADER_CHANGES, .text = builder_close(&b)});
+        t->ruling = CURE_CANNOT_TELL;
+    }
+    if (!findings_are_complete(f) || t->is_cut)
+        t->ruling = CURE_CANNOT_TELL;
+}
+
 static void rule(struct tune *t)
 {
     const struct tune_request *r = &t->request;
     const bool has_preference
         = r->ride_out > 0 || r->required.count > 0 || r->preferred != UINT32_MAX;
-    const enum cure_ruling found = t->cures.ruling;
+    const enum cure_ruling found = t->cures->ruling;
     if (t->best != t->now) {
         t->ruling = t->best != NULL ? CURE_CHOOSE : CURE_NO_CURE;
         return;
     }
+    if (is_foreign(t, t->finding)) {
+        t->ruling = finding_is_settled(t->finding) ? CURE_NO_CURE : CURE_CANNOT_TELL;
+        if (t->other != NULL)
+            t->ruling = CURE_TRADE;
+        return;
+    }
     t->ruling = found == CURE_CHOOSE ? CURE_TRADE : found;
-    if (t->cures.count > 0 && found != CURE_NO_CURE && found != CURE_CANNOT_TELL)
-        t->other = tune_candidate_of(t, t->cures.list[0]);
+    if (t->cures->count > 0 && found != CURE_NO_CURE && found != CURE_CANNOT_TELL)
+        t->other = tune_candidate_of(t, t->cures->list[0]);
     /* The present settings do what the user has asked for, and the harm is not grave. */
-    if (t->ruling == CURE_TRADE && has_preference && t->cures.problem >= HARM_OUTAGE)
+    if (t->ruling == CURE_TRADE && has_preference && t->cures->problem >= HARM_OUTAGE)
         t->ruling = CURE_KEEP;
+}
+
+/* The cure of a foreign finding has passed its own trials. Only the user's options can refuse
+ * it. */
+static bool offer_foreign_cure(struct tune *t, struct tune_candidate **base,
+                               struct failure *failure)
+{
+    struct tune_candidate *c;
+    if (!adopt_cure(t, &c, failure) || (c != NULL && !tune_check(t, c, DEPTH_FULL, failure)))
+        return false;
+    if (c != NULL && t->finding->is_trade) {
+        t->other = c;
+    } else if (c != NULL) {
+        *base = c;
+        t->reason = REASON_FINDING;
+        if ((c->unmet & UNMET_OPTIONS) == 0)
+            t->best = c;
+    }
+    return true;
 }
 
 static bool decide(struct tune *t, struct failure *failure)
 {
     struct tune_grid *grid = arena_take(t->request.arena, sizeof *grid);
-    const bool cured = t->cures.ruling == CURE_CHOOSE;
-    struct tune_candidate *base = cured ? tune_candidate_of(t, t->cures.list[0]) : t->now;
+    const bool cured = t->cures->ruling == CURE_CHOOSE && !is_foreign(t, t->finding);
+    struct tune_candidate *base = cured ? tune_candidate_of(t, t->cures->list[0]) : t->now;
     if (grid == NULL || base == NULL)
         return failure_set(failure, "out of memory");
-    if (cured && !offer_cures(t, RATING_CURE, &t->best, failure))
+    if ((cured && !offer_cures(t, RATING_CURE, &t->best, failure))
+        || (is_foreign(t, t->finding) && !offer_foreign_cure(t, &base, failure)))
         return false;
     if (t->best == NULL && (t->now->unmet & UNMET_OPTIONS) == 0)
         t->best = t->now;
@@ -206,9 +296,50 @@ static bool decide(struct tune *t, struct failure *failure)
     return true;
 }
 
+/* Without the budget for its own trials, `tune` can only pass on the finding's cure. It cannot tell
+ * whether that meets the user's options. */
+static bool decide_without_trials(struct tune *t, struct failure *failure)
+{
+    const struct tune_request *r = &t->request;
+    const bool has_options = r->ride_out > 0 || r->required.count > 0 || r->preferred != UINT32_MAX
+                             || r->limit_count > 0;
+    struct tune_candidate *c = NULL;
+    t->is_cut = true;
+    t->best = t->now;
+    t->other = t->relaxed = t->shorter = t->longer = NULL;
+    t->row_count = 0;
+    t->reason = REASON_FINDING;
+    if (t->finding != NULL && !has_options && !adopt_cure(t, &c, failure))
+        return false;
+    t->ruling = t->finding != NULL && !has_options && finding_is_settled(t->finding)
+                    ? CURE_NO_CURE
+                    : CURE_CANNOT_TELL;
+    if (c != NULL) {
+        *(t->finding->is_trade ? &t->other : &t->best) = c;
+        t->ruling = t->finding->is_trade ? CURE_TRADE : CURE_CHOOSE;
+    }
+    return true;
+}
+
+/* The finding must name the same cure, with the same figures. */
+static void report_back(struct tune *t)
+{
+    const struct tune_candidate *named = t->ruling == CURE_CHOOSE ? t->best : t->other;
+    struct finding *finding = t->finding;
+    findings_share_crash(t->request.findings, &t->now->cure->crash);
+    if (finding == NULL || named == NULL || t->is_cut)
+        return;
+    if (t->reason == REASON_FINDING || (is_foreign(t, finding) && named == t->other)) {
+        finding->cure->crash = named->cure->crash;
+    } else if (!is_foreign(t, finding) && named->cure->verdict.rating >= RATING_TRADE) {
+        finding->cure = named->cure;
+        finding->is_trade = named == t->other;
+    }
+}
+
 bool tune_has_problem(const struct tune *t)
 {
-    return t->cures.ruling != CURE_KEEP || t->cures.count > 0;
+    return t->finding != NULL || t->cures->doubt == DOUBT_OBSERVED;
 }
 
 /* ---- The table ------------------------------------------------------------------------------- */
@@ -227,6 +358,20 @@ static bool add_row(struct tune *t, struct tune_candidate *c, struct failure *fa
     return tune_complete(t, c, failure);
 }
 
+/* Timeouts below the sensible range stand beside the default ones. */
+static bool find_longer(struct tune *t, struct failure *failure)
+{
+    const struct timeout_range *range = &t->cures->range;
+    struct cure *cure = NULL;
+    if (range_place_of(range, t->request.scenario) == RANGE_BELOW && t->request.limit_count == 0
+        && range->present < 1
+        && !cure_make(t->cures, NULL, NULL, &(struct tune_point){.stretch = 1 / range->present},
+                      &cure, failure))
+        return false;
+    t->longer = cure != t->now->cure ? tune_candidate_of(t, cure) : NULL;
+    return t->longer != NULL || tune_find_step(t, TUNE_STEPS, &t->longer, failure);
+}
+
 /* Without a problem, the rows show what shorter and longer timeouts would do. */
 static bool add_rows(struct tune *t, struct failure *failure)
 {
@@ -239,11 +384,11 @@ static bool add_rows(struct tune *t, struct failure *failure)
     if (tune_has_problem(t) && t->longer == NULL && !t->request.shows_trade)
         return true;
     if (!tune_find_step(t, -TUNE_STEPS, &t->shorter, failure)
-        || (t->longer == NULL && !tune_find_step(t, TUNE_STEPS, &t->longer, failure)))
+        || (t->longer == NULL && !find_longer(t, failure)))
         return false;
     if (t->shorter != NULL && t->best == t->now
         && s->fault_count + s->chaos.faults + s->hiccup_count > 0
-        && !cure_examine(&t->cures, t->shorter->cure, false, failure))
+        && !cure_examine(t->cures, t->shorter->cure, false, failure))
         return false;
     return add_row(t, t->longer, failure) && add_row(t, t->shorter, failure);
 }
@@ -266,55 +411,39 @@ static void plan_kills(struct tune *t, const struct scenario *s)
         t->kills[t->kill_count++] = (struct override){"duration", t->kill_duration};
 }
 
+bool tune_adds_kills(const struct tune *t)
+{
+    return t->kill_count > 0 && t->request.findings->real == NULL && t->cures->is_normal;
+}
+
 struct cure_changes tune_changes_of(const struct tune *t, const struct tune_candidate *c)
 {
     struct cure_changes all = {0};
-    for (unsigned i = 0; i < t->kill_count && t->real == NULL; i++)
+    for (unsigned i = 0; i < t->kill_count && tune_adds_kills(t); i++)
         all.list[all.count++] = t->kills[i];
-    if (tune_has_problem(t) && t->request.scenario->workload.interval == 0) {
-        char interval[UNIT_TEXT_MAX];
-        write_duration(interval, t->cures.plan.interval);
-        all.list[all.count++] = (struct override){"workload.interval",
-                                                  builder_format(t->request.arena, "%s", interval)};
-    }
+    if (!t->cures->is_normal && !t->cures->plan.is_written)
+        all.count += writes_changes(t->request.scenario, t->cures->plan.interval, t->request.arena,
+                                    all.list + all.count);
     for (unsigned i = 0; i < c->cure->changes.count; i++)
         (void) cure_changes_add(&all, c->cure->changes.list[i]);
     return all;
 }
 
-static bool find_cures(struct tune *t, struct failure *failure)
+static bool try_examples(struct tune *t, struct failure *failure)
 {
-    const struct tune_request *r = &t->request;
-    const double days = fmin(fmax((double) r->budget / (double) DAY, 1), BUDGET_FACTOR_MAX);
-    struct diagnostics wrong = {0};
-    if (scenario_faults_are_invented(r->scenario)) {
-        t->real = scenario_changed(r->scenario, &(struct override){"faults", "[]"}, 1, &wrong);
-        diagnostics_clear(&wrong);
-        if (t->real == NULL)
-            return failure_set(failure, "out of memory");
-        const struct cure_request examples = {r->scenario, CURE_BUDGET_QUICK, .jobs = r->jobs,
-                                              .is_trial = true, .no_waiting = true};
-        if (!cures_find(&t->examples, &examples, failure))
-            return false;
-    }
-    const struct cure_request request = {t->real != NULL ? t->real : r->scenario,
-                                         (uint64_t) (days * (double) CURE_BUDGET_FULL),
-                                         .jobs = r->jobs,
-                                         .progress = r->progress,
-                                         .thorough = true,
-                                         .failures = r->failures,
-                                         .limits = r->limits,
-                                         .limit_count = r->limit_count};
-    return cures_find(&t->cures, &request, failure);
+    struct findings *f = t->request.findings;
+    const struct cure_request request
+        = {t->request.scenario, CURE_BUDGET_QUICK,           .jobs = f->request.jobs,
+           .payer = &f->budget, .subject = SUBJECT_EXAMPLES, .no_waiting = true};
+    return f->real == NULL || cures_find(&t->examples, &request, failure);
 }
 
 static bool open_present(struct tune *t, struct failure *failure)
 {
-    const struct tune_space *space = &t->cures.space;
+    const struct tune_space *space = &t->cures->space;
     char value[TUNE_VALUE_MAX];
     struct tune_candidate *shorter, *longer;
-    if (tune_candidate_of(t, t->cures.present) == NULL)
-        return failure_set(failure, "out of memory");
+
     t->phases = ride_out_phases(&t->now->cure->testbed);
     for (unsigned i = 0; i < space->setting_count; i++)
         t->now->unmet |= tune_value(space, &(struct tune_point){0}, i, value) ? 0 : UNMET_RANGE;
@@ -327,27 +456,45 @@ static bool open_present(struct tune *t, struct failure *failure)
     return tune_check(t, t->now, DEPTH_FULL, failure) && add_row(t, t->now, failure);
 }
 
+bool tune_fits(const struct tune_request *request, struct failure *failure)
+{
+    struct tune_space space;
+    if (scenario_draws(request->scenario))
+        return failure_set_user(failure, "`tune` needs fixed settings, but this scenario draws "
+                                         "them for each seed (`draw:`)");
+    return tune_space_open(&space, request->scenario, request->limits, request->limit_count,
+                           failure);
+}
+
 bool tune_search(struct tune *t, struct failure *failure)
 {
     const struct tune_request *r = &t->request;
     const struct scenario *s = r->scenario;
     const bool has_faults = s->fault_count + s->chaos.faults + s->hiccup_count > 0;
-    if (scenario_draws(s))
-        return failure_set_user(failure, "`tune` needs fixed settings, but this scenario draws "
-                                         "them for each seed (`draw:`)");
-    /* The search itself can do without timeouts, and this says why `tune` cannot. */
-    if (!tune_space_open(&t->cures.space, s, r->limits, r->limit_count, failure)
-        || !find_cures(t, failure))
-        return false;
-    plan_kills(t, t->cures.request.scenario);
+    struct budget *budget = &r->findings->budget;
+    choose_finding(t);
+    if (tune_candidate_of(t, t->cures->present) == NULL)
+        return failure_set(failure, "out of memory");
+    plan_kills(t, t->cures->request.scenario);
     assumptions_add(&t->assumptions, r->arena, s,
                     COVERS_MACHINES | COVERS_WRITES | COVERS_TIMEOUTS
                         | (has_faults ? COVERS_FAULTS : 0));
-    if (!arena_check(r->arena, failure) || !open_present(t, failure) || !decide(t, failure)
-        || !add_rows(t, failure))
+    const bool can_try = t->cures->is_measured && !budget_is_spent(budget);
+    if (!can_try)
+        budget->untried |= 1u << PART_TIMEOUTS;
+    else if (!try_examples(t, failure)
+             || !budget_forgive(
+                 budget, PART_TIMEOUTS,
+                 open_present(t, failure) && decide(t, failure) && add_rows(t, failure), failure))
+        return false;
+    if (budget_left_out(budget, PART_TIMEOUTS) && !decide_without_trials(t, failure))
+        return false;
+    withhold_keep(t);
+    report_back(t);
+    if (!findings_cure(r->findings, failure))
         return false;
     if (t->best != NULL)
-        t->recipe = recipe_of(&t->cures, t->best->cure, r->arena);
+        t->recipe = recipe_of(t->cures, t->best->cure, r->arena);
     return arena_check(r->arena, failure);
 }
 
@@ -357,7 +504,6 @@ void tune_close(struct tune *t)
         year_free(&c->year);
         scenario_free(c->stored);
     }
-    cures_close(&t->cures);
+
     cures_close(&t->examples);
-    scenario_free(t->real);
 }

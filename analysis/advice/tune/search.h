@@ -1,11 +1,12 @@
-/* The answer of `tune`: the cure for the scenario (cure/cure.h), under the user's conditions. A
- * simulation can show that timeouts are too short, but not that real machines allow shorter ones.
- * So shorter timeouts need a reason from the user or from the system's makers. The result does not
- * depend on the number of jobs. */
+/* The answer of `tune`: the cure for the first finding (findings/findings.h), under the user's
+ * conditions. A simulation can show that timeouts are too short, but not that real machines allow
+ * shorter ones. So shorter timeouts need a reason from the user or from the system's makers. The
+ * result does not depend on the number of jobs. */
 #ifndef CONCLAVE_ADVICE_TUNE_SEARCH_H
 #define CONCLAVE_ADVICE_TUNE_SEARCH_H
 
 #include "analysis/advice/cure/recipe.h"
+#include "analysis/advice/findings/findings.h"
 #include "analysis/advice/testbed/requirements.h"
 #include "analysis/advice/testbed/ride_out.h"
 #include "analysis/advice/tune/year.h"
@@ -48,6 +49,7 @@ struct tune_candidate {
 
 struct tune_request {
     const struct scenario *scenario; /* with the present settings; must outlive the search */
+    struct findings *findings;       /* with their cures; they must outlive the search, too */
     const char *const *limits;       /* --vary */
     unsigned limit_count;
     struct requirements required;
@@ -64,19 +66,19 @@ struct tune_request {
 /* What decides the ruling. */
 enum tune_reason {
     REASON_SCENARIO, /* its harms, or that it has none */
+    REASON_FINDING,  /* another finding, such as a warning */
     REASON_OPTIONS,  /* --ride-out, --require, --vary or --prefer */
     REASON_MAKERS    /* the user has the defaults, and the makers advise others for production */
 };
 
 struct tune {
     struct tune_request request;
-    struct cures cures;
-    /* If `import` has invented the faults: the scenario without them, which `cures` is about, and
-     * the remedies that would help with them. */
-    struct scenario *real;
-    struct cures examples;
-    unsigned phases; /* see ride_out.h; the same for all candidates */
-    bool is_fast;    /* the network is one for which advice for production is meant */
+    struct cures *cures;     /* of the scenario or of its calm cluster; it has all candidates */
+    struct finding *finding; /* that the answer is about; NULL: there is no problem */
+    struct cures examples;   /* what would help with the faults that `import` has invented */
+    bool is_cut;             /* the budget has ended, so there are no rows */
+    unsigned phases;         /* see ride_out.h; the same for all candidates */
+    bool is_fast;            /* the network is one for which advice for production is meant */
 
     enum cure_ruling ruling;
     enum tune_reason reason;
@@ -99,12 +101,16 @@ struct tune {
     struct recipe recipe; /* of `best` */
 };
 
+/* Whether `tune` can answer for this scenario. False: *failure says why. */
+bool tune_fits(const struct tune_request *request, struct failure *failure);
 /* *t is zero except for its request. False: *failure says why. Call tune_close() in any case. */
 bool tune_search(struct tune *t, struct failure *failure);
 void tune_close(struct tune *t);
 
 /* Whether the answer begins with a problem that the scenario has. */
 bool tune_has_problem(const struct tune *t);
+/* Whether files and databases get `kills`, because the scenario alone would show nothing. */
+bool tune_adds_kills(const struct tune *t);
 /* Writes what files and databases change in the user's scenario so that their runs show something,
  * and then the candidate's own changes. */
 struct cure_changes tune_changes_of(const struct tune *t, const struct tune_candidate *c);

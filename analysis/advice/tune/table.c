@@ -12,7 +12,7 @@
  * Without `c`, the names of these timeouts. */
 static const char *settings_cell(const struct tune *t, const struct tune_candidate *c)
 {
-    const struct tune_space *space = &t->cures.space;
+    const struct tune_space *space = &t->cures->space;
     struct builder b;
     FILE *out = builder_open(&b, t->request.arena);
     for (unsigned i = 0; i < space->setting_count; i++) {
@@ -32,7 +32,7 @@ static const char *settings_cell(const struct tune *t, const struct tune_candida
 
 bool tune_shows_runs(const struct tune *t)
 {
-    bool all_ran = tune_has_problem(t) && !t->cures.plan.as_year && !t->cures.of_crash;
+    bool all_ran = tune_has_problem(t) && t->reason != REASON_FINDING && !t->cures->plan.as_year;
     for (unsigned i = 0; i < t->row_count; i++)
         all_ran = all_ran && t->rows[i]->cure->harms.runs > 0;
     return all_ran;
@@ -78,9 +78,11 @@ void tune_print(const struct tune *t, const struct tune_answer *answer, FILE *ou
     GRID_ROW(&g, "", "(the worst kind)", "recording", "usually", "100", per, per, "/s", "(*)");
     for (unsigned i = 0; i < t->row_count; i++)
         add_row(&g, t, t->rows[i]);
-    fprintf(out, "%s\n\n", answer->sentences);
-    grid_write_text(out, &g, text_columns());
-    fprintf(out, "  (*) %s\n", settings_cell(t, NULL));
+    fprintf(out, "%s\n%s", answer->sentences, t->is_cut ? "" : "\n");
+    if (!t->is_cut) {
+        grid_write_text(out, &g, text_columns());
+        fprintf(out, "  (*) %s\n", settings_cell(t, NULL));
+    }
     print_lines(out, "\n", answer->notes);
     for (const struct recipe_step *s = t->recipe.steps; s < t->recipe.steps + t->recipe.count;
          s++) {

@@ -18,6 +18,7 @@ struct part {
     const struct year_request *request;
     sim_ns from; /* of the quiet time; 0 for failures */
     struct failure *failure;
+    struct budget *budget;
     double time_down, changes;
     unsigned runs, runs_down;
 };
@@ -59,7 +60,7 @@ static bool add_run(void *context, const struct run_record *record)
 static bool follow_failure(void *context, const struct run_record *record)
 {
     struct part *p = context;
-    return year_follow(record, add_run, p, p->failure)
+    return year_follow(p->budget, record, add_run, p, p->failure)
            && (p->runs_down < DOWN_RUNS || p->runs_down < p->runs / 2);
 }
 
@@ -107,7 +108,7 @@ static int ascending(const void *a, const void *b)
 bool year_measure(struct year *year, struct testbed *testbed, const struct year_request *request,
                   struct failure *failure)
 {
-    const struct part p = {year, request, .failure = failure};
+    const struct part p = {year, request, .failure = failure, .budget = testbed->budget};
     year_free(year);
     if (testbed->elects
         && !(add_failures(p, testbed, *testbed->kill, request->crashes / 2)

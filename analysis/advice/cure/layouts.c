@@ -1,0 +1,190 @@
+#include "analysis/advice/cure/layouts.h"
+
+#include <string.h>
+
+#include "analysis/advice/cure/ruling.h"
+#include "analysis/base/builder.h"
+#include "scenarios/language/read/catalog.h"
+#include "scenarios/language/text/yaml.h"
+
+#define THIRD_SITE 2u
+#define NEW_MAX 2u /* nodes in one remedy */
+#define MEMBERS_MAX 7u
+#define SHORTAGE (HARM_BIT(HARM_STAYS_DOWN) | HARM_BIT(HARM_OUTAGE))
+#define SITE_COST "it needs a third site, and the simulation assumes the usual latency to it"
+
+/* The options that count services. */
+static const struct {
+    const char *option, *noun;
+} counts[] = {{"sentinels", "sentinels"}, {"store_nodes", "servers of the store"}};
+
+/* Members, or services. */
+struct group {
+    node_id first, end;
+    char letter; /* of their names */
+};
+
+/* How a layout differs from the present one. */
+struct layout {
+    struct group group;
+    node_id moved; /* its machine goes to the third site; or NODE_NONE */
+    uint32_t new_regions[NEW_MAX], new_count;
+};
+
+bool layouts_have_option(const char *name)
+{
+    for (size_t i = 0; i < sizeof counts / sizeof *counts; i++)
+        if (strcmp(counts[i].option, name) == 0)
+            return true;
+    return strcmp(name, "store") == 0 || strcmp(name, "arbiters") == 0;
+}
+
+/* ---- Regions --------------------------------------------------------------------------------- */
+
+static struct group members_of(const struct scenario *s)
+{
+    return (struct group){0, scenario_first_members(s), 'n'};
+}
+
+static struct group voters_of(const struct scenario *s)
+{
+    return s->services > 0 ? (struct group){s->nodes, s->nodes + s->services, 's'} : members_of(s);
+}
+
+static uint32_t region_of(const struct scenario *s, const struct layout *l, node_id id)
+{
+    return l->moved != NODE_NONE && scenario_same_host(s, id, l->moved) ? THIRD_SITE
+                                                                        : s->region_of[id];
+}
+
+/* Of the layout's group. */
+static uint32_t count_in(const struct scenario *s, const struct layout *l, uint32_t region)
+{
+    uint32_t count = 0;
+    for (node_id id = l->group.first; id < l->group.end; id++)
+        count += region_of(s, l, id) == region;
+    for (uint32_t i = 0; i < l->new_count; i++)
+        count += l->new_regions[i] == region;
+    return count;
+}
+
+static bool has_third_site(const struct scenario *s, const struct layout *l)
+{
+    return s->region_count == THIRD_SITE && count_in(s, l, THIRD_SITE) > 0;
+}
+
+static struct override regions_of(const struct scenario *s, const struct layout *l,
+                                  struct arena *arena)
+{
+    struct builder b;
+    FILE *out = builder_open(&b, arena);
+    for (uint32_t region = 0; region < s->region_count + has_third_site(s, l); region++) {
+        unsigned count = 0;
+        fputs(region == 0 ? "{" : "], ", out);
+        yaml_write_text(out, region < s->region_count ? s->regions[region].name : "third_site");
+        fputs(": [", out);
+        for (node_id id = 0; id < s->nodes + s->services; id++)
+            if (region_of(s, l, id) == region)
+                fprintf(out, "%s%c%u", count++ > 0 ? ", " : "", id < s->nodes ? 'n' : 's',
+                        (id < s->nodes ? id : id - s->nodes) + 1);
+        for (uint32_t i = 0; i < l->new_count; i++)
+            if (l->new_regions[i] == region)
+                fprintf(out, "%s%c%u", count++ > 0 ? ", " : "", l->group.letter,
+                        l->group.end - l->group.first + i + 1);
+    }
+    fputs("]}", out);
+    return (struct override){"cluster.regions", builder_close(&b)};
+}
+
+void layouts_move_to_third_site(const struct scenario *scenario, struct arena *arena,
+                                struct cure_changes *changes)
+{
+    struct layout l = {voters_of(scenario), .moved = NODE_NONE};
+    if (scenario->region_count != THIRD_SITE)
+        return;
+    const uint32_t larger = count_in(scenario, &l, 1) > count_in(scenario, &l, 0);
+    for (node_id id = l.group.first; id < l.group.end; id++)
+        if (scenario->region_of[id] == larger)
+            l.moved = id;
+    /* With two voters in each region, the move would only shift the weak spot. */
+    for (uint32_t region = 0; region <= THIRD_SITE; region++)
+        if (l.moved == NODE_NONE
+            || 2 * count_in(scenario, &l, region) >= l.group.end - l.group.first)
+            return;
+    (void) cure_changes_add(changes, regions_of(scenario, &l, arena));
+}
+
+/* ---- More nodes ------------------------------------------------------------------------------ */
+
+/* Each new node goes where its group is thinnest. For voters in two regions, that is a third
+ * site. */
+static void grow(const struct scenario *s, struct group group, const char *noun, uint32_t count,
+                 struct arena *arena, struct remedy *r)
+{
+    const uint32_t now = group.end - group.first;
+    const bool needs_site = s->region_count == THIRD_SITE && group.first == voters_of(s).first;
+    struct layout l = {group, .moved = NODE_NONE};
+    struct builder b;
+    FILE *out = builder_open(&b, arena);
+    fprintf(out, "%u %s instead of %u", count, noun, now);
+    while (s->region_count > 0 && s->spares == 0 && now + l.new_count < count
+           && l.new_count < NEW_MAX) {
+        uint32_t best = 0;
+        for (uint32_t region = 1; region < s->region_count + needs_site; region++)
+            if (count_in(s, &l, region) < count_in(s, &l, best))
+                best = region;
+        l.new_regions[l.new_count++] = best;
+        fprintf(out, "%s %c%u in %s", l.new_count == 1 ? ", with" : " and", group.letter,
+                now + l.new_count, best < s->region_count ? s->regions[best].name : "a third site");
+    }
+    r->name = builder_close(&b);
+    r->kind = REMEDY_GROWS;
+    if (l.new_count > 0)
+        (void) cure_changes_add(&r->changes, regions_of(s, &l, arena));
+    if (has_third_site(s, &l))
+        r->cost = SITE_COST;
+}
+
+void layouts_grow(const struct scenario *scenario, uint32_t members, struct arena *arena,
+                  struct remedy *remedy)
+{
+    (void) cure_changes_add(
+        &remedy->changes, (struct override){"cluster.nodes", builder_format(arena, "%u", members)});
+    grow(scenario, members_of(scenario), "members", members, arena, remedy);
+}
+
+static uint32_t next_odd(uint32_t count)
+{
+    return count + 1 + count % 2;
+}
+
+void layouts_list(struct remedies *list, const struct scenario *scenario)
+{
+    const struct algorithm *a = scenario->algorithm;
+    const uint32_t members = scenario_first_members(scenario), services = scenario->services;
+    const bool members_vote = services == 0 && scenario_natural_guard(scenario) == GUARD_QUORUM;
+    struct remedy site = {.name = services > 0 ? "one server of the store in a third site"
+                                               : "one member in a third site",
+                          .meant_for = HARM_BIT(HARM_STAYS_DOWN),
+                          .cost = SITE_COST,
+                          .kind = REMEDY_ADDS};
+    struct remedy more = {.meant_for = SHORTAGE};
+    if (catalog_option(a, counts[0].option, strlen(counts[0].option)) != NULL)
+        site.name = "one sentinel in a third site";
+    layouts_move_to_third_site(scenario, list->arena, &site.changes);
+    (void) remedies_add(list, &site);
+    if (members < MEMBERS_MAX)
+        layouts_grow(scenario, members_vote ? next_odd(members) : members + 1, list->arena, &more);
+    (void) remedies_add(list, &more);
+    for (size_t i = 0; i < sizeof counts / sizeof *counts && services < MEMBERS_MAX; i++) {
+        if (catalog_option(a, counts[i].option, strlen(counts[i].option)) == NULL)
+            continue;
+        struct remedy r
+            = {.changes = {{{builder_format(list->arena, "%s.%s", a->name, counts[i].option),
+                             builder_format(list->arena, "%u", next_odd(services))}},
+                           1},
+               .meant_for = SHORTAGE};
+        grow(scenario, voters_of(scenario), counts[i].noun, next_odd(services), list->arena, &r);
+        (void) remedies_add(list, &r);
+    }
+}

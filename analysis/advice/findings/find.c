@@ -1,0 +1,169 @@
+/* The findings that need no survey. */
+#include <ctype.h>
+#include <string.h>
+
+#include "analysis/advice/findings/findings.h"
+#include "analysis/base/builder.h"
+#include "scenarios/language/read/assumed.h"
+#include "scenarios/language/text/wording.h"
+
+/* ---- Runs ------------------------------------------------------------------------------------ */
+
+static bool open_search(struct findings *f, struct cures *cures, enum cure_subject subject,
+                        struct failure *failure)
+{
+    const struct findings_request *r = &f->request;
+    const struct cure_request request = {f->real != NULL ? f->real : r->scenario,
+                                         CURE_BUDGET_FULL,
+                                         .jobs = r->jobs,
+                                         .progress = r->progress,
+                                         .payer = &f->budget,
+                                         .subject = subject,
+                                         .thorough = r->runs_scenario,
+                                         .failures = r->failures,
+                                         .ride_out = r->ride_out,
+                                         .limits = r->limits,
+                                         .limit_count = r->limit_count};
+    if (f->home == NULL)
+        f->home = cures;
+    return cures_open(cures, &request, failure);
+}
+
+static bool has_faults(const struct scenario *s)
+{
+    return s->fault_count + s->chaos.faults + s->hiccup_count > 0;
+}
+
+static bool leave_out_invented_faults(struct findings *f, struct failure *failure)
+{
+    struct diagnostics wrong = {0};
+    if (!scenario_faults_are_invented(f->request.scenario))
+        return true;
+    f->real = scenario_changed(f->request.scenario, &(struct override){"faults", "[]"}, 1, &wrong);
+    diagnostics_clear(&wrong);
+    return f->real != NULL || failure_set(failure, "out of memory");
+}
+
+/* The calm runs are long. They are not needed if the scenario itself shows harm without a fault. */
+static bool find_harms(struct findings *f, struct failure *failure)
+{
+    struct cures *written = &f->written, *calm = &f->calm;
+    if (f->request.runs_scenario && !open_search(f, written, SUBJECT_SCENARIO, failure))
+        return false;
+    const bool is_calm = f->request.runs_scenario && !has_faults(written->request.scenario);
+    const bool counts = written->is_measured && written->doubt != DOUBT_OBSERVED;
+    if (!(is_calm && counts && !written->is_normal) && !open_search(f, calm, SUBJECT_CALM, failure))
+        return false;
+    if (range_place_of(&f->home->range, f->request.scenario) == RANGE_ABOVE)
+        (void) findings_add(
+            f, &(struct finding){FINDING_TIMEOUT, HARM_OUTAGE, .goal.kind = GOAL_RANGE});
+    if (counts && (!is_calm || !written->is_normal || stalls_have_rates(&written->stalls)))
+        (void) findings_add(f, &(struct finding){is_calm ? FINDING_CALM : FINDING_SCENARIO,
+                                                 written->problem, .is_minor = true,
+                                                 .cures = written});
+    if (calm->is_measured && !calm->is_normal)
+        (void) findings_add(f, &(struct finding){FINDING_CALM, calm->problem, .cures = calm});
+    return true;
+}
+
+/* ---- Failures of the leader ------------------------------------------------------------------ */
+
+static const char *worded(const struct findings *f, const char *text)
+{
+    struct builder b;
+    wording_put(builder_open(&b, f->request.arena), &f->request.scenario->wording, text);
+    return builder_close(&b);
+}
+
+static void find_fatal_crash(struct findings *f)
+{
+    const struct cure *present = f->home->present;
+    struct failure_case *loss = arena_take(f->request.arena, sizeof *loss);
+    if (loss == NULL || !harms_have(&present->crash.harms, HARM_STAYS_DOWN))
+        return;
+    (void) findings_add(
+        f,
+        &(struct finding){
+            FINDING_FAILURE, HARM_STAYS_DOWN,
+            worded(f, "The cluster stays down if its leader crashes; `conclave survive` says why."),
+            worded(f, "the loss of the leader's machine"), .testbed = &present->testbed,
+            .trial = crash_fatal_trial(&present->crash, present->scenario, loss)});
+}
+
+/* A setting other than the timeout can make failovers slow. Only the defaults can show that. */
+static void find_slow_failovers(struct findings *f)
+{
+    static const struct {
+        const char *fault, *occasion;
+    } faults[] = {{"crash: leader", "a crash of the leader"},
+                  {"kill: leader", "the death of the leader's process"}};
+    const struct testbed *testbed = &f->home->present->testbed;
+    for (size_t i = 0; i < sizeof faults / sizeof *faults; i++)
+        (void) findings_add(
+            f, &(struct finding){FINDING_FAILURE, HARM_OUTAGE,
+                                 .occasion = worded(f, faults[i].occasion), .is_minor = true,
+                                 .testbed = testbed,
+                                 .trial = trial_of_leader(testbed, starts_settled(testbed),
+                                                          faults[i].fault, 0, 1, f->request.arena),
+                                 .tolerance = TOLERANCE_ONLY_BLAME});
+}
+
+/* ---- Warnings -------------------------------------------------------------------------------- */
+
+static const char *key_of(const struct findings *f, const char *setting)
+{
+    const struct suspects *suspects = &f->home->suspects;
+    for (unsigned i = 0; setting != NULL && i < suspects->count; i++)
+        if (strcmp(suspects->list[i].setting.name, setting) == 0)
+            return suspects->list[i].setting.key;
+    return NULL;
+}
+
+/* A warning that only says what has no effect, or another one than it seems, names no weakness. */
+static void add_warning(struct findings *f, const struct warning *w)
+{
+    struct finding one = {
+        FINDING_WARNING,
+        HARM_COUNT,
+        builder_format(f->request.arena, "%c%s.", toupper((unsigned char) *w->words), w->words + 1),
+        .is_minor = true,
+        .is_about_count = w->basis == BASIS_COUNT,
+        .setting = key_of(f, w->setting)};
+    one.is_normal = w->is_idle || w->kind->topic != ADVICE_ON_CLUSTER || one.is_about_count;
+    if (!one.is_normal) {
+        one.goal = (struct cure_goal){GOAL_WARNING, w->kind};
+        one.tolerance = w->basis == BASIS_MAKERS ? TOLERANCE_BY_DEFAULTS : TOLERANCE_NEVER;
+    }
+    (void) findings_add(f, &one);
+}
+
+static void find_warnings(struct findings *f)
+{
+    struct advice_list list
+        = {.skipped = ADVICE_ON_FILE | (f->request.runs_scenario ? 0 : ADVICE_ON_FAULTS)};
+    struct warning w;
+    advice_add(&list, f->request.scenario, true);
+    for (size_t i = 0; i < list.count; i++)
+        if (advice_warning(&list, i, &w))
+            add_warning(f, &w);
+    advice_clear(&list);
+}
+
+bool findings_find(struct findings *f, struct failure *failure)
+{
+    sim_assert(!scenario_draws(f->request.scenario));
+    if (!leave_out_invented_faults(f, failure) || !find_harms(f, failure))
+        return false;
+    /* Trouble without a failure, or a timeout that is far too long, would hide what a failure
+     * does. */
+    const bool is_steady = f->home->is_measured && f->home->present->testbed.elects
+                           && f->calm.is_normal
+                           && range_place_of(&f->home->range, f->request.scenario) != RANGE_ABOVE;
+    if (is_steady && !f->request.has_survey)
+        find_fatal_crash(f);
+    if (is_steady && f->home->suspects.defaults != NULL
+        && !crash_stays_down(&f->home->present->crash))
+        find_slow_failovers(f);
+    find_warnings(f);
+    return arena_check(f->request.arena, failure);
+}

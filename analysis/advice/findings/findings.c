@@ -1,0 +1,227 @@
+/* The list, and the search for the cure of each finding. find.c adds the first findings. */
+#include "analysis/advice/findings/findings.h"
+
+#include "analysis/base/builder.h"
+#include "analysis/runner/pool.h"
+
+#define CURE_SHARES 4u /* one of so many shares of the budget is kept for cures */
+/* A run of a storm can need 50 MB. More threads would only save a fraction of a second. */
+#define JOBS_MAX 4u
+
+void findings_open(struct findings *f, const struct findings_request *request)
+{
+    *f = (struct findings){*request, .budget = budget_of(request->scenario, request->budget)};
+    f->budget.kept = f->budget.total / CURE_SHARES;
+    if (request->jobs == 0 && pool_cores() > JOBS_MAX)
+        f->request.jobs = JOBS_MAX;
+}
+
+void findings_close(struct findings *f)
+{
+    for (struct finding *one = f->first; one != NULL; one = one->next) {
+        if (one->scenario != NULL && one->cures != NULL)
+            cures_close(one->cures);
+        scenario_free(one->scenario);
+    }
+    cures_close(&f->calm);
+    cures_close(&f->written);
+    scenario_free(f->real);
+}
+
+struct finding *findings_add(struct findings *f, const struct finding *finding)
+{
+    struct finding **last = &f->first;
+    sim_assert((finding->testbed != NULL) + (finding->goal.kind != GOAL_NONE)
+                   + (finding->follows != NULL)
+               <= 1);
+    while (*last != NULL)
+        last = &(*last)->next;
+    *last = arena_take(f->request.arena, sizeof **last);
+    if (*last != NULL)
+        **last = *finding;
+    return *last;
+}
+
+/* ---- Cures ----------------------------------------------------------------------------------- */
+
+static void take_result(struct finding *one)
+{
+    const struct cures *cures = one->cures;
+    one->is_normal = cures->is_normal;
+    one->cure = cures_best(cures) != NULL ? cures->list[0] : NULL;
+    one->is_trade = cures->ruling == CURE_TRADE;
+    if (one->kind != FINDING_FAILURE && one->kind != FINDING_CHECKLIST)
+        one->harm = cures->problem;
+}
+
+/* The failure lasts for ever, so no longer timeout can help. */
+static bool search_trial(struct findings *f, struct finding *one, struct failure *failure)
+{
+    one->scenario = trial_scenario(one->testbed, &one->trial, failure);
+    if (one->scenario == NULL)
+        return false;
+    one->cures = arena_take(f->request.arena, sizeof *one->cures);
+    const struct cure_request request = {one->scenario,
+                                         CURE_BUDGET_QUICK,
+                                         one->trial.seed,
+                                         f->request.jobs,
+                                         .payer = &f->budget,
+                                         .subject = SUBJECT_TRIAL,
+                                         .tolerance = one->tolerance,
+                                         .only = HARM_BIT(one->harm),
+                                         .no_waiting = true,
+                                         .ride_out = f->request.ride_out,
+                                         .limits = f->request.limits,
+                                         .limit_count = f->request.limit_count};
+    if (one->cures == NULL)
+        return arena_check(f->request.arena, failure);
+    if (!cures_find(one->cures, &request, failure))
+        return false;
+    take_result(one);
+    return true;
+}
+
+/* A cure of another finding comes first, so that the user gets few changes. */
+static bool search_goal(struct findings *f, struct finding *one, struct failure *failure)
+{
+    bool is_the_users = true;
+    one->cures = f->home;
+    if (one->tolerance != TOLERANCE_NEVER
+        && !budget_forgive(&f->budget, PART_DEFAULTS,
+                           goal_is_met_by_defaults(f->home, &one->goal, &is_the_users, failure),
+                           failure))
+        return false;
+    one->is_normal = one->tolerance != TOLERANCE_NEVER
+                     && (!is_the_users || budget_left_out(&f->budget, PART_DEFAULTS));
+    if (one->is_normal)
+        return true;
+    for (const struct finding *other = f->first; other != NULL; other = other->next)
+        if (other != one && other->cure != NULL && !other->is_normal
+            && !goal_try(f->home, &one->goal, other->cure, &one->cure, failure))
+            return false;
+    one->is_minor = one->cure != NULL;
+    return goal_search(f->home, &one->goal, &one->cure, failure);
+}
+
+static bool search(struct findings *f, struct finding *one, struct failure *failure)
+{
+    one->is_searched = true;
+    if (one->testbed != NULL)
+        return search_trial(f, one, failure);
+    if (one->goal.kind != GOAL_NONE)
+        return search_goal(f, one, failure);
+    if (one->follows != NULL || one->cures == NULL)
+        return true;
+    if (!cures_search(one->cures, failure))
+        return false;
+    take_result(one);
+    return true;
+}
+
+/* Less is earlier. A timeout that is far too long makes all other searches costly, but its own cure
+ * is cheap. */
+static unsigned urgency_of(const struct finding *one)
+{
+    if (one->kind == FINDING_TIMEOUT)
+        return 0;
+    if (one->kind == FINDING_CALM || one->kind == FINDING_SCENARIO)
+        return 1;
+    return 2 + (unsigned) one->harm;
+}
+
+/* Of two problems with the same harm, the one that has a cure comes first. */
+static unsigned rank_of(const struct finding *one)
+{
+    if (one->is_normal)
+        return 2 * (HARM_COUNT + 1) + (unsigned) one->harm;
+    return 2 * (unsigned) one->harm + !finding_is_cured(one);
+}
+
+/* Equal findings keep their order. */
+static void sort(struct findings *f, unsigned (*key)(const struct finding *))
+{
+    struct finding *rest = f->first;
+    f->first = NULL;
+    while (rest != NULL) {
+        struct finding *one = rest, **at = &f->first;
+        rest = rest->next;
+        while (*at != NULL && key(*at) <= key(one))
+            at = &(*at)->next;
+        one->next = *at;
+        *at = one;
+    }
+}
+
+static void follow(struct finding *one)
+{
+    const struct finding *leading = one->follows;
+    while (leading->follows != NULL)
+        leading = leading->follows;
+    one->is_normal = leading->is_normal;
+    one->cures = leading->cures;
+    one->cure = leading->cure;
+    one->is_trade = leading->is_trade;
+}
+
+/* Advice about a count is normal only while the count does no harm. */
+static void link_counts(struct findings *f)
+{
+    for (struct finding *count = f->first; count != NULL; count = count->next)
+        for (const struct finding *other = f->first; other != NULL && count->is_about_count;
+             other = other->next)
+            if (count->follows == NULL && other->follows == NULL && !other->is_normal
+                && other->cure != NULL && cure_grows(other->cure))
+                count->follows = other;
+}
+
+bool findings_cure(struct findings *f, struct failure *failure)
+{
+    f->budget.kept = 0;
+    sort(f, urgency_of);
+    for (struct finding *one = f->first; one != NULL; one = one->next)
+        if (!one->is_searched && !search(f, one, failure))
+            return false;
+    link_counts(f);
+    for (struct finding *one = f->first; one != NULL; one = one->next)
+        if (one->follows != NULL)
+            follow(one);
+    sort(f, rank_of);
+    return arena_check(f->request.arena, failure);
+}
+
+/* ---- Results --------------------------------------------------------------------------------- */
+
+void findings_share_crash(struct findings *f, const struct crash *crash)
+{
+    if (!crash_is_known(crash))
+        return;
+    if (f->home != NULL && f->home->present != NULL)
+        f->home->present->crash = *crash;
+    for (const struct finding *one = f->first; one != NULL; one = one->next)
+        if (one->cures != NULL && one->cures->present != NULL)
+            one->cures->present->crash = *crash;
+}
+
+bool findings_are_complete(const struct findings *f)
+{
+    return (f->budget.untried & ((1u << PART_CURES) - 1)) == 0;
+}
+
+const struct finding *findings_first_problem(const struct findings *f)
+{
+    return f->first != NULL && !f->first->is_normal ? f->first : NULL;
+}
+
+bool finding_is_cured(const struct finding *finding)
+{
+    return finding->cure != NULL && (finding->is_normal || !finding->is_trade);
+}
+
+bool finding_is_settled(const struct finding *finding)
+{
+    const struct cures *cures = finding->cures;
+    if (cures == NULL)
+        return false;
+    return finding->goal.kind != GOAL_NONE ? !budget_left_out(cures->budget, PART_CURES)
+                                           : cures->doubt == DOUBT_NONE;
+}

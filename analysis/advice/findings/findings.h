@@ -1,0 +1,105 @@
+/* The one list of what is wrong with a cluster, and what helps. It decides the answers of `review`,
+ * `tune` and `survive`: they reassure only if the search has finished, and every finding is normal.
+ * words.h puts the list into sentences and JSON.
+ *
+ *     findings_open(&findings, &request);
+ *     bool good = findings_find(&findings, failure)
+ *                 && …                                    // a survey adds its own findings
+ *                 && findings_cure(&findings, failure);
+ *     findings_close(&findings);
+ */
+#ifndef CONCLAVE_ADVICE_FINDINGS_FINDINGS_H
+#define CONCLAVE_ADVICE_FINDINGS_FINDINGS_H
+
+#include "analysis/advice/cure/goal.h"
+
+/* X(NAME, key in JSON) */
+#define FINDING_KINDS(X)                                                                           \
+    X(TIMEOUT, "timeout")     /* above the sensible range */                                       \
+    X(CALM, "calm")           /* a harm without any fault */                                       \
+    X(SCENARIO, "scenario")   /* a harm of the scenario's faults */                                \
+    X(FAILURE, "failure")     /* a harm of a failure that Conclave adds */                         \
+    X(WARNING, "warning")     /* of `check` */                                                     \
+    X(CHECKLIST, "checklist") /* a line that fails */
+
+#define FINDING_ENUM(name, key) FINDING_##name,
+enum finding_kind { FINDING_KINDS(FINDING_ENUM) FINDING_KIND_COUNT };
+#undef FINDING_ENUM
+
+struct finding {
+    enum finding_kind kind;
+    enum harm_kind harm;  /* HARM_COUNT: none */
+    const char *text;     /* in sentences; NULL: words.c makes them from the search */
+    const char *occasion; /* of a trial: "the loss of region eu" */
+    bool is_minor;        /* short answers leave it out; see finding_is_told() */
+    bool is_optional;     /* if it is normal, the owner decides about its remedy */
+    bool is_about_count;  /* the makers advise another number of members */
+    bool is_of_survey;    /* `tune` alone would not have found it */
+
+    /* At most one of these three says how to judge and cure it. */
+    const struct testbed *testbed; /* of `trial` */
+    struct cure_goal goal;
+    const struct finding *follows; /* it shares the judgement and the cure of this one */
+    struct trial trial;
+    enum tolerance tolerance; /* of a trial or a goal */
+    const char *setting;      /* the key that a warning names; or NULL */
+
+    /* Results. A maker that needs no search sets `is_normal` itself. */
+    bool is_normal, is_searched;
+    struct cures *cures; /* the search; or NULL */
+    struct cure *cure;   /* or NULL */
+    bool is_trade;       /* the cure has a price that the owner must weigh */
+
+    struct scenario *scenario; /* of the trial; owned */
+    struct finding *next;
+};
+
+struct findings_request {
+    const struct scenario *scenario; /* must outlive the findings */
+    bool runs_scenario;              /* else its faults do not count */
+    bool has_survey;                 /* else a crash of the leader stands for all failures */
+    sim_ns budget;                   /* --budget; or 0 */
+    unsigned jobs;
+    struct progress *progress; /* or NULL */
+    struct arena *arena;       /* for the findings and their texts */
+    double failures, ride_out; /* these three as in struct cure_request */
+    const char *const *limits;
+    unsigned limit_count;
+};
+
+struct findings {
+    struct findings_request request;
+    struct budget budget;
+    /* After findings_cure(): those that are not normal first, each part by harm. */
+    struct finding *first;
+    struct scenario *real; /* without the faults that `import` has invented, if it has; owned */
+    struct cures calm, written;
+    struct cures *home; /* one of these two; its candidates also serve the goals */
+};
+
+/* *f must not move. Call findings_close() in any case. */
+void findings_open(struct findings *f, const struct findings_request *request);
+void findings_close(struct findings *f);
+
+/* These two return false if *failure says why. */
+
+/* Adds what needs no survey: the timeouts, the calm cluster, the scenario, and the warnings. */
+bool findings_find(struct findings *f, struct failure *failure);
+/* Judges each new finding, looks for its cure with the rest of the budget, and sorts the list. */
+bool findings_cure(struct findings *f, struct failure *failure);
+
+/* Adds a copy at the end, and returns it. NULL: the arena has failed. */
+struct finding *findings_add(struct findings *f, const struct finding *finding);
+/* All answers shall name these figures for a crash with the present settings. */
+void findings_share_crash(struct findings *f, const struct crash *crash);
+
+/* Whether the budget has sufficed to look for all findings, and to judge them. */
+bool findings_are_complete(const struct findings *f);
+/* The first one that is not normal; or NULL. */
+const struct finding *findings_first_problem(const struct findings *f);
+/* A trade does not cure a finding that is not normal. */
+bool finding_is_cured(const struct finding *finding);
+/* Whether the search for its cure has tried all that it could. */
+bool finding_is_settled(const struct finding *finding);
+
+#endif

@@ -1,0 +1,165 @@
+/* What the runs of a scenario, or of its calm cluster, have shown. */
+#include <math.h>
+
+#include "analysis/advice/findings/words.h"
+#include "analysis/base/phrase_node.h"
+#include "analysis/harm/words.h"
+#include "scenarios/language/text/wording.h"
+
+#define SAY(cures, out, ...) wording_print(out, &(cures)->request.scenario->wording, __VA_ARGS__)
+#define TIME(seconds) phrase_estimate(seconds, ROUND_NEAREST).text
+
+uint64_t cures_fault_kinds(const struct cures *cures)
+{
+    const struct scenario *s = cures->request.scenario;
+    uint64_t kinds = 0;
+    if (cures->request.subject == SUBJECT_CALM)
+        return 0;
+    for (uint32_t i = 0; i < s->fault_count && !cures->plan.as_year; i++)
+        kinds |= UINT64_C(1) << s->faults[i].kind;
+    for (uint32_t i = 0; i < s->hiccup_count; i++)
+        if (s->hiccups[i].recording == NULL || s->hiccups[i].recording->count > 0)
+            kinds |= UINT64_C(1) << s->hiccups[i].fault.kind;
+    return kinds;
+}
+
+static bool has_faults(const struct cures *cures)
+{
+    const struct scenario *s = cures->request.scenario;
+    return cures->request.subject != SUBJECT_CALM
+           && s->fault_count + s->chaos.faults + s->hiccup_count > 0;
+}
+
+/* ---- Causes that no setting has -------------------------------------------------------------- */
+
+static void write_weak_spot(FILE *out, const struct cures *cures)
+{
+    static const char *const parts[]
+        = {[WEAK_DISK] = "disk", [WEAK_LINK] = "link", [WEAK_MACHINE] = "machine"};
+    const struct scenario *s = cures->request.scenario;
+    const struct weak_spot *spot = &cures->weak_spot;
+    if (spot->part != WEAK_NOTHING && spot->node == NODE_NONE)
+        fprintf(out,
+                "The trouble is the disks: a sync can take %s, and with fast disks the problem is "
+                "gone. ",
+                TIME((double) times_sync(s) / 1e9));
+    else if (spot->part != WEAK_NOTHING)
+        fprintf(out,
+                "The trouble is the %s of %s: with a sound one, the problem is gone. So repair "
+                "that first. ",
+                parts[spot->part], phrase_node(s, spot->node).text);
+    if (cures->overlap.at > 0)
+        fprintf(out,
+                "The restarts overlap: %s goes down at %s, before %s is back. Restart one member "
+                "at a time, and wait until it has joined again. ",
+                phrase_node(s, cures->overlap.second).text, phrase_time(cures->overlap.at).text,
+                phrase_node(s, cures->overlap.first).text);
+}
+
+/* ---- Harms ----------------------------------------------------------------------------------- */
+
+static void write_subject(FILE *out, const struct cures *cures)
+{
+    const struct scenario *s = cures->request.scenario;
+    const uint64_t kinds = cures_fault_kinds(cures);
+    if (!has_faults(cures)) {
+        fputs("Without any fault, the cluster has ", out);
+        return;
+    }
+    fputs(s->fault_count + s->chaos.faults > 0 && !cures->plan.as_year ? "The faults "
+                                                                       : "The hiccups ",
+          out);
+    for (unsigned i = 0; i < 64; i++)
+        if ((kinds >> i & 1) != 0)
+            fprintf(out, "%s%s%s", (kinds & ((UINT64_C(1) << i) - 1)) == 0 ? "(" : ", ",
+                    fault_kinds[i]->name, kinds >> i == 1 ? ") " : "");
+    fputs("cause ", out);
+}
+
+static void write_unrest(FILE *out, const struct cures *cures)
+{
+    const struct cure *now = cures->present;
+    const double changes = now->impact.of[HARM_LEADER_CHANGES],
+                 outage = now->impact.of[HARM_OUTAGE];
+    const double duration = (double) cures->plan.duration / 1e9;
+    const bool is_rare = changes < 0.95 && !cures->plan.as_year;
+    write_subject(out, cures);
+    if (changes > 0 && is_rare)
+        SAY(cures, out, "a change of leader in %s of %s",
+            phrase_count(now->harms.of[HARM_LEADER_CHANGES].runs).text,
+            phrase_counted(now->harms.runs, "run").text);
+    else if (changes > 0)
+        SAY(cures, out, "%s %s of leader", cure_number(changes).text,
+            fabs(changes - 1) < 0.05 ? "change" : "changes");
+    if (changes >= duration && !cures->plan.as_year)
+        fprintf(out, " (%s a second)", cure_number(changes / duration).text);
+    if (outage > 0 || changes == 0)
+        SAY(cures, out, cures->plan.interval > 0 ? "%s%s without writes" : "%s%s without a leader",
+            changes > 0 ? " and " : "", TIME(outage));
+    if (cures->plan.as_year)
+        fputs(" a year.", out);
+    else
+        fprintf(out, is_rare && changes > 0 ? "; a run takes %s." : " in %s.",
+                phrase_time(cures->plan.duration).text);
+}
+
+static void write_grave(FILE *out, const struct cures *cures, enum harm_kind kind, bool is_first)
+{
+    const struct cure *now = cures->present;
+    const struct wording *wording = &cures->request.scenario->wording;
+    if (harms_have(&now->harms, kind) && is_first) {
+        fputs(has_faults(cures) ? "With the scenario's faults: " : "Without any fault: ", out);
+        harm_write(out, wording, &now->harms, kind);
+        fputc('.', out);
+    } else if (harms_have(&now->harms, kind)) {
+        harm_write_sentence(out, wording, &now->harms, kind);
+    } else if (kind > HARM_STAYS_DOWN) {
+        SAY(cures, out, "Rare long hiccups cause %s of %s a year.", TIME(now->impact.of[kind]),
+            kind == HARM_TWO_WRITERS ? "two leaders" : "lost writes");
+    } else {
+        fputs("Rare long hiccups break a promise of the algorithm.", out);
+    }
+}
+
+static void write_load(FILE *out, const struct cures *cures)
+{
+    const struct cure_plan *plan = &cures->plan;
+    const bool other_is_normal
+        = cures->other_plan.seeds > 0
+          && impact_abnormal(&cures->present->other_impact, &cures->weights) == 0;
+    if (plan->as_year || cures->is_normal || (plan->is_written && !other_is_normal))
+        return;
+    if (plan->interval == 0)
+        fputs(other_is_normal ? " That happens only while the cluster is idle."
+                              : " That is for an idle cluster, which does worse than a busy one.",
+              out);
+    else if (plan->is_written)
+        fputs(" That happens only while clients write.", out);
+    else
+        fprintf(out,
+                other_is_normal
+                    ? " That happens only while clients write; here they write every %s."
+                    : " That is for clients that write every %s; an idle cluster does better.",
+                phrase_time(plan->interval).text);
+}
+
+void cures_write_problem(FILE *out, const struct cures *cures, bool with_cause)
+{
+    const struct cure *now = cures->present;
+    /* The figures of a storm say more than that it does not end. */
+    const bool is_storm = cures_have_storm(cures);
+    unsigned count = 0;
+    if (with_cause)
+        write_weak_spot(out, cures);
+    if (is_storm || cures->problem >= HARM_OUTAGE) {
+        write_unrest(out, cures);
+        count++;
+    }
+    for (unsigned kind = 0; kind < HARM_OUTAGE; kind++) {
+        if (now->impact.of[kind] == 0 || (is_storm && kind == HARM_STAYS_DOWN))
+            continue;
+        fputs(count > 0 ? " " : "", out);
+        write_grave(out, cures, kind, count++ == 0);
+    }
+    write_load(out, cures);
+}

@@ -1,0 +1,259 @@
+#include "analysis/advice/findings/words.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "analysis/base/builder.h"
+#include "scenarios/language/systems/translation.h"
+#include "scenarios/language/text/wording.h"
+
+#define TIME(seconds) phrase_estimate(seconds, ROUND_NEAREST).text
+#define UNIT_FACTOR 1000.0 /* between seconds and milliseconds */
+#define USUAL_MEMBERS_MAX 7u
+
+#define KEY(name, key) key,
+static const char *const kind_keys[] = {FINDING_KINDS(KEY)};
+
+bool finding_is_told(const struct finding *finding)
+{
+    if (!finding->is_minor)
+        return true;
+    return !finding->is_normal && finding->follows == NULL && finding->goal.kind == GOAL_NONE;
+}
+
+const char *findings_outage_stops(const struct scenario *scenario)
+{
+    const struct translation *system = scenario_translation(scenario);
+    const struct yaml *text
+        = system != NULL ? yaml_find(system->system->file, "outage_stops", NULL) : NULL;
+    return text != NULL ? text->text : "writes";
+}
+
+/* ---- Causes ---------------------------------------------------------------------------------- */
+
+/* The user's values that cause the finding. */
+static struct cure_changes culprits_of(const struct findings *f, const struct finding *one)
+{
+    const struct suspects *suspects = &f->home->suspects;
+    const struct tune_setting *timeout = tune_timeout(&f->home->space);
+    const struct cure_changes *replaced = one->cure != NULL ? cure_culprits(one->cure) : NULL;
+    const char *key = one->kind == FINDING_TIMEOUT && timeout != NULL && timeout->of_default > 1
+                          ? timeout->key
+                          : one->setting;
+    struct cure_changes culprits = {0};
+    if (replaced != NULL)
+        return *replaced;
+    for (unsigned i = 0; key != NULL && i < suspects->count; i++)
+        if (strcmp(suspects->list[i].setting.key, key) == 0)
+            (void) cure_changes_add(&culprits,
+                                    (struct override){key, suspects->list[i].setting.written});
+    return culprits;
+}
+
+static void write_culprits(FILE *out, const struct cure_changes *culprits)
+{
+    for (unsigned i = 0; i < culprits->count; i++) {
+        const char *before = i + 1 < culprits->count ? ", " : " and ";
+        fprintf(out, "%s%s %s", i == 0 ? " The cause is " : before,
+                strchr(culprits->list[i].key, '.') + 1, culprits->list[i].value);
+    }
+    fputs(culprits->count > 0 ? "." : "", out);
+}
+
+void findings_write_unit(FILE *out, const struct findings *f)
+{
+    const struct timeout_range *range = &f->home->range;
+    const struct tune_setting *t = tune_timeout(&f->home->space);
+    if (t == NULL || t->kind != TUNE_UNITS || (t->unit != SECOND && t->unit != MILLISECOND))
+        return;
+    const double factor = t->unit == SECOND ? 1 / UNIT_FACTOR : UNIT_FACTOR;
+    if (t->of_default * factor >= range->shortest && t->of_default * factor <= range->longest)
+        fprintf(out, " It counts in %s: if you meant %s %s, write %.15g.",
+                t->unit == SECOND ? "seconds" : "milliseconds", t->written,
+                t->unit == SECOND ? "ms" : "s",
+                (double) t->present.min / (double) t->unit * factor);
+}
+
+/* ---- Findings -------------------------------------------------------------------------------- */
+
+static void write_long_timeout(FILE *out, const struct findings *f)
+{
+    const struct scenario *s = f->request.scenario;
+    const struct crash *crash = &f->home->present->crash;
+    const double timeout = range_factor_of(&f->home->range, s) * f->home->range.standard / 1e9;
+    const bool is_of_all = range_factor_of(&f->home->range, s) <= f->home->range.present;
+    if (is_of_all && crash_is_known(crash) && !crash_stays_down(crash))
+        wording_print(out, &s->wording,
+                      "The timeout is longer than is sensible: a crash of the leader usually stops "
+                      "%s for %s.",
+                      findings_outage_stops(s), TIME(crash->usual));
+    else
+        wording_print(out, &s->wording,
+                      "The timeout is longer than is sensible: a crash of the leader can stop %s "
+                      "for about %s.",
+                      findings_outage_stops(s), TIME(timeout));
+}
+
+static void write_failover(FILE *out, const struct finding *one)
+{
+    fprintf(out, "After %s, ", one->occasion);
+    if (one->cures == NULL || !one->cures->is_measured)
+        fputs("the outage was not measured.", out);
+    else
+        fprintf(out, "the outage takes %s on average%s.",
+                TIME(one->cures->present->impact.of[HARM_OUTAGE]),
+                one->is_normal ? "" : ", far longer than with the default settings");
+}
+
+static bool repeats_weak_spot(const struct findings *f, const struct finding *one)
+{
+    const struct weak_spot *spot = &one->cures->weak_spot;
+    for (const struct finding *other = f->first; other != one && spot->part != WEAK_NOTHING;
+         other = other->next)
+        if (other->cures != NULL && other->goal.kind == GOAL_NONE
+            && other->cures->weak_spot.part == spot->part
+            && other->cures->weak_spot.node == spot->node)
+            return true;
+    return false;
+}
+
+void finding_write(FILE *out, const struct findings *f, const struct finding *finding)
+{
+    const struct cure_changes culprits = culprits_of(f, finding);
+    if (finding->text != NULL)
+        fputs(finding->text, out);
+    else if (finding->kind == FINDING_TIMEOUT)
+        write_long_timeout(out, f);
+    else if (finding->kind == FINDING_FAILURE)
+        write_failover(out, finding);
+    else
+        cures_write_problem(out, finding->cures, !repeats_weak_spot(f, finding));
+    if (finding->kind != FINDING_WARNING && finding->follows == NULL)
+        write_culprits(out, &culprits);
+    const struct tune_setting *timeout = tune_timeout(&f->home->space);
+    if (timeout != NULL && cure_changes_value(&culprits, timeout->key) != NULL)
+        findings_write_unit(out, f);
+}
+
+const char *finding_text(const struct findings *f, const struct finding *finding)
+{
+    struct builder b;
+    finding_write(builder_open(&b, f->request.arena), f, finding);
+    return builder_close(&b);
+}
+
+/* ---- Cures ----------------------------------------------------------------------------------- */
+
+static void write_effect(FILE *out, const struct finding *one)
+{
+    const struct cures *cures = one->cures;
+    const struct cure *c = one->cure;
+    const struct timeout_range *range = &cures->range;
+    if (one->follows != NULL) {
+        write_effect(out, one->follows);
+    } else if (one->goal.kind == GOAL_WARNING) {
+        fputs("the warning goes away", out);
+    } else if (one->goal.kind == GOAL_RENEWAL) {
+        wording_put(out, &c->scenario->wording, "the leader survives one lost renewal");
+    } else if (one->goal.kind == GOAL_RANGE) {
+        fprintf(out, "a crash usually costs %s",
+                crash_stays_down(&c->crash) ? "no more" : TIME(c->crash.usual));
+        if (fabs(log(range_factor_of(range, c->scenario) / range->longest)) < 0.2)
+            fprintf(out, " with this longest sensible timeout (%s)", range->reason);
+    } else {
+        cure_write_effect(out, cures, c);
+    }
+}
+
+void finding_write_effect(FILE *out, const struct finding *finding)
+{
+    sim_assert(finding->cure != NULL);
+    write_effect(out, finding);
+    fputs(cure_has_cost(finding->cures, finding->cure) ? ". But " : "", out);
+    cure_write_cost(out, finding->cures, finding->cure);
+    fputc('.', out);
+}
+
+void finding_write_cure(FILE *out, const struct finding *finding)
+{
+    if (finding->cure == NULL || finding->follows != NULL)
+        return;
+    fputs(finding->is_trade ? " Trade-off: " : " Cure: ", out);
+    cure_write_name(out, finding->cure);
+    fputs(" (", out);
+    write_effect(out, finding);
+    fputs(cure_has_cost(finding->cures, finding->cure) ? "), but " : ")", out);
+    cure_write_cost(out, finding->cures, finding->cure);
+    fputc('.', out);
+}
+
+/* ---- The budget ------------------------------------------------------------------------------ */
+
+void findings_write_budget(FILE *out, const struct findings *f)
+{
+    const struct tune_setting *extreme
+        = f->home != NULL ? suspects_extreme(&f->home->suspects) : NULL;
+    const uint32_t members = scenario_first_members(f->request.scenario);
+    const char *before = "The budget ended, so Conclave did not try ";
+    if (f->budget.untried == 0)
+        return;
+    for (unsigned part = 0; part < PART_COUNT; part++) {
+        if (!budget_left_out(&f->budget, part))
+            continue;
+        fputs(before, out);
+        wording_put(out, &f->request.scenario->wording, budget_part_words[part]);
+        const uint32_t rest = f->budget.untried >> (part + 1);
+        before = (rest & (rest - 1)) == 0 ? ", or " : ", ";
+    }
+    if (extreme != NULL)
+        fprintf(out, ". Probably %s %s makes the trials so long", extreme->name, extreme->written);
+    else if (members > USUAL_MEMBERS_MAX)
+        fprintf(out, ". Probably cluster.nodes %u makes the trials so long", members);
+    fprintf(out, ". --budget %.0fd allows ten times as much work.\n",
+            10 * fmax(1, (double) f->request.budget / (double) DAY));
+}
+
+/* ---- JSON ------------------------------------------------------------------------------------ */
+
+/* A search that has found no harm at all leaves nothing to report. */
+static bool is_empty(const struct finding *one)
+{
+    const bool is_of_runs = one->kind == FINDING_SCENARIO || one->kind == FINDING_CALM;
+    return one->is_normal
+           && ((is_of_runs && one->harm == HARM_COUNT) || one->tolerance == TOLERANCE_ONLY_BLAME);
+}
+
+void findings_write_json(struct json *j, const struct findings *f, const char *variant)
+{
+    for (const struct finding *one = f->first; one != NULL; one = one->next) {
+        const struct cure_changes culprits = culprits_of(f, one);
+        if (is_empty(one))
+            continue;
+        json_begin(j, NULL, '{');
+        if (variant != NULL)
+            json_text(j, "variant", variant);
+        json_text(j, "finding", finding_text(f, one));
+        json_text(j, "kind", kind_keys[one->kind]);
+        json_text(j, "harm", one->harm < HARM_COUNT ? harm_keys[one->harm] : NULL);
+        json_bool(j, "normal", one->is_normal);
+        json_begin(j, "settings", '[');
+        for (unsigned i = 0; i < culprits.count; i++)
+            json_text(j, NULL, culprits.list[i].key);
+        json_end(j, ']');
+        json_bool(j, "cured", finding_is_cured(one));
+        json_end(j, '}');
+    }
+}
+
+void findings_write_untried(struct json *j, const struct findings *f, const char *variant)
+{
+    for (unsigned part = 0; part < PART_COUNT; part++) {
+        if (!budget_left_out(&f->budget, part))
+            continue;
+        json_begin(j, NULL, '{');
+        if (variant != NULL)
+            json_text(j, "variant", variant);
+        json_text(j, "part", budget_part_keys[part]);
+        json_end(j, '}');
+    }
+}

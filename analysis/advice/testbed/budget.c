@@ -1,0 +1,121 @@
+#include "analysis/advice/testbed/budget.h"
+
+#include <math.h>
+
+#include "analysis/base/origins.h"
+
+#define DAYS_MAX 100.0
+#define PROGRAM_SLOWNESS 30 /* an event in another process takes at least so many times as long */
+#define CACHED_NODES 32
+#define RUN_SHARES 24  /* a single run may take one of so many shares of the total */
+#define RUN_EVENTS 200 /* making a world and its result takes as long as so many events, */
+#define NODE_EVENTS 20 /* and so many more for each node */
+#define RUN_BYTES (UINT64_C(48) << 20)
+#define LINK_BYTES 512u
+
+#define KEY(name, key, words) key,
+#define WORDS(name, key, words) words,
+const char *const budget_part_keys[] = {BUDGET_PARTS(KEY)}, *const budget_part_words[]
+                                                            = {BUDGET_PARTS(WORDS)};
+
+struct budget budget_of(const struct scenario *scenario, sim_ns asked)
+{
+    const struct plugin_origin *origin = plugin_origin_of(scenario);
+    const double days = fmin(fmax((double) asked / (double) DAY, 1), DAYS_MAX);
+    /* The state of a large cluster does not fit into the caches, so its events take longer. */
+    const double slowness = fmax(1, (double) (scenario->nodes + scenario->services) / CACHED_NODES);
+    uint64_t total = (uint64_t) (days * (double) BUDGET_EVENTS / slowness);
+    if (origin != NULL && origin->program != NULL)
+        total /= PROGRAM_SLOWNESS;
+    return (struct budget){total, .left = total};
+}
+
+double budget_factor(const struct budget *budget)
+{
+    return (double) budget->total / (double) BUDGET_EVENTS;
+}
+
+bool budget_is_spent(const struct budget *budget)
+{
+    return budget->left <= budget->kept;
+}
+
+bool budget_left_out(const struct budget *budget, enum budget_part part)
+{
+    return (budget->untried >> part & 1) != 0;
+}
+
+uint64_t budget_events_max(const struct budget *budget)
+{
+    return budget->total / RUN_SHARES;
+}
+
+uint64_t budget_memory_max(const struct scenario *scenario)
+{
+    const uint64_t nodes = scenario->nodes + scenario->services;
+    const uint64_t bytes = RUN_BYTES + nodes * nodes * LINK_BYTES;
+    return bytes < MEMORY_MAX_DEFAULT ? bytes : MEMORY_MAX_DEFAULT;
+}
+
+/* ---- Paying ---------------------------------------------------------------------------------- */
+
+static bool fail(struct failure *failure)
+{
+    if (!failure->set)
+        failure->is_over_budget = true;
+    return failure_set(failure, "the budget of events has ended");
+}
+
+static uint64_t price_of(const struct run_record *record)
+{
+    const uint64_t nodes = record->scenario->nodes + record->scenario->services;
+    return record->result.events + record->outlook_events + RUN_EVENTS + nodes * NODE_EVENTS;
+}
+
+bool budget_spend(struct budget *budget, uint64_t events, struct failure *failure)
+{
+    budget->left -= events < budget->left ? events : budget->left;
+    return !budget_is_spent(budget) || fail(failure);
+}
+
+bool budget_pay(struct budget *budget, const struct run_record *record, struct failure *failure)
+{
+    return budget_spend(budget, price_of(record), failure)
+           && (run_record_is_complete(record) || fail(failure));
+}
+
+struct payer {
+    struct budget *budget;
+    bool takes_parts; /* of runs */
+    run_visitor *visit;
+    void *context;
+    struct failure *failure;
+};
+
+static bool pay_and_visit(void *context, const struct run_record *record)
+{
+    const struct payer *p = context;
+    const bool paid = p->takes_parts ? budget_spend(p->budget, price_of(record), p->failure)
+                                     : budget_pay(p->budget, record, p->failure);
+    return paid && p->visit(p->context, record);
+}
+
+bool budget_run(struct budget *budget, struct batch *batch, run_visitor *visit, void *context,
+                struct failure *failure)
+{
+    struct payer payer = {budget, batch->events_max > 0, visit, context, failure};
+    if (!payer.takes_parts)
+        batch->events_max = budget_events_max(budget);
+    batch->memory_max = budget_memory_max(batch->scenario);
+    return budget_spend(budget, 0, failure) && batch_run(batch, pay_and_visit, &payer, failure);
+}
+
+bool budget_forgive(struct budget *budget, enum budget_part part, bool good,
+                    struct failure *failure)
+{
+    if (good || !failure->is_over_budget)
+        return good;
+    budget->untried |= 1u << part;
+    failure_clear(failure);
+    return true;
+}

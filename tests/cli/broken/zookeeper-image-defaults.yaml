@@ -1,0 +1,3 @@
+# The official image, with nothing changed.
+services:
+  z1: {image: "zookeeper:3.9", environment: {ZOO_MY_ID: 1, ZOO_SERVERS: "server.1=z1:2888:3888;2181 server.2=z2:2888:3888;2181 server.3=z3:2888:3888;2181"}}
