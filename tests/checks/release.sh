@@ -23,6 +23,8 @@ parts=(
     "papers: ./bootstrap papers --check"
     "swarm: ./bootstrap swarm 20000"
     "agreement: ./bootstrap agreement"
+    "planted-1: ./bootstrap planted 1..250"
+    "planted-2: ./bootstrap planted 251..500"
     "go: ./bootstrap go --all"
     "allocations: ./bootstrap allocations$sample"
     "sanitizers: ./bootstrap sanitizers --rest"

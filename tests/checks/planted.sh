@@ -1,0 +1,10 @@
+#!/usr/bin/env bash
+# planted [N | FIRST..LAST]: plant mistakes in healthy clusters, by default 500, and check that `review` finds and cures them
+# Each seed draws one cluster and one mistake. N means the seeds 1..N.
+source tests/checks/library
+
+seeds=${1:-500}
+[[ $seeds == *..* ]] || seeds=1..$seeds
+need "python3:the judgement of the answers"
+need_program
+python3 -B tests/planted/planted.py build/conclave "$seeds" --jobs "$(nproc)"
