@@ -106,6 +106,7 @@ bool budget_run(struct budget *budget, struct batch *batch, run_visitor *visit, 
     struct payer payer = {budget, batch->events_max > 0, visit, context, failure};
     if (!payer.takes_parts)
         batch->events_max = budget_events_max(budget);
+    batch->without_hash = true;
     batch->memory_max = budget_memory_max(batch->scenario);
     return budget_spend(budget, 0, failure) && batch_run(batch, pay_and_visit, &payer, failure);
 }

@@ -55,7 +55,7 @@ bool budget_pay(struct budget *budget, const struct run_record *record, struct f
 /* Pays for so many events. Fails if nothing is left. */
 bool budget_spend(struct budget *budget, uint64_t events, struct failure *failure);
 /* batch_run() at the budget's expense. A batch with its own `events_max` also receives the runs
- * that a limit has ended. */
+ * that a limit has ended. The runs have no trace hash. */
 bool budget_run(struct budget *budget, struct batch *batch, run_visitor *visit, void *context,
                 struct failure *failure);
 /* `good` is the result of a part. If only the budget made it fail, this notes the part, clears

@@ -219,8 +219,9 @@ static bool run_trial(const struct testbed *testbed, const struct trial *trial, 
     if (s == NULL)
         return false;
     const uint64_t memory = budget_memory_max(s);
-    struct worker *worker
-        = calm > 0 ? worker_create_waiting(s, memory, calm) : worker_create(s, memory, NULL, 0);
+    const struct worker_options options
+        = {memory, .calm = calm > 0 ? &calm : NULL, .without_hash = true};
+    struct worker *worker = worker_create_with(s, &options);
     const bool ran = worker != NULL
                      && worker_run(worker, trial->seed, budget_events_max(testbed->budget), record);
     worker_free(worker);
