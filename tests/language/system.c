@@ -7,6 +7,7 @@
 #include <unistd.h>
 
 #include "scenarios/language/systems/formula.h"
+#include "scenarios/language/systems/translation.h"
 #include "tests/language/reading.h"
 
 #define HEAD "duration: 30s\ncluster: {nodes: 5}\n"
@@ -41,6 +42,37 @@ Test(system, settings_of_etcd_are_counted_in_ticks)
     cr_expect_eq(r.scenario->transport, (uint32_t) TRANSPORT_TCP);
     cr_expect_str_eq(r.scenario->system, "etcd");
     reading_close(&r);
+}
+
+static const struct yaml *file_of(const struct scenario *scenario)
+{
+    cr_assert_not_null(scenario);
+    return scenario_translation(scenario)->system->file;
+}
+
+Test(system, scenarios_of_a_document_share_the_file_and_may_outlive_each_other)
+{
+    const char *const texts[]
+        = {ETCD "variants: [{name: a}]\n", HEAD "variants: [{name: a, set: {system: etcd 3.4}}]\n",
+           HEAD "system: kafka\nkafka: {zookeeper.session.timeout.ms: 9000}\n"
+                "variants: [{name: a}]\n"};
+    for (size_t i = 0; i < sizeof texts / sizeof *texts; i++) {
+        struct reading r = read_right(texts[i], "a", NULL, 0);
+        struct diagnostics wrong = {0};
+        struct scenario *changed
+            = scenario_changed(r.scenario, &(struct override){"duration", "9s"}, 1, &wrong);
+        cr_expect_eq(file_of(changed), file_of(r.scenario), "%s", texts[i]);
+        scenario_free(r.scenario);
+        r.scenario = changed;
+        cr_expect_not_null(yaml_find(file_of(changed), "settings", NULL));
+        reading_close(&r);
+    }
+}
+
+Test(system, an_override_can_name_a_system_that_the_document_does_not_name)
+{
+    expect_same(ETCD, NULL, &(struct override){"system", "keepalived"}, 1,
+                HEAD "algorithm: vrrp\n");
 }
 
 Test(system, settings_of_keepalived_are_counted_in_seconds)

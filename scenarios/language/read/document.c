@@ -10,6 +10,7 @@
 #include "scenarios/language/read/recordings.h"
 #include "scenarios/language/read/renamed.h"
 #include "scenarios/language/read/variants.h"
+#include "scenarios/language/systems/system.h"
 #include "scenarios/language/systems/translation.h"
 #include "scenarios/language/text/characters.h"
 
@@ -32,6 +33,7 @@ struct document {
     struct draws draws;
     const char **sections; /* of the algorithms and systems that the document or a variant names */
     uint32_t section_count;
+    const struct kept_system *systems;   /* the shipped ones among these */
     const struct added_file *recordings; /* the newest first */
 };
 
@@ -140,6 +142,17 @@ static bool note_sections(struct reader *r, struct document *d)
     return good;
 }
 
+/* A search makes thousands of scenarios, on several threads. They share the files of the systems,
+ * which take much longer to read than the rest of a scenario. */
+static bool keep_systems(struct reader *r, struct document *d)
+{
+    for (uint32_t i = 0; i < d->section_count; i++)
+        if (!system_keep(r, d->sections[i]))
+            return false;
+    d->systems = r->kept_systems;
+    return true;
+}
+
 static bool read_document(struct document *d, struct diagnostics *diagnostics)
 {
     struct reader r = {.arena = &d->arena, .diagnostics = diagnostics};
@@ -152,7 +165,7 @@ static bool read_document(struct document *d, struct diagnostics *diagnostics)
         return false;
     }
     return need_kind(&r, d->root, YAML_MAP, "a mapping of keys") && read_variants(&r, d)
-           && read_draws(&r, &d->draws) && note_sections(&r, d);
+           && read_draws(&r, &d->draws) && note_sections(&r, d) && keep_systems(&r, d);
 }
 
 struct document *document_open(const struct source *source, struct diagnostics *diagnostics)
@@ -376,7 +389,8 @@ static struct scenario *make(const struct document *document, const struct makin
                        .root = document->root,
                        .errors_before = before,
                        .other_sections = document->sections,
-                       .other_section_count = document->section_count};
+                       .other_section_count = document->section_count,
+                       .kept_systems = document->systems};
     bool good = remember(owner, document, making) && fill(&r, document, making);
     if (owner->arena.failed)
         diagnostics->out_of_memory = true;

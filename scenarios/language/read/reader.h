@@ -29,6 +29,7 @@ struct reader {
     const struct field *field;  /* the field that is being read: errors explain it; or NULL */
     const struct yaml *written; /* `root` before a system's settings became options */
     struct provenance provenance;
+    const struct kept_system *kept_systems; /* files that need no reading; see system_keep() */
 };
 
 /* Adds a diagnostic that points at a value. */

@@ -126,20 +126,28 @@ static bool looks_like_a_system(const char *text, size_t length)
     return false;
 }
 
-static bool read_file(struct reader *r, const char *name, const char *text, size_t length,
-                      struct system *into)
+/* Returns NULL after a diagnostic, or if there is no memory. */
+static const struct yaml *read_file(struct reader *r, const char *name, const char *text,
+                                    size_t length)
 {
     struct source *source = arena_take(r->arena, sizeof *source);
     if (source == NULL)
-        return false;
+        return NULL;
     *source = (struct source){name, text, length};
     if (!looks_like_a_system(text, length)) {
         diagnostics_add(r->diagnostics, name, 0, 0, NULL, 0, NULL,
                         "this file describes no system: it lacks the key `algorithm`");
-        return false;
+        return NULL;
     }
-    into->file = yaml_read(r->arena, source, 0, r->diagnostics);
-    if (into->file == NULL || !system_has_shape(r, into->file))
+    const struct yaml *file = yaml_read(r->arena, source, 0, r->diagnostics);
+    return file != NULL && system_has_shape(r, file) ? file : NULL;
+}
+
+/* `file` is a result of read_file(), so it may be NULL. */
+static bool take_file(struct reader *r, const struct yaml *file, struct system *into)
+{
+    into->file = file;
+    if (file == NULL)
         return false;
     const struct yaml *own = need_text(r, into->file, "system");
     const struct yaml *algorithm = need_text(r, into->file, "algorithm");
@@ -153,11 +161,49 @@ static bool read_file(struct reader *r, const char *name, const char *text, size
     return into->algorithm != NULL;
 }
 
-static bool read_shipped(struct reader *r, const char *name, struct system *into)
+struct kept_system {
+    const char *name;
+    const struct yaml *file;
+    const struct kept_system *next;
+};
+
+static const struct yaml *kept_file(const struct reader *r, const char *name)
+{
+    for (const struct kept_system *k = r->kept_systems; k != NULL; k = k->next)
+        if (strcmp(k->name, name) == 0)
+            return k->file;
+    return NULL;
+}
+
+static const struct yaml *read_shipped_file(struct reader *r, const char *name)
 {
     const char *text = shipped_text(name, strlen(name));
     const char *file = arena_format(r->arena, "scenarios/systems/%s.yaml", name);
-    return text != NULL && file != NULL && read_file(r, file, text, strlen(text), into);
+    return text != NULL && file != NULL ? read_file(r, file, text, strlen(text)) : NULL;
+}
+
+bool system_keep(struct reader *r, const char *name)
+{
+    if (!system_exists(name, strlen(name)) || kept_file(r, name) != NULL)
+        return true;
+    struct kept_system *kept = arena_take(r->arena, sizeof *kept);
+    const char *copy = arena_text(r->arena, name, strlen(name));
+    const struct yaml *file = read_shipped_file(r, name);
+    if (kept == NULL || copy == NULL || file == NULL)
+        return false;
+    *kept = (struct kept_system){copy, file, r->kept_systems};
+    r->kept_systems = kept;
+    const struct yaml *instead = yaml_find(file, "instead", NULL);
+    for (uint32_t i = 0; instead != NULL && i < instead->count; i++)
+        if (!system_keep(r, instead->entries[i].value->text))
+            return false;
+    return true;
+}
+
+static bool read_shipped(struct reader *r, const char *name, struct system *into)
+{
+    const struct yaml *kept = kept_file(r, name);
+    return take_file(r, kept != NULL ? kept : read_shipped_file(r, name), into);
 }
 
 bool system_read_shipped(struct reader *r, const char *name, struct system *into)
@@ -228,6 +274,6 @@ bool system_open(struct reader *r, const struct yaml *value, struct system *into
     struct slice file;
     const char *path = strncmp(name, "./", 2) == 0 ? name + 2 : name;
     return read_input_file(r, value, path, &file)
-           && read_file(r, path, file.text, file.length, into)
+           && take_file(r, read_file(r, path, file.text, file.length), into)
            && choose_version(r, value, version, into);
 }

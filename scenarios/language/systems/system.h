@@ -27,6 +27,10 @@ bool system_exists(const char *name, size_t length);
 /* Reads a system that the program contains. Returns false if there is no such system, or after a
  * diagnostic. */
 bool system_read_shipped(struct reader *r, const char *name, struct system *into);
+/* Reads the file of this shipped system, and those that can replace it, into r->kept_systems. Other
+ * names change nothing. Readers on any thread can share that list as long as r->arena lives.
+ * Returns false after a diagnostic, or if there is no memory. */
+bool system_keep(struct reader *r, const char *name);
 
 /* Whether the file has only the keys that keys.c names, with values of the right kinds. Returns
  * false after a diagnostic. */
