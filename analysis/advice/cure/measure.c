@@ -102,6 +102,9 @@ static bool run_seeds(struct cures *cures, const struct scenario *s, struct coll
            .finds_outlooks = r->subject != SUBJECT_TRIAL,
            .calm = r->subject == SUBJECT_TRIAL ? &calm : NULL};
     all->settled = (sim_ns) fmin(2 * slower * (double) start->settled, (double) s->duration / 2);
+    /* In a short scenario, the start can take more than half of the run. */
+    if (slower == 1 && all->settled < start->settled)
+        all->settled = start->settled;
     all->longest_timeout = (sim_ns) (cures->range.longest * cures->range.standard);
     const bool good = budget_run(cures->budget, &batch, collect, all, failure);
     cures->events += batch.events;
@@ -226,7 +229,9 @@ static struct cure_verdict judge(const struct cures *cures, const struct cure *c
             && after.of[kind] <= CLEARLY_WORSE * before.of[kind])
             before.of[kind] = after.of[kind] = 0;
     }
-    return cure_judge(&before, &after, weights, c->waits && !weights->is_trial);
+    /* A value that ends a warning corrects a mistake. It does not just outlast the faults. */
+    const bool corrects = c->remedies[0] != NULL && c->remedies[0]->kind == REMEDY_WARNED;
+    return cure_judge(&before, &after, weights, c->waits && !weights->is_trial && !corrects);
 }
 
 /* ---- Failovers ------------------------------------------------------------------------------- */

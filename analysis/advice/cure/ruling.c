@@ -158,10 +158,10 @@ struct cure_verdict cure_judge(const struct impact *before, const struct impact 
     }
     /* Time does not pay for a grave harm. But a timeout that outlasts one single fault only fits
      * this scenario. */
-    const bool is_free
-        = weights->at_any_price && (weights->faults == 0 || (problems & ~UNREST) == 0);
-    const bool pays = is_free || v.gain >= fmax(weights->least_gain, SAME_TIME * was);
-    if (v.drawback == DRAWBACK_NONE && !pays && !(grave && (!waits || comes_again(weights))))
+    const bool pays = weights->at_any_price || v.gain >= fmax(weights->least_gain, SAME_TIME * was);
+    const bool outlasts_once = waits && !comes_again(weights);
+    const bool only_hides = outlasts_once && (problems & ~UNREST) != 0;
+    if (v.drawback == DRAWBACK_NONE && (only_hides || !(pays || (grave && !outlasts_once))))
         v.drawback = DRAWBACK_LOST_TIME;
     const bool matters = grave || pays || (problems & weights->abnormal) != 0
                          || ((v.removes & HARM_BIT(HARM_LEADER_CHANGES)) != 0

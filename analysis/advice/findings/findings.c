@@ -1,6 +1,8 @@
 /* The list, and the search for the cure of each finding. find.c adds the first findings. */
 #include "analysis/advice/findings/findings.h"
 
+#include <string.h>
+
 #include "analysis/base/builder.h"
 #include "analysis/runner/pool.h"
 
@@ -163,6 +165,27 @@ static void follow(struct finding *one)
     one->is_trade = leading->is_trade;
 }
 
+static bool have_same_changes(const struct cure *a, const struct cure *b)
+{
+    for (unsigned i = 0; i < a->changes.count; i++) {
+        const char *value = cure_changes_value(&b->changes, a->changes.list[i].key);
+        if (value == NULL || strcmp(value, a->changes.list[i].value) != 0)
+            return false;
+    }
+    return a->changes.count == b->changes.count;
+}
+
+/* A change that another problem needs anyway leaves nothing to weigh. */
+static void settle_trades(struct findings *f)
+{
+    for (struct finding *one = f->first; one != NULL; one = one->next)
+        for (const struct finding *other = f->first; other != NULL && one->is_trade;
+             other = other->next)
+            if (!other->is_normal && finding_is_cured(other)
+                && have_same_changes(one->cure, other->cure))
+                one->is_trade = false;
+}
+
 /* Advice about a count is normal only while the count does no harm. */
 static void link_counts(struct findings *f)
 {
@@ -181,6 +204,7 @@ bool findings_cure(struct findings *f, struct failure *failure)
     for (struct finding *one = f->first; one != NULL; one = one->next)
         if (!one->is_searched && !search(f, one, failure))
             return false;
+    settle_trades(f);
     link_counts(f);
     for (struct finding *one = f->first; one != NULL; one = one->next)
         if (one->follows != NULL)

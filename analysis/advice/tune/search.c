@@ -54,13 +54,13 @@ static bool is_spent(const struct tune *t)
 static bool meet_options(struct tune *t, struct tune_candidate *base, struct tune_grid *grid,
                          struct failure *failure)
 {
-    const bool may_shorten = (t->now->unmet & (UNMET_REQUIRE | UNMET_RANGE)) != 0;
+    const bool takes_shorter = (t->now->unmet & (UNMET_REQUIRE | UNMET_RANGE)) != 0;
     if (((t->now->unmet & UNMET_REQUIRE) != 0 && !offer_cures(t, RATING_TRADE, &t->best, failure))
         || (t->best == NULL && !tune_list_grid(t, base, grid, failure)))
         return false;
     for (unsigned i = 0; i < grid->count && t->best == NULL && !is_spent(t); i++) {
         struct tune_candidate *c = grid->all[i];
-        if ((may_shorten || c->timeout >= base->timeout) && !offer(t, c, &t->best, failure))
+        if ((takes_shorter || c->timeout >= base->timeout) && !offer(t, c, &t->best, failure))
             return false;
         if ((t->now->unmet & UNMET_RIDE_OUT) != 0 && c->timeout > t->now->timeout
             && (t->longer == NULL || c->timeout > t->longer->timeout))
@@ -147,7 +147,7 @@ static bool shorten(struct tune *t, struct tune_grid *grid, struct failure *fail
              begin > 0 && grid->all[begin - 1]->timeout == grid->all[begin]->timeout;)
             begin--;
         struct tune_candidate *c = grid->all[begin];
-        if (c->timeout < t->now->timeout && (allowed || c->differs == NULL) && !is_spent(t)
+        if (c->timeout < t->best->timeout && (allowed || c->differs == NULL) && !is_spent(t)
             && !offer(t, c, &pick, failure))
             return false;
     }
@@ -158,7 +158,7 @@ static bool shorten(struct tune *t, struct tune_grid *grid, struct failure *fail
         t->reason = REASON_MAKERS;
     else if (tune_lost_time(t, t->now) - tune_lost_time(t, pick) >= CURE_GAIN_MIN)
         t->reason = REASON_OPTIONS;
-    if (t->reason != REASON_SCENARIO)
+    if (t->reason == REASON_MAKERS || t->reason == REASON_OPTIONS)
         t->best = pick;
     return true;
 }
@@ -184,7 +184,13 @@ static void choose_finding(struct tune *t)
             continue;
         if (!is_foreign(t, one))
             own = one;
-        if (first == NULL && !one->is_normal && (one->cures != &f->calm || t->cures == &f->calm))
+        /* Of the two searches in runs, only the chosen one can speak. A trade of it that another
+         * finding needs as a cure leaves the word to that finding. */
+        const bool is_in_runs = one->kind == FINDING_CALM || one->kind == FINDING_SCENARIO;
+        const bool is_silent = is_in_runs
+                               && (one->cures != t->cures
+                                   || (finding_is_cured(one) && t->cures->ruling == CURE_TRADE));
+        if (first == NULL && !one->is_normal && !is_silent)
             first = one;
     }
     const bool has_cure = first != NULL && finding_is_cured(first) && !cure_grows(first->cure);
@@ -269,6 +275,14 @@ static bool offer_foreign_cure(struct tune *t, struct tune_candidate **base,
     return true;
 }
 
+/* The cure for a timeout above the range stops at its end. With --ride-out, it may go further. */
+static bool may_shorten(const struct tune *t)
+{
+    if (t->best != NULL && t->reason == REASON_FINDING)
+        return t->finding->kind == FINDING_TIMEOUT && t->request.ride_out > 0;
+    return t->best == t->now && !tune_has_problem(t);
+}
+
 static bool decide(struct tune *t, struct failure *failure)
 {
     struct tune_grid *grid = arena_take(t->request.arena, sizeof *grid);
@@ -289,7 +303,7 @@ static bool decide(struct tune *t, struct failure *failure)
     if (t->best != NULL && t->request.preferred != UINT32_MAX) {
         if (!follow_preference(t, grid, failure))
             return false;
-    } else if (t->best == t->now && !tune_has_problem(t) && !shorten(t, grid, failure)) {
+    } else if (may_shorten(t) && !shorten(t, grid, failure)) {
         return false;
     }
     rule(t);
