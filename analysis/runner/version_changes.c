@@ -71,10 +71,24 @@ const struct advice_change advice_changes[] = {
     {"0.4.0", "survive, tune",
      "for Kafka with ZooKeeper and for Curator, earlier limits for pauses could be one tick too "
      "long: a session of 18 s rides out 12 s, not 14 s"},
+    {"0.4.0", "why",
+     "`storm.elections` in --json leaves out the elections without a winner. From 0.5.0 on, "
+     "`storm.attempts` has the number of 0.3.0"},
+    {"0.4.0", "tune",
+     "in --json, `outages`, `outage_p50` and `outage_p99` count only killed and crashed leaders. "
+     "`crash_outage_p99` is a bound for 99 of 100; it came from too few trials"},
     {"0.5.0", "review",
      "replace the pages of 0.4.0 if you keep them for emergencies. Their restore of etcd makes "
      "separate clusters, their steps for etcd, ZooKeeper and Patroni lose data that could be "
      "saved, and their rollout for Vault loses the quorum, because it unseals no server"},
+    {"0.5.0", "review, survive, tune",
+     "earlier versions said \"nothing to change\" or \"Keep your settings\" whenever no rule "
+     "fired, "
+     "also to a cluster that elects all the time or has a timeout of minutes. Now they reassure "
+     "only if each finding is normal. If you relied on such an answer, ask again"},
+    {"0.5.0", "why, shrink",
+     "they name one cure, from the same search as `tune`. A stale write long after a handover "
+     "counts as two_writers"},
     {NULL, NULL, NULL},
 };
 

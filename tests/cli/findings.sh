@@ -127,6 +127,18 @@ reassures
 ask tune "$work/a.yaml"
 problem outage etcd.heartbeat-interval
 
+# The store has too few servers, or two of them share a machine.
+cluster 'system: curator' 'curator: {store: replicated, store_nodes: 2}'
+ask review "$work/a.yaml"
+changes curator.store_nodes=3
+cluster 'system: kubernetes' 'kubernetes: {store: replicated, store_nodes: 3}'
+ask review "$work/a.yaml" --set 'cluster.machines={m1: [n1, s1, s2]}'
+is 'changes[0].settings[0].value' '{m1: [n1, s1]}'
+# A session outlasts exactly one ping, whatever its length is.
+cluster 'system: curator' 'curator: {sessionTimeoutMs: 20000}'
+ask review "$work/a.yaml"
+reassures
+
 ask review keepalived-no-script.conf
 changes keepalived.track_script=true
 refuses '--budget must be at least 1h' survive "$work/a.yaml" --budget 1s

@@ -68,7 +68,8 @@ answers stalls no
 answers handover no
 is 'verdicts[0].ruling' choose
 is 'recovery[1].after' no_candidate
-is 'changes[1].settings[0].key' kubernetes.LeaderElectionReleaseOnCancel
+is 'changes[1].settings[0].key' workload.guard
+is 'changes[2].settings[0].key' kubernetes.LeaderElectionReleaseOnCancel
 review 0 "$scenarios/operator-slow-api.yaml" --json --set faults=[] --set kubernetes.LeaderElectionReleaseOnCancel=true \
     --set workload.guard=fencing --ride-out 1s
 answers split_brain yes
@@ -76,7 +77,7 @@ answers stalls yes
 answers handover yes
 
 # A harm by design is no reason to change, but a trade and a doubt are no praise.
-review 0 --system keepalived --nodes 2 -o page.md --json
+review 0 --system keepalived --nodes 2 --set track_script=true -o page.md --json
 answers handover yes
 verdict nothing_to_change
 holds "j ->> '\$.verdicts[0].headline' LIKE '%split brain%'"
@@ -100,7 +101,7 @@ answers split_brain by_timing
 # A cluster that cannot work gets no praise.
 echo '{duration: 1m, algorithm: raft, cluster: {nodes: 3}, network: {loss: 100%}}' >dead.yaml
 review 1 dead.yaml -o page.html --json
-verdict cannot_tell
+verdict no_cure
 is failures '[]'
 answers split_brain not_checked
 inside page.html omits 'nothing to change|Survives'

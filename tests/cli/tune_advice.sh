@@ -36,10 +36,11 @@ holds "j -> '\$.cures[0].removes' LIKE '%lost_writes%'"
 tune "system: mongodb, mongodb: {arbiters: 1}, workload: {acknowledged_by: majority}"
 rules choose mongodb.arbiters=0
 finds "now ->> 'lost_time_per_year' > 3600"
-for name in keepalived-blocked one-redis-full; do
-    known "$name"
-    holds "j ->> 'ruling' = 'no_cure' AND j ->> 'found'"
-done
+known keepalived-blocked
+holds "j ->> 'ruling' = 'no_cure' AND j ->> 'found'"
+# The harm that has no cure comes first, also if another one has a cure.
+known one-redis-full
+holds "j ->> 'answer' LIKE 'The cluster stays down if its master crashes%Choose down-after-milliseconds 30000%'"
 
 # Longer timeouts that keep clients waiting are a trade, which the user's preference decides.
 known etcd-slow-disk --set duration=5m
@@ -62,7 +63,7 @@ says 'only if no network cut'
 tune "system: consul"
 rules choose consul.raft_multiplier=1
 # A scenario without hiccups does not show that settings far below the defaults are enough.
-tune "system: kubernetes, kubernetes: {leader-elect-lease-duration: 5s, leader-elect-renew-deadline: 3s, leader-elect-retry-period: 1s}"
+tune "system: kubernetes, kubernetes: {leader-elect-lease-duration: 3s, leader-elect-renew-deadline: 2s, leader-elect-retry-period: 500ms}"
 is ruling keep
 says 'only if no ' 'shorter than the defaults' # JSON lacks this condition
 finds "EXISTS (SELECT 1 FROM json_each(j, '\$.candidates') WHERE value ->> 'rides_out' > now ->> 'rides_out')"

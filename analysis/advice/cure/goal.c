@@ -46,6 +46,9 @@ struct renewal renewal_of(const struct scenario *scenario)
         }
         r.is_lease = renewals[i].is_lease;
     }
+    /* ZooKeeper's clients outlast exactly one ping, less a round trip. A measurement must not turn
+     * that into chance. */
+    r.to_outlast = 0.95 * r.seconds;
     r.hiccup = r.is_lease && scenario->services > 0 ? HICCUP_STORE : HICCUP_CUT;
     return r;
 }
@@ -75,8 +78,8 @@ static bool meets(struct cures *cures, const struct cure_goal *goal, struct cure
         return true;
     case GOAL_RENEWAL:
         return cure_open_testbed(cures, c, failure)
-               && ride_out_holds(&c->testbed, c->testbed.hiccups[renewal.hiccup], renewal.seconds,
-                                 ride_out_phases(&c->testbed), met, failure);
+               && ride_out_holds(&c->testbed, c->testbed.hiccups[renewal.hiccup],
+                                 renewal.to_outlast, ride_out_phases(&c->testbed), met, failure);
     case GOAL_NONE:
         break;
     }

@@ -18,6 +18,7 @@ struct cure_goal {
 
 /* How often a leader shows that it lives. */
 struct renewal {
+    double to_outlast;  /* the length of the hiccup that stands for one lost renewal */
     double seconds;     /* between two; 0: not known */
     bool is_lease;      /* else the leader sends heartbeats */
     enum hiccup hiccup; /* which swallows renewals */

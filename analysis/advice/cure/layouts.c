@@ -5,6 +5,7 @@
 #include "analysis/advice/cure/ruling.h"
 #include "analysis/base/builder.h"
 #include "scenarios/language/read/catalog.h"
+#include "scenarios/language/systems/translation.h"
 #include "scenarios/language/text/yaml.h"
 
 #define THIRD_SITE 2u
@@ -73,6 +74,13 @@ static bool has_third_site(const struct scenario *s, const struct layout *l)
     return s->region_count == THIRD_SITE && count_in(s, l, THIRD_SITE) > 0;
 }
 
+/* `index` is the node's place in its list. */
+static void write_node(FILE *out, const struct scenario *s, node_id id, unsigned index)
+{
+    fprintf(out, "%s%c%u", index > 0 ? ", " : "", id < s->nodes ? 'n' : 's',
+            (id < s->nodes ? id : id - s->nodes) + 1);
+}
+
 static struct override regions_of(const struct scenario *s, const struct layout *l,
                                   struct arena *arena)
 {
@@ -85,8 +93,7 @@ static struct override regions_of(const struct scenario *s, const struct layout 
         fputs(": [", out);
         for (node_id id = 0; id < s->nodes + s->services; id++)
             if (region_of(s, l, id) == region)
-                fprintf(out, "%s%c%u", count++ > 0 ? ", " : "", id < s->nodes ? 'n' : 's',
-                        (id < s->nodes ? id : id - s->nodes) + 1);
+                write_node(out, s, id, count++);
         for (uint32_t i = 0; i < l->new_count; i++)
             if (l->new_regions[i] == region)
                 fprintf(out, "%s%c%u", count++ > 0 ? ", " : "", l->group.letter,
@@ -112,6 +119,35 @@ void layouts_move_to_third_site(const struct scenario *scenario, struct arena *a
             || 2 * count_in(scenario, &l, region) >= l.group.end - l.group.first)
             return;
     (void) cure_changes_add(changes, regions_of(scenario, &l, arena));
+}
+
+/* ---- Machines -------------------------------------------------------------------------------- */
+
+/* Each machine keeps its first member and its first service. The others get machines of their own.
+ * Changes nothing if the layout is like that already. */
+static void spread_over_machines(const struct scenario *s, struct arena *arena,
+                                 struct cure_changes *changes)
+{
+    struct builder b;
+    FILE *out = builder_open(&b, arena);
+    bool moves = false;
+    for (uint32_t host = 0; host < s->host_count; host++) {
+        const struct region *machine = &s->hosts[host];
+        fputs(host == 0 ? "{" : "], ", out);
+        yaml_write_text(out, machine->name);
+        fputs(": [", out);
+        for (uint32_t i = 0; i < machine->count; i++) {
+            const node_id id = machine->nodes[i];
+            if (i > 0 && (machine->nodes[i - 1] < s->nodes) == (id < s->nodes))
+                moves = true;
+            else
+                write_node(out, s, id, i);
+        }
+    }
+    fputs("]}", out);
+    const char *machines = builder_close(&b);
+    if (moves)
+        (void) cure_changes_add(changes, (struct override){"cluster.machines", machines});
 }
 
 /* ---- More nodes ------------------------------------------------------------------------------ */
@@ -161,6 +197,8 @@ static uint32_t next_odd(uint32_t count)
 void layouts_list(struct remedies *list, const struct scenario *scenario)
 {
     const struct algorithm *a = scenario->algorithm;
+    const struct translation *system = scenario_translation(scenario);
+    const char *owner = system != NULL ? system->system->name : a->name;
     const uint32_t members = scenario_first_members(scenario), services = scenario->services;
     const bool members_vote = services == 0 && scenario_natural_guard(scenario) == GUARD_QUORUM;
     struct remedy site = {.name = services > 0 ? "one server of the store in a third site"
@@ -168,11 +206,16 @@ void layouts_list(struct remedies *list, const struct scenario *scenario)
                           .meant_for = HARM_BIT(HARM_STAYS_DOWN),
                           .cost = SITE_COST,
                           .kind = REMEDY_ADDS};
+    struct remedy apart = {.name = "separate machines for the servers that share one",
+                           .meant_for = SHORTAGE,
+                           .kind = REMEDY_GROWS};
     struct remedy more = {.meant_for = SHORTAGE};
     if (catalog_option(a, counts[0].option, strlen(counts[0].option)) != NULL)
         site.name = "one sentinel in a third site";
     layouts_move_to_third_site(scenario, list->arena, &site.changes);
     (void) remedies_add(list, &site);
+    spread_over_machines(scenario, list->arena, &apart.changes);
+    (void) remedies_add(list, &apart);
     if (members < MEMBERS_MAX)
         layouts_grow(scenario, members_vote ? next_odd(members) : members + 1, list->arena, &more);
     (void) remedies_add(list, &more);
@@ -180,7 +223,7 @@ void layouts_list(struct remedies *list, const struct scenario *scenario)
         if (catalog_option(a, counts[i].option, strlen(counts[i].option)) == NULL)
             continue;
         struct remedy r
-            = {.changes = {{{builder_format(list->arena, "%s.%s", a->name, counts[i].option),
+            = {.changes = {{{builder_format(list->arena, "%s.%s", owner, counts[i].option),
                              builder_format(list->arena, "%u", next_odd(services))}},
                            1},
                .meant_for = SHORTAGE};

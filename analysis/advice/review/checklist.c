@@ -233,7 +233,7 @@ bool checklist_try(struct review *review, struct failure *failure)
     c->answers[CHECK_SPLIT_BRAIN] = answer_split_brain(review);
     if (c->renewal.seconds > 0)
         c->answers[CHECK_RENEWAL]
-            = yes_if(v->ride_out.seconds[c->renewal.hiccup] >= c->renewal.seconds);
+            = yes_if(v->ride_out.seconds[c->renewal.hiccup] >= c->renewal.to_outlast);
     c->answers[CHECK_HANDOVER] = answer_handover(review);
     c->answers[CHECK_PARTITIONS] = survives(&c->partitions);
     c->answers[CHECK_MAINTENANCE] = survives(&maintenance);

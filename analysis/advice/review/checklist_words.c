@@ -125,7 +125,8 @@ static void write_renewal(FILE *out, const struct review *r)
         fprintf(out, "At the worst moment, %s of any length deposes it.", hiccup);
     else
         fprintf(out, "At the worst moment, it outlasts %s of %s%s.", hiccup,
-                limit < c->renewal.seconds ? "only " : "", phrase_estimate(limit, ROUND_DOWN).text);
+                limit < c->renewal.to_outlast ? "only " : "",
+                phrase_estimate(limit, ROUND_DOWN).text);
 }
 
 static struct phrase cost_of(const struct review *r, double outage)
