@@ -40,7 +40,8 @@ static bool have_same_effect(const struct scenario *a, const struct scenario *b)
         || a->host_count != b->host_count)
         return false;
     for (node_id id = 0; id < all; id++)
-        if (memcmp(a->configs[id], b->configs[id], a->algorithm->config_size) != 0)
+        if (memcmp(a->configs[id], b->configs[id], a->algorithm->config_size) != 0
+            || (a->host_count > 0 && a->host_of[id] != b->host_of[id]))
             return false;
     return true;
 }

@@ -161,19 +161,6 @@ static bool read_change(struct listing *l, const struct yaml_entry *entry, struc
            || fail_file(l, entry->key, "is one setting too many");
 }
 
-/* Versions are listed from the oldest to the newest. */
-static bool is_newer(const struct system *system, const char *version)
-{
-    const struct yaml *versions = yaml_find(system->file, "versions", NULL);
-    bool passed = false;
-    for (uint32_t i = 0; versions != NULL && i < versions->count; i++) {
-        if (strcmp(versions->entries[i].value->text, version) == 0)
-            return passed;
-        passed |= strcmp(versions->entries[i].value->text, system->version) == 0;
-    }
-    return false;
-}
-
 /* A brace before a space belongs to the system's syntax, and any other one begins a formula. */
 static bool read_paste(struct listing *l, const struct yaml *paste, struct remedy *r)
 {
@@ -210,7 +197,7 @@ static bool read_remedy(struct listing *l, const struct yaml *entry)
     if (condition != NULL
         && !formula_is_true(condition->text, &(struct formula_names){find_name, l}, &why))
         return why == NULL || fail_file(l, condition, why);
-    if (version != NULL && !is_newer(system, version))
+    if (version != NULL && !system_is_older_than(system, version))
         return true;
     if (version != NULL)
         r.changes.list[r.changes.count++]

@@ -21,7 +21,7 @@ bool system_exists(const char *name, size_t length)
     return shipped_text(name, length) != NULL;
 }
 
-/* ---- Versions ------------------------------------------------------------------------------ */
+/* ---- Versions -------------------------------------------------------------------------------- */
 
 /* Compares `3.10` with `3.9` by their numbers. A version that only has more numbers is equal, so
  * 3.4.20 is 3.4. */
@@ -37,6 +37,11 @@ static int compare_versions(const char *a, const char *b)
         a = a_end + 1;
         b = b_end + 1;
     }
+}
+
+bool system_is_older_than(const struct system *system, const char *version)
+{
+    return compare_versions(system->version, version) < 0;
 }
 
 const struct yaml *system_value_of(const struct system *system, const struct yaml *value)
@@ -102,7 +107,7 @@ struct wording system_wording(const struct system *system)
     return wording;
 }
 
-/* ---- Files --------------------------------------------------------------------------------- */
+/* ---- Files ----------------------------------------------------------------------------------- */
 
 static const struct yaml *need_text(struct reader *r, const struct yaml *file, const char *key)
 {

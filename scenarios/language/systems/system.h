@@ -36,6 +36,9 @@ bool system_keep(struct reader *r, const char *name);
  * false after a diagnostic. */
 bool system_has_shape(struct reader *r, const struct yaml *file);
 
+/* Whether the scenario's version is older than `version`. 3.4.20 counts as 3.4. */
+bool system_is_older_than(const struct system *system, const char *version);
+
 /* A value that can depend on the version: `{"3.4": false, "3.5": true}` has a value for each
  * version from which on it holds. */
 const struct yaml *system_value_of(const struct system *system, const struct yaml *value);
