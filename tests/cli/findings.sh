@@ -29,7 +29,7 @@ says 'only while the cluster is idle'
 # The file of `tune` shows the same storm.
 changes="(SELECT value ->> 'count' FROM json_each(j, '\$.harms') WHERE value ->> 'harm' = 'leader_changes')"
 storm=$(query "SELECT $changes FROM answer")
-ask sweep "$work/tuned.yaml" --variant present --seeds 1..20
+ask sweep "$work/tuned.yaml" --variant present --seeds 1..20 --db "$work/tuned.db"
 holds "abs($changes - $storm) < 0.1 * $storm AND $storm > 100"
 
 # Added writes must not serve as heartbeats, and they get the algorithm's guard.
