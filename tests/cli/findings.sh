@@ -127,6 +127,10 @@ reassures
 ask tune "$work/a.yaml"
 problem outage etcd.heartbeat-interval
 
+# In a long scenario, a default with far more heartbeats must not take the budget from the cure.
+ask tune mongodb-micro-partitions --variant plain
+chooses raft.pre_vote=true
+
 # The store has too few servers, or two of them share a machine.
 cluster 'system: curator' 'curator: {store: replicated, store_nodes: 2}'
 ask review "$work/a.yaml"

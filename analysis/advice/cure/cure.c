@@ -32,7 +32,9 @@ static bool is_complete(const struct cure *c, enum rating rating)
 static bool examine(struct search *s, struct cure *c)
 {
     struct cures *cures = s->cures;
-    if (!c->is_too_costly && !cure_examine(cures, c, true, s->failure)) {
+    const bool good = (c->is_too_costly || cure_check_cost(cures, c, s->failure))
+                      && (c->is_too_costly || cure_examine(cures, c, true, s->failure));
+    if (!good) {
         if (!budget_forgive(cures->budget, PART_CURES, false, s->failure))
             return false;
         c->is_too_costly = cures->spent = true;

@@ -114,6 +114,7 @@ struct cure_plan {
     bool cut;        /* the scenario is too long, so `duration` is only its first part */
     bool as_year;    /* the impacts are those of a year of hiccups, and not of the runs */
     unsigned seeds;
+    uint64_t events; /* of all these seeds with the present settings */
 };
 
 /* Hardware whose repair removes the problem. */

@@ -7,9 +7,10 @@
 #include "scenarios/language/systems/translation.h"
 
 #define SEEDS 20u
-#define SEEDS_MAX 80u   /* for a rare harm */
-#define SHARES 16u      /* of the budget; the runs of one candidate get one */
-#define PROBE_SHARES 2u /* of the limit of a run; the other settings may need more events */
+#define SEEDS_MAX 80u      /* for a rare harm */
+#define SHARES 16u         /* of the budget; the runs of one candidate get one */
+#define PROBE_SHARES 2u    /* of the limit of a run; the other settings may need more events */
+#define CANDIDATE_SHARES 4 /* at most, if a candidate is far busier than the present settings */
 #define QUICK_CRASHES 6u
 #define UNHEALTHY_SEEDS 2u
 #define TRIAL_TIMEOUTS 16 /* about so long is a run of the testbed */
@@ -373,6 +374,25 @@ static bool judge_other_load(struct cures *cures, struct cure *c, struct failure
     return true;
 }
 
+static double event_rate(const struct testbed *testbed)
+{
+    return (testbed->events_per_timeout + 1) / (double) testbed->timeout;
+}
+
+bool cure_check_cost(struct cures *cures, struct cure *c, struct failure *failure)
+{
+    const double share = (double) cures->request.budget / SHARES;
+    const double present = (double) cures->plan.events;
+    if (cures->weights.is_trial || cures->plan.as_year || CANDIDATE_SHARES * present < share)
+        return true;
+    if (!cure_open_testbed(cures, c, failure))
+        return false;
+    const double busier = event_rate(&c->testbed) / event_rate(&cures->present->testbed);
+    c->is_too_costly = busier * present > CANDIDATE_SHARES * fmax(share, present);
+    cures->spent |= c->is_too_costly;
+    return true;
+}
+
 bool cure_examine(struct cures *cures, struct cure *c, bool screens, struct failure *failure)
 {
     const struct cure *present = cures->present;
@@ -476,6 +496,7 @@ static bool run_present(struct cures *cures, unsigned load, struct impact *impac
         return false;
     (void) sum_runs(cures, c, sample->runs, sample->count, impact);
     plan->seeds = sample->count;
+    plan->events = cures->events - before;
     return true;
 }
 

@@ -34,6 +34,9 @@ unsigned cure_list_steps(const struct cures *cures, struct tune_point steps[CURE
 bool cure_measure_present(struct cures *cures, struct failure *failure);
 /* From now on, impacts are those of a year of hiccups. */
 bool cure_turn_to_year(struct cures *cures, struct failure *failure);
+/* Fills in c->is_too_costly. In a long scenario, a candidate with far more heartbeats would leave
+ * no events for the others. */
+bool cure_check_cost(struct cures *cures, struct cure *c, struct failure *failure);
 /* Fills in c->verdict. `screens`: a candidate that does not help in the first runs gets no more
  * runs, and only one that helps meets a crashed and an unhealthy leader. */
 bool cure_examine(struct cures *cures, struct cure *c, bool screens, struct failure *failure);

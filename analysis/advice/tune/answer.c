@@ -217,10 +217,11 @@ static void write_choice(const struct tune *t, FILE *out)
         || best->cure->verdict.rating == RATING_HARMFUL) {
         fputs(" In this scenario: ", out);
         cure_write_effect(out, t->cures, best->cure);
-        fputs(best->cure->verdict.removes != 0 && cure_has_cost(t->cures, best->cure) ? ", but "
-                                                                                      : "",
-              out);
-        cure_write_cost(out, t->cures, best->cure);
+        struct cure rest = *best->cure;
+        rest.crash.usual = 0; /* the first sentence has named the cost of a crash */
+        if (rest.verdict.removes != 0 && cure_has_cost(t->cures, &rest))
+            fputs(", but ", out);
+        cure_write_cost(out, t->cures, &rest);
         fputc('.', out);
     } else if (t->cures->problem < HARM_OUTAGE) {
         fputs(" The problem above remains.", out);
