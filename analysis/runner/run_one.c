@@ -313,7 +313,7 @@ bool run_once(const struct scenario *scenario, uint64_t seed, uint64_t events_ma
               const struct observer *observer, struct run_record *record, struct failure *failure)
 {
     const struct worker_options options
-        = {MEMORY_MAX_DEFAULT, observer, observer != NULL, .without_hash = true};
+        = {MEMORY_MAX_DEFAULT, observer, .observer_count = observer != NULL};
     struct worker *worker = worker_create_with(scenario, &options);
     bool ran = worker != NULL && worker_run(worker, seed, events_max, record)
                && record->result.status != WORLD_OUT_OF_MEMORY;

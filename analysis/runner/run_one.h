@@ -64,11 +64,12 @@ struct worker *worker_create_waiting(const struct scenario *scenario, uint64_t m
  * harms_of() needs the outlook to tell that a cluster stays down. False: *failure says why. */
 bool run_find_outlook(struct run_record *record, struct failure *failure);
 
-/* The following runs have no trace hash. */
-
 /* Runs one seed with a new worker. `observer` can be NULL. False: *failure says why. */
 bool run_once(const struct scenario *scenario, uint64_t seed, uint64_t events_max,
               const struct observer *observer, struct run_record *record, struct failure *failure);
+
+/* The following runs have no trace hash. */
+
 /* Repeats a finished run for an observer. False: *failure says why. */
 bool run_observed(const struct run_record *record, uint64_t events_max,
                   const struct observer *observer, struct failure *failure);

@@ -94,7 +94,7 @@ fi
 ends_soon hunt "${long[@]}" --for 'elections > 9'
 ends_soon threshold "${long[@]}" --vary network.loss=0%..60% --for 'elections > 9'
 for command in survive tune; do
-    ends_soon $command quickstart --set cluster.nodes=199 --set raft.heartbeat_interval=1ms
+    ends_soon $command quickstart --set cluster.nodes=199 --set raft.heartbeat_interval=1ms --budget 100d
     grep -qx 'conclave: interrupted' "$work/log" || fail "$command does not say that it was interrupted" "$work/log"
 done
 [ "$stopped" -gt 20 ] || fail "only $stopped of $((stopped + ended)) commands were stopped: the moments are too late"
