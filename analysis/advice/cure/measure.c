@@ -285,6 +285,19 @@ bool cure_measure_risk(struct cures *cures, struct cure *c, struct failure *fail
                                &c->longest_pause, failure);
 }
 
+bool cure_rides_out_recordings(struct cures *cures, struct cure *c, bool *holds,
+                               struct failure *failure)
+{
+    const struct stalls *all = &cures->stalls;
+    const unsigned phases = ride_out_phases(&cures->present->testbed);
+    *holds = true;
+    for (const struct stall_class *s = all->classes; s < all->classes + all->count; s++)
+        if (s->use == STALL_DEMANDED && *holds
+            && !ride_out_holds(&c->testbed, &s->fault, s->longest, phases, holds, failure))
+            return false;
+    return true;
+}
+
 /* ---- A year of hiccups ----------------------------------------------------------------------- */
 
 bool cure_weigh_year(struct cures *cures, struct cure *c, struct failure *failure)
@@ -422,6 +435,10 @@ bool cure_examine(struct cures *cures, struct cure *c, bool screens, struct fail
     if (!cure_try_failovers(cures, c, failure))
         return false;
     c->verdict = judge(cures, c, &c->harms, present->impact, c->impact, &cures->weights);
+    /* In a few runs, the longest recorded stall can miss the leader. */
+    if (c->waits && c->verdict.is_whole && cures->request.subject == SUBJECT_SCENARIO
+        && !cure_rides_out_recordings(cures, c, &c->verdict.is_whole, failure))
+        return false;
     return judge_other_load(cures, c, failure);
 }
 

@@ -42,6 +42,10 @@ bool cure_check_cost(struct cures *cures, struct cure *c, struct failure *failur
 bool cure_examine(struct cures *cures, struct cure *c, bool screens, struct failure *failure);
 /* Lets the candidate meet a crashed and an unhealthy leader, once. */
 bool cure_try_failovers(struct cures *cures, struct cure *c, struct failure *failure);
+/* *holds: the leader outlasts the longest stalls of the recordings. The candidate has its
+ * testbed. */
+bool cure_rides_out_recordings(struct cures *cures, struct cure *c, bool *holds,
+                               struct failure *failure);
 /* Fills in c->longest_pause if the candidate has shorter timeouts than the present settings. */
 bool cure_measure_risk(struct cures *cures, struct cure *c, struct failure *failure);
 /* Judges some runs of `altered`, which comes from cure_plan_apply(), and frees it. It can be

@@ -137,6 +137,10 @@ static void add_effects(struct clauses *all, const struct cures *cures, const st
         told = c->verdict.removes;
     else if (is_combined)
         told |= c->verdict.removes & HARM_BIT(HARM_LEADER_CHANGES);
+    /* A cure of needless changes can lengthen the outages. That is a cost. */
+    if (told != HARM_BIT(HARM_OUTAGE)
+        && c->impact.of[HARM_OUTAGE] > cures->present->impact.of[HARM_OUTAGE])
+        told &= ~HARM_BIT(HARM_OUTAGE);
     for (unsigned kind = 0; kind < HARM_COUNT; kind++)
         if ((told & HARM_BIT(kind)) != 0)
             add_harm(all, cures, c, kind);

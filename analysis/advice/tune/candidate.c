@@ -266,14 +266,7 @@ static bool try_ride_out(const struct tune *t, struct tune_candidate *c, unsigne
 
 static bool try_recordings(const struct tune *t, struct tune_candidate *c, struct failure *failure)
 {
-    const struct stalls *all = &t->cures->stalls;
-    c->rides_out_recording = true;
-    for (const struct stall_class *s = all->classes; s < all->classes + all->count; s++)
-        if (s->use == STALL_DEMANDED && c->rides_out_recording
-            && !ride_out_holds(&c->cure->testbed, &s->fault, s->longest, t->phases,
-                               &c->rides_out_recording, failure))
-            return false;
-    return true;
+    return cure_rides_out_recordings(t->cures, c->cure, &c->rides_out_recording, failure);
 }
 
 /* ---- All together ---------------------------------------------------------------------------- */
