@@ -67,7 +67,7 @@ static bool replace_disks(struct scenario *s, node_id id, struct arena *arena)
     const uint32_t all = s->nodes + s->services;
     if (id == NODE_NONE) {
         const bool are_slow = times_sync(s) > times_timeout(s) / SLOW_SYNC_SHARE;
-        s->disk_sync = (struct distribution){DISTRIBUTION_CONSTANT};
+        s->disk_sync = (struct distribution){.kind = DISTRIBUTION_CONSTANT};
         s->machines = NULL;
         return are_slow;
     }

@@ -131,19 +131,19 @@ void case_write_line(FILE *out, const struct survey *v, size_t index)
     }
 }
 
-size_t case_repeated(const struct survey *v, size_t index)
+size_t case_repeated(const struct survey *survey, size_t index)
 {
-    const struct failure_case *c = &v->cases[index];
-    for (size_t i = 0; i < index && outcome_is_defeat(&v->outcomes[index]); i++) {
-        const struct failure_case *other = &v->cases[i];
+    const struct failure_case *c = &survey->cases[index];
+    for (size_t i = 0; i < index && outcome_is_defeat(&survey->outcomes[index]); i++) {
+        const struct failure_case *other = &survey->cases[i];
         const bool graver = c->kind == CASE_ONE_WAY
                                 ? other->kind == CASE_LINK
                                 : (c->kind == CASE_PROCESS || c->kind == CASE_MACHINE_CUT
                                    || c->kind == CASE_REPLACEMENT)
                                       && other->kind == CASE_MACHINE
                                       && other->first.node == c->first.node;
-        if (graver && outcomes_agree(&v->outcomes[i], &v->outcomes[index]))
-            return case_line_of(v, i);
+        if (graver && outcomes_agree(&survey->outcomes[i], &survey->outcomes[index]))
+            return case_line_of(survey, i);
     }
     return index;
 }
