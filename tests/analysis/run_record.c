@@ -29,7 +29,7 @@ Test(run_record, refuses_to_give_a_hash_that_was_not_computed, .signal = SIGABRT
 {
     struct finished f = finish_run("duration: 1s\ncluster: {nodes: 3}\nalgorithm: raft\n", 1);
     struct run_record again;
-    struct failure failure = {0};
-    cr_assert(run_once(f.scenario, 1, EVENTS_MAX_DEFAULT, NULL, &again, &failure));
+    cr_assert(
+        run_without_faults(&f.record, &(struct world_options){0}, EVENTS_MAX_DEFAULT, &again));
     (void) run_record_hash(&again);
 }

@@ -159,11 +159,14 @@ struct scenario *cure_plan_apply(struct cures *cures, const struct cure_plan *pl
                                  const struct cure *c, double factor)
 {
     const double pace = pace_of(cures, c);
-    struct override writes[WRITES_CHANGES_MAX];
+    struct override changes[WRITES_CHANGES_MAX + 1];
     struct diagnostics wrong = {0};
-    const unsigned count
-        = plan->is_written ? 0 : writes_changes(c->scenario, plan->interval, &cures->arena, writes);
-    struct scenario *s = scenario_changed(c->scenario, writes, count, &wrong);
+    unsigned count = plan->is_written
+                         ? 0
+                         : writes_changes(c->scenario, plan->interval, &cures->arena, changes);
+    if (cures->request.subject == SUBJECT_CALM && c->scenario->expectation_count > 0)
+        changes[count++] = (struct override){"expect", "[]"};
+    struct scenario *s = scenario_changed(c->scenario, changes, count, &wrong);
     diagnostics_clear(&wrong);
     if (s == NULL)
         return NULL;
@@ -191,7 +194,7 @@ struct scenario *cure_plan_apply(struct cures *cures, const struct cure_plan *pl
     s->duration = scaled(plan->duration, pace);
     s->workload.interval = scaled(plan->interval, pace);
     if (cures->request.subject == SUBJECT_CALM) {
-        s->fault_count = s->hiccup_count = s->chaos.faults = s->expectation_count = 0;
+        s->fault_count = s->hiccup_count = s->chaos.faults = 0;
         s->settle = 0;
         /* Longer timeouts also need a longer start. */
         if (c->waits)

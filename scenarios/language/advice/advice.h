@@ -53,6 +53,7 @@ struct advice_list {
     unsigned skipped; /* bits of enum advice_topic: advice_add() leaves this advice out */
 };
 
+enum warning_basis { BASIS_MODEL, BASIS_MAKERS, BASIS_ROUND_TRIP, BASIS_COUNT };
 /* Adds the advice about a scenario; each place gets one piece of advice of each kind. The variants
  * of a document share its settings. So a setting without an effect in one scenario is not reported
  * if another scenario of the list uses the setting. If `tells` is false, the function only records
@@ -70,7 +71,7 @@ struct warning {
     const char *words;
     const char *setting; /* that it is about, in the user's words; or NULL */
     bool is_idle;        /* it only says that something has no effect */
-    enum warning_basis { BASIS_MODEL, BASIS_MAKERS, BASIS_ROUND_TRIP, BASIS_COUNT } basis;
+    enum warning_basis basis;
 };
 /* Entry `index` of the list. False: that entry is no warning. The last two bases are advice of the
  * makers, too. */
