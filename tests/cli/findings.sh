@@ -127,6 +127,10 @@ reassures
 ask tune "$work/a.yaml"
 problem outage etcd.heartbeat-interval
 
+# No sensible timeout rides out this pause of 2 s, so its one change of leader is normal.
+ask tune quickstart
+reassures
+
 # In a long scenario, a default with far more heartbeats must not take the budget from the cure.
 ask tune mongodb-micro-partitions --variant plain
 chooses raft.pre_vote=true

@@ -268,6 +268,16 @@ static bool try_last_resorts(struct search *s)
     return try_remedies(s, NULL, REMEDY_WEAKENS, cures->request.thorough);
 }
 
+/* A cluster rides out less than its timeout. So one hiccup can be shorter than the longest sensible
+ * timeout, and yet too long for it. Only a search without a result shows that. */
+static bool has_one_long_hiccup(const struct cures *cures)
+{
+    const struct impact *now = &cures->present->impact;
+    return cures->request.subject == SUBJECT_SCENARIO && !cures->weights.steady
+           && cures->weights.abnormal == HARM_BIT(HARM_LEADER_CHANGES) && now->needless <= 1
+           && now->of[HARM_LEADER_CHANGES] <= cures->weights.faults + CURE_EQUAL;
+}
+
 static bool search_round(struct search *s)
 {
     struct cures *cures = s->cures;
@@ -278,6 +288,10 @@ static bool search_round(struct search *s)
     if (cures->problem < HARM_COUNT && !(try_settings(s) && try_last_resorts(s)))
         return false;
     list_cures(s);
+    if (cures->count == 0 && !cures->spent && has_one_long_hiccup(cures)) {
+        cures->weights.abnormal = 0;
+        cures->is_normal = true;
+    }
     cures->ruling = cure_rule(&cures->present->impact, &cures->weights,
                               cures->count > 0 ? &cures->list[0]->verdict : NULL);
     if (cures->ruling == CURE_KEEP && cures->count == 0 && !cures->is_normal)
