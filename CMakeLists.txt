@@ -120,6 +120,7 @@ if(FYAML_FOUND)
   set_target_properties(conclave_language PROPERTIES OPTIMIZE_DEPENDENCIES ON) # does not wait for the engine's profile
   # The language contains the files of all systems. A new file needs no other change.
   file(GLOB systems CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/scenarios/systems/*.yaml)
+  list(FILTER systems EXCLUDE REGEX "\\.logs\\.yaml$")
   set(systems_source ${CMAKE_CURRENT_BINARY_DIR}/generated/systems.c)
   add_custom_command(OUTPUT ${systems_source} DEPENDS ${systems} cmake/embed.cmake
     COMMAND ${CMAKE_COMMAND} "-DFILES=${systems}" -DTABLE=shipped_systems -DOUTPUT=${systems_source}
@@ -210,7 +211,7 @@ add_custom_command(OUTPUT ${embedded_source} DEPENDS ${embedded} cmake/embed.cma
           -P ${CMAKE_CURRENT_SOURCE_DIR}/cmake/embed.cmake VERBATIM)
 target_sources(conclave_analysis PRIVATE ${embedded_source})
 
-file(GLOB log_patterns CONFIGURE_DEPENDS analysis/logs/systems/*.yaml)
+file(GLOB log_patterns CONFIGURE_DEPENDS scenarios/systems/*.logs.yaml)
 set(patterns_source ${CMAKE_CURRENT_BINARY_DIR}/generated/log_patterns.c)
 add_custom_command(OUTPUT ${patterns_source} DEPENDS ${log_patterns} cmake/embed.cmake
   COMMAND ${CMAKE_COMMAND} "-DFILES=${log_patterns}" -DTABLE=shipped_patterns -DOUTPUT=${patterns_source}
@@ -222,6 +223,7 @@ target_sources(conclave_analysis PRIVATE ${patterns_source})
 file(GLOB_RECURSE run_sources CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR}
   sim/*.[ch] algorithms/*.[ch] scenarios/language/*.[ch] scenarios/systems/* analysis/foreign/*.[ch]
   analysis/foreign/*.go analysis/program/*.[ch])
+list(FILTER run_sources EXCLUDE REGEX "\\.logs\\.yaml$")
 list(SORT run_sources)
 set(digest_source ${CMAKE_CURRENT_BINARY_DIR}/generated/build_digest.c)
 add_custom_command(OUTPUT ${digest_source} DEPENDS ${run_sources} cmake/digest.cmake

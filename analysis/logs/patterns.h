@@ -1,4 +1,4 @@
-/* The patterns of each system, from the folder systems. They map lines to common events. */
+/* The patterns of each system, from its file NAME.logs.yaml. They map lines to common events. */
 #ifndef CONCLAVE_LOGS_PATTERNS_H
 #define CONCLAVE_LOGS_PATTERNS_H
 

@@ -166,7 +166,7 @@ const struct topic file_topics[] = {
      "value `raft`, and `dev` is not set.\n",
      print_import},
     {"log_patterns", "the keys of a file that tells `logs` how to read a system's lines",
-     "The file analysis/logs/systems/NAME.logs.yaml has the list `logs:`. Most entries are an "
+     "The file NAME.logs.yaml, beside the system's file, has the list `logs:`. Most entries are an "
      "event and a pattern of PCRE2:\n"
      "\n"
      "  - leads: '{me} became leader at term {term}'\n"

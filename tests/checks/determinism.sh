@@ -54,7 +54,7 @@ when_free() { # command…
 
 need "${test_packages[@]}" "${sanitizer_packages[@]}" "${playground_packages[@]}" "musl-tools:another C library" \
     {qemu-user-static,gcc-{aarch64,s390x}-linux-gnu,libc6-dev-{arm64,s390x}-cross}":other processors"
-systems=$(printf '%s;' "$PWD"/scenarios/systems/*.yaml)
+systems=$(printf '%s\n' "$PWD"/scenarios/systems/*.yaml | grep -v '\.logs\.yaml$' | tr '\n' ';')
 mkdir -p build-determinism
 rm -f build-determinism/failed
 cmake "-DFILES=${systems%;}" -DTABLE=shipped_systems "-DOUTPUT=$PWD/build-determinism/systems.c" -P cmake/embed.cmake

@@ -69,7 +69,7 @@ is_ours() {
 }
 mkdir own
 systems=(etcd kubernetes)
-! thorough || mapfile -t systems < <(basename -s .yaml "$root"/scenarios/systems/*.yaml)
+! thorough || mapfile -t systems < <(system_names)
 for system in "${systems[@]}"; do
     ends_with 0 import --system "$system" --nodes 3 -o own/mine.yaml
     ends_with 0,1 run own/mine.yaml --json --junit own/junit.xml --trace own/trace
@@ -80,8 +80,8 @@ for system in "${systems[@]}"; do
     cp "$work/out" own/describe.json
     for file in own/*; do is_ours "$file"; done
 done
-for file in "$root"/scenarios/systems/*.yaml; do
-    cat "$file" >own/system.yaml
+for system in $(system_names); do
+    cat "$root/scenarios/systems/$system.yaml" >own/system.yaml
     is_ours own/system.yaml
 done
 ends_with 0 import etcd-a.yml -o mine.yaml

@@ -142,8 +142,7 @@ knows_recovery
 
 # The other systems know their recovery, too.
 thorough || exit 0
-for system in "$root"/scenarios/systems/*.yaml; do
-    system=$(basename "$system" .yaml)
+for system in $(system_names); do
     [[ $system != @(etcd|keepalived|curator) ]] || continue # two members of these had their review above
     review 0 --system "$system" --nodes 2 -o page.md --json
     knows_recovery

@@ -7,8 +7,7 @@ sed 's/^\(| \*\*keepalived\*\*<br>\).*/\1 old |/' results/tuning.md >"$work/tuni
 ! cmp -s "$work/tuning.md" results/tuning.md || fail "results/tuning.md has no row for keepalived"
 results/make-tuning "$work/tuning.md" keepalived
 cmp "$work/tuning.md" results/tuning.md
-for system in scenarios/systems/*.yaml; do
-    name=$(basename "$system" .yaml)
+for name in $(system_names); do
     grep -qF "| **$name**<br>" results/tuning.md || fail "results/tuning.md has no row for $name"
 done
 status=0
