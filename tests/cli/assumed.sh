@@ -41,6 +41,9 @@ printf 'sentinel monitor mymaster 127.0.0.1 1 2\nsentinel down-after-millisecond
 ! grep -F redis_sentinel.down-after known.yaml || fail 'a configured timeout is no guess'
 
 # ---- check ------------------------------------------------------------------------------------------
+printf 'system: etcd\ncluster: {nodes: 3}\nduration: 1s\nobserved: {mistakes: [{kind: tsl, says: x}, {kind: tls}]}\n' >mistaken.yaml
+refuses 'mistaken.yaml:4:30: unknown kind of mistake' check mistaken.yaml
+says "did you mean \`tls\`?" "missing key \`says\`"
 printf 'duration: 1s\ncluster: {nodes: 3}\nvariants:\n- {name: a, set: {algorithm: raft}}\n' >open.yaml
 "$conclave" check open.yaml >out || fail 'check refuses a scenario that its variants complete'
 "$conclave" describe open.yaml >out || fail 'describe refuses a scenario that its variants complete'

@@ -1,4 +1,4 @@
-/* Reads `assumed:` and `observed:`, and finds the guesses that still count. */
+/* Reads `assumed:`, and finds the guesses that still count. */
 #include "scenarios/language/read/assumed.h"
 
 #include <stdlib.h>
@@ -198,30 +198,6 @@ void read_assumed(struct reader *r, const struct yaml *value, void *base)
     for (uint32_t i = 0; guesses != NULL && i < value->count; i++)
         if (entry_counts(r, &value->entries[i], &guesses[r->provenance.guess_count]))
             r->provenance.guess_count++;
-}
-
-void read_observed_changes(struct reader *r, const struct yaml *value, void *base)
-{
-    uint64_t count;
-    (void) base;
-    if (!read_count_up_to(r, value, UINT32_MAX, &count))
-        return;
-    r->provenance.observed.has_changes = true;
-    r->provenance.observed.changes = (uint32_t) count;
-}
-
-void read_observed_no_leader(struct reader *r, const struct yaml *value, void *base)
-{
-    (void) base;
-    (void) read_field(r, &(struct field){.name = "no_leader", .type = FIELD_DURATION}, value,
-                      &r->provenance.observed.no_leader);
-}
-
-void read_observed_two_leaders(struct reader *r, const struct yaml *value, void *base)
-{
-    (void) base;
-    (void) read_field(r, &(struct field){.name = "two_leaders", .type = FIELD_DURATION}, value,
-                      &r->provenance.observed.two_leaders);
 }
 
 bool scenario_guesses(const struct scenario *scenario, const char *key)

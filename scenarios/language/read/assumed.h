@@ -3,6 +3,7 @@
 #ifndef CONCLAVE_LANGUAGE_ASSUMED_H
 #define CONCLAVE_LANGUAGE_ASSUMED_H
 
+#include "scenarios/language/read/mistake.h"
 #include "scenarios/language/text/yaml.h"
 #include "sim/time.h"
 
@@ -24,6 +25,11 @@ struct observed {
     uint32_t changes; /* of leader */
     /* The least time without a leader, and the time with two. 0: the logs show none. */
     sim_ns no_leader, two_leaders;
+    bool ends_without_leader;
+    uint32_t stalls; /* whose length a line states */
+    const char
+        *failed_failover; /* why one failed, if no fault of a scenario stands for it; or NULL */
+    struct mistakes mistakes;
 };
 
 struct provenance {

@@ -257,7 +257,7 @@ void field_write_type(char *text, size_t size, const struct field *field)
     put(&w, "%s%s", w.used > 0 && names[field->type][0] != '\0' ? " | " : "", names[field->type]);
 }
 
-/* ---- The keys of the language -------------------------------------------------------------- */
+/* ---- The keys of the language ---------------------------------------------------------------- */
 
 static void visit(const struct key_map *keys, const char *prefix, key_visitor *visitor,
                   void *context)
@@ -275,10 +275,8 @@ static void visit(const struct key_map *keys, const char *prefix, key_visitor *v
         const struct key_map *below = key->inside;
         if (below == NULL && key->read == read_faults)
             below = &fault_keys;
-        if (below == NULL && key->read == read_hiccups)
-            below = &hiccup_entry_keys;
-        if (below == NULL && key->read == read_links)
-            below = &link_keys;
+        if (below == NULL)
+            below = key->items;
         strncat(path, ".", sizeof path - strlen(path) - 1);
         if (below != NULL)
             visit(below, path, visitor, context);

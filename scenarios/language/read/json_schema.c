@@ -256,9 +256,7 @@ static void write_key(FILE *out, const struct key *key, bool *first)
         return;
     }
     begin_property(out, key->field.name, key->field.about, first);
-    const struct key_map *of_items = key->read == read_links     ? &link_keys
-                                     : key->read == read_hiccups ? &hiccup_entry_keys
-                                                                 : NULL;
+    const struct key_map *of_items = key->items;
     if (key->inside != NULL || of_items != NULL) {
         bool inner = true;
         if (of_items != NULL)
@@ -284,7 +282,7 @@ static void write_keys(FILE *out, const struct key_map *keys, bool *first)
         write_key(out, &keys->keys[i], first);
 }
 
-/* ---- Systems ------------------------------------------------------------------------------- */
+/* ---- Systems --------------------------------------------------------------------------------- */
 
 static void write_setting(FILE *out, const struct system *system, const struct yaml_entry *setting,
                           bool *first)

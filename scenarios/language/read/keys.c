@@ -37,6 +37,20 @@ const char *const transport_words[] = {"datagram", "tcp", NULL};
         .field = {.name = name_, .type = FIELD_CHOICE, .default_text = default_, .about = about_}, \
         .read = function, .takes = takes_, .schema = schema_                                       \
     }
+#define LIST_OF(name_, function, items_, takes_, about_)                                           \
+    {                                                                                              \
+        .field = {.name = name_, .type = FIELD_CHOICE, .default_text = "", .about = about_},       \
+        .read = function, .takes = takes_, .schema = LIST_SCHEMA, .items = &(items_)               \
+    }
+#define OBSERVED(member, type_, takes_, schema_, about_)                                           \
+    {                                                                                              \
+        .field = {.name = #member,                                                                 \
+                  .type = type_,                                                                   \
+                  .offset = (uint32_t) offsetof(struct observed, member),                          \
+                  .default_text = "",                                                              \
+                  .about = about_},                                                                \
+        .read = read_observed_field, .takes = takes_, .schema = schema_                            \
+    }
 #define INSIDE(name_, keys_, offset_, about_)                                                      \
     {                                                                                              \
         .field = {.name = name_,                                                                   \
@@ -54,6 +68,7 @@ const char *const transport_words[] = {"datagram", "tcp", NULL};
     LIST_SCHEMA ", \"items\": {\"type\": \"object\", \"additionalProperties\": false, "            \
                 "\"required\": [\"name\"], \"properties\": {\"name\": {" TEXT_SCHEMA               \
                 "}, \"set\": {" MAP_SCHEMA "}}}"
+#define COUNT_SCHEMA "\"type\": \"integer\", \"minimum\": 0"
 #define SELECTOR_SCHEMA "\"type\": [\"string\", \"array\"]"
 
 static const struct key cluster_array[] = {
@@ -130,8 +145,8 @@ static const struct key network_array[] = {
                "order",
                NULL, order_words, false},
      .read = read_order},
-    READ("links", read_links, "", "list of links", LIST_SCHEMA,
-         "other values for some links: {between: [eu, us], latency: 40ms}"),
+    LIST_OF("links", read_links, link_keys, "list of links",
+            "other values for some links: {between: [eu, us], latency: 40ms}"),
 };
 const struct key_map network_keys = KEYS(network_array);
 
@@ -255,13 +270,35 @@ static const struct key hiccup_array[] = {
 };
 const struct key_map hiccup_entry_keys = KEYS(hiccup_array);
 
+#define MISTAKE_KIND_WORD(id, key, about, check) " | " key
+static const struct key mistake_array[] = {
+    READ("kind", read_mistake_kind, NULL, &MISTAKE_KINDS(MISTAKE_KIND_WORD)[sizeof " | " - 1],
+         TEXT_SCHEMA, "what the mistake is about"),
+    READ("says", read_mistake_says, NULL, "text", TEXT_SCHEMA, "the mistake in words"),
+    READ("members", read_mistake_members, "", "list of names", LIST_SCHEMA,
+         "the members that it concerns, as the logs or files call them"),
+    READ("evidence", read_mistake_evidence, "", "list of places", LIST_SCHEMA,
+         "the lines that show it, as FILE:LINE"),
+};
+const struct key_map mistake_keys = KEYS(mistake_array);
+
 static const struct key observed_array[] = {
-    READ("changes", read_observed_changes, "", "count", "\"type\": \"integer\", \"minimum\": 0",
+    READ("changes", read_observed_changes, "", "count", COUNT_SCHEMA,
          "number of changes of leader in the logs"),
-    READ("no_leader", read_observed_no_leader, "", "duration", TIME_SCHEMA,
-         "the logs show at least so much time without a leader"),
-    READ("two_leaders", read_observed_two_leaders, "", "duration", TIME_SCHEMA,
-         "time with two leaders in the logs"),
+    OBSERVED(no_leader, FIELD_DURATION, "duration", TIME_SCHEMA,
+             "the logs show at least so much time without a leader"),
+    OBSERVED(two_leaders, FIELD_DURATION, "duration", TIME_SCHEMA,
+             "time with two leaders in the logs"),
+    OBSERVED(ends_without_leader, FIELD_BOOL, "true | false", "\"type\": \"boolean\"",
+             "true: the logs end without a leader"),
+    OBSERVED(stalls, FIELD_COUNT, "count", COUNT_SCHEMA,
+             "number of stalls of a disk or a process that the logs report"),
+    READ("failed_failover", read_failed_failover, "", "text", TEXT_SCHEMA,
+         "why a failover failed, if no fault of the scenario stands for that reason"),
+    LIST_OF(
+        "mistakes", read_mistakes, mistake_keys, "list of mistakes",
+        "mistakes in the real cluster's set-up, such as a wrong certificate. While the list has "
+        "one, `tune` and `review` begin with it, and advise no timeouts"),
 };
 static const struct key_map observed_keys = KEYS(observed_array);
 
@@ -300,10 +337,11 @@ static const struct key scenario_array[] = {
        "`conclave describe SYSTEM`"),
     READ("faults", read_faults, "", "list of faults", LIST_SCHEMA,
          "faults with their times and targets"),
-    READ("hiccups", read_hiccups, "", "list of hiccups", LIST_SCHEMA,
-         "stalls that come again and again, on each machine by itself: {pause: all, every: "
-         "\"exponential(10m)\", for: \"lognormal(200ms, 1)\"} or {recorded: FILE, of: n1}. Results "
-         "list only those that caused something"),
+    LIST_OF(
+        "hiccups", read_hiccups, hiccup_entry_keys, "list of hiccups",
+        "stalls that come again and again, on each machine by itself: {pause: all, every: "
+        "\"exponential(10m)\", for: \"lognormal(200ms, 1)\"} or {recorded: FILE, of: n1}. Results "
+        "list only those that caused something"),
     INSIDE("chaos", chaos_keys, 0, "random faults, drawn from the seed"),
     READ("expect", read_expectations, "", "list of expressions", LIST_SCHEMA,
          "expressions that must be true at the end of the run"),

@@ -92,7 +92,7 @@ bool read_pair(struct reader *r, const char *key, const struct yaml *value,
 #define TIME_SCHEMA "\"type\": [\"string\", \"integer\"], \"minimum\": 0, \"maximum\": 0"
 #define RATE_SCHEMA "\"type\": [\"string\", \"number\"], \"minimum\": 0, \"maximum\": 1"
 
-/* ---- Keys of the language: keys.c ---------------------------------------------------------- */
+/* ---- Keys of the language: keys.c ------------------------------------------------------------ */
 
 typedef void read_function(struct reader *r, const struct yaml *value, void *base);
 
@@ -107,6 +107,7 @@ struct key {
     const char *schema; /* the JSON schema for what `read` accepts */
     const char *path;   /* the key's name when it is missing, with dots; NULL: the field's name */
     const char *hint;   /* a hint for this message, or NULL */
+    const struct key_map *items; /* the keys of each entry, if `read` accepts a list of mappings */
 };
 
 struct key_map {
@@ -117,6 +118,7 @@ struct key_map {
 extern const struct key_map scenario_keys;     /* keys of the document, in reading order */
 extern const struct key_map fault_keys;        /* keys of every fault: at, every, for, stream */
 extern const struct key_map hiccup_entry_keys; /* keys of an entry of `hiccups:` */
+extern const struct key_map mistake_keys;      /* keys of an entry of observed.mistakes */
 extern const struct key_map network_keys, clock_keys, disk_keys; /* keys of these sections */
 extern const struct key_map link_keys;  /* keys of an entry of network.links */
 extern const char *const order_words[]; /* values of network.order: any, fifo */
@@ -137,8 +139,10 @@ bool read_named(struct reader *r, const struct key_map *keys, const char *name,
 /* scenario.c */
 read_function read_title, read_about, read_expectations, read_nothing;
 /* assumed.c */
-read_function read_assumed, read_observed_changes, read_observed_no_leader,
-    read_observed_two_leaders;
+read_function read_assumed;
+/* observed.c */
+read_function read_observed_changes, read_observed_field, read_failed_failover, read_mistakes,
+    read_mistake_kind, read_mistake_says, read_mistake_members, read_mistake_evidence;
 /* algorithm.c */
 read_function read_algorithm, read_overrides;
 /* cluster.c */
