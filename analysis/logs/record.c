@@ -60,6 +60,12 @@ size_t record_spell(char spelled[RECORD_NAME_MAX], size_t length, struct span na
 {
     if (name.length > 8 && memcmp(name.text + name.length - 8, ".keyword", 8) == 0)
         name.length -= 8;
+    /* In CloudWatch, @log is the log group. Elsewhere, `log` is the message. */
+    const char *sign = name.length <= 8 ? memchr(name.text, '@', name.length) : NULL;
+    const size_t rest = sign != NULL ? name.length - (size_t) (sign - name.text) : 0;
+    if (rest >= 4 && memcmp(sign, "@log", 4) == 0
+        && (rest == 4 || !isalnum((unsigned char) sign[4])))
+        name = (struct span){"loggroup", 8};
     for (size_t i = 0; i < name.length && length < RECORD_NAME_MAX; i++)
         if (isalnum((unsigned char) name.text[i]))
             spelled[length++] = (char) (name.text[i] | 0x20);
@@ -172,13 +178,24 @@ static const char *text_of(const struct record *r, enum meaning meaning, bool is
     return f->key != NULL && (f->of_platform || !is_own_line) ? f->text : "";
 }
 
+/* Whether the first word is AM or PM, in spellings such as "pm" and "p. m.". */
+static bool begins_with_half_of_day(const char *at)
+{
+    while (*at == ' ' || (unsigned char) *at >= 0x80) /* also a space of Unicode */
+        at++;
+    if (*at == '\0' || strchr("AaPp", *at) == NULL)
+        return false;
+    at += 1 + strspn(at + 1, ". ");
+    return (*at == 'M' || *at == 'm') && !isalpha((unsigned char) at[1]);
+}
+
 struct wrapped record_line(struct record *r, bool is_own_line)
 {
     struct wrapped line = {.message = {r->message, r->length}};
     const char *time = text_of(r, MEANS_TIME, false);
     const char *end = stamp_read(time, &line.stamp);
     /* A spreadsheet rounds a time to 1.79817E+12, or adds PM. */
-    if (end != NULL && (strstr(time, "E+") != NULL || strpbrk(end, "Mm") != NULL))
+    if (end != NULL && (strstr(time, "E+") != NULL || begins_with_half_of_day(end)))
         line.stamp = (struct stamp){0};
 
     /* One host can have several members, and containers on several hosts can have one name. */
