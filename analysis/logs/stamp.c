@@ -187,6 +187,57 @@ const char *stamp_read(const char *text, struct stamp *into)
     return end != NULL || !is_digit(*text) ? end : read_unix(text, into);
 }
 
+/* Returns 0 for an unknown name. */
+static int local_month(const char *name, size_t length)
+{
+    /* As the C library writes them in English, German, French, Spanish, Italian, Portuguese, Dutch,
+     * Swedish, Danish, Norwegian, Polish, Turkish and Russian. */
+    static const char *const months[] = {"jan jän janv ene gen sty oca янв",
+                                         "feb févr fev lut Şub фев",
+                                         "mar mär mars mrt мар",
+                                         "apr avr avril abr april kwi nis апр",
+                                         "may mai mag mei maj мая май",
+                                         "jun juin giu juni cze haz июн",
+                                         "jul juil lug juli lip tem июл",
+                                         "aug août ago sie ağu авг",
+                                         "sep sept set wrz eyl сен",
+                                         "oct okt ott out paź eki окт",
+                                         "nov lis kas ноя",
+                                         "dec dez déc dic des gru ara дек"};
+    length -= name[length - 1] == '.';
+    for (int month = 1; month <= 12; month++)
+        for (const char *at = months[month - 1]; *at != '\0'; at += strspn(at, " ")) {
+            const size_t size = strcspn(at, " ");
+            if (size == length && strncasecmp(at, name, length) == 0)
+                return month;
+            at += size;
+        }
+    /* Chinese, Japanese and Korean number the months. */
+    int month;
+    const char *sign = digits(name, is_digit(name[1]) ? 2 : 1, 1, 12, &month);
+    if (sign != NULL && (strncmp(sign, "月 ", 4) == 0 || strncmp(sign, "월 ", 4) == 0))
+        return month;
+    return 0;
+}
+
+const char *stamp_read_local(const char *text, struct stamp *into)
+{
+    const size_t length = strcspn(text, " ");
+    struct stamp s = {0};
+    const char *at = digits(letter(text + length, ' '), 2, 1, 31, &s.day);
+    if (length == 0 || (at = read_clock(letter(at, ' '), &s)) == NULL)
+        return NULL;
+    s.month = local_month(text, length);
+    *into = s;
+    return at;
+}
+
+bool stamp_begins(const char *text)
+{
+    const char *date = letter(read_weekday(text), ' ');
+    return stamp_find(date != NULL ? date : text, 2).month != 0;
+}
+
 struct stamp stamp_find(const char *message, size_t reach)
 {
     static const char *const keys[] = {

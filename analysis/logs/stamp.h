@@ -20,6 +20,11 @@ struct stamp {
 
 /* Reads a time at the beginning of the text. Returns the text behind it, or NULL. */
 const char *stamp_read(const char *text, struct stamp *into);
+/* Reads "Dez 02 10:00:00", as journalctl writes it in the user's language. Returns the text behind
+ * it, or NULL. If the name of the month is unknown, the stamp has the month 0. */
+const char *stamp_read_local(const char *text, struct stamp *into);
+/* Whether a time begins the text, at most behind a bracket or a weekday. */
+bool stamp_begins(const char *text);
 /* Finds the time of a message: in a usual key of JSON, or in the first `reach` bytes. */
 struct stamp stamp_find(const char *message, size_t reach);
 

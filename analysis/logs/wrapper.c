@@ -95,6 +95,12 @@ static bool is_level(const char *word, size_t length)
     return false;
 }
 
+static bool ends_with(const char *begin, const char *end, const char *ending)
+{
+    const size_t length = strlen(ending);
+    return (size_t) (end - begin) >= length && memcmp(end - length, ending, length) == 0;
+}
+
 /* "host program[12]: ", or "program[12]: " */
 static const char *skip_host(const char *at, struct wrapped *w)
 {
@@ -108,8 +114,21 @@ static const char *skip_host(const char *at, struct wrapped *w)
     const char *program = at + length + 1, *end = program + strcspn(program, " ");
     if (word_length(program) == 0 || end[-1] != ':' || is_level(program, word_length(program)))
         return NULL;
+    if (ends_with(program, end, "Exception:") || ends_with(program, end, "Error:"))
+        return NULL; /* the first line of a stack trace */
     w->label = (struct span){at, length};
     return end;
+}
+
+/* "Dez 02 10:00:00 host program: " */
+static const char *skip_local_time(const char *at, struct wrapped *w)
+{
+    struct stamp stamp;
+    const char *end = stamp_read_local(at, &stamp);
+    const char *rest = end != NULL && *end == ' ' ? skip_host(end + 1, w) : NULL;
+    if (rest != NULL && stamp.month != 0)
+        w->stamp = stamp;
+    return rest;
 }
 
 /* "[  123.456789] host program: ", and "[  123.456789 <  0.000123 >] host program: " */
@@ -142,23 +161,32 @@ static const char *skip_labels(const char *at, struct wrapped *w)
 static bool begins_message(const char *at)
 {
     const char *role = at + strspn(at, "0123456789");
-    return strncmp(at, "{\"", 2) == 0 || stamp_find(at, 2).month != 0
+    return strncmp(at, "{\"", 2) == 0 || stamp_begins(at)
            || (role > at && *role == ':' && isupper((unsigned char) role[1]) && role[2] == ' ');
 }
 
-/* A host, or the name of a stream. Without them, the message must have a time of its own. */
-static const char *skip_writer(const char *at, struct wrapped *w)
+/* A host, or the name of a stream. Without them, the message must have a time of its own. Any word
+ * can be a stream, so it counts only before such a message, or if the wrapper always has one. */
+static const char *skip_writer(const char *at, struct wrapped *w, bool has_stream)
 {
     if (begins_message(at))
         return stamp_find(at, 16).month != 0 ? at : NULL;
     const char *rest = skip_host(at, w);
     const size_t length = word_length(at);
-    if (rest == NULL && length > 0 && at[length] == ' ' && !is_level(at, length)
-        && stamp_find(at + length + 1, 16).month != 0 && begins_message(at + length + 1)) {
+    const char *message = at + length + strspn(at + length, " \t");
+    if (rest == NULL && length > 0 && (at[length] == ' ' || at[length] == '\0')
+        && !is_level(at, length)
+        && (has_stream || (stamp_find(message, 16).month != 0 && begins_message(message)))) {
         w->label = (struct span){at, length};
-        return at + length;
+        return message;
     }
     return rest == NULL && stamp_find(at, 16).month != 0 ? at : rest;
+}
+
+/* `aws logs tail` writes 2026-03-02T10:00:00.100000+00:00. Go and Java would write Z. */
+static bool is_time_of_aws(const char *begin, const char *end)
+{
+    return end - begin == 32 && begin[10] == 'T' && ends_with(begin, end, "+00:00");
 }
 
 /* A time, and then the writer, or a message with a time of its own. */
@@ -172,7 +200,9 @@ static const char *skip_time(const char *at, struct wrapped *w)
     }
     struct stamp stamp;
     const char *end = stamp_read(at, &stamp), *rest = NULL;
-    if (end == NULL || (*end != ' ' && *end != '\t'))
+    if (end == NULL)
+        return skip_local_time(at, w);
+    if (*end != ' ' && *end != '\t')
         return NULL;
     if (*end++ == '\t') {
         rest = stamp_find(end, 16).month != 0 ? end : NULL;
@@ -186,7 +216,7 @@ static const char *skip_time(const char *at, struct wrapped *w)
     } else if (*end == '{' && end[1] != '"') {
         rest = skip_labels(end, w);
     } else if (stamp.has_zone) {
-        rest = skip_writer(end, w);
+        rest = skip_writer(end, w, is_time_of_aws(at, end - 1));
     } else if (isalpha((unsigned char) at[1])) {
         rest = skip_host(end, w);
     }

@@ -56,4 +56,41 @@ for time in '10:00:00 PM' '10:00:00pm' '10:00:00 p. m.' '10:00:00 AM +01:00' $'1
     refuses 'cannot read the field with the time' logs time.csv
 done
 
+# ---- Prefixes ---------------------------------------------------------------------------------------
+load keepalived
+console() { sed -E 's/^[^)]*([0-9]{2}:[0-9]{2}:[0-9]{2}(\.[0-9]+)?)[^(]*: \(/2026-12-25T\1Z Fri Dec 25 \1 2026: (/;t;d'; }
+filtered console
+mv changed stamped
+filtered console
+sed -i 's/^[^ ]* //' changed/*.log
+story changed >wanted
+same 'a weekday behind a time' stamped
+for file in stamped/*.log; do sed "s/^/$(basename "$file" .log) vrrp /" "$file"; done >stern.log
+same 'stern -t' stern.log
+
+journal() { printf '%s 02 10:0%s:00 lb%s Keepalived_vrrp[8]: %s(WEB) Entering MASTER STATE\n' "$1" 0 1 "${2:-}" "$1" 3 2 "${2:-}" >journal.log; }
+for months in 'Dec Dez déc. dic des. gru Ara дек 12月 12월' 'Mar Mär mars mrt мар 3月' 'Aug août ago' 'Jul juil. lug'; do
+    journal "${months%% *}"
+    story journal.log >wanted
+    for month in ${months#* }; do
+        journal "$month"
+        same "the month $month" journal.log
+    done
+done
+journal Joulukuu 'Thu Jul  2 10:00:00 2026: '
+story journal.log | cut -d '|' -f 1 | xargs | grep -qx 'lb1 lb2' || fail 'an unknown month hides the host'
+
+aws_tail() {
+    awk -v stream="ecs/$member" 'match($0, /[0-9][0-9]:[0-9][0-9]:[0-9][0-9]/) { at = substr($0, RSTART, RLENGTH) }
+        { print "2026-12-25T" (at == "" ? "02:00:00" : at) ".000000+00:00", stream, $0 }'
+}
+for recording in consul nomad zookeeper kafka; do
+    load $recording
+    filtered aws_tail
+    cat changed/*.log >aws.log
+    same "$recording from aws logs tail" aws.log
+    sed -i 's/ ecs[^ ]* /&    /' aws.log
+    same "$recording, indented, from aws logs tail" aws.log
+done
+
 echo 'each variant of a log tells the same story'
