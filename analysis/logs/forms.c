@@ -17,7 +17,7 @@ struct forms {
     uint32_t line, section_line; /* the present one; the one before the file or its part */
     uint32_t place;              /* of the last record */
     uint32_t begun;              /* the line in which the open document, row or entry began */
-    bool may_be_last, in_row, has_records;
+    bool may_be_last, in_row, has_records, has_numbers;
     bool in_message, wants_bytes; /* of the journal */
     unsigned own_lines;
     char own_start[6];
@@ -50,7 +50,9 @@ static void pass(struct forms *f, struct log_line *line, char *text, size_t leng
     text[length] = '\0';
     line->wrapped.message = wrapper_clean(text, length);
     line->may_be_last = f->may_be_last;
-    order_add(&f->order, line);
+    /* An empty line must not separate an exception from the line that announces it. */
+    if (line->wrapped.message.length > 0)
+        order_add(&f->order, line);
 }
 
 static void pass_plain(struct forms *f, const struct piece *piece)
@@ -281,7 +283,7 @@ static void end_section(struct forms *f)
     f->section_line = f->line;
 }
 
-void forms_add(struct forms *f, const struct piece *piece)
+static void take_piece(struct forms *f, const struct piece *piece)
 {
     f->line += piece->begins_line;
     f->may_be_last = piece->may_be_last;
@@ -303,8 +305,22 @@ void forms_add(struct forms *f, const struct piece *piece)
     }
 }
 
+void forms_add(struct forms *f, const struct piece *piece)
+{
+    /* "2-" can also begin the name of a member, so it counts only after a line with "1:". */
+    size_t number = 0;
+    if (piece->begins_line && (f->form == FORM_LINES || f->has_numbers))
+        number = wrapper_number_length(piece->text, f->has_numbers ? ":\t-" : ":\t");
+    f->has_numbers |= number > 0;
+    struct piece rest = *piece;
+    rest.text += number;
+    rest.length -= number;
+    take_piece(f, &rest);
+}
+
 void forms_end_file(struct forms *f)
 {
     end_section(f);
+    f->has_numbers = false;
     f->line = f->section_line = f->place = 0;
 }

@@ -7,6 +7,7 @@
 #include "analysis/logs/record.h"
 
 #define WRAPPERS_MAX 4
+#define DIGITS "0123456789"
 
 static size_t remove_colours(char *line, size_t length)
 {
@@ -63,7 +64,44 @@ static size_t word_length(const char *text)
     return (size_t) (at - text);
 }
 
+/* Redis begins a line with its process and its role: "7:M ". */
+static bool begins_with_role(const char *at)
+{
+    const char *role = at + strspn(at, DIGITS);
+    return role > at && *role == ':' && isupper((unsigned char) role[1]) && role[2] == ' ';
+}
+
+size_t wrapper_number_length(const char *text, const char *separators)
+{
+    const char *begin = text, *end;
+    while (*begin == ' ')
+        begin++;
+    for (end = begin; *end >= '0' && *end <= '9';)
+        end++;
+    if (end == begin || end - begin > 9 || *end == '\0' || strchr(separators, *end) == NULL)
+        return 0;
+    const bool is_time = end - begin == (*end == '-' ? 4 : 2) && strspn(end + 1, DIGITS) == 2
+                         && end[3] == *end && isdigit((unsigned char) end[4]);
+    return is_time || begins_with_role(begin) ? 0 : (size_t) (end + 1 - text);
+}
+
 /* Each of the following functions returns the text behind its prefix, or NULL. */
+
+/* Of grep: "m1.log:", "m1.log:12:", and "m1.log-13-". The first word has so many characters. */
+static const char *skip_file(const char *at, size_t length, struct wrapped *w)
+{
+    const char *end = at + length, *ending = at;
+    do
+        ending = ending < end ? memchr(ending + 1, '.', (size_t) (end - ending - 1)) : NULL;
+    while (ending != NULL && strncmp(ending, ".log", 4) != 0);
+    if (ending == NULL)
+        return NULL;
+    const size_t number = ending[4] == '-' ? wrapper_number_length(ending + 5, "-") : 0;
+    if (number == 0 && *end != ':')
+        return NULL;
+    w->label = (struct span){at, (size_t) (ending - at)};
+    return number > 0 ? ending + 5 + number : end + 1 + wrapper_number_length(end + 1, ":");
+}
 
 /* "[pod/etcd-0/etcd] ", "etcd-1  | ", "etcd.1.k3j2h1@host | ", "m1.log:" */
 static const char *skip_label(const char *at, struct wrapped *w)
@@ -77,11 +115,9 @@ static const char *skip_label(const char *at, struct wrapped *w)
         length += 1 + word_length(at + length + 1);
     const char *end = at + length + strspn(at + length, " ");
     struct stamp stamp;
-    const bool compose = length > 1 && *end == '|' && stamp_read(at, &stamp) == NULL;
-    const char *ending = at[length] == ':' ? strstr(at, ".log") : NULL;
-    if (!compose && (ending == NULL || ending > end || ending == at))
-        return NULL;
-    w->label = (struct span){at, compose ? length : (size_t) (ending - at)};
+    if (length <= 1 || *end != '|' || stamp_read(at, &stamp) != NULL)
+        return skip_file(at, length, w);
+    w->label = (struct span){at, length};
     return end + 1;
 }
 
@@ -106,7 +142,7 @@ static const char *skip_host(const char *at, struct wrapped *w)
 {
     const size_t length = word_length(at);
     if (length > 0 && at[length] == '[' && !is_level(at, length)) {
-        const char *end = at + length + 1 + strspn(at + length + 1, "0123456789");
+        const char *end = at + length + 1 + strspn(at + length + 1, DIGITS);
         return strncmp(end, "]: ", 3) == 0 ? end + 2 : NULL;
     }
     if (length == 0 || at[length] != ' ' || is_level(at, length))
@@ -157,12 +193,10 @@ static const char *skip_labels(const char *at, struct wrapped *w)
     return end + 2;
 }
 
-/* Whether a program's line begins here: with its time, with JSON, or with Redis's "7:M ". */
+/* Whether a program's line begins here. */
 static bool begins_message(const char *at)
 {
-    const char *role = at + strspn(at, "0123456789");
-    return strncmp(at, "{\"", 2) == 0 || stamp_begins(at)
-           || (role > at && *role == ':' && isupper((unsigned char) role[1]) && role[2] == ' ');
+    return strncmp(at, "{\"", 2) == 0 || stamp_begins(at) || begins_with_role(at);
 }
 
 /* A host, or the name of a stream. Without them, the message must have a time of its own. Any word

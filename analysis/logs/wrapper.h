@@ -15,6 +15,9 @@ struct wrapped {
 
 /* Removes colours, and white space at the end. A NUL follows the line, and the result. */
 struct span wrapper_clean(char *line, size_t length);
+/* The length of the line number that `grep -n` or `cat -n` has put before the text, with its
+ * separator; or 0. `separators` lists those that count: ":" for a match, "-" for its context. */
+size_t wrapper_number_length(const char *text, const char *separators);
 /* Removes the prefixes that a line shows by itself. */
 void wrapper_strip(struct wrapped *line);
 /* Removes so many names of Kubernetes; the last but one is the pod. False: they are not there. */

@@ -93,4 +93,20 @@ for recording in consul nomad zookeeper kafka; do
     same "$recording, indented, from aws logs tail" aws.log
 done
 
+# ---- Numbered lines, and empty lines ----------------------------------------------------------------
+with_context() { awk '{ print NR (NR % 2 ? ":" : "-") $0 }'; }
+with_name() { with_context | sed -E "s/^[0-9]+([:-])/$member.log\1&/"; }
+for recording in nomad nomad-json kafka zookeeper etcd incidents/sentinel-killed; do
+    load $recording
+    same_after cat -n
+    same_after with_context
+    same_after sed G
+    filtered with_name
+    cat changed/*.log >grep.txt
+    same "$recording from grep -n -A 1" grep.txt
+done
+load keepalived
+(cd plain && for file in *.log; do sed "s/^/${file//[^0-9]/}-vrrp.log:/" "$file"; done) >grep.txt
+story grep.txt | cut -d '|' -f 2- | diff - <(cut -d '|' -f 2- wanted) || fail 'the name of a file begins with a number'
+
 echo 'each variant of a log tells the same story'
