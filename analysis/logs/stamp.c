@@ -238,6 +238,13 @@ bool stamp_begins(const char *text)
     return stamp_find(date != NULL ? date : text, 2).month != 0;
 }
 
+/* Whether Valkey's milliseconds begin at this place: "7:M 1798304204669 ". */
+static bool follows_role(const char *message, size_t i)
+{
+    return i >= 4 && message[i - 3] == ':' && message[i - 1] == ' ' && is_digit(message[i - 4])
+           && strchr("MSXC", message[i - 2]) != NULL && strspn(message + i, "0123456789") == 13;
+}
+
 struct stamp stamp_find(const char *message, size_t reach)
 {
     static const char *const keys[] = {
@@ -254,7 +261,9 @@ struct stamp stamp_find(const char *message, size_t reach)
     if (*message == '\0' || stamp_read(message, &s) != NULL)
         return s;
     for (size_t i = 1; i < reach && message[i] != '\0'; i++)
-        if (!is_digit(message[i - 1]) && read_layouts(message + i, &s) != NULL)
+        if (!is_digit(message[i - 1])
+            && (read_layouts(message + i, &s) != NULL
+                || (follows_role(message, i) && read_unix(message + i, &s) != NULL)))
             break;
     return s;
 }

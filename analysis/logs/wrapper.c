@@ -23,16 +23,24 @@ static size_t remove_colours(char *line, size_t length)
     return kept;
 }
 
-/* Valkey's logfmt has the parts of the usual line, which the patterns expect: "7:M TIME * TEXT". */
-static size_t rewrite_logfmt(char *line, size_t length)
+/* Valkey's logfmt and JSON have the parts of the usual line, which the patterns expect:
+ * "7:M TIME * TEXT". */
+static size_t rewrite_valkey(char *line, size_t length)
 {
-    char *at = strstr(line, "pid="), pid[12], role[12], time[40], level[12], head[80];
-    int size = 0;
-    if (at == NULL
-        || sscanf(at, "pid=%11[0-9] role=%11s timestamp=\"%39[^\"]\" level=%11s message=\"%n", pid,
-                  role, time, level, &size)
-               != 4
-        || size == 0 || at + size == line + length)
+    char pid[12], role[12], time[40], level[12], head[80];
+    const bool is_json = line[length - 1] == '}';
+    char *at = strstr(line, is_json ? "{\"" : "pid=");
+    int size = 0, parts = 0;
+    if (at != NULL && !is_json)
+        parts = sscanf(at, "pid=%11[0-9] role=%11s timestamp=\"%39[^\"]\" level=%11s message=\"%n",
+                       pid, role, time, level, &size);
+    else if (at != NULL && strncmp(at, "{\"pid\":", 7) == 0)
+        parts = sscanf(at,
+                       "{\"pid\":%11[0-9],\"role\":\"%11[^\"]\",\"timestamp\":\"%39[^\"]\","
+                       "\"level\":\"%11[^\"]\",\"message\":\"%n",
+                       pid, role, time, level, &size);
+    char *end = parts == 4 && size > 0 ? strrchr(at + size, '"') : NULL;
+    if (end == NULL)
         return length;
     const char *letter = strcmp(role, "primary") == 0    ? "M"
                          : strcmp(role, "replica") == 0  ? "S"
@@ -40,10 +48,10 @@ static size_t rewrite_logfmt(char *line, size_t length)
                                                          : "C";
     const size_t kept = (size_t) snprintf(head, sizeof head, "%s:%s %s %c ", pid, letter, time,
                                           *level == 'w' ? '#' : '*');
-    line[length - 1] = '\0';
+    *end = '\0';
     memcpy(at, head, kept);
     memmove(at + kept, at + size, strlen(at + size) + 1);
-    return length - 1 - ((size_t) size - kept);
+    return (size_t) (end - line) - ((size_t) size - kept);
 }
 
 struct span wrapper_clean(char *line, size_t length)
@@ -51,8 +59,8 @@ struct span wrapper_clean(char *line, size_t length)
     length = remove_colours(line, length);
     while (length > 0 && (line[length - 1] == '\r' || line[length - 1] == ' '))
         line[--length] = '\0';
-    if (length > 0 && line[length - 1] == '"')
-        length = rewrite_logfmt(line, length);
+    if (length > 0 && (line[length - 1] == '"' || line[length - 1] == '}'))
+        length = rewrite_valkey(line, length);
     return (struct span){line, length};
 }
 

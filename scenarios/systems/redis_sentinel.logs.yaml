@@ -7,6 +7,9 @@ logs:
   - {writes_alone: true, fence: min-replicas-to-write}
   - {bring: "the logs of the sentinels, and those of the Redis servers", patience: 60s}
   - names: ' laddr=(?<me>\S+) fd=\d+ name=sentinel-'
+  # Valkey hides the client's name. An operator's command on loopback must not name the member; a sentinel also rewrites the configuration.
+  - names: ' laddr=(?!127\.|\[::1\]|/)(?<me>\S+) fd=\d+ name=\*redacted\*'
+  - {names: ' laddr=(?<me>\S+) fd=\d+ name=\*redacted\*', then: 'CONFIG REWRITE'}
   - starts: 'Running mode=standalone'
   - begins: '\d:M .* Ready to accept connections'
   - stops: '\d:[MS] .* User requested shutdown'

@@ -109,4 +109,35 @@ load keepalived
 (cd plain && for file in *.log; do sed "s/^/${file//[^0-9]/}-vrrp.log:/" "$file"; done) >grep.txt
 story grep.txt | cut -d '|' -f 2- | diff - <(cut -d '|' -f 2- wanted) || fail 'the name of a file begins with a number'
 
+# ---- Valkey's settings for its log ------------------------------------------------------------------
+load redis_sentinel
+# valkey FORMAT TIME: the values of log-format and log-timestamp-format
+valkey() {
+    awk -v format="$1" -v time="$2" -v midnight="$midnight" 'BEGIN {
+        roles["M"] = "primary"; roles["S"] = "replica"; roles["X"] = "sentinel"; roles["C"] = "RDB/AOF"
+    } /^[0-9]+:[MSXC] / {
+        split($1, process, ":"); split($5, clock, /[:.]/)
+        at = $2 " " $3 " " $4 " " $5; level = $6 == "#" ? "warning" : "notice"; text = substr($0, index($0, $5) + 15)
+        if (time == "milliseconds") at = sprintf("%d%s", midnight + clock[1] * 3600 + clock[2] * 60 + clock[3], clock[4])
+        if (format == "legacy") print $1, at, $6, text
+        else printf format == "json" ? "{\"pid\":%s,\"role\":\"%s\",\"timestamp\":\"%s\",\"level\":\"%s\",\"message\":\"%s\"}\n" \
+            : "pid=%s role=%s timestamp=\"%s\" level=%s message=\"%s\"\n", process[1], roles[process[2]], at, level, text
+    }'
+}
+midnight=$(date -u +%s -d "$(awk '/^[0-9]+:[MS] / { print $2, $3, $4; exit }' plain/r1.log)")
+same_after valkey json legacy
+for format in legacy logfmt json; do same_after valkey $format milliseconds; done
+
+# The first master does not win again in these lines, so only a sentinel's command shows its address.
+sed -i -n '/ 02:3[0-8]:/p' plain/*.log
+story plain >wanted
+redacted() { sed -E 's/ name=sentinel-.*/ name=*redacted* user=*redacted* lib-name= lib-ver='"')/"; }
+same_after redacted
+# An operator's commands on two machines have the same local address, which names no member.
+for member in r2 r3; do
+    tail -n 1 plain/$member.log | sed -E "s/ [*#] .*/ * REPLICAOF 10.0.0.9:6379 enabled (user request from \
+'id=9 addr=127.0.0.1:50000 laddr=127.0.0.1:6380 fd=9 name=*redacted* user=*redacted*')/" >>changed/$member.log
+done
+story changed | cut -d '|' -f 1-3 | diff - <(cut -d '|' -f 1-3 wanted) || fail 'commands of an operator'
+
 echo 'each variant of a log tells the same story'
