@@ -9,6 +9,7 @@
 
 #include "analysis/base/array.h"
 #include "analysis/base/progress.h"
+#include "analysis/logs/copies.h"
 #include "analysis/logs/forms.h"
 
 #define BUFFER_SIZE ((size_t) 4 * LOG_LINE_MAX)
@@ -101,17 +102,19 @@ static void take_lines(struct input *in)
 static const char *unpacker(const char *bytes, size_t count)
 {
     static const struct {
-        size_t offset;
+        size_t offset, length;
         const char *magic, *command;
-    } formats[] = {{0, "\3757zXZ", "xzcat"},     {0, "\x28\xb5\x2f\xfd", "zstdcat"},
-                   {4, "1AY&SY", "bzcat"},       {0, "PK\3\4", "unzip"},
-                   {257, "ustar ", "tar -x -f"}, {0, "LPKSHHRH", "journalctl --file"}};
-    for (size_t i = 0; i < sizeof formats / sizeof *formats; i++) {
-        const size_t length = strlen(formats[i].magic);
-        if (count >= formats[i].offset + length
-            && memcmp(bytes + formats[i].offset, formats[i].magic, length) == 0)
+    } formats[] = {{0, 5, "\3757zXZ", "xzcat"},
+                   {0, 4, "\x28\xb5\x2f\xfd", "zstdcat"},
+                   {4, 6, "1AY&SY", "bzcat"},
+                   {0, 4, "PK\3\4", "unzip"},
+                   {257, 8, "ustar  \0", "tar -x -f"},
+                   {257, 6, "ustar\0", "tar -x -f"},
+                   {0, 8, "LPKSHHRH", "journalctl --file"}};
+    for (size_t i = 0; i < sizeof formats / sizeof *formats; i++)
+        if (count >= formats[i].offset + formats[i].length
+            && memcmp(bytes + formats[i].offset, formats[i].magic, formats[i].length) == 0)
             return formats[i].command;
-    }
     return NULL;
 }
 
@@ -137,8 +140,8 @@ static void read_stream(struct input *in, gzFile stream, struct log_file *file)
             break;
         const char *command = first ? unpacker(room, (size_t) count) : NULL;
         if (command != NULL)
-            failure_set_user(failure, "%s: is neither text nor gzip; unpack it with `%s`",
-                             file->name, command);
+            failure_set_user(failure, "%s: is no text file; unpack it with `%s`", file->name,
+                             command);
         in->filled += remove_zeros(room, (size_t) count);
         if (first)
             begin_text(in);
@@ -186,6 +189,41 @@ static bool read_file(struct input *in, const char *path)
     return !e->failure->set;
 }
 
+/* A copy has no events, so the story names it among the files that add nothing. */
+static bool add_copy(struct log_events *e, const char *path, const struct log_file *original)
+{
+    events_begin_file(e, path);
+    if (e->failure->set)
+        return false;
+    e->files[e->file_count - 1].end = original->end;
+    e->files[e->file_count - 1].end_lacks = original->end_lacks;
+    return true;
+}
+
+static bool read_files(struct input *in, const char *const *paths, unsigned count)
+{
+    struct log_events *e = in->events;
+    const unsigned *originals = copies_find(paths, count, e->arena);
+    uint32_t *file_of = arena_array(e->arena, count, sizeof *file_of);
+    if (originals == NULL || file_of == NULL)
+        return failure_set(e->failure, "out of memory");
+    for (unsigned i = 0; i < count; i++) {
+        struct stat status;
+        if (originals[i] == i && stat(paths[i], &status) == 0)
+            in->bytes += (double) status.st_size;
+    }
+    for (unsigned i = 0; i < count; i++) {
+        file_of[i] = e->file_count;
+        if (originals[i] == i && !read_file(in, paths[i]))
+            return false;
+    }
+    for (unsigned i = 0; i < count; i++)
+        if (strcmp(paths[i], paths[originals[i]]) != 0
+            && !add_copy(e, paths[i], &e->files[file_of[originals[i]]]))
+            return false;
+    return true;
+}
+
 bool events_read(struct log_events *e, const char *const *paths, unsigned count, bool progress)
 {
     struct input in = {.events = e,
@@ -198,14 +236,7 @@ bool events_read(struct log_events *e, const char *const *paths, unsigned count,
         || !array_make_room(NULL, &e->list, e->count, sizeof *e->list)
         || (in.forms = forms_create(e)) == NULL)
         return failure_set(e->failure, "out of memory");
-    for (unsigned i = 0; i < count; i++) {
-        struct stat status;
-        if (stat(paths[i], &status) == 0)
-            in.bytes += (double) status.st_size;
-    }
-    bool good = true;
-    for (unsigned i = 0; good && i < count; i++)
-        good = read_file(&in, paths[i]);
+    const bool good = read_files(&in, paths, count);
     forms_destroy(in.forms);
     progress_end(&in.progress);
     return good && (!e->patterns->out_of_memory || failure_set(e->failure, "out of memory"));

@@ -140,4 +140,27 @@ for member in r2 r3; do
 done
 story changed | cut -d '|' -f 1-3 | diff - <(cut -d '|' -f 1-3 wanted) || fail 'commands of an operator'
 
+# ---- Archives and copies ----------------------------------------------------------------------------
+load kubernetes
+for format in gnu ustar pax; do
+    tar --format=$format -czf logs.tar.gz plain
+    # shellcheck disable=SC2016
+    refuses 'unpack it with `tar -x -f`' logs logs.tar.gz
+done
+
+cp plain/c1.log 'plain/c1 (1).log'
+same 'a second download' plain
+says 'c1 (1).log'
+gzip -c plain/c2.log >plain/again.gz
+head -c 5000 plain/c2.log >plain/c.log
+same 'a compressed copy, and an earlier download' plain
+same 'each file twice' plain plain/c1.log plain
+same 'a pipe beside the files' plain <(echo)
+
+# Members can begin with the same lines, as long as these are few.
+rm plain/*
+echo 'Mon Mar  2 10:00:00 2026: (WEB) Entering MASTER STATE' | tee plain/lb1.log >plain/lb2.log
+echo 'Mon Mar  2 10:05:00 2026: (WEB) Entering BACKUP STATE' >>plain/lb2.log
+story plain | cut -d '|' -f 1 | sort | xargs | grep -qx 'lb1 lb2' || fail 'two members with one beginning'
+
 echo 'each variant of a log tells the same story'
