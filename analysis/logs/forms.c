@@ -224,7 +224,8 @@ static void take_field(struct forms *f, const struct piece *piece)
     struct span text = wrapper_clean(piece->text, piece->length);
     const size_t indent = strspn(text.text, " "), name = strcspn(text.text, "=");
     if (f->wants_bytes) {
-        /* The length stands before the bytes, and its zeros are gone. */
+        /* The journal exports a binary value as a length of 8 bytes, and then the value. input.c
+         * has removed all zero bytes, so one or two bytes of the length remain. */
         const size_t skipped = text.length == 0 ? 0 : text.length > 256 ? 2 : 1;
         record_append(&f->entry, (struct span){text.text + skipped, text.length - skipped});
         f->wants_bytes = false;

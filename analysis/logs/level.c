@@ -42,8 +42,9 @@ static bool follows(const char *line, const char *at, const char *text)
     return (size_t) (at - line) >= length && memcmp(at - length, text, length) == 0;
 }
 
-/* A sign is a level after a time (Redis, etcd 3.3), in "s" (MongoDB), or before a date (klog). */
-static bool is_sign(const char *line, const char *at, size_t length)
+/* Some logs write the level as one character: after the time (Redis, etcd 3.3), as the value of "s"
+ * (MongoDB), or before the date (klog, "I0302"). */
+static bool is_short_level(const char *line, const char *at, size_t length)
 {
     if (length == 5)
         return is_upper(*at) && isdigit((unsigned char) at[1]) && strspn(at + 1, "0123456789") == 4
@@ -56,7 +57,7 @@ static bool is_sign(const char *line, const char *at, size_t length)
 
 static enum level level_of(const char *line, const char *at, size_t length)
 {
-    if (is_sign(line, at, length))
+    if (is_short_level(line, at, length))
         return strchr("WEFC#", *at) != NULL  ? LEVEL_WARNS
                : strchr("IDN*", *at) != NULL ? LEVEL_HARMLESS
                                              : LEVEL_NONE;
@@ -84,8 +85,11 @@ bool level_warns(struct level_memory *memory, struct span line)
         const enum level level = level_of(line.text, line.text + at, length);
         if (level == LEVEL_NONE)
             continue;
-        /* Behind a sign, the bytes change more often than before it. */
-        const size_t offset = length == 1 && line.text[at - 1] == '"' ? at - 4 : at - (at > 0);
+        /* Remember bytes that the next line will have, too. In MongoDB's "s":"I", these are the
+         * key and the level. Elsewhere, they begin with the byte before the level. */
+        size_t offset = at > 0 ? at - 1 : 0;
+        if (length == 1 && line.text[offset] == '"')
+            offset = at - strlen("s\":\"");
         if (level == LEVEL_HARMLESS && offset + size <= line.length) {
             memory->offset = offset;
             memcpy(memory->bytes, line.text + offset, size);
