@@ -3,7 +3,7 @@
 #include <stdio.h>
 #include <string.h>
 
-#include "analysis/import/election.h"
+#include "analysis/import/fit.h"
 
 #define LIST_MAX 400
 
@@ -31,7 +31,7 @@ static bool open_system(struct cluster *c, const char *text)
     return true;
 }
 
-/* ---- The version --------------------------------------------------------------------------- */
+/* ---- The version ----------------------------------------------------------------------------- */
 
 /* `3.4` of `v3.4.27-alpine`; "" if the process does not show its version. */
 static const char *version_of(struct cluster *c, const struct seat *seat, const struct item **item)
@@ -82,7 +82,7 @@ static bool find_version(struct cluster *c)
            || open_system(c, arena_format(&c->arena, "%s %s", c->system_text, version));
 }
 
-/* ---- The election -------------------------------------------------------------------------- */
+/* ---- The election ---------------------------------------------------------------------------- */
 
 /* 2: it has voters; 1: it can have some; 0: it has none. */
 static int substance_of(const struct election *e)
@@ -230,11 +230,12 @@ static bool pick(struct cluster *c, struct election *all)
     return true;
 }
 
-static void note_idle_files(struct cluster *c)
+void election_note_idle_files(struct cluster *c)
 {
     for (unsigned i = 0; c->election->seats != NULL && i < c->input.file_count; i++) {
         const struct import_file *file = c->input.files[i];
-        bool counts = c->input.environment != NULL && c->input.environment->file == file;
+        bool counts = (c->input.environment != NULL && c->input.environment->file == file)
+                      || fit_reads_file(c, file);
         for (const struct seat *seat = c->election->seats; seat != NULL && !counts;
              seat = seat->next)
             for (uint32_t k = 0; k < seat->process.count; k++)
@@ -253,12 +254,12 @@ bool election_choose(struct cluster *c)
                                ? elections_find(c, c->request.system != NULL ? &c->profile : NULL)
                                : NULL;
     name_all(c, all);
+    c->elections = all;
     if (!input_good(&c->input) || !pick(c, all))
         return false;
     unsigned stores = 0;
     for (struct election *e = all; e != NULL; e = e->next)
         if (is_store_of(e, c->election))
             c->store = ++stores == 1 ? e : NULL;
-    note_idle_files(c);
     return find_version(c);
 }

@@ -7,7 +7,8 @@
 #include <string.h>
 #include <strings.h>
 
-#include "analysis/import/election.h"
+#include "analysis/import/fit.h"
+#include "analysis/import/mistakes.h"
 #include "sim/scenario.h"
 
 static const char *file_of(const struct cluster *c, const struct item *item)
@@ -77,6 +78,14 @@ const char *given_value(const struct cluster *c, const struct given *given)
     return given->value != NULL ? given->value : setting_default(&c->profile, given->setting);
 }
 
+/* Without a scenario, only notes can carry the mistakes. */
+static void note_mistakes(struct cluster *c)
+{
+    const struct mistakes all = cluster_mistakes(c, PLACES_AS_GIVEN);
+    for (uint32_t i = 0; i < all.count; i++)
+        cluster_note(c, c->misfits[i].claims->item, "%s", all.list[i].says);
+}
+
 static bool read_all(struct cluster *c)
 {
     struct scenario *scenario = arena_take(&c->arena, sizeof *scenario);
@@ -87,7 +96,10 @@ static bool read_all(struct cluster *c)
     c->reader
         = (struct reader){.arena = &c->arena, .diagnostics = c->input.wrong, .scenario = scenario};
     if (!input_read(&c->input, c->request.files, c->request.file_count) || !election_choose(c)
-        || !seats_check(c) || !cluster_find_members(c) || !cluster_read_settings(c)
+        || !cluster_check_fit(c))
+        return false;
+    election_note_idle_files(c);
+    if (!seats_check(c) || !cluster_find_members(c) || !cluster_read_settings(c)
         || !cluster_find_layout(c))
         return false;
     cluster_find_left_out(c);
@@ -105,6 +117,7 @@ struct cluster *cluster_read(const struct cluster_request *request, struct diagn
             .arena = &c->arena, .wrong = wrong, .notes = notes, .known = request->first};
         if (read_all(c))
             return c;
+        note_mistakes(c);
     }
     wrong->out_of_memory |= c == NULL || c->arena.failed || !diagnostics_any(wrong);
     cluster_free(c);

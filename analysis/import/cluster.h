@@ -73,11 +73,15 @@ struct cluster {
     uint32_t setting_count;
     struct config *configs; /* of the members whose own configuration is known */
     uint32_t config_count;
+    struct misfit *misfits; /* mistakes.h puts them into words */
+    uint32_t misfit_count;
+    uint32_t stray_count; /* members whose mistake is another name for the cluster */
 
     struct cluster_request request;
     struct arena arena;   /* owns everything here */
     struct reader reader; /* has that arena, and the list of mistakes */
     struct input input;
+    struct election *elections;        /* all of the input */
     struct election *election, *store; /* the chosen one; that of its store, or NULL */
     struct side_file *side_files;      /* see side_files.h */
 

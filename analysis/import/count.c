@@ -34,7 +34,7 @@ uint32_t item_number(const struct item *item)
     return number <= MEMBERS_MAX ? (uint32_t) number : 0;
 }
 
-/* ---- Processes ----------------------------------------------------------------------------- */
+/* ---- Processes ------------------------------------------------------------------------------- */
 
 struct tally {
     struct counted containers; /* with their replicas */
@@ -167,7 +167,7 @@ static struct counted stated(struct cluster *c, const char *key)
     return most;
 }
 
-/* ---- Addresses to join --------------------------------------------------------------------- */
+/* ---- Addresses to join ----------------------------------------------------------------------- */
 
 static bool names_itself(const struct cluster *c, const struct item *item)
 {
@@ -231,7 +231,7 @@ static struct joined joined_by(struct cluster *c)
     return most;
 }
 
-/* ---- The result ---------------------------------------------------------------------------- */
+/* ---- The result ------------------------------------------------------------------------------ */
 
 static bool guess(struct cluster *c, struct counted number)
 {
@@ -254,7 +254,8 @@ static bool count_unlisted(struct cluster *c, const struct item *unclear)
                                          "the replicas of this image"});
     const struct counted said = stated(c, "count");
     const struct joined joined = joined_by(c);
-    const uint32_t given = voters.files > voters.commands ? voters.files : voters.commands;
+    const uint32_t given
+        = c->stray_count + (voters.files > voters.commands ? voters.files : voters.commands);
     if (voters.doubtful != NULL && said.count == 0 && !joined.plausible)
         return ask_about(c, voters.doubtful);
     const bool sure
@@ -331,6 +332,9 @@ static bool count_watched(struct cluster *c)
     if (servers.containers.count == 0 && !servers.open && count_combined(c) > 1)
         return guess(
             c, (struct counted){count_combined(c), NULL, "the containers that start two programs"});
+    if (servers.containers.count == 0 && servers.files > 1
+        && servers.files == tally_of(c, SEAT_VOTER).files)
+        return guess(c, (struct counted){servers.files, NULL, "one for each configuration"});
     if (servers.open || servers.containers.count < 2
         || tally_of(c, SEAT_VOTER).containers.count == 0)
         return ask(c, NULL, NULL);

@@ -52,6 +52,7 @@ struct election *elections_find(struct cluster *c, const struct profile *wanted)
 const struct item *elections_suspect(struct cluster *c, const char **system);
 /* choice.c: sets the election, the store, the system and its version. */
 bool election_choose(struct cluster *c);
+void election_note_idle_files(struct cluster *c);
 
 /* seats.c: joins the files of one member, and finds the role of each process. */
 void seats_settle(struct cluster *c, struct election *election);

@@ -15,13 +15,11 @@ static bool complain_about(struct input *input, const char *file, const char *re
     return false;
 }
 
-/* ---- Files --------------------------------------------------------------------------------- */
+/* ---- Files ----------------------------------------------------------------------------------- */
 
-/* The name without folders, and without letters that would end a comment. */
-static const char *shown_name(struct arena *arena, const char *path)
+/* A copy without letters that would end a comment. */
+static const char *shown_name(struct arena *arena, const char *name)
 {
-    const char *slash = strrchr(path, '/');
-    const char *name = slash != NULL ? slash + 1 : path;
     char *copy = arena_text(arena, name, strlen(name));
     for (char *c = copy; c != NULL && *c != '\0'; c++)
         if ((unsigned char) *c < 0x20 || *c == 0x7F)
@@ -98,7 +96,7 @@ struct import_file *input_open_up_to(struct input *input, const char *path, size
     if (stream == NULL)
         return NULL;
     file->name = standard ? "standard input" : path;
-    file->shown = standard ? file->name : or_empty(shown_name(input->arena, path));
+    file->shown = standard ? file->name : or_empty(shown_name(input->arena, base_name(path)));
     const char *text = read_stream(input, stream, file, bytes_max);
     if (stream != stdin)
         (void) fclose(stream);
@@ -112,7 +110,7 @@ struct import_file *input_open_up_to(struct input *input, const char *path, size
     return file;
 }
 
-/* ---- Who reads which file ------------------------------------------------------------------ */
+/* ---- Who reads which file -------------------------------------------------------------------- */
 
 /* The number of whole parts in which both paths end alike. */
 static unsigned common_end(const char *a, size_t i, const char *b, size_t k)
@@ -124,6 +122,21 @@ static unsigned common_end(const char *a, size_t i, const char *b, size_t k)
         parts += (i == 0 || a[i - 1] == '/') && (k == 0 || b[k - 1] == '/');
     }
     return parts;
+}
+
+const char *input_short_name(const struct input *input, const struct import_file *file)
+{
+    const char *begin = file->name + strlen(file->name);
+    unsigned common = 0;
+    for (unsigned i = 0; i < input->file_count; i++) {
+        const char *other = input->files[i]->name;
+        const unsigned parts = common_end(file->name, strlen(file->name), other, strlen(other));
+        if (strcmp(other, file->name) != 0 && parts > common)
+            common = parts;
+    }
+    while (begin > file->name && (begin[-1] != '/' || common-- > 0))
+        begin--;
+    return or_empty(shown_name(input->arena, begin));
 }
 
 /* How well the item names the file or its folder; 0: not at all. */

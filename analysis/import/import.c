@@ -6,6 +6,7 @@
 #include <sys/stat.h>
 
 #include "analysis/import/election.h"
+#include "analysis/import/mistakes.h"
 #include "analysis/import/side_files.h"
 #include "analysis/import/summary.h"
 #include "analysis/import/write.h"
@@ -33,6 +34,9 @@ static bool make(struct cluster *c, const struct import_request *request,
     result->text = c->text.text;
     result->size = c->text.length;
     result->summary = summarise(c);
+    result->mistakes = cluster_mistakes(c, PLACES_AS_GIVEN);
+    result->is_unrecognised
+        = c->input.file_count > 0 && c->election->seats == NULL && c->store == NULL;
     /* The notes have the effects, at the lines of the configuration. */
     result->warnings.skipped = ADVICE_ON_FILE | ADVICE_ON_EFFECTS;
     advice_add(&result->warnings, c->scenario, true);

@@ -9,6 +9,7 @@
 #include "analysis/base/failure.h"
 #include "scenarios/language/advice/advice.h"
 #include "scenarios/language/language.h"
+#include "scenarios/language/read/mistake.h"
 
 struct import_request {
     const char *const *files; /* paths; "-" is standard input */
@@ -30,8 +31,10 @@ struct import_request {
 struct import_result {
     const char *text; /* the scenario */
     size_t size;
-    const char *summary;     /* the members and settings with their origins, in lines */
-    struct cluster *cluster; /* owns these texts */
+    const char *summary;      /* the members and settings with their origins, in lines */
+    struct mistakes mistakes; /* with the files' names as given; the scenario has short ones */
+    bool is_unrecognised;     /* no file configures the system, so its defaults count */
+    struct cluster *cluster;  /* owns these texts */
     struct diagnostics wrong, notes;
     struct advice_list warnings; /* those of `check`, without its short runs */
 };

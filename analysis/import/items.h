@@ -112,7 +112,7 @@ struct text {
     unsigned folded_line;
 };
 
-/* ---- files.c ---- */
+/* ---- files.c --------------------------------------------------------------------------------- */
 
 /* Reads the files, and gives each process the files that it names. */
 bool input_read(struct input *input, const char *const *paths, unsigned count);
@@ -120,8 +120,10 @@ bool input_read_text(struct input *input, const char *text, size_t length);
 /* Only loads a file; "-" is standard input. NULL after a diagnostic, or if there is no memory. */
 struct import_file *input_open(struct input *input, const char *path);
 struct import_file *input_open_up_to(struct input *input, const char *path, size_t bytes_max);
+/* The name with only those folders that tell it from the other files: `lb2/keepalived.conf`. */
+const char *input_short_name(const struct input *input, const struct import_file *file);
 
-/* ---- flow.c ---- */
+/* ---- flow.c ---------------------------------------------------------------------------------- */
 
 #define NESTING_MAX 32u
 
@@ -138,7 +140,7 @@ size_t flow_follow(struct nesting *nesting, const char *statement, unsigned line
 /* The text of the file with placeholders for the tags of a template. Fills in file->flows. */
 const char *without_tags(struct input *input, struct import_file *file);
 
-/* ---- The readers. A message never shows the line, because it can contain a password. ---- */
+/* ---- The readers. A message never shows the line, because it can contain a password. --------- */
 
 /* Reads a text in the format whose parser accepts it. */
 void read_any(const struct text *given);
@@ -179,7 +181,7 @@ void add_variable(const struct text *text, const char *name, struct word value);
 bool add_assignment(const struct text *text, struct word word);
 void add_image(const struct text *text, unsigned line, const char *image);
 
-/* ---- items.c ---- */
+/* ---- items.c --------------------------------------------------------------------------------- */
 
 bool input_good(const struct input *input);
 /* Counts work against a limit, because aliases and variables can multiply a small file. */

@@ -104,7 +104,7 @@ void split_words(const struct text *text, struct command_line *into)
         into->words[into->count++] = take_word(&s, " \t\r\n");
 }
 
-/* ---- Commands of a shell ------------------------------------------------------------------- */
+/* ---- Commands of a shell --------------------------------------------------------------------- */
 
 struct statement {
     struct command_line line;
@@ -242,7 +242,7 @@ static bool read_statement(struct scanner *s)
     return is_one_of(first, "[ [[ test") || *s->at == '|';
 }
 
-/* ---- Properties and units ------------------------------------------------------------------ */
+/* ---- Properties and units -------------------------------------------------------------------- */
 
 static void read_unit_line(const struct text *text, const char *name, struct word value)
 {
@@ -259,6 +259,22 @@ static void read_unit_line(const struct text *text, const char *name, struct wor
     read_command(&inner, line.words, line.count);
 }
 
+/* Java also takes a blank for the sign. Names such as `tickTime` and `server.1` are no commands. */
+static bool has_blank_for_sign(const char *name, size_t length)
+{
+    const char *value = name + length + strspn(name + length, " \t");
+    const char *end = value + strcspn(value, " \t\r\n");
+    bool is_camel = false;
+    for (size_t i = 1; i < length; i++)
+        is_camel |= islower((unsigned char) name[i - 1]) && isupper((unsigned char) name[i]);
+    const bool has_dot = memchr(name, '.', length) != NULL;
+    return value > name + length && end > value && strchr("-{(", *value) == NULL
+           && strchr("\n", end[strspn(end, " \t\r")]) != NULL
+           && (has_dot
+                   ? isdigit((unsigned char) name[length - 1]) || isdigit((unsigned char) *value)
+                   : is_camel);
+}
+
 /* Reads `name=value` up to the end of the line, unless the line is rather one of a shell. Java
  * keeps quotes and comments as part of the value. */
 static bool read_property(struct scanner *s, bool script)
@@ -270,8 +286,13 @@ static bool read_property(struct scanner *s, bool script)
     if (length > 0 && s->at[length] == '$' && s->at[length - 1] == '.') /* server.$i=… */
         length += strcspn(s->at + length, "= \t\n");
     const char *sign = s->at + length + strspn(s->at + length, " \t");
-    if (length == 0 || (*sign != '=' && *sign != ':'))
+    if (length == 0)
         return false;
+    if (*sign != '=' && *sign != ':') {
+        if (!has_blank_for_sign(s->at, length))
+            return false;
+        sign--;
+    }
     const char *name = text_copy(s->text->input->arena, s->at, length);
     const bool variable = is_capitals(name),
                unit = is_one_of(name, "ExecStart Environment EnvironmentFile");

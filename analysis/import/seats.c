@@ -50,7 +50,7 @@ const struct item *seat_unread(const struct seat *seat)
     return NULL;
 }
 
-/* ---- Roles --------------------------------------------------------------------------------- */
+/* ---- Roles ----------------------------------------------------------------------------------- */
 
 static const struct item *switched_off(const struct profile *profile, const struct process *p)
 {
@@ -119,7 +119,7 @@ static void find_role(const struct election *e, struct seat *seat)
         seat->role = SEAT_VOTER;
 }
 
-/* ---- Several files of one member ----------------------------------------------------------- */
+/* ---- Several files of one member ------------------------------------------------------------- */
 
 static bool is_loose(const struct seat *seat)
 {
@@ -196,15 +196,29 @@ static void merge_with_processes(struct cluster *c, const struct election *e)
             merge(c, e, seat, process);
 }
 
+/* A useless file, such as the output of rs.status(), must not spoil one that lists the members. */
+static void drop_useless(struct election *e)
+{
+    bool listed = false;
+    for (const struct seat *seat = e->seats; seat != NULL; seat = seat->next)
+        listed |= seat->role == SEAT_VOTER && seat->listed.count > 0;
+    for (struct seat **at = &e->seats; listed && *at != NULL;)
+        if (is_loose(*at) && profile_finds(e->profile, "refused", &(*at)->process, NULL) != NULL)
+            *at = (*at)->next;
+        else
+            at = &(*at)->next;
+}
+
 void seats_settle(struct cluster *c, struct election *e)
 {
     for (struct seat *seat = e->seats; seat != NULL; seat = seat->next)
         find_role(e, seat);
+    drop_useless(e);
     merge_fragments(c, e);
     merge_with_processes(c, e);
 }
 
-/* ---- The chosen election ------------------------------------------------------------------- */
+/* ---- The chosen election --------------------------------------------------------------------- */
 
 static bool check_without_voters(struct cluster *c)
 {

@@ -5,8 +5,10 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
+#include "analysis/base/mistake.h"
 #include "analysis/base/phrase.h"
 #include "analysis/import/election.h"
+#include "analysis/import/mistakes.h"
 
 const char *member_names(struct arena *arena, const struct cluster *c)
 {
@@ -105,6 +107,7 @@ const char *summarise(struct cluster *c)
 {
     struct builder b;
     const char *names = member_names(&c->arena, c);
+    const struct mistakes mistakes = cluster_mistakes(c, PLACES_SHORT);
     struct rows r = {c, builder_open(&b, &c->arena), 14};
     for (uint32_t k = 0; k < c->setting_count; k++)
         if ((int) c->given[k].setting->key->length > r.width)
@@ -112,6 +115,11 @@ const char *summarise(struct cluster *c)
     for (uint32_t k = 0; k < c->left_out_count; k++)
         if ((int) strlen(c->left_out[k].name) > r.width)
             r.width = (int) strlen(c->left_out[k].name);
+    for (uint32_t i = 0; i < mistakes.count; i++) {
+        fputs("Mistake: ", r.out);
+        mistake_write(r.out, &mistakes.list[i]);
+        fputc('\n', r.out);
+    }
     fprintf(r.out, "%s with %u %s%s%s\n", c->profile.system.name, c->nodes.count,
             plural(c->nodes.count, "member", "members"), *names != '\0' ? ": " : "", names);
     const char *blank = strchr(c->system_text, ' ');

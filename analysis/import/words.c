@@ -55,7 +55,7 @@ static char *joined(struct arena *arena, const struct word_line *line, unsigned 
     return text;
 }
 
-/* ---- keepalived.conf ----------------------------------------------------------------------- */
+/* ---- keepalived.conf ------------------------------------------------------------------------- */
 
 #define BLOCKS_MAX 16u
 #define HOSTS_MAX 16u
@@ -106,13 +106,28 @@ static void close_block(struct blocks *b, unsigned line)
         b->text.part = NULL;
 }
 
-/* An instance gets the lines of the first script that it tracks, below `tracked`. */
+static bool has_item_like(const struct process *p, const char *pattern)
+{
+    for (uint32_t i = 0; i < p->count; i++)
+        if (path_matches(pattern, p->items[i]->path))
+            return true;
+    return false;
+}
+
+/* An instance gets the lines of the first script that it tracks, below `tracked`. keepalived
+ * ignores a script that it does not know yet; an included file can define one. */
 static void track_script(struct blocks *b, const struct word_line *line)
 {
     struct arena *arena = b->text.input->arena;
     const struct process *p = b->text.process;
     const char *script = or_empty(arena_format(arena, "vrrp_script.%s.%%", line->words[0]));
     const struct item *before = process_item(p, "tracked");
+    const char *block = or_empty(arena_format(arena, "vrrp_script %s ", line->words[0]));
+    if (input_spend(&b->text, b->text.length) && !has_item_like(p, script)
+        && strstr(b->text.text, block) != NULL) {
+        (void) items_add(&b->text, line->number, ITEM_SETTING, "tracked_too_early", NULL, "true");
+        return;
+    }
     if (!input_spend(&b->text, p->count) || (before != NULL && before->part == b->text.part)) {
         (void) items_add(&b->text, line->number, ITEM_SETTING, "tracked_too", NULL, "true");
         return;
@@ -221,7 +236,7 @@ void read_keepalived(const struct text *text)
     }
 }
 
-/* ---- sentinel.conf ------------------------------------------------------------------------- */
+/* ---- sentinel.conf --------------------------------------------------------------------------- */
 
 static void to_small(char *word)
 {

@@ -4,6 +4,8 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
+#include "analysis/base/mistake.h"
+#include "analysis/import/mistakes.h"
 #include "analysis/import/side_files.h"
 #include "analysis/import/summary.h"
 #include "scenarios/language/read/assumed.h"
@@ -74,7 +76,7 @@ struct phrase draft_time(sim_ns time)
     return phrase;
 }
 
-/* ---- The cluster --------------------------------------------------------------------------- */
+/* ---- The cluster ----------------------------------------------------------------------------- */
 
 /* The value as a scenario writes it. */
 static const char *value_of(const struct draft *d, const struct cluster *c, const struct given *g)
@@ -223,7 +225,7 @@ static void write_system(struct draft *d, const struct cluster *c)
         assume_setting(d, c, watchers, phrase_format("%u", c->watchers.count).text);
 }
 
-/* ---- Network, faults, expectation ---------------------------------------------------------- */
+/* ---- Network, faults, expectation ------------------------------------------------------------ */
 
 static void write_network(struct draft *d, const struct cluster *c, const struct ping *ping,
                           const struct machines *m)
@@ -318,6 +320,20 @@ static void write_faults(struct draft *d, const struct cluster *c, sim_ns pace)
     write_fault(d, 11 * pace, pace, pace / 2, what, "an update");
 }
 
+static void write_mistakes(struct draft *d, const struct mistakes *mistakes)
+{
+    if (mistakes->count == 0)
+        return;
+    draft_line(d, NULL, "no run has these mistakes; delete one when you have corrected it",
+               "\nobserved:");
+    draft_line(d, NULL, NULL, "  mistakes:");
+    for (uint32_t i = 0; i < mistakes->count; i++) {
+        struct builder b;
+        mistake_write_yaml(builder_open(&b, d->arena), &mistakes->list[i]);
+        draft_line(d, NULL, NULL, "    - %s", builder_close(&b));
+    }
+}
+
 /* `outage` is the longest time without a leader that is normal. */
 static void write_scenario(struct draft *d, const struct cluster *c,
                            const struct scenario_parts *parts, sim_ns outage)
@@ -364,7 +380,7 @@ static void write_scenario(struct draft *d, const struct cluster *c,
     assume_left_out(d, c);
 }
 
-/* ---- The check ----------------------------------------------------------------------------- */
+/* ---- The check ------------------------------------------------------------------------------- */
 
 static const struct item *origin_of(const struct draft *d, unsigned line)
 {
@@ -423,6 +439,10 @@ static bool make_draft(struct cluster *c, const struct scenario_parts *parts, si
     c->document = NULL;
     d.assumed = builder_open(&guesses, &c->arena);
     write_scenario(&d, c, parts, outage);
+    if (parts->events == NULL) {
+        const struct mistakes mistakes = cluster_mistakes(c, PLACES_SHORT);
+        write_mistakes(&d, &mistakes);
+    }
     const char *assumed = builder_close(&guesses);
     if (*assumed != '\0')
         fprintf(d.out,

@@ -16,7 +16,8 @@ struct scenario_parts {
     bool nodes_guessed;
     const struct ping *ping;         /* NULL: a guess */
     const struct machines *machines; /* NULL: nothing was measured */
-    /* Writes the caller's own faults and hiccups at the end. NULL: the usual faults. */
+    /* Writes the caller's own faults, hiccups and `observed` at the end. NULL: the usual faults,
+     * and the mistakes of the configuration. */
     void (*events)(struct draft *draft, const void *context);
     const void *context;
     sim_ns duration; /* of a run with `events` */

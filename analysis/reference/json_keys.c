@@ -24,6 +24,13 @@
     {NULL, "findings[].cured", "whether it has a cure; a trade cures only a normal finding"}, \
     {NULL, "untried[].part", "what the budget has left out: calm, scenario, crash, failures, " \
      "hiccups, checklist, defaults, cures or timeouts"}
+#define MISTAKE_KEYS \
+    {NULL, "mistakes[].kind", "tls, auth, name, address, unreachable, disk, limits, identity or " \
+     "membership; the likeliest mistake comes first"}, \
+    {NULL, "mistakes[].says", "the mistake, as a clause"}, \
+    {NULL, "mistakes[].check", "what to check, as a sentence"}, \
+    {NULL, "mistakes[].members[]", "a member that it concerns"}, \
+    {NULL, "mistakes[].evidence[]", "FILE:LINE of a line that shows it"}
 // clang-format on
 
 /* `[]` stands for each element of a list, and NAME for a key that is the name of something. */
@@ -362,6 +369,7 @@ static const struct json_key {
     {NULL, "fit.left_out", "changes for which the scenario has no fault"},
 
     {"review", "warnings", "number of warnings about the settings; all keys of survive follow"},
+    MISTAKE_KEYS,
     {NULL, "verdicts[].variant", "name of the variant; empty if there is none"},
     {NULL, "verdicts[].verdict", "nothing_to_change, change, no_cure or cannot_tell"},
     {NULL, "verdicts[].headline", "the same in words"},

@@ -158,6 +158,14 @@ import:
   outage: 4 * election-timeout
   implies:
     - {if: {"3.4": max-learners, "3.6": ""}, set: {max-learners: 1}, because: etcd has this setting only from 3.6 on}
+  addresses: [initial-advertise-peer-urls, listen-peer-urls, advertise-client-urls]
+  must_fit:
+    - {different: [name], kind: identity, if_new: true}
+    - {equal: [initial-cluster], with_addresses: true, kind: membership, if_new: true, unless: initial-cluster-state=existing}
+    - {equal: [initial-cluster-token], kind: identity, if_new: true, unless: initial-cluster-state=existing}
+    - {not_loopback: [listen-peer-urls], kind: address}
+    - {not_loopback: [initial-advertise-peer-urls], kind: address, if_new: true}
+    - {not_loopback: [initial-cluster], kind: address, if_new: true}
   left_out:
     force-new-cluster: {default: false, does: this member removes all others when it starts}
     unsafe-no-fsync: {default: false, does: "a crash can lose votes and writes, and a slow disk does not stall the member"}

@@ -141,6 +141,11 @@ import:
   minor: [controller.quorum.election.backoff.max.ms, controller.quorum.request.timeout.ms,
     controller.quorum.retry.backoff.ms, metadata.max.idle.interval.ms]
   outage: 3 * controller.quorum.fetch.timeout.ms
+  addresses: [advertised.listeners, listeners]
+  must_fit:
+    - {different: [node.id], kind: identity}
+    - {equal: [controller.quorum.voters], kind: membership, if_new: true}
+    - {equal: [CLUSTER_ID, KAFKA_CLUSTER_ID, KAFKA_KRAFT_CLUSTER_ID], kind: identity, if_new: true}
   left_out:
     controller.quorum.append.linger.ms: {default: 25, does: the leader waits for this time before it writes to its disk}
     controller.quorum.auto.join.enable: {default: false, does: a controller that starts adds itself to the voters}

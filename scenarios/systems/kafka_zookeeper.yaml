@@ -101,6 +101,9 @@ import:
     "@image=*strimzi/*": usual
   outage: max(2 * tickTime, min(20 * tickTime, zookeeper.session.timeout.ms)) + 5 * tickTime
   store_at: [zookeeper.connect]
+  addresses: [advertised.listeners, listeners]
+  must_fit:
+    - {different: [broker.id], among: [zookeeper.connect], kind: identity, unless: broker.id=-1}
   left_out:
     unclean.leader.election.enable: {default: false, does: a replica that lacks acknowledged messages can lead a partition}
     zookeeper.metadata.migration.enable: {default: false, does: a KRaft controller takes over from the brokers}

@@ -143,6 +143,7 @@ import:
     preempt_delay: {vrrp_instance.*.state: MASTER}
   notes:
     tracked_too: the scenario has only the first script that the instance tracks
+    tracked_too_early: keepalived ignores this script, because its vrrp_script stands below the instance; move it above
     "*include": settings in the included files count, too; paste them in
   rounds: {advert_int: {version: 3}}
   defaults:
@@ -165,6 +166,13 @@ import:
       set: {nopreempt: false, preempt_delay: 0}
       because: this member has the priority 255
     - {if: tracked.reverse=true, set: {track_script: false, vrrp_script.weight: 0}, because: the scenario leaves out a script with `reverse`}
+  must_fit:
+    - equal: ["vrrp_instance.*.authentication.auth_pass"]
+      length: 8
+      among: ["vrrp_instance.*.virtual_ipaddress"]
+      unless: ["*version=3", "*.virtual_ipaddress=*:*", global_defs.vrrp_strict, "*.strict_mode", "!*.auth_type & vrrp_instance.*"]
+      kind: auth
+    - {equal: ["vrrp_instance.*.virtual_router_id"], among: ["vrrp_instance.*.virtual_ipaddress"], kind: identity, if_new: true}
   left_out:
     reverse: {if: tracked.reverse=true, does: "the script changes the priority in the other direction"}
     vrrp_sync_group: {if: "vrrp_sync_group.*", does: "the instances of a group fail over together, also for the scripts of the group"}

@@ -184,6 +184,12 @@ import:
   minor: [catchUpTimeoutMillis, catchUpTakeoverDelayMillis, chainingAllowed]
   outage: 2 * electionTimeoutMillis
   voters_max: 7
+  addresses: [net.bindIp, bind_ip]
+  own_port: [net.port, port]
+  must_fit:
+    - {equal: [replication.replSetName, replSet], kind: identity, if_new: true}
+    - {equal: [MONGODB_REPLICA_SET_KEY], kind: auth}
+    - {not_loopback: [net.bindIp, bind_ip], kind: address, unless: [net.bindIpAll=true, bind_ip_all, "@image"]}
   left_out:
     secondaryDelaySecs: {default: 0, does: this member applies and acknowledges writes late}
     slaveDelay: {default: 0, does: this member applies and acknowledges writes late}

@@ -141,6 +141,15 @@ import:
     "@image=*hashicorp/*": usual
   minor: [cleanup_dead_servers, min_quorum, server_stabilization_time, last_contact_threshold]
   outage: 4s * raft_multiplier
+  addresses: [advertise.serf, advertise.rpc, bind_addr]
+  must_fit:
+    - {different: [name], kind: identity}
+    - {equal: [region], kind: identity, if_new: true}
+    - {equal: [server.bootstrap_expect, bootstrap-expect], kind: membership, if_new: true,
+      unless: [server.bootstrap_expect=0, bootstrap-expect=0]}
+    - {equal: [server.encrypt], kind: auth, if_new: true}
+    - {not_loopback: [advertise.serf], kind: address}
+    - {not_loopback: [advertise.rpc], kind: address}
   left_out:
     non_voting_server: {default: false, does: this server does not vote}
     redundancy_zone: {default: "", does: "in Nomad Enterprise with enable_redundancy_zones, only one server of each zone votes"}

@@ -189,11 +189,26 @@ import:
   store_at: ["etcd*.hosts", "etcd*.hosts.#", zookeeper.hosts, "zookeeper.hosts.#", "PATRONI_ETCD*_HOSTS", "ETCD*_HOSTS", PATRONI_ZOOKEEPER_HOSTS]
   implies:
     - {if: "*synchronous_mode=quorum", set: {synchronous_mode: true}, because: the model has one synchronous replica}
+  addresses: [restapi.connect_address, PATRONI_RESTAPI_CONNECT_ADDRESS, postgresql.connect_address, PATRONI_POSTGRESQL_CONNECT_ADDRESS]
+  must_fit:
+    - {different: [name, PATRONI_NAME], kind: identity}
+    - {equal: [scope, PATRONI_SCOPE], kind: identity, if_new: true}
+    - {equal: ["etcd*.password", "PATRONI_ETCD*_PASSWORD"], among: ["etcd*.username", "PATRONI_ETCD*_USERNAME"],
+      say: the password for the store, kind: auth}
+    - equal: [postgresql.authentication.replication.password, PATRONI_REPLICATION_PASSWORD]
+      among: [postgresql.authentication.replication.username, PATRONI_REPLICATION_USERNAME]
+      unless: ["*pg_hba=host*replication*trust", "*.replication.sslcert"]
+      say: the password for replication
+      kind: auth
+    - {not_loopback: [restapi.connect_address, PATRONI_RESTAPI_CONNECT_ADDRESS], say: "`restapi.connect_address`", kind: address}
+    - {not_loopback: [postgresql.connect_address, PATRONI_POSTGRESQL_CONNECT_ADDRESS], say: "`postgresql.connect_address`", kind: address}
   left_out:
     pause: {if: [pause=true, "*dcs.pause=true"], does: "in maintenance mode, Patroni performs no failover at all"}
     zookeeper: {if: ["zookeeper.*", "exhibitor.*", "*ZOOKEEPER_HOSTS"],
       does: "the store is ZooKeeper and not etcd; it limits ttl to 20 of its ticks, usually 40 s"}
     consul: {if: ["consul.*", "PATRONI_CONSUL_*"], does: "the store is Consul and not etcd; its sessions can end after half of ttl"}
+    kubernetes: {if: [kind=postgresql, kind=PostgresCluster, kind=PerconaPGCluster, "kubernetes.*", "PATRONI_KUBERNETES_*"],
+      does: "the store is the Kubernetes API and not etcd itself, so it is also away while the API servers are"}
     raft: {if: ["raft.self_addr", PATRONI_RAFT_SELF_ADDR], does: "the members are their own store, so a majority of them must run"}
     synchronous_mode: {if: "*synchronous_mode=quorum", does: any replica can acknowledge a write}
     synchronous_node_count: {default: 1, does: a write waits for several replicas}
@@ -206,7 +221,7 @@ import:
     failover_priority: replicas with a higher priority lead first, and those with 0 never
     nosync: {default: false, does: this member never is the synchronous replica}
     watchdog: {if: [watchdog.mode=required, watchdog.mode=automatic], does: a watchdog resets a leader whose Patroni hangs}
-    standby_cluster: {if: "*standby_cluster.*", does: the leader follows another cluster and accepts no writes}
+    standby_cluster: {if: ["*standby_cluster.*", "spec.standby.* & !spec.standby.enabled=false"], does: the leader follows another cluster and accepts no writes}
 
 covers: the leader key and its lease, the race for it, replicas that lag behind, switchovers, failsafe_mode, nofailover,
   synchronous_mode with one standby, a store of any number of etcd servers, and the stolen key of 3.0.2

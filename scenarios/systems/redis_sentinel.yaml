@@ -175,6 +175,21 @@ import:
   implies:
     - {if: [min-replicas-max-lag=0, min-slaves-max-lag=0], set: {min-replicas-to-write: 0}, because: a lag of 0 switches the check off}
   below_nodes: {min-replicas-to-write: "there are fewer replicas than this, so the real master can never accept a write"}
+  addresses: [bind, replicaof, slaveof, sentinel.monitor]
+  own_port: [port]
+  must_fit:
+    - {different: [sentinel.myid], kind: identity, provided: these are the files of different sentinels}
+    - {equal: [masterauth, sentinel.auth-pass], say: the password of the Redis servers, kind: auth, unless: [masteruser, sentinel.auth-user]}
+    - equal: ["requirepass & !sentinel.* & !sentinel & !@image", sentinel.auth-pass]
+      unless: [user, aclfile, sentinel.auth-user]
+      say: the password of the Redis servers
+      kind: auth
+    - {not_loopback: [bind], kind: address, unless: ["@image", include]}
+    - {not_loopback: [sentinel.monitor], say: "`sentinel monitor`", kind: address}
+    - local_if: ["protected-mode=yes & !requirepass & !masterauth & !user & !aclfile & !include & !@image & !sentinel.*"]
+      provided: this is Valkey, or Redis 7 or newer
+      say: "`protected-mode` without a password"
+      kind: address
   left_out:
     replica-priority: {default: 100, does: "sentinels prefer the lowest number, and never promote a replica with 0"}
     slave-priority: {default: 100, does: "sentinels prefer the lowest number, and never promote a replica with 0"}

@@ -154,6 +154,10 @@ import:
   outage: 4s * performance_multiplier
   tags: {"@image=*openbao*": {"2.0.*": "1.17", "*": "2.0"}}
   notes: {"@image=*openbao*": "OpenBao counts as the version of Vault that elects alike; it has pre-vote from 2.1 on"}
+  addresses: [cluster_addr, VAULT_CLUSTER_ADDR, api_addr, VAULT_API_ADDR]
+  must_fit:
+    - {different: ["%.raft.node_id", VAULT_RAFT_NODE_ID], kind: identity, if_new: true}
+    - {not_loopback: [cluster_addr, VAULT_CLUSTER_ADDR], kind: address, unless: "@image"}
   left_out:
     autopilot_redundancy_zone: {default: "", does: "in Vault Enterprise, only one server of each zone votes"}
     autopilot_upgrade_version: {default: "", does: "in Vault Enterprise, the votes move to servers with a higher value"}

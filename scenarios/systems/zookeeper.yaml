@@ -127,6 +127,7 @@ import:
   numbers: whole
   notes:
     replicaCount: the chart can have defaults of its own; import the output of `helm template`
+    kind=ZookeeperCluster: the operator has defaults of its own; import the zoo.cfg of a running pod
     dynamicConfigFile: this file lists the servers; import it, too
     "group.#": the scenario has a plain majority, without groups and weights
   missing: {tickTime: 3000, initLimit: refused, syncLimit: refused}
@@ -138,9 +139,17 @@ import:
     ZOO_MY_ID: {initLimit: 5, syncLimit: 2}
     kind=Kafka: {initLimit: 5, syncLimit: 2}
   writes: 250ms
-  elsewhere_if: [replicaCount]
+  elsewhere_if: [replicaCount, kind=ZookeeperCluster]
   minor: [fastleader.minNotificationInterval, fastleader.maxNotificationInterval, leaderConnectDelayDuringRetryMs]
   outage: 2 * syncLimit * tickTime
+  must_fit:
+    - different: [ZOO_MY_ID, ZOO_SERVER_ID, ZOOKEEPER_SERVER_ID]
+      file: myid
+      default: {"@image=zookeeper & ZOO_SERVERS & !ZOO_MY_ID & !@mount & !@include & !@program & !@workload": 1}
+      kind: identity
+    - {equal: ["server.#", ZOO_SERVERS, ZOOKEEPER_SERVERS], say: the list of servers, kind: membership, if_new: true}
+    - {not_loopback: ["server.#", ZOO_SERVERS, ZOOKEEPER_SERVERS], say: the list of servers, kind: address,
+      unless: [quorumListenOnAllIPs, "*LISTEN_ALLIPS*", "*=*quorumListenOnAllIPs*"]}
   left_out:
     group: {if: ["group.#", "weight.#"], does: "the quorum goes by groups and weights, and is no plain majority"}
     oraclePath: a file decides whether one of two servers may go on alone

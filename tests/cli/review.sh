@@ -19,6 +19,8 @@ knows_recovery() { holds "NOT EXISTS (SELECT 1 FROM json_each(j, '\$.recovery') 
 printf '%s\n' 'name: a' 'initial-cluster: a=http://a:2380,b=http://b:2380,c=http://c:2380' 'auth-token: SECRET' >etcd.yml
 review 0 - -o page.html --json <etcd.yml
 verdict nothing_to_change
+is mistakes '[]'
+cp out healthy.json
 answers maintenance no
 inside page.html omits SECRET
 inside page.html omits '<script|<link|src=|href=|url\('
@@ -105,6 +107,35 @@ verdict no_cure
 is failures '[]'
 answers split_brain not_checked
 inside page.html omits 'nothing to change|Survives'
+
+# Files that do not fit together come first, and get no praise; the exit status stays.
+for name in a b c; do
+    mkdir "$name"
+    printf '%s\n' 'server = true' "node_name = \"$name\"" 'bootstrap_expect = 3' "encrypt = \"SECRET${name/c/a}\"" >"$name/consul.hcl"
+done
+review 0 "$PWD"/?/consul.hcl -o page.md --json
+verdict cannot_tell
+is 'mistakes[0].kind' auth
+is 'mistakes[0].members[0]' b
+is 'mistakes[0].evidence[0]' "$PWD/b/consul.hcl:4"
+is failures '[]'
+answers partitions not_checked
+inside page.md says 'b/consul.hcl:4'
+inside page.md omits "SECRET|Survives|$PWD"
+keys="(SELECT group_concat(key) FROM (SELECT key FROM json_each(j) ORDER BY key))"
+holds "$keys = '$(sqlite3 :memory: "SELECT $keys FROM (SELECT CAST(readfile('healthy.json') AS TEXT) AS j)")'"
+"$conclave" import ./?/consul.hcl -o mistaken.yaml --quiet
+review 1 mistaken.yaml --require 'downtime.max < 1ms'
+says 'check 1 mistake in the set-up first' 'b differs from a and c' FAIL
+omits Survives
+review 0 mistaken.yaml --set 'observed.mistakes=[]' --budget 1h
+says 'takes for granted'
+omits Mistake
+
+# The output of a status command is no configuration.
+echo '| 10.0.0.3:2379 | false | etcdserver: no leader |' >status.txt
+review 0 status.txt --system etcd --nodes 3 --json
+verdict cannot_tell
 
 # Variants stand side by side, --require decides the status, and users' text stays text.
 cat >variants.yaml <<'END'

@@ -30,6 +30,9 @@ const char *review_headline(const struct review *r, const struct review_input *i
     const unsigned needed = changes_needed(&r->changes), options = r->changes.count - needed;
     const struct finding *open = r->survey->findings.first;
     struct builder b;
+    if (r->is_unrecognised)
+        return "cannot tell, because Conclave recognises no configuration in the input. What "
+               "follows is about the system's defaults";
     FILE *out = builder_open(&b, r->arena);
     while (open != NULL && (open->is_normal || finding_is_cured(open)))
         open = open->next;

@@ -12,6 +12,8 @@ struct reviews {
     struct review_input input;
 };
 
+#define REVIEW_PREMISE "This review takes for granted that the members reach and trust each other."
+
 /* "nothing to change", "2 changes, and 1 option"; without a capital and a full stop. */
 const char *review_headline(const struct review *r, const struct review_input *input);
 /* The findings that are not normal, or those that are; the worst first, and one in each line. */
@@ -40,5 +42,8 @@ const char *review_next_line(const char **text, struct arena *arena);
 /* print.c: both write to standard output. `has_page`: the user gets the page, too. */
 void reviews_print(const struct reviews *all, bool has_page);
 void reviews_print_json(const struct reviews *all);
+/* One entry of "checklist". */
+void review_json_check(struct json *j, const struct review *r, enum check check,
+                       enum check_answer answer, const char *evidence);
 
 #endif

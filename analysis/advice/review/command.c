@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "analysis/advice/review/mistaken.h"
 #include "analysis/advice/review/page.h"
 #include "analysis/advice/survive/command.h"
 #include "analysis/base/builder.h"
@@ -53,10 +54,14 @@ static bool is_standard_output(const char *path)
 static enum exit_status conclude(const struct review_request *request, const struct reviews *all)
 {
     const struct alert_rules *alerts = &all->list[0].alerts;
+    const bool is_mistaken = all->input.mistakes.count > 0;
+    const bool prints = !request->quiet && !is_standard_output(request->page)
+                        && !is_standard_output(request->alerts);
     if (request->json)
-        reviews_print_json(all);
-    else if (!request->quiet && !is_standard_output(request->page)
-             && !is_standard_output(request->alerts))
+        (is_mistaken ? mistaken_print_json : reviews_print_json)(all);
+    else if (prints && is_mistaken)
+        mistaken_print(all);
+    else if (prints)
         reviews_print(all, request->page != NULL);
     if (request->alerts != NULL && alerts->count == 0) {
         alert_rule_write_words(text_err(), alerts, ALERT_NO_LEADER);
@@ -121,6 +126,8 @@ enum exit_status review_cluster(const struct review_request *request)
     enum exit_status status = requirements_read(&options.required, &request->require, &arena);
     if (status == EXIT_WELL)
         status = review_input_read(&all->input, &request->import, &request->plan, &arena);
+    options.only_alerts |= all->input.mistakes.count > 0;
+    options.is_unrecognised = all->input.imported.is_unrecognised;
     if (status == EXIT_WELL)
         status = review_all(request, all, &options);
     review_input_close(&all->input);

@@ -9,6 +9,7 @@
 #include "analysis/base/builder.h"
 #include "analysis/base/text.h"
 #include "analysis/runner/not_scenario.h"
+#include "scenarios/language/read/assumed.h"
 #include "scenarios/language/read/reader.h"
 
 /* ---- A configuration ------------------------------------------------------------------------- */
@@ -123,6 +124,16 @@ static void find_warnings(struct review_input *input)
     advice_clear(&said);
 }
 
+static void find_mistakes(struct review_input *input, const struct text_list *set)
+{
+    bool is_edited = false;
+    for (unsigned i = 0; i < input->plan.variant_count && input->carried.count == 0; i++)
+        input->carried = scenario_provenance(input->plan.scenarios[i])->observed.mistakes;
+    for (unsigned i = 0; i < set->count; i++)
+        is_edited |= strncmp(set->texts[i], "observed", strlen("observed")) == 0;
+    input->mistakes = input->is_imported && !is_edited ? input->imported.mistakes : input->carried;
+}
+
 enum exit_status review_input_read(struct review_input *input, const struct import_request *import,
                                    const struct plan_request *plan, struct arena *arena)
 {
@@ -147,8 +158,10 @@ enum exit_status review_input_read(struct review_input *input, const struct impo
     input->path = request.load.path = input->has_file ? import->files[0] : REVIEW_SCENARIO_FILE;
     if (status == EXIT_WELL)
         status = plan_make(&request, &input->loaded, &input->plan);
-    if (status == EXIT_WELL)
+    if (status == EXIT_WELL) {
         find_warnings(input);
+        find_mistakes(input, &request.load.set);
+    }
     return status == EXIT_WELL && (arena->failed || input->warnings.out_of_memory)
                ? cli_fail(EXIT_MACHINE, "out of memory")
                : status;

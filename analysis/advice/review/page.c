@@ -3,6 +3,7 @@
 #include <ctype.h>
 #include <string.h>
 
+#include "analysis/advice/review/mistaken.h"
 #include "analysis/advice/review/recovery.h"
 #include "analysis/base/build.h"
 #include "analysis/base/builder.h"
@@ -107,6 +108,7 @@ static void put_answer(struct writer *w)
         put_remarks(p, &w->all->input);
     put_assumptions(w, COVERS_NO_MORE
                            | (r->is_tuned && tune_has_problem(&r->tune) ? COVERS_FAULTS : 0));
+    sheet_put(p, SHEET_NOTE, REVIEW_PREMISE);
     sheet_put_html(p, "</div>\n");
     for (unsigned i = 0; i < r->changes.count && i < CHANGES_SHOWN; i++)
         put_change(w, i);
@@ -366,11 +368,10 @@ static const char *scope_of(const struct review *r)
                           strcmp(s->parameters, "{}") != 0 ? s->parameters : "");
 }
 
-void review_write_page(const struct sheet *sheet, const struct reviews *all)
+static void put_reviews(const struct sheet *sheet, const struct reviews *all)
 {
     const struct review *first = all->list;
     const bool several = all->surveys.count > 1;
-    sheet_begin(sheet, first->scenario->title, review_css);
     sheet_put(sheet, SHEET_TITLE, "%s: %s", first->scenario->title,
               several ? phrase_counted(all->surveys.count, "variant").text
                       : review_headline(first, &all->input));
@@ -389,6 +390,17 @@ void review_write_page(const struct sheet *sheet, const struct reviews *all)
         }
         put_review(sheet, all, r);
         sheet_put_html(sheet, "</section>\n");
+    }
+}
+
+void review_write_page(const struct sheet *sheet, const struct reviews *all)
+{
+    sheet_begin(sheet, all->list->scenario->title, review_css);
+    if (all->input.mistakes.count > 0) {
+        mistaken_put(sheet, all);
+        put_remarks(sheet, &all->input);
+    } else {
+        put_reviews(sheet, all);
     }
     put_input(sheet, &all->input);
     sheet_end(sheet);

@@ -4,6 +4,7 @@
 #include "analysis/advice/review/answer.h"
 #include "analysis/advice/review/recovery.h"
 #include "analysis/base/builder.h"
+#include "analysis/base/mistake.h"
 #include "analysis/base/text.h"
 
 #define HARMS_SHOWN 4u /* so that the answer fits on one screen */
@@ -102,9 +103,9 @@ void reviews_print(const struct reviews *all, bool has_page)
     else
         print_variants(all);
     const struct assumptions list = surveys_assumptions(&all->surveys);
-    if (list.first != NULL || !has_page)
-        text_line("");
+    text_line("");
     print_assumptions(&list);
+    text_line(REVIEW_PREMISE);
     if (!has_page)
         text_line("-o review.html writes a page with all failures, and a checklist.");
 }
@@ -145,16 +146,21 @@ static void json_changes(struct json *j, const struct review *r)
     }
 }
 
+void review_json_check(struct json *j, const struct review *r, enum check check,
+                       enum check_answer answer, const char *evidence)
+{
+    json_begin(j, NULL, '{');
+    json_text(j, "variant", r->survey->name);
+    json_text(j, "check", check_words[check].key);
+    json_text(j, "answer", check_answer_words[answer].key);
+    json_text(j, "evidence", evidence);
+    json_end(j, '}');
+}
+
 static void json_checklist(struct json *j, const struct review *r)
 {
-    for (unsigned check = 0; check < CHECK_COUNT; check++) {
-        json_begin(j, NULL, '{');
-        json_text(j, "variant", r->survey->name);
-        json_text(j, "check", check_words[check].key);
-        json_text(j, "answer", check_answer_words[r->checklist.answers[check]].key);
-        json_text(j, "evidence", check_evidence(r, check));
-        json_end(j, '}');
-    }
+    for (unsigned check = 0; check < CHECK_COUNT; check++)
+        review_json_check(j, r, check, r->checklist.answers[check], check_evidence(r, check));
 }
 
 static void json_recovery(struct json *j, const struct review *r)
@@ -188,6 +194,7 @@ void reviews_print_json(const struct reviews *all)
     for (const struct review *r = all->list; r < end; r++)
         json_verdict(&j, all, r);
     json_end(&j, ']');
+    mistakes_json(&j, &all->input.mistakes);
     json_unsigned(&j, "warnings", all->input.warning_count);
     for (size_t i = 0; i < sizeof lists / sizeof *lists; i++) {
         json_begin(&j, lists[i].key, '[');

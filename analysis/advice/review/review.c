@@ -40,6 +40,8 @@ static bool is_in_doubt(const struct review *r)
 static enum review_verdict verdict_of(const struct review *r)
 {
     const struct finding *problem = findings_first_problem(&r->survey->findings);
+    if (r->is_unrecognised)
+        return REVIEW_CANNOT_TELL;
     if (problem != NULL)
         return finding_is_cured(problem) ? REVIEW_CHANGE : REVIEW_NO_CURE;
     if (changes_needed(&r->changes) > 0 && findings_are_complete(&r->survey->findings))
@@ -55,6 +57,7 @@ bool review_make(struct review *review, const struct scenario *scenario, const c
     struct findings_request request = options->findings;
     review->scenario = request.scenario = scenario;
     review->arena = request.arena;
+    review->is_unrecognised = options->is_unrecognised;
     findings_open(f, &request);
     if ((!options->only_alerts && !findings_find(f, failure))
         || !survey_make(v, name, &options->required, failure)

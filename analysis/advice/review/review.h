@@ -27,6 +27,7 @@ struct review {
     struct tune_answer tune_answer;
     bool is_tuned; /* false: the algorithm names no timeouts */
     bool has_rows; /* `tune` has had the budget for its trials */
+    bool is_unrecognised;
     struct checklist checklist;
     struct changes changes;
     struct alert_rules alerts;
@@ -37,7 +38,8 @@ struct review {
 struct review_options {
     struct findings_request findings; /* but for the scenario */
     struct requirements required;
-    bool only_alerts; /* nobody reads the answer, so the survey and the alerts are enough */
+    bool only_alerts;     /* the answer needs no trials, so the survey and the alerts are enough */
+    bool is_unrecognised; /* the user's files show nothing of the system */
 };
 
 /* *review is zero except for `survey`, and must not move. The scenario and the name must outlive

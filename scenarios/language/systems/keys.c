@@ -20,6 +20,40 @@ static const struct system_key left_out_keys[] = {
     {0},
 };
 
+static const struct system_key fit_keys[] = {
+    {"equal", SHAPE_TEXTS,
+     "the paths of a setting that must be the same for all members. Lists of `members` are "
+     "compared by id. A path of `named_by` is also compared with the elections of other names, if "
+     "they have just the members that this one lacks",
+     NULL},
+    {"different", SHAPE_TEXTS, "the paths of a setting of which each member needs its own value",
+     NULL},
+    {"not_loopback", SHAPE_TEXTS,
+     "the paths of an address that the other members use. It counts only if the files show "
+     "several machines",
+     NULL},
+    {"local_if", SHAPE_TEXTS,
+     "conditions under which a member accepts only connections from its own machine. They count "
+     "like `not_loopback`",
+     NULL},
+    {"kind", SHAPE_TEXT, "the kind of mistake, such as `auth`, `identity` or `membership`", NULL},
+    {"say", SHAPE_TEXT, "what messages call the setting. Without it, its name", NULL},
+    {"if_new", SHAPE_TEXT,
+     "`true`: the setting counts only at the first start, or the files can belong to two "
+     "clusters. The message begins with \"if these members shall form one new cluster\"",
+     NULL},
+    {"provided", SHAPE_TEXT, "another clause that follows this \"if\"", NULL},
+    {"unless", SHAPE_IF, "conditions under which the rule does not count for a member", NULL},
+    {"among", SHAPE_TEXTS, "compares only members that have the same value at one of these paths",
+     NULL},
+    {"default", SHAPE_VALUES, "conditions, each with the value of a member that sets none", NULL},
+    {"file", SHAPE_TEXT, "the name of files that contain only this value, such as myid", NULL},
+    {"length", SHAPE_TEXT, "the system uses only so many letters of the value", NULL},
+    {"with_addresses", SHAPE_TEXT, "`true`: in a list of members, the addresses must be equal, too",
+     NULL},
+    {0},
+};
+
 const struct system_key system_import_keys[] = {
     {"programs", SHAPE_TEXTS,
      "names of the system's programs. They are the strongest evidence for the system", NULL},
@@ -106,6 +140,16 @@ const struct system_key system_import_keys[] = {
     {"count", SHAPE_TEXTS, "paths of the number of members. With % in the path, the pools add up",
      NULL},
     {"own_name", SHAPE_TEXTS, "paths of the name of the member that has this file", NULL},
+    {"addresses", SHAPE_TEXTS,
+     "paths of the addresses of members, the member's own first. They show whether the cluster has "
+     "several machines, and whether two files belong to two members",
+     NULL},
+    {"own_port", SHAPE_TEXTS, "paths of the member's port. Equal ports show several machines",
+     NULL},
+    {"must_fit", SHAPE_ENTRIES,
+     "how the files of the members must fit together. Each rule has a `kind`, and one of the "
+     "first four keys",
+     fit_keys},
     {"votes_if", SHAPE_TEXTS, "conditions under which a process is a voter", NULL},
     {"without", SHAPE_VALUES,
      "a path and its value for members that do not vote: {\"members.#.votes\": 0}", NULL},

@@ -1,0 +1,41 @@
+/* The rules of `must_fit`, applied. fit.c decides, and mistakes.c puts the result into words. */
+#ifndef CONCLAVE_IMPORT_FIT_H
+#define CONCLAVE_IMPORT_FIT_H
+
+#include "analysis/import/election.h"
+#include "scenarios/language/read/mistake.h"
+
+/* X(NAME, its key in a rule) */
+#define FIT_TESTS(X)                                                                               \
+    X(EQUAL, "equal")                                                                              \
+    X(DIFFERENT, "different")                                                                      \
+    X(NOT_LOOPBACK, "not_loopback")                                                                \
+    X(LOCAL_IF, "local_if")
+
+#define FIT_TEST_ENUM(name, key) FIT_##name,
+enum fit_test { FIT_TESTS(FIT_TEST_ENUM) FIT_TEST_COUNT };
+#undef FIT_TEST_ENUM
+
+/* What one member sets. */
+struct claim {
+    const struct seat *seat; /* NULL: a file that has only the value, such as myid */
+    const struct item *item;
+    const char *value;
+    bool is_default; /* the item only shows that the default counts */
+};
+
+/* A rule that the files break. */
+struct misfit {
+    const struct yaml *rule;
+    enum fit_test test;
+    enum mistake_kind kind;
+    struct claim *claims; /* the odd one first, and then those that it does not fit */
+    uint32_t count;
+};
+
+/* Fills in c->misfits and c->stray_count. It needs only the chosen election. */
+bool cluster_check_fit(struct cluster *c);
+/* Whether a rule compares the file as a whole, or blames one of its lines. */
+bool fit_reads_file(const struct cluster *c, const struct import_file *file);
+
+#endif

@@ -1,0 +1,117 @@
+#include "analysis/import/mistakes.h"
+
+#include <string.h>
+
+#include "analysis/base/builder.h"
+#include "analysis/import/fit.h"
+
+#define NEW_CLUSTER "these members shall form one new cluster"
+
+static const char *rule_text(const struct misfit *m, const char *key)
+{
+    const struct yaml *value = yaml_find(m->rule, key, NULL);
+    return value != NULL ? value->text : NULL;
+}
+
+/* The name that the member gives itself; "" if it has none, or if another member has it, too. */
+static const char *own_name(const struct cluster *c, const struct misfit *m, const struct claim *of)
+{
+    const char *name = NULL;
+    for (unsigned pass = 0; pass < 2; pass++)
+        for (const struct claim *claim = m->claims; claim < m->claims + m->count; claim++) {
+            const struct item *item
+                = claim->seat != NULL
+                      ? profile_finds(&c->profile, "own_name", &claim->seat->process, NULL)
+                      : NULL;
+            if (pass == 0 && claim == of)
+                name = item != NULL ? clean_name(item->value) : "";
+            else if (pass == 1 && claim != of && item != NULL && strcmp(item->value, name) == 0)
+                return "";
+        }
+    return name == NULL || path_matches("#", name) || strcmp(name, "0.0.0.0") == 0 ? "" : name;
+}
+
+static const char *label_of(struct cluster *c, const struct misfit *m, const struct claim *claim)
+{
+    const struct process *p = claim->seat != NULL ? &claim->seat->process : NULL;
+    if (*own_name(c, m, claim) != '\0')
+        return own_name(c, m, claim);
+    if (p != NULL && p->kind == PROCESS_CONTAINER && *clean_name(p->name) != '\0')
+        return p->name;
+    const char *file = input_short_name(&c->input, claim->item->file);
+    for (const struct claim *other = m->claims; other < m->claims + m->count; other++)
+        if (other != claim && other->item->file == claim->item->file)
+            return builder_format(&c->arena, "%s:%u", file, claim->item->line);
+    /* In lb2/keepalived.conf, the folder names the member. */
+    const char *folder = text_copy(&c->arena, file, strcspn(file, "/"));
+    return path_matches("#", folder) || *folder == '\0' || *folder == '.' ? file : folder;
+}
+
+static void write_members(FILE *out, const struct mistake_words *members, uint32_t first)
+{
+    for (uint32_t i = first; i < members->count; i++)
+        fprintf(out, "%s%s",
+                i == first               ? ""
+                : i + 1 < members->count ? ", "
+                                         : " and ",
+                members->list[i]);
+}
+
+static const char *setting_name(struct cluster *c, const struct misfit *m)
+{
+    const struct yaml *forms = yaml_find(m->rule, "different", NULL);
+    if (rule_text(m, "say") != NULL)
+        return rule_text(m, "say");
+    return builder_format(&c->arena, "`%s`",
+                          m->claims->is_default && forms != NULL
+                              ? forms->entries[0].value->text
+                              : clean_name(m->claims->item->name));
+}
+
+static const char *clause_of(struct cluster *c, const struct misfit *m,
+                             const struct mistake_words *members)
+{
+    const char *name = setting_name(c, m), *provided = rule_text(m, "provided");
+    struct builder b;
+    FILE *out = builder_open(&b, &c->arena);
+    if (provided != NULL || rule_text(m, "if_new") != NULL)
+        fprintf(out, "if %s, ", provided != NULL ? provided : NEW_CLUSTER);
+    if (m->test == FIT_EQUAL) {
+        fprintf(out, "%s must be the same for all, but %s differs from ", name, members->list[0]);
+        write_members(out, members, 1);
+    } else if (m->test == FIT_DIFFERENT) {
+        fprintf(out, "each member needs its own %s, but ", name);
+        write_members(out, members, 0);
+        fputs(m->claims->is_default ? " have its default" : " have the same", out);
+    } else {
+        write_members(out, members, 0);
+        fprintf(out, " %s %s%s, but the members are on several machines",
+                members->count > 1 ? "have" : "has",
+                m->test == FIT_LOCAL_IF ? "" : "a loopback address in ", name);
+    }
+    return builder_close(&b);
+}
+
+struct mistakes cluster_mistakes(struct cluster *c, enum place_form form)
+{
+    struct mistake *list = arena_array(&c->arena, c->misfit_count + 1, sizeof *list);
+    uint32_t count = 0;
+    for (; list != NULL && count < c->misfit_count; count++) {
+        const struct misfit *m = &c->misfits[count];
+        const char **members = arena_array(&c->arena, m->count, sizeof *members);
+        const char **places = arena_array(&c->arena, m->count, sizeof *places);
+        if (members == NULL || places == NULL)
+            break;
+        for (uint32_t i = 0; i < m->count; i++) {
+            const struct item *item = m->claims[i].item;
+            members[i] = label_of(c, m, &m->claims[i]);
+            places[i] = builder_format(
+                &c->arena, "%s:%u",
+                form == PLACES_SHORT ? input_short_name(&c->input, item->file) : item->file->name,
+                item->line);
+        }
+        list[count] = (struct mistake){m->kind, "", {members, m->count}, {places, m->count}};
+        list[count].says = clause_of(c, m, &list[count].members);
+    }
+    return (struct mistakes){list, count};
+}
