@@ -227,6 +227,7 @@ class Cluster:
     timeout = 60.0  # seconds; a trial without a new leader after this time is an error
     thaw_after: float | None = 1.0  # seconds from the new leadership until a frozen leader goes on; None: it is killed instead
     heal_after = 1.0  # seconds from the new leadership until a cut ends
+    data_in = "/dev/shm"  # the folder for the servers' data
     network: Network  # only if each server has a machine of its own
 
     @classmethod
@@ -234,7 +235,7 @@ class Cluster:
         """Fetches programs, while the measurement still has a way out."""
 
     def __init__(self):
-        self.folder = tempfile.mkdtemp(prefix="conclave-", dir="/dev/shm" if os.path.isdir("/dev/shm") else None)
+        self.folder = tempfile.mkdtemp(prefix="conclave-", dir=self.data_in if os.path.isdir(self.data_in) else None)
         self.log = Log()
         self.processes = {}
         self.faults = []  # (time, action, server)

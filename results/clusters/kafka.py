@@ -31,11 +31,11 @@ controller.listener.names=CONTROLLER
 listeners=CONTROLLER://{self.addresses[server]}:{PORT}
 log.dirs={self.path(server)}
 """)
-            subprocess.run(self.java("kafka", "kafka.tools.StorageTool", "format", "--config", settings,
+            subprocess.run(self.java(self.profiles[0], "kafka.tools.StorageTool", "format", "--config", settings,
                                      "--cluster-id", "Y29uY2xhdmUtY2x1c3Rlcg"), check=True, stdout=subprocess.DEVNULL)
 
     def start(self, server: str) -> None:
-        self.launch_java(server, "kafka", "kafka.Kafka", self.path(server + ".properties"))
+        self.launch_java(server, self.profiles[0], "kafka.Kafka", self.path(server + ".properties"))
 
     def is_followed_by_all(self, server: str) -> bool:
         """Whether the server leads, and every voter has all committed records."""

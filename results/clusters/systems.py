@@ -10,7 +10,9 @@ PREDICTED_FIRST = {"kafka": "kafka.Kafka", "kafka_zookeeper": "zookeeper_clients
 TESTS = {"redis_sentinel-at-once": "redis_sentinel.AtOnce", "zookeeper-at-once": "zookeeper.AtOnce",
          "etcd-writes": "etcd.Writes"}
 LOSS = {"etcd-loss": "etcd_loss.ShortTimes", "etcd-loss-defaults": "etcd_loss.DefaultTimes"}
-EVERY = {**SYSTEMS, **PREDICTED_FIRST, **TESTS, **LOSS}
+SYNCS = {"kafka-4.0-memory": "kafka_syncs.Memory40", "kafka-4.0-disk": "kafka_syncs.Disk40",
+         "kafka-4.1-memory": "kafka_syncs.Memory41", "kafka-4.1-disk": "kafka_syncs.Disk41"}
+EVERY = {**SYSTEMS, **PREDICTED_FIRST, **TESTS, **LOSS, **SYNCS}
 
 
 def cluster_of(name):
