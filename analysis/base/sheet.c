@@ -106,20 +106,6 @@ void sheet_put_led(const struct sheet *sheet, const char *lead, const char *text
     end_block(sheet, SHEET_PARAGRAPH);
 }
 
-void sheet_put_steps(const struct sheet *sheet, const char *lead, const char *const *steps,
-                     unsigned count)
-{
-    fprintf(sheet->out, sheet->markdown ? "\n**%s**\n\n" : "<p><b>%s</b></p>\n<ol>\n", lead);
-    for (unsigned i = 0; i < count; i++) {
-        if (sheet->markdown)
-            fprintf(sheet->out, "%u. ", i + 1);
-        sheet_put_html(sheet, "<li>");
-        write_marked(sheet, sheet->out, steps[i]);
-        fputs(sheet->markdown ? "\n" : "</li>\n", sheet->out);
-    }
-    sheet_put_html(sheet, "</ol>\n");
-}
-
 /* In a table of Markdown, code could not hold a `|`. So it is plain text there. */
 void sheet_add_marked(const struct sheet *sheet, struct grid *grid, const char *text)
 {
@@ -134,7 +120,8 @@ void sheet_add_marked(const struct sheet *sheet, struct grid *grid, const char *
     GRID_CELL(grid, .text = sheet->markdown ? built : text, .markup = built);
 }
 
-void sheet_put_code(const struct sheet *sheet, const char *lines)
+/* In Markdown, each line of the block begins with `indent` spaces. */
+static void put_code(const struct sheet *sheet, const char *lines, int indent)
 {
     if (!sheet->markdown) {
         fputs("<pre>", sheet->out);
@@ -146,13 +133,58 @@ void sheet_put_code(const struct sheet *sheet, const char *lines)
     size_t fence = 3;
     for (const char *at = lines; (at = strchr(at, '`')) != NULL; at += strspn(at, "`"))
         fence = strspn(at, "`") < fence ? fence : strspn(at, "`") + 1;
-    const size_t length = strlen(lines);
+    fputc('\n', sheet->out);
     for (unsigned side = 0; side < 2; side++) {
-        fputs(side == 1 && length > 0 && lines[length - 1] == '\n' ? "" : "\n", sheet->out);
+        fprintf(sheet->out, "%*s", indent, "");
         for (size_t i = 0; i < fence; i++)
             fputc('`', sheet->out);
-        fprintf(sheet->out, "\n%s", side == 0 ? lines : "");
+        fputc('\n', sheet->out);
+        while (*lines != '\0') {
+            const size_t length = strcspn(lines, "\r\n");
+            fprintf(sheet->out, "%*s%.*s\n", indent, "", (int) length, lines);
+            lines += length;
+            lines += *lines == '\r';
+            lines += *lines == '\n';
+        }
     }
+}
+
+void sheet_put_code(const struct sheet *sheet, const char *lines)
+{
+    put_code(sheet, lines, 0);
+}
+
+static void put_step(const struct sheet *sheet, unsigned number, const struct sheet_step *step)
+{
+    const char *mark = sheet->markdown ? builder_format(sheet->arena, "%u. ", number) : "<li>";
+    const int indent = (int) strlen(mark);
+    fputs(mark, sheet->out);
+    if (*step->warning != '\0') {
+        fputs(sheet->markdown ? "**" : "<b class=\"warning\">", sheet->out);
+        write_marked(sheet, sheet->out, step->warning);
+        fputs(sheet->markdown ? "** " : "</b> ", sheet->out);
+    }
+    write_marked(sheet, sheet->out, step->text);
+    fputs(sheet->markdown ? "\n" : "", sheet->out);
+    if (*step->code != '\0')
+        put_code(sheet, step->code, indent);
+    if (*step->note != '\0') {
+        if (sheet->markdown)
+            fprintf(sheet->out, "\n%*s", indent, "");
+        sheet_put_html(sheet, blocks[SHEET_NOTE].open);
+        write_marked(sheet, sheet->out, step->note);
+        end_block(sheet, SHEET_NOTE);
+    }
+    sheet_put_html(sheet, "</li>\n");
+}
+
+void sheet_put_steps(const struct sheet *sheet, const char *lead, const struct sheet_step *steps,
+                     unsigned count)
+{
+    fprintf(sheet->out, sheet->markdown ? "\n**%s**\n\n" : "<p><b>%s</b></p>\n<ol>\n", lead);
+    for (unsigned i = 0; i < count; i++)
+        put_step(sheet, i + 1, &steps[i]);
+    sheet_put_html(sheet, "</ol>\n");
 }
 
 /* ---- Containers ------------------------------------------------------------------------------ */

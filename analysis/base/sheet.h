@@ -33,8 +33,15 @@ void sheet_put(const struct sheet *sheet, enum sheet_block block, const char *fo
 void sheet_put_marked(const struct sheet *sheet, enum sheet_block block, const char *text);
 /* A paragraph like this, after a few bold words of our own. */
 void sheet_put_led(const struct sheet *sheet, const char *lead, const char *text);
-/* The bold words, then a numbered list of such texts. */
-void sheet_put_steps(const struct sheet *sheet, const char *lead, const char *const *steps,
+/* In all texts but `code`, what stands in backquotes is code. Each one may be empty. */
+struct sheet_step {
+    const char *warning; /* in bold, before the text */
+    const char *text;
+    const char *code; /* lines to copy */
+    const char *note; /* about the code */
+};
+/* The bold words, then a numbered list. */
+void sheet_put_steps(const struct sheet *sheet, const char *lead, const struct sheet_step *steps,
                      unsigned count);
 /* Adds a cell in which what stands in backquotes is code. */
 void sheet_add_marked(const struct sheet *sheet, struct grid *grid, const char *text);

@@ -15,9 +15,9 @@ static void visit_keys(const char *before, const struct system_key *keys, file_k
                        void *context)
 {
     for (const struct system_key *key = keys; key->name != NULL; key++) {
-        const char *between = key->shape == SHAPE_KEYS      ? "."
-                              : key->shape == SHAPE_ENTRIES ? "[]."
-                                                            : ".NAME.";
+        const char *between = key->shape == SHAPE_KEYS || key->shape == SHAPE_STEP       ? "."
+                              : key->shape == SHAPE_ENTRIES || key->shape == SHAPE_STEPS ? "[]."
+                                                                                         : ".NAME.";
         const struct phrase path = phrase_format("%s%s", before, key->name);
         visit(context, path.text, key->about);
         if (key->parts != NULL && key->parts != system_import_keys)

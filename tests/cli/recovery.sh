@@ -29,8 +29,27 @@ for emergency in two_leaders lost_writes; do
     in_order patroni $emergency 'Before you repair the network' Copy 'then repair the network' Warning
 done
 
-# A page numbers the steps. In JSON, they are one text.
-printf '%s\n' 'duration: 1m' 'cluster: {nodes: 1}' 'system: etcd' >one.yaml
-ends_with 0,1 review one.yaml -o page.md --json
-holds "j ->> '\$.recovery[0].do' LIKE 'Bring members back%snapshot save%member list%'"
-inside page.md matches '^1\. Bring members back' '^3\. Warning' '^4\. .*`etcdutl snapshot restore [^`]*OWN_PEER_URL`'
+# JSON has the steps, their commands and the placeholders in them as data, and also as one text.
+cp "$root"/tests/cli/recovery/* .
+ends_with 0,1 review cluster.yaml -o page.md --json
+is 'recovery[0].sign.commands[0]' 'store status <HOST>'
+is 'recovery[0].steps[2].warning' 'this loses writes.'
+is 'recovery[0].steps[2].commands[0]' 'store restore <FILE>'
+is 'recovery[0].placeholders[#-1].name' '<FILE>'
+is 'recovery[0].tried_with' 'store 1.2'
+is 'recovery[0].recognise' 'It shows `no leader`. Run `store status <HOST>`.'
+holds "j ->> '\$.recovery[0].do' LIKE 'Bring % Warning: this loses writes. Restore. Run \`store restore <FILE>\`.'"
+
+# A page numbers the steps, keeps their commands inside of the list, and explains each placeholder once.
+inside page.md matches '^1\. Bring ' '^   ````$' '^   # no heading' '^3\. \*\*Warning: this loses writes\.\*\* Restore\.$' \
+    '^   `<FILE>` is a new file\.$' '^Tried with store 1\.2\. Source: its manual\.$'
+[ "$(grep -c '`<HOST>` is the survivor' page.md)" = 1 ] || fail "the page does not explain <HOST> once"
+ends_with 0,1 review cluster.yaml -o page.html
+inside page.html matches '<li>Bring &lt;b&gt;members' '<pre>store restore &lt;FILE&gt;</pre>'
+
+# A file may have only texts, as those for version 0.4.0 do.
+sed -i '/^placeholders:/,$d' store.yaml
+echo 'recovery: [{after: lost_quorum, recognise: It hangs., do: Wait., source: its manual}]' >>store.yaml
+ends_with 0,1 review cluster.yaml -o page.md --json
+is 'recovery[0].do' Wait.
+inside page.md matches '^1\. Wait\.$' '^Conclave has not tried these steps\.'

@@ -44,6 +44,7 @@ printed survive "$root/tests/transcripts/scenarios/mongodb-psa.yaml" --set workl
 printed review --system 'etcd 3.5' --nodes 3 --ride-out 1s
 printf '%s\n' 'initial-cluster: a=http://a:2380,b=http://b:2380' 'listen-peer-urls: http://127.0.0.1:2380' >loopback.yml
 printed review loopback.yml
+printed review "$root/tests/cli/recovery/cluster.yaml"
 printed logs "$root/tests/logs/patroni-store.log.gz" -o night.yaml
 printed check quickstart
 sed 's/^duration:.*/duration: 3/' "$root/scenarios/quickstart.yaml" >wrong.yaml

@@ -220,32 +220,6 @@ static void put_checklist(const struct writer *w)
                          builder_format(p->arena, "The model leaves out %s.", missing->text));
 }
 
-static void put_recovery(const struct writer *w)
-{
-    const struct sheet *p = w->sheet;
-    for (unsigned emergency = 0, count = 0; emergency < EMERGENCY_COUNT; emergency++) {
-        const struct recovery r = recovery_of(w->review, emergency);
-        if (*r.failures == '\0' || *w->review->scenario->system == '\0')
-            continue;
-        if (count++ == 0)
-            sheet_put(p, SHEET_HEADING, "When a person must act");
-        sheet_put_html(p, "<div class=\"emergency\">");
-        sheet_put(p, SHEET_SUBHEADING, "%s", r.heading);
-        sheet_put(p, SHEET_NOTE, "After %s.", r.failures);
-        if (r.action == NULL) {
-            sheet_put(p, SHEET_PARAGRAPH, "Conclave knows no procedure of the makers for this.");
-        } else {
-            sheet_put_led(p, "Recognise it:", r.recognise);
-            if (r.step_count > 0)
-                sheet_put_steps(p, "What to do, in this order:", r.steps, r.step_count);
-            else
-                sheet_put_led(p, "What to do:", r.action);
-            sheet_put(p, SHEET_NOTE, "Source: %s.", r.source);
-        }
-        sheet_put_html(p, "</div>\n");
-    }
-}
-
 static void put_alerts(const struct writer *w)
 {
     const struct sheet *p = w->sheet;
@@ -334,7 +308,7 @@ static void put_review(const struct sheet *p, const struct reviews *all, const s
         review_put_trade(p, r);
     put_assumptions(&w, COVERS_TIMEOUTS);
     put_checklist(&w);
-    put_recovery(&w);
+    recovery_put(w.sheet, w.review);
     put_alerts(&w);
     if (r->survey->case_count > 0)
         put_commands(&w);

@@ -163,30 +163,13 @@ static void json_checklist(struct json *j, const struct review *r)
         review_json_check(j, r, check, r->checklist.answers[check], check_evidence(r, check));
 }
 
-static void json_recovery(struct json *j, const struct review *r)
-{
-    for (unsigned emergency = 0; emergency < EMERGENCY_COUNT; emergency++) {
-        const struct recovery recovery = recovery_of(r, emergency);
-        if (*recovery.failures == '\0')
-            continue;
-        json_begin(j, NULL, '{');
-        json_text(j, "variant", r->survey->name);
-        json_text(j, "after", recovery.key);
-        json_text(j, "failures", recovery.failures);
-        json_text(j, "recognise", recovery.recognise);
-        json_text(j, "do", recovery.action);
-        json_text(j, "source", recovery.source);
-        json_end(j, '}');
-    }
-}
-
 void reviews_print_json(const struct reviews *all)
 {
     static const struct {
         const char *key;
         void (*write)(struct json *j, const struct review *r);
     } lists[]
-        = {{"changes", json_changes}, {"checklist", json_checklist}, {"recovery", json_recovery}};
+        = {{"changes", json_changes}, {"checklist", json_checklist}, {"recovery", recovery_json}};
     const struct review *end = all->list + all->surveys.count;
     struct json j = {.out = stdout};
     json_begin(&j, NULL, '{');

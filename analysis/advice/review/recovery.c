@@ -6,10 +6,42 @@
 #include "analysis/base/builder.h"
 #include "scenarios/language/systems/translation.h"
 
-#define WORDS(name, key, heading) {key, heading},
+enum emergency {
+    EMERGENCY_LOST_QUORUM,
+    EMERGENCY_NO_STORE,
+    EMERGENCY_NO_CANDIDATE,
+    EMERGENCY_TWO_LEADERS,
+    EMERGENCY_LOST_WRITES,
+    EMERGENCY_COUNT
+};
+
 static const struct {
-    const char *key, *heading;
-} emergencies[] = {EMERGENCIES(WORDS)};
+    const char *after, *heading;
+} emergencies[EMERGENCY_COUNT]
+    = {[EMERGENCY_LOST_QUORUM] = {"lost_quorum", "The quorum is lost"},
+       [EMERGENCY_NO_STORE] = {"no_store", "The store is away"},
+       [EMERGENCY_NO_CANDIDATE] = {"no_candidate", "Nobody takes over"},
+       [EMERGENCY_TWO_LEADERS] = {"two_leaders", "Two leaders accept writes"},
+       [EMERGENCY_LOST_WRITES] = {"lost_writes", "Acknowledged writes are lost"}};
+
+struct step {
+    const char *say;
+    const char *warning;    /* or NULL */
+    const struct yaml *run; /* the list of commands */
+};
+
+struct recovery {
+    const char *failures; /* of the review that end like this, in words; "": none does */
+    /* The sign, and then what to do. There is none if the system's file has no entry. */
+    const struct step *steps;
+    unsigned step_count;
+    const struct yaml *placeholders; /* of the whole system */
+    const char *tried_with, *source; /* or NULL */
+};
+
+static const struct yaml nothing = {.kind = YAML_MAP};
+
+/* ---- Which failures end in an emergency ------------------------------------------------------ */
 
 static enum emergency how_down(const struct scenario *s, const struct outcome *line)
 {
@@ -47,49 +79,219 @@ static void write_failures(FILE *out, const struct review *r, enum emergency eme
         wording_print(out, &r->scenario->wording, "%sa long pause of the leader", between);
 }
 
-static const char *text_of(const struct yaml *map, const char *key)
+/* ---- The system's file ----------------------------------------------------------------------- */
+
+static const struct yaml *part_of(const struct yaml *map, const char *key)
 {
     const struct yaml *value = yaml_find(map, key, NULL);
-    return value != NULL ? value->text : "";
+    return value != NULL ? value : &nothing;
 }
 
-static void read_steps(struct arena *arena, const struct yaml *list, struct recovery *into)
+static const char *text_of(const struct yaml *map, const char *key, const char *otherwise)
 {
-    const char **steps = arena_array(arena, list->count, sizeof *steps);
-    struct builder b;
-    FILE *out = builder_open(&b, arena);
-    for (uint32_t i = 0; steps != NULL && i < list->count; i++) {
-        steps[i] = list->entries[i].value->text;
-        fprintf(out, "%s%s", i > 0 ? " " : "", steps[i]);
-    }
-    into->action = builder_close(&b);
-    into->steps = steps;
-    into->step_count = steps != NULL ? list->count : 0;
+    const struct yaml *value = yaml_find(map, key, NULL);
+    return value != NULL ? value->text : otherwise;
 }
 
-struct recovery recovery_of(const struct review *review, enum emergency emergency)
+static struct step step_of(const struct yaml *value)
+{
+    if (value->kind != YAML_MAP)
+        return (struct step){value->text, NULL, &nothing};
+    return (struct step){text_of(value, "say", ""), text_of(value, "warning", NULL),
+                         part_of(value, "run")};
+}
+
+static void read_entry(struct arena *arena, const struct yaml *entry, struct recovery *into)
+{
+    const struct yaml *action = part_of(entry, "do");
+    const bool is_list = action->kind == YAML_LIST;
+    const unsigned count = 1 + (is_list ? action->count : 1);
+    struct step *steps = arena_array(arena, count, sizeof *steps);
+    if (steps == NULL)
+        return;
+    steps[0] = step_of(part_of(entry, "recognise"));
+    for (unsigned i = 1; i < count; i++)
+        steps[i] = step_of(is_list ? action->entries[i - 1].value : action);
+    into->steps = steps;
+    into->step_count = count;
+    into->tried_with = text_of(entry, "tried_with", NULL);
+    into->source = text_of(entry, "source", "");
+}
+
+static struct recovery recovery_of(const struct review *review, enum emergency emergency)
 {
     const struct translation *system = scenario_translation(review->scenario);
-    const struct yaml *list
-        = system != NULL ? yaml_find(system->system->file, "recovery", NULL) : NULL;
-    struct recovery r = {emergencies[emergency].key, .heading = ""};
+    const struct yaml *file = system != NULL ? system->system->file : &nothing;
+    const struct yaml *list = part_of(file, "recovery");
+    struct recovery r = {.placeholders = part_of(file, "placeholders")};
     struct builder b;
-    wording_put(builder_open(&b, review->arena), &review->scenario->wording,
-                emergencies[emergency].heading);
-    r.heading = builder_close(&b);
     write_failures(builder_open(&b, review->arena), review, emergency);
     r.failures = builder_close(&b);
-    for (uint32_t i = 0; list != NULL && i < list->count; i++) {
-        const struct yaml *entry = list->entries[i].value;
-        if (strcmp(text_of(entry, "after"), r.key) != 0)
-            continue;
-        r.recognise = text_of(entry, "recognise");
-        const struct yaml *action = yaml_find(entry, "do", NULL);
-        if (action != NULL && action->kind == YAML_LIST)
-            read_steps(review->arena, action, &r);
-        else
-            r.action = text_of(entry, "do");
-        r.source = text_of(entry, "source");
-    }
+    for (uint32_t i = 0; i < list->count; i++)
+        if (strcmp(text_of(list->entries[i].value, "after", ""), emergencies[emergency].after) == 0)
+            read_entry(review->arena, list->entries[i].value, &r);
     return r;
+}
+
+/* As it stands in commands. */
+static const char *placeholder(struct arena *arena, const struct recovery *r, uint32_t index)
+{
+    return builder_format(arena, "<%s>", r->placeholders->entries[index].key->text);
+}
+
+/* The first step with this text in a command; `step_count` if there is none. */
+static unsigned first_use(const struct recovery *r, const char *text)
+{
+    for (unsigned step = 0; step < r->step_count; step++)
+        for (uint32_t i = 0; i < r->steps[step].run->count; i++)
+            if (strstr(r->steps[step].run->entries[i].value->text, text) != NULL)
+                return step;
+    return r->step_count;
+}
+
+/* ---- The page -------------------------------------------------------------------------------- */
+
+/* A step explains the placeholders that no step before it has. */
+static struct sheet_step for_page(struct arena *arena, const struct recovery *r, unsigned index)
+{
+    const struct step *step = &r->steps[index];
+    struct sheet_step made = {.warning = "", .text = step->say};
+    if (step->warning != NULL)
+        made.warning = builder_format(arena, "Warning: %s", step->warning);
+    struct builder b;
+    FILE *out = builder_open(&b, arena);
+    for (uint32_t i = 0; i < step->run->count; i++)
+        fprintf(out, "%s%s", i > 0 ? "\n" : "", step->run->entries[i].value->text);
+    made.code = builder_close(&b);
+    out = builder_open(&b, arena);
+    for (uint32_t i = 0, count = 0; i < r->placeholders->count; i++) {
+        const char *name = placeholder(arena, r, i);
+        if (first_use(r, name) == index)
+            fprintf(out, "%s`%s` is %s.", count++ > 0 ? " " : "", name,
+                    r->placeholders->entries[i].value->text);
+    }
+    made.note = builder_close(&b);
+    return made;
+}
+
+static void put_procedure(const struct sheet *p, const struct recovery *r)
+{
+    struct sheet_step *steps = arena_array(p->arena, r->step_count, sizeof *steps);
+    if (steps == NULL)
+        return;
+    for (unsigned i = 0; i < r->step_count; i++)
+        steps[i] = for_page(p->arena, r, i);
+    sheet_put_led(p, "Recognise it:", steps[0].text);
+    if (*steps[0].code != '\0')
+        sheet_put_code(p, steps[0].code);
+    if (*steps[0].note != '\0')
+        sheet_put_marked(p, SHEET_NOTE, steps[0].note);
+    sheet_put_steps(p, "What to do, in this order:", steps + 1, r->step_count - 1);
+    if (r->tried_with != NULL)
+        sheet_put(p, SHEET_NOTE, "Tried with %s. Source: %s.", r->tried_with, r->source);
+    else
+        sheet_put(p, SHEET_NOTE, "Conclave has not tried these steps. Source: %s.", r->source);
+}
+
+void recovery_put(const struct sheet *sheet, const struct review *review)
+{
+    for (unsigned emergency = 0, count = 0; emergency < EMERGENCY_COUNT; emergency++) {
+        const struct recovery r = recovery_of(review, emergency);
+        if (*r.failures == '\0' || *review->scenario->system == '\0')
+            continue;
+        if (count++ == 0) {
+            sheet_put(sheet, SHEET_HEADING, "When a person must act");
+            sheet_put(sheet, SHEET_NOTE,
+                      "Rehearse the steps before you need them. Give the commands your usual "
+                      "options for addresses, TLS and passwords.");
+        }
+        struct builder b;
+        wording_put(builder_open(&b, sheet->arena), &review->scenario->wording,
+                    emergencies[emergency].heading);
+        sheet_put_html(sheet, "<div class=\"emergency\">");
+        sheet_put(sheet, SHEET_SUBHEADING, "%s", builder_close(&b));
+        sheet_put(sheet, SHEET_NOTE, "After %s.", r.failures);
+        if (r.step_count == 0)
+            sheet_put(sheet, SHEET_PARAGRAPH,
+                      "Conclave knows no procedure of the makers for this.");
+        else
+            put_procedure(sheet, &r);
+        sheet_put_html(sheet, "</div>\n");
+    }
+}
+
+/* ---- JSON ------------------------------------------------------------------------------------ */
+
+/* The steps from `first` to before `end`, with their warnings and commands. */
+static const char *as_one_text(struct arena *arena, const struct recovery *r, unsigned first,
+                               unsigned end)
+{
+    if (r->step_count == 0)
+        return NULL;
+    struct builder b;
+    FILE *out = builder_open(&b, arena);
+    for (const struct step *step = r->steps + first; step < r->steps + end; step++) {
+        fputs(step > r->steps + first ? " " : "", out);
+        if (step->warning != NULL)
+            fprintf(out, "Warning: %s ", step->warning);
+        fputs(step->say, out);
+        for (uint32_t i = 0; i < step->run->count; i++)
+            fprintf(out, " Run `%s`.", step->run->entries[i].value->text);
+    }
+    return builder_close(&b);
+}
+
+static void json_step(struct json *j, const struct step *step, bool is_sign)
+{
+    json_begin(j, is_sign ? "sign" : NULL, '{');
+    json_text(j, "say", step->say);
+    if (!is_sign)
+        json_text(j, "warning", step->warning);
+    json_begin(j, "commands", '[');
+    for (uint32_t i = 0; i < step->run->count; i++)
+        json_text(j, NULL, step->run->entries[i].value->text);
+    json_end(j, ']');
+    json_end(j, '}');
+}
+
+static void json_procedure(struct json *j, struct arena *arena, const struct recovery *r)
+{
+    json_text(j, "recognise", as_one_text(arena, r, 0, 1));
+    json_text(j, "do", as_one_text(arena, r, 1, r->step_count));
+    if (r->step_count > 0)
+        json_step(j, &r->steps[0], true);
+    else
+        json_text(j, "sign", NULL);
+    json_begin(j, "steps", '[');
+    for (unsigned i = 1; i < r->step_count; i++)
+        json_step(j, &r->steps[i], false);
+    json_end(j, ']');
+    json_begin(j, "placeholders", '[');
+    for (uint32_t i = 0; i < r->placeholders->count; i++) {
+        const char *name = placeholder(arena, r, i);
+        if (first_use(r, name) == r->step_count)
+            continue;
+        json_begin(j, NULL, '{');
+        json_text(j, "name", name);
+        json_text(j, "means", r->placeholders->entries[i].value->text);
+        json_end(j, '}');
+    }
+    json_end(j, ']');
+    json_text(j, "tried_with", r->tried_with);
+    json_text(j, "source", r->source);
+}
+
+void recovery_json(struct json *j, const struct review *review)
+{
+    for (unsigned emergency = 0; emergency < EMERGENCY_COUNT; emergency++) {
+        const struct recovery r = recovery_of(review, emergency);
+        if (*r.failures == '\0')
+            continue;
+        json_begin(j, NULL, '{');
+        json_text(j, "variant", review->survey->name);
+        json_text(j, "after", emergencies[emergency].after);
+        json_text(j, "failures", r.failures);
+        json_procedure(j, review->arena, &r);
+        json_end(j, '}');
+    }
 }

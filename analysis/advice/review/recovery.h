@@ -1,31 +1,15 @@
 /* What a person does after a failure that does not heal by itself: `recovery:` in the system's
- * file. */
+ * file. Both functions give only the emergencies in which a failure of the review ends. */
 #ifndef CONCLAVE_ADVICE_REVIEW_RECOVERY_H
 #define CONCLAVE_ADVICE_REVIEW_RECOVERY_H
 
 #include "analysis/advice/review/review.h"
+#include "analysis/base/json.h"
+#include "analysis/base/sheet.h"
 
-/* X(NAME, the word for `after`, heading) */
-#define EMERGENCIES(X)                                                                             \
-    X(LOST_QUORUM, "lost_quorum", "The quorum is lost")                                            \
-    X(NO_STORE, "no_store", "The store is away")                                                   \
-    X(NO_CANDIDATE, "no_candidate", "Nobody takes over")                                           \
-    X(TWO_LEADERS, "two_leaders", "Two leaders accept writes")                                     \
-    X(LOST_WRITES, "lost_writes", "Acknowledged writes are lost")
-
-#define EMERGENCY_ENUM(name, ...) EMERGENCY_##name,
-enum emergency { EMERGENCIES(EMERGENCY_ENUM) EMERGENCY_COUNT };
-#undef EMERGENCY_ENUM
-
-struct recovery {
-    const char *key, *heading;
-    const char *failures; /* of the review that end like this, in words; "": none does */
-    const char *recognise, *action, *source; /* all NULL if the system's file has no entry */
-    const char *const *steps;                /* the parts of `action`, if the file has a list */
-    unsigned step_count;
-};
-
-/* The review's arena owns the texts. */
-struct recovery recovery_of(const struct review *review, enum emergency emergency);
+/* The part "When a person must act" of the page. */
+void recovery_put(const struct sheet *sheet, const struct review *review);
+/* Adds one object for each emergency to an open list. */
+void recovery_json(struct json *j, const struct review *review);
 
 #endif

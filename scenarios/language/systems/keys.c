@@ -298,13 +298,28 @@ static const struct system_key change_keys[] = {
     {0},
 };
 
+static const struct system_key sign_keys[] = {
+    {"say", SHAPE_TEXT, "what the person sees", NULL},
+    {"run", SHAPE_TEXTS, "the commands that show it", NULL},
+    {0},
+};
+
+static const struct system_key step_keys[] = {
+    {"say", SHAPE_TEXT, "what to achieve", NULL},
+    {"run", SHAPE_TEXTS, "commands for a shell, in which <NAME> is one of the `placeholders`",
+     NULL},
+    {"warning", SHAPE_TEXT, "what the step can lose or break", NULL},
+    {0},
+};
+
 static const struct system_key recovery_keys[] = {
     {"after", SHAPE_TEXT, "the failure", NULL},
-    {"recognise", SHAPE_TEXT, "how a person recognises it", NULL},
+    {"recognise", SHAPE_STEP, "how a person recognises it: a text, or these keys", sign_keys},
     {"do", SHAPE_STEPS,
-     "what that person should do: a text, or a list of steps. Begin with the harmless steps, then "
-     "save what is left, and warn before a step that loses data",
-     NULL},
+     "what that person should do: one step, or a list. A step is a text, or has these keys. Begin "
+     "with the harmless steps, then save what is left, and warn before a step that loses data",
+     step_keys},
+    {"tried_with", SHAPE_TEXT, "the programs and versions with which the steps have worked", NULL},
     {"source", SHAPE_TEXT, "where the makers say so", NULL},
     {0},
 };
@@ -413,6 +428,9 @@ const struct system_key system_file_keys[] = {
      change_keys},
     {"recovery", SHAPE_ENTRIES, "failures that do not heal without a person. `review` shows them",
      recovery_keys},
+    {"placeholders", SHAPE_MEANINGS,
+     "what a person fills into the commands of `recovery`: {HOST: the address of the survivor}",
+     NULL},
     {"metrics", SHAPE_KEYS,
      "the system's metrics for Prometheus, from which `review --alerts` makes its rules. `job`, "
      "`needs` and `leaders` are required",

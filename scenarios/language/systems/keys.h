@@ -9,12 +9,14 @@ enum system_shape {
     SHAPE_VALUE,    /* a text, or a text for each version */
     SHAPE_VALUES,   /* a mapping of names to such values */
     SHAPE_IF,       /* a value, or a list of texts */
-    SHAPE_STEPS,    /* a text, or a list of texts */
+    SHAPE_MEANINGS, /* a mapping of names to texts */
     SHAPE_TERMS,    /* a mapping of usual words to the system's own */
     SHAPE_CHANGES,  /* a mapping of keys to any values */
     SHAPE_RULES,    /* a list of texts, and of mappings of texts */
     SHAPE_KEYS,     /* a mapping with the keys of `parts` */
     SHAPE_ENTRIES,  /* a list of such mappings */
+    SHAPE_STEP,     /* such a mapping with the key `say`, or only its text */
+    SHAPE_STEPS,    /* a step, or a list of steps */
     SHAPE_SETTINGS, /* a mapping of names to such mappings */
     SHAPE_LEFT_OUT  /* the same, but a text can stand for a mapping */
 };

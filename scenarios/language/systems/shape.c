@@ -67,6 +67,28 @@ static bool has_terms(struct reader *r, const struct yaml *terms)
     return true;
 }
 
+static bool is_step(struct reader *r, const struct yaml *value, const struct system_key *keys)
+{
+    if (value->kind != YAML_MAP)
+        return need_scalar(r, value, "a text");
+    if (!has_keys(r, value, keys))
+        return false;
+    if (yaml_find(value, "say", NULL) != NULL)
+        return true;
+    complain(r, value, NULL, "this step lacks the key `say`");
+    return false;
+}
+
+static bool are_steps(struct reader *r, const struct yaml *value, const struct system_key *keys)
+{
+    if (value->kind != YAML_LIST)
+        return is_step(r, value, keys);
+    for (uint32_t i = 0; i < value->count; i++)
+        if (!is_step(r, value->entries[i].value, keys))
+            return false;
+    return value->count > 0 || has_parts(r, value, YAML_LIST, SHAPE_TEXT);
+}
+
 static bool has_shape(struct reader *r, const struct yaml *value, enum system_shape shape,
                       const struct system_key *parts)
 {
@@ -82,8 +104,12 @@ static bool has_shape(struct reader *r, const struct yaml *value, enum system_sh
         return has_parts(r, value, YAML_MAP, SHAPE_VALUE);
     case SHAPE_IF:
         return has_shape(r, value, value->kind == YAML_LIST ? SHAPE_TEXTS : SHAPE_VALUE, NULL);
+    case SHAPE_MEANINGS:
+        return has_parts(r, value, YAML_MAP, SHAPE_TEXT);
+    case SHAPE_STEP:
+        return is_step(r, value, parts);
     case SHAPE_STEPS:
-        return has_shape(r, value, value->kind == YAML_LIST ? SHAPE_TEXTS : SHAPE_TEXT, NULL);
+        return are_steps(r, value, parts);
     case SHAPE_TERMS:
         return has_terms(r, value);
     case SHAPE_CHANGES:

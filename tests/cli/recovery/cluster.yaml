@@ -1,0 +1,3 @@
+duration: 1m
+cluster: {nodes: 1}
+system: ./store.yaml
