@@ -63,15 +63,15 @@ remedies:
     cost: all servers need the upgrade, which brings pre-vote
     source: Consul's pull request 21758, which brings hashicorp/raft 1.7
   - set: {cleanup_dead_servers: true}
-    how: on any server
-    paste: consul operator autopilot set-config -cleanup-dead-servers=true
+    how: turn on the cleanup of dead servers in the configuration of autopilot. A running cluster keeps that in Raft, and no
+      longer reads it from the files
     for: [stays_down]
     cost: a server that autopilot has removed must join again
     source: Consul's autopilot, which does this by default
   - set: {min_quorum: "{members}"}
     if: cleanup_dead_servers and min_quorum < members
-    how: on any server
-    paste: consul operator autopilot set-config -min-quorum={members}
+    how: set the minimum quorum to the number of servers in the configuration of autopilot. A running cluster keeps that in
+      Raft, and no longer reads it from the files
     for: [stays_down, outage]
     cost: autopilot removes a dead server only after a new one has joined
     source: Consul's manual, "Bootstrap parameters"
@@ -88,10 +88,14 @@ shortest_timeout: {value: 1, source: Consul's manual recommends it for productio
 longest_timeout: {value: 10, source: Consul allows no more}
 tunable: [raft_multiplier]
 change:
-  where: in the configuration of every server, then restart one server at a time. Before the next one, wait until
-    /v1/operator/autopilot/health calls all healthy
+  where: in the configuration of every server
+  then: restart one server at a time. Before the next one, wait until /v1/operator/autopilot/health calls all healthy
   each: "performance { {name} = {value} }"
   meanwhile: servers with a smaller raft_multiplier ask for votes earlier, and can replace a leader that is only slow
+  ways:
+    - {if: ["global.*", server.replicas, server.bootstrapExpect], settings: [raft_multiplier, raft_prevote_disabled], owner: chart}
+    - {settings: [raft_multiplier], beside: [bootstrap_expect, server, data_dir], section: performance}
+    - {settings: [raft_prevote_disabled], beside: [bootstrap_expect, server, data_dir]}
 
 advice:
   - say: raft_multiplier should be 1 in production, and greater only on slow machines or networks

@@ -74,11 +74,20 @@ shortest_timeout: {value: 500, source: etcd's manual uses it in its example of t
 longest_timeout: {value: 5000, source: k3s and Kubespray ship it}
 tunable: [heartbeat-interval + election-timeout, heartbeat-interval, pre-vote = true]
 change:
-  where: in the configuration file of every server (or as flags, like --election-timeout=N), then restart one server at a
-    time. Before the next one, wait until `etcdctl endpoint health --cluster` calls all healthy
+  where: in the configuration file of every server
+  then: restart one server at a time
+  wait_for: etcdctl endpoint health --cluster
+  until: calls all healthy
   each: "{name}: {value}"
   meanwhile:
     election-timeout: a server with a short election-timeout can replace a leader that has a long heartbeat-interval
+  ways:
+    - {if: kind=EtcdCluster, owner: operator}
+    - {if: [replicaCount, nameOverride=etcd, removeMemberOnContainerTermination, "image.repository=*/etcd"], owner: chart}
+    - if: ["*etcd.local.*", "*etcd.extraArgs.*", "etcd-arg.*", cluster-init]
+      where: in the arguments for etcd
+      then: apply it to one server at a time, and wait until that one is healthy
+    - {beside: [initial-cluster, listen-peer-urls, listen-client-urls, advertise-client-urls, name], as: [key, flag, variable]}
 
 advice:
   - say: heartbeat-interval should be about one round trip between the servers, from half to one and a half times as long

@@ -75,10 +75,13 @@ remedies:
 shortest_timeout: {value: 1000, source: Kafka's draft KIP-1236 proposes it as the minimum}
 tunable: [controller.quorum.fetch.timeout.ms + controller.quorum.election.timeout.ms, controller.quorum.fetch.timeout.ms]
 change:
-  where: in server.properties of every controller, then restart one controller at a time, the active one last. Before the next
-    one, wait until it has caught up in `kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --replication`
+  where: in server.properties of every controller
+  then: restart one controller at a time, the active one last. Before the next one, wait until it has caught up with the active one
   each: "{name}={value}"
   meanwhile: controllers with a shorter fetch timeout ask for votes earlier, and can replace an active controller that is only slow
+  ways:
+    - {if: [kind=Kafka, kind=KafkaNodePool], owner: operator, section: spec.kafka.config}
+    - {beside: [process.roles, controller.quorum.voters], as: [key, variable]}
 
 advice:
   - say: controller.quorum.fetch.timeout.ms should be at least twice the 500 ms for which an active controller can hold a fetch

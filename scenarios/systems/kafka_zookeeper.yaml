@@ -37,9 +37,13 @@ remedies:
 shortest_timeout: {value: 6000, source: Kafka shipped it before 2.5}
 tunable: [zookeeper.session.timeout.ms]
 change:
-  where: in server.properties of every broker, then restart one broker after the other, the controller last
+  where: in server.properties of every broker
+  then: restart one broker after the other, the controller last
   each: "{name}={value}"
   meanwhile: each broker has its own session, so nothing else happens
+  ways:
+    - {if: [kind=Kafka, kind=KafkaNodePool], settings: [zookeeper.session.timeout.ms], owner: operator, section: spec.kafka.config}
+    - {settings: [zookeeper.session.timeout.ms], beside: [zookeeper.connect], as: [key, variable]}
 
 source: ZkConfigs and KafkaController of Kafka 2.4 to 3.8; ZooKeeper Administrator's Guide
 

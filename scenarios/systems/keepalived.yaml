@@ -85,7 +85,8 @@ remedies:
     source: keepalived.conf(5), vrrp_script
   - set: {track_script: true}
     say: a track_script that checks the service
-    how: on every machine, with your own check as the script; the second block belongs into each vrrp_instance
+    how: on every machine, with your own check as the script. The first block must stand above the vrrp_instance, and the second
+      one inside it. Add enable_script_security to global_defs, then reload keepalived
     paste: "vrrp_script service {\n    script \"/usr/bin/pidof haproxy\"\n}\ntrack_script {\n    service\n}"
     for: [stays_down, outage]
     cost: a script that fails by mistake moves the address
@@ -95,10 +96,17 @@ longest_timeout: {value: 3, source: OpenStack's Puppet module for Neutron ships 
 tunable: [advert_int]
 tunable_on_request: [down_timer_adverts] # VRRP fixes it at 3
 change:
-  where: in each vrrp_instance on every machine, then reload keepalived on all of them at the same time
+  where: in each vrrp_instance on every machine
+  then: reload keepalived on all machines at the same time
   each: "{name} {value}"
   meanwhile:
     advert_int: with version 2, there are two masters until the last machine has the new advert_int
+  ways:
+    - {settings: [advert_int, down_timer_adverts], beside: ["vrrp_instance.*.virtual_router_id"], where: in the vrrp_instance on every machine}
+    - settings: ["vrrp_script.*"]
+      names: {vrrp_script.weight: weight, vrrp_script.interval: interval, vrrp_script.fall: fall, vrrp_script.rise: rise}
+      where: in the vrrp_script on every machine
+      then: reload keepalived
 
 advice:
   - all machines should have different priorities, and the wanted master should be 50 above the others

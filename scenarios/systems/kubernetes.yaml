@@ -51,7 +51,7 @@ remedies:
   - set: {LeaderElectionReleaseOnCancel: true}
     for: [outage]
     cost: the program must end as soon as its manager stops, or two replicas work at once
-    how: in manager.Options of the program
+    how: in manager.Options, if you build the program; other programs can have a flag or a feature gate for it
     paste: "LeaderElectionReleaseOnCancel: true,"
     source: controller-runtime, manager.Options
   - set: {workload.guard: fencing}
@@ -70,6 +70,23 @@ change:
   each: "--{name}={value}s"
   meanwhile:
     leader-elect-lease-duration: the others wait for the duration that the holder of the lease wrote into it, so nothing else happens
+  ways:
+    - if: ["@image=*kube-controller-manager*", "@program=kube-controller-manager"]
+      settings: [LeaderElectionReleaseOnCancel]
+      say: turn on the feature gate ControllerManagerReleaseLeaderElectionLockOnExit, if your version has it; it is alpha in 1.36
+    - if: ["@image=*/snapshot-controller", "@image=*/csi-snapshotter"]
+      settings: [LeaderElectionReleaseOnCancel]
+      say: turn on the feature gate ReleaseLeaderElectionOnExit, if your version has it
+    - settings: [LeaderElectionReleaseOnCancel]
+      say: set LeaderElectionReleaseOnCancel in manager.Options, if you build the program. Else look for a flag or a feature gate
+        that releases the lease
+      then: restart the replicas
+    - {if: replicaCount, owner: chart}
+    - if: ["@image=*kube-controller-manager*", "@image=*kube-scheduler*", "@program=kube-controller-manager", "@program=kube-scheduler"]
+      beside: [leader-elect]
+      as: [flag]
+      then: let one replica restart at a time
+    - {where: "for every replica, under the name that your program has for it", then: let one replica restart at a time}
 
 advice:
   - two clocks may differ by at most leader-elect-lease-duration minus leader-elect-renew-deadline during a lease

@@ -59,18 +59,15 @@ leader_change_cost:
 remedies:
   - set: {mongodb.arbiters: 0}
     say: a member with data instead of the arbiter
-    how: in mongosh on the primary, with your own hosts; let the new member catch up before the second line
-    paste: |-
-      rs.add("NEW:27017")
-      db.adminCommand({ setDefaultRWConcern: 1, defaultWriteConcern: { w: "majority" } })
-      rs.remove("ARBITER:27017")
+    how: add a member with data, and let it catch up. Then make majority the default write concern (setDefaultRWConcern; in a
+      sharded cluster, on a mongos), and remove the arbiter
     for: [stays_down, lost_writes, outage]
     cost: it needs the disk and the memory of a full member
     source: MongoDB's manual, "Replica Set Members"
   - set: {workload.acknowledged_by: majority}
     say: "writes with w: majority"
-    how: in mongosh on the primary; clients that name a write concern keep theirs
-    paste: 'db.adminCommand({ setDefaultRWConcern: 1, defaultWriteConcern: { w: "majority" } })'
+    how: make majority the default write concern with setDefaultRWConcern, on the primary or, in a sharded cluster, on a mongos.
+      Clients that name a write concern keep theirs
     for: [lost_writes, two_writers]
     cost: each write waits for a secondary
     source: MongoDB's manual, "Rollbacks During Replica Set Failover"
@@ -81,8 +78,7 @@ remedies:
     source: MongoDB's manual, "Replica Set Distribution"
   - set: {cluster.priorities: {}}
     say: equal priorities
-    how: in mongosh on the primary
-    paste: "cfg = rs.conf()\ncfg.members.filter(m => !m.arbiterOnly && !m.hidden && m.votes).forEach(m => m.priority = 1)\nrs.reconfig(cfg)"
+    how: give each voting member with data the priority 1 in the replica set's configuration, unless it is hidden
     for: [stays_down, leader_changes, outage]
     cost: any member with data can be the primary, and stays it
     source: MongoDB's manual, "Adjust Priority for a Self-Managed Replica Set Member"
@@ -94,10 +90,16 @@ remedies:
 tunable: [electionTimeoutMillis, heartbeatTimeoutSecs]
 change:
   where: in mongosh on the primary
+  run_in: mongosh
   begin: cfg = rs.conf()
   each: cfg.settings.{name} = {value}
   end: rs.reconfig(cfg)
   meanwhile: all members take the new values with the next heartbeat, and the primary stays
+  ways:
+    - {if: kind=MongoDBCommunity, owner: operator, beside: [kind], section: spec.automationConfig.replicaSet.settings}
+    - if: [kind=PerconaServerMongoDB, crVersion]
+      say: set it in the manifest, if the operator has a field for it. The operator writes the replica set's configuration, and can undo
+        a change by hand
 
 advice:
   - {say: a replica set should have an odd number of votes, if: servers / 2 * 2 >= servers}

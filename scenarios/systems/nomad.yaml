@@ -55,15 +55,15 @@ remedies:
     cost: all servers need the upgrade, which brings pre-vote
     source: Nomad's changelog, 1.9.0
   - set: {cleanup_dead_servers: true}
-    how: on any server
-    paste: nomad operator autopilot set-config -cleanup-dead-servers=true
+    how: turn on the cleanup of dead servers in the configuration of autopilot. A running cluster keeps that in Raft, and no
+      longer reads it from the files
     for: [stays_down]
     cost: a server that autopilot has removed must join again
     source: Nomad's autopilot, which does this by default
   - set: {min_quorum: "{members}"}
     if: cleanup_dead_servers and min_quorum < members
-    how: on any server
-    paste: nomad operator autopilot set-config -min-quorum={members}
+    how: set the minimum quorum to the number of servers in the configuration of autopilot. A running cluster keeps that in
+      Raft, and no longer reads it from the files
     for: [stays_down, outage]
     cost: autopilot removes a dead server only after a new one has joined
   - layout: third_site
@@ -78,10 +78,12 @@ remedies:
 longest_timeout: {value: 10, source: Nomad allows no more}
 tunable: [raft_multiplier]
 change:
-  where: in the configuration of every server, then restart one server at a time. Before the next one, wait until
-    /v1/operator/autopilot/health calls all healthy
+  where: in the configuration of every server
+  then: restart one server at a time. Before the next one, wait until /v1/operator/autopilot/health calls all healthy
   each: "server { {name} = {value} }"
   meanwhile: servers with a smaller raft_multiplier ask for votes earlier, and can replace a leader that is only slow
+  ways:
+    - {settings: [raft_multiplier], beside: [server.enabled, server.bootstrap_expect], section: server}
 
 advice:
   - {say: raft_multiplier should be greater than 1 only on slow machines or networks, differs: raft_multiplier > 1}

@@ -73,7 +73,7 @@ remedies:
     for: [lost_writes, two_writers]
     cost: each write waits for a replica
     how: on any member
-    paste: patronictl edit-config -s synchronous_mode=true
+    paste: patronictl -c <PATRONI_YML> edit-config --force -s synchronous_mode=true
     source: Patroni's manual, "Replication modes"
 
 shortest_timeout: {value: 20, source: Pigsty ships it for a fast failover}
@@ -81,12 +81,32 @@ longest_timeout: {value: 120, source: Pigsty ships it for wide networks}
 tunable: [ttl + retry_timeout, loop_wait, retry_timeout, failsafe_mode = true]
 change:
   where: on any member
-  begin: patronictl edit-config
+  run_in: shell
+  begin: patronictl -c <PATRONI_YML> edit-config --force
   each: "-s {name}={value}"
   one_line: true
   meanwhile:
     ttl: all members follow within one loop. If the store is ZooKeeper, they open new sessions
     failsafe_mode: nothing happens. Afterwards, a leader without its store stays only while it reaches the REST API of every member
+  ways:
+    - {settings: [nofailover], where: in the tags of every member, then: reload Patroni there}
+    - {if: kind=postgresql, owner: operator, beside: [kind], section: spec.patroni}
+    - if: [kind=PostgresCluster, kind=PerconaPGCluster]
+      settings: [ttl, loop_wait]
+      owner: operator
+      beside: [kind]
+      section: spec.patroni
+      names: {ttl: leaderLeaseDurationSeconds, loop_wait: syncPeriodSeconds}
+    - {if: [kind=PostgresCluster, kind=PerconaPGCluster], owner: operator, beside: [kind], section: spec.patroni.dynamicConfiguration}
+    - if: postgresVersion
+      settings: [ttl, loop_wait]
+      owner: operator
+      beside: [postgresVersion]
+      section: patroni
+      names: {ttl: leaderLeaseDurationSeconds, loop_wait: syncPeriodSeconds}
+    - {if: postgresVersion, owner: operator, beside: [postgresVersion], section: patroni.dynamicConfiguration}
+placeholders:
+  PATRONI_YML: the path of the member's patroni.yml
 
 advice:
   - {say: ttl should be at least loop_wait + 2 * retry_timeout, if: ttl < loop_wait + 2 * retry_timeout}

@@ -56,22 +56,22 @@ remedies:
     if: quorum > services / 2 + 1
     for: [stays_down, outage]
     cost: fewer sentinels suffice to call the master down
-    how: on every sentinel, with the name of your master instead of mymaster
-    paste: redis-cli -p 26379 SENTINEL SET mymaster quorum {services / 2 + 1}
+    how: on every sentinel, with --askpass if it has a password
+    paste: redis-cli -p <SENTINEL_PORT> SENTINEL SET <MASTER_NAME> quorum {services / 2 + 1}
     source: Redis's manual, "High availability with Redis Sentinel"
   - set: {min-replicas-to-write: 1}
     if: min-replicas-to-write < 1
     for: [two_writers, lost_writes]
     cost: a master without a replica refuses writes
-    how: on every Redis server
-    paste: "redis-cli CONFIG SET min-replicas-to-write 1\nredis-cli CONFIG REWRITE"
+    how: in redis.conf of every Redis server (or as flags), then set the same on each running server with CONFIG SET
+    paste: min-replicas-to-write 1
     source: Redis's manual, "High availability with Redis Sentinel"
   - set: {min-replicas-to-write: 1}
     if: min-replicas-to-write > 1
     for: [stays_down, outage]
     cost: a master with a single replica accepts writes
-    how: on every Redis server
-    paste: "redis-cli CONFIG SET min-replicas-to-write 1\nredis-cli CONFIG REWRITE"
+    how: in redis.conf of every Redis server (or as flags), then set the same on each running server with CONFIG SET
+    paste: min-replicas-to-write 1
     source: Redis's manual, "High availability with Redis Sentinel"
   # The old master must refuse writes before the sentinels promote a replica. Replicas report once a second, so the lag stays
   # 2 s below down-after-milliseconds, and is at least 2 s. It has no effect without min-replicas-to-write.
@@ -81,19 +81,35 @@ remedies:
     if: min(min-replicas-max-lag, down-after-milliseconds) > max(2s, down-after-milliseconds - 2s)
     for: [two_writers, lost_writes]
     cost: a master refuses writes as soon as its replicas are silent for min-replicas-max-lag, so shorter hiccups stop writes
-    how: on every Redis server
+    how: in redis.conf of every Redis server (or as flags), then set the same on each running server with CONFIG SET
     paste: |-
-      redis-cli CONFIG SET min-replicas-to-write {max(1, min-replicas-to-write)}
-      redis-cli CONFIG SET min-replicas-max-lag {max(2, down-after-milliseconds / 1s - 2)}
-      redis-cli CONFIG REWRITE
+      min-replicas-to-write {max(1, min-replicas-to-write)}
+      min-replicas-max-lag {max(2, down-after-milliseconds / 1s - 2)}
 
 shortest_timeout: {value: 5000, source: Spotahome's Redis operator ships it}
 longest_timeout: {value: 60000, source: Bitnami's image ships it}
 tunable: [down-after-milliseconds]
 change:
-  where: on every sentinel, with the name of your master instead of mymaster; the sentinel writes its file itself
-  each: redis-cli -p 26379 SENTINEL SET mymaster {name} {value}
+  where: on every sentinel, with --askpass if it has a password; the sentinel writes its file itself
+  run_in: shell
+  begin: redis-cli -p <SENTINEL_PORT> SENTINEL SET <MASTER_NAME>
+  one_line: true
+  fills: {SENTINEL_PORT: port, MASTER_NAME: "@election"}
+  each: "{name} {value}"
   meanwhile: a failover needs `quorum` sentinels that see the master down, so the slowest of them decides
+  ways:
+    - {if: kind=RedisFailover, owner: operator}
+    - {if: [sentinel.enabled, sentinel.downAfterMilliseconds, replica.replicaCount], owner: chart}
+    - settings: ["min-replicas-*"]
+      watched: true
+      beside: [replicaof, slaveof, appendonly, port, dir]
+      where: in redis.conf of every Redis server, or as a flag like `--min-replicas-to-write 1`
+      then: set the same on each running server with CONFIG SET, which needs no restart
+    # A new container starts from its variables, or from a fresh copy of the file.
+    - {if: "@image", where: for every sentinel, then: replace one sentinel's container at a time}
+placeholders:
+  SENTINEL_PORT: the sentinel's port, usually 26379
+  MASTER_NAME: the name behind `sentinel monitor`
 
 advice:
   - {say: "at least three sentinels should run, on separate machines", if: sentinels < 3}

@@ -61,9 +61,8 @@ leader_change_cost:
 
 remedies:
   - set: {cleanup_dead_servers: true, min_quorum: "{max(3, min_quorum)}", dead_server_last_contact_threshold: 60}
-    how: on the active server
-    paste: vault operator raft autopilot set-config -cleanup-dead-servers=true -min-quorum={max(3, min_quorum)}
-      -dead-server-last-contact-threshold=1m
+    how: in the configuration of autopilot, turn on the cleanup of dead servers, with a minimum quorum of at least 3 and a threshold
+      of one minute for their last contact
     for: [stays_down]
     cost: a server that is away for a minute is removed, and must join again; the makers advise a much longer threshold
     source: Vault's manual, "Autopilot", which strongly recommends a day instead of a minute
@@ -86,10 +85,22 @@ shortest_timeout: {value: 1, source: Vault's manual recommends it for production
 longest_timeout: {value: 10, source: Vault's manual allows no more}
 tunable: [performance_multiplier]
 change:
-  where: in storage "raft" of every server's configuration. Then restart and unseal one server at a time, the active one last.
-    Before the next one, wait until `vault operator raft autopilot state` calls it healthy
+  where: in storage "raft" of every server's configuration
+  then: restart and unseal one server at a time, the active one last
+  wait_for: vault operator raft autopilot state
+  until: calls it healthy
   each: "{name} = {value}"
   meanwhile: servers with a smaller performance_multiplier ask for votes earlier, and can replace a leader that is only slow
+  ways:
+    - if: ["*server.ha.raft.*"]
+      settings: [performance_multiplier]
+      beside: [storage.raft.path, storage.raft.node_id]
+      where: in storage "raft" of the chart's values
+      then: upgrade the chart, and replace and unseal one pod at a time, the active one last. Wait until each is healthy
+    - {if: kind=Vault, settings: [performance_multiplier], owner: operator, beside: ["*storage.raft.path"]}
+    - settings: [performance_multiplier]
+      beside: ["*storage.raft.path", "*storage.raft.node_id", "*storage.0.raft.path", backend.raft.path]
+      where: in storage "raft" of every server
 
 advice:
   - say: performance_multiplier should be 1 in production, and greater only on slow machines or networks

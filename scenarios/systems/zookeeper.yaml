@@ -66,13 +66,20 @@ longest_timeout: {value: 10, source: ClickHouse's manual uses it}
 tunable: [syncLimit]
 tunable_on_request: [tickTime / initLimit]
 change:
-  where: in zoo.cfg of every server, then restart one server at a time, the leader last. Before the next one, wait until
-    `echo srvr | nc HOST 2181` shows its mode
+  where: in zoo.cfg of every server
+  then: restart one server at a time, the leader last. Before the next one, wait until it follows the leader again
   each: "{name}={value}"
   keeps: {tickTime: {minSessionTimeout: 2, maxSessionTimeout: 20}}
   meanwhile:
     syncLimit: the smaller syncLimit of a leader and its follower ends their connection
     tickTime: each server counts in its own ticks. If zoo.cfg already limits the sessions of clients, keep those lines
+  ways:
+    - {if: kind=ZookeeperCluster, settings: [tickTime, initLimit, syncLimit], owner: operator, beside: [kind], section: spec.config}
+    - {if: kind=Kafka, owner: operator, beside: [kind], section: spec.zookeeper.config}
+    - {if: replicaCount, owner: chart}
+    - settings: [tickTime, initLimit, syncLimit]
+      beside: [tickTime, initLimit, syncLimit, ZOO_SERVERS, ZOOKEEPER_SERVERS]
+      as: [key, variable]
 
 advice:
   - {say: at least three servers should vote, if: servers < 3}

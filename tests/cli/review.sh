@@ -50,13 +50,27 @@ knows_recovery
 review 0 "$scenarios/patroni-witness.yaml" --json
 "$conclave" survive "$scenarios/patroni-witness.yaml" --json >survive.json
 for key in crash harms assumptions failures rides_out; do is $key "$(inside survive.json json $key)"; done
-is 'changes[0].steps[0].lines' 'patronictl edit-config -s failsafe_mode=true'
-is 'changes[1].steps[0].lines' 'patronictl edit-config -s synchronous_mode=true'
+is 'changes[0].steps[0].lines' 'patronictl -c <PATRONI_YML> edit-config --force -s failsafe_mode=true'
+is 'changes[1].steps[0].commands[0]' 'patronictl -c <PATRONI_YML> edit-config --force -s synchronous_mode=true'
+is 'changes[1].steps[0].placeholders[0].name' '<PATRONI_YML>'
 is 'changes[0].optional' 0
 is 'changes[1].optional' 1
 answers split_brain by_timing
 answers renewal no
 answers stalls not_checked
+
+# A change has the user's lines and names, and no command that an operator would undo.
+printf '%s\n' 'port 5000' 'sentinel monitor cache a 6379 3' 'sentinel down-after-milliseconds cache 5000' >sentinel.conf
+printf '%s\n' 'replicaof a 6379' 'port 6379' >redis.conf
+review 0 sentinel.conf redis.conf --nodes 3 --json
+is 'changes[0].steps[0].commands[0]' 'redis-cli -p 5000 SENTINEL SET cache quorum 2'
+is 'changes[1].steps[0].edits[0].file' redis.conf
+is 'changes[1].steps[0].edits[0].action' add
+printf '%s\n' 'kind: postgresql' 'spec:' '  numberOfInstances: 2' '  patroni: {failsafe_mode: false}' >zalando.yaml
+review 0 zalando.yaml -o page.md
+says 'In zalando.yaml:4, replace `failsafe_mode: false` with:' 'the operator undoes'
+omits edit-config
+inside page.md says 'failsafe_mode: true'
 
 # After its changes, the cluster needs no more.
 review 0 "$scenarios/patroni-witness.yaml" --json --set patroni.failsafe_mode=true --set patroni.synchronous_mode=true

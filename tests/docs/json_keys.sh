@@ -41,7 +41,9 @@ printed survive "$root/tests/cli/broken/mongodb-day.yaml"
 printed survive layouts --variant 2+1
 printed survive "$root/tests/transcripts/scenarios/operator-slow-api.yaml"
 printed survive "$root/tests/transcripts/scenarios/mongodb-psa.yaml" --set workload.acknowledged_by=majority
-printed review --system 'etcd 3.5' --nodes 3 --ride-out 1s
+echo 'initial-cluster: a=http://a:2380,b=http://b:2380,c=http://c:2380' >etcd.yml
+printed review etcd.yml --system 'etcd 3.5' --ride-out 1s
+printed review --system patroni --nodes 2
 printf '%s\n' 'initial-cluster: a=http://a:2380,b=http://b:2380' 'listen-peer-urls: http://127.0.0.1:2380' >loopback.yml
 printed review loopback.yml
 printed review "$root/tests/cli/recovery/cluster.yaml"

@@ -134,6 +134,15 @@ static const char *other_settings(const struct writing *w, const struct remedy *
     return builder_close(&b);
 }
 
+const char *recipe_rollout(const struct yaml *change, struct arena *arena)
+{
+    if (*text_of(change, "wait_for") == '\0')
+        return text_of(change, "then");
+    return builder_format(arena, "%s. Before the next one, wait until `%s` %s",
+                          text_of(change, "then"), text_of(change, "wait_for"),
+                          text_of(change, "until"));
+}
+
 struct recipe recipe_of(const struct cures *cures, const struct cure *cure, struct arena *arena)
 {
     const struct translation *system = scenario_translation(cures->request.scenario);
@@ -152,10 +161,13 @@ struct recipe recipe_of(const struct cures *cures, const struct cure *cure, stru
         any |= new_value(&w, &w.space->settings[i]) != NULL;
     if (w.change == NULL || !any)
         return recipe;
+    const char *then = recipe_rollout(w.change, arena);
+    const char *where = builder_format(arena, "%s%s%s", text_of(w.change, "where"),
+                                       *then != '\0' ? ", then " : "", then);
     struct builder b;
     write_lines(&w, builder_open(&b, arena));
     recipe.steps[recipe.count++]
-        = (struct recipe_step){text_of(w.change, "where"), builder_close(&b), find_meanwhile(&w)};
+        = (struct recipe_step){where, builder_close(&b), find_meanwhile(&w)};
     return recipe;
 }
 

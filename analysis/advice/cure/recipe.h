@@ -22,6 +22,10 @@ struct recipe {
 /* The arena owns the texts, and records a lack of memory. */
 struct recipe recipe_of(const struct cures *cures, const struct cure *cure, struct arena *arena);
 
+/* What follows the edit, from `change` in the system's file: "restart one server at a time. Before
+ * the next one, wait until …"; or "". */
+const char *recipe_rollout(const struct yaml *change, struct arena *arena);
+
 /* The sentence before the lines: "Make the change on any member:", or "To make the change, …." */
 void recipe_write_step(FILE *out, const struct recipe_step *step);
 

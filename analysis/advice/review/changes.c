@@ -41,7 +41,7 @@ static void add(struct review *r, struct change change)
     change.number = 1 + (change.is_optional ? all->count - needed : needed);
     if (change.harm == HARM_COUNT)
         change.harm = HARM_OUTAGE;
-    change.recipe = recipe_of(change.cures, change.cure, r->arena);
+    change.steps = change_steps_of(change.cures, change.cure, r->cluster, r->arena);
     all->list[all->count++] = change;
 }
 

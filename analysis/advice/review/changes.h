@@ -3,7 +3,7 @@
 #ifndef CONCLAVE_ADVICE_REVIEW_CHANGES_H
 #define CONCLAVE_ADVICE_REVIEW_CHANGES_H
 
-#include "analysis/advice/cure/recipe.h"
+#include "analysis/advice/review/steps.h"
 #include "analysis/advice/survive/survey.h"
 
 #define CHANGES_SHOWN 3u
@@ -20,7 +20,7 @@ struct change {
     bool is_optional;
     bool is_of_tune; /* its answer gives the reason */
     unsigned number; /* from 1; changes and options count apart */
-    struct recipe recipe;
+    struct change_steps steps;
 };
 
 struct changes {

@@ -127,6 +127,7 @@ enum exit_status review_cluster(const struct review_request *request)
     if (status == EXIT_WELL)
         status = review_input_read(&all->input, &request->import, &request->plan, &arena);
     options.only_alerts |= all->input.mistakes.count > 0;
+    options.cluster = all->input.imported.cluster;
     options.is_unrecognised = all->input.imported.is_unrecognised;
     if (status == EXIT_WELL)
         status = review_all(request, all, &options);

@@ -73,18 +73,20 @@ static void put_change(const struct writer *w, unsigned index)
     sheet_put(p, SHEET_SUBHEADING, "%s %u: %s", change_kind(c), c->number,
               change_name(w->review, c));
     sheet_put_marked(p, SHEET_PARAGRAPH, change_reason(w->review, c));
-    for (const struct recipe_step *s = c->recipe.steps; s < c->recipe.steps + c->recipe.count;
-         s++) {
-        struct builder b;
-        recipe_write_step(builder_open(&b, p->arena), s);
-        sheet_put_marked(p, SHEET_PARAGRAPH, builder_close(&b));
-        if (s->lines != NULL)
-            sheet_put_code(p, s->lines);
-        if (s->meanwhile != NULL)
-            sheet_put_marked(p, SHEET_NOTE,
-                             builder_format(p->arena, "During the rollout, %s.", s->meanwhile));
+    for (uint32_t i = 0; i < c->steps.count; i++) {
+        const struct change_step *s = &c->steps.list[i];
+        struct step_part part;
+        for (uint32_t k = 0; change_step_part(&c->steps, s, k, &part); k++) {
+            sheet_put_marked(p, SHEET_PARAGRAPH, part.say);
+            if (part.lines != NULL)
+                sheet_put_code(p, part.lines);
+        }
+        if (s->words.meanwhile != NULL)
+            sheet_put_marked(
+                p, SHEET_NOTE,
+                builder_format(p->arena, "During the rollout, %s.", s->words.meanwhile));
     }
-    if (c->recipe.count == 0) {
+    if (c->steps.count == 0) {
         sheet_put(p, SHEET_PARAGRAPH, "To try the change in Conclave, add:");
         sheet_put_code(p, change_options(w->review, c));
     }

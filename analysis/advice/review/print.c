@@ -32,16 +32,18 @@ static void print_change(const struct review *r, unsigned index)
     text_printf("%s%s %u:  ", index == 0 ? "\n" : "", change_kind(c), c->number);
     if (!c->is_of_tune) /* whose answer has the name */
         text_printf("%s. ", change_name(r, c));
-    text_printf("%s%s", change_reason(r, c), c->recipe.count > 0 ? " " : " To try it, add:\n");
-    if (c->recipe.count == 0)
+    text_printf("%s%s", change_reason(r, c), c->steps.count > 0 ? " " : " To try it, add:\n");
+    if (c->steps.count == 0)
         text_printf("             %s\n", change_options(r, c));
-    for (unsigned i = 0; i < c->recipe.count; i++) {
-        const char *lines = c->recipe.steps[i].lines, *line;
-        text_printf("%s", i > 0 ? "           " : "");
-        recipe_write_step(text_out(), &c->recipe.steps[i]);
-        text_printf("\n");
-        while (lines != NULL && (line = review_next_line(&lines, r->arena)) != NULL)
-            printf("             %s\n", line); /* people copy these lines: never break them */
+    for (uint32_t i = 0; i < c->steps.count; i++) {
+        struct step_part part;
+        for (uint32_t k = 0; change_step_part(&c->steps, &c->steps.list[i], k, &part); k++) {
+            text_printf("%s%s\n", i + k > 0 ? "           " : "", part.say);
+            /* People copy these lines: never break them. */
+            for (const char *line;
+                 part.lines != NULL && (line = review_next_line(&part.lines, r->arena)) != NULL;)
+                printf("             %s\n", line);
+        }
     }
 }
 
@@ -64,6 +66,19 @@ static void print_assumptions(const struct assumptions *list)
     }
 }
 
+static unsigned changes_with_edits(const struct review *r)
+{
+    unsigned count = 0;
+    for (unsigned i = 0; i < r->changes.count && i < CHANGES_SHOWN; i++) {
+        const struct change_steps *steps = &r->changes.list[i].steps;
+        bool has_edits = false;
+        for (uint32_t k = 0; k < steps->count; k++)
+            has_edits |= steps->list[k].edit_count > 0;
+        count += has_edits;
+    }
+    return count;
+}
+
 static void print_one(const struct reviews *all)
 {
     const struct review *r = all->list;
@@ -76,6 +91,8 @@ static void print_one(const struct reviews *all)
     text_printf("%s", review_gaps(r));
     for (unsigned i = 0; i < r->changes.count && i < CHANGES_SHOWN; i++)
         print_change(r, i);
+    if (changes_with_edits(r) > 1)
+        text_line("Each change fits the present files. Review them again after you have made one.");
 }
 
 static void print_variants(const struct reviews *all)
@@ -134,14 +151,7 @@ static void json_changes(struct json *j, const struct review *r)
         json_text(j, "reason", change_reason(r, c));
         json_text(j, "source", change_source(c));
         cure_write_settings(j, c->cure);
-        json_begin(j, "steps", '[');
-        for (unsigned i = 0; i < c->recipe.count; i++) {
-            json_begin(j, NULL, '{');
-            json_text(j, "where", c->recipe.steps[i].where);
-            json_text(j, "lines", c->recipe.steps[i].lines);
-            json_end(j, '}');
-        }
-        json_end(j, ']');
+        change_steps_json(j, &c->steps);
         json_end(j, '}');
     }
 }

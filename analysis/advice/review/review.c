@@ -57,6 +57,7 @@ bool review_make(struct review *review, const struct scenario *scenario, const c
     struct findings_request request = options->findings;
     review->scenario = request.scenario = scenario;
     review->arena = request.arena;
+    review->cluster = options->cluster;
     review->is_unrecognised = options->is_unrecognised;
     findings_open(f, &request);
     if ((!options->only_alerts && !findings_find(f, failure))

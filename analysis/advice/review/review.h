@@ -28,6 +28,7 @@ struct review {
     bool is_tuned; /* false: the algorithm names no timeouts */
     bool has_rows; /* `tune` has had the budget for its trials */
     bool is_unrecognised;
+    struct cluster *cluster; /* as in the options */
     struct checklist checklist;
     struct changes changes;
     struct alert_rules alerts;
@@ -40,6 +41,7 @@ struct review_options {
     struct requirements required;
     bool only_alerts;     /* the answer needs no trials, so the survey and the alerts are enough */
     bool is_unrecognised; /* the user's files show nothing of the system */
+    struct cluster *cluster; /* what `import` has read; NULL: the user gave a scenario */
 };
 
 /* *review is zero except for `survey`, and must not move. The scenario and the name must outlive

@@ -281,8 +281,42 @@ static const struct system_key remedy_keys[] = {
     {0},
 };
 
+static const struct system_key way_keys[] = {
+    {"if", SHAPE_IF, "conditions as in `import`, of which the input must meet one", NULL},
+    {"settings", SHAPE_TEXTS, "the settings that people change in this way. Without it, all", NULL},
+    {"owner", SHAPE_TEXT, "`operator` or `chart`: it owns the settings, and rolls them out", NULL},
+    {"beside", SHAPE_TEXTS,
+     "paths that show where the system reads its settings. A missing setting goes beside the first "
+     "one that the input has. Without this key, only lines that exist change",
+     NULL},
+    {"as", SHAPE_TEXTS,
+     "the forms in which the system reads them: `key`, `flag`, `variable`. Without it, only `key`",
+     NULL},
+    {"section", SHAPE_TEXT, "where a missing key goes in that file, such as spec.patroni", NULL},
+    {"names", SHAPE_VALUES, "settings that have another name there", NULL},
+    {"watched", SHAPE_TEXT, "`true`: the settings are those of the servers that the voters watch",
+     NULL},
+    {"where", SHAPE_TEXT, "continues \"set NAME to VALUE\", if Conclave can edit no line", NULL},
+    {"say", SHAPE_TEXT, "a clause that replaces this whole sentence", NULL},
+    {"then", SHAPE_TEXT, "replaces `then` and `wait_for` of `change`", NULL},
+    {0},
+};
+
 static const struct system_key change_keys[] = {
     {"where", SHAPE_TEXT, "continues \"Make the change\"", NULL},
+    {"then", SHAPE_TEXT, "what people do afterwards: restart one server at a time", NULL},
+    {"wait_for", SHAPE_TEXT, "the command that shows when they can go on to the next one", NULL},
+    {"until", SHAPE_TEXT, "what that command does then: calls all healthy", NULL},
+    {"run_in", SHAPE_TEXT,
+     "lines that start with `begin` are commands for this program, such as `shell`", NULL},
+    {"fills", SHAPE_VALUES,
+     "placeholders of these commands, each with the path of its value in the user's files. "
+     "\"@election\" is the name of the election",
+     NULL},
+    {"ways", SHAPE_ENTRIES,
+     "how `review` fits a change to the user's files. For each setting, the first way that fits "
+     "counts. Without one, the other keys count",
+     way_keys},
     {"begin", SHAPE_TEXT, "the line before the settings", NULL},
     {"each", SHAPE_TEXT, "the line for each setting, such as \"{name}: {value}\"", NULL},
     {"end", SHAPE_TEXT, "the line after the settings", NULL},
@@ -429,7 +463,8 @@ const struct system_key system_file_keys[] = {
     {"recovery", SHAPE_ENTRIES, "failures that do not heal without a person. `review` shows them",
      recovery_keys},
     {"placeholders", SHAPE_MEANINGS,
-     "what a person fills into the commands of `recovery`: {HOST: the address of the survivor}",
+     "what a person fills into the commands of `change` and `recovery`: {HOST: the address of the "
+     "survivor}",
      NULL},
     {"metrics", SHAPE_KEYS,
      "the system's metrics for Prometheus, from which `review --alerts` makes its rules. `job`, "
