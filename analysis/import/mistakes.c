@@ -110,7 +110,7 @@ struct mistakes cluster_mistakes(struct cluster *c, enum place_form form)
                 form == PLACES_SHORT ? input_short_name(&c->input, item->file) : item->file->name,
                 item->line);
         }
-        list[count] = (struct mistake){m->kind, "", {members, m->count}, {places, m->count}};
+        list[count] = (struct mistake){m->kind, "", {members, m->count}, {places, m->count}, NULL};
         list[count].says = clause_of(c, m, &list[count].members);
     }
     return (struct mistakes){list, count};

@@ -127,7 +127,8 @@ static sim_ns find_begin(const struct change *c)
                     && e->at < c->next->at - AFTERMATH * (c->next->member != 0);
         const bool trouble = e->kind == LINE_TIMES_OUT || e->kind == LINE_STANDS
                              || e->kind == LINE_REFUSED || e->kind == LINE_NO_ANSWER
-                             || e->kind == LINE_CLOSED;
+                             || e->kind == LINE_CLOSED || e->kind == LINE_SEEKS
+                             || e->kind == LINE_LACKS;
         if ((trouble && !calm && is_about_leader(c, e)) || (!followed && proves_vacancy(c, e)))
             from = e->at;
     }
@@ -502,6 +503,22 @@ static void explain(struct change *c)
     find_outage(c);
 }
 
+/* The leader writes nothing more, and another member misses it for longer than a moment. */
+static bool is_deserted(const struct change *c)
+{
+    static const enum line_kind kinds[] = {LINE_REFUSED, LINE_SEEKS, LINE_LACKS};
+    const struct story *s = c->story;
+    if (c->leader == 0 || s->system->observer != NULL)
+        return false;
+    const sim_ns from = later(c->from, s->members[c->leader].last) + AFTERMATH;
+    for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++) {
+        const struct log_event *e = last(c, kinds[i], ANYONE, from, s->end);
+        if (e != NULL && first(c, LINE_STEPS_DOWN, e->who, e->at, s->end) == NULL)
+            return true;
+    }
+    return false;
+}
+
 static void explain_ending(struct story *s)
 {
     s->ending = (struct chapter){.term = NO_TERM, .at = s->end};
@@ -519,7 +536,7 @@ static void explain_ending(struct story *s)
     const struct log_event *left = last(&c, LINE_LEAVES, ANYONE, c.from, s->end);
     const bool abandoned = timeout == NULL && left != NULL && story_pattern(s, left)->by_observer
                            && first(&c, LINE_ANNOUNCES, ANYONE, left->at, s->end) == NULL;
-    s->leaderless = c.old == NULL || c.end != NULL || searching || abandoned
+    s->leaderless = c.old == NULL || c.end != NULL || searching || abandoned || is_deserted(&c)
                     || vacancy_proven(&c) != TIME_NONE;
     if (!s->leaderless)
         return;
@@ -527,7 +544,7 @@ static void explain_ending(struct story *s)
     static const enum line_kind hints[]
         = {LINE_VACANT, LINE_TIMES_OUT, LINE_CLOSED,    LINE_TRANSFER,  LINE_STANDS,
            LINE_FAILS,  LINE_REFUSED,   LINE_NO_ANSWER, LINE_UNHEALTHY, LINE_STORE_ERROR,
-           LINE_ABORTS, LINE_BLOCKED,   LINE_SEEKS};
+           LINE_ABORTS, LINE_BLOCKED,   LINE_SEEKS,     LINE_LACKS};
     for (size_t i = 0; i < sizeof hints / sizeof *hints && s->ending.cause == LOG_CAUSE_UNKNOWN;
          i++) {
         const struct log_event *e

@@ -160,10 +160,25 @@ static bool write_page(struct work *w)
     return output_close(&out, good, &w->failure) && good;
 }
 
+/* An excerpt has no leaders to draw, store or simulate. But its mistake can travel to `tune`. */
+static bool check_outputs(struct work *w)
+{
+    const struct logs_request *r = w->request;
+    const struct story *s = &w->story;
+    const bool carries_mistake = s->diagnosis.mistakes.count > 0 && s->system->system.name != NULL;
+    if (!s->is_excerpt
+        || (r->database == NULL && (r->output == NULL || (wants_scenario(r) && carries_mistake))))
+        return true;
+    return failure_set_user(&w->failure,
+                            "%s: these lines are too few for that, because no line with a time is "
+                            "about an election; without this option, Conclave says what they show",
+                            r->database != NULL ? "--db" : "-o");
+}
+
 static bool run(struct work *w)
 {
     const struct logs_request *r = w->request;
-    if (!check_request(w) || !read_story(w))
+    if (!check_request(w) || !read_story(w) || !check_outputs(w))
         return false;
     if (r->database != NULL && (w->store = store_open(r->database, &w->failure)) == NULL)
         return false;
@@ -206,6 +221,7 @@ enum exit_status logs_run(const struct logs_request *request)
     diagnostics_clear(&w->wrong);
     patterns_close(&w->patterns);
     free(w->log.list);
+    free(w->log.remarks.list);
     arena_free(&w->arena);
     free(w);
     return status;

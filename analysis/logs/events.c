@@ -10,6 +10,7 @@
 #define NAME_LENGTH_MAX 200u
 #define YEAR_LINES 100u
 #define SAMPLED_LINES 128u /* of so many lines, one tells whether the clocks will go back soon */
+#define SIGN_LINES 40u     /* so many lines of each file tell the system of an excerpt */
 #define FOLD_GAP (15 * SECOND) /* after a longer silence, an equal line is news */
 
 static void exceed(struct log_events *e, enum limit limit)
@@ -27,8 +28,8 @@ name_id events_name(struct log_events *e, struct span text)
     const size_t length = text.length < NAME_LENGTH_MAX ? text.length : NAME_LENGTH_MAX;
     uint16_t slot = 0;
     for (size_t i = 0; i < length; i++) {
-        const unsigned char c = (unsigned char) text.text[text.length - length + i];
-        name[i] = (char) (isalnum(c) || (c != '\0' && strchr("._:/[]#@-", c) != NULL) ? c : '_');
+        const char c = text.text[text.length - length + i];
+        name[i] = log_name_character(c);
         if (c == ' ' && isdigit((unsigned char) text.text[text.length - 1]))
             name[i] = ':'; /* Sentinel writes a space between host and port */
         slot = (uint16_t) ((slot + (unsigned) name[i]) * 40503u);
@@ -84,6 +85,8 @@ void events_begin_file(struct log_events *e, const char *path)
     e->files[e->file_count++] = (struct log_file){.name = name, .end = TIME_NONE};
     e->line = e->waiting_count = 0;
     e->file_warned = false;
+    e->lines_before_file = e->lines;
+    e->recent = TIME_NONE;
     events_begin_section(e, path);
 }
 
@@ -284,6 +287,49 @@ static void continue_waiting(struct log_events *e, const struct wrapped *line)
     e->waiting_count = kept;
 }
 
+/* ---- Remarks --------------------------------------------------------------------------------- */
+
+static void add_remark(struct log_events *e, const struct log_line *line, struct remarked_line *m)
+{
+    m->text = line->wrapped.message;
+    m->file = e->file_count - 1;
+    m->line = e->line;
+    m->label = label_of(e, &line->wrapped);
+    m->is_event = e->line_is_event;
+    m->stretch = m->at != TIME_NONE ? e->stretch_of_label[m->label] : 0;
+    /* Remarks do not change a stretch, but one of them can begin it. */
+    const struct log_stretch *s = &e->stretches[m->stretch];
+    if (m->at != TIME_NONE
+        && (m->stretch == 0 || s->file != m->file || m->at < s->last - JUMP_BACK))
+        m->stretch = find_stretch(e, m->label, &(struct log_event){.at = m->at});
+    if (!e->failure->set && !remarks_add(&e->remarks, e->patterns, m))
+        failure_set(e->failure, "out of memory");
+}
+
+/* Fills in the first error of these patterns that the line has. */
+static bool find_error(struct log_events *e, struct span text, const uint16_t *found,
+                       unsigned count, struct remarked_line *m)
+{
+    for (unsigned i = 0; i < count && !e->line_is_ignored; i++)
+        if (e->patterns->list[found[i]].kind == LINE_ERROR
+            && patterns_match(e->patterns, found[i], text, &(size_t){0}, m->parts)) {
+            m->pattern = found[i];
+            return true;
+        }
+    return false;
+}
+
+static void count_unmatched(struct log_events *e, sim_ns at)
+{
+    struct log_warnings *w = &e->unmatched;
+    if (w->count++ == 0
+        || (!e->file_warned && at != TIME_NONE && (w->at == TIME_NONE || at < w->at)))
+        *w = (struct log_warnings){w->count, e->file_count - 1, e->line, at};
+    e->file_warned = true;
+}
+
+/* ---- Lines ----------------------------------------------------------------------------------- */
+
 /* `event` keeps what all events of the line share. False: the line must be ignored. */
 static bool apply(struct log_events *e, const struct log_line *line, struct log_event *event)
 {
@@ -294,6 +340,7 @@ static bool apply(struct log_events *e, const struct log_line *line, struct log_
     while (patterns_match(e->patterns, event->pattern, text, &offset, parts)) {
         e->line_matched = true;
         /* If JSON is cut off inside a match, "term 1" may be the rest of "term 12". */
+        e->line_is_ignored |= pattern->kind == LINE_IGNORE;
         if (pattern->kind == LINE_IGNORE
             || (*text.text == '{' && offset == text.length && text.text[offset - 1] != '}'))
             return false;
@@ -307,8 +354,13 @@ static bool apply(struct log_events *e, const struct log_line *line, struct log_
         add_port(parts, address);
         for (unsigned i = 0; i < PART_TERM; i++)
             event->parts[i] = events_name(e, parts[i]);
+        e->line_is_event |= !event_has(event, TRAIT_TIMELESS);
         if (event->at == TIME_NONE && !event_has(event, TRAIT_TIMELESS)) {
             e->lines_without_time += event_has(event, TRAIT_ELECTION);
+            struct remarked_line untimed = {.at = TIME_NONE, .pattern = event->pattern};
+            memcpy(untimed.parts, parts, sizeof parts);
+            if (!pattern->two_lines)
+                add_remark(e, line, &untimed);
             return false;
         }
         if (!pattern->two_lines)
@@ -326,31 +378,36 @@ static void match_line(struct log_events *e, struct log_line *line, const uint16
 {
     const struct span whole = line->wrapped.message;
     struct log_event event = {.at = TIME_NONE, .line = e->line};
+    struct remarked_line remark = {.pattern = NO_PATTERN};
     wrapper_strip(&line->wrapped);
-    e->line_matched = false;
+    e->line_matched = e->line_is_event = e->line_is_ignored = false;
     if (e->waiting_count > 0)
         continue_waiting(e, &line->wrapped);
     for (unsigned i = 0; i < count; i++) {
         event.pattern = found[i];
-        if (!apply(e, line, &event))
+        if (e->patterns->list[found[i]].kind != LINE_ERROR && !apply(e, line, &event))
             break;
     }
-    const bool warns = !e->line_matched && level_warns(&e->level, whole);
-    const bool is_first_warning = warns && !e->file_warned;
+    const bool errs = find_error(e, line->wrapped.message, found, count, &remark);
+    const bool warns = !e->line_is_ignored && level_warns(&e->level, whole);
     if (event.stretch == 0
-        && (line->may_be_last || is_first_warning || e->reads_every_time
+        && (line->may_be_last || errs || warns || e->reads_every_time
             || e->lines % SAMPLED_LINES == 0))
         event.at = time_of(e, line, false, &event.lacks);
     if (line->may_be_last && event.at != TIME_NONE) {
         e->files[e->file_count - 1].end = event.at;
         e->files[e->file_count - 1].end_lacks = event.lacks;
     }
-    struct log_warnings *w = &e->unmatched;
-    w->count += warns;
-    e->file_warned |= warns;
-    if (is_first_warning
-        && (w->count == 1 || (event.at != TIME_NONE && (w->at == TIME_NONE || event.at < w->at))))
-        *w = (struct log_warnings){w->count, e->file_count - 1, e->line, event.at};
+    if (warns && !errs && !e->line_matched)
+        count_unmatched(e, event.at);
+    if (event.at != TIME_NONE)
+        e->recent = event.at;
+    remark.at = e->recent;
+    remark.continues = !warns && (errs && wrapper_own_stamp(&line->wrapped).month == 0);
+    if (errs || (warns && !e->line_is_event))
+        add_remark(e, line, &remark);
+    if (warns)
+        remarks_keep_heading(&e->remarks, line->wrapped.message, e->line_is_event);
 }
 
 void events_add_line(struct log_events *e, struct log_line *line)
@@ -364,11 +421,9 @@ void events_add_line(struct log_events *e, struct log_line *line)
     const unsigned count = patterns_select(e->patterns, text, found);
     if (e->failure->set)
         return;
+    if (e->lines - e->lines_before_file <= SIGN_LINES)
+        remarks_count_signs(&e->remarks, e->patterns, text);
     if (count > 0 || e->waiting_count > 0 || line->may_be_last || e->reads_every_time
-        || e->lines % SAMPLED_LINES == 0)
+        || e->lines % SAMPLED_LINES == 0 || level_warns(&e->level, text))
         match_line(e, line, found, count);
-    else if (e->file_warned)
-        e->unmatched.count += level_warns(&e->level, text);
-    else if (level_warns(&e->level, text))
-        match_line(e, line, found, 0);
 }

@@ -6,6 +6,7 @@
 #include "analysis/logs/clocks.h"
 #include "analysis/logs/doubts.h"
 #include "analysis/logs/level.h"
+#include "analysis/logs/remarks.h"
 #include "analysis/logs/wrapper.h"
 
 #define NO_TERM INT64_C(-1)
@@ -40,6 +41,7 @@ struct log_file {
     sim_ns end;                         /* of its last line, or TIME_NONE */
     uint8_t end_lacks;                  /* what the stamp of that line lacks */
     uint32_t steps_forward, steps_back; /* of the time, from one event to the next */
+    const struct log_file *original;    /* NULL, unless this file is a copy, and was not read */
     bool damaged;                       /* its compressed data ends too early, or is wrong */
 };
 
@@ -77,6 +79,7 @@ struct log_events {
     uint32_t stretch_count, name_count;
     uint64_t lines, long_lines, lines_without_time;
     struct log_warnings unmatched;
+    struct log_remarks remarks;
     struct log_doubt doubts[DOUBT_COUNT];
     struct log_zones {
         uint32_t file, line;
@@ -93,7 +96,9 @@ struct log_events {
     struct log_event waiting[LOG_WAITING_MAX]; /* for their second line */
     unsigned waiting_count;
     struct level_memory level;
-    bool line_matched, file_warned, reads_every_time;
+    bool line_matched, line_is_event, line_is_ignored, file_warned, reads_every_time;
+    uint64_t lines_before_file;
+    sim_ns recent; /* the last time that was read in this file; or TIME_NONE */
     struct log_clock clocks[LOG_NAMES_MAX + 1]; /* for each label */
 };
 

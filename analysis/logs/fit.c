@@ -51,8 +51,11 @@ static uint32_t count_changes(const struct comparison *w, const struct run_recor
 }
 
 /* A run can have longer outages, because the logs do not show stalls without an election. */
-static enum fit_verdict compare(const struct story *s, const struct harms *run, uint32_t distance)
+static enum fit_verdict compare(const struct story *s, const struct harms *run, uint32_t distance,
+                                bool ends_in_outage)
 {
+    if (s->diagnosis.stays_leaderless && !ends_in_outage)
+        return FIT_ENDING;
     if (LENGTH_FACTOR * run->of[HARM_TWO_WRITERS].seconds < s->harms.of[HARM_TWO_WRITERS].seconds)
         return FIT_TWO_LEADERS;
     if (distance > story_changes(s) / CHANGES_SHARE)
@@ -72,7 +75,8 @@ static bool add_run(void *context, const struct run_record *record)
     const uint32_t changes = count_changes(w, record), logged = story_changes(w->story);
     const uint32_t distance = changes > logged ? changes - logged : logged - changes;
     const struct harms harms = harms_of(record, 0);
-    const enum fit_verdict verdict = compare(w->story, &harms, distance);
+    const enum fit_verdict verdict
+        = compare(w->story, &harms, distance, harms_end_in_outage(record));
     t->least = t->seeds++ == 0 || changes < t->least ? changes : t->least;
     t->most = changes > t->most ? changes : t->most;
     t->distance += distance;
@@ -104,7 +108,7 @@ bool fit_is_nearer(const struct fit_runs *a, const struct fit_runs *b)
 }
 
 /* Split votes happen in runs, too. No fault of the scenario stands for the other reasons. */
-static bool has_foreign_refusal(const struct story *s)
+const struct log_event *fit_foreign_refusal(const struct story *s)
 {
     for (const struct period *p = s->periods; p < s->periods + s->period_count; p++) {
         if (p->refusal == NULL)
@@ -113,26 +117,29 @@ static bool has_foreign_refusal(const struct story *s)
         if (p->open
             || (reason != REFUSAL_NONE && reason != REFUSAL_VOTES && reason != REFUSAL_MAJORITY
                 && p->to - p->from > s->system->patience))
-            return true;
+            return p->refusal;
     }
-    return false;
+    return NULL;
 }
 
 bool fit_matters(const struct story *s)
 {
-    return harms_worst(&s->harms) != HARM_COUNT && !has_foreign_refusal(s);
+    return harms_worst(&s->harms) != HARM_COUNT && fit_foreign_refusal(s) == NULL
+           && s->diagnosis.mistakes.count == 0;
 }
 
 enum fit_verdict fit_verdict(const struct story *s, const struct fit *fit)
 {
     const struct fit_runs *t = &fit->runs;
-    if (has_foreign_refusal(s))
+    if (s->diagnosis.mistakes.count > 0)
+        return FIT_MISTAKE;
+    if (fit_foreign_refusal(s) != NULL)
         return FIT_REFUSAL;
     if (t->seeds == 0)
         return FIT_UNTRIED;
     if (2 * t->same >= t->seeds)
         return FIT_SAME;
-    enum fit_verdict usual = FIT_TWO_LEADERS;
+    enum fit_verdict usual = FIT_ENDING;
     for (enum fit_verdict v = usual; v < FIT_VERDICT_COUNT; v++)
         usual = t->misses[v] > t->misses[usual] ? v : usual;
     return usual;
@@ -143,7 +150,9 @@ enum fit_verdict fit_verdict(const struct story *s, const struct fit *fit)
 const char *fit_describe(const struct story *s, const struct fit *fit)
 {
     static const char *const differences[FIT_VERDICT_COUNT]
-        = {[FIT_REFUSAL] = "it lacks the reason why the failover failed",
+        = {[FIT_MISTAKE] = "no simulation has this mistake",
+           [FIT_ENDING] = "the logs end without a leader, and most runs do not",
+           [FIT_REFUSAL] = "it lacks the reason why the failover failed",
            [FIT_TWO_LEADERS] = "most runs lack the time with two leaders",
            [FIT_CHANGES] = "most runs have another number of changes",
            [FIT_OUTAGE] = "most runs have much less time without a leader"};
@@ -158,12 +167,13 @@ const char *fit_describe(const struct story *s, const struct fit *fit)
     else if (verdict != FIT_SAME)
         wording_print(out, &s->wording, "The scenario does not reproduce the incident: %s.",
                       wording_text((char[WORDING_TEXT_MAX]){0}, &s->wording, differences[verdict]));
-    else if (harms_worst(&s->harms) == HARM_COUNT)
+    else if (harms_worst(&s->harms) == HARM_COUNT && !s->leaderless)
         fputs("The logs show no incident that a scenario could reproduce.", out);
     else
         fprintf(out, "The scenario reproduces the incident in %u of %s.", t->same,
                 phrase_counted(t->seeds, "run").text);
-    if (t->seeds > 0) {
+    if (t->seeds > 0
+        && (verdict == FIT_CHANGES || (verdict != FIT_MISTAKE && story_changes(s) + t->most > 0))) {
         fprintf(out, " The logs show %s; the simulation gives %u",
                 phrase_counted(story_changes(s), "change").text, t->least);
         if (t->most > t->least)
@@ -219,10 +229,12 @@ void fit_print(FILE *out, const struct story *s, const struct fit *fit, const ch
                 phrase_counted(fit->left_out, "change").text);
     if (fit->defaults || fit->fitted != NULL)
         fputs("The logs do not show the timeouts; give --config.\n", out);
-    fputs(verdict == FIT_SAME || verdict == FIT_UNTRIED
-              ? "Look for better settings: conclave tune"
-              : "Advice from this scenario may not fit the incident. Add what is missing to",
-          out);
+    if (verdict == FIT_SAME || verdict == FIT_UNTRIED)
+        fputs("Look for better settings: conclave tune", out);
+    else if (verdict == FIT_MISTAKE)
+        fputs("Correct the mistake first. Until then, `tune` advises no timeouts for", out);
+    else
+        fputs("Advice from this scenario may not fit the incident. Add what is missing to", out);
     shell_put_word(out, path);
     fputc('\n', out);
 }

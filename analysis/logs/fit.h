@@ -9,6 +9,8 @@
 #define FIT_VERDICTS(X)                                                                            \
     X(SAME, "same")                                                                                \
     X(UNTRIED, "untried")                                                                          \
+    X(MISTAKE, "lacks_mistake")                                                                    \
+    X(ENDING, "lacks_ending")                                                                      \
     X(REFUSAL, "lacks_refusal")                                                                    \
     X(TWO_LEADERS, "lacks_two_leaders") X(CHANGES, "other_changes") X(OUTAGE, "lacks_outage")
 #define FIT_VERDICT_ID(id, key) FIT_##id,
@@ -42,7 +44,9 @@ bool fit_measure(struct fit_runs *trial, const struct story *s, const struct sce
                  sim_ns zero, sim_ns from, uint32_t seeds);
 bool fit_is_nearer(const struct fit_runs *a, const struct fit_runs *b);
 
-/* False if the logs show no harm, or a refusal that no scenario has. */
+/* The line about a failed failover whose reason no scenario has; or NULL. */
+const struct log_event *fit_foreign_refusal(const struct story *s);
+/* False if the logs show no harm, or a mistake or refusal that no scenario has. */
 bool fit_matters(const struct story *s);
 enum fit_verdict fit_verdict(const struct story *s, const struct fit *fit);
 

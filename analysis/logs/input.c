@@ -189,14 +189,12 @@ static bool read_file(struct input *in, const char *path)
     return !e->failure->set;
 }
 
-/* A copy has no events, so the story names it among the files that add nothing. */
 static bool add_copy(struct log_events *e, const char *path, const struct log_file *original)
 {
     events_begin_file(e, path);
     if (e->failure->set)
         return false;
-    e->files[e->file_count - 1].end = original->end;
-    e->files[e->file_count - 1].end_lacks = original->end_lacks;
+    e->files[e->file_count - 1].original = original;
     return true;
 }
 

@@ -282,6 +282,30 @@ static void number_members(struct finder *f)
         }
 }
 
+static name_id writer_of_stretch(struct finder *f, uint32_t stretch, name_id label)
+{
+    const name_id who = stretch != 0 ? f->writers[stretch].who : 0;
+    return who == MIXED ? 0 : member_of(f, who != 0 ? who : label);
+}
+
+/* Whoever writes only errors becomes a member, too, but no candidate. */
+static bool number_remarks(struct finder *f)
+{
+    const struct log_events *log = f->log;
+    struct twins *twins = &f->story->diagnosis.twins;
+    name_id *members = arena_array(log->arena, log->name_count + 1, sizeof *members);
+    if (members == NULL)
+        return false;
+    for (struct log_remark *m = log->remarks.list; m < log->remarks.list + log->remarks.count; m++)
+        m->who = writer_of_stretch(f, m->stretch, m->label);
+    for (unsigned i = 0; i < twins->count; i++)
+        twins->list[i].member = member_of(f, twins->list[i].label);
+    for (uint32_t name = 1; name <= log->name_count; name++)
+        members[name] = f->names[root(f, (name_id) name)].member;
+    remarks_find_members(f->story, members);
+    return true;
+}
+
 /* Removes the folders that all paths share. */
 static void shorten_names(struct story *s)
 {
@@ -319,6 +343,8 @@ bool members_find(struct story *s)
     if (s->members == NULL || log->failure->set || !join_announced(f))
         return false;
     number_members(f);
+    if (!number_remarks(f))
+        return false;
     shorten_names(s);
     if (f->reused != 0)
         story_note(s, "Several members used the name or address %s, and may be confused.",

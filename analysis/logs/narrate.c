@@ -133,6 +133,13 @@ static void add_reason(struct sentence *t, const struct story *s, const struct l
         add_words(t, s, log_refusals[refusal].sentence, 0);
 }
 
+struct sentence narrate_refusal(const struct story *s, const struct log_event *e)
+{
+    struct sentence t = {""};
+    add_reason(&t, s, e);
+    return t;
+}
+
 static void add_refusal(struct sentence *t, const struct story *s, const struct period *p)
 {
     const struct log_event *e = p->refusal;
@@ -151,7 +158,7 @@ static void add_refusal(struct sentence *t, const struct story *s, const struct 
             phrase_counted(p->voters_down, "voter").text);
     add(t, " (%s).", narrate_place(s, e).text);
     /* Without missing voters, the votes may only have been split. */
-    if (story_pattern(s, e)->hint != NULL
+    if (story_pattern(s, e)->hint != NULL && s->diagnosis.mistakes.count == 0
         && (story_pattern(s, e)->refusal != REFUSAL_VOTES || p->voters_down > 0))
         add(t, " %s", story_pattern(s, e)->hint);
 }
@@ -296,7 +303,9 @@ static void add_changes(struct sentence *t, const struct story *s)
 struct sentence narrate_answer(const struct story *s)
 {
     struct sentence t = {""};
-
+    add(&t, "%s", s->is_excerpt ? narrate_excerpt(s) : narrate_mistakes(s));
+    if (s->is_excerpt)
+        return t;
     add_two_leaders(&t, s);
     add_outages(&t, s);
     add_changes(&t, s);
@@ -310,7 +319,10 @@ struct sentence narrate_answer(const struct story *s)
     }
     if (s->clocks_differ)
         add(&t, " The clocks contradict each other.");
-    if (story_changes(s) > 0 || harms_have(&s->harms, HARM_OUTAGE))
+    const char *hints = narrate_hints(s);
+    add(&t, "%s", hints);
+    if (story_changes(s) > 0 || harms_have(&s->harms, HARM_OUTAGE) || *hints != '\0'
+        || s->diagnosis.trouble != TROUBLE_NONE)
         return t;
     add(&t, " Stalls without an election do not show.");
     if (s->log->unmatched.count > 0)
@@ -329,6 +341,8 @@ struct sentence narrate_scope(const struct story *s)
     add(&t, "%s", s->system->system.name);
     if (s->group != NULL)
         add(&t, " (%s)", s->group);
+    if (s->end == 0)
+        return t;
     add(&t, ", from %.19s to %s UTC", begin,
         end + (memcmp(begin, end, STAMP_CLOCK) == 0 ? STAMP_CLOCK : 0));
     return t;
@@ -342,6 +356,13 @@ struct sentence narrate_time(const struct story *s, sim_ns at)
     if (s->end - s->begin > 12 * HOUR)
         add(&t, "%.5s ", text + 5);
     add(&t, "%.*s", (s->lacks & STAMP_WHOLE_SECONDS) != 0 ? 8 : 12, text + STAMP_CLOCK);
+    return t;
+}
+
+struct sentence narrate_second(const struct story *s, sim_ns at)
+{
+    struct sentence t = narrate_time(s, at);
+    t.text[strcspn(t.text, ".")] = '\0';
     return t;
 }
 
@@ -488,7 +509,9 @@ static void narrate_chapter(FILE *out, const struct story *s, const struct chapt
 void narrate_story(FILE *out, const struct story *s, bool all, int columns)
 {
     const uint32_t rows = all || s->chapter_count <= ROWS_SHOWN ? s->chapter_count : ROWS_SHOWN;
-    fprintf(out, "%s\n\n%s\n", narrate_answer(s).text, narrate_scope(s).text);
+    fprintf(out, "%s\n", narrate_answer(s).text);
+    if (!s->is_excerpt)
+        fprintf(out, "\n%s\n", narrate_scope(s).text);
     if (rows > 0) {
         write_table(out, s, rows, columns);
         if (rows < s->chapter_count)

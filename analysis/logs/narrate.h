@@ -15,15 +15,23 @@ struct sentence narrate_answer(const struct story *s);
 struct sentence narrate_overlap(const struct story *s);
 struct sentence narrate_scope(const struct story *s); /* the system, the members, the time */
 struct sentence narrate_time(const struct story *s, sim_ns at);
+struct sentence narrate_second(const struct story *s, sim_ns at); /* without a fraction */
 struct sentence narrate_begin(const struct story *s, const struct chapter *c);
 struct sentence narrate_outage(const struct story *s, const struct chapter *c);
 struct sentence narrate_bounds(const struct outage *outage); /* "1.2 s to 2.5 s"; "" if unknown */
 struct sentence narrate_state(const struct story *s, const struct period *p); /* "No master" */
 struct sentence narrate_reason(const struct story *s, const struct period *p);
+struct sentence narrate_refusal(const struct story *s, const struct log_event *e); /* its reason */
 struct sentence narrate_cause(const struct story *s, const struct chapter *c);
 struct sentence narrate_place(const struct story *s, const struct log_event *e); /* FILE:LINE */
 struct sentence narrate_event(const struct story *s, const struct log_event *e);
 extern const char narrate_legend[];
+
+/* These texts are in the story's arena. The first one ends with a blank, and the second one begins
+ * with one, unless they are empty. */
+const char *narrate_mistakes(const struct story *s); /* what is blamed, and what to check */
+const char *narrate_hints(const struct story *s);    /* what else the logs show about the trouble */
+const char *narrate_excerpt(const struct story *s);  /* the whole answer */
 
 /* Without `all`, a long story is shortened. Without memory, the story's arena fails. */
 void narrate_story(FILE *out, const struct story *s, bool all, int columns);

@@ -1,4 +1,5 @@
 /* Writes the story as JSON. */
+#include "analysis/base/mistake.h"
 #include "analysis/harm/words.h"
 #include "analysis/logs/narrate.h"
 
@@ -84,6 +85,7 @@ void narrate_json(struct json *j, const struct story *s)
     json_text(j, "system", s->system->system.name);
     json_text(j, "answer", narrate_answer(s).text);
     json_number(j, "changes", story_changes(s));
+    mistakes_json(j, &s->diagnosis.mistakes);
     harms_write_json(j, &s->harms);
     json_begin(j, "periods", '[');
     for (uint32_t i = 0; i < s->period_count; i++)

@@ -7,6 +7,9 @@
 #include <stdlib.h>
 #include <string.h>
 #include <strings.h>
+#include <unistd.h>
+
+#include "scenarios/language/samples/samples.h"
 
 #define LINE_KIND_INFO(id, key, traits, says) {key, traits, says},
 const struct line_kind_info line_kinds[LINE_KIND_COUNT] = {LINE_KINDS(LINE_KIND_INFO)};
@@ -37,7 +40,10 @@ const struct log_key log_keys[] = {
     {"name", LOG_KEY_OF_PATTERN, 0,
      "beside `setting`: the name of the setting. Beside `foreign`: the name of the system"},
     {"reason", LOG_KEY_OF_PATTERN, 0, "beside an event: why the failover failed; see below"},
-    {"hint", LOG_KEY_OF_PATTERN, 0, "beside `reason`: a sentence about the remedy"},
+    {"kind", LOG_KEY_OF_PATTERN, 0, "beside `error`: the kind of mistake; see below"},
+    {"says", LOG_KEY_OF_PATTERN, 0,
+     "beside `error`: what happened to the writer, in the past tense: `ran out of disk space`"},
+    {"hint", LOG_KEY_OF_PATTERN, 0, "beside `reason` or `error`: a sentence about the remedy"},
     {"by", TEXT(observer),
      "beside an event: what the writer is, if it only watches and cannot lead: `by: sentinel`"},
     {"bring", TEXT(bring), "which log users should bring"},
@@ -59,8 +65,18 @@ const struct log_key log_keys[] = {
     {"quiet_stop", FLAG(quiet_stop), "`true`: a process can stop without a line"},
     {"quiet_transfer", FLAG(quiet_transfer), "`true`: a transfer can happen without a line"},
     {"names_lost_leader", FLAG(names_lost), "`true`: a member that times out names its leader"},
+    {"any_program", FLAG(any_program),
+     "`true`: the logs have the errors of any program, so only those in lines about the election "
+     "count"},
+    {"after_start", TEXT(after_start),
+     "a sentence: why a member that has started may not take part"},
     {0},
 };
+
+char log_name_character(char c)
+{
+    return isalnum((unsigned char) c) || (c != '\0' && strchr("._:/[]#@-", c) != NULL) ? c : '_';
+}
 
 /* Each pattern has an anchor: a fixed text that all its lines contain. A table knows the last four
  * groups of four bytes of each anchor. So it is enough to look at every fourth byte of a line. */
@@ -176,6 +192,18 @@ static enum log_refusal read_refusal(struct reader *r, const struct yaml *entry)
     return REFUSAL_NONE;
 }
 
+static void read_error(struct reader *r, const struct yaml *entry, struct pattern *into)
+{
+    const struct yaml *kind = yaml_find(entry, "kind", NULL);
+    struct mistake mistake = {0};
+    into->says = text_of(entry, "says");
+    if (kind == NULL || into->says == NULL)
+        complain(r, entry, NULL, "an error needs the keys `kind` and `says`");
+    else
+        read_mistake_kind(r, kind, &mistake);
+    into->mistake = mistake.kind;
+}
+
 static bool add_pattern(struct patterns *p, struct reader *r, const struct yaml *entry,
                         enum line_kind kind)
 {
@@ -193,6 +221,10 @@ static bool add_pattern(struct patterns *p, struct reader *r, const struct yaml 
                                            .refusal = read_refusal(r, entry),
                                            .hint = text_of(entry, "hint"),
                                            .two_lines = then != NULL};
+    if (kind == LINE_ERROR)
+        read_error(r, entry, &p->list[p->count - 1]);
+    if ((kind == LINE_SETTING || kind == LINE_FOREIGN) && text_of(entry, "name") == NULL)
+        complain(r, entry, NULL, "`%s` needs the key `name`", line_kinds[kind].key);
     if (diagnostics_any(r->diagnostics))
         return false;
     c->library = p->systems[p->system_count].library;
@@ -202,7 +234,7 @@ static bool add_pattern(struct patterns *p, struct reader *r, const struct yaml 
         return false;
     for (unsigned i = 0; i < PART_COUNT; i++)
         c->groups[i] = pcre2_substring_number_from_name(c->code, (PCRE2_SPTR) line_parts[i].name);
-    if (find_anchor(c, value->text))
+    if ((line_kinds[kind].traits & TRAIT_CONTEXT) != 0 || find_anchor(c, value->text))
         return true;
     complain(r, value, NULL, "a pattern needs %u fixed characters in a row, outside of brackets",
              ANCHOR_MIN);
@@ -247,23 +279,33 @@ static bool read_key(struct patterns *p, struct reader *r, const struct yaml *en
 
 extern const char *const shipped_patterns[]; /* by the build: name, text, name, text, …, NULL */
 
-/* NULL: the system has no patterns, or memory is out. */
-static const struct yaml *patterns_of(struct reader *r, const struct system *system)
+static const struct yaml *read_list(struct reader *r, struct source text)
 {
-    const char *const *file = shipped_patterns;
-    while (*file != NULL && strcmp(*file, system->name) != 0)
-        file += 2;
     struct source *source = arena_take(r->arena, sizeof *source);
-    if (*file == NULL || source == NULL)
+    if (source == NULL)
         return NULL;
-    *source = (struct source){file[0], file[1], strlen(file[1])};
+    *source = text;
     const struct yaml *tree = yaml_read(r->arena, source, 0, r->diagnostics);
-    return tree != NULL ? yaml_find(tree, "logs", NULL) : NULL;
+    if (tree == NULL || !need_kind(r, tree, YAML_MAP, "a mapping with the key `logs`"))
+        return NULL;
+    const struct yaml *list = yaml_find(tree, "logs", NULL);
+    if (list == NULL)
+        complain(r, tree, NULL, "a file of patterns needs the key `logs`");
+    return list != NULL && need_kind(r, list, YAML_LIST, "a list of patterns") ? list : NULL;
 }
 
-static bool add_system(struct patterns *p, struct reader *r, const struct system *system)
+/* NULL: the system has no patterns, or memory is out. */
+static const struct yaml *shipped_list(struct reader *r, const char *name)
 {
-    const struct yaml *list = patterns_of(r, system);
+    const char *const *file = shipped_patterns;
+    while (*file != NULL && strcmp(*file, name) != 0)
+        file += 2;
+    return *file != NULL ? read_list(r, (struct source){file[0], file[1], strlen(file[1])}) : NULL;
+}
+
+static bool add_system(struct patterns *p, struct reader *r, const struct system *system,
+                       const struct yaml *list)
+{
     if (list == NULL)
         return !r->arena->failed && !diagnostics_any(r->diagnostics);
     sim_assert(p->system_count < LOG_SYSTEMS_MAX);
@@ -277,6 +319,9 @@ static bool add_system(struct patterns *p, struct reader *r, const struct system
         if (!need_kind(r, entry, YAML_MAP, "an event and its pattern"))
             return false;
         for (uint32_t k = 0; k < entry->count; k++)
+            if (!need_scalar(r, entry->entries[k].value, "a text"))
+                return false;
+        for (uint32_t k = 0; k < entry->count; k++)
             if (!read_key(p, r, entry, &entry->entries[k]))
                 return false;
     }
@@ -284,15 +329,31 @@ static bool add_system(struct patterns *p, struct reader *r, const struct system
     return true;
 }
 
-/* The patterns that only recognise other systems belong to no system. */
-static bool add_others(struct patterns *p, struct reader *r)
+/* The patterns of this file belong to no system. */
+static bool add_shared(struct patterns *p, struct reader *r, const char *name)
 {
     const unsigned first = p->count, systems = p->system_count;
-    const bool good = add_system(p, r, &(struct system){.name = "others"});
+    const bool good = add_system(p, r, &(struct system){.name = name}, shipped_list(r, name));
     for (unsigned i = first; i < p->count; i++)
         p->list[i].systems = 0;
     p->system_count = systems;
+    p->systems[systems].system.name = NULL;
     return good;
+}
+
+/* The file beside that of a user's own system: x.logs.yaml for ./x.yaml. NULL for a shipped
+ * system. */
+static const char *own_patterns(struct reader *r, const char *system)
+{
+    const size_t length = strcspn(system, " ");
+    size_t stem = length;
+    while (stem > 0 && system[stem - 1] != '.' && system[stem - 1] != '/')
+        stem--;
+    if (memchr(system, '/', length) == NULL)
+        return NULL;
+    const size_t skipped = strncmp(system, "./", 2) == 0 ? 2 : 0;
+    const size_t end = system[stem - 1] == '.' ? stem - 1 : length;
+    return arena_format(r->arena, "%.*s.logs.yaml", (int) (end - skipped), system + skipped);
 }
 
 static bool add_named_system(struct patterns *p, struct reader *r, const char *name)
@@ -305,10 +366,24 @@ static bool add_named_system(struct patterns *p, struct reader *r, const char *n
                                .text = name,
                                .length = source.length};
     struct system system;
-    if (!system_open(r, &value, &system) || !add_system(p, r, &system))
+    if (!system_open(r, &value, &system))
+        return false;
+    const char *own = own_patterns(r, name);
+    struct slice text;
+    const struct yaml *list = NULL;
+    if (own == NULL || access(own, F_OK) != 0)
+        list = shipped_list(r, system.name);
+    else if (read_input_file(r, &value, own, &text))
+        list = read_list(r, (struct source){own, text.text, text.length});
+    if (!add_system(p, r, &system, list))
         return false;
     if (p->system_count == 0)
-        complain(r, &value, NULL, "Conclave cannot read the logs of %s", system.name);
+        complain(
+            r, &value,
+            own != NULL ? arena_format(
+                r->arena, "write its patterns into %s; see `conclave describe log_patterns`", own)
+                        : NULL,
+            "Conclave cannot read the logs of %s", system.name);
     return p->system_count > 0;
 }
 
@@ -319,7 +394,7 @@ static void index_pattern(struct patterns *p, unsigned number)
     for (unsigned i = 0; c->library != NULL && i < p->system_count; i++)
         if (p->systems[i].library != NULL && strcmp(p->systems[i].library, c->library) == 0)
             p->list[number].systems |= 1u << i;
-    for (unsigned i = 0; i < GRAM; i++) {
+    for (unsigned i = 0; c->anchor_length > 0 && i < GRAM; i++) {
         uint16_t *first = &m->first[gram_hash(c->anchor + c->anchor_length - GRAM - i)];
         m->next[1 + number * GRAM + i] = *first;
         *first = (uint16_t) (1 + number * GRAM + i);
@@ -342,10 +417,12 @@ bool patterns_open(struct patterns *p, struct reader *r, const char *system)
         struct system shipped;
         if (system != NULL && strcmp(p->systems[0].system.name, shipped_systems[i]) == 0)
             continue;
-        if (!system_read_shipped(r, shipped_systems[i], &shipped) || !add_system(p, r, &shipped))
+        if (!system_read_shipped(r, shipped_systems[i], &shipped)
+            || !add_system(p, r, &shipped, shipped_list(r, shipped_systems[i])))
             return false;
     }
-    if (!add_others(p, r))
+    /* The first error that matches counts, so those of the systems come before the general ones. */
+    if (!add_shared(p, r, "others") || !add_shared(p, r, "errors"))
         return false;
     for (unsigned i = 0; i < p->count; i++)
         index_pattern(p, i);

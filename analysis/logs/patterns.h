@@ -11,6 +11,7 @@ enum {
     TRAIT_REPEATS = 4,  /* of many equal lines in a row, the first and the last one are enough */
     TRAIT_ENDS = 8,     /* the writer does not lead after this line */
     TRAIT_LED = 16,     /* only a leader writes this line */
+    TRAIT_CONTEXT = 32, /* makes no event; only lines that matter are searched for it */
     TRAIT_RESIGNS = TRAIT_ELECTION | TRAIT_ENDS | TRAIT_LED
 };
 
@@ -19,6 +20,15 @@ enum {
     X(IGNORE, "ignore", TRAIT_TIMELESS, "quotes a client")                                         \
     X(FOREIGN, "foreign", TRAIT_TIMELESS, "belongs to a system without patterns")                  \
     X(NAMES, "names", TRAIT_TIMELESS, "names itself or its system")                                \
+    X(SIGN, "sign", TRAIT_CONTEXT, "belongs to this system; it counts only for excerpts")          \
+    X(ERROR, "error", 0, "met an error; see `kind` and `says`")                                    \
+    X(ABOUT_MEMBERS, "about_members", TRAIT_CONTEXT,                                               \
+      "met this error with a member, @, or the store")                                             \
+    X(ABOUT_CLIENTS, "about_clients", TRAIT_CONTEXT, "met this error with a client")               \
+    X(ABOUT_CALLER, "about_caller", TRAIT_CONTEXT,                                                 \
+      "met this error when @, a member or a client, connected")                                    \
+    X(EXITS, "exits", TRAIT_CONTEXT, "exits with this error or warning")                           \
+    X(ID, "id", TRAIT_TIMELESS, "has the id {value}, which no other member may have")              \
     X(MEMBER, "member", TRAIT_TIMELESS, "lists members")                                           \
     X(SETTING, "setting", TRAIT_TIMELESS, "has a setting")                                         \
     X(STARTS, "starts", TRAIT_ENDS, "started")                                                     \
@@ -35,6 +45,7 @@ enum {
     X(ABORTS, "aborts", TRAIT_ELECTION, "tried a failover, which failed")                          \
     X(BLOCKED, "blocked", TRAIT_ELECTION | TRAIT_REPEATS, "reported a problem")                    \
     X(VACANT, "vacant", TRAIT_ELECTION | TRAIT_REPEATS, "found that there was no leader")          \
+    X(LACKS, "lacks", TRAIT_ELECTION | TRAIT_REPEATS, "knew no leader")                            \
     X(VOTER_DOWN, "voter_down", 0, "lost contact with a voter")                                    \
     X(VOTER_UP, "voter_up", 0, "reached a voter again")                                            \
     X(RIVAL, "rival", TRAIT_REPEATS, "heard a second leader")                                      \
@@ -86,6 +97,7 @@ extern const struct line_kind_info line_kinds[LINE_KIND_COUNT];
     X(TILT, "tilt", "a stall or a jump of its clock suspended failovers")                          \
     X(VOTES, "votes", "there were too few votes")                                                  \
     X(MAJORITY, "no_majority", "no majority was in reach")                                         \
+    X(PEERS, "no_peers", "it knew no other member")                                                \
     X(STORE, "store", "the store denied access to the lease")                                      \
     X(PROMOTION, "promotion", "the promotion took too long")                                       \
     X(SYNC, "sync", "the followers took too long to sync")                                         \
@@ -155,6 +167,8 @@ struct log_system {
     bool quiet_stop;     /* a process can shut down without a line about it */
     bool quiet_transfer; /* only a transfer makes a member stand without a timeout */
     bool names_lost;     /* a member that times out names its leader, if it had one */
+    bool any_program;    /* the logs are those of users' programs, and have their errors, too */
+    const char *after_start; /* why a member that has started may not take part; or NULL */
 };
 
 struct pattern {
@@ -163,15 +177,21 @@ struct pattern {
     const char *setting; /* the name of PART_VALUE; of LINE_FOREIGN, that of the system */
     bool by_observer;    /* the writer is no candidate: a sentinel */
     enum log_refusal refusal;
-    const char *hint; /* a sentence about the remedy for the refusal; or NULL */
+    enum mistake_kind mistake; /* of LINE_ERROR */
+    const char *says;          /* of LINE_ERROR: what happened to the writer, in the past tense */
+    const char *hint; /* a sentence about the remedy for the refusal or the error; or NULL */
     bool two_lines;   /* counts only if patterns_continue() accepts the next line */
 };
+
+/* The character that stands for this one in a name. Names from logs have only harmless ones. */
+char log_name_character(char c);
 
 #define LOG_SYSTEMS_MAX 32u
 #define PATTERNS_MAX 1024u
 #define PATTERNS_PER_LINE_MAX 32u
 
 struct patterns {
+    /* After the last one stands one without a name, for lines of an unknown system. */
     struct log_system systems[LOG_SYSTEMS_MAX];
     struct pattern list[PATTERNS_MAX];
     unsigned system_count, count;

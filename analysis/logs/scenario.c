@@ -5,6 +5,7 @@
 
 #include "analysis/advice/cure/of_run.h"
 #include "analysis/base/builder.h"
+#include "analysis/base/mistake.h"
 #include "analysis/base/output.h"
 #include "analysis/import/side_files.h"
 #include "analysis/import/write.h"
@@ -164,13 +165,43 @@ static void assume_recording(struct draft *d, const struct writer *w, unsigned k
     draft_assume(d, phrase_format("hiccups.%u", entry).text, builder_close(&b));
 }
 
-static void write_observed(struct draft *d, const struct story *s)
+/* Of the stalls, only those count that a line reports. */
+static uint32_t count_stalls(const struct story *s)
 {
+    uint32_t count = s->diagnosis.store_stall.number > 0;
+    for (const struct log_event *e = s->events; e < s->events_end; e++)
+        count += (e->kind == LINE_SLOW_DISK || e->kind == LINE_LATE)
+                 && e->number >= s->timing.timeout / 2;
+    return count;
+}
+
+static void write_observed(struct draft *d, const struct writer *w)
+{
+    const struct story *s = w->story;
+    const struct log_event *refusal = fit_foreign_refusal(s);
     const sim_ns two = (sim_ns) (s->harms.of[HARM_TWO_WRITERS].seconds * 1e9);
     const sim_ns none = harms_have(&s->harms, HARM_OUTAGE) ? s->total.min : 0;
-    draft_line(d, NULL, NULL, "\nobserved: {changes: %u%s%s%s%s}", story_changes(s),
-               none > 0 ? ", no_leader: " : "", none > 0 ? time_text(none).text : "",
-               two > 0 ? ", two_leaders: " : "", two > 0 ? time_text(two).text : "");
+    struct builder b;
+    FILE *out = builder_open(&b, w->arena);
+    fprintf(out, "changes: %u", story_changes(s));
+    if (none > 0)
+        fprintf(out, ", no_leader: %s", time_text(none).text);
+    if (two > 0)
+        fprintf(out, ", two_leaders: %s", time_text(two).text);
+    if (s->diagnosis.stays_leaderless)
+        fputs(", ends_without_leader: true", out);
+    if (count_stalls(s) > 0)
+        fprintf(out, ", stalls: %u", count_stalls(s));
+    if (refusal != NULL) {
+        fputs(",\n  failed_failover: ", out);
+        yaml_write_text(out, narrate_refusal(s, refusal).text);
+    }
+    for (uint32_t i = 0; i < s->diagnosis.mistakes.count; i++) {
+        fputs(i == 0 ? ",\n  mistakes: [" : ",\n    ", out);
+        mistake_write_yaml(out, &s->diagnosis.mistakes.list[i]);
+        fputs(i + 1 == s->diagnosis.mistakes.count ? "]" : "", out);
+    }
+    draft_line(d, NULL, NULL, "\nobserved: {%s}", builder_close(&b));
 }
 
 static void write_events(struct draft *d, const void *context)
@@ -200,7 +231,7 @@ static void write_events(struct draft *d, const void *context)
     }
     if (w->unlisted != NULL)
         draft_assume(d, w->unlisted, "false");
-    write_observed(d, w->story);
+    write_observed(d, w);
 }
 
 static bool make_draft(struct writer *w)

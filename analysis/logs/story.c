@@ -85,6 +85,13 @@ const char *story_file(const struct story *s, const struct log_event *event)
     return s->log->files[s->log->stretches[event->stretch].file].name;
 }
 
+bool story_is_untimed_event(const struct story *s, const struct log_remark *m)
+{
+    const struct pattern *p = m->pattern != NO_PATTERN ? &s->log->patterns->list[m->pattern] : NULL;
+    return p != NULL && p->kind != LINE_ERROR && p->kind != LINE_RUNS
+           && (p->systems & story_system_bit(s)) != 0;
+}
+
 const char *story_setting(const struct story *s, const char *name)
 {
     const sim_ns until = s->chapter_count > 0 ? s->chapters[s->chapter_count - 1].at : s->end;
@@ -128,7 +135,8 @@ static void list(struct listing *l, const char *name, unsigned most)
 /* ---- The system ------------------------------------------------------------------------------ */
 
 struct score {
-    uint32_t elections, all;
+    uint32_t elections, all; /* events */
+    uint32_t hints;          /* errors, signs, and events without a time */
 };
 
 /* The first line of a system that Conclave cannot read; or NULL. With bits of `systems`, only that
@@ -157,10 +165,6 @@ static bool refuse_empty(const struct log_events *log, const struct log_system *
     const char *warnings = story_warnings(log), *gap = log->unmatched.count > 0 ? ". " : "";
     if (foreign != NULL)
         return refuse_foreign(log, foreign);
-    if (log->lines_without_time > 0)
-        return failure_set_user(
-            log->failure, "the lines about elections have no date and time; bring a log with "
-                          "both, such as that of `kubectl logs --timestamps` or `journalctl`");
     if (likely != NULL)
         return failure_set_user(log->failure,
                                 "no line shows a leader or a candidate of %s, as far as Conclave "
@@ -179,7 +183,7 @@ static bool refuse_empty(const struct log_events *log, const struct log_system *
 static bool check_foreign(struct story *s)
 {
     const struct log_events *log = s->log;
-    const struct log_event *alike = find_foreign(log, 1u << (s->system - log->patterns->systems));
+    const struct log_event *alike = find_foreign(log, story_system_bit(s));
     const struct log_event *any = find_foreign(log, 0);
     if (alike != NULL)
         return refuse_foreign(log, alike);
@@ -189,6 +193,32 @@ static bool check_foreign(struct story *s)
     return true;
 }
 
+static struct score score_of(const struct log_events *log, unsigned system)
+{
+    const struct pattern *patterns = log->patterns->list;
+    const struct log_remarks *remarks = &log->remarks;
+    struct score score = {.hints = remarks->signs[system]};
+    for (const struct log_event *e = log->list; e < log->list + log->count; e++)
+        if ((patterns[e->pattern].systems >> system & 1) != 0) {
+            score.all++;
+            score.elections += event_has(e, TRAIT_ELECTION);
+        }
+    for (const struct log_remark *m = remarks->list; m < remarks->list + remarks->count; m++)
+        score.hints
+            += m->pattern != NO_PATTERN && (patterns[m->pattern].systems >> system & 1) != 0;
+    return score;
+}
+
+/* Above 0: the lines fit `a` better. */
+static int64_t compare_scores(struct score a, struct score b)
+{
+    if ((a.elections > 0) != (b.elections > 0))
+        return a.elections > 0 ? 1 : -1;
+    if (a.elections > 0 && a.all != b.all)
+        return (int64_t) a.all - b.all;
+    return ((int64_t) a.all + a.hints) - ((int64_t) b.all + b.hints);
+}
+
 static bool choose_system(struct story *s)
 {
     const struct log_events *log = s->log;
@@ -196,23 +226,23 @@ static bool choose_system(struct story *s)
     struct score scores[LOG_SYSTEMS_MAX] = {0};
     unsigned best = 0;
     for (unsigned i = 0; i < p->system_count; i++) {
-        for (uint32_t k = 0; k < log->count; k++)
-            if ((p->list[log->list[k].pattern].systems >> i & 1) != 0) {
-                scores[i].all++;
-                scores[i].elections += event_has(&log->list[k], TRAIT_ELECTION);
-            }
-        const int more = (scores[i].elections > 0) - (scores[best].elections > 0);
-        if ((p->wanted >> i & 1) != 0 && (more != 0 ? more > 0 : scores[i].all > scores[best].all))
+        scores[i] = score_of(log, i);
+        if ((p->wanted >> i & 1) != 0 && compare_scores(scores[i], scores[best]) > 0)
             best = i;
     }
     s->system = &p->systems[best];
-    if (scores[best].elections == 0)
-        return refuse_empty(log, p->wanted == 1 || scores[best].all > 0 ? s->system : NULL);
+    s->is_excerpt = scores[best].elections == 0;
+    if (s->is_excerpt && find_foreign(log, 0) != NULL)
+        return refuse_foreign(log, find_foreign(log, 0));
+    if (p->wanted != 1 && scores[best].all + scores[best].hints == 0) {
+        s->system = &p->systems[p->system_count];
+        return true;
+    }
     struct listing equal = {0};
     for (unsigned i = 0; i < p->system_count && p->wanted != 1; i++) {
         const struct log_system *other = &p->systems[i];
         const bool related = other->library != NULL && s->system->library != NULL;
-        if (related && scores[i].all == scores[best].all)
+        if (related && compare_scores(scores[i], scores[best]) == 0)
             list(&equal, other->system.name, NAMED_MAX);
         else if (!related && i != best && scores[i].elections > 0)
             story_note(s, "The logs also show elections of %s; see them with --system %s.",
@@ -224,11 +254,22 @@ static bool choose_system(struct story *s)
                                equal.text);
 }
 
+/* k3s writes the lines of its store and those of its leases into one file. */
+static void keep_store_stall(struct story *s, const struct log_event *e)
+{
+    const struct patterns *p = s->log->patterns;
+    for (unsigned i = 0; i < p->system_count && e->number > s->diagnosis.store_stall.number; i++)
+        if ((story_pattern(s, e)->systems >> i & 1) != 0) {
+            s->diagnosis.store_stall = *e;
+            s->diagnosis.store = p->systems[i].system.name;
+        }
+}
+
 /* Systems with one library write equal lines, so the other lines of a stretch decide. */
 static bool keep_system(struct story *s)
 {
     struct log_events *log = s->log;
-    const uint32_t bit = 1u << (s->system - log->patterns->systems);
+    const uint32_t bit = story_system_bit(s);
     uint32_t *signs = arena_array(log->arena, log->stretch_count + 1, sizeof *signs), kept = 0;
     if (signs == NULL)
         return false;
@@ -247,6 +288,8 @@ static bool keep_system(struct story *s)
                                     story_file(s, e), s->system->library);
         if (((writers != 0 ? writers : systems) & bit) != 0)
             log->list[kept++] = *e;
+        else if (e->kind == LINE_SLOW_DISK)
+            keep_store_stall(s, e);
     }
     log->count = kept;
     return true;
@@ -336,7 +379,8 @@ static bool order_events(struct story *s)
 {
     struct log_events *log = s->log;
     uint32_t kept = 0;
-    qsort(log->list, log->count, sizeof *log->list, by_time);
+    if (log->count > 0)
+        qsort(log->list, log->count, sizeof *log->list, by_time);
     s->facts = s->events = log->list;
     for (uint32_t i = 0; i < log->count; i++) {
         const struct log_event e = log->list[i];
@@ -352,10 +396,34 @@ static bool order_events(struct story *s)
     }
     log->count = kept;
     s->events_end = log->list + kept;
-    if (s->events == s->events_end)
-        return refuse_empty(log, s->system);
-    s->begin = s->events->at;
+    s->is_excerpt |= s->events == s->events_end;
+    if (s->events < s->events_end)
+        s->begin = s->events->at;
     return true;
+}
+
+/* An excerpt lasts from its first to its last error or event. False: it has neither. */
+static bool measure_excerpt(struct story *s)
+{
+    const struct log_remarks *all = &s->log->remarks;
+    bool shows = false;
+    for (const struct log_event *e = s->events; e < s->events_end; e++)
+        shows |= e->kind != LINE_RUNS && e->kind != LINE_STARTS;
+    for (const struct log_remark *m = all->list; m < all->list + all->count; m++) {
+        const struct pattern *error = story_error(s, m);
+        const bool is_known = s->system->system.name != NULL;
+        if (!story_is_untimed_event(s, m) && !(is_known && m->is_fatal)
+            && (error == NULL || (!is_known && error->mistake == MISTAKE_UNREACHABLE)))
+            continue;
+        shows = true;
+        if (m->first != TIME_NONE && (s->begin == 0 || m->first < s->begin))
+            s->begin = m->first;
+        if (m->last > s->end)
+            s->end = m->last;
+    }
+    if (s->begin == 0)
+        s->end = 0;
+    return shows || refuse_empty(s->log, s->system->system.name != NULL ? s->system : NULL);
 }
 
 /* ---- What is missing ------------------------------------------------------------------------- */
@@ -371,7 +439,10 @@ static bool note_unused_files(struct story *s)
     for (const struct log_event *e = s->facts; e < s->events_end; e++)
         used[log->stretches[e->stretch].file] = true;
     for (uint32_t i = 0; i < log->file_count; i++)
-        if (!used[i] && log->files[i].end != TIME_NONE)
+        if (log->files[i].original != NULL)
+            story_note(s, "%s only repeats the lines of %s, so Conclave reads them once.",
+                       log->files[i].name, log->files[i].original->name);
+        else if (!used[i] && log->files[i].end != TIME_NONE)
             list(&unused, log->files[i].name, NAMED_MAX);
     if (unused.count > 0)
         story_note(s, "Conclave finds nothing more about this election in %s.", unused.text);
@@ -451,21 +522,39 @@ static void note_timing(struct story *s)
                    t->setting, value.text);
 }
 
-bool story_make(struct story *s, struct log_events *log, const struct story_request *request)
+static bool tell_excerpt(struct story *s, const struct story_request *request)
 {
-    *s = (struct story){.log = log};
-    if (!choose_system(s) || !check_foreign(s) || !keep_system(s)
-        || !choose_group(s, request->group) || !members_find(s) || !order_events(s)
-        || !chapters_find(s))
-        return failure_set(log->failure, "out of memory");
+    s->ending = (struct chapter){.term = NO_TERM, .noticed = TIME_NONE, .vacant = TIME_NONE};
+    s->partial = true;
+    s->chapters = &s->ending; /* there are none, but the pointer must be valid */
+    return measure_excerpt(s) && (s->system->system.name == NULL || timing_find(s, request));
+}
+
+static bool tell_elections(struct story *s, const struct story_request *request)
+{
+    if (!chapters_find(s))
+        return false;
     causes_find(s);
     note_returns(s);
     note_gaps(s);
     if (!timing_find(s, request))
-        return failure_set(log->failure, "out of memory");
+        return false;
     outages_estimate(s);
     if (!periods_find(s))
-        return failure_set(log->failure, "out of memory");
+        return false;
     note_timing(s);
-    return !log->arena->failed || failure_set(log->failure, "out of memory");
+    return true;
+}
+
+bool story_make(struct story *s, struct log_events *log, const struct story_request *request)
+{
+    *s = (struct story){.log = log};
+    bool good
+        = choose_system(s) && check_foreign(s) && keep_system(s) && choose_group(s, request->group);
+    if (good)
+        twins_find(&s->diagnosis.twins, log);
+    good = good && members_find(s) && order_events(s)
+           && (s->is_excerpt ? tell_excerpt : tell_elections)(s, request)
+           && diagnosis_find(s, &(struct mistakes){0});
+    return (good && !log->arena->failed) || failure_set(log->failure, "out of memory");
 }

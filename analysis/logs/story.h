@@ -3,7 +3,7 @@
 #define CONCLAVE_LOGS_STORY_H
 
 #include "analysis/harm/harms.h"
-#include "analysis/logs/events.h"
+#include "analysis/logs/diagnosis.h"
 
 /* X(IDENTIFIER, name, trigger in the database, sentence). @ stands for the previous leader. */
 #define LOG_CAUSES(X)                                                                              \
@@ -160,6 +160,11 @@ struct story {
     bool writers_unknown;  /* some events have no writer */
     bool clocks_differ;    /* by so much that the order of lines means nothing */
 
+    /* No line with a time is about an election. There are no chapters and no periods. If no line
+     * has a time, `begin` and `end` are 0. If none shows the system, its name is NULL. */
+    bool is_excerpt;
+    struct diagnosis diagnosis;
+
     struct timing timing;
     struct period *strays; /* members that somebody promoted beside a running leader */
     uint32_t stray_count;
@@ -225,6 +230,12 @@ static inline const struct pattern *story_pattern(const struct story *s, const s
 {
     return &s->log->patterns->list[e->pattern];
 }
+static inline uint32_t story_system_bit(const struct story *s)
+{
+    return 1u << (s->system - s->log->patterns->systems);
+}
+/* Whether the remark stands for lines that would be events of the story, if they had a time. */
+bool story_is_untimed_event(const struct story *s, const struct log_remark *m);
 /* A sentence about the warnings that match no pattern; "" if there are none. */
 const char *story_warnings(const struct log_events *log);
 void story_note(struct story *s, const char *format, ...) __attribute__((format(printf, 2, 3)));

@@ -267,6 +267,7 @@ static const struct json_key {
     {NULL, "points[].share_high", "upper end of that interval"},
 
     {"tune", "answer", "the problem and what to do, in a few sentences"},
+    MISTAKE_KEYS,
     {NULL, "notes",
      "what else is worth knowing, one sentence a line; also where the vendor disagrees"},
     {NULL, "change", "the change as people make it in the system; or null"},
@@ -322,9 +323,10 @@ static const struct json_key {
      "upper bound with 95 % confidence, or null"},
     {NULL, "candidates[].minutes_without_leader_per_year", "only with --failures"},
 
-    {"logs", "system", "the system that wrote the logs"},
+    {"logs", "system", "the system that wrote the logs; null if an excerpt does not show it"},
     {NULL, "answer", "the first paragraph of the story"},
     {NULL, "changes", "number of changes of leader"},
+    MISTAKE_KEYS,
     HARM_KEYS,
     {NULL, "periods[].state", "leader, no_leader, two_leaders or unknown"},
     {NULL, "periods[].from", "its begin: RFC 3339, in UTC; without a leader, an estimate"},
@@ -360,7 +362,8 @@ static const struct json_key {
     {NULL, "unmatched_warnings.first", "FILE:LINE, or null"},
     {NULL, "notes[]", "what is missing, and what Conclave assumed"},
     {NULL, "fit.verdict",
-     "same, if the scenario reproduces the story; untried; lacks_refusal; lacks_two_leaders; "
+     "same, if the scenario reproduces the story; untried; lacks_mistake; lacks_ending; "
+     "lacks_refusal; lacks_two_leaders; "
      "other_changes; or lacks_outage"},
     {NULL, "fit.seeds", "only with -o FILE.yaml: number of runs of the scenario"},
     {NULL, "fit.changes_min", "fewest changes of leader in these runs, or null"},

@@ -60,6 +60,12 @@ static void visit_log_keys(file_key_visitor *visit, void *context)
         visit(context, key->name, key->about);
 }
 
+static void visit_mistakes(file_key_visitor *visit, void *context)
+{
+    for (unsigned i = 0; i < MISTAKE_KIND_COUNT; i++)
+        visit(context, mistake_kinds[i].key, mistake_kinds[i].about);
+}
+
 static void visit_reasons(file_key_visitor *visit, void *context)
 {
     for (unsigned i = REFUSAL_NONE + 1; i < REFUSAL_COUNT; i++)
@@ -94,6 +100,7 @@ static const struct list {
     {"log_patterns", "Placeholders in a pattern", visit_parts},
     {"log_patterns", "Other keys", visit_log_keys},
     {"log_patterns", "Values of `reason`", visit_reasons},
+    {"log_patterns", "Values of `kind`: errors about …", visit_mistakes},
     {"log_fields", "Fields", visit_fields},
 };
 
@@ -171,8 +178,16 @@ const struct topic file_topics[] = {
      "\n"
      "  - leads: '{me} became leader at term {term}'\n"
      "\n"
-     "A pattern ignores case. It needs seven fixed characters in a row, outside of brackets. "
-     "Formulas are those of `conclave describe system_file`.\n",
+     "A pattern ignores case. It needs seven fixed characters in a row, outside of brackets, "
+     "except for `sign`, `exits` and the three `about_`. "
+     "With `--system ./x.yaml`, Conclave reads x.logs.yaml. "
+     "Formulas are those of `conclave describe system_file`.\n"
+     "\n"
+     "The file errors.logs.yaml has the errors that all systems share. A system's own errors "
+     "always concern its members or its store. In `says`, @ stands for {value}, or else for "
+     "{peer}:\n"
+     "\n"
+     "  - {error: 'cluster ID mismatch', kind: identity, says: met a member of another cluster}\n",
      print_patterns},
     {"log_fields", "the fields that `logs` understands in a CSV or JSON export",
      "Case and punctuation in names do not matter: kubernetes.pod.name is kubernetespodname. Of "

@@ -41,3 +41,25 @@ logs:
   - slow_disk: 'slow fdatasync\W+took\W+{length}'
   - slow_disk: 'wal: sync duration of {length}'
   - late: 'failed to send out heartbeat on time.*(?:exceeded-duration\W+|timeout for ){length}'
+  - sign: 'rafthttp|etcdmain|etcdserver[/:] ?(?:api|membership|server|raft|starting|publish)|"local-member-id"|raft\S*:? [\da-f]{14,16} '
+  - member: '"remote-peer-id":"{peer}","remote-peer-urls":\["https?://(?<value>[\w.:-]+)'
+  - about_members: '"(?:remote-)?(?:peer|member)-id":"{peer}"'
+  - about_members: 'rafthttp: (?:health check for peer|failed to dial) {peer}'
+  - about_members: 'rafthttp[:/]|on peer endpoint|etcdserver: (?:failed to reach|cannot get the version)|"failed to (?:reach the peer|get cluster resp)|cluster_util'
+  - about_clients: 'on client endpoint|v3rpc/|"logger":"etcd-client"|grpc: (?:addrConn|Server)|\[core\]|invalid password|"msg":"authentication'
+  - {error: 'cluster ID mismatch', kind: identity, says: met a member of another cluster,
+     hint: "The members were started with different initial-cluster or initial-cluster-token, or one has the data directory of another cluster."}
+  - {error: 'has already been bootstrapped', kind: membership, says: started as new with the id of a member that the cluster already has,
+     hint: "A member that has lost its data must be removed, and added again with initial-cluster-state existing."}
+  - {error: 'member count is unequal', kind: membership, says: had another list of members than the cluster}
+  - {error: 'unmatched member while checking PeerURLs', kind: membership, says: had another list of members than the cluster}
+  - {error: 'in the initial cluster configuration', kind: membership, says: had a name that initial-cluster does not list}
+  - {error: 'but missing from --initial-(?:advertise|cluster)', kind: address, says: advertised another address than initial-cluster has}
+  - {error: 'advertise-peer-urls (?:must include|has )', kind: address, says: advertised another address than initial-cluster has}
+  - {error: 'out of range \[lastIndex\(\d+\)\]\. Was the raft log', kind: disk, says: had lost data that the cluster counts on,
+     hint: "Remove this member from the cluster, and add it again with an empty data directory."}
+  - {error: 'walpb: crc mismatch', kind: disk, says: found a damaged log on the disk}
+  - {error: 'failed to find database snapshot file', kind: disk, says: found a damaged data directory}
+  - {error: 'failed to recover v3 backend from snapshot', kind: disk, says: found a damaged data directory}
+  - {error: 'does not match any of DNSNames', kind: tls, says: rejected a peer whose certificate has other names,
+     hint: "Check that each peer certificate has the member's address, or a name that resolves to it."}

@@ -29,3 +29,20 @@ logs:
   - {aborts: '\[RaftManager \w+={me}\] Insufficient remaining votes to become leader', reason: votes}
   - {aborts: '\[RaftManager \w+={me}\] Election has timed out, backing off', reason: votes}
   - {blocked: '\[RaftManager \w+={me}\] Error connecting to node (?<value>[\w.-]+)', then: 'UnknownHostException', reason: name}
+  - sign: '\[(?:RaftManager|QuorumController|ControllerServer|BrokerServer|BrokerLifecycleManager)\b|org\.apache\.kafka\.raft|KafkaRaftServer|kafka\.Kafka\$'
+  - id: '\[RaftManager \w+=(?<value>\d+)\] Completed transition'
+  - about_members: '\[RaftManager \w+=\d+\](?: (?:Connection|Error connecting) to node {peer})?|listenerType=CONTROLLER|NodeToControllerChannelManager'
+  - exits: 'Exiting Kafka due to fatal|Encountered fatal fault|Fatal error during'
+  - {error: 'INCONSISTENT_CLUSTER_ID', kind: identity, says: met a controller with another cluster id,
+     hint: "Format all nodes with the same cluster id; meta.properties in the log directory has it."}
+  - {error: 'InconsistentClusterIdException', kind: identity, says: had the data of another cluster}
+  - {error: 'Invalid cluster\.id in', kind: identity, says: had the data of another cluster}
+  - {error: 'Stored node id \d+ doesn.t match', kind: identity, says: had the data of another node}
+  - {error: 'INCONSISTENT_VOTER_SET', kind: membership, says: met a controller with another list of voters}
+  - {error: 'must be included in the set of voters', kind: membership, says: had an id that the list of voters lacks}
+  - {error: 'is different from the voter set in the state file', kind: membership, says: had another list of voters than before}
+  - {error: 'No readable meta\.properties files found', kind: disk, says: found no formatted log directory}
+  - {error: 'CLUSTER_AUTHORIZATION_FAILED', kind: auth, says: lacked the permission ClusterAction}
+  - {error: '\[RaftManager .*failed authentication due to: SSL', kind: tls, says: failed in the TLS handshake with another controller}
+  - {error: '\[RaftManager .*failed authentication due to', kind: auth, says: failed to authenticate with another controller}
+  - {error: '\[RaftManager \w+=\d+\] Connection to node {peer} .*could not be established', kind: unreachable, says: could not connect to @}

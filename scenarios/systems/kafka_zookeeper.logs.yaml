@@ -14,3 +14,7 @@ logs:
   - expired: '\[ZooKeeperClient(?: Kafka server)?\] Session expired'
   - steps_down: '\[Controller id={me}\] Resigned \(kafka'
   - {aborts: '\[Controller id={me}\] Error while electing or becoming controller', reason: error}
+  - sign: 'kafka\.(?:zookeeper|zk)\.|kafka\.server\.KafkaServer\b|\[KafkaServer id='
+  - about_members: 'org\.apache\.zookeeper\.Client|ZooKeeperClient|\[Controller id=\d+, targetBrokerId'
+  - {error: 'Error while creating ephemeral at /brokers/ids', kind: identity, says: found the broker id already registered}
+  - {error: 'doesn.t match stored clusterId', kind: identity, says: had the data of another cluster}

@@ -5,7 +5,7 @@ logs:
   - timeout_max: leader-elect-lease-duration + 5 * leader-elect-retry-period
   - {interval: leader-elect-retry-period, quiet_timeout: true}
   - bring: "the log of each replica, also from before its restart: `kubectl logs --previous`"
-  - {patience: 60s, quiet_stop: true}
+  - {patience: 60s, quiet_stop: true, any_program: true}
   - {setting: 'FLAG: --leader-elect-lease-duration="{value}"', name: leader-elect-lease-duration}
   - {setting: 'FLAG: --leader-elect-renew-deadline="{value}"', name: leader-elect-renew-deadline}
   - {setting: 'FLAG: --leader-elect-retry-period="{value}"', name: leader-elect-retry-period}
@@ -23,3 +23,9 @@ logs:
   - store_error: 'error retrieving (?:resource|lease) lock(?!.*context canceled)'
   - store_error: 'Failed to update l(?:ock|ease)(?:[:"]| optimi)(?!.*(?:has been modified|context canceled))'
   - {blocked: 'error retrieving (?:resource|lease) lock.* is forbidden: ', reason: store, hint: "The service account needs the rights to get, create and update it."}
+  - sign: 'leaderelection\.go'
+  - about_members: 'leaderelection\.go|error (?:initially creating|retrieving) (?:leader election record|resource lock|lease)'
+  - {error: '(?:lock|lease|record).*(?:leases|configmaps|endpoints)\S* (?:\S+ )?is forbidden: User', kind: auth, says: had no permission for the lease,
+     hint: "The service account needs the rights to get, create and update it."}
+  - {error: '(?:lock|lease|record).*: Unauthorized', kind: auth, says: had credentials that the API server rejects,
+     hint: "Check the token or the client certificate of the kubeconfig, and its date."}

@@ -10,4 +10,8 @@ logs:
   - names: '\] +nomad: '
   - member: 'nomad: adding server:? (?:name=|server=")?{peer_name}\.[\w-]+ (?:addr=|\(Addr: ){peer}'
   - member: '"adding server".*"IP":"{peer}","Port":{port}.*"name":"{peer_name}\.[\w-]+"'
+  - sign: '\] +nomad(?:\.\w+)*: |Nomad agent|\] +(?:worker|client\.rpc): '
+  - about_clients: '\] +(?:client|consul|vault|http)(?:\.\w+)*: |looking up Nomad servers in Consul'
+  - {error: 'peer has a conflicting expect value', kind: membership, says: met a server with another bootstrap_expect,
+     hint: "Give all servers the same bootstrap_expect."}
   - library: hashicorp/raft

@@ -40,3 +40,14 @@ logs:
   - vacant: 'not promoting because failed to update leader lock'
   - vacant: 'not healthy enough for leader race'
   - {blocked: 'not healthy enough for leader race', reason: ineligible}
+  - lacks: 'following new leader after trying and failing to obtain lock'
+  - sign: '\bpatroni[./]|Patroni |Lock owner: '
+  - about_members: 'Request (?:failed )?to (?:server|{peer}:)|\betcd|\bDCS\b|\bconsul|\bkazoo|could not connect to the primary server|pg_basebackup|pg_rewind'
+  - about_clients: '(?:FATAL|ERROR|DETAIL):  (?!could not connect to the primary|could not (?:write|extend|fsync))'
+  - {error: 'system ID mismatch', kind: identity, says: had the data of another PostgreSQL cluster than the store names,
+     hint: "Check the scope, and whether the data directory or the key `initialize` in the store is left from an earlier cluster."}
+  - {error: 'there is already a node named', kind: identity, says: found a running member with the same name}
+  - {error: 'Connected to Etcd node with term \d+\. Old known term', kind: identity, says: took etcd for a stale copy of an earlier cluster,
+     hint: "If etcd was set up anew, give it a new initial-cluster-token, or restart Patroni."}
+  - {error: 'no pg_hba\.conf entry for replication', kind: auth, says: met a pg_hba.conf without a line for replication}
+  - {error: 'to the primary server: .*password authentication failed', kind: auth, says: used a wrong password for replication}

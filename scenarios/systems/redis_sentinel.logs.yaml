@@ -21,7 +21,8 @@ logs:
   - {setting: '\+monitor master {group} .* quorum {value}', name: quorum, by: sentinel}
   - {setting: '\+set master {group} .* down-after-milliseconds {value}', name: down-after-milliseconds, by: sentinel}
   - {member: '\+slave slave \S+ (?<peer>\S+ \d+) @ {group}', by: sentinel}
-  - {times_out: '\+sdown master {group} (?<peer>\S+ \d+)', by: sentinel}
+  - {times_out: '\+sdown master {group} (?<peer>\S+ \d+)', by: sentinel,
+     hint: "SENTINEL CKQUORUM tells whether the sentinels know each other; check their ids, addresses and passwords."}
   - {follows: '-sdown master {group} (?<peer>\S+ \d+)', by: sentinel}
   - {returns: '-sdown slave \S+ (?<peer>\S+ \d+) @ {group}', by: sentinel}
   - {misses: '\+sdown slave \S+ (?<peer>\S+ \d+) @ {group}', by: sentinel}
@@ -53,3 +54,20 @@ logs:
   - {foreign: 'Currently unable to failover', name: Redis Cluster}
   - {foreign: 'FAIL message received from', name: Redis Cluster}
   - {foreign: 'as failing \(quorum reached\)', name: Redis Cluster}
+  - sign: '\d:[XSM] \d\d \w{3} '
+  - {id: 'Sentinel ID is (?<value>[\da-f]{40})', by: sentinel}
+  - about_members: '\d:S .*(?:MASTER|PRIMARY|master|primary)'
+  - exits: 'Failed listening on port|FATAL CONFIG FILE ERROR|Exiting\.\.\.'
+  - {error: 'Unable to AUTH to (?:MASTER|PRIMARY)', kind: auth, says: used a password that the master rejects,
+     hint: "masterauth must be the master's requirepass, on every server."}
+  - {error: 'aborted replication with an error: NOAUTH', kind: auth, says: had no password for the master,
+     hint: "masterauth must be the master's requirepass, on every server."}
+  - {error: 'PSYNC from (?:master|primary): -NOAUTH', kind: auth, says: had no password for the master,
+     hint: "masterauth must be the master's requirepass, on every server."}
+  - {error: 'is running in protected mode', kind: address, says: met a server that accepts only local connections,
+     hint: "Set a password, or switch protected-mode off."}
+  - {error: 'Sentinel config file \S+ is not writable', kind: disk, says: could not write sentinel.conf}
+  - {error: 'not able to save the new configuration on disk', kind: disk, says: could not write sentinel.conf}
+  - {error: 'Failed to resolve hostname .(?<value>[\w.-]+)', kind: name, says: could not resolve the name @}
+  - {error: '\+sdown sentinel {peer} ', kind: unreachable, says: got no valid answer from @,
+     hint: "Check the firewalls for the sentinels' port, the addresses that they announce, and their passwords."}

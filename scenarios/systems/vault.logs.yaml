@@ -13,4 +13,8 @@ logs:
   - stops: '(?:core: |"@message":")marked as sealed'
   - transfer: 'stepping down from active operation to standby'
   - had_led: 'leadership lost, stopping active operation'
+  - after_start: "A Vault server without auto-unseal stays sealed after a start, until somebody unseals it."
+  - sign: '\] +(?:core(?:\.[\w-]+)*|storage\.raft[\w.-]*): |Vault server'
+  - about_members: 'failed to (?:get raft challenge|retry join|join raft)(?:.*leader_addr=https?://{peer})?|cluster-listener|forward request error'
+  - about_clients: '\] +(?:auth|secrets|expiration|rollback|identity)[.:]'
   - library: hashicorp/raft

@@ -27,3 +27,14 @@ logs:
   - {refused: 'Cannot open channel to {peer} at election address', then: 'Connection refused'}
   - {no_answer: 'Cannot open channel to {peer} at election address', then: 'timed out'}
   - slow_disk: 'fsync-ing the write ahead log in \S+ took {length}'
+  - sign: '\[myid:\d*\]|QuorumPeer|QuorumCnxManager'
+  - id: 'QuorumPeer\[myid=(?<value>\d+)\]'
+  - id: 'QuorumConnectionThread-\[myid=(?<value>\d+)\]'
+  - about_members: 'channel to {peer} at election address|QuorumCnxManager|Learner|QuorumAuth|QuorumPeer|UnifiedServerSocket'
+  - about_clients: 'N(?:IO|etty)ServerCnxn@|Client failed to SASL'
+  - {error: 'We got a connection request from a server with our own ID', kind: identity, says: met a server with the same myid}
+  - {error: 'My id \d+ not in the peer list', kind: membership, says: had a myid that the list of servers lacks}
+  - {error: 'Invalid server id: ', kind: membership, says: met a server that the list of servers lacks}
+  - {error: 'myid file is missing', kind: identity, says: found no file myid}
+  - {error: 'Unable to load database on disk', kind: disk, says: could not load the data on the disk}
+  - {error: 'Failed to resolve address: (?<value>[\w.-]+)', kind: name, says: could not resolve the name @}

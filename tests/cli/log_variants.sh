@@ -53,7 +53,8 @@ for time in '05:00:00-05:00[America/New_York]' '11:00:00+01:00 Europe/Amsterdam'
 done
 for time in '10:00:00 PM' '10:00:00pm' '10:00:00 p. m.' '10:00:00 AM +01:00' $'10:00:00\xe2\x80\xafPM'; do
     at_time "$time"
-    refuses 'cannot read the field with the time' logs time.csv
+    ends_with 0 logs time.csv
+    says 'have no date and time' 'cannot read the field with the time'
 done
 
 # ---- Prefixes ---------------------------------------------------------------------------------------

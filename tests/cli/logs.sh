@@ -91,7 +91,8 @@ says 'cut off or damaged'
 echo '{"ts":"2026-12-25T03:19:00.1Z","msg":"e5b27d55d771d5d8 became leader at term 2' | cat m3.log - | facts
 at_least 19
 echo hello | refuses 'journalctl -u etcd' logs --system etcd
-echo 'a1 became leader at term 3' | refuses 'no date and time' logs
+echo 'a1 became leader at term 3' | ends_with 0 logs
+says 'no date and time' 'became leader (stdin:1)'
 echo '2020/01/01 10:00:00 [INFO] raft: Election won. Tally: 2' | refuses 'consul, nomad, vault' logs
 refuses 'unknown zone' logs m1.log --time-zone Europe/Atlantis
 refuses 'FILE.html' logs m1.log -o night.txt

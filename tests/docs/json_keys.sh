@@ -48,6 +48,8 @@ printf '%s\n' 'initial-cluster: a=http://a:2380,b=http://b:2380' 'listen-peer-ur
 printed review loopback.yml
 printed review "$root/tests/cli/recovery/cluster.yaml"
 printed logs "$root/tests/logs/patroni-store.log.gz" -o night.yaml
+printed logs "$root/tests/logs/broken/etcd-disk-full.log.gz" -o broken.yaml
+printed tune broken.yaml
 printed check quickstart
 sed 's/^duration:.*/duration: 3/' "$root/scenarios/quickstart.yaml" >wrong.yaml
 printed check wrong.yaml

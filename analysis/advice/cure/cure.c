@@ -4,11 +4,11 @@
 
 #include "analysis/advice/cure/layouts.h"
 #include "analysis/advice/cure/measure.h"
+#include "analysis/advice/cure/resemblance.h"
 #include "analysis/base/builder.h"
 #include "scenarios/language/read/assumed.h"
 
-#define MARGIN 1.5 /* the next fault may last so many times as long */
-#define OBSERVED_FACTOR 2.5
+#define MARGIN 1.5      /* the next fault may last so many times as long */
 #define STORM_CHANGES 4 /* in a run */
 #define SLOW_FAILOVER 5 /* times that of the defaults, beyond what a longer timeout explains */
 
@@ -307,15 +307,8 @@ static bool search_round(struct search *s)
 
 static enum doubt doubt_of(const struct cures *cures)
 {
-    const struct observed *logs = &scenario_provenance(cures->request.scenario)->observed;
-    const struct impact *now = &cures->present->impact;
     const struct harms *harms = &cures->present->harms;
-    const double changes = now->of[HARM_LEADER_CHANGES], seen = logs->changes;
-    if (cures->request.subject == SUBJECT_SCENARIO
-        && ((logs->has_changes
-             && (changes < seen / OBSERVED_FACTOR || changes > OBSERVED_FACTOR * seen + 1))
-            || OBSERVED_FACTOR * now->of[HARM_OUTAGE] + 1 < (double) logs->no_leader / 1e9
-            || OBSERVED_FACTOR * now->of[HARM_TWO_WRITERS] < (double) logs->two_leaders / 1e9))
+    if (resemblance_of(cures) >= RESEMBLES_NOT_HARMS && cures->request.subject <= SUBJECT_EXAMPLES)
         return DOUBT_OBSERVED;
     if (cures->problem == HARM_COUNT || (cures->problem >= HARM_OUTAGE && cures->is_normal))
         return DOUBT_NONE;

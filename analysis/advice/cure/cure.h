@@ -100,7 +100,7 @@ struct cure {
 enum doubt {
     DOUBT_NONE,
     DOUBT_DRAWS,    /* each seed draws its own settings */
-    DOUBT_OBSERVED, /* the runs do not have the changes of leader that the logs had */
+    DOUBT_OBSERVED, /* the runs do not have the trouble of the real cluster; see resemblance.h */
     DOUBT_RARE,     /* too few runs show the harm */
     DOUBT_BUDGET    /* the budget ended before a cure was found */
 };

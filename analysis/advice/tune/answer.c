@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "analysis/advice/cure/resemblance.h"
 #include "analysis/advice/tune/candidate.h"
 #include "analysis/base/builder.h"
 #include "scenarios/language/language.h"
@@ -317,7 +318,9 @@ static void write_recording(const struct tune *t, FILE *out)
 
 static void write_decision(const struct tune *t, FILE *out)
 {
-    if (t->best == NULL) {
+    if (tune_is_other_incident(t)) {
+        resemblance_write(out, &t->request.findings->written);
+    } else if (t->best == NULL) {
         write_nothing(t, out);
     } else if (t->ruling == CURE_CHOOSE && t->reason == REASON_SCENARIO) {
         fputs("Choose ", out);
@@ -463,6 +466,15 @@ static void write_assumptions(const struct tune *t, FILE *out)
 
 static void write_notes(const struct tune *t, FILE *out)
 {
+    const struct cures *written = &t->request.findings->written;
+    if (tune_is_other_incident(t)) {
+        assumptions_print(out, &t->assumptions);
+        return;
+    }
+    if (resemblance_of(written) != RESEMBLES_FULLY) {
+        resemblance_write(out, written);
+        fputc('\n', out);
+    }
     findings_write_budget(out, t->request.findings);
     tune_write_other_cures(t, out);
     if (t->is_cut) {

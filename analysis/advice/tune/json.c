@@ -5,7 +5,9 @@
 
 #include "analysis/advice/tune/answer.h"
 #include "analysis/advice/tune/candidate.h"
+#include "analysis/base/mistake.h"
 #include "analysis/harm/words.h"
+#include "scenarios/language/read/assumed.h"
 
 static void put_finite(struct json *j, const char *key, double value)
 {
@@ -160,6 +162,7 @@ void tune_print_json(struct tune *t, const struct tune_answer *answer, FILE *out
     json_bool(&j, "kills_leaders", tune_adds_kills(t));
     json_unsigned(&j, "runs", runs);
     json_text(&j, "ruling", cure_ruling_keys[t->ruling]);
+    mistakes_json(&j, &scenario_provenance(t->request.scenario)->observed.mistakes);
     json_begin(&j, "findings", '[');
     findings_write_json(&j, t->request.findings, NULL);
     json_end(&j, ']');

@@ -23,7 +23,8 @@ static bool is_of_answer(const struct tune *t, const struct finding *one)
 void tune_write_problem(const struct tune *t, FILE *out)
 {
     const struct findings *f = t->request.findings;
-    for (const struct finding *one = f->first; one != NULL; one = one->next)
+    for (const struct finding *one = f->first; one != NULL && !tune_is_other_incident(t);
+         one = one->next)
         if (is_of_answer(t, one)) {
             finding_write(out, f, one);
             fputc(' ', out);
@@ -103,27 +104,10 @@ void tune_write_no_cure(const struct tune *t, FILE *out)
     fputc('.', out);
 }
 
-static void write_unreproduced(const struct tune *t, FILE *out)
-{
-    const struct observed *logs = &scenario_provenance(t->cures->request.scenario)->observed;
-    const struct impact *impact = &t->cures->present->impact;
-    SAY(t, out, "This scenario does not reproduce your logs (%s changes of leader instead of %u",
-        cure_number(impact->of[HARM_LEADER_CHANGES]).text, logs->changes);
-    if (logs->no_leader > 0)
-        SAY(t, out, "; %s without a leader instead of %s or more", TIME(impact->of[HARM_OUTAGE]),
-            TIME((double) logs->no_leader / 1e9));
-    if (logs->two_leaders > 0)
-        SAY(t, out, "; %s with two leaders instead of %s", TIME(impact->of[HARM_TWO_WRITERS]),
-            TIME((double) logs->two_leaders / 1e9));
-    fputs("), so it cannot show a cure.", out);
-}
-
 void tune_write_doubt(const struct tune *t, FILE *out)
 {
     const struct cures *cures = t->finding != NULL ? t->finding->cures : t->cures;
-    if (t->cures->doubt == DOUBT_OBSERVED && t->finding == NULL)
-        write_unreproduced(t, out);
-    else if (cures == NULL || cures->doubt == DOUBT_RARE)
+    if (cures == NULL || cures->doubt == DOUBT_RARE)
         fputs("So few runs cannot show a cure; `conclave hunt` and `conclave shrink` make a "
               "scenario that shows the harm more often.",
               out);

@@ -2,6 +2,7 @@
 
 #include <math.h>
 
+#include "analysis/advice/cure/resemblance.h"
 #include "analysis/advice/testbed/writes.h"
 #include "analysis/advice/tune/candidate.h"
 #include "analysis/base/builder.h"
@@ -178,7 +179,11 @@ static void choose_finding(struct tune *t)
     struct findings *f = t->request.findings;
     struct finding *first = NULL, *own = NULL;
     const bool is_cured = !f->written.is_normal && f->written.ruling == CURE_CHOOSE;
-    t->cures = f->calm.is_measured && !f->calm.is_normal && !is_cured ? &f->calm : &f->written;
+    t->cures = &f->written;
+    if (tune_is_other_incident(t))
+        return;
+    if (f->calm.is_measured && !f->calm.is_normal && !is_cured)
+        t->cures = &f->calm;
     for (struct finding *one = f->first; one != NULL; one = one->next) {
         if (one->is_of_survey || one->follows != NULL)
             continue;
@@ -351,9 +356,14 @@ static void report_back(struct tune *t)
     }
 }
 
+bool tune_is_other_incident(const struct tune *t)
+{
+    return resemblance_of(&t->request.findings->written) >= RESEMBLES_NOT_HARMS;
+}
+
 bool tune_has_problem(const struct tune *t)
 {
-    return t->finding != NULL || t->cures->doubt == DOUBT_OBSERVED;
+    return t->finding != NULL || tune_is_other_incident(t);
 }
 
 /* ---- The table ------------------------------------------------------------------------------- */
@@ -480,6 +490,15 @@ bool tune_fits(const struct tune_request *request, struct failure *failure)
                            failure);
 }
 
+static bool try_settings(struct tune *t, struct failure *failure)
+{
+    if (!tune_is_other_incident(t))
+        return open_present(t, failure) && decide(t, failure) && add_rows(t, failure);
+    t->best = t->now;
+    t->ruling = CURE_CANNOT_TELL;
+    return open_present(t, failure) && add_row(t, t->now, failure);
+}
+
 bool tune_search(struct tune *t, struct failure *failure)
 {
     const struct tune_request *r = &t->request;
@@ -497,12 +516,12 @@ bool tune_search(struct tune *t, struct failure *failure)
     if (!can_try)
         budget->untried |= 1u << PART_TIMEOUTS;
     else if (!try_examples(t, failure)
-             || !budget_forgive(
-                 budget, PART_TIMEOUTS,
-                 open_present(t, failure) && decide(t, failure) && add_rows(t, failure), failure))
+             || !budget_forgive(budget, PART_TIMEOUTS, try_settings(t, failure), failure))
         return false;
     if (budget_left_out(budget, PART_TIMEOUTS) && !decide_without_trials(t, failure))
         return false;
+    if (resemblance_of(&r->findings->written) == RESEMBLES_NOT_MISTAKE)
+        t->ruling = CURE_NO_CURE;
     withhold_keep(t);
     report_back(t);
     if (!findings_cure(r->findings, failure))

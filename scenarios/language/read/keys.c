@@ -275,6 +275,8 @@ static const struct key mistake_array[] = {
     READ("kind", read_mistake_kind, NULL, &MISTAKE_KINDS(MISTAKE_KIND_WORD)[sizeof " | " - 1],
          TEXT_SCHEMA, "what the mistake is about"),
     READ("says", read_mistake_says, NULL, "text", TEXT_SCHEMA, "the mistake in words"),
+    READ("check", read_mistake_check, "", "text", TEXT_SCHEMA,
+         "what to check; default: the usual sentence of the kind"),
     READ("members", read_mistake_members, "", "list of names", LIST_SCHEMA,
          "the members that it concerns, as the logs or files call them"),
     READ("evidence", read_mistake_evidence, "", "list of places", LIST_SCHEMA,

@@ -21,8 +21,8 @@
       "Check the firewalls, routes and ports between the machines.")                               \
     X(DISK, "disk", "a full, read-only or damaged disk",                                           \
       "Check the free space, the permissions and the health of the data directory.")               \
-    X(LIMITS, "limits", "a limit of files, memory, connections or size",                           \
-      "Check the limits of open files, memory, connections and quotas.")                           \
+    X(LIMITS, "limits", "a limit of files, memory or threads",                                     \
+      "Check the limits of open files, memory and threads.")                                       \
     X(IDENTITY, "identity", "the id or name of a member or a cluster",                             \
       "Check that each member has its own id and name, and that all have the same cluster's.")     \
     X(MEMBERSHIP, "membership", "the list of members",                                             \
@@ -49,6 +49,7 @@ struct mistake {
     const char *says;
     struct mistake_words members;  /* as the user calls them */
     struct mistake_words evidence; /* FILE:LINE */
+    const char *check;             /* sentences about what to check; NULL: those of the kind */
 };
 
 /* The likeliest first. */

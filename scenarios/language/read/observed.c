@@ -66,6 +66,12 @@ void read_mistake_says(struct reader *r, const struct yaml *value, void *base)
         ((struct mistake *) base)->says = value->text;
 }
 
+void read_mistake_check(struct reader *r, const struct yaml *value, void *base)
+{
+    if (need_scalar(r, value, "a text"))
+        ((struct mistake *) base)->check = value->text;
+}
+
 static void read_words(struct reader *r, const struct yaml *value, struct mistake_words *into)
 {
     if (!need_kind(r, value, YAML_LIST, "a list"))

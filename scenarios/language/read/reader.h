@@ -142,7 +142,8 @@ read_function read_title, read_about, read_expectations, read_nothing;
 read_function read_assumed;
 /* observed.c */
 read_function read_observed_changes, read_observed_field, read_failed_failover, read_mistakes,
-    read_mistake_kind, read_mistake_says, read_mistake_members, read_mistake_evidence;
+    read_mistake_kind, read_mistake_says, read_mistake_check, read_mistake_members,
+    read_mistake_evidence;
 /* algorithm.c */
 read_function read_algorithm, read_overrides;
 /* cluster.c */

@@ -1,0 +1,26 @@
+/* Compares the runs of a scenario with what the real cluster showed: `observed:`. Advice from runs
+ * with another kind of trouble would be advice about another incident. */
+#ifndef CONCLAVE_CURE_RESEMBLANCE_H
+#define CONCLAVE_CURE_RESEMBLANCE_H
+
+#include "analysis/advice/cure/cure.h"
+
+enum resemblance {
+    RESEMBLES_FULLY,
+    /* Advice needs a caveat. */
+    RESEMBLES_BUT_COUNTS, /* the runs have another number of changes */
+    RESEMBLES_BY_STALLS,  /* the runs lack some trouble, but the logs report stalls */
+    /* No advice fits. */
+    RESEMBLES_NOT_HARMS,    /* the runs lack the changes, the outage or the two leaders */
+    RESEMBLES_NOT_ENDING,   /* the logs end without a leader, and the runs do not */
+    RESEMBLES_NOT_FAILOVER, /* a failover failed for a reason that no run has */
+    RESEMBLES_NOT_MISTAKE   /* the real cluster has a mistake in its set-up */
+};
+
+/* Needs the runs of the present settings, except for RESEMBLES_NOT_MISTAKE. */
+enum resemblance resemblance_of(const struct cures *cures);
+
+/* Writes sentences, without a line end; nothing for RESEMBLES_FULLY. */
+void resemblance_write(FILE *out, const struct cures *cures);
+
+#endif

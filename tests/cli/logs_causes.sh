@@ -1,0 +1,164 @@
+#!/usr/bin/env bash
+# logs_causes.sh CONCLAVE: `logs` names the mistake of a broken cluster, blames no noise, and `tune` then advises no timeouts.
+source "$(dirname "$0")/../library"
+logs=$root/tests/logs
+cd "$work"
+
+# blames KIND FILE…: the logs get this mistake, and no other. The kind `nothing` means that they get none.
+blames() {
+    ends_with 0 logs "${@:2}" --json
+    holds "json_array_length(j, '\$.mistakes') = $([ "$1" = nothing ] && echo 0 || echo 1)"
+    [ "$1" = nothing ] || is 'mistakes[0].kind' "$1"
+}
+
+# ---- Real clusters with one mistake -----------------------------------------------------------------
+while read -r name kind sentence; do
+    blames "$kind" "$logs/broken/$name.log.gz"
+    says "$sentence"
+    [ "$name" = patroni-store-password-wrong ] || omits 'only one' # its logs end before the leader is killed
+done <<'END'
+consul-bootstrap-expect-differs membership no leader at any time, probably because c1, c2 and c3 met a server with another bootstrap_expect
+consul-same-node-id identity c2 and c3 met a member with the same node id
+etcd-address-changed address because e2 could not listen on an address that the machine does not have
+etcd-cert-expired tls met a certificate that has expired
+etcd-disk-full disk because e3 ran out of disk space
+keepalived-auth-pass-differs auth Two masters from 13:01:51 to 13:02:04, probably because lb1, lb2 and lb3 dropped advertisements with another auth_pass
+keepalived-vrrp-blocked nothing master
+mongodb-bind-loopback address because m2 found no own address
+mongodb-keyfile-differs auth rejected the key of another member
+patroni-store-full disk found etcd's database at its quota
+patroni-store-password-wrong auth 2 members exited with an error, probably because pg2 and pg3 used a user or password
+redis-protected-mode nothing no replica was eligible
+redis-same-myid identity sentinel1, sentinel2 and sentinel3 have the same id
+redis-sentinel-port-blocked unreachable got no valid answer from each other
+vault-cert-wrong-name tls 2 members take no part in the cluster, probably because v2 and v3 met a certificate for another name
+vault-cluster-port-blocked unreachable v1, v2 and v3 could not connect to each other
+vault-sealed-after-restart nothing stays sealed after a start
+zookeeper-election-port-blocked nothing no successor of z3
+zookeeper-name-unresolved name because z1 could not resolve a name
+zookeeper-same-myid identity from 13:01:59 on, probably because z2 and z3 have the same id
+END
+
+# ---- Noise --------------------------------------------------------------------------------------------
+# line MEMBER SECOND TEXT: prints a line of etcd.
+line() { printf '2026-03-01 10:%02d:%02d.000000 W | %s\n' $(($2 / 60)) $(($2 % 60)) "$3" >>"$1.log"; }
+# Three members elect a. At 100 s, b and c lose it; both run on, but elect nobody.
+outage() {
+    local member second
+    rm -f ./?.log
+    line a 1 'raft: aa became leader at term 2'
+    for member in b c; do
+        line $member 1 "raft: raft.node: $member$member elected leader aa at term 2"
+        for second in $(seq "$1" 5 95); do line $member "$second" "$2"; done
+        for second in $(seq 100 5 140); do
+            line $member "$second" "raft: $member$member is starting a new election at term 2"
+            line $member "$second" "$2"
+        done
+    done
+}
+rejected='embed: rejected connection from "192.0.2.9:4000" (error "remote error: tls: bad certificate", ServerName "")'
+outage 100 "$rejected"
+blames tls ./?.log
+outage 10 "$rejected" # it also went on while all was well
+blames nothing ./?.log
+says 'whether that mattered'
+outage 100 'embed: rejected connection on client endpoint: remote error: tls: bad certificate'
+blames nothing ./?.log
+
+# A name that no longer resolves, or a refused connection, tells only who was away.
+outage 100 'rafthttp: health check for peer aa could not connect: dial tcp: lookup a.example: no such host'
+blames nothing ./?.log
+says 'could not reach a'
+
+# An unknown warning that began with the trouble is shown, but not blamed. An older one is not even shown.
+outage 100 'etcdserver: something new is wrong'
+blames nothing ./?.log
+says 'began with the trouble, and need not be its cause; read ./b.log:3'
+omits 'something new'
+outage 10 'etcdserver: something old is wrong'
+blames nothing ./?.log
+omits 'began with the trouble'
+
+# One line is enough if its writer exits with it, but not if the member takes part again.
+rm ./?.log
+line a 1 'raft: aa became leader at term 2'
+line b 1 'raft: raft.node: bb elected leader aa at term 2'
+echo '2026-03-01 10:00:20.000000 C | etcdserver: raft save state and entries error: write wal: no space left on device' >>b.log
+blames disk ./?.log
+is 'mistakes[0].evidence[0]' ./b.log:2
+line b 50 'raft: raft.node: bb elected leader aa at term 2'
+blames nothing ./?.log
+
+# Two exports of one log are no members with the same id.
+zcat "$logs/broken/zookeeper-election-port-blocked.log.gz" | awk '/^==> / { name = $2; next } NF { print > name }'
+tail -n 30 z1.log >z1-end.txt
+blames nothing z?.log z1-end.txt
+
+# ---- Excerpts -----------------------------------------------------------------------------------------
+excerpts=$logs/excerpts
+blames identity "$excerpts/zk-same-id.log"
+says 'zk1_1, zk2_1 and zk3_1 have the same id' 'show no election'
+blames tls "$excerpts/etcd-peer-tls.log"
+blames auth "$excerpts/kube-vip-forbidden.log"
+blames nothing "$excerpts/k3s-slow-fdatasync.log" --time-zone +01:00
+says 'Look at the disk first: etcd' '7.51 s'
+blames nothing "$excerpts/sentinel-same-myid.log"
+says 'held the master for down for 24 s' 'SENTINEL CKQUORUM'
+blames nothing "$excerpts/sentinel-dns-tilt.log"
+says 'did not resolve' 'TILT'
+blames nothing "$excerpts/nomad-two-regions.log"
+says 'knew no other member' 'bootstrap_expect'
+blames nothing "$excerpts/keepalived-deaf-after-boot.log"
+says 'have no date and time' 'became master'
+
+echo 'rafthttp: request cluster ID mismatch (got 1a want 2b) <b>secret</b>' >untimed.log
+blames identity untimed.log
+is system etcd
+omits secret
+refuses 'too few' logs untimed.log -o page.html
+echo 'panic: open /data/db: read-only file system' >unknown.log
+blames disk unknown.log
+is system ''
+refuses 'too few' logs unknown.log -o unknown.yaml
+echo 'connection refused' >nothing.log
+refuses 'no line is about elections' logs nothing.log
+
+# ---- No advice about another incident -----------------------------------------------------------------
+# advises_nothing RULING TEXT FILE…: `tune` begins with the text for the scenario of these logs.
+advises_nothing() {
+    ends_with 0 logs "${@:3}" -o night.yaml
+    says 'does not reproduce the incident'
+    ends_with 0 tune night.yaml --json
+    is ruling "$1"
+    holds "j ->> 'answer' LIKE '$2%' AND json_array_length(j, '\$.cures') = 0 AND json_array_length(j, '\$.candidates') = 1"
+}
+advises_nothing no_cure 'No timeout helps, because e3 ran out of disk space' "$logs/broken/etcd-disk-full.log.gz"
+is 'mistakes[0].kind' disk
+ends_with 0,1 review night.yaml
+says 'ran out of disk space'
+omits Survives
+advises_nothing no_cure 'No timeout helps, because untimed met a member of another cluster' untimed.log
+advises_nothing cannot_tell 'This scenario does not reproduce your logs: no run has their reason' "$excerpts/consul-all-left.log"
+advises_nothing cannot_tell 'This scenario does not reproduce your logs: they end without a leader' \
+    "$logs/broken/zookeeper-election-port-blocked.log.gz"
+
+# If only the counts differ, or a stall is logged, it advises with a caveat.
+stalls='system: etcd, cluster: {nodes: 3}, duration: 2m, faults: [{every: 30s, for: 2500ms, pause: leader}]'
+ends_with 0 tune - --json <<<"{$stalls, observed: {changes: 30}}"
+is ruling trade
+holds "j ->> 'notes' LIKE '%same kind of trouble as your logs, but other counts%'"
+ends_with 0 tune - --json <<<"{$stalls, observed: {changes: 3, ends_without_leader: true, stalls: 2}}"
+is ruling trade
+holds "j ->> 'notes' LIKE '%covers only the 2 stalls%'"
+
+# ---- A user's own system ------------------------------------------------------------------------------
+sed 's/^system: etcd/system: mine/' "$root/scenarios/systems/etcd.yaml" >mine.yaml
+echo '2026-03-01T10:00:00Z I am the boss now' >mine.log
+echo '2026-03-01T10:00:05Z level=fatal the secret handshake failed' >>mine.log
+refuses 'write its patterns into mine.logs.yaml' logs mine.log --system ./mine.yaml
+printf '%s\n' 'logs:' "  - leads: 'I am the boss'" "  - {error: 'secret handshake', kind: auht, says: was not let in}" >mine.logs.yaml
+refuses 'mine.logs.yaml:3:39: unknown kind of mistake' logs mine.log --system ./mine.yaml
+sed -i s/auht/auth/ mine.logs.yaml
+blames auth mine.log --system ./mine.yaml
+is 'leaders[0].member' mine
+says 'mine was not let in'
