@@ -165,7 +165,7 @@ static bool check_outputs(struct work *w)
 {
     const struct logs_request *r = w->request;
     const struct story *s = &w->story;
-    const bool carries_mistake = s->diagnosis.mistakes.count > 0 && s->system->system.name != NULL;
+    const bool carries_mistake = s->diagnosis.mistakes.count > 0 && story_system_name(s) != NULL;
     if (!s->is_excerpt
         || (r->database == NULL && (r->output == NULL || (wants_scenario(r) && carries_mistake))))
         return true;

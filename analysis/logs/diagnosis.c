@@ -170,8 +170,10 @@ static enum grade grade_left_out(const struct inquiry *q, const struct log_remar
 static enum grade grade_lasting(const struct inquiry *q, const struct log_remark *m)
 {
     const struct story *s = q->story;
+    /* A program that leads has reached its store, whatever else it fails to reach. */
+    const bool is_leading = s->system->any_program && q->members[m->who].is_in;
     const bool is_over = s->chapter_count > 0 && s->chapters[s->chapter_count - 1].at > m->last;
-    const bool lasts = !is_over && m->first != TIME_NONE && m->count >= LASTING_LINES
+    const bool lasts = !is_over && !is_leading && m->first != TIME_NONE && m->count >= LASTING_LINES
                        && m->last >= m->first + NEAR / 2 && lasts_until(m, q->to);
     return lasts && m->concern == CONCERN_MEMBERS && !is_connection(s, m) ? GRADE_CERTAIN
                                                                           : GRADE_NONE;

@@ -30,6 +30,15 @@ static void put_members(FILE *out, const struct story *s, const struct member_li
         fprintf(out, "%s%s", separator(i, l->count), s->members[l->list[i]].name);
 }
 
+/* Whether there are several of `some`, and `all` has each of them. */
+static bool are_among(const struct member_list *some, const struct member_list *all)
+{
+    struct member_list both = *all;
+    for (unsigned i = 0; i < some->count; i++)
+        member_list_add(&both, some->list[i]);
+    return some->count > 1 && both.count == all->count;
+}
+
 /* "e2 and e3 rejected a certificate". In `says`, @ stands for whom the writers could not reach. */
 static const char *clause_of(const struct story *s, const struct error_group *g)
 {
@@ -43,7 +52,7 @@ static const char *clause_of(const struct story *s, const struct error_group *g)
         return builder_close(&b);
     if (g->first->value[0] != '\0')
         fputs(g->first->value, out);
-    else if (g->targets.count > 0 && memcmp(&g->targets, &g->writers, sizeof g->targets) == 0)
+    else if (are_among(&g->targets, &g->writers))
         fputs("each other", out);
     else if (g->targets.count > 0)
         put_members(out, s, &g->targets);
@@ -151,7 +160,7 @@ static void put_trouble(FILE *out, const struct story *s)
     if (d->period != NULL)
         put_period(out, s, d->period);
     else if (d->blamed_count == 0 || d->trouble == TROUBLE_EXCERPT)
-        fputs("The lines show a mistake that no timeout cures: ", out);
+        fputs("If the cluster is in trouble, that is probably because ", out);
     else if (d->trouble == TROUBLE_EXIT)
         fprintf(out, "%s exited with an error, probably because ", members.text);
     else if (d->trouble == TROUBLE_LEFT_OUT)
@@ -308,11 +317,13 @@ static void put_facts(FILE *out, const struct story *s)
 
 const char *narrate_excerpt(const struct story *s)
 {
-    const char *name = s->system->system.name;
+    const char *name = story_system_name(s);
     struct builder b;
     FILE *out = builder_open(&b, s->log->arena);
     fputs(narrate_mistakes(s), out);
-    if (name == NULL)
+    if (s->fitting != NULL)
+        fprintf(out, "These lines fit several systems (%s), and show no election.", s->fitting);
+    else if (name == NULL)
         fputs("Conclave does not know which system wrote these lines.", out);
     else if (s->log->lines_without_time > 0)
         fprintf(out,

@@ -82,7 +82,7 @@ static void write_warnings(struct json *j, const struct log_events *log)
 void narrate_json(struct json *j, const struct story *s)
 {
     char time[STAMP_TEXT_MAX];
-    json_text(j, "system", s->system->system.name);
+    json_text(j, "system", story_system_name(s));
     json_text(j, "answer", narrate_answer(s).text);
     json_number(j, "changes", story_changes(s));
     mistakes_json(j, &s->diagnosis.mistakes);

@@ -249,7 +249,9 @@ static bool choose_system(struct story *s)
                        other->system.name, other->system.name);
     }
     s->wording = system_wording(&s->system->system);
-    return equal.count < 2
+    if (equal.count > 1 && s->is_excerpt)
+        s->fitting = builder_format(log->arena, "%s", equal.text);
+    return equal.count < 2 || s->is_excerpt
            || failure_set_user(log->failure, "these lines fit several systems (%s); give --system",
                                equal.text);
 }
@@ -423,7 +425,7 @@ static bool measure_excerpt(struct story *s)
     }
     if (s->begin == 0)
         s->end = 0;
-    return shows || refuse_empty(s->log, s->system->system.name != NULL ? s->system : NULL);
+    return shows || refuse_empty(s->log, story_system_name(s) != NULL ? s->system : NULL);
 }
 
 /* ---- What is missing ------------------------------------------------------------------------- */

@@ -163,6 +163,7 @@ struct story {
     /* No line with a time is about an election. There are no chapters and no periods. If no line
      * has a time, `begin` and `end` are 0. If none shows the system, its name is NULL. */
     bool is_excerpt;
+    const char *fitting; /* the systems that an excerpt fits equally well; or NULL */
     struct diagnosis diagnosis;
 
     struct timing timing;
@@ -229,6 +230,11 @@ void story_cite(const struct log_event *evidence[EVIDENCE_MAX], unsigned *count,
 static inline const struct pattern *story_pattern(const struct story *s, const struct log_event *e)
 {
     return &s->log->patterns->list[e->pattern];
+}
+/* NULL if the lines do not tell. */
+static inline const char *story_system_name(const struct story *s)
+{
+    return s->fitting == NULL ? s->system->system.name : NULL;
 }
 static inline uint32_t story_system_bit(const struct story *s)
 {

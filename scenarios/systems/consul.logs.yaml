@@ -18,7 +18,10 @@ logs:
      hint: "Give all servers the same bootstrap_expect."}
   - {error: 'has conflicting node ID', kind: identity, says: met a member with the same node id,
      hint: "Give each member its own node_id. A copied data directory or machine image has the file node-id."}
+  - {error: 'a TLS certificate with a CommonName of \S+ is required', kind: tls, says: rejected a server whose certificate has another name,
+     hint: "Each server's certificate needs the name server.DATACENTER.DOMAIN."}
   - library: hashicorp/raft
+  - sign: '\bmemberlist: |\bserf: |requestVote RPC|appendEntries to'
   - member: '\{Suffrage:Voter ID:{alias} Address:{peer}\}'
   - member: '\{Voter {alias} {peer}\}'
   - names: 'Node at (?!0\.0\.0\.0|\[::\]){me} \[(?:Follower|Candidate|Leader)\]'

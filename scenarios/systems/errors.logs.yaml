@@ -79,7 +79,8 @@ logs:
   - {error: 'Name or service not known', kind: name, says: could not resolve a name}
   - {error: 'Temporary failure in name resolution', kind: name, says: could not resolve a name}
 
-  - {error: '(?:dial tcp (?:\S+>)?{peer}: connect: )?Connection refused', kind: unreachable, says: could not connect to @}
+  - {error: '(?:dial tcp (?:\S+>)?{peer}: connect: )?Connection refused', kind: unreachable, says: could not connect to @,
+     hint: "Check on which address and port each member listens, and the firewalls."}
   - {error: '(?:dial tcp (?:\S+>)?{peer}: connect: )?No route to host', kind: unreachable, says: could not connect to @}
   - {error: '(?:dial tcp (?:\S+>)?{peer}: connect: )?Network is unreachable', kind: unreachable, says: could not connect to @}
   - {error: 'dial tcp (?:\S+>)?{peer}: i/o timeout', kind: unreachable, says: could not connect to @}

@@ -16,6 +16,7 @@ logs:
   - stops: '\[RaftManager \w+={me}\] Beginning graceful shutdown'
   - times_out: '\[RaftManager \w+={me}\] (?:Become candidate|Transitioning to Prospective state) due to fetch timeout'
   - stands: '\[RaftManager \w+={me}\] Completed transition to Candidate\w*\((?!.* from null).*?\bepoch={term}'
+  - seeks: '\[RaftManager \w+={me}\] Completed transition to ProspectiveState'
   - leads: '\[RaftManager \w+={me}\] Completed transition to Leader\(.*?\bepoch={term}'
   - serves: '\[(?:Quorum)?Controller (?:id=)?{me}\] Becoming the active controller at epoch {term}'
   - lost_quorum: '\[RaftManager \w+={me}\] Did not receive fetch request from the majority'

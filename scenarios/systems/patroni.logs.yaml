@@ -46,7 +46,8 @@ logs:
   - about_clients: '(?:FATAL|ERROR|DETAIL):  (?!could not connect to the primary|could not (?:write|extend|fsync))'
   - {error: 'system ID mismatch', kind: identity, says: had the data of another PostgreSQL cluster than the store names,
      hint: "Check the scope, and whether the data directory or the key `initialize` in the store is left from an earlier cluster."}
-  - {error: 'there is already a node named', kind: identity, says: found a running member with the same name}
+  - {error: 'there is already a node named', kind: identity, says: found a running member with the same name,
+     hint: "Give each member its own `name`."}
   - {error: 'Connected to Etcd node with term \d+\. Old known term', kind: identity, says: took etcd for a stale copy of an earlier cluster,
      hint: "If etcd was set up anew, give it a new initial-cluster-token, or restart Patroni."}
   - {error: 'no pg_hba\.conf entry for replication', kind: auth, says: met a pg_hba.conf without a line for replication}

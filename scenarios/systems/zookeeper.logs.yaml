@@ -27,7 +27,7 @@ logs:
   - {refused: 'Cannot open channel to {peer} at election address', then: 'Connection refused'}
   - {no_answer: 'Cannot open channel to {peer} at election address', then: 'timed out'}
   - slow_disk: 'fsync-ing the write ahead log in \S+ took {length}'
-  - sign: '\[myid:\d*\]|QuorumPeer|QuorumCnxManager'
+  - sign: '\[myid:\d*\]|QuorumPeer|QuorumCnxManager|zookeeper\.server\.'
   - id: 'QuorumPeer\[myid=(?<value>\d+)\]'
   - id: 'QuorumConnectionThread-\[myid=(?<value>\d+)\]'
   - about_members: 'channel to {peer} at election address|QuorumCnxManager|Learner|QuorumAuth|QuorumPeer|UnifiedServerSocket'
@@ -37,4 +37,6 @@ logs:
   - {error: 'Invalid server id: ', kind: membership, says: met a server that the list of servers lacks}
   - {error: 'myid file is missing', kind: identity, says: found no file myid}
   - {error: 'Unable to load database on disk', kind: disk, says: could not load the data on the disk}
+  - {error: '(?:Couldn.t bind to|listening to address) (?<value>[\w.-]+)/<unresolved>', kind: name, says: could not resolve the name @,
+     hint: "A server needs its own name when it starts. Check that it resolves by then, and restart the server."}
   - {error: 'Failed to resolve address: (?<value>[\w.-]+)', kind: name, says: could not resolve the name @}

@@ -15,13 +15,27 @@ blames() {
 while read -r name kind sentence; do
     blames "$kind" "$logs/broken/$name.log.gz"
     says "$sentence"
-    [ "$name" = patroni-store-password-wrong ] || omits 'only one' # its logs end before the leader is killed
+    # In these, no line shows that the leader was lost.
+    [[ $name == @(patroni-store-password-wrong|patroni-same-name|kubernetes-*) ]] || omits 'only one'
 done <<'END'
 consul-bootstrap-expect-differs membership no leader at any time, probably because c1, c2 and c3 met a server with another bootstrap_expect
 consul-same-node-id identity c2 and c3 met a member with the same node id
 etcd-address-changed address because e2 could not listen on an address that the machine does not have
 etcd-cert-expired tls met a certificate that has expired
 etcd-disk-full disk because e3 ran out of disk space
+consul-name-misspelt name could not resolve the name c1.exmaple.test
+etcd-listens-on-loopback unreachable e2 and e3 could not connect to each other
+kafka-cluster-ids-differ identity no active controller at any time, probably because k1, k2 and k3 met a controller with another cluster id
+kafka-tls tls failed in the TLS handshake with another controller
+kubernetes-cert-wrong-name tls cp2 and cp3 met a certificate for another name
+mongodb-file-limit limits m2 and m3 ran out of file descriptors
+nomad-gossip-key-differs auth could not decrypt another member's gossip
+nomad-rpc-port-blocked unreachable could not connect to each other
+patroni-same-name identity pg2 found a running member with the same name
+redis-masterauth-missing auth redis2 and redis3 had no password for the master
+zookeeper-disk-full disk z1 ran out of disk space
+kafka-control nothing 1 change
+vault-control nothing the logs do not tell whether that mattered
 keepalived-auth-pass-differs auth Two masters from 13:01:51 to 13:02:04, probably because lb1, lb2 and lb3 dropped advertisements with another auth_pass
 keepalived-vrrp-blocked nothing master
 mongodb-bind-loopback address because m2 found no own address
@@ -35,7 +49,7 @@ vault-cert-wrong-name tls 2 members take no part in the cluster, probably becaus
 vault-cluster-port-blocked unreachable v1, v2 and v3 could not connect to each other
 vault-sealed-after-restart nothing stays sealed after a start
 zookeeper-election-port-blocked nothing no successor of z3
-zookeeper-name-unresolved name because z1 could not resolve a name
+zookeeper-name-unresolved name because z1 could not resolve the name z1.cluster.test
 zookeeper-same-myid identity from 13:01:59 on, probably because z2 and z3 have the same id
 END
 
@@ -120,6 +134,9 @@ echo 'panic: open /data/db: read-only file system' >unknown.log
 blames disk unknown.log
 is system ''
 refuses 'too few' logs unknown.log -o unknown.yaml
+echo '2026/03/01 10:00:00 [ERR] memberlist: Error accepting TCP connection: too many open files' >library.log
+blames limits library.log
+says 'fit several systems (consul, nomad, vault)'
 echo 'connection refused' >nothing.log
 refuses 'no line is about elections' logs nothing.log
 

@@ -24,7 +24,7 @@
     X(LIMITS, "limits", "a limit of files, memory or threads",                                     \
       "Check the limits of open files, memory and threads.")                                       \
     X(IDENTITY, "identity", "the id or name of a member or a cluster",                             \
-      "Check that each member has its own id and name, and that all have the same cluster's.")     \
+      "Check that each member has its own id and name, and belongs to this cluster.")              \
     X(MEMBERSHIP, "membership", "the list of members",                                             \
       "Check that all members have the same list of members, and that each is on it.")
 
