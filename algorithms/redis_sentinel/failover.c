@@ -18,7 +18,7 @@ static void enter(struct sentinel *s, enum failover_state state)
     s->failover_changed = s->now;
 }
 
-/* ---- Votes --------------------------------------------------------------------------------- */
+/* ---- Votes ----------------------------------------------------------------------------------- */
 
 /* Until twice failover_timeout after this time, the sentinel begins no failover. */
 static void set_back(struct sentinel *s, struct node *self)
@@ -127,7 +127,7 @@ static bool is_elected(struct sentinel *s, struct node *self)
     return first == s->self && votes > (s->total - s->servers) / 2 && votes >= s->config->quorum;
 }
 
-/* ---- The choice of a replica --------------------------------------------------------------- */
+/* ---- The choice of a replica ----------------------------------------------------------------- */
 
 /* A replica that lost its master long before the master was down has old data. Differs from Redis:
  * a negative priority is Redis's 0, and a higher one is better. */
@@ -327,6 +327,16 @@ void sentinel_watch_master(struct sentinel *s, struct node *self)
     }
     advance(s, self);
     ask_others(s, self, false);
+}
+
+bool sentinel_trusts_master(const struct sentinel *s)
+{
+    node_id master = s->durable.sentinel.master;
+    for (node_id id = s->servers; id < s->total; id++) /* ask_others() forgets old answers */
+        if (id != s->self && (s->instances[id].agrees || s->instances[id].vote != NODE_NONE))
+            return false;
+    return s->failover == FAILOVER_NONE && !s->objectively_down
+           && s->instances[master].replicates == master;
 }
 
 void sentinel_on_failover_command(struct sentinel *s, struct node *self)

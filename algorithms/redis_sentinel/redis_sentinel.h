@@ -80,7 +80,7 @@ union redis_sentinel_durable {
 /* Times in the past; SENTINEL_NEVER: it has not happened. */
 #define SENTINEL_NEVER INT64_MIN
 
-/* ---- A Redis server: server.c -------------------------------------------------------------- */
+/* ---- A Redis server: server.c ---------------------------------------------------------------- */
 
 struct redis_server {
     const struct redis_sentinel_config *config;
@@ -155,6 +155,7 @@ struct sentinel {
     node_id voted_for; /* in vote_epoch; forgotten when the process ends */
     uint32_t questions;
     sim_ns previous_tick, tilt_since; /* SENTINEL_NEVER: acts normally */
+    sim_ns idle_until;                /* so long, ticks have nothing to do unless news come */
 
     bool objectively_down, requested;
     enum failover_state failover;
@@ -192,9 +193,10 @@ void sentinel_order(struct sentinel *s, struct node *self, node_id server, node_
 /* watch.c: PING, INFO and hello messages, and who is down */
 void sentinel_watch(struct sentinel *s, struct node *self, node_id id);
 void sentinel_check_down(struct sentinel *s, node_id id);
-/* Whether this node answers, and no message to it is due. Then sentinel_watch() has nothing to do,
- * and neither has sentinel_check_down() unless the node is the master. */
-bool sentinel_is_content(const struct sentinel *s, node_id id);
+/* Until when no message to this node is due; SENTINEL_NEVER if the node does not answer. So long,
+ * sentinel_watch() has nothing to do, and neither has sentinel_check_down() unless the node is the
+ * master. */
+sim_ns sentinel_content_until(const struct sentinel *s, node_id id);
 void sentinel_on_info(struct sentinel *s, struct node *self, node_id from,
                       const struct redis_info_reply *info);
 void sentinel_on_hello(struct sentinel *s, struct node *self, const struct sentinel_hello *m);
@@ -203,6 +205,8 @@ void sentinel_publish_soon(struct sentinel *s);
 
 /* failover.c: votes, and the steps of a failover */
 void sentinel_watch_master(struct sentinel *s, struct node *self);
+/* Whether sentinel_watch_master() has nothing to do while the master answers. */
+bool sentinel_trusts_master(const struct sentinel *s);
 void sentinel_on_is_master_down(struct sentinel *s, struct node *self, node_id from,
                                 const struct sentinel_is_master_down *m);
 void sentinel_on_master_down_reply(struct sentinel *s, node_id from,

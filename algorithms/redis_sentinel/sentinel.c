@@ -79,7 +79,7 @@ void sentinel_order(struct sentinel *s, struct node *self, node_id server, node_
     node_send_after_sync(self, server, REDIS_REPLICAOF, &m);
 }
 
-/* ---- The timer ----------------------------------------------------------------------------- */
+/* ---- The timer ------------------------------------------------------------------------------- */
 
 /* serverCron(): the frequency is drawn again each time, from 10 to 19 Hz, so that sentinels do not
  * stay in step. */
@@ -100,30 +100,46 @@ static void check_tilt(struct sentinel *s)
     sim_assert(s->tilt_since == SENTINEL_NEVER || s->tilt_since <= s->previous_tick);
 }
 
-/* sentinelTimer(): the master first, then its replicas, then the other sentinels. */
-void sentinel_on_tick(struct sentinel *s, struct node *self)
+/* sentinelTimer(): the master first, then its replicas, then the other sentinels. Returns until
+ * when all of them need nothing; that time is past if one of them has just needed something. */
+static sim_ns watch_all(struct sentinel *s, struct node *self)
 {
     node_id master = s->durable.sentinel.master;
-    begin_callback(s, self);
-    set_tick(self);
-    check_tilt(s);
-    if (!sentinel_is_content(s, master))
+    sim_ns first_due = sentinel_content_until(s, master);
+    if (first_due < s->now)
         sentinel_watch(s, self, master);
     if (s->tilt_since == SENTINEL_NEVER)
         sentinel_watch_master(s, self);
     for (node_id id = 0; id < s->total; id++) {
-        if (id == master || id == s->self || sentinel_is_content(s, id))
+        if (id == master || id == s->self)
+            continue;
+        sim_ns due = sentinel_content_until(s, id);
+        if (due < first_due)
+            first_due = due;
+        if (due >= s->now)
             continue;
         sentinel_watch(s, self, id);
         if (s->tilt_since == SENTINEL_NEVER)
             sentinel_check_down(s, id);
     }
     sim_assert(master == s->durable.sentinel.master);
+    return first_due;
+}
+
+void sentinel_on_tick(struct sentinel *s, struct node *self)
+{
+    begin_callback(s, self);
+    set_tick(self);
+    check_tilt(s);
+    if (s->now <= s->idle_until)
+        return;
+    sim_ns due = watch_all(s, self);
+    s->idle_until = due >= s->now && sentinel_trusts_master(s) ? due : SENTINEL_NEVER;
     if (s->failover == FAILOVER_UPDATE_CONFIG)
         sentinel_switch_master(s, self, s->promoted);
 }
 
-/* ---- Messages ------------------------------------------------------------------------------ */
+/* ---- Messages -------------------------------------------------------------------------------- */
 
 static void on_pong(struct sentinel *s, node_id from)
 {
@@ -137,12 +153,15 @@ void sentinel_on_disconnect(struct sentinel *s, struct node *self, node_id peer)
     sim_assert(peer < s->total);
     begin_callback(s, self);
     s->instances[peer].connected = false;
+    s->idle_until = SENTINEL_NEVER;
 }
 
 void sentinel_on_message(struct sentinel *s, struct node *self, const struct message *message)
 {
     sim_assert(message->from != s->self);
     begin_callback(s, self);
+    if (message->kind != REDIS_PING)
+        s->idle_until = SENTINEL_NEVER;
     switch ((enum redis_sentinel_message) message->kind) {
     case REDIS_PING:
         node_send(self, message->from, REDIS_PONG, message->body);
@@ -176,7 +195,7 @@ void sentinel_on_message(struct sentinel *s, struct node *self, const struct mes
     sim_unreachable();
 }
 
-/* ---- Start --------------------------------------------------------------------------------- */
+/* ---- Start ----------------------------------------------------------------------------------- */
 
 /* A new configuration has epoch 1. Differs from Redis, which begins with 0: in Conclave, 0 means
  * that there is no term. */
@@ -197,7 +216,7 @@ void sentinel_start(struct sentinel *s, struct node *self,
             .current_epoch = 1, .config_epoch = 1, .master = first_in_line(self)};
     s->voted_for = s->promoted = NODE_NONE;
     s->previous_tick = s->now;
-    s->tilt_since = s->failover_started = SENTINEL_NEVER;
+    s->tilt_since = s->failover_started = s->idle_until = SENTINEL_NEVER;
     /* Real sentinels start at different moments, so they publish at different moments. */
     sim_ns period = config->publish_period;
     sim_ns phase = period > 0 ? (sim_ns) node_random(self, (uint64_t) period) : 0;

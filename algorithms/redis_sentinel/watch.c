@@ -6,7 +6,7 @@
 #define CLOSE_INFO_PERIOD SECOND            /* of replicas while something is wrong */
 #define LINK_RECONNECT_PERIOD (15 * SECOND) /* sentinel_min_link_reconnect_period */
 
-/* ---- PING, INFO, hello --------------------------------------------------------------------- */
+/* ---- PING, INFO, hello ----------------------------------------------------------------------- */
 
 static void ask(struct sentinel *s, struct node *self, node_id id, enum redis_sentinel_message kind)
 {
@@ -86,7 +86,7 @@ void sentinel_watch(struct sentinel *s, struct node *self, node_id id)
         publish(s, self, id);
 }
 
-/* ---- Who is down --------------------------------------------------------------------------- */
+/* ---- Who is down ----------------------------------------------------------------------------- */
 
 /* A connection on which a PING has waited for half of down_after is closed, and opened again. */
 static void close_silent_link(const struct sentinel *s, node_id id)
@@ -121,20 +121,27 @@ void sentinel_check_down(struct sentinel *s, node_id id)
     i->down = down;
 }
 
-/* ---- Most ticks ---------------------------------------------------------------------------- */
+/* ---- Most ticks ------------------------------------------------------------------------------ */
 
-bool sentinel_is_content(const struct sentinel *s, node_id id)
+static sim_ns earlier(sim_ns a, sim_ns b)
+{
+    return a < b ? a : b;
+}
+
+/* SENTINEL_NEVER plus a period is still earlier than any time. */
+sim_ns sentinel_content_until(const struct sentinel *s, node_id id)
 {
     const struct sentinel_instance *i = sentinel_instance(s, id);
     if (!i->connected || i->down || i->waits_since != SENTINEL_NEVER)
-        return false;
-    /* SENTINEL_NEVER is earlier than each of these limits. */
-    return i->answered_at >= s->now - ping_period(s)
-           && i->published_at >= s->now - s->config->publish_period
-           && (id >= s->servers || i->informed_at >= s->now - info_period(s, i, id));
+        return SENTINEL_NEVER;
+    sim_ns until = earlier(sim_add(i->answered_at, ping_period(s)),
+                           sim_add(i->published_at, s->config->publish_period));
+    if (id < s->servers)
+        until = earlier(until, sim_add(i->informed_at, info_period(s, i, id)));
+    return until;
 }
 
-/* ---- What INFO says ------------------------------------------------------------------------ */
+/* ---- What INFO says -------------------------------------------------------------------------- */
 
 /* sentinelMasterLooksSane() */
 static bool master_is_well(const struct sentinel *s)
@@ -210,7 +217,7 @@ void sentinel_on_info(struct sentinel *s, struct node *self, node_id from,
         on_replica_of(s, self, from, info);
 }
 
-/* ---- What other sentinels say -------------------------------------------------------------- */
+/* ---- What other sentinels say ---------------------------------------------------------------- */
 
 /* sentinelProcessHelloMessage(): the configuration with the highest epoch wins. */
 void sentinel_on_hello(struct sentinel *s, struct node *self, const struct sentinel_hello *m)
