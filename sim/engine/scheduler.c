@@ -49,6 +49,7 @@ struct scheduler {
     uint32_t heap_count, heap_capacity;
     enum scheduler_structure structure;
     bool is_heap;
+    bool has_overtaken; /* a message of this run has passed an older one */
 };
 
 static event_key key_of(sim_ns at, uint64_t sequence, uint32_t kind, uint32_t slot)
@@ -163,6 +164,18 @@ static inline void insert_message(struct line *line, event_key key)
     *at = key;
 }
 
+/* With one constant latency, each message is the last one. Nobody has to guess then. */
+static inline void add_message(struct scheduler *s, struct line *line, event_key key)
+{
+    if (!s->has_overtaken && when(line->end[-1]) <= when(key)) {
+        *line->end = key;
+        set_end(line, line->end + 1);
+        return;
+    }
+    s->has_overtaken = true;
+    insert_message(line, key);
+}
+
 /* ---- Heap ------------------------------------------------------------------------------------ */
 
 static bool heap_push(struct scheduler *s, event_key key)
@@ -267,6 +280,7 @@ void scheduler_reset(struct scheduler *s)
     s->heap_count = 0;
     s->sequence = 0;
     s->last = 0;
+    s->has_overtaken = false;
     s->is_heap = s->structure == SCHEDULER_HEAP;
     empty_lines(s);
 }
@@ -339,7 +353,7 @@ bool scheduler_push(struct scheduler *s, sim_ns at, uint32_t kind, uint32_t slot
     if (line->end == line->limit)
         return push_with_care(s, line, key);
     if (kind == SCHEDULER_MESSAGE)
-        insert_message(line, key);
+        add_message(s, line, key);
     else if (is_nearer_to_front(line, key))
         insert_from_front(line, key);
     else
