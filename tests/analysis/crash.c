@@ -2,6 +2,7 @@
 
 #include <criterion/criterion.h>
 
+#include "analysis/advice/testbed/ride_out.h"
 #include "scenarios/language/language.h"
 #include "scenarios/language/systems/system.h"
 #include "scenarios/language/text/units.h"
@@ -61,6 +62,55 @@ Test(crash, a_machine_takes_its_sentinel_along_also_if_its_server_leads_only_aft
 #define SENTINEL "system: redis_sentinel, redis_sentinel: {down-after-milliseconds: 1000}, "
     cr_expect_not(stays_down(SENTINEL "cluster: {nodes: 2, machines: {a: [n1, s1], b: [n2, s2]}}"));
     cr_expect(stays_down(SENTINEL "cluster: {nodes: 2, machines: {b: [n2, s2, s3]}}"));
+}
+
+/* ---- The notebook ---------------------------------------------------------------------------- */
+
+struct results {
+    struct crash crash;
+    struct ride_out ride_out;
+    uint64_t events;
+};
+
+static struct results results_of(const struct scenario *s, unsigned crashes,
+                                 struct notebook *notebook)
+{
+    struct budget budget = budget_of(s, 0);
+    struct failure failure = {0};
+    struct testbed testbed;
+    struct results r;
+    budget.notebook = notebook;
+    cr_assert(testbed_open(&testbed, s, 1, &budget, &failure)
+              && crash_measure(&testbed, crashes, &r.crash, &failure)
+              && ride_out_measure(&testbed, 4, &r.ride_out, &failure));
+    r.events = budget.total - budget.left;
+    testbed_close(&testbed);
+    return r;
+}
+
+Test(crash, a_notebook_saves_runs_but_changes_no_result_and_keeps_other_settings_apart)
+{
+    struct arena arena = {0};
+    struct notebook notebook = {.arena = &arena};
+    struct diagnostics wrong = {0};
+    struct measured m;
+    measure(&m, "system: etcd, cluster: {nodes: 3}", 1);
+    struct scenario *other = scenario_changed(
+        m.scenario, &(struct override){"etcd.election-timeout", "2000"}, 1, &wrong);
+    cr_assert_not_null(other);
+    (void) results_of(m.scenario, 6, &notebook);
+    for (unsigned i = 0; i < 2; i++) {
+        const struct scenario *s = i == 0 ? m.scenario : other;
+        const struct results plain = results_of(s, 12, NULL), noted = results_of(s, 12, &notebook);
+        cr_expect_eq(noted.crash.harms.runs, plain.crash.harms.runs);
+        cr_expect_eq(harms_time_down(&noted.crash.harms), harms_time_down(&plain.crash.harms));
+        for (unsigned kind = 0; kind < HICCUP_COUNT; kind++)
+            cr_expect_eq(noted.ride_out.seconds[kind], plain.ride_out.seconds[kind]);
+        cr_expect(i == 0 ? noted.events < plain.events / 2 : noted.events == plain.events);
+    }
+    scenario_free(other);
+    forget(&m);
+    arena_free(&arena);
 }
 
 /* ---- The bound ------------------------------------------------------------------------------- */

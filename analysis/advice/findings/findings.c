@@ -14,6 +14,8 @@ void findings_open(struct findings *f, const struct findings_request *request)
 {
     *f = (struct findings){*request, .budget = budget_of(request->scenario, request->budget)};
     f->budget.kept = f->budget.total / CURE_SHARES;
+    f->notebook.arena = request->arena;
+    f->budget.notebook = &f->notebook;
     if (request->jobs == 0 && pool_cores() > JOBS_MAX)
         f->request.jobs = JOBS_MAX;
 }

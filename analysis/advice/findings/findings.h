@@ -70,6 +70,7 @@ struct findings_request {
 struct findings {
     struct findings_request request;
     struct budget budget;
+    struct notebook notebook;
     /* After findings_cure(): those that are not normal first, each part by harm. */
     struct finding *first;
     struct scenario *real; /* without the faults that `import` has invented, if it has; owned */

@@ -10,6 +10,7 @@
 #ifndef CONCLAVE_ADVICE_TESTBED_BUDGET_H
 #define CONCLAVE_ADVICE_TESTBED_BUDGET_H
 
+#include "analysis/advice/testbed/notebook.h"
 #include "analysis/runner/batch.h"
 
 #define BUDGET_EVENTS UINT64_C(120000000) /* about 20 s of processor time */
@@ -32,9 +33,10 @@ enum budget_part { BUDGET_PARTS(PART_ENUM) PART_COUNT };
 extern const char *const budget_part_keys[PART_COUNT], *const budget_part_words[PART_COUNT];
 
 struct budget {
-    uint64_t total, left; /* events */
-    uint64_t kept;        /* so many of `left` are for a later part */
-    uint32_t untried;     /* bit i: part i did not reach its end */
+    uint64_t total, left;      /* events */
+    uint64_t kept;             /* so many of `left` are for a later part */
+    uint32_t untried;          /* bit i: part i did not reach its end */
+    struct notebook *notebook; /* results that are paid for already; or NULL */
 };
 
 /* `asked` is --budget, or 0. Each day of it is worth BUDGET_EVENTS. */

@@ -1,6 +1,8 @@
 #include "analysis/advice/testbed/ride_out.h"
 
+#include <inttypes.h>
 #include <math.h>
+#include <stdio.h>
 
 #define ENDLESS_TIMEOUTS 10
 #define ENDLESS_PHASES 4u  /* the phase hardly matters for so long a hiccup */
@@ -21,6 +23,11 @@ struct trial_bed {
     struct testbed testbed;
     struct scenario source; /* shares all that it points to with the original one */
     struct condition condition;
+};
+
+struct measurement {
+    struct ride_out ride_out;
+    bool is_done;
 };
 
 static unsigned list_conditions(const struct testbed *testbed, const struct fault_spec *fault,
@@ -207,6 +214,15 @@ bool ride_out_longest(struct testbed *testbed, const struct fault_spec *fault, u
 bool ride_out_measure(struct testbed *testbed, unsigned phases, struct ride_out *ride_out,
                       struct failure *failure)
 {
+    char question[96];
+    (void) snprintf(question, sizeof question, "ride out: %u phases, %" PRId64 ", %" PRId64, phases,
+                    testbed->settled, testbed->interval);
+    struct measurement *kept
+        = notebook_page(testbed->budget->notebook, testbed->scenario, question, sizeof *kept);
+    if (kept != NULL && kept->is_done) {
+        *ride_out = kept->ride_out;
+        return true;
+    }
     for (unsigned i = 0; i < HICCUP_COUNT; i++) {
         ride_out->seconds[i] = INFINITY;
         if (testbed->hiccups[i] != NULL
@@ -214,6 +230,8 @@ bool ride_out_measure(struct testbed *testbed, unsigned phases, struct ride_out 
                                  failure))
             return false;
     }
+    if (kept != NULL)
+        *kept = (struct measurement){*ride_out, true};
     return true;
 }
 

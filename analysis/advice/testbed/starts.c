@@ -1,5 +1,6 @@
 #include "analysis/advice/testbed/starts.h"
 
+#include <inttypes.h>
 #include <string.h>
 
 #include "scenarios/language/text/units.h"
@@ -7,12 +8,22 @@
 #define SETUP_SEEDS 6u
 #define AWAY_MAX 16u /* so many names fit into a setup */
 
+/* What the runs of one setup have shown, from seed 1 on. */
+struct setup_runs {
+    struct setup_run {
+        node_id leader; /* NODE_NONE also if the cluster did not stay calm */
+        bool breaks_requirement;
+    } of[START_SEEDS];
+    unsigned count;
+};
+
 struct search {
     struct starts *starts;
     const struct testbed *testbed;
     const struct requirements *required;
     struct failure *failure;
-    struct trial trial; /* the present one */
+    struct trial trial;      /* the present one */
+    struct setup_runs *runs; /* of its setup */
 };
 
 bool starts_cover(const struct starts *starts, const struct scenario *s, node_id id)
@@ -51,9 +62,15 @@ static bool find_store_leader(struct search *h, struct trial t, node_id *leader)
     return good;
 }
 
-static bool keep(struct search *h, const struct trial_result *result)
+static bool keep(struct search *h, uint64_t seed)
 {
-    const struct trial *t = &result->trial;
+    const struct setup_run *result = &h->runs->of[seed - 1];
+    struct trial *t = &h->trial;
+    t->seed = seed;
+    h->starts->plain += *t->setup == '\0';
+    h->starts->troubled += *t->setup == '\0' && result->leader == NODE_NONE;
+    if (result->leader == NODE_NONE)
+        return true;
     struct start *start = &h->starts->of[result->leader];
     if (start->count == 0 ? starts_cover(h->starts, h->testbed->source, result->leader)
                           : start->count == START_TRIALS || strcmp(start->setup, t->setup) != 0)
@@ -70,28 +87,45 @@ static bool keep(struct search *h, const struct trial_result *result)
 static bool note_start(void *context, const struct run_record *record)
 {
     struct search *h = context;
-    struct trial *t = &h->trial;
+    const struct trial *t = &h->trial;
     struct trial_result result;
     uint32_t leaderships = 0;
-    t->seed = record->result.seed;
     if (!trial_observe(t, record, h->required, &result, h->failure))
         return false;
     for (uint32_t i = 0; i < record->result.leadership_count; i++)
         leaderships += record->result.leaderships[i].end > t->ready;
-    const bool calm = harms_worst(&result.harms) == HARM_COUNT && leaderships == 1
-                      && result.leader != NODE_NONE;
-    h->starts->plain += *t->setup == '\0';
-    h->starts->troubled += *t->setup == '\0' && !calm;
-    return !calm || keep(h, &result);
+    const bool calm = harms_worst(&result.harms) == HARM_COUNT && leaderships == 1;
+    h->runs->of[h->runs->count++]
+        = (struct setup_run){calm ? result.leader : NODE_NONE, result.breaks_requirement};
+    sim_assert(h->runs->count == record->result.seed);
+    return keep(h, record->result.seed);
+}
+
+/* Runs only the seeds that no earlier search has run. */
+static bool run_setup(struct search *h, const struct scenario *s, unsigned seeds)
+{
+    struct budget *budget = h->testbed->budget;
+    char question[64];
+    (void) snprintf(question, sizeof question, "starts: %" PRId64 ", %u requirements",
+                    h->trial.ready, h->required != NULL ? h->required->count : 0);
+    struct setup_runs own = {0}, *kept = notebook_page(budget->notebook, s, question, sizeof own);
+    h->runs = kept != NULL ? kept : &own;
+    const unsigned known = h->runs->count < seeds ? h->runs->count : seeds;
+    struct batch batch = {s, {known + 1, seeds - known}, .jobs = h->testbed->jobs};
+    bool good = true;
+    sim_assert(seeds <= START_SEEDS);
+    for (unsigned seed = 1; good && seed <= known; seed++)
+        good = keep(h, seed);
+    good = good && (known == seeds || budget_run(budget, &batch, note_start, h, h->failure));
+    h->runs = NULL;
+    return good;
 }
 
 static bool try_seeds(struct search *h, const char *setup, sim_ns ready, unsigned seeds)
 {
     h->trial = (struct trial){NULL, setup, 0, ready, ready, trial_calm(h->testbed)};
     struct scenario *s = trial_scenario(h->testbed, &h->trial, h->failure);
-    struct batch batch = {s, {1, seeds}, .jobs = h->testbed->jobs};
-    const bool good
-        = s != NULL && budget_run(h->testbed->budget, &batch, note_start, h, h->failure);
+    const bool good = s != NULL && run_setup(h, s, seeds);
     scenario_free(s);
     return good;
 }

@@ -29,7 +29,8 @@ struct starts {
 
 /* When a start without a setup is over. */
 sim_ns starts_settled(const struct testbed *testbed);
-/* In a large cluster, one member of each class is enough. False: *failure says why. */
+/* Tries up to START_SEEDS plain starts. In a large cluster, one member of each class is enough.
+ * False: *failure says why. */
 bool starts_find(struct starts *starts, const struct testbed *testbed, unsigned seeds,
                  const struct requirements *required, struct failure *failure);
 /* Whether the member has a start or, in a large cluster, one of its class. A spare or an arbiter
