@@ -186,13 +186,15 @@ static bool write_expectations(struct rows *rows, const struct run_record *recor
     return written;
 }
 
+/* Most rows of a short run are metrics. In the order of the table's key, SQLite only appends. */
 static bool write_metrics(struct rows *rows, const struct run_record *record)
 {
     bool written = true;
     for (uint32_t i = 0; written && i < metric_count(); i++) {
-        const struct metric_value *value = &record->result.metrics[i];
+        const uint32_t metric = rows->metrics[i];
+        const struct metric_value *value = &record->result.metrics[metric];
         struct row row = row_begin(rows, TABLE_METRIC);
-        row_fixed_text(&row, metric_infos[i].name);
+        row_fixed_text(&row, metric_infos[metric].name);
         if (value->defined)
             row_real_number(&row, value->lo);
         else

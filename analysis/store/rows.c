@@ -6,6 +6,7 @@
 
 #include "analysis/store/names.h"
 #include "sim/assert.h"
+#include "sim/metrics.h"
 
 bool rows_execute(struct sqlite3 *db, char *sql)
 {
@@ -24,10 +25,27 @@ bool rows_configure(struct sqlite3 *db)
            == SQLITE_OK;
 }
 
+static int by_name(const void *a, const void *b)
+{
+    return strcmp(metric_infos[*(const uint32_t *) a].name,
+                  metric_infos[*(const uint32_t *) b].name);
+}
+
+static bool sort_metrics(struct rows *rows)
+{
+    rows->metrics = calloc(metric_count(), sizeof *rows->metrics);
+    if (rows->metrics == NULL)
+        return false;
+    for (uint32_t i = 0; i < metric_count(); i++)
+        rows->metrics[i] = i;
+    qsort(rows->metrics, metric_count(), sizeof *rows->metrics, by_name);
+    return true;
+}
+
 bool rows_open(struct rows *rows, struct sqlite3 *db)
 {
     struct names names;
-    bool good = names_read(&names, db, STORE_VERSION);
+    bool good = names_read(&names, db, STORE_VERSION) && sort_metrics(rows);
     rows->db = db;
     for (unsigned i = 0; good && i < TABLE_COUNT; i++) {
         const struct schema_table *table = &schema_tables[i];
@@ -45,6 +63,7 @@ void rows_close(struct rows *rows)
 {
     for (unsigned i = 0; i < TABLE_COUNT; i++)
         bulk_close(&rows->tables[i]);
+    free(rows->metrics);
     *rows = (struct rows){0};
 }
 

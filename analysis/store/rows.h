@@ -12,7 +12,8 @@
 struct rows {
     struct sqlite3 *db; /* borrowed */
     struct bulk tables[TABLE_COUNT];
-    int64_t run; /* set it to the number of the run whose rows come next */
+    int64_t run;       /* set it to the number of the run whose rows come next */
+    uint32_t *metrics; /* their indexes, in the order of their names */
 };
 
 /* Executes SQL and frees it with sqlite3_free(). NULL counts as a failure. */
