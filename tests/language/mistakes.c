@@ -20,6 +20,30 @@ static void expect_reports(const struct mistake *mistakes, size_t count)
 
 #define EXPECT_REPORTS(array) expect_reports(array, sizeof(array) / sizeof *(array))
 
+#define RAFT "duration: 1s\ncluster: {nodes: 3}\nalgorithm: raft\n"
+
+Test(mistakes, a_misplaced_key_points_to_its_right_place)
+{
+    static const struct mistake mistakes[] = {
+        {BASE "loss: 5%\n", "4:1: unknown key `loss` (`loss` belongs under `network`: write "
+                            "`network: {loss: …}`, or --set network.loss=…)\n"},
+        {RAFT "pre_vote: true\n", "4:1: unknown key `pre_vote` (`pre_vote` belongs under `raft`: "
+                                  "write `raft: {pre_vote: …}`, or --set raft.pre_vote=…)\n"},
+        {BASE "disk: {seed: 4}\n",
+         "4:8: unknown key `seed` (`seed` belongs at the top level, without indentation)\n"},
+        {RAFT "raft: {sync: 1ms}\n", "4:8: `raft` has no option `sync` (`sync` belongs under "
+                                     "`disk`: write `disk: {sync: …}`, or --set disk.sync=…)\n"},
+        {BASE "faults: [{at: 1s, type: crash, node: n1}]\n",
+         "4:19: a fault has no key `type`; its kind, `crash`, is itself the key (write it like "
+         "{at: 1s, crash: leader})\n"},
+        {"duration: 1s\ncluster: {nodes: 3}\nalgorithm: [raft, bully]\n",
+         "3:12: expected the name of an algorithm, found a list (to compare algorithms, name one "
+         "here, and write `variants: [{name: A, set: {algorithm: A}}, …]`; or run `conclave sweep` "
+         "with --vary algorithm=A,B)\n"},
+    };
+    EXPECT_REPORTS(mistakes);
+}
+
 Test(mistakes, unsupported_yaml_is_reported_at_its_place)
 {
     static const struct mistake mistakes[] = {
@@ -321,7 +345,8 @@ Test(mistakes, mistakes_in_draw_and_heal_are_reported_at_their_place)
          "4:23: `7` is more than 1, which is 100%; write a percentage\n"},
         {BASE "heal: some\n", "4:7: `heal` takes all | core, not `some` (did you mean `core`?)\n"},
         {BASE "chaos: {for: long}\n",
-         "4:14: expected `any`, `timeouts` or a range like 1s..5s; `long` is not a number\n"},
+         "4:14: expected `any`, `timeouts` or a range like 1s..5s; `long` is not a duration; write "
+         "one such as 500ms, 10s or 2h\n"},
     };
     EXPECT_REPORTS(mistakes);
 }
@@ -341,7 +366,7 @@ Test(mistakes, a_lock_that_cannot_work_is_refused)
         {BASE "workload: {kind: lock, interval: 1s, lock_lease: 0s}\n",
          "4:50: `lock_lease` must be more than 0s\n"},
         {BASE "workload: {kind: lock, interval: 1s, hold: soon}\n",
-         "4:44: `soon` is not a number\n"},
+         "4:44: `soon` is not a duration; write one such as 500ms, 10s or 2h\n"},
         {BASE "workload: {interval: 1s, clients: 0}\n", ""},
     };
     EXPECT_REPORTS(mistakes);

@@ -84,6 +84,13 @@ static bool complain_of_absent(struct reader *r, const struct yaml *name)
 void read_algorithm(struct reader *r, const struct yaml *value, void *base)
 {
     (void) base;
+    if (value->kind == YAML_LIST && value->count > 1) {
+        complain(r, value,
+                 "to compare algorithms, name one here, and write `variants: [{name: A, set: "
+                 "{algorithm: A}}, …]`; or run `conclave sweep` with --vary algorithm=A,B",
+                 "expected the name of an algorithm, found a list");
+        return;
+    }
     if (!need_scalar(r, value, "the name of an algorithm") || catalog_find(value->text) != NULL
         || complain_of_absent(r, value))
         return;
@@ -133,7 +140,7 @@ bool take_algorithm_section(struct reader *r, const struct yaml *key, const stru
     return true;
 }
 
-/* ---- Options of single nodes --------------------------------------------------------------- */
+/* ---- Options of single nodes ----------------------------------------------------------------- */
 
 static void *own_config(struct reader *r, node_id id)
 {

@@ -64,6 +64,24 @@ static void complain_unknown_kind(struct reader *r, const struct yaml *key)
              key->text);
 }
 
+/* Other tools write `type: crash`. Returns whether the entry has this mistake. */
+static bool complain_of_kind_as_value(struct reader *r, const struct yaml *entry)
+{
+    for (const struct yaml_entry *e = entry->entries; e < entry->entries + entry->count; e++) {
+        uint32_t index;
+        if (e->value->kind != YAML_SCALAR || is_common_key(e->key->text))
+            continue;
+        const char *ours = our_word(e->value->text);
+        if (!find_fault_kind(ours != NULL ? ours : e->value->text, &index))
+            continue;
+        complain(r, e->key, arena_format(r->arena, "write it like %s", fault_kinds[index]->example),
+                 "a fault has no key `%.80s`; its kind, `%s`, is itself the key", e->key->text,
+                 fault_kinds[index]->name);
+        return true;
+    }
+    return false;
+}
+
 /* Finds the key that names the fault. An entry must have exactly one. Returns false after
  * diagnostics. */
 static bool find_kind_of(struct reader *r, const struct yaml *entry, const struct yaml_entry **at,
@@ -88,6 +106,8 @@ static bool find_kind_of(struct reader *r, const struct yaml *entry, const struc
         *index = found;
         *at = &entry->entries[i];
     }
+    if (kind == NULL && complain_of_kind_as_value(r, entry))
+        return false;
     for (uint32_t i = 0; i < entry->count; i++) {
         const struct yaml *key = entry->entries[i].key;
         if (is_common_key(key->text) || (*at != NULL && key == (*at)->key)
@@ -269,7 +289,7 @@ void read_faults(struct reader *r, const struct yaml *value, void *base)
     r->scenario->fault_count = value->count;
 }
 
-/* ---- Chaos --------------------------------------------------------------------------------- */
+/* ---- Chaos ----------------------------------------------------------------------------------- */
 
 void read_chaos_faults(struct reader *r, const struct yaml *value, void *base)
 {

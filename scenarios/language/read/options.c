@@ -287,14 +287,16 @@ static const struct field *find_field(const struct field *fields, uint32_t count
 void complain_no_option(struct reader *r, const struct yaml *at, const char *name,
                         const struct field *fields, uint32_t count, const char *owner)
 {
+    const struct algorithm *algorithm = r->scenario->algorithm;
     const char *ours = word_of_option(fields, count, name);
     struct names names = {0};
     for (uint32_t i = 0; i < count; i++)
         names_add(&names, fields[i].name);
-    complain(r, at,
-             ours != NULL ? arena_format(r->arena, "the name in Conclave is `%s`", ours)
-                          : did_you_mean(r, name, strlen(name), &names),
-             "`%s` has no option `%.80s`", owner, name);
+    const char *hint = ours != NULL ? arena_format(r->arena, "the name in Conclave is `%s`", ours)
+                                    : did_you_mean(r, name, strlen(name), &names);
+    if (hint == NULL && algorithm != NULL && fields == algorithm->options)
+        hint = place_of_key(r, name);
+    complain(r, at, hint, "`%s` has no option `%.80s`", owner, name);
 }
 
 void read_options(struct reader *r, const struct field *fields, uint32_t count,

@@ -155,6 +155,29 @@ static const char *list_of_names(struct reader *r, const struct names *names)
     return text;
 }
 
+static const char *under(struct reader *r, const char *section, const char *name)
+{
+    return arena_format(r->arena, "`%s` belongs under `%s`: write `%s: {%s: …}`, or --set %s.%s=…",
+                        name, section, section, name, section, name);
+}
+
+const char *place_of_key(struct reader *r, const char *name)
+{
+    const struct algorithm *algorithm = r->translation == NULL ? r->scenario->algorithm : NULL;
+    if (r->diagnostics->count == DIAGNOSTICS_MAX)
+        return NULL;
+    if (find_key(&scenario_keys, name) != NULL)
+        return arena_format(r->arena, "`%s` belongs at the top level, without indentation", name);
+    for (const struct key *k = scenario_keys.keys; k < scenario_keys.keys + scenario_keys.count;
+         k++)
+        if (k->inside != NULL && find_key(k->inside, name) != NULL)
+            return under(r, k->field.name, name);
+    for (uint32_t i = 0; algorithm != NULL && i < algorithm->option_count; i++)
+        if (strcmp(algorithm->options[i].name, name) == 0)
+            return under(r, algorithm->name, name);
+    return NULL;
+}
+
 static void complain_unknown(struct reader *r, const struct key_map *keys, const struct yaml *key)
 {
     struct names names = {0};
@@ -163,7 +186,9 @@ static void complain_unknown(struct reader *r, const struct key_map *keys, const
     if (keys == &scenario_keys)
         for (const struct algorithm *const *a = catalog(); *a != NULL; a++)
             names_add(&names, (*a)->name);
-    const char *hint = did_you_mean(r, key->text, key->length, &names);
+    const char *hint = place_of_key(r, key->text);
+    if (hint == NULL)
+        hint = did_you_mean(r, key->text, key->length, &names);
     complain(r, key, hint != NULL ? hint : list_of_names(r, &names), "unknown key `%.80s`",
              key->text);
 }

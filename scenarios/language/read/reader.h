@@ -47,6 +47,9 @@ void names_add(struct names *names, const char *name);
 const char *did_you_mean(struct reader *r, const char *word, size_t length,
                          const struct names *names);
 
+/* Says where a key belongs that stands in the wrong section; NULL if no section has such a key. */
+const char *place_of_key(struct reader *r, const char *name);
+
 /* Whether the value is a scalar with text. If not, a diagnostic says what was expected. */
 bool need_scalar(struct reader *r, const struct yaml *value, const char *expected);
 /* A value that was left out (`faults:`) passes as a list or mapping without entries. */

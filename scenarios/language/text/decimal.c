@@ -8,6 +8,7 @@
 
 __extension__ typedef unsigned __int128 wide;
 
+const char *const number_missing = "is not a number";
 const char *const number_too_large = "is too large";
 const char *const number_with_unclear_comma
     = "has a comma that could be a decimal point or could group thousands; write 1.5 or 1500";
@@ -126,7 +127,7 @@ bool read_decimal(const char *text, size_t length, bool with_sign, struct decima
     size_t at = take_exponent(text, length, end, &digits);
     for (*rest = at; *rest < length && (text[*rest] == ' ' || text[*rest] == '\t');)
         ++*rest;
-    *why = end == begin                     ? "is not a number"
+    *why = end == begin                     ? number_missing
            : number->negative && !with_sign ? "must not be negative"
            : digits.count > DIGITS_MAX      ? "has too many digits"
            : !split(&digits, number)        ? number_too_large

@@ -35,6 +35,6 @@ uint64_t power_of_ten(unsigned places);
  * 0 for none. */
 size_t minus_at(const char *text, size_t length);
 
-extern const char *const number_too_large, *const number_with_unclear_comma;
+extern const char *const number_missing, *const number_too_large, *const number_with_unclear_comma;
 
 #endif

@@ -23,6 +23,7 @@ static const struct unit duration_units[]
 struct measure {
     const struct unit *units; /* name NULL at the end */
     const char *too_fine, *no_unit, *wrong_unit;
+    const char *no_number;
 };
 
 /* The micro sign is U+00B5, and U+03BC on Greek keyboards. */
@@ -66,11 +67,13 @@ static const struct unit duration_words[] = {
 };
 static const struct measure durations
     = {duration_words, "is not a multiple of 1ns", "needs a unit: ns us ms s m h d",
-       "has the wrong unit; write one of ns us ms s m h d"};
+       "has the wrong unit; write one of ns us ms s m h d",
+       "is not a duration; write one such as 500ms, 10s or 2h"};
 
 static const struct unit drift_words[] = {{"ppb", 1}, {"ppm", 1000}, {"%", 10000000}, {NULL, 0}};
-static const struct measure drifts = {drift_words, "is not a multiple of 1ppb",
-                                      "needs a unit: ppm ppb %", "needs a unit: ppm ppb %"};
+static const struct measure drifts
+    = {drift_words, "is not a multiple of 1ppb", "needs a unit: ppm ppb %",
+       "needs a unit: ppm ppb %", "is not a drift; write one such as 100ppm"};
 
 /* From large to small, because write_size() needs this order. */
 static const struct unit size_units[]
@@ -96,7 +99,8 @@ static const struct unit size_words[] = {
 };
 static const struct measure sizes
     = {size_words, "is not a whole number of bytes", NULL,
-       "has the wrong unit; those of bytes are B kB MB GB TB KiB MiB GiB TiB"};
+       "has the wrong unit; those of bytes are B kB MB GB TB KiB MiB GiB TiB",
+       "is not a size; write one such as 512MiB"};
 
 /* Between the ends of a range; a longer one before one that it begins with. */
 static const char *const range_signs[] = {"...", "..", "\u2026", "to"};
@@ -179,8 +183,11 @@ static bool scan_quantity(const struct measure *measure, const char *text, size_
         const struct unit *before = q->unit;
         size_t rest;
         if (!read_decimal(text + *at, length - *at, with_sign && q->parts == 0, &q->number, &rest,
-                          why))
+                          why)) {
+            if (*why == number_missing)
+                *why = measure->no_number;
             return false;
+        }
         negative |= q->number.negative;
         *at += rest;
         q->unit = find_unit(measure, text, length, *at);
@@ -561,7 +568,7 @@ void write_fixed(char text[UNIT_TEXT_MAX], int64_t value)
     }
 }
 
-/* ---- What there is ------------------------------------------------------------------------- */
+/* ---- What there is --------------------------------------------------------------------------- */
 
 const struct number_info number_infos[] = {
     {"duration", "250ms, 1.5s, 1m30s, 500us, 30 s",
