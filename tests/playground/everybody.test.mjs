@@ -36,6 +36,17 @@ test("a phone shows everything in its width, and servers react to a touch", asyn
   await close(page);
 });
 
+test("the cluster has half of a laptop's screen, and a lesson on a phone leaves the timeline in view", async () => {
+  const page = await open(write(["quickstart"]));
+  assert.ok((await page.locator("#stage").boundingBox()).height >= 400);
+  await page.setViewportSize({ width: 390, height: 700 });
+  await page.getByRole("tab", { name: "Lessons" }).click();
+  await changes(page, () => page.locator("#lessons button").first().click());
+  const [stage, marks, lesson] = await Promise.all(["#stage", "#marks", "#lessons"].map((part) => page.locator(part).boundingBox()));
+  assert.ok(stage.y + stage.height <= marks.y && marks.y + marks.height <= lesson.y + 1);
+  await close(page);
+});
+
 test("the page is dark, and nothing moves by itself, if the visitor's system says so", async () => {
   const page = await open(write(["quickstart"]), { colorScheme: "dark", reducedMotion: "reduce" });
   const [paper, ink] = await page.evaluate(() => {

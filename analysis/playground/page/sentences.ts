@@ -108,7 +108,11 @@ export function voting(scene: Scene, ballot: Ballot | undefined): string {
     const voters = ballot.votes.filter((vote) => vote.candidate === node).map((vote) => name(vote.voter));
     return `${voters.length} of ${members} servers voted for ${name(node)}: ${voters.join(", ")}.`;
   };
-  if (ballot.won !== undefined) return `${name(ballot.won)} won. ${support(ballot.won)}`;
+  if (ballot.won !== undefined) {
+    // "Why?" names only the votes that had arrived when the winner began to lead.
+    const spare = ballot.votes.filter((vote) => vote.candidate === ballot.won).length > Math.floor(members / 2) + 1;
+    return `${name(ballot.won)} won. ${support(ballot.won)}${spare ? " It led once enough votes had arrived." : ""}`;
+  }
   const wish = candidates.length === 1 ? `${name(candidates[0] ?? 0)} wants` : `${candidates.length} servers want`;
   return `${wish} to lead. ${candidates.map(support).join(" ")}`;
 }
