@@ -5,6 +5,8 @@
 
 static const struct cli_option option_resume
     = {"--resume", VALUE_FLAG, FILE_NONE, NULL, "continue an interrupted sweep"};
+static const struct cli_option option_replace = {
+    "--replace", VALUE_FLAG, FILE_NONE, NULL, "first delete the database's runs of this scenario"};
 static const struct cli_option option_fail_fast
     = {"--fail-fast", VALUE_FLAG, FILE_NONE, NULL, "stop at the first violation"};
 static const struct cli_option option_until
@@ -20,6 +22,9 @@ static enum exit_status run(struct cli *cli)
 {
     if (!cli_check_jobs(cli))
         return EXIT_USAGE;
+    if (cli_given(cli, &option_resume) && cli_given(cli, &option_replace))
+        return cli_fail(EXIT_USAGE, "--resume keeps the stored runs, and --replace deletes them; "
+                                    "give only one of the two");
     const struct sweep_request request = {
         .plan = cli_plan_request(cli, cli_given(cli, &option_until) ? UNTIL_SEEDS : SEEDS),
         .pool = cli_pool_options(cli),
@@ -27,6 +32,7 @@ static enum exit_status run(struct cli *cli)
         .junit = cli_text(cli, &option_junit),
         .until = cli_text(cli, &option_until),
         .resume = cli_given(cli, &option_resume),
+        .replace = cli_given(cli, &option_replace),
         .fail_fast = cli_given(cli, &option_fail_fast),
         .causes = cli_given(cli, &option_causes),
         .json = cli_given(cli, &option_json),
@@ -50,20 +56,23 @@ const struct command sweep_command = {
       "The runs are stored in --db, or else in a database with the scenario's name: storm.db for\n"
       "storm.yaml, storm.shard1.db for shard 1. The database must be new. With --resume it must "
       "hold\n"
-      "the first runs of the same sweep. Jobs, shards and interruptions do not change the result.\n"
+      "the first runs of the same sweep. With --replace it may hold runs of this scenario, also of "
+      "an\n"
+      "earlier text. Jobs, shards and interruptions do not change the result.\n"
       "In a Slurm array or an indexed Kubernetes job, --shard comes from the environment.\n"
       "--until checks the interval of every variant after each 100 seeds. Such intervals are "
       "slightly\n"
       "too narrow, because the sweep stops as soon as they look narrow enough.",
     .example = "conclave sweep mongodb-micro-partitions --seeds 1..200 --vary network.loss=0%,2% "
                "--db storm.db",
-    .options = OPTIONS(
-        TAKES_AS(option_seed, "N", "run only this seed; default: --seeds"),
-        TAKES_AS(option_seeds, "A..B", "seeds from A to B, both included; default 1..100"),
-        TAKES(option_set), TAKES(option_vary), TAKES(option_variant), TAKES(option_db),
-        TAKES(option_jobs), TAKES(option_shard), TAKES(option_resume), TAKES(option_fail_fast),
-        TAKES(option_max_events), TAKES(option_max_memory), TAKES(option_json), TAKES(option_quiet),
-        TAKES(option_junit), TAKES(option_until), TAKES(option_causes), TAKES_PLUGINS),
+    .options
+    = OPTIONS(TAKES_AS(option_seed, "N", "run only this seed; default: --seeds"),
+              TAKES_AS(option_seeds, "A..B", "seeds from A to B, both included; default 1..100"),
+              TAKES(option_set), TAKES(option_vary), TAKES(option_variant), TAKES(option_db),
+              TAKES(option_jobs), TAKES(option_shard), TAKES(option_resume), TAKES(option_replace),
+              TAKES(option_fail_fast), TAKES(option_max_events), TAKES(option_max_memory),
+              TAKES(option_json), TAKES(option_quiet), TAKES(option_junit), TAKES(option_until),
+              TAKES(option_causes), TAKES_PLUGINS),
     .many_variants = true,
     .run = run,
 };

@@ -27,7 +27,7 @@ struct store {
     int64_t last_run; /* the highest number of a run */
     char *path;
     int file; /* holds the claim; closing it before the database would end SQLite's locks */
-    bool made, committed, in_transaction, ready, observed;
+    bool made, committed, in_transaction, ready, observed, replaces;
     bool locked; /* the last failure: another process holds the database */
     /* The origin of the last run, because the next one usually has the same. */
     const struct scenario *scenario;
@@ -272,10 +272,22 @@ static bool end_note(struct store *s, bool written, const char *doing, struct fa
     return true;
 }
 
+/* The trigger of `run` deletes the rows of each run. The user's own tables stay. */
+static bool delete_runs(struct store *s)
+{
+    return sqlite3_exec(s->db,
+                        "DELETE FROM run; DELETE FROM origin_text; DELETE FROM sweep;"
+                        " DROP TABLE IF EXISTS recording_text; DROP TABLE IF EXISTS tune_advice",
+                        NULL, NULL, NULL)
+           == SQLITE_OK;
+}
+
 bool store_plan(struct store *s, const struct sweep_plan *plan, struct failure *failure)
 {
     return store_begin(s, failure)
-           && end_note(s, plan == NULL || sweep_plan_write(s->db, plan),
+           && end_note(s,
+                       (!s->replaces || delete_runs(s))
+                           && (plan == NULL || sweep_plan_write(s->db, plan)),
                        "writing the plan of the sweep", failure);
 }
 
@@ -317,19 +329,27 @@ void store_close(struct store *s)
     free(s);
 }
 
+static bool refuse_other_scenario(const struct store *s, const char *title, struct failure *failure)
+{
+    return failure_set_user(failure,
+                            "%s: holds runs of another scenario, `%s`; give --db another file, or "
+                            "remove it; nothing was written",
+                            s->path, title);
+}
+
 /* Says why the run in the row (its scenario, version and build) is not of the same sweep. */
 static void explain_stranger(const struct store *s, const struct scenario *scenario,
                              sqlite3_stmt *row, struct failure *failure)
 {
-    static const char advice[] = "; give --db another file, or remove it; nothing was written";
+    static const char advice[]
+        = "; give --db another file, or delete these runs with --replace; nothing was written";
     const char *title = (const char *) sqlite3_column_text(row, 0);
     const char *version = (const char *) sqlite3_column_text(row, 1);
     const char *build = (const char *) sqlite3_column_text(row, 2);
     if (title == NULL || version == NULL || build == NULL)
         (void) failure_set(failure, "out of memory");
     else if (strcmp(title, scenario->title) != 0)
-        (void) failure_set_user(failure, "%s: holds runs of another scenario, `%s`%s", s->path,
-                                title, advice);
+        (void) refuse_other_scenario(s, title, failure);
     else if (strcmp(version, CONCLAVE_VERSION) != 0 || strcmp(build, build_digest) != 0)
         (void) failure_set_user(
             failure, "%s: holds runs of version %s%s%s of the program, this is %s+%s%s", s->path,
@@ -382,9 +402,28 @@ bool store_resume(struct store *s, const struct scenario *scenario, bool resume,
            || (read_number(s, "SELECT count(*) FROM run", &count, failure)
                && failure_set_user(failure,
                                    "%s: already holds %" PRId64 " %s of this scenario; "
-                                   "continue with --resume, choose another file with --db, or "
-                                   "remove this file",
+                                   "continue with --resume, start anew with --replace, or choose "
+                                   "another file with --db",
                                    s->path, count, plural((uint64_t) count, "run", "runs")));
+}
+
+bool store_replace(struct store *s, const struct scenario *scenario, struct failure *failure)
+{
+    sqlite3_stmt *statement;
+    if (sqlite3_prepare_v2(s->db, "SELECT scenario FROM run WHERE scenario <> ? LIMIT 1", -1,
+                           &statement, NULL)
+        != SQLITE_OK)
+        return fail(s, failure, "reading the runs");
+    sqlite3_bind_text(statement, 1, scenario->title, -1, SQLITE_STATIC);
+    const int step = sqlite3_step(statement);
+    const unsigned char *title = step == SQLITE_ROW ? sqlite3_column_text(statement, 0) : NULL;
+    if (title != NULL)
+        (void) refuse_other_scenario(s, (const char *) title, failure);
+    else if (step != SQLITE_DONE)
+        (void) fail(s, failure, "reading the runs");
+    sqlite3_finalize(statement);
+    s->replaces = step == SQLITE_DONE;
+    return s->replaces;
 }
 
 /* ---- Writing a run --------------------------------------------------------------------------- */

@@ -40,6 +40,10 @@ bool store_write_observed(struct store *s, bool (*write)(struct rows *, const vo
 bool store_resume(struct store *s, const struct scenario *scenario, bool resume, uint64_t *first,
                   struct failure *failure);
 
+/* The other way to prepare a sweep: store_plan() will delete all runs. They must be of a scenario
+ * with the same title; its text and the program may have changed. False: *failure says why. */
+bool store_replace(struct store *s, const struct scenario *scenario, struct failure *failure);
+
 /* Stores what a sweep is going to run; NULL: its runs have gaps in their numbers. Call it before
  * the first run, outside a transaction. */
 bool store_plan(struct store *s, const struct sweep_plan *plan, struct failure *failure);

@@ -173,7 +173,7 @@ rm -f ./*.db
 cp "$root/scenarios/quickstart.yaml" mine.yaml
 plain() { ends_with "$1" sweep "${@:3}" --seeds 1..2 && inside err says "$2"; } # STATUS WORDS ARGUMENT…
 plain 0 "stored in mine.db" mine.yaml
-plain 2 "mine.db: already holds 2 runs of this scenario; continue with --resume, choose another file with --db, or remove this file" mine.yaml
+plain 2 "mine.db: already holds 2 runs of this scenario; continue with --resume, start anew with --replace, or choose another file with --db" mine.yaml
 plain 0 "0 runs in" mine.yaml --resume
 plain 2 "mine.db: holds runs of another scenario, \`Quick start" "$root/scenarios/raft-figure-16.yaml" --db mine.db
 plain 2 "mine.db: holds runs of another scenario, \`Quick start" "$root/scenarios/raft-figure-16.yaml" --db mine.db --resume

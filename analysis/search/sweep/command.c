@@ -142,7 +142,9 @@ static enum exit_status sweep_plan(const struct sweep_request *request, const st
         = !s.failure.set && arena_check(&s.arena, &s.failure)
           && (request->db != NULL || claims_add(CLAIM_DATABASE, s.db, "--db", &s.failure))
           && (s.store = store_open_alone(s.db, &s.failure)) != NULL
-          && store_resume(s.store, plan->scenarios[0], request->resume, &options.first, &s.failure)
+          && (request->replace ? store_replace(s.store, plan->scenarios[0], &s.failure)
+                               : store_resume(s.store, plan->scenarios[0], request->resume,
+                                              &options.first, &s.failure))
           && (options.first == 0 || sweep_recall(&s));
     const enum exit_status status = ready ? sweep_into(&s, &options) : cli_fail_with(&s.failure);
     sweep_store_forget(&s);

@@ -10,7 +10,7 @@ struct sweep_request {
     const char *db;    /* NULL: named after the scenario */
     const char *junit; /* a file, or NULL */
     const char *until; /* METRIC ± SHARE; NULL: run all seeds */
-    bool resume, fail_fast, causes, json, quiet;
+    bool resume, replace, fail_fast, causes, json, quiet;
 };
 
 /* Prints the result. EXIT_FAILED: the runs did not pass, or a signal interrupted them. */
