@@ -16,6 +16,7 @@ enum outlook {
     OUTLOOK_UNKNOWN, /* nobody has asked, or waiting would take too many events */
     OUTLOOK_SERVES,  /* it serves at the end, or will do so again */
     OUTLOOK_STAYS_DOWN,
+    OUTLOOK_RESTLESS, /* it serves again and again, but never for long */
 };
 
 /* A finished run. It owns its memory except for `scenario`, so it can outlive the world and move to

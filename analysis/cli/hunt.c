@@ -4,6 +4,9 @@
 
 static const struct cli_option option_limit
     = {"--limit", VALUE_NUMBER, FILE_NONE, "N", "stop after N matches"};
+static const struct cli_option option_strongest
+    = {"--strongest", VALUE_FLAG, FILE_NONE, NULL,
+       "search all seeds, and list the strongest matches instead of the first ones"};
 
 #define SEEDS 10000u
 #define LIMIT 10u
@@ -21,6 +24,7 @@ static enum exit_status run(struct cli *cli)
         .pool = cli_pool_options(cli),
         .condition = text,
         .limit = cli_number_or(cli, &option_limit, LIMIT),
+        .strongest = cli_given(cli, &option_strongest),
         .json = cli_given(cli, &option_json),
         .quiet = cli_given(cli, &option_quiet),
     };
@@ -36,18 +40,20 @@ const struct command hunt_command = {
     .about = "find seeds for which a condition holds",
     .details
     = "Runs seeds 1..10000 (or --seeds) until 10 runs (or --limit) match the condition --for.\n"
+      "Without a match, it names the run that came nearest.\n"
       "The number of jobs does not change the matches.\n"
       "In a Slurm array or an indexed Kubernetes job, each task searches its own part of the runs, "
       "as\n"
       "with --shard. `--shard 0/1` searches all runs.",
     .example
     = "conclave hunt quickstart --seeds 1..100000 --for 'downtime.max > 400ms and split_votes > 0'",
-    .options = OPTIONS(
-        TAKES_AS(option_seeds, "A..B", "seeds from A to B, both included; default 1..10000"),
-        TAKES(option_set), TAKES(option_vary), TAKES(option_variant), TAKES(option_jobs),
-        TAKES(option_shard), TAKES(option_condition),
-        TAKES_AS(option_limit, "N", "stop after N matches; default 10"), TAKES(option_max_events),
-        TAKES(option_max_memory), TAKES(option_json), TAKES(option_quiet), TAKES_PLUGINS),
+    .options
+    = OPTIONS(TAKES_AS(option_seeds, "A..B", "seeds from A to B, both included; default 1..10000"),
+              TAKES(option_set), TAKES(option_vary), TAKES(option_variant), TAKES(option_jobs),
+              TAKES(option_shard), TAKES(option_condition),
+              TAKES_AS(option_limit, "N", "stop after N matches; default 10"),
+              TAKES(option_strongest), TAKES(option_max_events), TAKES(option_max_memory),
+              TAKES(option_json), TAKES(option_quiet), TAKES_PLUGINS),
     .many_variants = true,
     .run = run,
 };

@@ -5,6 +5,7 @@
 #include "analysis/explain/blame.h"
 #include "analysis/explain/tell.h"
 #include "analysis/harm/harms.h"
+#include "analysis/runner/summary/fault_words.h"
 #include "analysis/runner/summary/own_words.h"
 #include "scenarios/language/text/wording.h"
 #include "sim/cluster/needs.h"
@@ -76,6 +77,21 @@ static node_id isolated_by(const struct run_result *result, uint32_t fault)
     return f->target_count == 1 ? result->fault_targets[f->target_begin] : NODE_NONE;
 }
 
+bool headline_one_way(FILE *out, const struct run_record *record, uint32_t fault)
+{
+    const node_id node = isolated_by(&record->result, fault);
+    const enum fault_direction direction
+        = node == NODE_NONE ? DIRECTION_BOTH
+                            : fault_direction_of(record, &record->result.faults[fault]);
+    if (direction == DIRECTION_BOTH)
+        return false;
+    if (hit_leader(&record->result, fault))
+        wording_put(out, &record->scenario->wording, "the leader ");
+    fprintf(out, "%s could %s", phrase_node(record->scenario, node).text,
+            direction == DIRECTION_IN ? "send but not receive" : "receive but not send");
+    return true;
+}
+
 void headline_cause(FILE *out, const struct run_record *record, enum root_cause cause,
                     uint32_t fault, sim_ns lost_at, const char *otherwise)
 {
@@ -93,6 +109,8 @@ void headline_cause(FILE *out, const struct run_record *record, enum root_cause 
         fprintf(out, " %s", several ? deeds[i].several : deeds[i].one);
         return;
     }
+    if (cause == ROOT_PARTITION && headline_one_way(out, record, fault))
+        return;
     if (cause == ROOT_TRANSFER && fault_does(result, fault, FAULT_SHUTS_DOWN)
         && hit_leader(result, fault)) {
         wording_put(out, wording, "the leader was shut down, and handed over its leadership");

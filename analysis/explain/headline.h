@@ -12,6 +12,10 @@
 void headline_cause(FILE *out, const struct run_record *record, enum root_cause cause,
                     uint32_t fault, sim_ns lost_at, const char *otherwise);
 
+/* If the fault cut one node off in one direction, writes "n3 could send but not receive", and
+ * returns true. */
+bool headline_one_way(FILE *out, const struct run_record *record, uint32_t fault);
+
 /* Writes `before` and a sentence for each setting that decided: "The leader key expired after ttl
  * (30 s)." May write nothing. */
 void headline_settings(FILE *out, const char *before, const struct history *h,

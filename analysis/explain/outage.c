@@ -339,6 +339,11 @@ static bool explain_writes(struct search *s, const struct outages_found *found,
 
 static void put_heading(struct search *s, const struct outage *outage)
 {
+    static const char *const later[]
+        = {[OUTLOOK_UNKNOWN] = "",
+           [OUTLOOK_SERVES] = " In a longer run, it does.",
+           [OUTLOOK_STAYS_DOWN] = "",
+           [OUTLOOK_RESTLESS] = " In a longer run, it does, but never for long."};
     fprintf(s->out, "Outage %" PRIu32 ": ", outage->number);
     put_words(s, outage->kind == OUTAGE_OF_LEADER ? "the cluster had no usable leader"
                                                   : "no write succeeded");
@@ -351,7 +356,7 @@ static void put_heading(struct search *s, const struct outage *outage)
     else
         fprintf(s->out, " on, and %sdid not recover in the remaining %s.%s",
                 outage->kind == OUTAGE_OF_LEADER ? "" : "the cluster ", time.text,
-                s->record->outlook == OUTLOOK_SERVES ? " In a longer run, it does." : "");
+                later[s->record->outlook]);
 }
 
 /* Of the blamed faults, the one that ended last during the outage, after `since`; or NO_FAULT. */

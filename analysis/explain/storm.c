@@ -7,6 +7,7 @@
 #include "analysis/base/phrase.h"
 #include "analysis/base/phrase_node.h"
 #include "analysis/explain/experiment.h"
+#include "analysis/explain/headline.h"
 #include "analysis/explain/tell.h"
 #include "scenarios/language/text/wording.h"
 #include "sim/cluster/needs.h"
@@ -96,12 +97,24 @@ static uint32_t count_links(const struct run_record *record, struct counted reas
     return count;
 }
 
+/* Without a fault, and with equal links and machines, only chance gives one node the bad luck. */
+static bool hits_all_alike(const struct scenario *s, const struct storm_group *group)
+{
+    for (node_id id = 0; id < s->nodes; id++)
+        if (s->configs[id] != s->config)
+            return false;
+    return (group->cause == ROOT_LOSS || group->cause == ROOT_DELAY) && group->fault == NO_FAULT
+           && s->link_count == 0 && s->machines == NULL;
+}
+
 /* `counts` has room for every node and service. */
 static void find_node(const struct run_record *record, struct counted reasons,
                       struct storm_group *group, uint32_t *counts, uint32_t nodes)
 {
     const struct reason *last = NULL;
     node_id most = 0;
+    if (hits_all_alike(record->scenario, group))
+        return;
     for (node_id id = 0; id < nodes; id++)
         counts[id] = 0;
     for (uint32_t i = 0; i < reasons.count; i++) {
@@ -185,10 +198,23 @@ static const struct storm_group *main_group(const struct run_result *result,
     return best;
 }
 
+static void find_main(const struct run_record *record, struct storm *storm,
+                      const struct reason *counted)
+{
+    const struct run_result *result = &record->result;
+    storm->main = main_group(result, storm);
+    for (uint32_t i = 0; i < result->election_count; i++)
+        if (election_counts(result, i, storm->elections == 0)
+            && belongs(record, counted++, storm->main)) {
+            storm->example = i;
+            return;
+        }
+    sim_unreachable();
+}
+
 static bool test_main(const struct run_record *record, struct storm *storm, struct failure *failure)
 {
     struct experiments x = {.record = record};
-    storm->main = main_group(&record->result, storm);
     const struct omission entry = {.kind = OMIT_ENTRY, .fault = storm->main->fault};
     const struct run_result *r = entry.fault == NO_FAULT ? NULL : experiment_without(&x, entry);
     storm->tested = r != NULL;
@@ -207,10 +233,11 @@ bool storm_explain(const struct run_record *record, uint64_t events_max, struct 
     good = good && reasons_find(record, events_max, reasons, failure)
            && reasons_complete(record, reasons, failure)
            && (gather(record, storm, keep_counted(&record->result, storm, reasons))
-               || failure_set(failure, "out of memory"))
-           && test_main(record, storm, failure);
+               || failure_set(failure, "out of memory"));
+    if (good)
+        find_main(record, storm, reasons);
     free(reasons);
-    return good;
+    return good && test_main(record, storm, failure);
 }
 
 /* ---- Words ----------------------------------------------------------------------------------- */
@@ -294,6 +321,9 @@ static void tell_clause(FILE *out, const struct run_record *record, const struct
     const struct clause *clause = &(of_store ? store_clauses : clauses)[group->cause];
     const struct wording *words = &record->scenario->wording;
     sim_assert(clause->anywhere != NULL);
+    if (group->cause == ROOT_PARTITION && group->faults == 1
+        && headline_one_way(out, record, group->fault))
+        return;
     if (group->peer != NODE_NONE && clause->before_peer != NULL) {
         wording_put(out, words, clause->before_peer);
         fputs(phrase_node(record->scenario, group->node).text, out);

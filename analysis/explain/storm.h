@@ -28,6 +28,7 @@ struct storm {
     /* Of the entry of the scenario behind most elections, the group that names the fault's own
      * effect; or else the largest group. */
     const struct storm_group *main;
+    uint32_t example;   /* the index of its first election in the result */
     bool tested;        /* the run was repeated without the faults of `main` */
     uint32_t remaining; /* the elections in that run */
 };

@@ -65,7 +65,8 @@ static const struct election_row *first_change(const struct run_result *result)
 }
 
 static const struct election_row *choose(const struct why_request *request,
-                                         const struct run_result *result, struct failure *failure)
+                                         const struct run_result *result, const struct storm *storm,
+                                         struct failure *failure)
 {
     uint64_t number = request->election != NULL ? *request->election : 0;
     if (request->election != NULL && (number == 0 || number > result->election_count))
@@ -74,7 +75,7 @@ static const struct election_row *choose(const struct why_request *request,
     else if (result->election_count == 0)
         failure_set_user(failure, "the run has no election");
     else if (number == 0)
-        return first_change(result);
+        return storm->main != NULL ? &result->elections[storm->example] : first_change(result);
     else
         return &result->elections[number - 1];
     return NULL;
@@ -241,7 +242,8 @@ static void print_calm(const struct run_record *record)
 /* What happened to the whole run, before the explanation of one election: a long outage, or a storm
  * of elections. */
 static bool tell_whole(const struct run_record *record, uint64_t events_max,
-                       const struct prevention *prevention, struct json *j, struct failure *failure)
+                       const struct storm *storm, const struct prevention *prevention,
+                       struct json *j, struct failure *failure)
 {
     uint32_t outage;
     if (!why_main_outage(record, &outage, failure)
@@ -250,7 +252,7 @@ static bool tell_whole(const struct run_record *record, uint64_t events_max,
     if (j == NULL && outage == NO_OUTAGE
         && record->result.election_count == elections_of_start(&record->result))
         print_calm(record);
-    return why_storm(record, events_max, prevention, j, failure);
+    return storm->main == NULL || why_storm(record, storm, prevention, j, failure);
 }
 
 /* Only the explanation of the worst harm ends with a cure. */
@@ -293,7 +295,11 @@ static bool tell_election_of(const struct why_request *request, const struct sub
     struct shortage shortage;
     struct prevention prevention = {.tested = false};
     struct json json = {.out = stdout}, *j = request->json ? &json : NULL;
-    const struct election_row *row = choose(request, &record->result, failure);
+    struct storm storm = {0};
+    const bool has_storm = request->election == NULL && storm_is(&record->result);
+    const struct election_row *row = NULL;
+    if (!has_storm || storm_explain(record, subject->events_max, &storm, failure))
+        row = choose(request, &record->result, &storm, failure);
     bool good = row != NULL
                 && explain_and_test(record, subject->events_max, row, &h, &e, &blame, failure);
     if (good) {
@@ -312,7 +318,7 @@ static bool tell_election_of(const struct why_request *request, const struct sub
     if (good && j != NULL) /* the keys of a storm need the cure */
         good = tell_cure(request, record, j, &prevention, failure);
     if (good && request->election == NULL)
-        good = tell_whole(record, subject->events_max, &prevention, j, failure);
+        good = tell_whole(record, subject->events_max, &storm, &prevention, j, failure);
     if (good && j != NULL) {
         print_json(j, &e, &told);
         blame_json(j, &blame);
@@ -324,6 +330,7 @@ static bool tell_election_of(const struct why_request *request, const struct sub
         good = compare_with(request, subject, record, j, failure);
     if (good && j != NULL)
         json_end(j, '}');
+    storm_clear(&storm);
     told_clear(&told);
     history_clear(&h);
     return good;
@@ -334,8 +341,9 @@ static bool tell_election_of(const struct why_request *request, const struct sub
 static bool tell_by_default(const struct why_request *request, const struct subject *subject,
                             const struct run_record *record, struct failure *failure)
 {
+    const struct harms harms = harms_of(record, 0);
     uint32_t outage = NO_OUTAGE;
-    if (!request->json && record->outlook == OUTLOOK_STAYS_DOWN
+    if (!request->json && harms_have(&harms, HARM_STAYS_DOWN)
         && why_final_outage(record) == NO_OUTAGE) {
         why_harm_print(record, HARM_STAYS_DOWN);
         why_harm_print_others(record, HARM_STAYS_DOWN);

@@ -125,6 +125,10 @@ bool why_main_outage(const struct run_record *record, uint32_t *number, struct f
     *number = why_final_outage(record);
     if (*number != NO_OUTAGE || storm_is(r))
         return true;
+    if (record->outlook == OUTLOOK_RESTLESS && r->outages[r->outage_count - 1].open) {
+        *number = r->outage_count - 1; /* only this one tells that the trouble goes on */
+        return true;
+    }
     if (!outages_find(record, &found))
         return failure_set(failure, "out of memory");
     sim_ns longest = has_later_election(record) ? blame_reach(record->scenario) : -1;

@@ -69,27 +69,21 @@ static void put_prevention(struct json *j, const struct prevention *p)
     json_number(j, "prevented", p->prevented);
 }
 
-bool why_storm(const struct run_record *record, uint64_t events_max,
+bool why_storm(const struct run_record *record, const struct storm *storm,
                const struct prevention *prevention, struct json *j, struct failure *failure)
 {
-    struct storm storm;
-    if (!storm_is(&record->result))
+    if (j == NULL) {
+        print_text(record, storm);
         return true;
-    bool good = storm_explain(record, events_max, &storm, failure);
-    if (good && j == NULL) {
-        print_text(record, &storm);
-    } else if (good) {
-        json_begin(j, "storm", '{');
-        good = put_summary(j, record, &storm, failure);
-        json_number(j, "elections", storm.elections);
-        json_number(j, "failed", storm.failed);
-        json_number(j, "attempts",
-                    record->result.election_count - elections_of_start(&record->result));
-        put_groups(j, record, &storm);
-        put_prevention(j, prevention);
-        json_real(j, "remaining", storm.tested, storm.remaining);
-        json_end(j, '}');
     }
-    storm_clear(&storm);
+    json_begin(j, "storm", '{');
+    const bool good = put_summary(j, record, storm, failure);
+    json_number(j, "elections", storm->elections);
+    json_number(j, "failed", storm->failed);
+    json_number(j, "attempts", record->result.election_count - elections_of_start(&record->result));
+    put_groups(j, record, storm);
+    put_prevention(j, prevention);
+    json_real(j, "remaining", storm->tested, storm->remaining);
+    json_end(j, '}');
     return good;
 }

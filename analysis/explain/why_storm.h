@@ -6,10 +6,9 @@
 #include "analysis/explain/prevention.h"
 #include "analysis/explain/storm.h"
 
-/* Explains the run's elections together and prints the result: as members of a JSON object if `j`
- * is not NULL, else as text. Prints nothing if the run has few elections. False: *failure says why.
- */
-bool why_storm(const struct run_record *record, uint64_t events_max,
+/* Prints the storm: as members of a JSON object if `j` is not NULL, else as text. False: *failure
+ * says why. */
+bool why_storm(const struct run_record *record, const struct storm *storm,
                const struct prevention *prevention, struct json *j, struct failure *failure);
 
 #endif

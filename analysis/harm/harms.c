@@ -5,6 +5,8 @@
 #include "analysis/harm/times.h"
 #include "sim/cluster/needs.h"
 
+#define STORM_CHANGES 4u
+
 #define KEY(name, key, meaning) key,
 #define MEANING(name, key, meaning) meaning,
 const char *const harm_keys[] = {HARMS(KEY)}, *const harm_meanings[] = {HARMS(MEANING)};
@@ -116,6 +118,12 @@ static struct period add_outages(struct harm *h, const struct run_record *record
     return last;
 }
 
+sim_ns harms_down_since(const struct run_record *record)
+{
+    const struct period last = add_outages(&(struct harm){0}, record, 0);
+    return last.open ? last.begin : SIM_FOREVER;
+}
+
 /* The short outages of hiccups that the cluster rode out have no rows, and no times. */
 static void add_hiccups(struct harm *h, const struct harmless_hiccups *hiccups)
 {
@@ -126,20 +134,30 @@ static void add_hiccups(struct harm *h, const struct harmless_hiccups *hiccups)
     h->longest = fmax(h->longest, seconds(later(hiccups->outage_max, hiccups->write_outage_max)));
 }
 
+/* A run that is too short to show the storm has only its outages. A run that has waited itself
+ * shows all that its outlook rests on. */
+static bool shows_restlessness(const struct harms *harms, const struct run_record *record)
+{
+    return record->outlook == OUTLOOK_RESTLESS
+           && (harms_have_storm(harms) || record->result.ended_at > scenario_end(record->scenario));
+}
+
+/* Needs the changes of leader. */
 static void find_outages(struct harms *harms, const struct run_record *record, sim_ns from)
 {
     const struct run_result *r = &record->result;
     const bool down = record->outlook == OUTLOOK_STAYS_DOWN;
     const struct period last = add_outages(&harms->of[HARM_OUTAGE], record, from);
     add_period(&harms->of[down && last.open ? HARM_STAYS_DOWN : HARM_OUTAGE], last, from);
-    if (down && !last.open)
+    harms->restless_runs = shows_restlessness(harms, record) || (down && !last.open);
+    if (harms->restless_runs > 0)
         add_incident(&harms->of[HARM_STAYS_DOWN], r->ended_at, 0, true);
     if (from == 0)
         add_hiccups(&harms->of[HARM_OUTAGE], &r->harmless);
-    harms->down = r->outages[0].open                     ? DOWN_NEVER_LED
+    harms->down = harms->restless_runs > 0 || !last.open ? DOWN_RESTLESS
+                  : r->outages[0].open                   ? DOWN_NEVER_LED
                   : r->outages[r->outage_count - 1].open ? DOWN_NO_LEADER
-                  : last.open                            ? DOWN_NO_WRITES
-                                                         : DOWN_RESTLESS;
+                                                         : DOWN_NO_WRITES;
 }
 
 /* ---- The other harms ------------------------------------------------------------------------- */
@@ -219,10 +237,10 @@ struct harms harms_of(const struct run_record *record, sim_ns from)
     for (uint32_t i = 0; i < r->violation_count; i++)
         if (r->violations[i].promised && r->violations[i].at >= from)
             add_incident(&harms.of[HARM_BROKEN_PROMISE], r->violations[i].at, 0, false);
+    find_changes(&harms.of[HARM_LEADER_CHANGES], r, from);
     find_outages(&harms, record, from);
     find_two_writers(&harms.of[HARM_TWO_WRITERS], record, from);
     find_lost_writes(&harms.of[HARM_LOST_WRITES], record, from);
-    find_changes(&harms.of[HARM_LEADER_CHANGES], r, from);
     for (unsigned kind = 0; kind < HARM_COUNT; kind++)
         if (harms_have(&harms, kind))
             harms.of[kind].seed = r->seed;
@@ -234,6 +252,7 @@ struct harms harms_of(const struct run_record *record, sim_ns from)
 void harms_add(struct harms *all, const struct harms *more)
 {
     all->runs += more->runs;
+    all->restless_runs += more->restless_runs;
     all->of_writes |= more->of_writes;
     for (unsigned kind = 0; kind < HARM_COUNT; kind++) {
         struct harm *h = &all->of[kind];
@@ -263,6 +282,12 @@ enum harm_kind harms_worst(const struct harms *harms)
     while (kind < HARM_COUNT && !harms_have(harms, kind))
         kind++;
     return kind;
+}
+
+bool harms_have_storm(const struct harms *harms)
+{
+    const struct harm *changes = &harms->of[HARM_LEADER_CHANGES];
+    return changes->runs > 0 && changes->count >= STORM_CHANGES * changes->runs;
 }
 
 double harms_time_down(const struct harms *harms)

@@ -9,7 +9,7 @@
 #define HARMS(X)                                                                                   \
     X(BROKEN_PROMISE, "broken_promise", "the algorithm broke one of its promises")                 \
     X(STAYS_DOWN, "stays_down",                                                                    \
-      "the cluster does not serve at the end, and waiting does not help")                          \
+      "the cluster stays down, or its leader keeps changing, and waiting does not help")           \
     X(TWO_WRITERS, "two_writers", "two leaders could write for longer than a handover takes")      \
     X(LOST_WRITES, "lost_writes", "a later leader lacks acknowledged writes")                      \
     X(OUTAGE, "outage", "after the start, there was no usable leader, or writes failed")           \
@@ -41,15 +41,17 @@ struct harm {
     uint64_t stale_incidents; /* so many of `count` are such writes, and no overlap */
 };
 
-/* How a cluster stays down. */
+/* How a cluster stays down. DOWN_RESTLESS is a storm that does not end: the cluster serves between
+ * the elections, so no sentence may say that it stays down. */
 enum down_kind { DOWN_NO_LEADER, DOWN_NO_WRITES, DOWN_NEVER_LED, DOWN_RESTLESS };
 
 /* All zero: no runs yet. The outage in which a cluster stays down is not a part of HARM_OUTAGE. */
 struct harms {
     uint64_t runs;
     struct harm of[HARM_COUNT];
-    enum down_kind down; /* of the worst incident of HARM_STAYS_DOWN */
-    bool of_writes;      /* there were clients, so an outage is a time without writes */
+    enum down_kind down;    /* of the worst incident of HARM_STAYS_DOWN */
+    uint64_t restless_runs; /* so many of its runs are DOWN_RESTLESS */
+    bool of_writes;         /* there were clients, so an outage is a time without writes */
 };
 
 /* What a run shows from the time `from` on; 0 is the whole run. Only a record with an outlook can
@@ -72,8 +74,18 @@ enum harm_kind harms_worst(const struct harms *harms);
 /* The seconds without service in all runs together: outages, and staying down. */
 double harms_time_down(const struct harms *harms);
 
+/* Whether the runs have HARM_STAYS_DOWN, but only as storms. */
+static inline bool harms_are_restless(const struct harms *harms)
+{
+    return harms->restless_runs > 0 && harms->restless_runs == harms->of[HARM_STAYS_DOWN].runs;
+}
+/* Whether the leader changed as often as in a storm, in the mean of the runs with a change. */
+bool harms_have_storm(const struct harms *harms);
+
 /* Whether the run ends without a usable leader, or while writes fail. */
 bool harms_end_in_outage(const struct run_record *record);
+/* When that outage began; SIM_FOREVER if there is none. */
+sim_ns harms_down_since(const struct run_record *record);
 /* Whether the overlap is longer than a handover, and so a part of HARM_TWO_WRITERS. */
 bool harms_count_overlap(const struct scenario *scenario, const struct overlap_row *overlap);
 /* Whether these writes are an incident of HARM_TWO_WRITERS of their own: they came later than a

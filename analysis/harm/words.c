@@ -40,6 +40,12 @@ static struct phrase times(const struct harm *h)
 static void say_down(struct speaker *s, const struct harm *h)
 {
     const struct phrase remaining = phrase_seconds(h->remaining);
+    const bool is_storm = harms_have_storm(s->harms);
+    if (s->harms->restless_runs > 0 && !harms_are_restless(s->harms)) {
+        say(s, "the cluster stays down or %s, and waiting does not help",
+            is_storm ? "keeps changing its leader" : "has one outage after another");
+        return;
+    }
     switch (s->harms->down) {
     case DOWN_NO_LEADER:
         say(s, "the cluster stays down: it did not recover in the remaining %s", remaining.text);
@@ -53,7 +59,8 @@ static void say_down(struct speaker *s, const struct harm *h)
         say(s, "the cluster stays down: it never had a usable leader");
         break;
     case DOWN_RESTLESS:
-        say(s, "the cluster stays down: its leader keeps changing");
+        say(s, is_storm ? "the leader keeps changing in a storm of elections"
+                        : "outages keep returning");
         break;
     }
     say(s, ", and waiting does not help");
@@ -87,6 +94,12 @@ static void say_outages(struct speaker *s, const struct harm *h)
     const struct phrase remaining = phrase_seconds(h->remaining);
     if (s->harms->runs == 1 && s->harms->down == DOWN_NEVER_LED) {
         say(s, "the run ended after %s, before the cluster had a usable leader", remaining.text);
+        return;
+    }
+    if (harms_are_restless(s->harms) && s->harms->restless_runs == s->harms->runs) {
+        /* In a storm, it means nothing that the run ended during one of the outages. */
+        say(s, "the cluster was without %s for %s", missing,
+            phrase_seconds(h->seconds / (double) h->runs).text);
         return;
     }
     if (h->unfinished > 0 && h->longest == 0) {
@@ -177,6 +190,7 @@ void harm_write_json(struct json *j, const struct harms *harms, enum harm_kind k
     json_real(j, "longest", h->longest > 0, h->longest);
     json_real(j, "remaining", h->unfinished > 0, h->remaining);
     json_bool(j, "by_design", h->by_design);
+    json_unsigned(j, "restless_runs", kind == HARM_STAYS_DOWN ? harms->restless_runs : 0);
     json_end(j, '}');
 }
 

@@ -14,7 +14,8 @@
     {NULL, "harms[].seconds", "time of all incidents of such a run, on average; or null"}, \
     {NULL, "harms[].longest", "seconds of the longest incident that ended, or null"}, \
     {NULL, "harms[].remaining", "seconds from an incident to the end, if it lasted; or null"}, \
-    {NULL, "harms[].by_design", "whether the system accepts this harm"}
+    {NULL, "harms[].by_design", "whether the system accepts this harm"}, \
+    {NULL, "harms[].restless_runs", "of stays_down: runs with a storm, which still serve; else 0"}
 #define FINDING_KEYS \
     {NULL, "findings[].finding", "what is wrong, in words; what is not normal comes first"}, \
     {NULL, "findings[].kind", "timeout, calm, scenario, failure, warning or checklist"}, \
@@ -246,10 +247,15 @@ static const struct json_key {
 
     {"hunt", "expression", "the condition"},
     {NULL, "searched", "number of runs"},
+    {NULL, "matched", "number of those in which the condition holds"},
     {NULL, "matches[].seed", "a seed for which the condition holds"},
     {NULL, "matches[].variant", "name of the variant"},
     {NULL, "matches[].value", "value of the first metric in the condition"},
     {NULL, "command", "command that repeats the strongest match, or null"},
+    {NULL, "nearest", "null, unless there is no match"},
+    {NULL, "nearest.seed", "the run with the highest value; for a condition with <, the lowest"},
+    {NULL, "nearest.variant", "name of its variant"},
+    {NULL, "nearest.value", "that value"},
 
     {"threshold", "expression", "the condition"},
     {NULL, "key", "the setting"},

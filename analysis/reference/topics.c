@@ -217,7 +217,7 @@ static const struct topic topics[] = {
     {"summary", "how to read what `run` prints",
      "The first sentence names the harms, the worst first (`conclave describe harms`).\n"
      "\n"
-     "`What happened` lists the faults and the leaders in order. The word in parentheses says why "
+     "`What happened` lists the faults and the leaders in order. The words in parentheses say why "
      "a leader stopped leading.\n"
      "\n"
      "`Elections` has a row for each election. The time `begin` is when the leader was lost, or "
@@ -228,11 +228,13 @@ static const struct topic topics[] = {
      "`workload`. `conclave describe METRIC` explains a metric.\n",
      print_summary_words},
     {"harms", "what can go wrong in a run, the worst first",
-     "All commands judge a run by the same harms, and begin with the worst one. With --json, they "
-     "list them under `harms`.\n"
+     "All commands judge a run by the same harms, and begin with the worst one. With --json, "
+     "`run`, `why`, `sweep`, `survive`, `tune`, `review` and `logs` list them under `harms`.\n"
      "\n"
      "If a run ends in trouble, Conclave lets it go on, without new faults. The cluster stays down "
-     "if it does not serve again within about a hundred timeouts. Otherwise the run only ended "
+     "if it does not serve again within about a hundred timeouts; with heavy loss, the wait is "
+     "half an hour longer. A storm of elections that does not end in this time is the same harm, "
+     "although the cluster serves between the elections. Otherwise the run only ended "
      "during an outage. Such an outage has no length, so the answer names the remaining time of "
      "the run.\n"
      "\n"

@@ -133,6 +133,15 @@ static enum exit_status simulate(const struct run_request *request, const struct
     return status;
 }
 
+static void tell_of_variants(const struct document *document)
+{
+    const unsigned count = document_variant_count(document);
+    if (count > 1)
+        text_printf("\nThis run uses none of the %u variants. --variant NAME runs one, and "
+                    "`conclave sweep` compares them.\n",
+                    count);
+}
+
 enum exit_status run_scenario(const struct run_request *request)
 {
     struct failure failure = {0};
@@ -146,6 +155,9 @@ enum exit_status run_scenario(const struct run_request *request)
                (struct advise_options){.quiet = request->quiet});
         status = simulate(request, scenario);
     }
+    const bool has_summary = !request->json && !request->quiet && status <= EXIT_FAILED;
+    if (scenario != NULL && has_summary && *scenario->variant == '\0')
+        tell_of_variants(loaded.document);
     scenario_free(scenario);
     load_free(&loaded);
     return status;

@@ -10,6 +10,7 @@
 #include "analysis/base/origins.h"
 #include "analysis/base/progress.h"
 #include "analysis/foreign/register.h"
+#include "analysis/harm/harms.h"
 #include "analysis/runner/assertion.h"
 #include "analysis/runner/summary/trace_text.h"
 #include "analysis/runner/waiting.h"
@@ -293,7 +294,7 @@ bool worker_run(struct worker *w, uint64_t seed, uint64_t events_max, struct run
     if (!(w->lends ? share_result(result, record) : copy_result(result, record)))
         return false;
     evaluate(record);
-    record->outlook = w->waiting.outlook;
+    record->outlook = waiting_outlook(&w->waiting, record);
     if (w->finder == NULL) {
         record->causes = NULL;
         return true;
@@ -334,6 +335,8 @@ bool run_find_outlook(struct run_record *record, struct failure *failure)
     const uint64_t events_max = record->result.events + WAITING_EVENTS_MAX;
     const bool ran = worker != NULL && worker_run(worker, record->result.seed, events_max, &longer);
     record->outlook = longer.outlook;
+    if (longer.outlook == OUTLOOK_STAYS_DOWN && harms_down_since(&longer) > record->result.ended_at)
+        record->outlook = OUTLOOK_RESTLESS; /* it has served once more */
     record->outlook_events = longer.result.events;
     run_record_free(&longer);
     worker_free(worker);

@@ -86,6 +86,10 @@ const struct advice_change advice_changes[] = {
      "fired, "
      "also to a cluster that elects all the time or has a timeout of minutes. Now they reassure "
      "only if each finding is normal. If you relied on such an answer, ask again"},
+    {"0.5.0", "run, why, sweep",
+     "a cluster that serves again in a longer run no longer stays down. A storm of elections that "
+     "does not end is still the harm stays_down, but is called a storm, and all its outages belong "
+     "to the harm outage. In a storm, `why` details an election of the main cause, also in --json"},
     {"0.5.0", "why, shrink",
      "they name one cure, from the same search as `tune`. A stale write long after a handover "
      "counts as two_writers"},

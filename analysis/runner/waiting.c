@@ -9,6 +9,9 @@
 #define PATIENCE_TIMEOUTS_MAX 1500
 /* After a split vote, sentinels wait for six minutes, however short their timeout is. */
 #define SERVICE_PATIENCE (25 * MINUTE)
+/* With heavy loss, an election needs luck, and TCP repeats a packet only every two minutes. */
+#define HEAVY_LOSS ((UINT64_C(1) << 32) / 10)
+#define LUCK_PATIENCE (30 * MINUTE)
 #define LOOKS_PER_TIMEOUT 4
 #define RESTLESS_CHANGES 4u
 #define FAULT_END_MAX (365 * DAY) /* a fault that ends later counts as one without an end */
@@ -43,6 +46,17 @@ static sim_ns patience_of(const struct waiting *w)
     return sim_add(later(least, promised < most ? promised : most), w->calm);
 }
 
+static bool has_heavy_loss(const struct scenario *s)
+{
+    bool heavy = s->network.loss >= HEAVY_LOSS;
+    for (uint32_t i = 0; i < s->link_count; i++)
+        heavy |= s->links[i].conditions.loss >= HEAVY_LOSS;
+    for (uint32_t i = 0; i < s->fault_count; i++)
+        heavy |= (fault_kinds[s->faults[i].kind]->effects & FAULT_LOSES) != 0
+                 && s->faults[i].arguments.rate >= HEAVY_LOSS;
+    return heavy;
+}
+
 static void on_record(void *context, const struct world *world, const struct record *r)
 {
     struct waiting *w = context;
@@ -65,14 +79,15 @@ struct observer waiting_open(struct waiting *w, const struct scenario *scenario,
     *w = (struct waiting){.scenario = scenario, .timeout = times_timeout(scenario)};
     w->calm = calm > 0 ? calm : CALM_TIMEOUTS * w->timeout;
     w->patience = patience_of(w);
-    options->overtime = sim_add(FAULT_END_MAX, sim_times(w->patience, 2));
+    w->luck = has_heavy_loss(scenario) ? LUCK_PATIENCE : 0;
+    options->overtime = sim_add(FAULT_END_MAX + w->luck, sim_times(w->patience, 2));
     return (struct observer){w, INTEREST(OPERATION) | INTEREST(LED) | INTEREST(FAULT_BEGAN),
                              on_record, NULL};
 }
 
 void waiting_reset(struct waiting *w)
 {
-    w->calm_since = w->written_at = w->write_begun = 0;
+    w->calm_since = w->usable_at = w->written_at = w->write_begun = 0;
     w->outlook = OUTLOOK_UNKNOWN;
 }
 
@@ -89,16 +104,29 @@ bool waiting_goes_on(struct waiting *w, const struct world *world, sim_ns *until
     const sim_ns now = *until, end = scenario_end(w->scenario), healed = world_faults_end(world);
     const sim_ns limit
         = sim_add(healed - end < FAULT_END_MAX ? later(healed, end) : end, w->patience);
-    if (!has_usable_leader(w, world))
+    if (has_usable_leader(w, world))
+        w->usable_at = now;
+    else
         w->calm_since = now;
     const bool writes = has_writes(w->scenario);
+    const bool has_served = (writes ? w->written_at : w->usable_at) > limit - w->patience / 2;
     const bool still_writes = now - w->written_at <= longest_gap(w);
     if ((writes ? w->write_begun : now) - w->calm_since >= w->calm && (!writes || still_writes))
         w->outlook = OUTLOOK_SERVES;
-    else if (now >= limit)
+    else if (now >= sim_add(limit, has_served ? 0 : w->luck))
         w->outlook = OUTLOOK_STAYS_DOWN;
     *until = sim_add(now, w->timeout / LOOKS_PER_TIMEOUT + 1);
     return w->outlook == OUTLOOK_UNKNOWN;
+}
+
+/* A fault can take a while to bring the cluster down, so only the second half of the wait
+ * counts. */
+enum outlook waiting_outlook(const struct waiting *w, const struct run_record *record)
+{
+    if (w->outlook == OUTLOOK_STAYS_DOWN
+        && harms_down_since(record) > record->result.ended_at - w->patience / 2)
+        return OUTLOOK_RESTLESS;
+    return w->outlook;
 }
 
 /* Leaders have come and gone since the last fault began, and none has stayed for the calm. */

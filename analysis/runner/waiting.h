@@ -2,8 +2,9 @@
  * still end, the others stay, and no new one begins.
  *
  * The cluster serves again when it has been calm for a while: it had one usable leader, writes
- * succeeded, and no fault began. It stays down if that does not happen within about a hundred
- * timeouts, or within the time in which its algorithm promises a leader, if that is longer.
+ * succeeded, and no fault began. The wait for that lasts about a hundred timeouts, or the time in
+ * which the algorithm promises a leader, if that is longer. A cluster that has not become calm by
+ * then stays down, or is restless if it still serves now and then.
  *
  * Commands use this through run_find_outlook() and worker_create_waiting(). */
 #ifndef CONCLAVE_RUNNER_WAITING_H
@@ -16,8 +17,9 @@
 struct waiting {
     const struct scenario *scenario;
     sim_ns timeout, calm, patience;
+    sim_ns luck; /* so much longer is the wait for a cluster that does not serve at all */
     /* Of the present run: */
-    sim_ns calm_since;
+    sim_ns calm_since, usable_at;
     sim_ns written_at, write_begun; /* of the last write that succeeded */
     enum outlook outlook;
 };
@@ -29,8 +31,10 @@ struct observer waiting_open(struct waiting *w, const struct scenario *scenario,
 /* Before each run. */
 void waiting_reset(struct waiting *w);
 /* Call this when the world has run until *until, which is the scenario's end at first. True: *until
- * is the time of the next look. False: `outlook` is the answer. */
+ * is the time of the next look. False: the wait is over. */
 bool waiting_goes_on(struct waiting *w, const struct world *world, sim_ns *until);
+/* The answer, for the record of the run that has waited. */
+enum outlook waiting_outlook(const struct waiting *w, const struct run_record *record);
 
 /* Whether a finished run ends in an outage, or with a leader that keeps changing. */
 bool waiting_is_needed(const struct run_record *record);

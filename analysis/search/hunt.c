@@ -5,8 +5,10 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
+#include "analysis/base/builder.h"
 #include "analysis/base/interrupt.h"
 #include "analysis/base/json.h"
+#include "analysis/base/phrase.h"
 #include "analysis/base/progress.h"
 #include "analysis/base/text.h"
 #include "analysis/runner/repeat.h"
@@ -22,7 +24,8 @@ struct hunt {
     struct progress progress;
     const struct plan *plan;
     const struct expression *expression;
-    bool less_is_stronger;
+    bool less_is_stronger, searches_all;
+    struct match nearest; /* the strongest run, also if it is no match */
     struct match *matches;
     size_t count;
     uint64_t limit, searched;
@@ -33,12 +36,15 @@ static bool consume(void *context, uint64_t index, struct run_record *record)
     struct hunt *h = context;
     h->searched++;
     progress_say(&h->progress, "searched %" PRIu64 " runs, found %zu", h->searched, h->count);
-    if (!expression_shows(h->expression, record->result.metrics))
-        return true;
     struct match m = {.index = index};
     m.has_value = expression_value(h->expression, record->result.metrics, &m.value);
     m.strength = h->less_is_stronger ? -m.value : m.value;
-    return ARRAY_APPEND(&h->arena, h->matches, h->count, m) && h->count < h->limit;
+    if (m.has_value && (!h->nearest.has_value || m.strength > h->nearest.strength))
+        h->nearest = m;
+    if (!expression_shows(h->expression, record->result.metrics))
+        return true;
+    return ARRAY_APPEND(&h->arena, h->matches, h->count, m)
+           && (h->searches_all || h->count < h->limit);
 }
 
 static int strongest_first(const void *a, const void *b)
@@ -49,22 +55,66 @@ static int strongest_first(const void *a, const void *b)
     return (x->index > y->index) - (x->index < y->index);
 }
 
-static void print_text(const struct hunt *h, const char *text, const char *command)
+static const char *variant_of(const struct hunt *h, const struct match *m)
+{
+    return h->plan->names[plan_variant(h->plan, m->index)];
+}
+
+static const char *command_of(struct hunt *h, const struct match *m)
+{
+    return repeat_command(&h->arena, h->plan->scenarios[plan_variant(h->plan, m->index)],
+                          plan_seed(h->plan, m->index));
+}
+
+/* "the highest value on the left side was 23, with seed 5" */
+static const char *nearest_words(struct hunt *h)
+{
+    const struct match *m = &h->nearest;
+    enum metric_unit unit;
+    if (!m->has_value)
+        return "the left side had no value in any run";
+    const struct phrase value = expression_value_unit(h->expression, &unit)
+                                    ? phrase_metric(unit, m->value)
+                                    : phrase_format("%.6g", m->value);
+    return builder_format(
+        &h->arena, "the %s value on the left side was %s, with seed %" PRIu64 "%s%s",
+        h->less_is_stronger ? "lowest" : "highest", value.text, plan_seed(h->plan, m->index),
+        *variant_of(h, m) == '\0' ? "" : " of ", variant_of(h, m));
+}
+
+/* `command` repeats the strongest run. `nearest` is NULL if there is a match. */
+static void print_text(const struct hunt *h, const char *text, const char *nearest,
+                       const char *command)
 {
     text_printf("%zu of %" PRIu64 " runs", h->count, h->searched);
     if (h->plan->shard_count > 1)
         text_printf(" of shard %" PRIu64 "/%" PRIu64, h->plan->shard, h->plan->shard_count);
     text_printf(": %s\n", text);
-    for (size_t i = 0; i < h->count; i++) {
+    for (size_t i = 0; i < h->count && i < h->limit; i++) {
         const struct match *m = &h->matches[i];
-        const char *variant = h->plan->names[plan_variant(h->plan, m->index)];
+        const char *variant = variant_of(h, m);
         text_printf("  seed %-10" PRIu64, plan_seed(h->plan, m->index));
         if (m->has_value)
             text_printf(*variant == '\0' ? "  %.6g" : "  %-12.6g", m->value);
         text_printf("%s%s\n", *variant == '\0' ? "" : "  ", variant);
     }
+    if (nearest != NULL)
+        text_printf("No run matches: %s.\n", nearest);
+    else if (!h->searches_all && h->count == h->limit && h->searched < plan_run_count(h->plan))
+        text_line("The search stopped here; --strongest looks at all seeds.");
     if (command != NULL)
-        text_printf("\nRepeat the strongest match: %s\n", command);
+        text_printf("\nRepeat %s: %s\n", nearest != NULL ? "that run" : "the strongest match",
+                    command);
+}
+
+static void print_match(struct json *j, const struct hunt *h, const char *key,
+                        const struct match *m)
+{
+    json_begin(j, key, '{');
+    json_unsigned(j, "seed", plan_seed(h->plan, m->index));
+    json_text(j, "variant", variant_of(h, m));
+    json_real(j, "value", m->has_value, m->value);
+    json_end(j, '}');
 }
 
 static void print_json(const struct hunt *h, const char *text, const char *command)
@@ -73,17 +123,16 @@ static void print_json(const struct hunt *h, const char *text, const char *comma
     json_begin(&j, NULL, '{');
     json_text(&j, "expression", text);
     json_unsigned(&j, "searched", h->searched);
+    json_unsigned(&j, "matched", h->count);
     json_begin(&j, "matches", '[');
-    for (size_t i = 0; i < h->count; i++) {
-        const struct match *m = &h->matches[i];
-        json_begin(&j, NULL, '{');
-        json_unsigned(&j, "seed", plan_seed(h->plan, m->index));
-        json_text(&j, "variant", h->plan->names[plan_variant(h->plan, m->index)]);
-        json_real(&j, "value", m->has_value, m->value);
-        json_end(&j, '}');
-    }
+    for (size_t i = 0; i < h->count && i < h->limit; i++)
+        print_match(&j, h, NULL, &h->matches[i]);
     json_end(&j, ']');
-    json_text(&j, "command", command);
+    json_text(&j, "command", h->count > 0 ? command : NULL);
+    if (h->count == 0 && h->nearest.has_value)
+        print_match(&j, h, "nearest", &h->nearest);
+    else
+        json_text(&j, "nearest", NULL);
     json_end(&j, '}');
 }
 
@@ -92,21 +141,21 @@ static enum exit_status report(const struct hunt_request *request, struct hunt *
 {
     if (end == POOL_NO_SCENARIO)
         return EXIT_USAGE;
-    const char *command = NULL;
+    const char *command = NULL, *nearest = h->count == 0 ? nearest_words(h) : NULL;
     if (h->count > 0) {
         qsort(h->matches, h->count, sizeof *h->matches, strongest_first);
-        const uint64_t first = h->matches[0].index;
-        command = repeat_command(&h->arena, h->plan->scenarios[plan_variant(h->plan, first)],
-                                 plan_seed(h->plan, first));
+        command = command_of(h, &h->matches[0]);
+    } else if (h->nearest.has_value) {
+        command = command_of(h, &h->nearest);
     }
     if (end == POOL_OUT_OF_MEMORY || h->arena.failed)
         return cli_fail(EXIT_MACHINE, "out of memory");
     if (request->json)
         print_json(h, text, command);
     else if (!request->quiet)
-        print_text(h, text, command);
+        print_text(h, text, nearest, command);
     else if (h->count == 0)
-        cli_say("no match in %" PRIu64 " runs: %s", h->searched, text);
+        cli_say("no match in %" PRIu64 " runs: %s; %s", h->searched, text, nearest);
     if (end == POOL_INTERRUPTED)
         fprintf(stderr, "interrupted after %" PRIu64 " runs\n", h->searched);
     return h->count > 0 ? EXIT_WELL : EXIT_FAILED;
@@ -124,6 +173,7 @@ static enum exit_status hunt(const struct hunt_request *request, const struct pl
                      .plan = plan,
                      .expression = e,
                      .less_is_stronger = less != NULL && (more == NULL || less < more),
+                     .searches_all = request->strongest,
                      .limit = request->limit};
     struct pool_options options = request->pool;
     options.without_hash = true;

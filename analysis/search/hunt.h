@@ -9,6 +9,7 @@ struct hunt_request {
     struct pool_options pool;
     const char *condition;
     uint64_t limit; /* stop after so many matches; at least 1 */
+    bool strongest; /* search all seeds instead, and list the `limit` strongest matches */
     bool json, quiet;
 };
 

@@ -68,6 +68,7 @@ bool stored_harms_next(struct run_rows *rows, int64_t run, uint64_t seed, struct
         harms->runs = 1;
         if (down < DOWN_COUNT)
             harms->down = down;
+        harms->restless_runs += down == DOWN_RESTLESS;
         if (kind < HARM_COUNT)
             harms->of[kind] = (struct harm){.runs = 1,
                                             .count = (uint64_t) row_number(row, COUNT),

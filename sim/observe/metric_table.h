@@ -120,7 +120,8 @@
       "Counts elections with the trigger `timeout` in which a healthy leader lost leadership. A "  \
       "healthy leader acts and reaches what it needs to lead. Transfers, takeovers by a node "     \
       "with a better claim, and elections while the cluster starts do not count. Without votes, "  \
-      "two nodes can take the same vacant place; this does not count either.")                     \
+      "two nodes can take the same vacant place; this does not count either. Unlike "              \
+      "`elections`, this metric also counts failed and open elections, so it can be larger.")      \
     X(NEEDLESS_CANDIDACIES, "needless_candidacies", UNIT_COUNT, true,                              \
       "candidacies against a healthy leader that deposed nobody",                                  \
       "Counts how often a node became a candidate although the leader was healthy, and the "       \

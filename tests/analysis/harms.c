@@ -189,3 +189,60 @@ Test(harms, a_run_that_waits_ends_soon_after_the_failover_and_a_plain_run_repeat
     worker_free(worker);
     finished_close(&f);
 }
+
+#define DEAF(duration)                                                                             \
+    "algorithm: raft\nraft: {election_timeout: 300ms..600ms}\ncluster: {nodes: 3}\n"               \
+    "network: {latency: 5ms}\nduration: " duration "\n"                                            \
+    "faults: [{at: 1s, isolate: follower, direction: in}]\n"
+
+Test(harms, an_endless_storm_is_restless_whether_or_not_the_run_ends_in_one_of_its_outages)
+{
+    unsigned open = 0, runs = 12;
+    for (uint64_t seed = 1; seed <= runs; seed++) {
+        struct finished f = finish_run(DEAF("20s"), seed);
+        cr_assert(run_find_outlook(&f.record, &(struct failure){0}));
+        const struct harms h = harms_of(&f.record, 0);
+        open += harms_end_in_outage(&f.record);
+        cr_expect(harms_are_restless(&h), "seed %d", (int) seed);
+        cr_expect_eq(h.down, DOWN_RESTLESS, "seed %d", (int) seed);
+        cr_expect_eq(h.of[HARM_STAYS_DOWN].seconds, 0, "seed %d", (int) seed);
+        finished_close(&f);
+    }
+    cr_expect(open > 0 && open < runs);
+}
+
+Test(harms, a_run_that_has_waited_tells_a_storm_from_a_cluster_that_stays_down)
+{
+    const char *const scenarios[] = {DEAF("2s"), ETCD "faults: [{at: 1m, crash: [n1, n2]}]\n"};
+    for (unsigned i = 0; i < 2; i++) {
+        struct finished f = finish_run(scenarios[i], 1);
+        struct worker *worker = worker_create_waiting(f.scenario, MEMORY_MAX_DEFAULT, 5 * SECOND);
+        struct run_record waited;
+        cr_assert(worker_run(worker, 1, EVENTS_MAX_DEFAULT, &waited));
+        const struct harms h = harms_of(&waited, 0);
+        cr_expect_eq(harms_worst(&h), HARM_STAYS_DOWN);
+        cr_expect_eq(h.down, i == 0 ? DOWN_RESTLESS : DOWN_NO_LEADER);
+        run_record_free(&waited);
+        worker_free(worker);
+        finished_close(&f);
+    }
+}
+
+Test(harms, a_cluster_that_needs_luck_to_lead_again_does_not_stay_down)
+{
+    static const char *const scenarios[]
+        = {"algorithm: lease\ncluster: {nodes: 5}\nduration: 90s\nnetwork: {loss: 30%}\n",
+           "system: etcd\ncluster: {nodes: 3}\nduration: 100s\nnetwork: {latency: 2ms}\n"
+           "faults: [{at: 30s, loss: 55%}]\n"};
+    for (unsigned i = 0; i < 2; i++) {
+        unsigned open = 0;
+        for (uint64_t seed = 1; seed <= 6; seed++) {
+            struct finished f = finish_run(scenarios[i], seed);
+            cr_assert(run_find_outlook(&f.record, &(struct failure){0}));
+            open += harms_end_in_outage(&f.record);
+            cr_expect_neq(f.record.outlook, OUTLOOK_STAYS_DOWN, "%u, seed %d", i, (int) seed);
+            finished_close(&f);
+        }
+        cr_expect_gt(open, 0);
+    }
+}

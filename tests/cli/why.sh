@@ -64,7 +64,7 @@ says 'a hiccup: pause'
 # Over TCP, a leader that hears no answers cannot send either. Its followers still run.
 scenario 3 30s 'system: etcd' 'faults: [{at: 20s, for: 9s, isolate: leader, direction: in}]'
 ask why s.yaml
-matches 'cut the leader off from a majority' 'waited behind a lost message \(fault 1'
+matches 'the leader n[1-3] could send but not receive' 'waited behind a lost message \(fault 1'
 omits 'not running|too late'
 # A vote that never arrived elected nobody.
 scenario 3 1m 'system: consul' 'faults: [{at: 40s, isolate: leader, direction: out}]'

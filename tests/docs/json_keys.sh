@@ -31,6 +31,7 @@ printed why bully-partition --variant textbook
 ${CC:-cc} -std=c17 -shared -fPIC -I"$root" -I"$(dirname "$conclave")/generated/headers" "$root/tests/plugin/votes.c" -o votes.so
 printed why contested-elections --plugin ./votes.so --set algorithm=votes --set votes.mistake=never_writes --set duration=1m --violation 1
 printed hunt quickstart --seeds 1..20 --for 'elections > 1'
+printed hunt quickstart --seeds 1..3 --for 'elections > 100'
 printed threshold lease-fast-clock --variant 'slow holder' --seeds 1..20 --vary faults.0.to=-400000ppm..0ppm \
     --level any --for 'split_brain_events > 0'
 printed tune quickstart --vary raft.election_timeout=100ms..200ms --budget 1h --failures 12/year

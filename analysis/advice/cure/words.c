@@ -85,7 +85,10 @@ static void add_harm(struct clauses *all, const struct cures *cures, const struc
         add(all, is == 0 ? "no broken promise" : "fewer broken promises");
         return;
     case HARM_STAYS_DOWN:
-        if (is > 0)
+        if (harms_are_restless(&cures->present->harms))
+            add(all,
+                is > 0 ? "the cluster comes to rest in most runs" : "the cluster comes to rest");
+        else if (is > 0)
             add(all, "the cluster recovers in most runs");
         else if (c->impact.of[HARM_OUTAGE] == 0)
             add(all, "the cluster stays up");

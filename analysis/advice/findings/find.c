@@ -81,13 +81,14 @@ static void find_fatal_crash(struct findings *f)
     struct failure_case *loss = arena_take(f->request.arena, sizeof *loss);
     if (loss == NULL || !harms_have(&present->crash.harms, HARM_STAYS_DOWN))
         return;
+    const char *text = builder_format(
+        f->request.arena, "The cluster %s if its leader crashes; `conclave survive` says why.",
+        harms_are_restless(&present->crash.harms) ? "does not come to rest" : "stays down");
     (void) findings_add(
-        f,
-        &(struct finding){
-            FINDING_FAILURE, HARM_STAYS_DOWN,
-            worded(f, "The cluster stays down if its leader crashes; `conclave survive` says why."),
-            worded(f, "the loss of the leader's machine"), .testbed = &present->testbed,
-            .trial = crash_fatal_trial(&present->crash, present->scenario, loss)});
+        f, &(struct finding){FINDING_FAILURE, HARM_STAYS_DOWN, worded(f, text),
+                             worded(f, "the loss of the leader's machine"),
+                             .testbed = &present->testbed,
+                             .trial = crash_fatal_trial(&present->crash, present->scenario, loss)});
 }
 
 /* A setting other than the timeout can make failovers slow. Only the defaults can show that. */

@@ -213,7 +213,8 @@ struct phrase crash_phrase(const struct crash *crash)
     if (!crash_is_known(crash))
         return phrase_format("not measured");
     if (crash_stays_down(crash))
-        return phrase_format("the cluster stays down");
+        return phrase_format(harms_are_restless(&crash->harms) ? "the cluster does not come to rest"
+                                                               : "the cluster stays down");
     const struct phrase usual = phrase_estimate(crash->usual, ROUND_NEAREST),
                         bound = phrase_estimate(crash->bound, ROUND_UP);
     if (!crash_is_careful(crash))

@@ -31,14 +31,19 @@ static bool takes_nodes(const struct fault_kind *kind)
     return false;
 }
 
+static bool has_field(const struct fault_kind *kind, size_t offset)
+{
+    for (uint32_t i = 0; kind != NULL && i < kind->field_count; i++)
+        if (kind->fields[i].offset == offset)
+            return true;
+    return false;
+}
+
 /* Whether the fault acts from some nodes to others. A node that is on both sides still reaches
  * itself. */
 static bool is_directed(const struct fault_kind *kind)
 {
-    for (uint32_t i = 0; kind != NULL && i < kind->field_count; i++)
-        if (kind->fields[i].offset == offsetof(struct fault_arguments, from))
-            return true;
-    return false;
+    return has_field(kind, offsetof(struct fault_arguments, from));
 }
 
 /* The nodes that a fault hit, before and after a "|": their number and the last name. */
@@ -79,6 +84,54 @@ void fault_words_short(char *text, size_t size, const char *kind, const char *ta
         (void) snprintf(text, size, "%s%s%s", kind, *target == '\0' ? "" : " ", target);
 }
 
+/* ---- What only the scenario knows ------------------------------------------------------------ */
+
+/* Room for a fault of `chaos:`, which each seed draws anew. */
+struct drawn_fault {
+    struct fault_spec spec;
+    struct selector_item items[CHAOS_ITEMS];
+};
+
+static const struct fault_arguments *arguments_of(const struct run_record *record,
+                                                  const struct fault_row *fault,
+                                                  struct drawn_fault *drawn)
+{
+    const struct scenario *s = record->scenario;
+    if (fault->spec < s->fault_count)
+        return &s->faults[fault->spec].arguments;
+    if (scenario_hiccup(s, fault->spec) != NULL)
+        return &scenario_hiccup(s, fault->spec)->fault.arguments;
+    chaos_draw(s, record->result.seed, fault->spec - s->fault_count, &drawn->spec, drawn->items);
+    return &drawn->spec.arguments;
+}
+
+enum fault_direction fault_direction_of(const struct run_record *record,
+                                        const struct fault_row *fault)
+{
+    struct drawn_fault drawn;
+    if (!has_field(fault_kinds[fault->kind], offsetof(struct fault_arguments, direction)))
+        return DIRECTION_BOTH;
+    return (enum fault_direction) arguments_of(record, fault, &drawn)->direction;
+}
+
+/* Two nodes that are on both sides of a `block` lose both directions. Each side is sorted. */
+static bool cuts_one_way(const struct run_result *result, const struct fault_row *fault,
+                         const struct sides *hit)
+{
+    const struct fault_kind *kind = fault_kinds[fault->kind];
+    if (!is_directed(kind) || (kind->effects & FAULT_CUTS) == 0 || !hit->second)
+        return false;
+    const node_id *from = fault_target_nodes(result, fault), *to = from + hit->count[0] + 1;
+    uint32_t shared = 0;
+    for (uint32_t i = 0, k = 0; i < hit->count[0] && k < hit->count[1];) {
+        const node_id a = from[i], b = to[k];
+        shared += a == b;
+        i += a <= b;
+        k += b <= a;
+    }
+    return shared < 2;
+}
+
 /* ---- Why no node ----------------------------------------------------------------------------- */
 
 static const char *missing(const struct selector *selector)
@@ -93,20 +146,10 @@ static const char *missing(const struct selector *selector)
 }
 
 /* Why the fault hit no node. NULL: the scenario does not show the reason. */
-
 static const char *why_no_node(const struct run_record *record, const struct fault_row *fault)
 {
-    const struct scenario *s = record->scenario;
-    struct selector_item items[CHAOS_ITEMS];
-    struct fault_spec drawn;
-    const struct fault_spec *spec = &drawn;
-    if (fault->spec < s->fault_count)
-        spec = &s->faults[fault->spec];
-    else if (scenario_hiccup(s, fault->spec) != NULL)
-        spec = &scenario_hiccup(s, fault->spec)->fault;
-    else
-        chaos_draw(s, record->result.seed, fault->spec - s->fault_count, &drawn, items);
-    const struct fault_arguments *a = &spec->arguments;
+    struct drawn_fault drawn;
+    const struct fault_arguments *a = arguments_of(record, fault, &drawn);
     const node_id *targets = fault_target_nodes(&record->result, fault);
     if (fault->target_count == 3 && targets[0] == targets[2])
         return "both sides were the same node";
@@ -143,9 +186,15 @@ bool fault_words_write(FILE *out, const struct run_record *record, const struct 
         wording_put(out, &record->scenario->wording, why);
         fputc(')', out);
     }
-    if (!none && fault->target_count > 0)
+    if (none)
+        return false;
+    if (fault->target_count > 0)
         fputc(' ', out);
-    if (!none)
-        fault_target_write(out, record, fault);
-    return !none;
+    fault_target_write(out, record, fault);
+    const enum fault_direction direction = fault_direction_of(record, fault);
+    if (direction != DIRECTION_BOTH)
+        fputs(direction == DIRECTION_IN ? " (cannot receive)" : " (cannot send)", out);
+    else if (cuts_one_way(&record->result, fault, &hit))
+        fputs(" (one way)", out);
+    return true;
 }

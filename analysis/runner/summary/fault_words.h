@@ -7,6 +7,7 @@
 #include <stdio.h>
 
 #include "analysis/runner/run_one.h"
+#include "sim/faults/fault.h"
 
 /* Whether faults of this kind have one of these effects (enum fault_effect). `name` is a column of
  * the database. False for a kind that only a newer version knows. */
@@ -15,8 +16,11 @@ bool fault_named_does(const char *name, uint32_t effects);
  * are columns of the database. */
 void fault_words_short(char *text, size_t size, const char *kind, const char *target);
 /* The same for a fault of a run. If the fault hit no node, adds the reason: "crash: no node (there
- * was no leader)". False: the fault needs a node, but hit none. */
-
+ * was no leader)". A cut in one direction says so: "isolate n3 (cannot receive)". False: the fault
+ * needs a node, but hit none. */
 bool fault_words_write(FILE *out, const struct run_record *record, const struct fault_row *fault);
+/* The value of the fault's `direction`; DIRECTION_BOTH if it has none. */
+enum fault_direction fault_direction_of(const struct run_record *record,
+                                        const struct fault_row *fault);
 
 #endif

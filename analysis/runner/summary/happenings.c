@@ -54,6 +54,24 @@ static void print_ending(const struct run_record *record, const struct ending *e
             *e->why == '\0' ? " by itself" : ": ", e->why);
 }
 
+static const char *reason_words(const struct scenario *s, enum leadership_end reason)
+{
+    switch (reason) {
+    case LEADERSHIP_HIGHER_TERM:
+        return own_words_have_terms(s) ? "saw a newer term" : "met a rival";
+    case LEADERSHIP_LOST_QUORUM:
+        return "reached too few nodes";
+    case LEADERSHIP_LEASE_EXPIRED:
+        return "lease expired";
+    case LEADERSHIP_TRANSFER:
+    case LEADERSHIP_STOP:
+    case LEADERSHIP_CRASH:
+    case LEADERSHIP_RUN_ENDED:
+        return leadership_end_names[reason];
+    }
+    sim_unreachable();
+}
+
 static void write_words(const struct run_record *record, const struct endings *endings,
                         const struct happening *h, FILE *out)
 {
@@ -79,11 +97,9 @@ static void write_words(const struct run_record *record, const struct endings *e
         own_words_put_term(out, record->scenario, ",", l->term);
         return;
     }
-    bool gave_way
-        = l->end_reason == LEADERSHIP_HIGHER_TERM && !own_words_have_terms(record->scenario);
-    wording_print(out, &record->scenario->wording, "%s stopped leading (%s) after %s", node.text,
-                  gave_way ? "met a rival" : leadership_end_names[l->end_reason],
-                  phrase_time(l->end - h->since).text);
+    wording_print(out, &record->scenario->wording, "%s stopped leading (", node.text);
+    wording_put(out, &record->scenario->wording, reason_words(record->scenario, l->end_reason));
+    fprintf(out, ") after %s", phrase_time(l->end - h->since).text);
 }
 
 static void print_one(const struct run_record *record, const struct endings *endings,

@@ -27,7 +27,8 @@ static void print_harms(const struct run_record *record, FILE *out)
     for (unsigned kind = worst + 1; kind < HARM_COUNT; kind++) {
         if (!harms_have(&harms, kind))
             continue;
-        const bool earlier = kind == HARM_OUTAGE && harms_have(&harms, HARM_STAYS_DOWN);
+        const bool earlier = kind == HARM_OUTAGE && harms_have(&harms, HARM_STAYS_DOWN)
+                             && !harms_are_restless(&harms);
         fputs(earlier ? "; before that, " : "; ", out);
         harm_write(out, words, &harms, kind);
     }

@@ -186,6 +186,11 @@ static bool is_expected(const struct scenario *s, const char *metric)
     return false;
 }
 
+static double measured(const struct run_record *record, const char *name)
+{
+    return record->result.metrics[metric_find(name, strlen(name))].lo;
+}
+
 static void print_main_metrics(const struct run_record *record, FILE *out)
 {
     static const char *const always[]
@@ -204,11 +209,8 @@ static void print_main_metrics(const struct run_record *record, FILE *out)
             && ((matters && applies(record, i)) || is_expected(record->scenario, name)))
             print_metric(record, i, out);
     }
-}
-
-static double measured(const struct run_record *record, const char *name)
-{
-    return record->result.metrics[metric_find(name, strlen(name))].lo;
+    if (measured(record, "needless_elections") > measured(record, "elections"))
+        fputs("  needless_elections also counts elections without a winner.\n", out);
 }
 
 /* Says what the two metrics of split brain mean for this run. */

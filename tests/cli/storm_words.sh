@@ -1,0 +1,55 @@
+#!/usr/bin/env bash
+# storm_words.sh CONCLAVE: a storm is called a storm, and a cut in one direction says so.
+source "$(dirname "$0")/../library"
+cd "$work"
+
+# says PATTERN ARGUMENT…: the command's output has the pattern.
+says() {
+    "$conclave" "${@:2}" >out 2>&1 || true
+    grep -qE -- "$1" out || fail "conclave ${*:2} does not say '$1': $(cat out)"
+}
+lacks() { ! grep -qE -- "$1" out || fail "the output says '$1': $(cat out)"; }
+
+cat >deaf.yaml <<'YAML'
+duration: 20s
+seed: 6
+cluster: {nodes: 3}
+algorithm: raft
+raft: {election_timeout: 300ms..600ms, heartbeat_interval: 100ms}
+network: {latency: 5ms}
+faults: [{at: 1s, isolate: n3, direction: in}]
+YAML
+says '^The leader keeps changing in a storm of elections' run deaf.yaml
+lacks 'stays down|remaining|higher_term'
+says 'isolate n3 \(cannot receive\) until' run deaf.yaml
+says 'needless_elections also counts elections without a winner' run deaf.yaml
+says '"restless_runs": ?1' run deaf.yaml --json
+says '^All 17 elections happened because n3 could send but not receive' why deaf.yaml
+lacks 'stays down'
+says 'isolate n3 \(cannot send\)' run deaf.yaml --set faults.0.direction=out
+says 'block n1 \| n2 n3 \(one way\)' run deaf.yaml --set 'faults=[{at: 1s, block: {from: n1, to: [n2, n3]}}]'
+says 'block n1 n2 \| n1 n2 until' run deaf.yaml --set 'faults=[{at: 1s, block: {from: [n1, n2], to: [n1, n2]}}]'
+
+# The first change of leader has another cause than the storm.
+says '^Election [0-9]+ of [0-9]+ happened because n3 could send but not receive \(fault 2' why deaf.yaml \
+    --set 'faults=[{at: 1s, for: 2s, crash: leader}, {at: 5s, for: 10s, isolate: n3, direction: in}]'
+
+# All links are equally slow, so no node is to blame.
+printf 'duration: 60s\ncluster: {nodes: 3}\nsystem: consul\nconsul: {raft_multiplier: 1}\nnetwork: {latency: 400ms}\n' >far.yaml
+says '^All [0-9]+ elections happened because heartbeats arrived too late' why far.yaml
+lacks 'stays down'
+
+cat >lossy.yaml <<'YAML'
+duration: 60s
+settle: 30s
+seed: 6
+cluster: {nodes: 5}
+algorithm: lease
+network: {latency: 1ms..5ms, loss: 20%}
+faults: [{at: 20s..25s, crash: leader}]
+YAML
+says 'did not recover from the last outage in the remaining' run lossy.yaml
+lacks 'stays down|waiting does not help'
+says 'In a longer run, it does, but never for long' why lossy.yaml
+
+says '^The cluster stays down' run deaf.yaml --set 'faults=[{at: 1s, crash: [n1, n2]}]'
