@@ -3,9 +3,6 @@
  * look alike from outside, so they are all `silence`. */
 #include "analysis/logs/story.h"
 
-#define LOG_CAUSE_INFO(id, name, trigger, sentence) {name, trigger, sentence},
-const struct log_cause_info log_causes[LOG_CAUSE_COUNT] = {LOG_CAUSES(LOG_CAUSE_INFO)};
-
 #define MOMENT (50 * MILLISECOND)    /* lines about one step lie so close together */
 #define AFTERMATH (2 * SECOND)       /* a new leader tries to reach the old one at once */
 #define FAILOVER_TAKES (10 * SECOND) /* from the agreement of sentinels to the promotion */
@@ -160,9 +157,13 @@ static bool may_hide_leader(const struct change *c)
 {
     const struct story *s = c->story;
     const struct chapter *n = c->next;
-    if (!ended_before(c, n->at) || n->member == 0 || has_next_term(c)
-        || (s->logs >= 2 && s->logs >= s->candidates && s->listed > 0))
+    if (c->old == NULL || n->member == 0 || has_next_term(c) || chapters_have_all_logs(s, n))
         return false;
+    if (chapters_skip_term(s, n))
+        return true;
+    if (!ended_before(c, n->at))
+        return c->old->shown->kind == LINE_TIMES_OUT && s->system->observer == NULL
+               && c->from - c->old->at > s->system->patience;
     const bool replaced
         = c->end->kind == LINE_YIELDS || (c->end->kind == LINE_STEPS_DOWN && n->term == NO_TERM);
     return c->from - c->end->at > s->system->patience || (replaced && n->member == c->leader)
@@ -170,7 +171,7 @@ static bool may_hide_leader(const struct change *c)
            || found_leader(c, c->leader, c->end->at)
            || (s->system->observer != NULL && n->member == c->leader
                && first(c, LINE_STEPS_DOWN, c->leader, c->end->at, n->at) != NULL)
-           || first(c, LINE_TAKEOVER, c->leader, c->end->at, n->at) != NULL;
+           || first(c, LINE_TAKEOVER, c->leader, c->end->at, n->at - SECOND) != NULL;
 }
 
 /* The last line of this kind that belongs to this change, and not to the one before. */
@@ -184,6 +185,38 @@ static const struct log_event *recent(const struct change *c, enum line_kind kin
         if (c->old->evidence[i] == e)
             return NULL;
     return e->at > c->old->at || !story_is_change(c->story, c->old) ? e : NULL;
+}
+
+/* The followers whose logs end with a shutdown, if the leader's process has ended, too. */
+static uint32_t count_stopped(const struct change *c)
+{
+    const struct story *s = c->story;
+    uint32_t count = 0;
+    if (c->next->member != 0 || s->system->observer != NULL
+        || (first(c, LINE_CLOSED, ANYONE, c->from, s->end) == NULL
+            && first(c, LINE_REFUSED, ANYONE, c->from, s->end) == NULL))
+        return 0;
+    for (name_id m = 1; m <= s->member_count; m++) {
+        const sim_ns end = s->members[m].last;
+        const struct log_event *stop = last(c, LINE_STOPS, m, end - s->system->patience, end);
+        count += m != c->leader && end < c->from && stop != NULL
+                 && first(c, LINE_STARTS, m, stop->at, end) == NULL;
+    }
+    return count;
+}
+
+/* When so many followers had timed out that the leader had no majority; or TIME_NONE. At the end of
+ * the logs, it counts only if they have found no leader since. */
+static sim_ns majority_lost(const struct change *c)
+{
+    const struct story *s = c->story;
+    struct doubters doubters = {.stopped = count_stopped(c)};
+    sim_ns since = TIME_NONE;
+    for (const struct log_event *e = story_seek(s, c->from);
+         e < s->events_end && e->at <= c->next->at && (since == TIME_NONE || c->next->member == 0);
+         e++)
+        since = doubters_add(&doubters, s, c->leader, e) ? earlier(since, e->at) : TIME_NONE;
+    return since;
 }
 
 /* ---- The rules, in their order --------------------------------------------------------------- */
@@ -227,6 +260,9 @@ static bool by_request(struct change *c)
     if (e == NULL && c->old != NULL)
         e = recent(c, LINE_TAKEOVER, c->next->member);
     if (e == NULL || c->next->member == 0)
+        return false;
+    /* An operator can force a failover after the leader was lost. */
+    if (e->kind == LINE_TRANSFER && c->timeout != NULL && c->timeout->at < e->at - MOMENT)
         return false;
     /* If the winner had to time out, the request has failed, unless the leader obeyed it. */
     if (e->kind == LINE_TRANSFER && c->timeout != NULL && c->timeout->at > e->at + MOMENT
@@ -291,8 +327,11 @@ static bool by_end_of_process(struct change *c)
                                || (unhindered && start->at - at <= s->system->patience));
     if (refused == NULL && !restarted)
         return false;
-    const bool killed
-        = start != NULL && (crashed != NULL || (!s->system->quiet_stop && !s->writers_unknown));
+    /* A log that begins after the loss can lack the lines about the shutdown. */
+    const bool killed = start != NULL
+                        && (crashed != NULL
+                            || (!s->system->quiet_stop && !s->writers_unknown
+                                && s->members[c->leader].first < c->from));
     const struct log_event *sign = closed != NULL ? closed : start;
     if (refused != NULL && s->system->observer == NULL)
         sign = refused;
@@ -315,8 +354,10 @@ static bool by_step_down(struct change *c)
         || c->end->kind == LINE_STARTS || c->end->kind == LINE_CRASHED
         || c->end->kind == LINE_FOLLOWS)
         return false;
-    if (has_next_term(c) && c->end->kind == LINE_OUTBID)
-        return false; /* the higher term was the winner's */
+    /* The higher term was the winner's, or can have been. */
+    if (c->end->kind == LINE_OUTBID
+        && (has_next_term(c) || (c->old->term == NO_TERM && slack > 0 && c->end->at >= own->at)))
+        return false;
     if (c->end->kind == LINE_OUTBID) {
         cite(c, last(c, LINE_STANDS, ANYONE, c->from, c->end->at));
         cite(c, last(c, LINE_BLOCKED, ANYONE, c->end->at - c->story->system->patience, c->end->at));
@@ -325,6 +366,28 @@ static bool by_step_down(struct change *c)
     }
     return conclude(c, c->end->kind == LINE_OUTBID ? LOG_CAUSE_OUTBID : LOG_CAUSE_RESIGNED, false,
                     c->end);
+}
+
+/* Whether the writer of this timeout has started during the leadership, and names no lost
+ * leader. */
+static bool is_newcomer(const struct change *c, const struct log_event *e)
+{
+    const struct log_event *start = last(c, LINE_STARTS, e->who, c->old->at, e->at);
+    if (start == NULL || last(c, LINE_LEAVES, e->who, start->at, c->next->at) != NULL)
+        return false;
+    const struct log_event *timeout = first(c, LINE_TIMES_OUT, e->who, start->at, e->at);
+    return e->peer == 0 && (timeout == NULL || timeout->peer == 0);
+}
+
+/* After many candidacies while the majority stayed calm, the candidate may have been cut off. */
+static bool was_lonely(const struct change *c)
+{
+    unsigned candidacies = 0;
+    for (const struct log_event *e = story_seek(c->story, c->from),
+                                *end = story_seek(c->story, c->next->at + 1);
+         e < end; e++)
+        candidacies += e->kind == LINE_STANDS;
+    return candidacies > 2 && majority_lost(c) == TIME_NONE;
 }
 
 static bool by_silence(struct change *c)
@@ -342,15 +405,15 @@ static bool by_silence(struct change *c)
     if (e == NULL || e->who == c->leader)
         return false;
     /* Members also time out if they never had a leader. */
-    if (c->old == NULL && (c->story->system->names_lost || c->next->term <= 1))
+    const bool names_lost = c->story->system->names_lost;
+    if (c->leader == 0 ? names_lost || (c->old == NULL && c->next->term <= 1)
+                       : names_lost && is_newcomer(c, e))
         return false;
     /* One sentinel can be wrong. The others agree when a failover begins. */
     if (c->story->system->observer != NULL && c->next->member == 0
         && last(c, LINE_LEAVES, ANYONE, c->from, at) == NULL)
         return false;
-    /* After many lonely candidacies, the winner itself may have been cut off. */
-    if (c->old != NULL && c->old->term != NO_TERM && c->next->term > c->old->term + 2
-        && c->story->members[c->leader].last == 0)
+    if (was_lonely(c))
         return false;
     if (c->end != NULL && c->end->at > at + SECOND)
         cite(c, c->end);
@@ -368,42 +431,6 @@ static bool by_silence(struct change *c)
 }
 
 /* ---- Outages --------------------------------------------------------------------------------- */
-
-bool doubters_add(struct doubters *d, const struct story *s, name_id leader,
-                  const struct log_event *e)
-{
-    const uint32_t voters = s->listed > 3 && s->system->observer == NULL ? s->listed : 3;
-    const bool about_leader = e->peer == leader || leader == 0;
-    uint32_t i = 0;
-    while (i < d->count && d->timeouts[i]->who != e->who)
-        i++;
-    if (i < d->count
-        && (e->kind == LINE_STEPS_DOWN || e->kind == LINE_REJOINS
-            || (e->kind == LINE_FOLLOWS && about_leader))) {
-        d->timeouts[i] = d->timeouts[--d->count];
-        d->agreed = false;
-    } else if (e->kind == LINE_TIMES_OUT && i == d->count
-               && i < sizeof d->timeouts / sizeof d->timeouts[0]) {
-        d->timeouts[d->count++] = e;
-    } else if (e->kind == LINE_LEAVES && i < d->count && about_leader) {
-        d->agreed |= story_pattern(s, e)->by_observer;
-    }
-    return d->agreed || d->count >= voters - voters / 2;
-}
-
-/* When so many followers had timed out that the leader had no majority; or TIME_NONE. At the end of
- * the logs, it counts only if they have found no leader since. */
-static sim_ns majority_lost(const struct change *c)
-{
-    const struct story *s = c->story;
-    struct doubters doubters = {0};
-    sim_ns since = TIME_NONE;
-    for (const struct log_event *e = story_seek(s, c->from);
-         e < s->events_end && e->at <= c->next->at && (since == TIME_NONE || c->next->member == 0);
-         e++)
-        since = doubters_add(&doubters, s, c->leader, e) ? earlier(since, e->at) : TIME_NONE;
-    return since;
-}
 
 /* The first time at which the lines prove that there was no leader; or TIME_NONE. */
 static sim_ns vacancy_proven(const struct change *c)

@@ -7,6 +7,9 @@
 #include "analysis/base/phrase.h"
 #include "analysis/logs/story.h"
 
+#define LOG_CAUSE_INFO(id, name, trigger, sentence) {name, trigger, sentence},
+const struct log_cause_info log_causes[LOG_CAUSE_COUNT] = {LOG_CAUSES(LOG_CAUSE_INFO)};
+
 #define NEWS_TAKE (3 * SECOND) /* until all members know of a new leader */
 #define TERMS_SEARCHED 1000u
 #define LINES_SEARCHED 5000
@@ -20,6 +23,7 @@ struct state {
     const struct log_event *begins; /* its first start as leader */
     const struct log_event *gone;   /* the first line after `begins` that ends a leadership */
     const struct log_event *ended;  /* the first line of its last step down */
+    bool apart;                     /* it leads a cluster of its own */
 };
 
 struct walk {
@@ -60,7 +64,8 @@ static struct chapter *add(struct walk *w, name_id member, const struct log_even
     struct chapter *c = &w->story->chapters[w->story->chapter_count++];
     const struct log_event *begins = w->states[member].begins;
     *c = (struct chapter){.member = member, .term = term, .at = e->at, .shown = e};
-    if (w->current == NULL && begins != NULL && e->kind != LINE_LEADS) {
+    if (w->current == NULL && begins != NULL && e->kind != LINE_LEADS
+        && (e->kind != LINE_LEAVES || e->at - begins->at > NEWS_TAKE)) {
         c->shown = begins;
         c->at = begins->at;
         c->exact = true;
@@ -74,6 +79,39 @@ static int64_t take_term(struct walk *w, const struct log_event *e)
     const int64_t own = e->kind == LINE_LEADS ? w->states[e->who].term : 0, observed = w->term;
     w->term = 0;
     return e->number != NO_TERM ? e->number : own > 0 ? own : observed > 0 ? observed : NO_TERM;
+}
+
+/* One cluster never has two leaders in one term. True: the winner leads a second cluster. */
+static bool on_second_cluster(struct walk *w, const struct log_event *e)
+{
+    struct story *s = w->story;
+    const struct chapter *now = w->current;
+    if (now == NULL || !now->exact || now->end != NULL || now->member == e->who
+        || e->number == NO_TERM || e->number != now->term || s->writers_unknown)
+        return false;
+    sim_ns to = story_file_end(s, e) < story_file_end(s, now->shown)
+                    ? story_file_end(s, e)
+                    : story_file_end(s, now->shown);
+    for (const struct log_event *n = e; n < s->events_end && n->at < to; n++)
+        if (n - e == LINES_SEARCHED
+            || (event_has(n, TRAIT_ENDS) && (n->who == e->who || n->who == now->member)))
+            to = n->at;
+    if (to <= e->at)
+        return false;
+    const struct period stray = {PERIOD_TWO_LEADERS,
+                                 PERIOD_OF_OVERLAP,
+                                 e->at,
+                                 to,
+                                 .at_least = true,
+                                 .other = e->who,
+                                 .evidence = {now->shown, e},
+                                 .evidence_count = 2};
+    (void) ARRAY_APPEND(s->log->arena, s->strays, s->stray_count, stray); /* the arena tells */
+    story_note(s, "%s and %s both won term %" PRId64 " (%s:%u), so they lead separate clusters.",
+               s->members[now->member].name, s->members[e->who].name, e->number, story_file(s, e),
+               e->line);
+    w->states[e->who].apart = true;
+    return true;
 }
 
 static void on_leads(struct walk *w, const struct log_event *e)
@@ -120,6 +158,10 @@ static void on_follows(struct walk *w, const struct log_event *e)
     const bool news = w->states[e->who].followed != e->peer;
     w->states[e->who].followed = e->peer;
     if (e->number != NO_TERM) {
+        /* A leader that has resigned still has followers for a moment. */
+        if (now != NULL && now->member == e->peer && now->term == NO_TERM && now->end != NULL
+            && now->end->kind == LINE_RESIGNS && e->at - now->end->at < SECOND)
+            w->current->term = e->number;
         if (of_term(s, e->peer, e->number) == NULL)
             (void) add(w, e->peer, e, e->number);
         return;
@@ -129,9 +171,14 @@ static void on_follows(struct walk *w, const struct log_event *e)
         w->current->term = take_term(w, e);
     const bool own_log_tells = !s->writers_unknown && e->peer != e->who && leader->first <= e->at
                                && e->at <= leader->last;
-    const bool stale = now != NULL && now != s->chapters && now[-1].member == e->peer
-                       && e->at - now->at < NEWS_TAKE;
-    if (now == NULL || (news && now->member != e->peer && !own_log_tells && !stale))
+    /* Right after a victory, a line can name the leader before, or the winner by another name. */
+    const bool stale = now != NULL && e->at - now->at < NEWS_TAKE
+                       && ((now != s->chapters && now[-1].member == e->peer)
+                           || (now->exact && now->end == NULL && leader->last == 0));
+    /* The member's log can end before it wins again. */
+    const bool again = now != NULL && now->end != NULL && e->at - now->end->at > SECOND
+                       && e->peer != e->who && s->system->observer == NULL;
+    if (now == NULL || (news && (now->member != e->peer || again) && !own_log_tells && !stale))
         (void) add(w, e->peer, e, e->kind == LINE_ANNOUNCES ? take_term(w, e) : NO_TERM);
 }
 
@@ -185,13 +232,11 @@ static void on_end(struct walk *w, const struct log_event *e)
 static void on_retracts(struct walk *w, const struct log_event *e)
 {
     const struct chapter *now = w->current;
-    if (now == NULL || now == w->story->chapters || now->exact || now->member != e->peer
-        || e->at - now->at > NEWS_TAKE)
+    if (now == NULL || now->exact || now->member != e->peer || e->at - now->at > NEWS_TAKE)
         return;
     w->states[e->peer].leadership = NULL;
     w->states[e->who].followed = 0;
-    w->story->chapter_count--;
-    w->current--;
+    w->current = --w->story->chapter_count > 0 ? w->current - 1 : NULL;
 }
 
 /* An address that an observer never reached can be a placeholder, and need not have led. */
@@ -266,9 +311,14 @@ static void on_event(struct walk *w, const struct log_event *e)
 {
     struct state *state = &w->states[e->who];
     const bool follows = (e->kind == LINE_FOLLOWS || e->kind == LINE_ANNOUNCES) && e->peer != 0;
+    state->apart &= !event_has(e, TRAIT_ENDS);
+    if (state->apart || (e->kind == LINE_LEADS && on_second_cluster(w, e)))
+        return;
     on_loss(w, e);
     if (e->kind == LINE_ANNOUNCES)
         w->announced = e->at;
+    if (e->kind == LINE_VACANT || (e->kind == LINE_ANNOUNCES && w->story->system->observer == NULL))
+        state->followed = 0;
     /* Without a term or the name of the writer, the line may only repeat an old leader's claim. */
     if (event_has(e, TRAIT_ENDS)
         || (follows && e->kind == LINE_FOLLOWS && e->peer != e->who
@@ -371,4 +421,25 @@ bool chapters_find(struct story *s)
     qsort(s->chapters, s->chapter_count, sizeof *s->chapters, by_begin);
     check_clocks(&w);
     return true;
+}
+
+bool chapters_skip_term(const struct story *s, const struct chapter *c)
+{
+    const struct chapter *old = story_before(s, c);
+    /* Observers name each new leader, and can count the terms of several clusters together. */
+    if (old->term == NO_TERM || c->term == NO_TERM || s->system->observer != NULL)
+        return false;
+    int64_t term = old->term;
+    for (const struct log_event *e = story_seek(s, old->at); e < s->events_end && e->at <= c->at;
+         e++)
+        term += e->kind == LINE_FAILS || (e->kind == LINE_STANDS && e->number == term + 1);
+    return old->term == c->term || term + 1 < c->term;
+}
+
+bool chapters_have_all_logs(const struct story *s, const struct chapter *c)
+{
+    for (const struct log_member *m = s->members + 1; m <= s->members + s->member_count; m++)
+        if (m->is_candidate && (m->first > story_before(s, c)->at || m->last < c->at))
+            return false;
+    return s->logs >= 2 && s->listed > 0;
 }

@@ -153,6 +153,8 @@ static uint32_t find_stretch(struct log_events *e, name_id label, struct log_eve
         s->line = e->line;
         s->last = event->at;
         event->at += s->ties;
+    } else if (e->patterns->list[event->pattern].kind == LINE_SETTING && s->last != 0) {
+        event->at = s->last; /* the value does not count for the member's earlier lines */
     }
     return *number;
 }
@@ -172,7 +174,8 @@ static bool fold(struct log_events *e, const struct log_event *event)
         return false;
     }
     uint32_t slot = event->stretch * 577u + event->pattern;
-    for (unsigned i = 0; i < PART_TERM; i++)
+    /* A setting can return to an earlier value, so its values share a slot. */
+    for (unsigned i = 0; i < (event->kind == LINE_SETTING ? PART_VALUE : PART_TERM); i++)
         slot = (slot * 61u + event->parts[i]) % LOG_FOLDS;
     struct log_fold *f = &e->folds[slot];
     struct log_event *old = f->event != 0 ? &e->list[f->event - 1] : NULL;

@@ -198,6 +198,8 @@ static void attribute_events(struct finder *f)
                  : observes   ? f->log->stretches[e->stretch].label
                               : writer_among_others(f, e);
         e->peer = e->parts[e->parts[PART_PEER_NAME] != 0 ? PART_PEER_NAME : PART_PEER];
+        if (e->peer != 0 && e->peer == e->parts[PART_ME]) /* also if others have the same id */
+            e->peer = e->who;
         f->names[root(f, e->who)].writes = true;
         unknown += e->who == 0 && event_has(e, TRAIT_ELECTION | TRAIT_ENDS);
     }

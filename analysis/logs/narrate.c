@@ -1,17 +1,11 @@
 #include "analysis/logs/narrate.h"
 
 #include <ctype.h>
-#include <inttypes.h>
 #include <string.h>
 
-#include "analysis/base/grid.h"
 #include "analysis/base/phrase.h"
 #include "analysis/harm/words.h"
 #include "scenarios/language/text/wording.h"
-
-#define ROWS_SHOWN 40u
-#define CHAPTERS_SHOWN 8u
-#define PERIODS_SHOWN 2u
 
 const char narrate_legend[] = "The outage is the time before this leader began. With ~, it is an "
                               "estimate; with ?, the logs do not tell.";
@@ -39,14 +33,14 @@ static void add_words(struct sentence *t, const struct story *s, const char *tex
             at + 1);
 }
 
-/* ---- Sentences ------------------------------------------------------------------------------- */
-
 static void add_cause(struct sentence *t, const struct story *s, enum log_cause cause,
                       name_id leader)
 {
     if (cause == LOG_CAUSE_SILENCE && s->system->observer != NULL) {
         add(t, "the %ss ", s->system->observer);
         add_words(t, s, "stopped hearing @", leader);
+    } else if (cause == LOG_CAUSE_TRANSFER && s->system->observer != NULL) {
+        add_words(t, s, "a user asked to replace @", leader); /* which can have been down */
     } else {
         add_words(t, s, log_causes[cause].sentence, leader);
     }
@@ -124,6 +118,43 @@ struct sentence narrate_bounds(const struct outage *outage)
     return t;
 }
 
+/* Whether the estimate can stand without a condition. */
+static bool is_sound(const struct outage *outage)
+{
+    return !outage->guessed && !outage->ambiguous;
+}
+
+bool narrate_has_estimate(const struct story *s, const struct outage *outage)
+{
+    return outage->estimate != TIME_NONE && !outage->ambiguous
+           && (!outage->guessed || s->timing.origin == TIMING_DEFAULT);
+}
+
+struct sentence narrate_start(const struct story *s, const struct period *p)
+{
+    struct sentence t = {""};
+    if (p->state != PERIOD_NO_LEADER)
+        return narrate_time(s, p->from);
+    if (!is_sound(&p->outage))
+        add(&t, "%s or earlier", narrate_time(s, p->to - p->outage.min).text);
+    else
+        add(&t, "about %s", narrate_time(s, p->from).text);
+    return t;
+}
+
+struct sentence narrate_total(const struct story *s)
+{
+    struct sentence t = {""};
+    const struct outage *total = &s->total;
+    if (is_sound(total) && total->estimate > 0)
+        add(&t, "about %s", rounded(total->estimate, ROUND_NEAREST).text);
+    else if (total->min == 0 && total->max == TIME_NONE)
+        add(&t, "an unknown time");
+    else
+        t = narrate_bounds(total);
+    return t;
+}
+
 static void add_reason(struct sentence *t, const struct story *s, const struct log_event *e)
 {
     const enum log_refusal refusal = story_pattern(s, e)->refusal;
@@ -187,7 +218,7 @@ struct sentence narrate_reason(const struct story *s, const struct period *p)
             &t, s,
             p->state == PERIOD_TWO_LEADERS
                 ? "ran as a second leader beside @."
-                : "had not stepped down; the logs do not tell whether it could write beside @.",
+                : "logged no step down; the logs do not tell whether it could write beside @.",
             leader);
         break;
     case PERIOD_OF_OBSTACLE:
@@ -222,12 +253,35 @@ struct sentence narrate_overlap(const struct story *s)
     return t;
 }
 
+/* A leader that was cut off writes nothing until it meets its successor. Neither does a frozen
+ * one. */
+static void add_possible_overlap(struct sentence *t, const struct story *s)
+{
+    const struct period *best = NULL;
+    for (const struct period *p = s->periods; p < s->periods + s->period_count; p++)
+        if (p->state == PERIOD_UNKNOWN && p->kind == PERIOD_OF_OVERLAP
+            && p->evidence[p->evidence_count - 1]->kind == LINE_SERVES
+            && (best == NULL || p->to - p->from > best->to - best->from))
+            best = p;
+    if (best == NULL)
+        return;
+    const struct log_event *e = best->evidence[best->evidence_count - 1];
+    add_words(t, s, "Two leaders may have run at once for up to ", 0);
+    add(t, "%s: ", rounded(best->to - best->from, ROUND_UP).text);
+    add_words(t, s, "@ became leader at ", best->chapter->member);
+    add(t, "%s, and at %s, %s (%s). ", narrate_time(s, best->chapter->at).text,
+        narrate_time(s, e->at).text, narrate_event(s, e).text, narrate_place(s, e).text);
+    add_words(t, s, "But @ can also have been frozen. ", best->other);
+}
+
 static void add_two_leaders(struct sentence *t, const struct story *s)
 {
     const struct harm *h = &s->harms.of[HARM_TWO_WRITERS];
     const struct period *p = longest(s, PERIOD_TWO_LEADERS, false);
-    if (p == NULL)
+    if (p == NULL) {
+        add_possible_overlap(t, s);
         return;
+    }
     add_words(t, s, "Two leaders ran at once for ", 0);
     add(t, "%s", narrate_overlap(s).text);
     if (h->count > 1)
@@ -240,38 +294,44 @@ static void add_two_leaders(struct sentence *t, const struct story *s)
             narrate_time(s, p[-1].from).text, rounded(p->to - p[-1].from, ROUND_NEAREST).text);
 }
 
-static void add_outages(struct sentence *t, const struct story *s)
+static void add_total(struct sentence *t, const struct story *s)
 {
     const struct harm *h = &s->harms.of[HARM_OUTAGE];
+    const struct outage *total = &s->total;
+    add(t, "The logs show %s ", narrate_total(s).text);
+    add_words(t, s, "without a leader", 0);
+    if (is_sound(total) && total->estimate > 0)
+        add(t, " (%s)", narrate_bounds(total).text);
+    if (h->count > 1)
+        add(t, ", in %s", phrase_counted(h->count, "outage").text);
+    if (total->guessed && narrate_has_estimate(s, total))
+        add(t, ": about %s if you have the default timeouts",
+            rounded(total->estimate, ROUND_NEAREST).text);
+    else if (total->guessed && s->timing.setting != NULL)
+        add(t, "; the length depends on %s", s->timing.setting);
+    if (h->unfinished > 0)
+        add(t, ". %s outage lasts from %s to the end of the logs",
+            h->count > 1 ? "The last" : "This",
+            narrate_start(s, &s->periods[s->period_count - 1]).text);
+    add(t, ".");
+}
+
+static void add_outages(struct sentence *t, const struct story *s)
+{
     const struct period *refused = longest(s, PERIOD_NO_LEADER, true);
-    if (h->count > 0) {
+    if (harms_have(&s->harms, HARM_OUTAGE)) {
         const struct period *last = &s->periods[s->period_count - 1];
-        const bool vague = s->timing.only_limited && s->total.max != TIME_NONE
-                           && s->total.estimate > s->total.min + s->total.min / 3;
-        if (vague)
-            add(t, "The logs show %s ", narrate_bounds(&s->total).text);
-        else if (s->total.estimate > 0)
-            add(t, "The logs show about %s ", rounded(s->total.estimate, ROUND_NEAREST).text);
-        else
-            add(t, "The logs show a moment ");
-        add_words(t, s, "without a leader", 0);
-        if (!vague)
-            add(t, " (%s)", narrate_bounds(&s->total).text);
-        if (h->count > 1)
-            add(t, ", in %s", phrase_counted(h->count, "outage").text);
-        if (h->unfinished > 0 && vague)
-            add_words(t, s, ". The logs end without a leader", 0);
-        else if (h->unfinished > 0)
-            add(t, ". %s outage began at about %.*s, and lasts to the end of the logs",
-                h->count > 1 ? "The last" : "This", s->end - s->begin > 12 * HOUR ? 14 : 8,
-                narrate_time(s, last->from).text);
-        add(t, ".");
+        add_total(t, s);
         if (refused != NULL)
             add_refusal(t, s, refused);
         add(t, " Stalls without an election are not in this total");
         if (s->untimed > 0)
             add(t, ", nor %s %s whose outage the logs do not tell", plural(s->untimed, "is", "are"),
                 phrase_counted(s->untimed, "change").text);
+        if (s->leaderless && last->state == PERIOD_UNKNOWN && last->to - last->from >= SECOND) {
+            add(t, ", nor are the last %s, ", rounded(last->to - last->from, ROUND_NEAREST).text);
+            add_words(t, s, "in which the logs show no leader", 0);
+        }
         add(t, ". ");
     }
     if (refused == NULL && (refused = longest(s, PERIOD_UNKNOWN, true)) != NULL) {
@@ -373,7 +433,7 @@ struct sentence narrate_begin(const struct story *s, const struct chapter *c)
     return t;
 }
 
-static bool is_estimated(const struct chapter *c)
+bool narrate_is_estimated(const struct chapter *c)
 {
     return !c->overlaps && (c->vacant_late || c->outage.end != c->at);
 }
@@ -383,13 +443,13 @@ struct sentence narrate_outage(const struct story *s, const struct chapter *c)
     struct sentence t = {""};
     const sim_ns estimate = c->outage.estimate;
     const bool coarse = (s->lacks & STAMP_WHOLE_SECONDS) != 0;
-    if (estimate == TIME_NONE || c->member == 0)
+    if (!narrate_has_estimate(s, &c->outage) || c->member == 0)
         add(&t, "%s", c->cause == LOG_CAUSE_STARTUP ? "" : "?");
     else if (c->overlaps)
         add(&t, "none");
     else if (coarse && estimate < SECOND)
         add(&t, "%s", c->vacant_late ? "~ 1 s" : "< 1 s");
-    else if (is_estimated(c))
+    else if (narrate_is_estimated(c))
         add(&t, "~ %s", rounded(estimate, ROUND_NEAREST).text);
     else
         add(&t, "%s", phrase_time(estimate).text);
@@ -419,6 +479,31 @@ struct sentence narrate_place(const struct story *s, const struct log_event *e)
     return t;
 }
 
+/* The end of a path with so many parts. */
+static const char *tail(const char *path, unsigned parts)
+{
+    const char *at = path + strlen(path);
+    while (at > path && (at[-1] != '/' || --parts > 0))
+        at--;
+    return at;
+}
+
+struct log_file *narrate_short_files(const struct log_events *log)
+{
+    struct log_file *files = arena_array(log->arena, log->file_count, sizeof *files);
+    for (uint32_t i = 0; files != NULL && i < log->file_count; i++) {
+        const char *name = log->files[i].name;
+        unsigned parts = 1;
+        for (uint32_t k = 0; k < log->file_count; k++)
+            while (strcmp(name, log->files[k].name) != 0 && tail(name, parts) != name
+                   && strcmp(tail(name, parts), tail(log->files[k].name, parts)) == 0)
+                parts++;
+        files[i] = log->files[i];
+        files[i].name = tail(name, parts);
+    }
+    return files;
+}
+
 struct sentence narrate_event(const struct story *s, const struct log_event *e)
 {
     struct sentence t = {""};
@@ -437,30 +522,6 @@ struct sentence narrate_event(const struct story *s, const struct log_event *e)
     return t;
 }
 
-/* ---- The terminal ---------------------------------------------------------------------------- */
-
-static void write_table(FILE *out, const struct story *s, uint32_t rows, int columns)
-{
-    char leader[WORDING_TEXT_MAX], term[WORDING_TEXT_MAX];
-    struct grid g = {.arena = s->log->arena, .alignment = "rlrrrll", .heading_count = 1};
-    GRID_ROW(&g, "from", wording_text(leader, &s->wording, "leader"),
-             wording_text(term, &s->wording, "term"), "outage", "bounds", "cause", "see");
-    for (const struct chapter *c = s->chapters; c < s->chapters + rows; c++)
-        GRID_ROW(&g, narrate_begin(s, c).text, s->members[c->member].name,
-                 c->term != NO_TERM ? phrase_format("%" PRId64, c->term).text : "",
-                 narrate_outage(s, c).text, is_estimated(c) ? narrate_bounds(&c->outage).text : "",
-                 log_causes[c->cause].name, narrate_place(s, c->decisive).text);
-    grid_write_text(out, &g, columns);
-}
-
-static void write_evidence(FILE *out, const struct story *s,
-                           const struct log_event *const *evidence, unsigned count)
-{
-    for (unsigned i = 0; i < count; i++)
-        fprintf(out, "  %s  %s (%s)\n", narrate_time(s, evidence[i]->at).text,
-                narrate_event(s, evidence[i]).text, narrate_place(s, evidence[i]).text);
-}
-
 struct sentence narrate_state(const struct story *s, const struct period *p)
 {
     static const char *const words[PERIOD_STATE_COUNT]
@@ -468,76 +529,4 @@ struct sentence narrate_state(const struct story *s, const struct period *p)
     struct sentence t = {""};
     add_words(&t, s, words[p->state], 0);
     return t;
-}
-
-/* The periods that the rows of the changes do not tell. True: some are left out. */
-static bool write_periods(FILE *out, const struct story *s, bool all)
-{
-    unsigned told[PERIOD_STATE_COUNT] = {0};
-    bool shortened = false;
-    for (const struct period *p = s->periods; p < s->periods + s->period_count; p++) {
-        const bool ends = p->kind == PERIOD_OF_CHANGE && p->open && p->state == PERIOD_NO_LEADER;
-        if (p->kind != PERIOD_OF_LAPSE && p->kind != PERIOD_OF_OVERLAP && p->refusal == NULL
-            && !ends)
-            continue;
-        if (!all && !p->open && told[p->state]++ >= PERIODS_SHOWN) {
-            shortened = true;
-            continue;
-        }
-        fprintf(out, "\n%s from %s%s to %s", narrate_state(s, p).text,
-                p->state == PERIOD_NO_LEADER ? "about " : "", narrate_time(s, p->from).text,
-                p->open ? "the end" : narrate_time(s, p->to).text);
-        if (p->state == PERIOD_NO_LEADER)
-            fprintf(out, " (%s)", narrate_bounds(&p->outage).text);
-        fprintf(out, ". %s\n", narrate_reason(s, p).text);
-        write_evidence(out, s, p->evidence, p->evidence_count);
-    }
-    return shortened;
-}
-
-static void narrate_chapter(FILE *out, const struct story *s, const struct chapter *c)
-{
-    if (c->member == 0)
-        wording_put(out, &s->wording, "\nThe logs end without a known leader. ");
-    else
-        wording_print(out, &s->wording, "\n%s is the leader %s%s. ", s->members[c->member].name,
-                      c->exact ? "from " : "", narrate_begin(s, c).text);
-    fprintf(out, "%s\n", narrate_cause(s, c).text);
-    write_evidence(out, s, c->evidence, c->evidence_count);
-}
-
-void narrate_story(FILE *out, const struct story *s, bool all, int columns)
-{
-    const uint32_t rows = all || s->chapter_count <= ROWS_SHOWN ? s->chapter_count : ROWS_SHOWN;
-    fprintf(out, "%s\n", narrate_answer(s).text);
-    if (!s->is_excerpt)
-        fprintf(out, "\n%s\n", narrate_scope(s).text);
-    if (rows > 0) {
-        write_table(out, s, rows, columns);
-        if (rows < s->chapter_count)
-            fprintf(out, "… and %u more\n", s->chapter_count - rows);
-        wording_put(out, &s->wording, narrate_legend);
-        fputc('\n', out);
-    }
-    bool told[LOG_CAUSE_COUNT] = {0}, shortened = write_periods(out, s, all);
-    for (const struct chapter *c = s->chapters; c < s->chapters + s->chapter_count; c++) {
-        if (!all && !story_is_change(s, c))
-            continue;
-        if (all || s->chapter_count <= CHAPTERS_SHOWN || !told[c->cause])
-            narrate_chapter(out, s, c);
-        else
-            shortened = true;
-        told[c->cause] = true;
-    }
-    const struct period *last = s->leaderless ? &s->periods[s->period_count - 1] : NULL;
-    if (last != NULL && last->state != PERIOD_NO_LEADER && last->refusal == NULL)
-        narrate_chapter(out, s, &s->ending);
-    if (shortened || s->note_count > 0)
-        fputc('\n', out);
-    if (shortened)
-        fputs("Only the first case of each kind is explained above; --all explains every change "
-              "and period.\n",
-              out);
-    for (unsigned i = 0; i < s->note_count; i++)
-        fprintf(out, "%s\n", s->notes[i]);
 }

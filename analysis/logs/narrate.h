@@ -17,8 +17,15 @@ struct sentence narrate_scope(const struct story *s); /* the system, the members
 struct sentence narrate_time(const struct story *s, sim_ns at);
 struct sentence narrate_second(const struct story *s, sim_ns at); /* without a fraction */
 struct sentence narrate_begin(const struct story *s, const struct chapter *c);
+bool narrate_is_estimated(const struct chapter *c); /* no two lines measure its outage */
 struct sentence narrate_outage(const struct story *s, const struct chapter *c);
 struct sentence narrate_bounds(const struct outage *outage); /* "1.2 s to 2.5 s"; "" if unknown */
+/* Whether to show the estimate: it must rest on lines, known timeouts or the default. */
+bool narrate_has_estimate(const struct story *s, const struct outage *outage);
+/* When a period began: "02:38:02.910", "about 02:38:02.910", or "02:38:02.910 or earlier". */
+struct sentence narrate_start(const struct story *s, const struct period *p);
+/* The total time without a leader: "about 49 s", or its bounds if the timeout is not known. */
+struct sentence narrate_total(const struct story *s);
 struct sentence narrate_state(const struct story *s, const struct period *p); /* "No master" */
 struct sentence narrate_reason(const struct story *s, const struct period *p);
 struct sentence narrate_refusal(const struct story *s, const struct log_event *e); /* its reason */
@@ -26,6 +33,9 @@ struct sentence narrate_cause(const struct story *s, const struct chapter *c);
 struct sentence narrate_place(const struct story *s, const struct log_event *e); /* FILE:LINE */
 struct sentence narrate_event(const struct story *s, const struct log_event *e);
 extern const char narrate_legend[];
+/* The files of the logs, each with only as many folders as tell it from the others. NULL: memory is
+ * out. */
+struct log_file *narrate_short_files(const struct log_events *log);
 
 /* These texts are in the story's arena. The first one ends with a blank, and the second one begins
  * with one, unless they are empty. */

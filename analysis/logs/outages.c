@@ -10,6 +10,8 @@
 /* When the leader was lost. `earliest` is TIME_NONE if nothing limits it. */
 struct window {
     sim_ns earliest, likely, latest;
+    bool guessed; /* `likely` rests on a timeout that is not known */
+    bool ambiguous;
 };
 
 static void not_before(struct window *w, sim_ns at)
@@ -30,6 +32,28 @@ static const struct log_event *first(const struct story *s, const struct chapter
     return NULL;
 }
 
+bool doubters_add(struct doubters *d, const struct story *s, name_id leader,
+                  const struct log_event *e)
+{
+    const uint32_t voters = s->listed > 3 && s->system->observer == NULL ? s->listed : 3;
+    const bool about_leader = e->peer == leader || leader == 0;
+    uint32_t i = 0;
+    while (i < d->count && d->timeouts[i]->who != e->who)
+        i++;
+    if (i < d->count
+        && (e->kind == LINE_STEPS_DOWN || e->kind == LINE_REJOINS
+            || (e->kind == LINE_FOLLOWS && about_leader))) {
+        d->timeouts[i] = d->timeouts[--d->count];
+        d->agreed = false;
+    } else if (e->kind == LINE_TIMES_OUT && i == d->count
+               && i < sizeof d->timeouts / sizeof d->timeouts[0]) {
+        d->timeouts[d->count++] = e;
+    } else if (e->kind == LINE_LEAVES && i < d->count && about_leader) {
+        d->agreed |= story_pattern(s, e)->by_observer;
+    }
+    return d->agreed || (d->count > 0 && d->count + d->stopped >= voters - voters / 2);
+}
+
 static bool is_unannounced(const struct chapter *c)
 {
     return c->cause == LOG_CAUSE_SILENCE || c->cause == LOG_CAUSE_DISK
@@ -48,6 +72,17 @@ const struct log_event *outage_timeout(const struct story *s, const struct chapt
         return e;
     /* A member that returns can take its own lease again at once. */
     return c->member != c->predecessor ? c->shown : NULL;
+}
+
+bool outage_has_waited(const struct story *s, const struct chapter *c)
+{
+    const struct log_event *timeout = outage_timeout(s, c);
+    if (timeout == NULL || c->cause == LOG_CAUSE_CRASH)
+        return timeout != NULL;
+    /* Only the old leader's own log can show that it did not stop. */
+    const struct log_member *old = &s->members[c->predecessor];
+    const bool ran_on = c->cause != LOG_CAUSE_STOP && old->first < c->trouble && old->last >= c->at;
+    return timeout->kind == LINE_TIMES_OUT && (!s->system->quick_stop || ran_on);
 }
 
 const struct log_event *outage_closing(const struct story *s, const struct chapter *c)
@@ -94,17 +129,21 @@ static sim_ns last_line(const struct story *s, const struct chapter *old, sim_ns
     return TIME_NONE;
 }
 
-/* `first` is the earliest timeout that can belong to the outage; by `sure`, one that does ended. */
-static void by_timeouts(struct window *w, const struct story *s, sim_ns first, sim_ns likely,
-                        sim_ns sure)
+/* `first` is the earliest timeout that can belong to the outage, and `likely` is one that does. If
+ * `waited`, the writer of `likely` has waited for a whole timeout. */
+static void by_timeouts(struct window *w, const struct story *s, name_id leader,
+                        const struct log_event *first, const struct log_event *likely, bool waited)
 {
-    const struct timing *t = &s->timing;
-    w->likely = likely - t->timeout + t->interval / 2;
-    if (t->timeout_max != TIME_NONE)
-        not_before(w, first - t->timeout_max - LINE_DELAY);
-    if (sure != TIME_NONE && t->timeout_min > t->interval
-        && sure - t->timeout_min + t->interval < w->latest)
-        w->latest = sure - t->timeout_min + t->interval;
+    const struct timeouts early = timing_at(s, first->who, leader, first->at);
+    const struct timeouts t = timing_at(s, likely->who, leader, likely->at);
+    const sim_ns latest = (likely->at > w->latest ? likely->at : w->latest) - t.least;
+    w->likely = likely->at - t.usual + t.interval / 2;
+    w->guessed = t.guessed;
+    /* If a line shows the leader later than that, the settings are not those of this time. */
+    if (waited && latest >= w->earliest && latest < w->latest)
+        w->latest = latest;
+    if (early.most != TIME_NONE)
+        not_before(w, first->at - early.most - LINE_DELAY);
 }
 
 static void narrow_unannounced(struct window *w, const struct story *s, const struct chapter *c)
@@ -112,58 +151,54 @@ static void narrow_unannounced(struct window *w, const struct story *s, const st
     const struct chapter *old = story_before(s, c);
     const struct log_event *timeout = outage_timeout(s, c), *closing = outage_closing(s, c);
     const bool ended = c->cause == LOG_CAUSE_CRASH || c->cause == LOG_CAUSE_EXIT;
-    if (timeout != NULL) {
-        /* A lone follower can have timed out long before the others lost the leader. */
-        const struct log_event *near = first(s, c, LINE_TIMES_OUT, w->latest - s->timing.timeout);
-        const struct log_event *likely = near != NULL && near > timeout ? near : timeout;
-        const bool waited = timeout->kind == LINE_TIMES_OUT || c->cause == LOG_CAUSE_SILENCE
-                            || c->cause == LOG_CAUSE_CRASH;
-        by_timeouts(w, s, timeout->at, likely->at,
-                    !waited                  ? TIME_NONE
-                    : likely->at > w->latest ? likely->at
-                                             : w->latest);
-    }
     if (ended && old != NULL)
         not_before(w, last_line(s, old, w->latest));
+    if (timeout != NULL) {
+        /* A lone follower can have timed out long before the others lost the leader. */
+        const sim_ns usual = timing_at(s, timeout->who, c->predecessor, timeout->at).usual;
+        const struct log_event *near = first(s, c, LINE_TIMES_OUT, w->latest - usual);
+        const struct log_event *likely = near != NULL && near > timeout ? near : timeout;
+        by_timeouts(w, s, c->predecessor, timeout, likely, outage_has_waited(s, c));
+        w->ambiguous = likely->at - timeout->at > s->system->patience;
+    }
+    const sim_ns interval = timing_at(s, c->predecessor, 0, w->latest).interval;
     if (closing != NULL) {
         not_before(w, closing->at - LINE_DELAY);
-        w->likely = w->latest = closing->at;
+        *w = (struct window){w->earliest, closing->at, .latest = closing->at};
     } else if (c->stall != NULL) {
         /* A timer is late only from the time at which it was due. */
-        w->likely = c->stall->at - c->stall->number
-                    - (c->stall->kind == LINE_LATE ? s->timing.interval : 0);
+        w->likely = c->stall->at - c->stall->number - (c->stall->kind == LINE_LATE ? interval : 0);
+        w->guessed = w->ambiguous = false;
     } else if (timeout == NULL && w->earliest != TIME_NONE
                && w->latest - w->earliest < s->system->patience) {
         w->likely = w->earliest
-                    + (w->latest - w->earliest < s->timing.interval ? w->latest - w->earliest
-                                                                    : s->timing.interval)
-                          / 2;
+                    + (w->latest - w->earliest < interval ? w->latest - w->earliest : interval) / 2;
     }
 }
 
 /* A leader gives up some time after it has lost its majority or its store. */
 static void narrow_given_up(struct window *w, const struct story *s, const struct chapter *c)
 {
-    const struct timing *t = &s->timing;
     const struct log_event *timeout = first(s, c, LINE_TIMES_OUT, c->trouble);
     const sim_ns at = c->decisive->at;
-    if (t->timeout_max != TIME_NONE)
-        not_before(w, (at < w->latest ? at : w->latest) - t->timeout_max - LINE_DELAY);
+    const struct timeouts t = timing_at(s, c->predecessor, 0, at);
+    if (t.most != TIME_NONE)
+        not_before(w, (at < w->latest ? at : w->latest) - t.most - LINE_DELAY);
     /* If the store was away for all members, such a leader served its clients to the end. */
     if (c->cause == LOG_CAUSE_LEASE && s->system->writes_alone
-        && (c->member == c->predecessor
-            || first(s, c, LINE_STORE_ERROR, at - t->lease_timeout) != NULL))
+        && (c->member == c->predecessor || first(s, c, LINE_STORE_ERROR, at - t.lease) != NULL))
         return;
-    w->likely = at - t->lease_timeout + t->interval / 2;
+    w->likely = at - t.lease + t.interval / 2;
+    w->guessed = t.guessed;
     if (timeout != NULL && timeout->at < at && timeout->at > w->likely)
-        w->likely = timeout->at - t->timeout + t->interval / 2;
+        w->likely = timeout->at - t.usual + t.interval / 2;
 }
 
 /* `end` is when the next leader won, and `ready` when it could serve. */
 static struct outage outage_in(const struct story *s, struct window w, sim_ns end, sim_ns ready)
 {
     const sim_ns blur = (s->lacks & STAMP_WHOLE_SECONDS) != 0 ? SECOND : 0;
-    if (w.earliest > w.latest) /* a line is a fact, and a timeout rests on settings */
+    if (w.earliest > w.latest) /* the lines of two members disagree by a moment */
         w.latest = w.earliest < end ? w.earliest : end;
     w.likely = w.likely < w.earliest ? w.earliest : w.likely;
     w.likely = w.likely > w.latest ? w.latest : w.likely;
@@ -173,15 +208,17 @@ static struct outage outage_in(const struct story *s, struct window w, sim_ns en
                            = w.earliest != TIME_NONE
                                  ? ready - (w.earliest < w.latest ? w.earliest : w.latest) + blur
                                  : TIME_NONE,
-                           .end = ready};
+                           .end = ready,
+                           .guessed = w.guessed,
+                           .ambiguous = w.ambiguous};
 }
 
 struct outage outage_of_lapse(const struct story *s, const struct chapter *c,
                               const struct log_event *first, const struct log_event *last,
                               sim_ns end)
 {
-    struct window w = {outage_last_sign(s, c, first->at), last->at, last->at};
-    by_timeouts(&w, s, first->at, last->at, last->at);
+    struct window w = {outage_last_sign(s, c, first->at), last->at, .latest = last->at};
+    by_timeouts(&w, s, c->member, first, last, true);
     return outage_in(s, w, end, end);
 }
 
@@ -203,11 +240,12 @@ static sim_ns find_ready(const struct story *s, const struct chapter *c)
 
 static struct outage outage_of(const struct story *s, const struct chapter *c)
 {
-    const struct chapter *old = c->predecessor != 0 ? story_before(s, c) : NULL;
+    const struct chapter *old = story_before(s, c);
     const sim_ns shown = c->vacant != TIME_NONE ? c->vacant : c->at;
-    struct window w = {old != NULL ? outage_last_sign(s, old, shown) : TIME_NONE, shown, shown};
+    struct window w
+        = {old != NULL ? outage_last_sign(s, old, shown) : TIME_NONE, shown, .latest = shown};
     if (!c->timed || (c->vacant == TIME_NONE && !c->vacant_late))
-        return (struct outage){TIME_NONE, TIME_NONE, TIME_NONE, c->at};
+        return (struct outage){TIME_NONE, TIME_NONE, TIME_NONE, .end = c->at};
     if (!c->vacant_late)
         not_before(&w, shown - (c->cause == LOG_CAUSE_STOP ? STOP_DELAY : LINE_DELAY));
     else if (is_unannounced(c))

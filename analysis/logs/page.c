@@ -1,5 +1,6 @@
 #include "analysis/logs/page.h"
 
+#include <ctype.h>
 #include <inttypes.h>
 #include <string.h>
 
@@ -74,10 +75,10 @@ static const char *title_of(const struct writer *p)
     const struct story *s = p->story;
     const bool two = harms_have(&s->harms, HARM_TWO_WRITERS);
     const struct sentence twice = narrate_overlap(s);
+    struct sentence total = narrate_total(s);
+    total.text[0] = (char) toupper((unsigned char) total.text[0]);
     if (harms_have(&s->harms, HARM_OUTAGE))
-        return builder_format(p->sheet.arena, "%s%s %s%s%s%s",
-                              s->total.estimate <= 0 ? "A moment" : "About ",
-                              s->total.estimate > 0 ? length_of(s->total.estimate).text : "",
+        return builder_format(p->sheet.arena, "%s %s%s%s%s", total.text,
                               words(p, "without a leader"), two ? ", and " : "",
                               two ? twice.text : "", two ? " with two" : "");
     if (two)
@@ -149,8 +150,8 @@ static void put_causes(const struct writer *p)
     for (const struct period *t = s->periods; t < s->periods + s->period_count; t++)
         if (is_remarkable(t) && (t->open || (t->refusal != NULL && reasons++ < REASONS_MAX))) {
             sheet_put(&p->sheet, SHEET_PARAGRAPH, "%s from %s to %s. %s", narrate_state(s, t).text,
-                      narrate_time(s, t->from).text,
-                      t->open ? "the end" : narrate_time(s, t->to).text, narrate_reason(s, t).text);
+                      narrate_start(s, t).text, t->open ? "the end" : narrate_time(s, t->to).text,
+                      narrate_reason(s, t).text);
             told++;
         }
     for (unsigned i = 1; i <= LOG_CAUSE_COUNT; i++) /* unknown comes last */
@@ -210,10 +211,12 @@ static void put_periods(const struct writer *p)
     for (const struct period *t = s->periods; t < s->periods + s->period_count; t++) {
         if (!is_remarkable(t) || rows++ >= ROWS_MAX)
             continue;
-        grid_add(&g, "%s", narrate_time(s, t->from).text);
+        grid_add(&g, "%s", narrate_start(s, t).text);
         grid_add(&g, "%s", narrate_state(s, t).text);
-        grid_add(&g, "%s%s%s", t->state == PERIOD_NO_LEADER ? "~ " : "",
-                 length_of(t->to - t->from).text, t->open ? ", to the end" : "");
+        grid_add(&g, "%s%s",
+                 t->state == PERIOD_NO_LEADER ? narrate_bounds(&t->outage).text
+                                              : length_of(t->to - t->from).text,
+                 t->open ? ", to the end" : "");
         grid_add(&g, "%s", narrate_reason(s, t).text);
         add_evidence(p, &g, t->evidence, t->evidence_count);
     }
@@ -255,10 +258,10 @@ static void put_limits(const struct writer *p, const struct page *page)
         {s->partial, "The logs of some members are missing, so changes and causes can be missing."},
         {s->writers_unknown, "Some lines do not show which member wrote them."},
         {is_incomplete(s->log), "Some lines could not be read."},
-        {s->timing.origin == TIMING_DEFAULT,
+        {s->total.guessed && s->timing.origin == TIMING_DEFAULT,
          "The logs do not show the timeout; the estimates assume the default."},
-        {s->timing.origin == TIMING_FITTED,
-         "The logs do not show the timeout; the estimates assume one that fits their timing."},
+        {s->total.guessed && s->timing.origin != TIMING_DEFAULT,
+         "The logs do not show the timeout of each outage, so only the bounds are certain."},
         {(s->lacks & STAMP_WHOLE_SECONDS) != 0,
          "Lines have only whole seconds, so each length can be wrong by a second."},
         {(s->lacks & STAMP_NO_ZONE) != 0 && !page->zone_given,
@@ -276,32 +279,6 @@ static void put_limits(const struct writer *p, const struct page *page)
 
 /* ---- The whole ------------------------------------------------------------------------------- */
 
-/* The end of a path with so many parts. */
-static const char *tail(const char *path, unsigned parts)
-{
-    const char *at = path + strlen(path);
-    while (at > path && (at[-1] != '/' || --parts > 0))
-        at--;
-    return at;
-}
-
-/* Each file keeps only as many folders as tell it from the others. */
-static struct log_file *without_folders(const struct log_events *log)
-{
-    struct log_file *files = arena_array(log->arena, log->file_count, sizeof *files);
-    for (uint32_t i = 0; files != NULL && i < log->file_count; i++) {
-        const char *name = log->files[i].name;
-        unsigned parts = 1;
-        for (uint32_t k = 0; k < log->file_count; k++)
-            while (strcmp(name, log->files[k].name) != 0 && tail(name, parts) != name
-                   && strcmp(tail(name, parts), tail(log->files[k].name, parts)) == 0)
-                parts++;
-        files[i] = log->files[i];
-        files[i].name = tail(name, parts);
-    }
-    return files;
-}
-
 static const char style[]
     = "tbody th { white-space: nowrap; }\n"
       "td:empty::before { content: none; }\nmain > p { max-width: 48rem; }\n"
@@ -317,7 +294,7 @@ void page_write(FILE *out, const struct page *page)
 {
     const struct story *s = page->story;
     const struct writer p = {{out, s->log->arena, page->markdown}, s};
-    struct log_file *const files = s->log->files, *const shortened = without_folders(s->log);
+    struct log_file *const files = s->log->files, *const shortened = narrate_short_files(s->log);
     if (shortened == NULL)
         return;
     s->log->files = shortened; /* every sentence takes the names from there */

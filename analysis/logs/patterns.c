@@ -63,6 +63,7 @@ const struct log_key log_keys[] = {
     {"quiet_timeout", FLAG(quiet_timeout),
      "`true`: the winner writes no line when it gives up on the old leader"},
     {"quiet_stop", FLAG(quiet_stop), "`true`: a process can stop without a line"},
+    {"quick_stop", FLAG(quick_stop), "`true`: a leader that stops ends its followers' timeouts"},
     {"quiet_transfer", FLAG(quiet_transfer), "`true`: a transfer can happen without a line"},
     {"names_lost_leader", FLAG(names_lost), "`true`: a member that times out names its leader"},
     {"any_program", FLAG(any_program),

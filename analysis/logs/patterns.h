@@ -165,6 +165,7 @@ struct log_system {
     bool writes_alone;   /* an old leader that runs can write, because it needs no majority */
     bool quiet_timeout;  /* the winner writes no line when it gives up on the old leader */
     bool quiet_stop;     /* a process can shut down without a line about it */
+    bool quick_stop;     /* a leader that shuts down ends the timeouts of its followers at once */
     bool quiet_transfer; /* only a transfer makes a member stand without a timeout */
     bool names_lost;     /* a member that times out names its leader, if it had one */
     bool any_program;    /* the logs are those of users' programs, and have their errors, too */

@@ -108,13 +108,24 @@ static void add_obstacle(struct troubles *t, const struct chapter *c, sim_ns to)
 /* Whether the log of a member that could report a new leader goes on until the end. */
 static bool is_witnessed(const struct story *s, const struct chapter *c)
 {
-    for (const struct log_event *e = story_seek(s, c->trouble); e < s->events_end; e++) {
-        const sim_ns end = s->log->files[s->log->stretches[e->stretch].file].end;
+    for (const struct log_event *e = story_seek(s, c->trouble); e < s->events_end; e++)
         if ((e->who != c->predecessor || e->kind == LINE_VACANT || e->kind == LINE_FAILS)
-            && (end > e->at ? end : e->at) >= s->end - s->system->patience)
+            && story_file_end(s, e) >= s->end - s->system->patience)
             return true;
-    }
     return false;
+}
+
+/* Whether the last candidate has become a follower. Some followers do not name their leader. */
+static bool is_search_over(const struct story *s, const struct chapter *c)
+{
+    const struct log_event *stands = NULL;
+    bool over = false;
+    for (const struct log_event *e = story_seek(s, c->trouble); e < s->events_end; e++) {
+        if (e->kind == LINE_STANDS || e->kind == LINE_TIMES_OUT)
+            stands = e;
+        over = stands != NULL && e != stands && (over || e->kind == LINE_STEPS_DOWN);
+    }
+    return over;
 }
 
 /* At the end, a member without a log may have taken over. */
@@ -124,7 +135,7 @@ static bool is_vacant(const struct story *s, const struct chapter *c)
     const bool by_majority = s->system->observer == NULL && !s->system->quiet_timeout;
     if (c->outage.estimate == TIME_NONE || c->member != 0)
         return c->outage.estimate != TIME_NONE;
-    if (!is_witnessed(s, c))
+    if (!is_witnessed(s, c) || is_search_over(s, c))
         return false;
     for (unsigned i = 0; i < c->evidence_count; i++)
         if (c->evidence[i]->kind == LINE_FAILS && c->proven)
@@ -132,22 +143,33 @@ static bool is_vacant(const struct story *s, const struct chapter *c)
     return complete || (c->proven && (!by_majority || s->listed > 0 || !s->partial));
 }
 
-/* From when on the logs no longer show that the predecessor of `c` leads. */
-static sim_ns find_loss(const struct story *s, const struct chapter *c)
+/* The last instant at which lines show that the leader before `c` leads. */
+static sim_ns find_last_sign(const struct story *s, const struct chapter *c)
 {
     const struct chapter *old = story_before(s, c);
-    if (c->outage.estimate != TIME_NONE)
-        return c->outage.end - c->outage.estimate;
     if (old == NULL)
         return s->begin;
-    if (c->timed || (c->member == 0 && !s->leaderless) || s->clocks_differ)
-        return c->at; /* the old leader stayed until its successor began */
-    if (old->end != NULL && old->end->at <= c->at && old->end->kind != LINE_STARTS)
+    /* A leader that wakes up steps down when it hears of a successor that began long ago. */
+    const bool woke = old->end != NULL && c->member != 0 && !c->exact
+                      && c->at - old->end->at < HANDOVER
+                      && (c->cause == LOG_CAUSE_UNKNOWN || c->cause == LOG_CAUSE_QUORUM);
+    if (old->end != NULL && old->end->at <= c->at && old->end->kind != LINE_STARTS && !woke)
         return old->end->at;
     if (c->member == 0 && c->trouble < c->at)
         return c->trouble;
     const sim_ns sign = outage_last_sign(s, old, c->at);
     return sign > old->at ? sign : old->at;
+}
+
+/* When the change to `c` began. */
+static sim_ns find_loss(const struct story *s, const struct chapter *c)
+{
+    if (c->outage.estimate != TIME_NONE)
+        return c->outage.end - c->outage.estimate;
+    if (story_before(s, c) != NULL
+        && (c->timed || (c->member == 0 && !s->leaderless) || s->clocks_differ))
+        return c->at; /* the old leader stayed until its successor began */
+    return find_last_sign(s, c);
 }
 
 static void add_change(struct troubles *t, const struct chapter *c)
@@ -162,6 +184,9 @@ static void add_change(struct troubles *t, const struct chapter *c)
                        .outage = c->outage};
     if (p.state == PERIOD_UNKNOWN && c->vacant != TIME_NONE)
         p.from = c->vacant;
+    if (c->predecessor == 0)
+        add(t, &(struct period){PERIOD_UNKNOWN, PERIOD_OF_OBSTACLE, find_last_sign(s, c),
+                                .to = p.from});
     /* The members of a new cluster need a while until they can lead. */
     const bool founds
         = c == s->chapters && c->exact && !c->timed && c->at - s->begin < s->system->patience;
@@ -303,8 +328,24 @@ static void add_overlap(struct troubles *t, struct chapter *c, sim_ns to)
     if (p.state == PERIOD_TWO_LEADERS && !observed && !interrupted
         && c->outage.estimate != TIME_NONE) {
         c->outage.min = c->outage.estimate = 0; /* the old leader never left */
+        c->outage.guessed = false;
         c->overlaps = true;
     }
+}
+
+/* The next leader began without a line, and shows only when it hears `c`. So it can have led
+ * before. */
+static void add_older_rival(struct troubles *t, const struct chapter *c, const struct chapter *next)
+{
+    const struct story *s = t->story;
+    const struct chapter *old = c->predecessor != 0 ? story_before(s, c) : NULL;
+    const struct log_event *e = next->shown;
+    if (next->member == 0 || !c->exact || (old != NULL && old->member == next->member)
+        || e->kind != LINE_SERVES || e + 1 == s->events_end || e[1].kind != LINE_RIVAL
+        || e->at - c->at <= HANDOVER)
+        return;
+    add(t, &(struct period){PERIOD_UNKNOWN, PERIOD_OF_OVERLAP, c->at, e->at, .chapter = c,
+                            .other = next->member, .evidence = {c->shown, e}, .evidence_count = 2});
 }
 
 static void add_leadership(struct troubles *t, struct chapter *c)
@@ -316,6 +357,7 @@ static void add_leadership(struct troubles *t, struct chapter *c)
     if (s->system->writes_alone) {
         add_overlap(t, c, next->outage.estimate == TIME_NONE ? next->at : to);
         add_rivals(t, c, to);
+        add_older_rival(t, c, next);
     }
     if (next == &s->ending && !s->leaderless)
         add_obstacle(t, c, to);
@@ -364,11 +406,6 @@ static bool arrange(struct story *s, struct period *list, uint32_t count)
     if (count > 0)
         qsort(list, count, sizeof *list, by_begin);
     sim_ns now = count > 0 ? earlier(list->from, s->begin) : s->begin;
-    if (s->chapter_count == 0 && count > 0 && now < list->from) {
-        s->periods[s->period_count++]
-            = (struct period){PERIOD_UNKNOWN, PERIOD_OF_OBSTACLE, now, list->from, .chapter = NULL};
-        now = list->from;
-    }
     for (uint32_t i = 0; i < count; i++) {
         struct period *p = &list[i];
         if (p->state == PERIOD_UNKNOWN && i + 1 < count && p[1].state != PERIOD_UNKNOWN)
@@ -413,6 +450,8 @@ static void add_up(struct story *s)
             continue;
         add_harm(&s->harms.of[HARM_OUTAGE], p);
         total->estimate += p->to - p->from;
+        total->ambiguous |= p->outage.ambiguous;
+        total->guessed |= p->outage.guessed;
         total->min += earlier(p->outage.min, p->to - p->from);
         total->max
             = total->max == TIME_NONE || p->outage.max == TIME_NONE || total->max > 100000 * HOUR

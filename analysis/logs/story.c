@@ -92,6 +92,12 @@ bool story_is_untimed_event(const struct story *s, const struct log_remark *m)
            && (p->systems & story_system_bit(s)) != 0;
 }
 
+sim_ns story_file_end(const struct story *s, const struct log_event *event)
+{
+    const struct log_file *file = &s->log->files[s->log->stretches[event->stretch].file];
+    return file->end > event->at && file->end <= s->end ? file->end : event->at;
+}
+
 const char *story_setting(const struct story *s, const char *name)
 {
     const sim_ns until = s->chapter_count > 0 ? s->chapters[s->chapter_count - 1].at : s->end;
@@ -494,6 +500,15 @@ static void note_returns(struct story *s)
         restarts += story_is_restart(s, c);
         returns += !story_is_restart(s, c) && c->predecessor == c->member;
     }
+    const struct chapter *gap = NULL;
+    for (uint32_t i = s->chapter_count; i-- > 1;)
+        if (s->chapters[i].predecessor == 0 && !s->clocks_differ)
+            gap = &s->chapters[i];
+    if (gap != NULL)
+        story_note(s,
+                   "A log can be missing: another member may have led between %s and %s (%s:%u).",
+                   s->members[gap[-1].member].name, s->members[gap->member].name,
+                   story_file(s, gap->shown), gap->shown->line);
     if (returns > 0)
         story_note(s, "In %u of the changes, the same member led again.", returns);
     if (restarts > 0)
@@ -511,17 +526,22 @@ static void note_timing(struct story *s)
 {
     const struct timing *t = &s->timing;
     const struct phrase value = setting_text(t, t->value, ROUND_NEAREST);
-    if (t->setting == NULL || t->origin == TIMING_KNOWN || s->total.estimate <= s->total.min)
+    if (t->setting == NULL || !s->total.guessed)
         return;
     if (t->origin == TIMING_DEFAULT)
         story_note(s,
                    "The logs do not show %s. The estimates assume the default, %s; give --config.",
                    t->setting, value.text);
+    else if (t->origin == TIMING_FITTED)
+        story_note(s,
+                   "The logs do not show %s, and their timing does not fit the default; give "
+                   "--config.",
+                   t->setting);
     else
         story_note(s,
-                   "The logs do not show %s, but their timing rules out the default. The estimates "
-                   "assume %s; give --config.",
-                   t->setting, value.text);
+                   "The logs do not show which %s the members had during each outage. Bring "
+                   "their logs from the start before.",
+                   t->setting);
 }
 
 static bool tell_excerpt(struct story *s, const struct story_request *request)

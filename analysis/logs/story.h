@@ -42,10 +42,12 @@ struct log_member {
 #define EVIDENCE_MAX 6u
 
 /* The time from the loss of a leader until the next one was usable. Each length is TIME_NONE if
- * the logs do not tell. The bounds hold for every setting that the logs allow. */
+ * the logs do not tell. The bounds rest on lines, and on timeouts that are known for that time. */
 struct outage {
     sim_ns min, estimate, max;
-    sim_ns end; /* the outage began `estimate` before this instant */
+    sim_ns end;     /* the outage began `estimate` before this instant */
+    bool guessed;   /* the estimate rests on a timeout that is not known */
+    bool ambiguous; /* a lone member timed out long before; the estimate leaves that time out */
 };
 
 /* A leadership, and the change that led to it. Pointers to events can be NULL. */
@@ -81,7 +83,16 @@ enum timing_origin {
     TIMING_FITTED   /* unknown; the logs rule out the default */
 };
 
-/* How long the members wait. */
+/* How long a member waits at some time. */
+struct timeouts {
+    sim_ns usual, interval, lease; /* for estimates; the formulas of struct log_system */
+    bool guessed;                  /* these three rest on the `value` of struct timing */
+    /* For bounds: from the loss of the leader until the member gives up. 0 and TIME_NONE if a
+     * setting is not known. */
+    sim_ns least, most;
+};
+
+/* The timeout of the whole story, for its scenario and for estimates. It enters no bound. */
 struct timing {
     enum timing_origin origin;
     const char *setting; /* the one that decides the timeout; NULL if the system names none */
@@ -89,13 +100,9 @@ struct timing {
     /* The value that the estimates use, and the values that the logs allow. `most` is 0 if the logs
      * do not limit it. */
     int64_t value, least, most;
-    const struct log_event *limit; /* the line that gives `most`; or NULL */
-    bool only_limited;             /* the default is too long, and no line tells by how much */
-
-    /* The formulas of the system: `timeout_min` with `least`, `timeout_max` with `most` (or
-     * TIME_NONE), and the others with `value`. */
-    sim_ns timeout, timeout_min, timeout_max, interval, lease_timeout;
-    bool fenced; /* the settings stop the writes of an old leader */
+    sim_ns timeout;            /* the system's formula with `value` */
+    bool fenced;               /* the settings stop the writes of an old leader */
+    struct settings *settings; /* for timing_at() */
 };
 
 /* X(IDENTIFIER, name) */
@@ -167,7 +174,7 @@ struct story {
     struct diagnosis diagnosis;
 
     struct timing timing;
-    struct period *strays; /* members that somebody promoted beside a running leader */
+    struct period *strays; /* members that began to lead beside a leader, and did not replace it */
     uint32_t stray_count;
     struct period *periods;
     uint32_t period_count;
@@ -199,11 +206,23 @@ bool timing_find(struct story *s, const struct story_request *request);
 void outages_estimate(struct story *s);
 bool periods_find(struct story *s);
 
+/* Both are about the time from the chapter before `c`, which must exist, until `c`. The first one:
+ * no line shows the election of some term between them. The second one: all logs cover that
+ * time. */
+bool chapters_skip_term(const struct story *s, const struct chapter *c);
+bool chapters_have_all_logs(const struct story *s, const struct chapter *c);
+
+/* The timeouts of a member while it followed `leader`, which can be 0. A setting is known if the
+ * member has logged it by then, and the leader has logged no other value. The configuration counts
+ * for members that never log the setting. */
+struct timeouts timing_at(const struct story *s, name_id member, name_id leader, sim_ns at);
+
 /* The followers that have given up on their leader. Begin with zeros. */
 struct doubters {
     const struct log_event *timeouts[16]; /* the first one of each */
     uint32_t count;
-    bool agreed; /* an observer says that enough of them agree */
+    uint32_t stopped; /* voters that do not run */
+    bool agreed;      /* an observer says that enough of them agree */
 };
 /* Takes the next event into account. True: now the leader has no majority. */
 bool doubters_add(struct doubters *d, const struct story *s, name_id leader,
@@ -211,6 +230,9 @@ bool doubters_add(struct doubters *d, const struct story *s, name_id leader,
 
 /* The line that shows how a member gave up on the old leader of this change; or NULL. */
 const struct log_event *outage_timeout(const struct story *s, const struct chapter *c);
+/* Whether the writer of that line has waited for a whole timeout. It has not if the old leader gave
+ * its office back. */
+bool outage_has_waited(const struct story *s, const struct chapter *c);
 /* The line that shows the moment at which the old leader's process ended; or NULL. */
 const struct log_event *outage_closing(const struct story *s, const struct chapter *c);
 /* The last instant before `until` at which a line shows the leader at work; or TIME_NONE. */
@@ -257,6 +279,8 @@ bool story_is_change(const struct story *s, const struct chapter *c);
 bool story_is_restart(const struct story *s, const struct chapter *c);
 /* Without the restarts. */
 uint32_t story_changes(const struct story *s);
+/* The time of the last line in the file of this event. */
+sim_ns story_file_end(const struct story *s, const struct log_event *event);
 const char *story_file(const struct story *s, const struct log_event *event);
 
 #endif

@@ -1,8 +1,10 @@
 /* Finds out how long the members wait. Settings come from the logs, then from the configuration.
- * Without both, the times between lines limit the timeout. */
+ * Without both, the times between lines suggest a timeout, which only estimates use. */
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/base/array.h"
+#include "analysis/base/builder.h"
 #include "analysis/import/cluster.h"
 #include "analysis/logs/story.h"
 #include "scenarios/language/systems/formula.h"
@@ -16,8 +18,12 @@ struct settings {
     const struct story *story;
     struct known {
         const char *name;
+        const struct yaml *spec;
         struct formula_value value;
         bool is_default;
+        const char *configured;          /* or NULL */
+        const struct log_event **logged; /* in the order of time */
+        uint32_t logged_count;
     } list[SETTINGS_MAX];
     uint32_t count;
     struct known *first; /* that a formula read */
@@ -39,23 +45,37 @@ static struct formula_value parse(const struct yaml *spec, const char *text)
         NULL};
 }
 
+static void collect_lines(const struct story *s, struct known *k)
+{
+    for (const struct log_event *e = s->facts; e < s->events; e++)
+        if (e->kind == LINE_SETTING && strcmp(story_pattern(s, e)->setting, k->name) == 0)
+            (void) ARRAY_APPEND(s->log->arena, k->logged, k->logged_count, e); /* the arena tells */
+}
+
 static void collect(struct settings *all, const struct cluster *cluster)
 {
-    const struct system *system = &all->story->system->system;
+    const struct story *s = all->story;
+    const struct system *system = &s->system->system;
     const struct yaml *specs = yaml_find(system->file, "settings", NULL);
     for (uint32_t i = 0; specs != NULL && i < specs->count && all->count < SETTINGS_MAX; i++) {
-        const struct yaml_entry *spec = &specs->entries[i];
-        const struct yaml *usual = yaml_find(spec->value, "default", NULL);
-        const char *text = story_setting(all->story, spec->key->text);
-        if (text == NULL && cluster != NULL && i < cluster->setting_count
+        struct known k = {specs->entries[i].key->text, .spec = specs->entries[i].value};
+        const struct yaml *usual = yaml_find(k.spec, "default", NULL);
+        const char *given = NULL, *text = story_setting(s, k.name);
+        if (cluster != NULL && i < cluster->setting_count
             && (cluster->given[i].value != NULL || !cluster->settings_elsewhere))
-            text = given_value(cluster, &cluster->given[i]);
-        const bool is_default = text == NULL;
-        if (is_default && usual != NULL && (usual = system_value_of(system, usual)) != NULL)
+            given = given_value(cluster, &cluster->given[i]);
+        if (given != NULL)
+            k.configured = builder_format(s->log->arena, "%s", given);
+        if (text == NULL)
+            text = k.configured;
+        k.is_default = text == NULL;
+        if (k.is_default && usual != NULL && (usual = system_value_of(system, usual)) != NULL)
             text = usual->text;
-        if (text != NULL)
-            all->list[all->count++]
-                = (struct known){spec->key->text, parse(spec->value, text), is_default};
+        if (text == NULL)
+            continue;
+        k.value = parse(k.spec, text);
+        collect_lines(s, &k);
+        all->list[all->count++] = k;
     }
 }
 
@@ -105,10 +125,9 @@ static int64_t solve(struct settings *all, const char *formula, int halves, sim_
     return low * step;
 }
 
-/* The shortest and the longest times until a follower gave up. TIME_NONE: no change shows one. */
+/* The shortest and the longest times until a follower gave up. 0: no change shows one. */
 struct waits {
     sim_ns after_sign, after_end, longest_after_end;
-    const struct log_event *sign_line, *end_line;
     double sum;
     uint32_t count; /* of the waits after the end of a process */
     bool measured;  /* `after_sign` is a whole wait, not only a limit */
@@ -118,27 +137,20 @@ static void add_wait(struct waits *w, const struct story *s, const struct chapte
 {
     const struct chapter *old = story_before(s, c);
     const struct log_event *timeout = outage_timeout(s, c), *closing = outage_closing(s, c);
-    /* Without a line about the timeout, the old leader may have released its office. */
-    if (old == NULL || timeout == NULL || c->predecessor == 0
-        || (timeout->kind != LINE_TIMES_OUT && c->cause != LOG_CAUSE_SILENCE
-            && c->cause != LOG_CAUSE_CRASH))
+    if (old == NULL || c->predecessor == 0 || !outage_has_waited(s, c))
         return;
     const sim_ns blur = (s->lacks & STAMP_WHOLE_SECONDS) != 0 ? SECOND : LINE_DELAY;
     /* The first timeout can be that of a follower that never heard this leader. */
     const sim_ns until
         = c->vacant != TIME_NONE && c->vacant > timeout->at ? c->vacant : timeout->at;
     const sim_ns sign = outage_last_sign(s, old, timeout->at);
-    if (sign != TIME_NONE && (w->sign_line == NULL || until - sign + blur < w->after_sign)) {
+    if (sign != TIME_NONE && (w->after_sign == 0 || until - sign + blur < w->after_sign))
         w->after_sign = until - sign + blur;
-        w->sign_line = timeout;
-    }
     if (closing == NULL || timeout->kind != LINE_TIMES_OUT)
         return;
     const sim_ns wait = timeout->at - closing->at;
-    if (w->end_line == NULL || wait + blur < w->after_end) {
+    if (w->after_end == 0 || wait + blur < w->after_end)
         w->after_end = wait + blur;
-        w->end_line = timeout;
-    }
     if (closing->kind == LINE_CLOSED && wait - blur > w->longest_after_end)
         w->longest_after_end = wait - blur;
     w->sum += (double) wait;
@@ -169,10 +181,9 @@ static void add_new_watches(struct waits *w, const struct story *s)
         const sim_ns wait = n->at - e->at + blur;
         /* In a file of several observers, the two lines can have different writers. */
         if (n->kind != LINE_MISSES || n->stretch != e->stretch || n->peer != e->peer
-            || has_other_switch(s, e) || (w->sign_line != NULL && wait >= w->after_sign))
+            || has_other_switch(s, e) || (w->after_sign > 0 && wait >= w->after_sign))
             continue;
         w->after_sign = wait;
-        w->sign_line = n;
         w->measured = true;
     }
 }
@@ -189,21 +200,15 @@ static void limit_setting(struct timing *t, struct settings *all)
     for (uint32_t i = 0; i <= s->chapter_count; i++)
         add_wait(&w, s, i < s->chapter_count ? &s->chapters[i] : &s->ending);
     add_new_watches(&w, s);
-    if (w.sign_line != NULL) {
+    if (w.after_sign > 0)
         t->most = solve(all, system->timeout_min, 0, w.after_sign);
-        t->limit = w.sign_line;
-    }
-    const int64_t most = w.end_line != NULL ? solve(all, system->timeout_min, 2, w.after_end) : 0;
-    if (most > 0 && (t->most == 0 || most < t->most)) {
+    const int64_t most = w.after_end > 0 ? solve(all, system->timeout_min, 2, w.after_end) : 0;
+    if (most > 0 && (t->most == 0 || most < t->most))
         t->most = most;
-        t->limit = w.end_line;
-    }
     if (w.longest_after_end > 0)
         t->least = solve(all, system->timeout_max, 0, w.longest_after_end);
-    if (t->least > t->most) { /* the settings changed, or a line misleads */
+    if (t->least > t->most) /* the settings changed, or a line misleads */
         t->least = t->most = 0;
-        t->limit = NULL;
-    }
     if (t->most == 0 || (t->least <= t->value && t->value <= t->most))
         return;
     const int64_t fit = w.count > 0  ? solve(all, system->timeout, 1, (sim_ns) (w.sum / w.count))
@@ -211,16 +216,63 @@ static void limit_setting(struct timing *t, struct settings *all)
                                      : solve(all, system->timeout, 0, w.after_sign);
     t->value = fit < t->least ? t->least : fit > t->most ? t->most : fit;
     t->origin = TIMING_FITTED;
-    t->only_limited = w.count == 0 && !w.measured;
+    all->first->value.number = t->value;
 }
 
-static sim_ns evaluate_with(struct settings *all, int64_t value, const char *formula,
-                            sim_ns otherwise)
+/* ---- The timeouts at some time --------------------------------------------------------------- */
+
+/* The member's value at that time; NULL if it is not known. */
+static const char *value_at(const struct story *s, const struct known *k, name_id member, sim_ns at)
 {
-    if (all->first != NULL)
-        all->first->value.number = value;
-    return evaluate(all, formula, otherwise);
+    uint32_t after = 0;
+    for (uint32_t high = k->logged_count; after < high;) {
+        const uint32_t middle = after + (high - after) / 2;
+        if (k->logged[middle]->at <= at)
+            after = middle + 1;
+        else
+            high = middle;
+    }
+    for (uint32_t i = after; i-- > 0 && after - i <= LINES_SEARCHED;)
+        if (k->logged[i]->who == member)
+            return s->log->names[k->logged[i]->parts[PART_VALUE]];
+    /* People change a timeout after an incident, and then the configuration has the new one. */
+    for (uint32_t i = after; i < k->logged_count && i - after < LINES_SEARCHED; i++)
+        if (k->logged[i]->who == member)
+            return NULL;
+    return k->configured;
 }
+
+static sim_ns evaluate_known(struct settings *all, const char *formula, sim_ns otherwise)
+{
+    all->guessed = false;
+    const sim_ns value = evaluate(all, formula, otherwise);
+    return all->guessed ? otherwise : value;
+}
+
+struct timeouts timing_at(const struct story *s, name_id member, name_id leader, sim_ns at)
+{
+    struct settings all = *s->timing.settings;
+    for (struct known *k = all.list; k < all.list + all.count; k++) {
+        const char *own = value_at(s, k, member, at), *other = value_at(s, k, leader, at);
+        k->is_default = own == NULL
+                        || (other != NULL && other != k->configured
+                            && parse(k->spec, other).number != parse(k->spec, own).number);
+        if (own != NULL)
+            k->value = parse(k->spec, own);
+    }
+    const struct log_system *system = s->system;
+    const sim_ns shortest = evaluate_known(&all, system->timeout_min, 0);
+    const sim_ns interval = evaluate_known(&all, system->interval, shortest);
+    struct timeouts t = {.least = shortest > interval ? shortest - interval : 0};
+    t.most = evaluate_known(&all, system->timeout_max, TIME_NONE);
+    t.guessed = evaluate_known(&all, system->timeout, 0) == 0;
+    t.usual = evaluate(&all, system->timeout, 0);
+    t.interval = evaluate(&all, system->interval, 0);
+    t.lease = evaluate(&all, system->lease_timeout, 0);
+    return t;
+}
+
+/* ---- The whole story ------------------------------------------------------------------------- */
 
 static struct cluster *read_config(const struct story *s, const struct story_request *request,
                                    struct diagnostics *notes)
@@ -242,26 +294,23 @@ bool timing_find(struct story *s, const struct story_request *request)
 {
     const struct log_system *system = s->system;
     struct timing *t = &s->timing;
-    struct settings all = {.story = s};
+    struct settings *all = t->settings = arena_take(s->log->arena, sizeof *all);
+    if (all == NULL)
+        return false;
     struct diagnostics notes = {0};
     struct cluster *cluster = request->config_count > 0 ? read_config(s, request, &notes) : NULL;
-    collect(&all, cluster);
-    (void) evaluate(&all, system->timeout, 0);
-    if (all.first != NULL) {
-        t->setting = all.first->name;
-        t->is_time = all.first->value.kind == FORMULA_TIME;
-        t->value = t->least = t->most = all.first->value.number;
-        if (all.guessed)
-            limit_setting(t, &all);
+    all->story = s;
+    collect(all, cluster);
+    (void) evaluate(all, system->timeout, 0);
+    if (all->first != NULL) {
+        t->setting = all->first->name;
+        t->is_time = all->first->value.kind == FORMULA_TIME;
+        t->value = t->least = t->most = all->first->value.number;
+        if (all->guessed)
+            limit_setting(t, all);
     }
-    const bool limited = t->most > 0 || t->setting == NULL;
-    t->timeout_min = evaluate_with(&all, t->least, system->timeout_min, 0);
-    t->timeout_max
-        = limited ? evaluate_with(&all, t->most, system->timeout_max, TIME_NONE) : TIME_NONE;
-    t->timeout = evaluate_with(&all, t->value, system->timeout, 0);
-    t->interval = evaluate_with(&all, t->value, system->interval, 0);
-    t->lease_timeout = evaluate_with(&all, t->value, system->lease_timeout, 0);
-    t->fenced = evaluate(&all, system->fence, 0) > 0;
+    t->timeout = evaluate(all, system->timeout, 0);
+    t->fenced = evaluate(all, system->fence, 0) > 0;
     const bool good = cluster != NULL || request->config_count == 0;
     cluster_free(cluster);
     diagnostics_clear(&notes);

@@ -4,7 +4,7 @@ logs:
   - timeout_min: controller.quorum.fetch.timeout.ms
   - timeout_max: 3 * controller.quorum.fetch.timeout.ms / 2 + 500ms
   - {interval: 500ms, lease_timeout: 3 * controller.quorum.fetch.timeout.ms / 2}
-  - {bring: "server.log and controller.log of each controller, at the level INFO", patience: 15s}
+  - {bring: "server.log and controller.log of each controller, at the level INFO", patience: 15s, quick_stop: true}
   - member: 'Completed transition to .*? voters=\[{peer}'
   - member: 'Completed transition to .*? voters=\[\d+, {peer}'
   - member: 'Completed transition to .*? voters=\[(?:\d+, ){2}{peer}'

@@ -1,8 +1,8 @@
 # `conclave describe log_patterns` explains this format.
 logs:
-  # 1 s is half of the usual tick. A broker's log does not show tickTime.
+  # 1 s is half of the usual tick. A broker's log does not show tickTime, but a session lasts for at least two ticks.
   - timeout: zookeeper.session.timeout.ms + 1s
-  - {timeout_min: zookeeper.session.timeout.ms, timeout_max: zookeeper.session.timeout.ms + 2 * tickTime}
+  - {timeout_min: zookeeper.session.timeout.ms, timeout_max: 2 * zookeeper.session.timeout.ms}
   - {interval: zookeeper.session.timeout.ms / 3, lease_timeout: zookeeper.session.timeout.ms, quiet_timeout: true}
   - {bring: "server.log and controller.log of each broker, at the level INFO", patience: 60s}
   - {setting: '^\s*zookeeper\.session\.timeout\.ms = {value}', name: zookeeper.session.timeout.ms}

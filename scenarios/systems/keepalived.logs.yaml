@@ -2,11 +2,12 @@
 logs:
   - timeout: 3 * advert_int
   - {timeout_min: 3 * advert_int, timeout_max: "3 * advert_int + max(1s, advert_int)", interval: advert_int}
-  - {quiet_timeout: true, writes_alone: true}
+  - {quiet_timeout: true, quick_stop: true, writes_alone: true}
   - {bring: "the log of each router: `journalctl -u keepalived -o short-iso-precise`", patience: 15s}
   - starts: 'Starting VRRP child process'
   - stops: '(?:^|\d: )Stopping(?:$| Keepalived)'
   - stops: '\({group}\):? sent 0 priority'
+  - had_led: '\({group}\):? sent 0 priority'
   - {stands: '\({group}\):? Transition to MASTER STATE', then: 'higher prio'}
   - leads: '\({group}\):? Entering MASTER STATE'
   - serves: '\({group}\):? Received advert (?:from \S+ )?with lower priority'

@@ -144,6 +144,55 @@ echo '1:X 02 Mar 2026 10:00:00.000 * Nothing to report' >"$work/calm.log"
 tell "$work/moved.log" "$work/calm.log"
 holds "j ->> '\$.notes' LIKE '%calm.log%'"
 
+# ---- Figures rest on lines ----------------------------------------------------------------------------
+answers() { holds "j ->> '\$.answer' LIKE '$1'"; }
+without() { gzip -dc "../$1.log.gz" | awk '/^==> / { wanted = $2 != "'"$2"'.log" } wanted'; }
+tell ../consul.log.gz
+answers 'The logs show % s to % s without a leader, in 3 outages: about 49 s if you have the default timeouts.%'
+tell ../drills/redis-two-masters.log.gz # the timing of the lines suggests 5 s, which enters no bound
+is timeout.origin fitted
+is 'leaders[1].outage_max' ''
+answers '%at least % ms without a master; the length depends on down-after-milliseconds.%'
+tell ../drills/etcd-whole-history.log.gz # the timeout was raised later, and then the majority was lost
+count 3 "p ->> 'outage_estimate' BETWEEN 0.6 AND 1.2"
+count 1 "state = 'no_leader' AND p ->> 'outage_min' > 115"
+# A setting returns to an earlier value, twice.
+for value in 1:1000 2:9000 3:1000 5:9000 6:1000; do
+    sentinel "0${value%:*}:00.000 # +set master m a 1 down-after-milliseconds ${value#*:}"
+done >"$work/set.log"
+sentinel '04:00.000 # +sdown master m a 1' '04:01.000 # +switch-master m a 1 b 1' >"$work/set.log.1"
+tell "$work"/set.log*
+holds "j ->> '\$.leaders[1].outage_max' < 4"
+# The configuration does not count for the time before a member logged the setting.
+printf 'sentinel monitor m a 1 2\nsentinel down-after-milliseconds m 1000\n' >"$work/later.conf"
+sed -i 1,4d "$work/set.log"
+tell "$work"/set.log* --config "$work/later.conf"
+is 'leaders[1].outage_max' ''
+# A quick takeover can follow a stop, and so does not limit the timeout.
+tell ../drills/keepalived-whole-history.log.gz
+is timeout.origin default
+gzip -dc ../patroni.log.gz | grep -v ' UTC \[' | tell
+is timeout.origin default
+without kafka_zookeeper n1 | tell # n1 led in epoch 3
+gives 'unknown|' "SELECT l ->> 'cause', l ->> 'outage_min' FROM leaders WHERE l ->> 'term' = 4"
+holds "j ->> '\$.notes' LIKE '%A log can be missing%'"
+tell ../drills/redis-no-quorum-manual-failover.log.gz
+causes crash
+count 1 "p ->> 'outage_min' > 35"
+tell ../drills/mongodb-quorum-lost-forced-reconfig.log.gz
+count 1 "p ->> 'outage_min' > 140"
+gzip -dc ../drills/mongodb-quorum-lost-forced-reconfig.log.gz | grep -v 'in new state\|in state DOWN' | tell
+answers 'The logs show % s to % s without a primary.%' # one member timed out for 2 min, maybe alone
+tell ../drills/etcd-restore-split-brain.log.gz
+is changes 0
+is 'harms[0].harm' two_writers
+for name in partition whole-history; do
+    tell "../drills/keepalived-$name.log.gz"
+    answers 'Two masters may have run at once for up to 12 s%'
+done
+ends_with 0 logs "$PWD"/kraft-?.log
+matches 'silence +kraft-.\.log:[0-9]+$' # the table has no folders
+
 # ---- What Conclave does not know ----------------------------------------------------------------------
 refuses 'Redis Cluster' logs redis-cluster.log
 refuses Elasticsearch logs elasticsearch.log
@@ -185,15 +234,15 @@ for log in $(sed '1d; s/,.*//' ../outages.csv | uniq); do
 done
 
 # Without the log of the old leader, the return of its followers still ends an outage.
-part() { gzip -dc "../nights/$1.log.gz" | awk '/^==> / { wanted = $2 != "'"$2"'.log" } wanted'; }
-part zookeeper-cuts n3 | tell
+without nights/zookeeper-cuts n3 | tell
 count 0 "p ->> 'outage_min' > 12"
 # A new cluster had no outage before its first leader.
-part patroni-trials n1 | tell
+without nights/patroni-trials n1 | tell
 gives 'unknown|' "SELECT state, p ->> 'refusal' FROM periods WHERE key = 0"
 
 read -r all inside near < <(sqlite3 -separator ' ' :memory: ".import --csv ../outages.csv truth" ".import --csv $work/found.csv found" "
-    SELECT count(*), sum(seconds + 0 BETWEEN min + 0 AND max + 0), sum(abs(estimate - seconds) <= max(seconds / 3.0, 0.5))
-    FROM (SELECT truth.seconds, found.*, min(abs(julianday(found.led) - julianday(truth.led))) FROM truth JOIN found USING (log) GROUP BY truth.rowid)")
+    SELECT count(*), sum(seconds + polled BETWEEN min + 0 AND ifnull(nullif(max, '') + 0, 1e9)), sum(abs(estimate - seconds) <= max(seconds / 3.0, 0.5))
+    FROM (SELECT truth.seconds, found.*, (julianday(found.led) - julianday(truth.led)) * 86400 AS polled,
+        min(abs(julianday(found.led) - julianday(truth.led))) FROM truth JOIN found USING (log) GROUP BY truth.rowid)")
 echo "of $all outages, $inside lie within their bounds, and $near near their estimate"
-[ "$all" = "$(sed 1d ../outages.csv | wc -l)" ] && [ $((inside * 20)) -ge $((all * 19)) ] && [ $((near * 10)) -ge $((all * 9)) ]
+[ "$all" = "$(sed 1d ../outages.csv | wc -l)" ] && [ "$inside" = "$all" ] && [ $((near * 10)) -ge $((all * 9)) ]
