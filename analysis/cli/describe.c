@@ -1,7 +1,10 @@
 /* conclave describe: explains one thing, such as an algorithm, from the table that declares it. */
-#include "analysis/reference/describe.h"
+#include <string.h>
+
 #include "analysis/base/json.h"
 #include "analysis/cli/command.h"
+#include "analysis/program/load.h"
+#include "analysis/reference/describe.h"
 
 static void describe_json_command(const struct command *c)
 {
@@ -35,6 +38,9 @@ static enum exit_status run(struct cli *cli)
     }
     const char *name = cli->arguments[0];
     const struct command *command = command_find(name);
+    struct failure failure = {0};
+    if (strcmp(name, "go_module") == 0 && !json)
+        return program_print_go_module(&failure) ? EXIT_WELL : cli_fail_with(&failure);
     if (describe_named(name, json))
         return EXIT_WELL;
     if (command == NULL)

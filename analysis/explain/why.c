@@ -10,6 +10,7 @@
 #include "analysis/base/text.h"
 #include "analysis/explain/explain.h"
 #include "analysis/explain/headline.h"
+#include "analysis/explain/printed.h"
 #include "analysis/explain/refusals.h"
 #include "analysis/explain/shortage.h"
 #include "analysis/explain/storm.h"
@@ -111,6 +112,16 @@ static bool find_shortage(const struct run_record *record, uint64_t events_max,
         return true;
     return shortage_find(record, events_max, row->vacant + (end - row->vacant) / 2, shortage,
                          failure);
+}
+
+static bool find_printed(const struct run_record *record, uint64_t events_max,
+                         const struct election_row *row, struct printed *printed,
+                         struct failure *failure)
+{
+    const sim_ns from
+        = row->vacant != TIME_NONE && row->vacant < row->started ? row->vacant : row->started;
+    const sim_ns to = row->decided != TIME_NONE ? row->decided : record->result.ended_at;
+    return printed_find(record, events_max, from, to, printed, failure);
 }
 
 static void print_text(const struct run_record *record, const struct history *h,
@@ -293,6 +304,7 @@ static bool tell_election_of(const struct why_request *request, const struct sub
     struct explanation e;
     struct blame blame;
     struct shortage shortage;
+    struct printed printed;
     struct prevention prevention = {.tested = false};
     struct json json = {.out = stdout}, *j = request->json ? &json : NULL;
     struct storm storm = {0};
@@ -304,9 +316,10 @@ static bool tell_election_of(const struct why_request *request, const struct sub
                 && explain_and_test(record, subject->events_max, row, &h, &e, &blame, failure);
     if (good) {
         tell_election(&told, &h, record, &e);
-        good
-            = tell_refusals(&told, record, subject->events_max, row, failure)
-              && (j != NULL || find_shortage(record, subject->events_max, row, &shortage, failure));
+        good = tell_refusals(&told, record, subject->events_max, row, failure)
+               && (j != NULL
+                   || (find_shortage(record, subject->events_max, row, &shortage, failure)
+                       && find_printed(record, subject->events_max, row, &printed, failure)));
     }
     if (good && j != NULL)
         json_begin(j, NULL, '{');
@@ -325,6 +338,7 @@ static bool tell_election_of(const struct why_request *request, const struct sub
         why_harm_json(record, j);
     } else if (good) {
         print_text(record, &h, &e, &shortage, &blame, &told);
+        printed_tell(text_out(), record, &printed);
     }
     if (good && subject->twin != NULL)
         good = compare_with(request, subject, record, j, failure);

@@ -6,6 +6,7 @@
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
 #include "analysis/explain/outage.h"
+#include "analysis/explain/printed.h"
 #include "analysis/explain/storm.h"
 #include "analysis/explain/why_harm.h"
 #include "scenarios/language/text/wording.h"
@@ -78,7 +79,11 @@ bool why_outage(const struct run_record *record, uint64_t events_max, uint64_t n
     good = good
            && outage_explain(record, events_max, &found, (uint32_t) number, &explained, failure);
     if (good && j == NULL) {
-        print_text(record, &found.all[number], &explained);
+        const struct outage *outage = &found.all[number];
+        struct printed printed;
+        print_text(record, outage, &explained);
+        good = printed_find(record, events_max, outage->begin, outage->end, &printed, failure);
+        printed_tell(text_out(), record, &printed);
     } else if (good) {
         json_begin(j, NULL, '{');
         print_json(j, &found.all[number], &explained);

@@ -17,6 +17,9 @@ bool why_violation_find(const struct run_record *record, uint64_t events_max, ui
     if (!violation_explain(record, events_max, number, &v->story, failure))
         return false;
     const sim_ns at = v->story.row->at;
+    const sim_ns from = v->story.step_count > 0 ? v->story.steps[0].at : at;
+    if (!printed_find(record, events_max, from, at, &v->printed, failure))
+        return false;
     if (v->story.fault != NO_FAULT)
         v->blame
             = blame_find(&x, (struct symptom){SYMPTOM_VIOLATION, at, at, at, NULL}, v->story.fault);
@@ -37,6 +40,7 @@ static void print_text(FILE *out, const struct run_record *record, const struct 
         fputs("\nSteps, earliest first\n", out);
     for (uint32_t i = 0; i < story->step_count; i++)
         fprintf(out, "  %14.6f s  %s\n", (double) story->steps[i].at / 1e9, story->steps[i].text);
+    printed_tell(out, record, &v->printed);
     if (v->blame.fault == NO_FAULT)
         return;
     fputs("\nA fault exposed the mistake (", out);

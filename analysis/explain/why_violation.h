@@ -3,11 +3,13 @@
 #define CONCLAVE_EXPLAIN_WHY_VIOLATION_H
 
 #include "analysis/explain/blame.h"
+#include "analysis/explain/printed.h"
 #include "analysis/explain/violation.h"
 
 struct why_violation {
     uint64_t number; /* from 1 */
     struct violation_story story;
+    struct printed printed;
     struct blame blame;
 };
 

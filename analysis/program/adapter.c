@@ -2,8 +2,11 @@
 
 #include <string.h>
 
+#include "analysis/program/folder.h"
+#include "analysis/program/output.h"
+#include "analysis/program/placeholders.h"
 #include "analysis/program/reading.h"
-#include "analysis/program/role.h"
+#include "analysis/program/server.h"
 #include "analysis/program/store.h"
 #include "sim/observer.h"
 
@@ -74,7 +77,7 @@ static bool send_message(struct hosting *h, struct node *self, struct json_span 
     unsigned kind;
     bool after_sync;
     if (!reading_object(object, "an item of `send`", keys, v, &h->failure)
-        || !hosting_read_node(h, self, v[TO], "`to`", &to)
+        || !hosting_read_host(h, self, v[TO], "`to`", &to)
         || !reading_choice(v[TYPE], "`type`", hello->message_names, &kind, &h->failure)
         || !reading_flag(v[AFTER_SYNC], "`after_sync`", &after_sync, &h->failure)
         || !hosting_keep_message(h, v[BODY], &message))
@@ -100,6 +103,16 @@ static void set_wake(struct member *m, struct node *self, sim_ns wake)
         node_set_timer(self, TIMER_WAKE_UP, wake > now ? wake - now : 0);
 }
 
+static bool show_role(struct hosting *h, struct member *m, struct node *self, struct json_span view)
+{
+    if (node_is_service(self))
+        return true;
+    if (h->program->server != NULL)
+        return output_show_role(h, &m->announcer, self);
+    return (json_span_is_null(view) && !h->turn.is_start)
+           || role_show(h, &m->announcer, self, view);
+}
+
 static bool obey(struct hosting *h, struct member *m, struct node *self, const struct bytes *answer)
 {
     enum { WAKE, SEND, VIEW, STORE, REQUESTS, EXIT, ERROR, COUNT };
@@ -119,8 +132,7 @@ static bool obey(struct hosting *h, struct member *m, struct node *self, const s
         v[STORE] = (struct json_span){0};
     else if (!persist(h, m, self, &v[STORE]))
         return false;
-    if ((!json_span_is_null(v[VIEW]) || h->turn.is_start)
-        && !role_show(h, &m->announcer, self, v[VIEW]))
+    if (!show_role(h, m, self, v[VIEW]))
         return false;
     for (struct json_span item = {0}; json_span_next(v[SEND], NULL, &item);)
         if (!send_message(h, self, item, v[STORE]))
@@ -143,7 +155,7 @@ static void begin_event(struct hosting *h, const struct node *self, const char *
     h->event.length = 0;
     bytes_add_text(&h->event, "{\"event\":\"");
     bytes_add_text(&h->event, name);
-    bytes_add_number(&h->event, "\",\"node\":\"n", hosting_number_of(h, node_self(self)));
+    hosting_add_name(h, &h->event, "\",\"node\":\"", node_self(self));
     bytes_add_number(&h->event, "\",\"now\":", node_monotonic(self));
     if (node_wall(self) != node_monotonic(self))
         bytes_add_number(&h->event, ",\"wall_offset\":", node_wall(self) - node_monotonic(self));
@@ -159,8 +171,8 @@ static void end_event(struct hosting *h, struct member *m, struct node *self, bo
 {
     char limit[LIMIT_TEXT_MAX];
     bytes_add_text(&h->event, "}\n");
-    const struct bytes *answer
-        = hosting_ask(h, is_start, node_monotonic(self), m->config->fresh_process);
+    const struct bytes *answer = hosting_ask(
+        h, is_start, node_monotonic(self), m->config->fresh_process || h->program->server != NULL);
     if (answer != NULL && obey(h, m, self, answer)
         && m->spins > limit_infos[LIMIT_PROGRAM_SPINS].most)
         (void) failure_set_user(&h->failure,
@@ -175,6 +187,35 @@ static void count_spin(struct member *m, const struct node *self)
     m->spun_at = node_monotonic(self);
 }
 
+static void add_names(struct hosting *h, const char *key, node_id first, unsigned count)
+{
+    for (node_id id = first; id < first + count; id++)
+        hosting_add_name(h, &h->event, id == first ? key : "\",\"", id);
+    bytes_add_text(&h->event, count > 0 ? "\"]" : "");
+}
+
+/* Adds the keys of `start` that only some programs and scenarios have. */
+static bool add_surroundings(struct hosting *h, const struct member *m, const struct node *self)
+{
+    const struct program *p = h->program;
+    if (!p->hello.has_store)
+        add_names(h, ",\"services\":[\"", node_count(self), node_service_count(self));
+    if (world_scenario(h->run->world)->transport == TRANSPORT_TCP)
+        bytes_add_text(&h->event, ",\"transport\":\"tcp\"");
+    if (p->hello.has_folder) {
+        if (h->folder.length == 0 && !run_folder_make(&h->folder, &h->failure))
+            return false;
+        bytes_add_text(&h->event, ",\"folder\":");
+        bytes_add_string(&h->event, h->folder.at, h->folder.length);
+    }
+    if (p->server != NULL)
+        placeholders_write(
+            &(struct placeholders){&p->hello, m->config, p->server->folder, h, node_self(self),
+                                   node_count(self), node_service_count(self)},
+            node_is_service(self) ? &p->server->services : &p->server->members, &h->event);
+    return true;
+}
+
 static void on_start(void *state, struct node *self, const void *config, const void *durable)
 {
     struct member *m = state;
@@ -182,27 +223,28 @@ static void on_start(void *state, struct node *self, const void *config, const v
     *m = (struct member){.announcer = announcer_of_a_start(),
                          .node = world_current_node(h->run->world),
                          .wake = NEVER};
-    if (node_is_service(self)) {
-        m->announcer.view.role = ROLE_FOLLOWER;
+    /* A member must not lead if the program fails at once. */
+    m->announcer.view.role = node_is_service(self) ? ROLE_FOLLOWER : ROLE_CANDIDATE;
+    if (node_is_service(self) && h->program->hello.has_store) {
         store_start(store_of(state), self, config, durable);
         return;
     }
     m->config = config;
-    m->announcer.view.role = ROLE_CANDIDATE; /* it must not lead if the program fails at once */
     m->client.life = ++h->lives[m->node].number;
     begin_event(h, self, "start");
     struct json_span stored = {"null", 4};
     if (durable != NULL)
         memcpy(&stored, durable, sizeof stored);
-    for (node_id id = 0; id < node_count(self); id++)
-        bytes_add_number(&h->event, id == 0 ? ",\"nodes\":[\"n" : "\",\"n",
-                         hosting_number_of(h, id));
-    bytes_add_number(&h->event, "\"],\"seed\":", (int64_t) node_random(self, UINT64_C(1) << 32));
+    add_names(h, ",\"nodes\":[\"", 0, node_count(self));
+    bytes_add_number(&h->event, ",\"seed\":", (int64_t) node_random(self, UINT64_C(1) << 32));
     bytes_add_text(&h->event, ",\"options\":");
     hello_write_options(&h->program->hello, config, &h->event);
     bytes_add_text(&h->event, ",\"stored\":");
     bytes_add(&h->event, stored.at, stored.length);
-    end_event(h, m, self, true);
+    if (add_surroundings(h, m, self))
+        end_event(h, m, self, true);
+    else
+        end_callback(h);
 }
 
 static void on_message(void *state, struct node *self, const struct message *message)
@@ -218,7 +260,7 @@ static void on_message(void *state, struct node *self, const struct message *mes
     struct json_span body = ((const struct json_message *) message->body)->body;
     if (message->kind >= hello->first_own_message) {
         begin_event(h, self, "message");
-        bytes_add_number(&h->event, ",\"from\":\"n", hosting_number_of(h, message->from));
+        hosting_add_name(h, &h->event, ",\"from\":\"", message->from);
         bytes_add_text(&h->event, "\",\"type\":\"");
         bytes_add_text(&h->event, hello->messages[message->kind].name);
         bytes_add_text(&h->event, "\",\"body\":");
@@ -264,7 +306,7 @@ static void on_disconnect(void *state, struct node *self, node_id peer)
 {
     struct member *m = state;
     struct hosting *h = hosting_present();
-    const bool is_store = peer >= node_count(self);
+    const bool is_store = h->program->hello.has_store && peer >= node_count(self);
     if (store_of(state) != NULL || (is_store && !store_lose_connection(&m->client, self, peer))
         || !h->program->hello.asks[ASKS_DISCONNECT])
         return;
@@ -272,7 +314,7 @@ static void on_disconnect(void *state, struct node *self, node_id peer)
     if (is_store)
         bytes_add_text(&h->event, ",\"peer\":\"store");
     else
-        bytes_add_number(&h->event, ",\"peer\":\"n", hosting_number_of(h, peer));
+        hosting_add_name(h, &h->event, ",\"peer\":\"", peer);
     bytes_add_text(&h->event, "\"");
     end_event(h, m, self, false);
 }

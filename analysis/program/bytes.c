@@ -1,5 +1,6 @@
 #include "analysis/program/bytes.h"
 
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 
@@ -45,4 +46,18 @@ void bytes_free(struct bytes *b)
 {
     free(b->at);
     *b = (struct bytes){0};
+}
+
+void bytes_add_string(struct bytes *b, const char *text, size_t length)
+{
+    bytes_add_text(b, "\"");
+    for (size_t i = 0; i < length; i++) {
+        char escape[8];
+        (void) snprintf(escape, sizeof escape, "\\u%04x", (unsigned char) text[i]);
+        if ((unsigned char) text[i] < ' ' || text[i] == '"' || text[i] == '\\')
+            bytes_add_text(b, escape);
+        else
+            bytes_add(b, text + i, 1);
+    }
+    bytes_add_text(b, "\"");
 }

@@ -17,6 +17,8 @@ void bytes_add(struct bytes *b, const void *more, size_t length);
 void bytes_add_text(struct bytes *b, const char *text);
 /* Adds `before` and the number. */
 void bytes_add_number(struct bytes *b, const char *before, int64_t number);
+/* Adds the text as a string of JSON. */
+void bytes_add_string(struct bytes *b, const char *text, size_t length);
 void bytes_free(struct bytes *b);
 
 #endif

@@ -13,6 +13,7 @@
 
 #include "analysis/base/interrupt.h"
 #include "analysis/base/progress.h"
+#include "analysis/logs/patterns.h"
 #include "scenarios/language/text/limits.h"
 
 #define DESCRIPTORS 4 /* of a child: input, output, error, answers */
@@ -141,7 +142,7 @@ static void receive_prints(struct child *c)
 {
     struct bytes *b = &c->printed;
     receive(&c->prints[READ], b);
-    if (b->length <= PRINTED_MAX)
+    if (b->length <= (c->keeps_prints ? limit_infos[LIMIT_PROGRAM_LINE].most : PRINTED_MAX))
         return;
     memmove(b->at, b->at + b->length - PRINTED_MAX, PRINTED_MAX + 1);
     memset(b->at, '.', 3);
@@ -233,6 +234,18 @@ bool child_ask(struct child *c, const char *line, size_t length, double timeout,
     if (end != c->answer.at + c->answer.length - 1 || written < length)
         return failure_set_user(failure, "wrote more than one line");
     c->answer.at[--c->answer.length] = '\0';
+    return true;
+}
+
+bool child_next_line(const struct child *c, struct span *line)
+{
+    const size_t at
+        = line->text == NULL ? 0 : (size_t) (line->text - c->printed.at) + line->length + 1;
+    if (at >= c->printed.length)
+        return false;
+    line->text = c->printed.at + at;
+    const char *end = memchr(line->text, '\n', c->printed.length - at);
+    line->length = end != NULL ? (size_t) (end - line->text) : c->printed.length - at;
     return true;
 }
 

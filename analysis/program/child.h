@@ -8,11 +8,14 @@
 #include "analysis/base/failure.h"
 #include "analysis/program/bytes.h"
 
+struct span; /* of analysis/logs/patterns.h */
+
 struct child {
     pid_t process, guard;                              /* 0: none */
     int events[2], answers[2], prints[2], lifeline[2]; /* pipes; -1: closed */
     struct bytes answer;                               /* the last one, without its newline */
     struct bytes printed; /* the end of standard output and error since the last question */
+    bool keeps_prints;    /* as much as a line may have, because they tell the role */
     bool has_run;         /* it has hosted the nodes of an earlier run */
     struct child *next;   /* in a list of idle children */
 };
@@ -24,6 +27,9 @@ struct child *child_start(const char *command, struct failure *failure);
  * false, the child is of no more use. A failure of the user continues the words "the program". */
 bool child_ask(struct child *c, const char *line, size_t length, double timeout,
                struct failure *failure);
+
+/* Moves *line to the next line of `printed`. Begin with a zeroed one. False: there is no more. */
+bool child_next_line(const struct child *c, struct span *line);
 
 /* Ends the input, and gives the process a second to end, so that tools can write their coverage. */
 void child_dismiss(struct child *c);

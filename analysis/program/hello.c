@@ -29,11 +29,13 @@ enum key {
     NEEDS,
     EVENTS,
     DRIFT_BOUND,
+    FOLDER,
+    SERVICES,
     KEY_COUNT
 };
 static const char *const keys[KEY_COUNT + 1]
-    = {"protocol", "name",    "messages", "heartbeats", "options",    "patience",
-       "promises", "assumes", "needs",    "events",     "drift_bound"};
+    = {"protocol", "name",  "messages", "heartbeats",  "options", "patience", "promises",
+       "assumes",  "needs", "events",   "drift_bound", "folder",  "services"};
 
 const char *const program_event_names[ASKS_COUNT + 1] = {"synced", "disconnect", "stop", "end"};
 
@@ -63,15 +65,29 @@ static unsigned services(const void *config)
     return object_store_nodes(c->store, c->store_nodes);
 }
 
+static unsigned own_services(const void *config)
+{
+    return ((const struct program_config *) config)->services;
+}
+
 /* A scenario must not be able to fill the machine with processes. */
 static const char *check(const void *config, unsigned nodes, const char **option)
 {
     static _Thread_local char text[LIMIT_TEXT_MAX];
-    if (!((const struct program_config *) config)->fresh_process
-        || nodes <= limit_infos[LIMIT_PROGRAM_PROCESSES].most)
+    const struct program_config *c = config;
+    if (!c->fresh_process || nodes + c->services <= limit_infos[LIMIT_PROGRAM_PROCESSES].most)
         return NULL;
     *option = "fresh_process";
     return limit_write(text, LIMIT_PROGRAM_PROCESSES);
+}
+
+static const char *check_with_services(const void *config, unsigned nodes, const char **option)
+{
+    const struct program_config *c = config;
+    if (c->services >= 1 && c->services <= PROGRAM_SERVICES_MAX)
+        return check(config, nodes, option);
+    *option = "services";
+    return "expected 1 to 9 services";
 }
 
 static const char *check_with_store(const void *config, unsigned nodes, const char **option)
@@ -194,13 +210,17 @@ static bool read_options(struct hello *h, struct json_span options, struct failu
             return false;
     }
     h->options[count] = (struct field) FIELD(
-        struct program_config, fresh_process, FIELD_BOOL, "false",
+        struct program_config, fresh_process, FIELD_BOOL, h->is_server ? "true" : "false",
         "start a process for each start of a node, so that a crash clears global variables; slow",
         NULL);
     h->own_option_count = count;
     h->algorithm.option_count = count + 1;
     for (size_t i = 0; h->has_store && i < sizeof store_options / sizeof *store_options; i++)
         h->options[h->algorithm.option_count++] = store_options[i];
+    if (*h->services != '\0')
+        h->options[h->algorithm.option_count++]
+            = (struct field) FIELD(struct program_config, services, FIELD_COUNT, h->services,
+                                   "the number of services that run the program's own code", NULL);
     return true;
 }
 
@@ -222,6 +242,19 @@ static bool read_drift_bound(struct hello *h, struct json_span value, struct fai
     return keep(h, value, &f->default_text, failure);
 }
 
+static bool read_services(struct hello *h, struct json_span value, struct failure *failure)
+{
+    uint64_t count = 0;
+    if (!json_span_is_null(value) && !json_span_count(value, PROGRAM_SERVICES_MAX, &count))
+        return reading_refuse(value, "`services`", "a count from 0 to 9", failure);
+    if (count > 0) {
+        (void) json_span_write(h->services, sizeof h->services, value);
+        h->algorithm.services = own_services;
+        h->algorithm.check = check_with_services;
+    }
+    return true;
+}
+
 static bool read_needs(struct hello *h, struct json_span value, struct failure *failure)
 {
     enum { MAJORITY, STORE, NOBODY };
@@ -234,11 +267,14 @@ static bool read_needs(struct hello *h, struct json_span value, struct failure *
         a->needs = needs_nobody;
     if (needs != STORE)
         return true;
-    h->has_store = a->only_holds_lock = true;
+    a->only_holds_lock = true;
     h->words.gave_up = "its time as leader had run out";
     a->needs = needs_store;
-    a->services = services;
     a->service_title = "store";
+    if (a->services != NULL)
+        return true;
+    h->has_store = true;
+    a->services = services;
     a->check = check_with_store;
     memcpy(h->messages, store_messages, sizeof store_messages);
     a->message_count = STORE_MESSAGE_COUNT;
@@ -345,8 +381,10 @@ bool hello_read(struct hello *h, const struct bytes *line, struct failure *failu
                        &a->assumptions, failure))
         return false;
     const bool good
-        = read_needs(h, v[NEEDS], failure) && read_events(h, v[EVENTS], failure)
-          && read_messages(h, v[MESSAGES], true, failure)
+        = (json_span_is_null(v[FOLDER])
+           || reading_flag(v[FOLDER], "`folder`", &h->has_folder, failure))
+          && read_services(h, v[SERVICES], failure) && read_needs(h, v[NEEDS], failure)
+          && read_events(h, v[EVENTS], failure) && read_messages(h, v[MESSAGES], true, failure)
           && read_messages(h, v[HEARTBEATS], false, failure) && read_options(h, v[OPTIONS], failure)
           && read_drift_bound(h, v[DRIFT_BOUND], failure)
           && read_set(v[PROMISED], "`promises`", property_infos, PROMISES, &a->promises, failure)

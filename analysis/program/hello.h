@@ -21,6 +21,7 @@ struct program_config {
     bool fresh_process;
     union program_option patience, others[PROGRAM_NAMES_MAX];
     int64_t drift_bound;
+    uint32_t services;           /* that run the program's own code */
     uint32_t store, store_nodes; /* these four are zero without a store */
     struct sim_range store_election_timeout;
     sim_ns store_heartbeat_interval;
@@ -34,13 +35,17 @@ extern const char *const program_event_names[ASKS_COUNT + 1];
 #define PROMISES_OF_TERMS                                                                          \
     (ELECTION_SAFETY | VOTE_ONCE | TERM_MONOTONIC | LEADER_HAS_QUORUM | LEADER_OF_TERM)
 
+#define PROGRAM_SERVICES_MAX 9
 #define ADDED_MAX 8u /* options, and kinds of messages, that Conclave adds to those of a program */
 
 /* It must not move: `algorithm` points into it. */
 struct hello {
     struct algorithm algorithm;
     struct algorithm_words words;
-    bool has_store, asks[ASKS_COUNT];
+    bool is_server; /* of a server file */
+    bool has_store; /* Conclave's own */
+    bool has_folder, asks[ASKS_COUNT];
+    char services[4]; /* the default of that option; "": there are none of the program's own */
     struct field options[PROGRAM_NAMES_MAX + ADDED_MAX]; /* the program's come first */
     uint32_t own_option_count;
     const char *choices[PROGRAM_NAMES_MAX][PROGRAM_NAMES_MAX + 1];
@@ -51,8 +56,8 @@ struct hello {
     struct distinct texts;
 };
 
-/* Adds to h->algorithm all but the callbacks of a run. The rest of *h must be zero. A failure of
- * the user continues the words "the program". */
+/* Adds to h->algorithm all but the callbacks of a run. The rest of *h, but `is_server`, must be
+ * zero. A failure of the user continues the words "the program". */
 bool hello_read(struct hello *h, const struct bytes *line, struct failure *failure);
 
 /* Adds the values of the program's options as a JSON object. */

@@ -7,8 +7,10 @@
 #include "analysis/base/interrupt.h"
 #include "analysis/base/phrase_node.h"
 #include "analysis/program/core.h"
+#include "analysis/program/folder.h"
 #include "analysis/program/quote.h"
 #include "analysis/program/reading.h"
+#include "analysis/program/server.h"
 #include "sim/engine/node_rules.h"
 #include "sim/world.h"
 
@@ -37,14 +39,23 @@ static bool is_line(const struct bytes *line, const char *text, size_t length)
     return line->length == length && memcmp(line->at, text, length) == 0;
 }
 
+static const char *script_of(const struct hosting *h)
+{
+    const struct server *s = h->program->server;
+    if (s == NULL)
+        return h->program->command;
+    return (h->turn.node < world_scenario(h->run->world)->nodes ? s->members : s->services).script;
+}
+
 static bool replace_child(struct hosting *h, struct child **child)
 {
     const struct program *p = h->program;
     core_release();
     child_free(*child);
-    h->asked = *child = child_start(p->command, &h->failure);
+    h->asked = *child = child_start(script_of(h), &h->failure);
     if (*child == NULL || !child_ask(*child, "", 0, p->start_timeout, &h->failure))
         return false;
+    (*child)->keeps_prints = p->server != NULL;
     return is_line(&(*child)->answer, p->first_line.at, p->first_line.length)
            || failure_set_user(&h->failure, "began with another first line than before");
 }
@@ -82,6 +93,14 @@ static void trace(const struct hosting *h, node_id node, const char *words, cons
     quote_lines(h->run->trace, prefix, text, length);
 }
 
+void hosting_note_line(const struct hosting *h, const struct span *line)
+{
+    program_notes_add(&(struct program_note){.kind = NOTE_LINE_PRINTED,
+                                             .node = h->turn.node,
+                                             .at = h->turn.at,
+                                             .value = {line->text, line->length}});
+}
+
 static const struct bytes *ask_node(struct hosting *h, node_id node, bool is_start)
 {
     h->turn = (struct turn){.number = h->turn.number + 1,
@@ -94,6 +113,8 @@ static const struct bytes *ask_node(struct hosting *h, node_id node, bool is_sta
     if (h->asked == NULL)
         return NULL;
     trace(h, node, "prints", h->asked->printed.at, h->asked->printed.length);
+    for (struct span line = {0}; h->program->server == NULL && child_next_line(h->asked, &line);)
+        hosting_note_line(h, &line);
     if (answered && h->transcript.length < TRANSCRIPT_MAX) {
         h->turn.answer_length = h->asked->answer.length;
         bytes_add(&h->transcript, &h->turn, sizeof h->turn);
@@ -121,7 +142,10 @@ void hosting_end_life(node_id node)
         return;
     h->lives[node].awaits_end = false;
     h->event.length = 0;
-    bytes_add_number(&h->event, "{\"event\":\"end\",\"node\":\"n", node + 1);
+    const uint32_t members = world_scenario(h->run->world)->nodes;
+    bytes_add_text(&h->event, "{\"event\":\"end\",\"node\":\"");
+    bytes_add_number(&h->event, node < members ? "n" : "s",
+                     (node < members ? node : node - members) + 1);
     bytes_add_number(&h->event, "\",\"now\":", h->lives[node].now);
     bytes_add_text(&h->event, "}\n");
     const struct bytes *answer = ask_node(h, node, false);
@@ -192,6 +216,28 @@ uint32_t hosting_number_of(const struct hosting *h, node_id id)
     return g->members[g->first[g->group_of[world_current_node(h->run->world)]] + id] + 1;
 }
 
+void hosting_add_name(const struct hosting *h, struct bytes *out, const char *before, node_id id)
+{
+    const uint32_t members = world_scenario(h->run->world)->nodes;
+    bytes_add_text(out, before);
+    if (id < members)
+        bytes_add_number(out, "n", hosting_number_of(h, id));
+    else
+        bytes_add_number(out, "s", id - members + 1);
+}
+
+bool hosting_read_host(struct hosting *h, const struct node *self, struct json_span value,
+                       const char *what, node_id *id)
+{
+    uint64_t number;
+    if (h->program->hello.has_store || value.length != 4 || memcmp(value.at, "\"s", 2) != 0
+        || !json_span_count((struct json_span){value.at + 2, 1}, node_service_count(self), &number)
+        || number == 0)
+        return hosting_read_node(h, self, value, what, id);
+    *id = node_count(self) + (node_id) number - 1;
+    return true;
+}
+
 bool hosting_read_node(struct hosting *h, const struct node *self, struct json_span value,
                        const char *what, node_id *id)
 {
@@ -215,16 +261,22 @@ bool hosting_read_node(struct hosting *h, const struct node *self, struct json_s
 static void tell(const struct hosting *h, const char *reason)
 {
     flockfile(stderr);
-    fprintf(stderr, "conclave: %s\n  seed %" PRIu64 ", event %" PRIu64 ", n%" PRIu32 " at %.6f s\n",
-            reason, world_seed(h->run->world), h->turn.number, h->turn.node + 1,
+    fprintf(stderr, "conclave: %s\n  seed %" PRIu64 ", event %" PRIu64 ", %s at %.6f s\n", reason,
+            world_seed(h->run->world), h->turn.number,
+            phrase_node(world_scenario(h->run->world), h->turn.node).text,
             (double) h->turn.at / 1e9);
     quote_begin(stderr, "  event  | ", h->event.at, h->event.length);
-    quote_begin(stderr, "  before | ", h->first_answer.at, h->first_answer.length);
     if (h->asked != NULL)
-        quote_child(stderr, h->asked);
-    if (h->first_answer.at != NULL)
-        fputs("  Look for the real clock, random numbers without the seed, threads, the order\n"
-              "  of a hash table, and global variables (see the option `fresh_process`).\n",
+        quote_child(stderr, h->asked, h->first_answer);
+    if (h->new_process_cures)
+        fprintf(stderr,
+                "  Two new processes agree, so a global variable of an earlier run is the cause.\n"
+                "  This cures it: --set %s.fresh_process=true\n",
+                h->program->hello.algorithm.name);
+    else if (h->first_answer.at != NULL)
+        fputs("  A new process does not cure it. Look for the real clock, random numbers without "
+              "the\n"
+              "  seed, threads, the order of a hash table, and files.\n",
               stderr);
     funlockfile(stderr);
 }
@@ -274,27 +326,49 @@ static bool is_first_of_its_kind(struct hosting *h)
     return first;
 }
 
-/* The simulator is deterministic. So as long as the answers are the same, the events are, too. */
-static void repeat(struct hosting *h)
+/* Gives the events up to `last` to new processes, and stops at the first answer that differs from
+ * the run's. Returns the run's answer there, or no value. The simulator is deterministic. So as
+ * long as the answers are the same, the events are, too. */
+static struct json_span replay(struct hosting *h, uint64_t last)
 {
     core_release();
     child_free(h->shared);
     h->asked = h->shared = NULL;
-    for (size_t done = 0; done < h->transcript.length;) {
+    run_folder_clear(&h->folder);
+    for (size_t done = 0; done < h->transcript.length && last-- > 0;) {
         memcpy(&h->turn, h->transcript.at + done, sizeof h->turn);
         const char *event = h->transcript.at + done + sizeof h->turn;
         const struct json_span answer = {event + h->turn.event_length, h->turn.answer_length};
         h->event.length = 0;
         bytes_add(&h->event, event, h->turn.event_length);
-        if (!ask(h) || !is_line(&h->asked->answer, answer.at, answer.length)) {
-            if (!h->failure.set)
-                (void) failure_set_user(&h->failure, "gave another answer");
-            h->first_answer = answer;
-            hosting_fail(h);
-            return;
-        }
+        if (!ask(h) || !is_line(&h->asked->answer, answer.at, answer.length))
+            return answer;
         done += sizeof h->turn + h->turn.event_length + answer.length;
     }
+    return (struct json_span){0};
+}
+
+/* If the run had a used process, a third run tells whether that was the cause. */
+static void repeat(struct hosting *h)
+{
+    const bool was_used = h->shared != NULL && h->shared->has_run;
+    h->first_answer = replay(h, UINT64_MAX);
+    if (h->first_answer.at == NULL)
+        return;
+    if (was_used && !h->failure.set) {
+        const struct json_span first = h->first_answer;
+        struct bytes second = {0};
+        bytes_add(&second, h->asked->answer.at, h->asked->answer.length);
+        const struct json_span again = replay(h, h->turn.number);
+        h->new_process_cures = again.at == first.at && !h->failure.set && second.at != NULL
+                               && is_line(&h->asked->answer, second.at, second.length);
+        if (again.at != NULL)
+            h->first_answer = again;
+        bytes_free(&second);
+    }
+    if (!h->failure.set)
+        (void) failure_set_user(&h->failure, "gave another answer");
+    hosting_fail(h);
 }
 
 /* ---- A run ----------------------------------------------------------------------------------- */
@@ -329,7 +403,7 @@ static const struct guest_groups *groups_of(const struct scenario *s)
 
 bool hosting_run(struct program *program, const struct hosted_run *run)
 {
-    const uint32_t nodes = world_scenario(run->world)->nodes;
+    const uint32_t nodes = world_scenario(run->world)->nodes + world_scenario(run->world)->services;
     struct hosting h
         = {.program = program, .run = run, .lives = calloc(nodes, sizeof(struct life))};
     if (h.lives == NULL)
@@ -352,6 +426,7 @@ bool hosting_run(struct program *program, const struct hosted_run *run)
     for (node_id id = 0; id < nodes; id++)
         child_free(h.lives[id].child);
     free(h.lives);
+    run_folder_remove(&h.folder);
     bytes_free(&h.scratch);
     distinct_free(&h.texts);
     bytes_free(&h.event);

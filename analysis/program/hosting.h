@@ -18,6 +18,7 @@ struct program {
     double timeout, start_timeout; /* seconds for an answer, and for the first line */
     struct bytes first_line;
     struct hello hello;
+    struct server *server; /* if `command` is a server file; else NULL */
     struct program *next;
 
     pthread_mutex_t lock;    /* for the members below */
@@ -45,6 +46,11 @@ struct life {
     bool awaits_end;   /* the program still expects the event `end` */
     sim_ns now;        /* of its last event */
     uint64_t led_term; /* of its last leadership, also in an earlier life */
+
+    /* What the lines of a server have told. Only `transfers` ends with the life. */
+    uint64_t term;
+    char own_id[64];
+    bool transfers;
 };
 
 struct hosting {
@@ -56,14 +62,16 @@ struct hosting {
     struct turn turn;                  /* the present one */
 
     struct child *shared;  /* for all nodes without `fresh_process`; or NULL */
-    struct life *lives;    /* by node */
+    struct life *lives;    /* by node, services too */
     uint64_t highest_term; /* of all leaders so far */
     struct child *asked;   /* at the present event; or NULL */
     struct distinct texts;
     struct bytes scratch; /* for a text on its way to hosting_keep() */
     uint64_t text_bytes;
+    struct bytes folder; /* for the files of the nodes; empty until the first start */
     struct bytes transcript;
     struct json_span first_answer; /* if the repetition gave another one */
+    bool new_process_cures;        /* two new processes agree at that event */
 };
 
 /* See struct plugin_origin. */
@@ -80,8 +88,13 @@ void hosting_end_life(node_id node);
 /* The number in the name of a member. Inside another algorithm, `id` is only a place in the group
  * of the present node. */
 uint32_t hosting_number_of(const struct hosting *h, node_id id);
+/* Adds `before`, and the name of a member of that group or of a service. */
+void hosting_add_name(const struct hosting *h, struct bytes *out, const char *before, node_id id);
 /* Reads the name of a member of the present node's group. False: h->failure says why. */
 bool hosting_read_node(struct hosting *h, const struct node *self, struct json_span value,
+                       const char *what, node_id *id);
+/* The same, but the name can also be that of a service that runs the program's code. */
+bool hosting_read_host(struct hosting *h, const struct node *self, struct json_span value,
                        const char *what, node_id *id);
 /* Moves *value to memory that lives until the run ends. False: h->failure says why. */
 bool hosting_keep(struct hosting *h, struct json_span *value);
@@ -91,6 +104,8 @@ bool hosting_keep_scratch(struct hosting *h, struct json_span *value);
 bool hosting_keep_message(struct hosting *h, struct json_span body, struct json_message *message);
 /* Shows the note in the trace, if there is one, and to `why`. */
 void hosting_note(const struct hosting *h, const struct program_note *note);
+/* Shows a line that the present node has printed to `why`. */
+void hosting_note_line(const struct hosting *h, const struct span *line);
 /* Ends the run because of h->failure. */
 void hosting_fail(struct hosting *h);
 

@@ -1,3 +1,4 @@
+#define _XOPEN_SOURCE 700 /* for realpath() */
 #include "analysis/program/load.h"
 
 #include <inttypes.h>
@@ -13,41 +14,69 @@
 #include "analysis/program/adapter.h"
 #include "analysis/program/hosting.h"
 #include "analysis/program/quote.h"
+#include "analysis/program/server.h"
 
 static struct program *programs; /* they stay, because the catalog points into them */
 
-/* Appends the folder of a helper library to a search path, so that the user's own copy wins. */
-static bool offer_library(const char *variable, const char *folder, const char *language)
+static const char *const beside[] = {"/../analysis/program/", "/../share/conclave/program/", NULL};
+
+/* The folder of the library for a language; or NULL. */
+static const char *find_library(struct arena *arena, const char *language)
 {
-    static const char *const beside[] = {"/../analysis/program/", "/../share/conclave/program/"};
-    bool good = true;
-    for (size_t i = 0; good && folder != NULL && i < sizeof beside / sizeof *beside; i++) {
-        const char *before = getenv(variable);
-        struct bytes path = {0};
-        if (before != NULL && *before != '\0') {
-            bytes_add_text(&path, before);
-            bytes_add_text(&path, ":");
-        }
-        const size_t ours = path.length;
-        bytes_add_text(&path, folder);
-        bytes_add_text(&path, beside[i]);
-        bytes_add_text(&path, language);
-        good = !path.out_of_memory
-               && (access(path.at + ours, R_OK) != 0 || setenv(variable, path.at, 1) == 0);
-        bytes_free(&path);
+    char *folder = program_folder();
+    const char *found = NULL;
+    for (const char *const *place = beside; folder != NULL && found == NULL && *place != NULL;
+         place++) {
+        const char *path = builder_format(arena, "%s%s%s", folder, *place, language);
+        if (access(path, R_OK) == 0)
+            found = path;
     }
+    free(folder);
+    return found;
+}
+
+static const char *where_libraries_are_missing(struct arena *arena)
+{
+    char *folder = program_folder();
+    const char *from = folder != NULL ? folder : "the folder of conclave";
+    const char *text = builder_format(arena, "Conclave's libraries are neither in %s%s nor in %s%s",
+                                      from, beside[0], from, beside[1]);
+    free(folder);
+    return text;
+}
+
+bool program_print_go_module(struct failure *failure)
+{
+    struct arena arena = {0};
+    const char *path = find_library(&arena, "go");
+    char *plain = path != NULL ? realpath(path, NULL) : NULL;
+    const char *missing = where_libraries_are_missing(&arena);
+    const bool good
+        = arena_check(&arena, failure) && (plain != NULL || failure_set(failure, "%s", missing));
+    if (good)
+        puts(plain);
+    free(plain);
+    arena_free(&arena);
+    return good;
+}
+
+/* Appends the folder of a helper library to a search path, so that the user's own copy wins. */
+static bool offer_library(const char *variable, const char *language)
+{
+    struct arena arena = {0};
+    const char *before = getenv(variable), *path = find_library(&arena, language);
+    if (path != NULL && before != NULL && *before != '\0')
+        path = builder_format(&arena, "%s:%s", before, path);
+    const bool good = !arena.failed && (path == NULL || setenv(variable, path, 1) == 0);
+    arena_free(&arena);
     return good;
 }
 
 static bool set_environment(void)
 {
-    char *folder = program_folder();
-    bool good = setenv("PYTHONHASHSEED", "0", 1) == 0 && setenv("PYTHONUNBUFFERED", "1", 1) == 0
-                && setenv("CONCLAVE_PROTOCOL", "1", 1) == 0
-                && offer_library("PYTHONPATH", folder, "python")
-                && offer_library("NODE_PATH", folder, "node");
-    free(folder);
-    return good;
+    return setenv("PYTHONHASHSEED", "0", 1) == 0 && setenv("PYTHONUNBUFFERED", "1", 1) == 0
+           && setenv("CONCLAVE_PROTOCOL", "1", 1) == 0 && offer_library("PYTHONPATH", "python")
+           && offer_library("NODE_PATH", "node");
 }
 
 static void digest_file(struct digest *digest, const char *path)
@@ -69,7 +98,14 @@ static void digest_program(const struct program *p, char text[DIGEST_TEXT_SIZE])
     struct digest digest;
     digest_begin(&digest);
     digest_add(&digest, p->first_line.at, p->first_line.length);
-    for (const char *at = p->command; *at != '\0' && *at != '>' && *at != '|';) {
+    if (p->server != NULL) {
+        digest_file(&digest, p->server->members.path);
+        if (p->server->services.path != NULL)
+            digest_file(&digest, p->server->services.path);
+        digest_add(&digest, p->server->source.text, p->server->source.length);
+    }
+    for (const char *at = p->server != NULL ? "" : p->command;
+         *at != '\0' && *at != '>' && *at != '|';) {
         char word[4096];
         const char *ends = *at == '"' ? "\"" : *at == '\'' ? "'" : " \t";
         at += *ends != ' ';
@@ -89,10 +125,12 @@ static void explain(const struct program *p, const struct child *c, const struct
     FILE *out = builder_open(&b, &arena);
     fprintf(out, "`%s` did not introduce itself: the program %s\n", p->command,
             failure_text(cause));
-    quote_child(out, c);
+    quote_child(out, c, (struct json_span){0});
     fputs(
         "  A program begins with one line of JSON on file descriptor 3; conclave.run() writes it.",
         out);
+    if (find_library(&arena, "python") == NULL)
+        fprintf(out, "\n  %s.", where_libraries_are_missing(&arena));
     const char *text = builder_close(&b);
     if (arena_check(&arena, failure))
         (void) failure_set_user(failure, "%s", text);
@@ -107,15 +145,29 @@ static bool meet(struct program *p, struct failure *failure)
         return false;
     if (!child_ask(c, "", 0, p->start_timeout, &cause)
         || !hello_read(&p->hello, &c->answer, &cause)) {
+        if (c->answer.length > 0 && strcmp(c->answer.at, SERVER_FIRST_LINE) == 0)
+            (void) failure_set_user(
+                failure,
+                "`%s` is a server. Name it in a server file, and give that file "
+                "to --program: see program-servers.md",
+                p->command);
         explain(p, c, &cause, failure);
         failure_clear(&cause);
         child_free(c);
         return false;
     }
-    adapter_complete(&p->hello);
     p->idle = c;
     bytes_add(&p->first_line, c->answer.at, c->answer.length);
     return !p->first_line.out_of_memory || failure_set(failure, "out of memory");
+}
+
+static bool read_server(struct program *p, struct failure *failure)
+{
+    p->server = calloc(1, sizeof *p->server);
+    bytes_add_text(&p->first_line, SERVER_FIRST_LINE);
+    if (p->server == NULL || p->first_line.out_of_memory)
+        return failure_set(failure, "out of memory");
+    return server_read(p->server, p->command, &p->hello, failure);
 }
 
 bool program_load(const char *command, double timeout, struct failure *failure)
@@ -129,8 +181,9 @@ bool program_load(const char *command, double timeout, struct failure *failure)
     p->start_timeout = timeout > PROGRAM_TIMEOUT_DEFAULT ? timeout : PROGRAM_TIMEOUT_DEFAULT;
     p->next = programs;
     programs = p;
-    if (!meet(p, failure))
+    if (!(server_is_named_by(command) ? read_server(p, failure) : meet(p, failure)))
         return false;
+    adapter_complete(&p->hello);
     struct plugin_origin origin
         = {.algorithm = p->hello.algorithm, .file = command, .program = p, .host = hosting_run};
     digest_program(p, origin.digest);

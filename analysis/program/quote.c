@@ -4,6 +4,7 @@
 
 #define BEGIN_MAX 600u
 #define LAST_LINES 40u
+#define CONTEXT 80u /* bytes before a difference */
 
 static void write_lines(FILE *out, const char *prefix, const char *text, size_t length,
                         const char *ending)
@@ -33,9 +34,29 @@ void quote_begin(FILE *out, const char *prefix, const char *text, size_t length)
     write_lines(out, prefix, text, shown, shown < length ? "…\n" : "\n");
 }
 
-void quote_child(FILE *out, const struct child *c)
+static void quote_difference(FILE *out, struct json_span before, const struct bytes *answer)
 {
-    quote_begin(out, "  answer | ", c->answer.at, c->answer.length);
+    size_t same = 0;
+    while (same < before.length && same < answer->length && before.at[same] == answer->at[same])
+        same++;
+    size_t skipped = same > CONTEXT ? same - CONTEXT : 0;
+    while (skipped > 0 && (before.at[skipped] & 0xc0) == 0x80)
+        skipped--;
+    quote_begin(out, skipped > 0 ? "  before | …" : "  before | ", before.at + skipped,
+                before.length - skipped);
+    if (answer->length == 0)
+        return;
+    quote_begin(out, skipped > 0 ? "  answer | …" : "  answer | ", answer->at + skipped,
+                answer->length - skipped);
+    fprintf(out, "  The answers differ from byte %zu on.\n", same + 1);
+}
+
+void quote_child(FILE *out, const struct child *c, struct json_span before)
+{
+    if (before.at != NULL)
+        quote_difference(out, before, &c->answer);
+    else
+        quote_begin(out, "  answer | ", c->answer.at, c->answer.length);
     size_t first = c->printed.length;
     for (unsigned lines = 0; first > 0; first--)
         if (c->printed.at[first - 1] == '\n' && lines++ == LAST_LINES)

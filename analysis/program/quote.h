@@ -4,13 +4,15 @@
 
 #include <stdio.h>
 
+#include "analysis/base/json_span.h"
 #include "analysis/program/child.h"
 
 /* Writes each line of the text behind `prefix`. */
 void quote_lines(FILE *out, const char *prefix, const char *text, size_t length);
 /* The same, but only the begin of a long text. */
 void quote_begin(FILE *out, const char *prefix, const char *text, size_t length);
-/* Writes the child's last answer, and the last lines that it printed with that answer. */
-void quote_child(FILE *out, const struct child *c);
+/* Writes the child's last answer, and the last lines that it printed with that answer. If `before`
+ * has a value, it writes both answers from a little before their first difference on. */
+void quote_child(FILE *out, const struct child *c, struct json_span before);
 
 #endif

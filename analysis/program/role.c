@@ -5,12 +5,6 @@
 #include "sim/observe/properties.h"
 #include "sim/observer.h"
 
-struct shown {
-    struct node_view view;
-    bool has_term, has_reason;
-    unsigned reason; /* enum step_down_reason */
-};
-
 /* A follower that knows nobody needs no term. */
 static bool read_term(struct hosting *h, struct json_span value, struct shown *s)
 {
@@ -98,7 +92,7 @@ static void end_leadership(const struct hosting *h, struct announcer *a, struct 
         step_down(a, self, (enum step_down_reason) s->reason);
     else if (world_is_stopping(w, world_current_node(w)))
         step_down(a, self, STEP_DOWN_STOP);
-    else if (h->program->hello.has_store)
+    else if (h->program->hello.algorithm.only_holds_lock)
         step_down(a, self, STEP_DOWN_LEASE_EXPIRED);
     else
         announce_loss(a, self, s->view.term);
@@ -119,30 +113,35 @@ static void announce_steps(const struct hosting *h, struct announcer *a, struct 
     else if (now.role == ROLE_PRE_CANDIDATE && is_new)
         node_pre_campaign(self, now.term + 1);
     else if (now.role == ROLE_CANDIDATE && is_new)
-        node_campaign(self, now.term, CAMPAIGN_TIMEOUT);
+        node_campaign(self, now.term, s->is_transfer ? CAMPAIGN_TRANSFER : CAMPAIGN_TIMEOUT);
     if (now.voted_for != NODE_NONE && !remembers_vote
         && (new_term || now.voted_for != before.voted_for))
         node_vote(self, now.term, now.voted_for);
     announce(a, self, now);
 }
 
-bool role_show(struct hosting *h, struct announcer *a, struct node *self, struct json_span view)
+void role_announce(struct hosting *h, struct announcer *a, struct node *self, struct shown *s)
 {
     const sim_ns until = a->view.lease_until;
+    if (!s->has_term)
+        s->view.term = number_for(h, a, &s->view);
+    announce_steps(h, a, self, s);
+    if (a->leads) {
+        h->lives[h->turn.node].led_term = s->view.term;
+        h->highest_term = s->view.term > h->highest_term ? s->view.term : h->highest_term;
+    }
+    if (s->view.lease_until == 0)
+        node_clear_timer(self, TIMER_ROLE_END);
+    else if (s->view.lease_until != until)
+        node_set_timer(self, TIMER_ROLE_END, s->view.lease_until - node_monotonic(self));
+}
+
+bool role_show(struct hosting *h, struct announcer *a, struct node *self, struct json_span view)
+{
     struct shown s;
     if (!read_view(h, self, view, &s))
         return false;
-    if (!s.has_term)
-        s.view.term = number_for(h, a, &s.view);
-    announce_steps(h, a, self, &s);
-    if (a->leads) {
-        h->lives[h->turn.node].led_term = s.view.term;
-        h->highest_term = s.view.term > h->highest_term ? s.view.term : h->highest_term;
-    }
-    if (s.view.lease_until == 0)
-        node_clear_timer(self, TIMER_ROLE_END);
-    else if (s.view.lease_until != until)
-        node_set_timer(self, TIMER_ROLE_END, s.view.lease_until - node_monotonic(self));
+    role_announce(h, a, self, &s);
     return true;
 }
 

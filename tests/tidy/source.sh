@@ -17,7 +17,7 @@ layers=(
     'base'
     'harm'
     'store import foreign probe'
-    'runner program'
+    'runner'
     'compare'
     'explain'
     'advice'
@@ -26,6 +26,7 @@ layers=(
     'playground'
     'report'
     'logs'
+    'program'
     'reference'
     'cli'
 )

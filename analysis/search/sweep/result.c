@@ -177,8 +177,8 @@ static void tell_running(const struct sweep *s)
         fprintf(text_err(), "%" PRIu64 " runs ended early at --max-events\n", s->limited_runs);
     if (s->broken_runs > 0)
         fprintf(text_err(),
-                "%" PRIu64 " runs broke a promise of the algorithm; see table violation\n",
-                s->broken_runs);
+                "%" PRIu64 " run%s broke a promise of the algorithm; see table violation\n",
+                s->broken_runs, s->broken_runs == 1 ? "" : "s");
 }
 
 enum exit_status sweep_verdict(struct sweep *s, enum pool_end end)

@@ -1,0 +1,322 @@
+#define _XOPEN_SOURCE 700 /* for realpath() */
+#include "analysis/program/server.h"
+
+#include <errno.h>
+#include <libgen.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "analysis/base/builder.h"
+#include "analysis/base/json.h"
+#include "analysis/program/placeholders.h"
+
+#define FILE_MAX ((size_t) 1 << 20)
+#define MARK " conclave-server-1 " /* gobuild puts it into each server */
+
+/* These keys go into a first line. Each one depends only on those before it. */
+static const char *const declarations[]
+    = {"name", "options", "patience", "needs", "assumes", "drift_bound", "promises", NULL};
+static const char *const part_keys[] = {"command", "environment", "files", NULL};
+static const char *const file_keys[] = {"logs", "service", NULL};
+static const char *const service_keys[] = {"count", NULL};
+
+bool server_is_named_by(const char *command)
+{
+    const char *ending = strrchr(command, '.');
+    FILE *file = NULL;
+    if (ending == NULL || (strcmp(ending, ".yaml") != 0 && strcmp(ending, ".yml") != 0))
+        return false;
+    if (strpbrk(command, " \t<") == NULL)
+        return true;
+    file = fopen(command, "r"); /* else it is a command with a file as its last argument */
+    return file != NULL && fclose(file) == 0;
+}
+
+/* Returns 0, or the number of the error. It stops a little after `most` bytes. */
+static int read_whole(const char *path, size_t most, struct bytes *into)
+{
+    char piece[64 * 1024];
+    FILE *file = fopen(path, "rb");
+    if (file == NULL)
+        return errno;
+    for (size_t got; into->length <= most && (got = fread(piece, 1, sizeof piece, file)) > 0;)
+        bytes_add(into, piece, got);
+    const int error = ferror(file) ? errno : 0;
+    (void) fclose(file);
+    if (into->length > most)
+        return EFBIG;
+    return into->out_of_memory ? ENOMEM : error;
+}
+
+static bool has_only_keys(struct reader *r, const struct yaml *map, const char *const *const *lists)
+{
+    struct names names = {0};
+    for (; *lists != NULL; lists++)
+        for (const char *const *name = *lists; *name != NULL; name++)
+            names_add(&names, *name);
+    if (!need_kind(r, map, YAML_MAP, "keys such as `command`"))
+        return false;
+    for (uint32_t i = 0; i < map->count; i++) {
+        const struct yaml *key = map->entries[i].key;
+        size_t k = 0;
+        while (k < names.count && strcmp(key->text, names.items[k]) != 0)
+            k++;
+        if (k == names.count)
+            complain(r, key, did_you_mean(r, key->text, key->length, &names), "unknown key `%.80s`",
+                     key->text);
+    }
+    return !diagnostics_any(r->diagnostics);
+}
+
+static const struct yaml *required(struct reader *r, const struct yaml *map, const char *key)
+{
+    const struct yaml *value = yaml_find(map, key, NULL);
+    if (value == NULL)
+        complain(r, map, NULL, "the key `%s` is missing", key);
+    return value;
+}
+
+/* ---- The declarations ------------------------------------------------------------------------ */
+
+static void write_json(FILE *out, const struct yaml *value)
+{
+    if (value->kind == YAML_SCALAR) {
+        const char *text = value->text;
+        const bool is_count = *text != '\0' && text[strspn(text, "0123456789")] == '\0'
+                              && (*text != '0' || text[1] == '\0');
+        if (value->plain && (is_count || strcmp(text, "true") == 0 || strcmp(text, "false") == 0))
+            fputs(text, out);
+        else
+            json_quote(out, text);
+        return;
+    }
+    fputc(value->kind == YAML_MAP ? '{' : '[', out);
+    for (uint32_t i = 0; i < value->count; i++) {
+        fputs(i == 0 ? "" : ",", out);
+        if (value->kind == YAML_MAP) {
+            json_quote(out, value->entries[i].key->text);
+            fputc(':', out);
+        }
+        write_json(out, value->entries[i].value);
+    }
+    fputc(value->kind == YAML_MAP ? '}' : ']', out);
+}
+
+/* Reads a first line with the first `count` declarations. A mistake is in the value `latest`. */
+static bool declare(struct reader *r, const struct yaml *root, size_t count,
+                    const struct yaml *latest, struct hello *hello)
+{
+    const struct yaml *service = yaml_find(root, "service", NULL);
+    const struct yaml *services = service != NULL ? yaml_find(service, "count", NULL) : NULL;
+    struct builder b;
+    FILE *out = builder_open(&b, r->arena);
+    /* Of two equal keys, the later one counts. */
+    fputs("{\"protocol\":1,\"folder\":true,\"promises\":[],"
+          "\"events\":[\"synced\",\"disconnect\",\"stop\"],"
+          "\"heartbeats\":[\"TCP-segment\",\"UDP-datagram\"]",
+          out);
+    if (service != NULL)
+        fprintf(out, ",\"needs\":\"store\",\"services\":%s", services ? services->text : "1");
+    for (size_t i = 0; i < count; i++) {
+        const struct yaml *value = yaml_find(root, declarations[i], NULL);
+        if (value != NULL) {
+            fprintf(out, ",\"%s\":", declarations[i]);
+            write_json(out, value);
+        }
+    }
+    fputc('}', out);
+    struct bytes line = {0};
+    struct failure failure = {0};
+    bytes_add_text(&line, builder_close(&b));
+    distinct_free(&hello->texts);
+    *hello = (struct hello){.is_server = true};
+    r->arena->failed |= line.out_of_memory;
+    const bool good = !r->arena->failed && hello_read(hello, &line, &failure);
+    r->arena->failed |= failure.set && !failure.user;
+    if (failure.user)
+        complain(r, latest, NULL, "the file %s", failure_text(&failure));
+    failure_clear(&failure);
+    bytes_free(&line);
+    return good;
+}
+
+/* One more key in each round tells which key is wrong. */
+static bool read_declarations(struct reader *r, const struct yaml *root, struct hello *hello)
+{
+    if (required(r, root, "name") == NULL || required(r, root, "promises") == NULL)
+        return false;
+    for (size_t i = 0; declarations[i] != NULL; i++) {
+        const struct yaml *value = yaml_find(root, declarations[i], NULL);
+        if (value != NULL && !declare(r, root, i + 1, value, hello))
+            return false;
+    }
+    if (hello->has_store)
+        complain(r, yaml_find(root, "needs", NULL), NULL, "`needs: store` requires a `service`");
+    return !hello->has_store;
+}
+
+/* ---- The programs ---------------------------------------------------------------------------- */
+
+static bool has_mark(const struct bytes *text)
+{
+    const char *dash = strchr(MARK, '-'); /* rarer than a space */
+    const size_t before = strcspn(MARK, "-"), after = strlen(dash);
+    for (size_t at = before; at + after <= text->length; at++) {
+        const char *found = memchr(text->at + at, '-', text->length - after + 1 - at);
+        if (found == NULL)
+            return false;
+        if (memcmp(found - before, MARK, before + after) == 0)
+            return true;
+        at = (size_t) (found - text->at);
+    }
+    return false;
+}
+
+/* Any other program would start as the real server, with real sockets and files. */
+static bool is_built_as_server(struct reader *r, const struct yaml *at, const char *path)
+{
+    struct bytes text = {0};
+    const int error = read_whole(path, SIZE_MAX, &text);
+    const bool good = error == 0 && has_mark(&text);
+    bytes_free(&text);
+    r->arena->failed |= error == ENOMEM;
+    if (error != 0)
+        complain(r, at, "the path is relative to this file", "cannot read the program %s: %s", path,
+                 strerror(error));
+    else if (!good)
+        complain(r, at,
+                 "build a main package that does not import conclave, with "
+                 "`go run conclave/gobuild`",
+                 "%s is not built as a server", path);
+    return good;
+}
+
+static const char *script_for(struct arena *arena, const char *path)
+{
+    struct builder b;
+    FILE *out = builder_open(&b, arena);
+    fputs("exec '", out);
+    for (; *path != '\0'; path++)
+        if (*path == '\'')
+            fputs("'\\''", out);
+        else
+            fputc(*path, out);
+    fputc('\'', out);
+    return builder_close(&b);
+}
+
+static bool has_texts(struct reader *r, const struct yaml *all, enum yaml_kind kind,
+                      const char *expected, const struct placeholders *sample)
+{
+    if (all == NULL)
+        return true;
+    if (!need_kind(r, all, kind, expected))
+        return false;
+    for (uint32_t i = 0; i < all->count; i++) {
+        const struct yaml *value = all->entries[i].value;
+        if (value->kind != YAML_SCALAR)
+            complain(r, value, NULL, "expected a text");
+        else
+            placeholders_check(sample, r, value);
+    }
+    return !diagnostics_any(r->diagnostics);
+}
+
+static bool read_part(struct server *s, struct reader *r, const struct yaml *map,
+                      const struct hello *hello, struct server_part *part)
+{
+    const struct program_config config = {0};
+    const struct placeholders sample = {.hello = hello, .config = &config, .here = s->folder};
+    const struct yaml *first = part->command = required(r, map, "command");
+    part->environment = yaml_find(map, "environment", NULL);
+    part->files = yaml_find(map, "files", NULL);
+    if (first == NULL || !has_texts(r, part->environment, YAML_MAP, "names and values", &sample)
+        || !has_texts(r, part->files, YAML_MAP, "names and contents of files", &sample))
+        return false;
+    if (first->kind == YAML_LIST && first->count > 0) {
+        if (!has_texts(r, first, YAML_LIST, "a command", &sample))
+            return false;
+        first = first->entries[0].value;
+    } else if (need_scalar(r, first, "a command, or a list of its words")) {
+        placeholders_check(&sample, r, first);
+    }
+    if (diagnostics_any(r->diagnostics))
+        return false;
+    const size_t length = first == part->command ? strcspn(first->text, " \t\n") : first->length;
+    const bool is_absolute = *first->text == '/';
+    part->path = builder_format(r->arena, "%s%s%.*s", is_absolute ? "" : s->folder,
+                                is_absolute ? "" : "/", (int) length, first->text);
+    part->script = script_for(r->arena, part->path);
+    return is_built_as_server(r, first, part->path);
+}
+
+static bool has_service_shape(struct reader *r, const struct yaml *service)
+{
+    if (!has_only_keys(r, service, (const char *const *[]){part_keys, service_keys, NULL}))
+        return false;
+    const struct yaml *count = yaml_find(service, "count", NULL);
+    if (count != NULL
+        && (count->kind != YAML_SCALAR || count->length != 1 || *count->text < '1'
+            || *count->text > '0' + PROGRAM_SERVICES_MAX))
+        complain(r, count, NULL, "expected a count from 1 to %d", PROGRAM_SERVICES_MAX);
+    return !diagnostics_any(r->diagnostics);
+}
+
+static bool read_tree(struct server *s, struct reader *r, struct hello *hello)
+{
+    const struct yaml *root = yaml_read(r->arena, &s->source, 0, r->diagnostics);
+    if (root == NULL
+        || !has_only_keys(r, root,
+                          (const char *const *[]){declarations, part_keys, file_keys, NULL}))
+        return false;
+    const struct yaml *service = yaml_find(root, "service", NULL),
+                      *logs = required(r, root, "logs");
+    if (logs == NULL || (service != NULL && !has_service_shape(r, service))
+        || !read_declarations(r, root, hello) || !line_patterns_read(&s->patterns, r, logs))
+        return false;
+    if ((hello->algorithm.promises & PROMISES_OF_TERMS) != 0 && !s->patterns.has_terms) {
+        complain(r, yaml_find(root, "promises", NULL), "without terms, promise one_leader",
+                 "these promises need terms, but no pattern `leads` has {term}");
+        return false;
+    }
+    return read_part(s, r, root, hello, &s->members)
+           && (service == NULL || read_part(s, r, service, hello, &s->services));
+}
+
+static bool read_source(struct server *s, const char *path, struct failure *failure)
+{
+    struct bytes text = {0};
+    int error = read_whole(path, FILE_MAX, &text);
+    char *absolute = error == 0 ? realpath(path, NULL) : NULL;
+    if (error == 0 && absolute == NULL)
+        error = errno;
+    if (absolute != NULL) {
+        s->folder = builder_format(&s->arena, "%s", dirname(absolute));
+        s->source = (struct source){
+            path, arena_text(&s->arena, text.length > 0 ? text.at : "", text.length), text.length};
+    }
+    free(absolute);
+    bytes_free(&text);
+    if (error == ENOMEM)
+        return failure_set(failure, "out of memory");
+    return error == 0 ? arena_check(&s->arena, failure)
+                      : failure_set_user(failure, "cannot read the server file %s: %s", path,
+                                         strerror(error));
+}
+
+bool server_read(struct server *s, const char *path, struct hello *hello, struct failure *failure)
+{
+    struct diagnostics wrong = {0};
+    struct reader reader = {.arena = &s->arena, .diagnostics = &wrong};
+    if (!read_source(s, path, failure))
+        return false;
+    const bool good = read_tree(s, &reader, hello);
+    if (!good && arena_check(&s->arena, failure)) {
+        struct builder b;
+        diagnostics_print(&wrong, builder_open(&b, &s->arena));
+        const char *text = builder_close(&b);
+        (void) failure_set_user(failure, "%.*s", (int) strlen(text) - 1, text);
+    }
+    diagnostics_clear(&wrong);
+    return good && arena_check(&s->arena, failure);
+}
