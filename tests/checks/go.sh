@@ -15,6 +15,8 @@ test_runtime() {
     say "Testing the runtime with $(go env GOVERSION)"
     build_go "$programs/ordinary" tests/go ./ordinary
     bash tests/go/runtime.sh "$conclave" "$programs/ordinary"
+    build_go "$programs/server" tests/go ./server
+    bash tests/go/servers.sh "$conclave" "$programs/server"
 }
 
 use_any_go
@@ -23,9 +25,10 @@ bash tests/go/mistakes.sh "$conclave"
 build_go "$programs/hashicorp_raft" "$go_examples" ./hashicorp_raft
 build_go "$programs/client_go" "$go_examples" ./client_go
 build_go "$programs/snapshots" "$go_examples" "$PWD/tests/go/snapshots/main.go"
-vet_go tests/go ./ordinary
+go test -C tests/go -vet=off conclave/internal/network
+vet_go tests/go ./ordinary ./server
 vet_go "$go_examples" "$PWD/tests/go/snapshots/main.go"
-vet_go "$go_examples" ./... conclave conclave/{gobuild,hashicorpraft,clientgo}
+vet_go "$go_examples" ./... conclave conclave/{gobuild,internal/machine,internal/network,hashicorpraft,clientgo}
 bash tests/go/libraries.sh "$conclave" "$programs"
 [ $# -gt 0 ] || exit 0
 

@@ -4,9 +4,13 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"os"
 	"slices"
+	"syscall"
 	"time"
 	"unsafe"
+
+	"conclave/internal/machine"
 )
 
 // Node is one life of a node, from its start to its crash or exit. All its goroutines may call the
@@ -16,13 +20,19 @@ type Node struct {
 	Nodes []string // all nodes, with this one
 	Peers []string // the other nodes
 
+	Services []string // those of Program.Services
+	HasTCP   bool     // the scenario has "transport: tcp"
+
 	// No field needs a lock: a goroutine runs until it blocks.
 	life    unsafe.Pointer
+	machine *machine.Machine
 	main    func(context.Context, *Node) error
 	stop    context.CancelFunc
 	options map[string]json.RawMessage
 	now     int64
+	began   int64
 	answer  answer
+	halted  bool // by os.Exit or a failure
 
 	view, shownView View
 	shown           bool
@@ -55,12 +65,17 @@ type save struct {
 }
 
 func newNode(start *event, program *Program) *Node {
-	n := &Node{ID: start.Node, Nodes: start.Nodes, life: hooks.create(start.Seed), main: program.Main, options: start.Options}
+	n := &Node{ID: start.Node, Nodes: start.Nodes, life: hooks.create(start.Seed, os.Getenv("CONCLAVE_SCHEDULE") != ""),
+		Services: start.Services, HasTCP: start.Transport == "tcp", main: program.Main, options: start.Options, began: start.Now}
 	n.hasTerms = slices.ContainsFunc(program.Promises, func(name string) bool { return slices.Contains(promisesOfTerms, name) })
 	n.Peers = slices.DeleteFunc(slices.Clone(n.Nodes), func(id string) bool { return id == n.ID })
-	if string(start.Stored) != "null" {
+	if text := string(start.Stored); text != "null" && text != onlyFiles {
 		n.stored = start.Stored
 	}
+	n.machine = machine.New(machine.Config{
+		Name: n.ID, Hosts: slices.Concat(start.Nodes, start.Services), Seed: start.Seed,
+		Files: start.Folder + "/" + n.ID, HasFiles: string(start.Stored) != "null", OwnsFiles: start.Server != nil,
+	}, process{n})
 	return n
 }
 
@@ -68,18 +83,43 @@ func newNode(start *event, program *Program) *Node {
 func (n *Node) step(e *event) answer {
 	n.now, n.answer = e.Now, answer{}
 	hooks.enter(n.life, e.Now, e.WallOffset)
-	if e.Event != "wake" {
+	n.machine.Enter(time.Duration(e.Now))
+	if e.Type == machine.TCP || e.Type == machine.UDP {
+		n.machine.Receive(e.From, e.Body)
+	} else if e.Event != "wake" {
 		go n.handle(e)
 	}
-	hooks.settle()
+	n.machine.Wake()
+	n.settle()
 	n.reportView()
-	if wake := hooks.leave(); wake >= 0 && wake <= timeMax {
+	if n.answer.Exit {
+		n.machine.CloseSockets()
+	}
+	wake := int64(n.machine.NextTimer())
+	if timer := hooks.leave(); timer >= 0 {
+		wake = min(wake, timer)
+	}
+	if wake <= timeMax {
 		n.answer.Wake = &wake
 	}
 	if n.answer.Store != nil {
 		n.saveCount++
 	}
 	return n.answer
+}
+
+// settle lets the machine send only when all goroutines are blocked, so that their writes share packets.
+func (n *Node) settle() {
+	for more := true; more; more = !n.answer.Exit && n.machine.Wake() {
+		hooks.settle()
+		n.machine.Flush()
+	}
+}
+
+// end frees what the life has.
+func (n *Node) end() {
+	hooks.destroy(n.life)
+	n.machine.Close()
 }
 
 func (n *Node) handle(e *event) {
@@ -93,6 +133,9 @@ func (n *Node) handle(e *event) {
 		n.answer.Exit = true
 	case "stop":
 		n.stop()
+		if !n.machine.Signal(syscall.SIGTERM) && isServer() {
+			process{n}.Exit(128 + int(syscall.SIGTERM))
+		}
 	case "message":
 		if m := (Message{e.From, e.Type, e.Body}); n.onMessage != nil {
 			n.onMessage(m)
@@ -108,7 +151,10 @@ func (n *Node) handle(e *event) {
 	case "disconnect":
 		if e.Peer == "store" {
 			n.failRequests()
-		} else if n.onDisconnect != nil {
+			break
+		}
+		n.machine.Disconnect(e.Peer)
+		if n.onDisconnect != nil {
 			n.onDisconnect(e.Peer)
 		}
 	}
@@ -138,10 +184,7 @@ func (n *Node) Save(state any) {
 	if string(n.stored) == "null" {
 		panic("conclave: Save cannot store nil")
 	}
-	n.answer.Store = n.stored
-	durable := make(chan struct{})
-	n.saves = append(n.saves, save{n.saveCount + 1, durable})
-	<-durable
+	process{n}.Sync()
 }
 
 // Load reads the last saved state, or after a crash the last durable one. If the disk is empty,

@@ -1,6 +1,7 @@
 // Package conclave runs ordinary Go code under "conclave --program", on the simulated clock.
 // Goroutines, channels, select, time, context, sync, math/rand and crypto/rand work as usual, and
-// the same seed gives the same run. The program reaches the network and the disk through its [Node].
+// the same seed gives the same run. On Linux, so do net, os and os/signal. The program can also reach
+// the network and the disk through its [Node].
 //
 // Build the program with "go run conclave/gobuild" instead of "go build".
 package conclave
@@ -8,17 +9,18 @@ package conclave
 import (
 	"bufio"
 	"context"
-	cryptorand "crypto/rand"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
 	"math"
-	"math/rand/v2"
 	"os"
 	"runtime"
 	"runtime/debug"
+	"slices"
 	"time"
+
+	"conclave/internal/machine"
 )
 
 // Program declares an algorithm. The page program-protocol.md of the manual explains the fields,
@@ -33,9 +35,10 @@ type Program struct {
 	Assumes    []string       `json:"assumes,omitzero"`
 	Needs      string         `json:"needs,omitempty"`
 	DriftBound string         `json:"drift_bound,omitempty"`
+	Services   int            `json:"services,omitempty"` // s1, s2, …: they run Main, too
 
 	// Main is the main function of a node, and runs at each start. The fault "stop" cancels the
-	// context, like SIGTERM. When Main returns, the node's process ends; an error fails the run.
+	// context, and sends SIGTERM. When Main returns, the node's process ends; an error fails the run.
 	Main func(ctx context.Context, node *Node) error `json:"-"`
 }
 
@@ -44,33 +47,44 @@ const timeMax = math.MaxInt64 / 4
 
 // Run answers Conclave's events until their end, and then ends the process. Call it from main.
 func Run(program Program) {
-	if err := serve(program, os.Stdin, os.NewFile(3, "file descriptor 3")); err != nil {
+	if program.Main == nil {
+		fmt.Fprintln(os.Stderr, "conclave: the Program has no Main")
+		os.Exit(2)
+	}
+	program.Promises = append([]string{}, program.Promises...)
+	program.Heartbeats = slices.Concat(program.Heartbeats, []string{machine.TCP, machine.UDP})
+	firstLine := struct {
+		Protocol int      `json:"protocol"`
+		Events   []string `json:"events"`
+		Folder   bool     `json:"folder"`
+		Program
+	}{1, []string{"synced", "disconnect", "stop", "end"}, true, program}
+	run(firstLine, os.Args[0], func(*event) *Program { return &program })
+}
+
+// run ends the process. The user's option for Conclave is "--program usage".
+func run(firstLine any, usage string, programOf func(start *event) *Program) {
+	if err := serve(firstLine, usage, programOf); err != nil {
 		fmt.Fprintln(os.Stderr, "conclave:", err)
 		os.Exit(2)
 	}
 	os.Exit(0)
 }
 
-func serve(program Program, events io.Reader, answers io.Writer) error {
+func serve(firstLine any, usage string, programOf func(start *event) *Program) error {
 	if hooks.create == nil {
 		return errors.New("this program lacks the simulated runtime; build it with `go run conclave/gobuild`, not with `go build`")
 	}
-	if program.Main == nil {
-		return errors.New("the Program has no Main")
-	}
 	runtime.GOMAXPROCS(1)
 	time.Local = time.UTC
-	cryptorand.Reader = seededReader{}
+	if machine.Exists {
+		os.Setenv("TMPDIR", machine.Folder+"/tmp")
+	}
 	garbage := newCollector()
 
-	in := bufio.NewReader(events)
-	program.Promises = append([]string{}, program.Promises...)
-	if err := json.NewEncoder(answers).Encode(struct {
-		Protocol int      `json:"protocol"`
-		Events   []string `json:"events"`
-		Program
-	}{1, []string{"synced", "disconnect", "stop", "end"}, program}); err != nil {
-		return fmt.Errorf("start this program with `conclave run SCENARIO --program %s` (%w)", os.Args[0], err)
+	in, answers := bufio.NewReader(os.Stdin), os.NewFile(3, "file descriptor 3")
+	if err := json.NewEncoder(answers).Encode(firstLine); err != nil {
+		return fmt.Errorf("start this program with `conclave run SCENARIO --program %s` (%w)", usage, err)
 	}
 	nodes := map[string]*Node{}
 	var out []byte
@@ -86,11 +100,11 @@ func serve(program Program, events io.Reader, answers io.Writer) error {
 			return err
 		}
 		if old := nodes[e.Node]; old != nil && (e.Event == "start" || e.Event == "end") {
-			hooks.destroy(old.life)
+			old.end()
 			delete(nodes, e.Node)
 		}
 		if e.Event == "start" {
-			nodes[e.Node] = newNode(&e, &program)
+			nodes[e.Node] = newNode(&e, programOf(&e))
 		}
 		var a answer
 		if node := nodes[e.Node]; node != nil {
@@ -110,6 +124,9 @@ type collector struct{ limit uint64 }
 func newCollector() *collector {
 	debug.SetGCPercent(-1)
 	debug.SetMemoryLimit(math.MaxInt64)
+	if isServer() {
+		return &collector{limit: 64 << 20} // most lives end before that
+	}
 	return &collector{}
 }
 
@@ -118,14 +135,4 @@ func (c *collector) collectIfDue() {
 		runtime.GC()
 		c.limit = 2*hooks.heapBytes() + 8<<20
 	}
-}
-
-// seededReader replaces crypto/rand, from which programs take identities and tokens.
-type seededReader struct{}
-
-func (seededReader) Read(into []byte) (int, error) {
-	for i := range into {
-		into[i] = byte(rand.Uint32())
-	}
-	return len(into), nil
 }

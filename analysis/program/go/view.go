@@ -40,10 +40,10 @@ func (n *Node) SetView(view View) { n.view, n.watch = view, nil }
 func (n *Node) WatchView(watch func() View) { n.watch = watch }
 
 func (n *Node) reportView() {
-	if n.watch != nil && !n.watching {
+	if n.watch != nil && !n.watching && !n.halted {
 		n.watching = true
 		go n.readView()
-		hooks.settle()
+		n.settle()
 	}
 	v := n.view
 	wire := wireView{Role: v.Role, Leader: v.Leader, Vote: v.Vote}

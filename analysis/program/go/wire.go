@@ -15,6 +15,10 @@ type event struct {
 	Now        int64                      `json:"now"`
 	WallOffset int64                      `json:"wall_offset"`
 	Nodes      []string                   `json:"nodes"`
+	Services   []string                   `json:"services"`
+	Transport  string                     `json:"transport"`
+	Folder     string                     `json:"folder"`
+	Server     *serverStart               `json:"server"`
 	Seed       uint64                     `json:"seed"`
 	Options    map[string]json.RawMessage `json:"options"`
 	Stored     json.RawMessage            `json:"stored"`
@@ -59,6 +63,8 @@ func (e *event) read(line []byte) error {
 			e.Type = name()
 		case `"body"`:
 			e.Body = value
+		case `"count"`:
+			e.Count, err = strconv.Atoi(string(value))
 		case `"now"`:
 			e.Now, err = strconv.ParseInt(string(value), 10, 64)
 		default:

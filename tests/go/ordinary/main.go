@@ -11,25 +11,30 @@ import (
 	"maps"
 	oldrand "math/rand"
 	"math/rand/v2"
+	"net"
+	"os"
+	"os/signal"
 	"runtime"
 	"slices"
 	"sync"
+	"syscall"
 	"time"
 
 	"conclave"
 )
 
 var tests = map[string]func(context.Context, *conclave.Node){
-	"orders": ordersComeFromTheSeed,
-	"timers": timersKeepTheSimulatedTime,
-	"pause":  aPausedNodeDoesNotWork,
-	"jump":   onlyTheWallClockJumps,
-	"crash":  aCrashEndsAllGoroutines,
-	"stop":   stopCancelsTheContext,
-	"store":  theStoreHasAllOperations,
-	"until":  aRoleEndsByItself,
-	"echo":   aMessageArrivesUnchanged,
-	"panic":  func(context.Context, *conclave.Node) { panic("a bad mood") },
+	"orders":  ordersComeFromTheSeed,
+	"timers":  timersKeepTheSimulatedTime,
+	"pause":   aPausedNodeDoesNotWork,
+	"jump":    onlyTheWallClockJumps,
+	"crash":   aCrashEndsAllGoroutines,
+	"stop":    stopCancelsTheContext,
+	"store":   theStoreHasAllOperations,
+	"until":   aRoleEndsByItself,
+	"echo":    aMessageArrivesUnchanged,
+	"machine": eachLifeHasItsOwnMachine,
+	"panic":   func(context.Context, *conclave.Node) { panic("a bad mood") },
 }
 
 func check(good bool, facts ...any) {
@@ -203,6 +208,24 @@ func aMessageArrivesUnchanged(_ context.Context, node *conclave.Node) {
 func aRoleEndsByItself(_ context.Context, node *conclave.Node) {
 	time.Sleep(time.Second)
 	node.SetView(conclave.View{Role: conclave.Leader, Until: time.Now().Add(2 * time.Second)})
+}
+
+// All nodes share the process. The scenario crashes n1, and then stops it.
+func eachLifeHasItsOwnMachine(_ context.Context, node *conclave.Node) {
+	file, err := os.OpenFile("/conclave/lives", os.O_CREATE|os.O_APPEND|os.O_WRONLY, 0o600)
+	check(err == nil && syscall.Flock(int(file.Fd()), syscall.LOCK_EX|syscall.LOCK_NB) == nil, err)
+	fmt.Fprint(file, node.ID)
+	check(file.Sync() == nil && !node.Load(new(any)))
+	lives, _ := os.ReadFile("/conclave/lives")
+	listener, err := net.Listen("tcp", ":7")
+	check(err == nil, err)
+	go listener.Accept()
+	_, err = net.Dial("tcp", node.Nodes[1]+":7")
+	check(err == nil, err)
+	signals := make(chan os.Signal, 1)
+	signal.Notify(signals)
+	fmt.Println("passed", <-signals, string(lives))
+	os.Exit(1)
 }
 
 func main() {

@@ -2,15 +2,15 @@
 //
 //	go run conclave/gobuild -o node .
 //
-// The compiler reads edited copies of a few files of the runtime from a temporary folder. The
-// installation of Go stays as it is. With "vet" as its first argument, it runs "go vet" on the
+// The compiler reads edited copies of a few files of Go from a temporary folder. The
+// installation of Go stays as it is. A main package that does not import conclave becomes a server,
+// which a server file starts. With "vet" as its first argument, it runs "go vet" on the
 // packages that the build has compiled.
 //
 // This command also compiles with old releases of Go, so that it can tell their users what it needs.
 package main
 
 import (
-	_ "embed"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -21,11 +21,8 @@ import (
 	"strings"
 )
 
-//go:embed runtime/conclave.go
-var addition string
-
 // installation has the values of "go env".
-type installation struct{ GOVERSION, GOROOT, GOMODCACHE, GOFLAGS string }
+type installation struct{ GOVERSION, GOROOT, GOMODCACHE, GOFLAGS, GOOS, GOARCH, GOMOD string }
 
 func main() {
 	err := build(os.Args[1:])
@@ -40,9 +37,7 @@ func main() {
 
 func build(arguments []string) error {
 	var in installation
-	query := exec.Command("go", "env", "-json", "GOVERSION", "GOROOT", "GOMODCACHE", "GOFLAGS")
-	query.Stderr = os.Stderr
-	text, err := query.Output()
+	text, err := askGo("env", "-json", "GOVERSION", "GOROOT", "GOMODCACHE", "GOFLAGS", "GOOS", "GOARCH", "GOMOD")
 	if err != nil {
 		return err
 	}
@@ -67,18 +62,31 @@ func build(arguments []string) error {
 			return err
 		}
 	}
-	overlay, err := writeOverlay(filepath.Join(root, "src", "runtime"), folder)
-	if err != nil {
+	files := overlay{}
+	if err := files.adapt(filepath.Join(root, "src"), in); err != nil {
 		return fmt.Errorf("cannot adapt the runtime of %s: %w", in.GOVERSION, err)
 	}
 	verb := "build"
 	if len(arguments) > 0 && arguments[0] == "vet" {
 		verb, arguments = "vet", arguments[1:]
+	} else if arguments, err = files.addServers(in, arguments, folder); err != nil {
+		return err
 	}
-	command := exec.Command(filepath.Join(root, "bin", "go"), append([]string{verb, "-overlay", overlay}, arguments...)...)
+	list, err := files.write(folder)
+	if err != nil {
+		return err
+	}
+	command := exec.Command(filepath.Join(root, "bin", "go"), append([]string{verb, "-overlay", list}, arguments...)...)
 	command.Env = append(os.Environ(), "GOROOT="+root, "GOTOOLCHAIN=local")
 	command.Stdout, command.Stderr = os.Stdout, os.Stderr
 	return command.Run()
+}
+
+// askGo runs a command of go, and returns its output.
+func askGo(arguments ...string) ([]byte, error) {
+	command := exec.Command("go", arguments...)
+	command.Stderr = os.Stderr
+	return command.Output()
 }
 
 func hasFlag(flags []string, name string) bool {
@@ -105,35 +113,4 @@ func check(version string, flags []string) error {
 	return fmt.Errorf("this is %s, but Conclave supports only %s, because it edits Go's runtime.\n"+
 		"Install one of them. From go1.21 on, GOTOOLCHAIN=%s.0 before the command downloads it.",
 		version, strings.Join(releases, " and "), releases[len(releases)-1])
-}
-
-// writeOverlay writes the edited files into the folder, and returns the file for "-overlay".
-func writeOverlay(runtime, folder string) (string, error) {
-	texts := map[string]string{"conclave.go": strings.TrimPrefix(addition, "//go:build ignore")}
-	for _, e := range edits {
-		if texts[e.file] == "" {
-			text, err := os.ReadFile(filepath.Join(runtime, e.file))
-			if err != nil {
-				return "", err
-			}
-			texts[e.file] = string(text)
-		}
-		if count := strings.Count(texts[e.file], e.passage); count != 1 {
-			return "", fmt.Errorf("runtime/%s has %q %d times, not once", e.file, e.passage, count)
-		}
-		texts[e.file] = strings.Replace(texts[e.file], e.passage, e.replacement, 1)
-	}
-	places := map[string]string{}
-	for file, text := range texts {
-		places[filepath.Join(runtime, file)] = filepath.Join(folder, file)
-		if err := os.WriteFile(filepath.Join(folder, file), []byte(text), 0o600); err != nil {
-			return "", err
-		}
-	}
-	text, err := json.Marshal(map[string]any{"Replace": places})
-	if err != nil {
-		return "", err
-	}
-	overlay := filepath.Join(folder, "overlay.json")
-	return overlay, os.WriteFile(overlay, text, 0o600)
 }

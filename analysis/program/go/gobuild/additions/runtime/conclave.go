@@ -26,8 +26,9 @@ type conclaveLife struct {
 	wallOffset int64
 
 	// Separate streams, so that one more select does not change the program's random numbers.
-	order, numbers, mapSeeds conclaveStream
-	mapSeed                  uint64
+	// Only numbers and events last longer than an event: see conclaveEnter.
+	numbers, events, order, names conclaveStream
+	mapSeed                       uint64
 }
 
 var (
@@ -35,19 +36,22 @@ var (
 	conclaveRunning   *conclaveLife // nil between events
 	conclaveDriver    guintptr      // set while the driver waits for the running life
 	conclaveTimeStart int64         // the package time subtracts this from monotonic readings
+	conclaveLogs      bool          // each choice of the scheduler goes to standard error
+	conclaveOutside   conclaveStream
 )
 
 // conclaveHooks has the type of the variable hooks in the package conclave, which explains it.
 //
 //go:linkname conclaveHooks conclave.hooks
 var conclaveHooks = struct {
-	create    func(seed uint64) unsafe.Pointer
+	create    func(seed uint64, logs bool) unsafe.Pointer
 	enter     func(life unsafe.Pointer, now, wallOffset int64)
 	settle    func()
+	halt      func()
 	leave     func() int64
 	destroy   func(life unsafe.Pointer)
 	heapBytes func() uint64
-}{conclaveCreate, conclaveEnter, conclaveSettle, conclaveLeave, conclaveDestroy, conclaveHeapBytes}
+}{conclaveCreate, conclaveEnter, conclaveSettle, conclaveHalt, conclaveLeave, conclaveDestroy, conclaveHeapBytes}
 
 // conclaveStream is the generator SplitMix64.
 type conclaveStream uint64
@@ -62,37 +66,49 @@ func (s *conclaveStream) next() uint64 {
 
 func (s *conclaveStream) below(n uint32) uint32 { return uint32(s.next() >> 32 * uint64(n) >> 32) }
 
-func conclaveCreate(seed uint64) unsafe.Pointer {
+func conclaveCreate(seed uint64, logs bool) unsafe.Pointer {
+	conclaveLogs = logs
 	if conclaveBubble == nil {
 		// An active bubble never moves its clock by itself.
 		conclaveBubble = &synctestBubble{id: bubbleGen.Add(1), active: 1, now: conclaveBoot}
 		getg().bubble = conclaveBubble
 	}
 	life, seeds := new(conclaveLife), conclaveStream(seed)
-	life.order = conclaveStream(seeds.next())
+	life.events = conclaveStream(seeds.next())
 	life.numbers = conclaveStream(seeds.next())
-	life.mapSeeds = conclaveStream(seeds.next())
 	return unsafe.Pointer(life)
 }
 
 // The clock jumps to now. If it passed through the timers in between, a paused node would work
 // during its pause.
+//
+// Each event gets new streams. A library that fills a global variable on its first use draws more
+// numbers in the first run of a process, and that must not shift the rest of the run.
 func conclaveEnter(pointer unsafe.Pointer, now, wallOffset int64) {
 	life := (*conclaveLife)(pointer)
 	life.wallOffset = wallOffset
-	life.mapSeed = life.mapSeeds.next()
+	life.mapSeed = life.events.next()
+	life.order = conclaveStream(life.events.next())
+	life.names = conclaveStream(life.events.next())
 	conclaveBubble.now = conclaveBoot + now
 	conclaveRunning = life
 }
 
 func conclaveSettle() {
-	for {
+	for !conclaveRunning.ended {
 		systemstack(func() { conclaveRunning.timers.check(conclaveBubble.now, conclaveBubble) })
 		if conclaveRunning.readyCount == 0 {
 			return
 		}
 		conclaveYield()
 	}
+}
+
+// conclaveHalt ends the calling goroutine, and lets no other one of its life run again.
+func conclaveHalt() {
+	life := getg().life
+	life.ended, life.ready, life.readyCount = true, 0, 0
+	goexit1()
 }
 
 // conclaveYield returns when no goroutine of the running life is ready.
@@ -199,6 +215,9 @@ func conclaveNext(pp *p) *g {
 		gp := link.ptr()
 		*link = gp.schedlink
 		life.readyCount--
+		if conclaveLogs {
+			println("schedule: runs", funcname(findfunc(gp.startpc)), "before", life.readyCount, "others")
+		}
 		return gp
 	}
 	if !runqempty(pp) || !sched.runq.empty() {
@@ -213,19 +232,51 @@ func conclaveNext(pp *p) *g {
 // conclaveOrder decides among the ready cases of a select, and among timers of the same instant.
 func conclaveOrder(n uint32) uint32 {
 	if life := getg().life; life != nil {
+		conclaveLogDraw()
 		return life.order.below(n)
 	}
 	return cheaprandn(n)
 }
 
-// conclaveRand serves math/rand from a stream. Maps get one value for the whole event: a library
-// that fills a cache on its first use must not shift the numbers of the first run in a process.
+// conclaveRand serves math/rand, temporary files and hash/maphash from streams. Maps get one value
+// for the whole event, because caches create them on their first use.
 func conclaveRand(caller uintptr) uint64 {
 	life := getg().life
-	if stringslite.HasPrefix(funcname(findfunc(caller)), "math/rand") {
+	inlined, frame := newInlineUnwinder(findfunc(caller), caller-1)
+	switch name := inlined.srcFunc(frame).name(); {
+	case stringslite.HasPrefix(name, "math/rand"), stringslite.HasPrefix(name, "runtime.legacy_fastrand"):
+		conclaveLogDraw()
 		return life.numbers.next()
+	case stringslite.HasPrefix(name, "os."), stringslite.HasPrefix(name, "hash/maphash."):
+		return life.names.next()
 	}
 	return life.mapSeed
+}
+
+// conclaveEntropy replaces the kernel's random bytes. Outside of lives, all processes get the same.
+//
+//go:linkname conclaveEntropy crypto/internal/sysrand.conclaveEntropy
+func conclaveEntropy(into []byte) {
+	stream := &conclaveOutside
+	if life := getg().life; life != nil {
+		conclaveLogDraw()
+		stream = &life.numbers
+	}
+	for i := range into {
+		into[i] = byte(stream.next())
+	}
+}
+
+func conclaveLogDraw() {
+	if !conclaveLogs {
+		return
+	}
+	var stack [6]uintptr
+	print("schedule: draws in")
+	for _, pc := range stack[:callers(2, stack[:])] {
+		print(" ", funcname(findfunc(pc)))
+	}
+	println()
 }
 
 // conclaveNow has a wall clock and a monotonic clock, unlike a bubble.

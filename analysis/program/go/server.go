@@ -1,0 +1,67 @@
+package conclave
+
+import (
+	"context"
+	"encoding/json"
+	"maps"
+	"os"
+	"path"
+	"slices"
+	_ "unsafe"
+
+	"conclave/internal/machine"
+)
+
+// A server is a main package that does not import conclave. gobuild fills earlyPackages, and then
+// the runtime calls serverMain in place of main.main.
+var (
+	//go:linkname earlyPackages
+	earlyPackages string
+
+	//go:linkname serverMain
+	serverMain = serveUnchanged
+)
+
+func isServer() bool { return earlyPackages != "" }
+
+// serverStart comes from the server file, with the placeholders filled in.
+type serverStart struct {
+	Command     []string          `json:"command"`
+	Environment map[string]string `json:"environment"`
+	Files       map[string]string `json:"files"`
+}
+
+// serveUnchanged hosts one life. The function has the server's init functions and its main.main.
+func serveUnchanged(main func()) {
+	machine.Seal()
+	firstLine := json.RawMessage(`{"protocol":1,"server":true}`)
+	run(firstLine, "SERVER_FILE.yaml", func(start *event) *Program {
+		s := start.Server
+		os.Args = s.Command
+		os.Setenv("HOME", machine.Folder)
+		os.Setenv("HOSTNAME", start.Node)
+		for _, name := range slices.Sorted(maps.Keys(s.Environment)) {
+			os.Setenv(name, s.Environment[name])
+		}
+		return &Program{Main: func(context.Context, *Node) error {
+			if err := writeFiles(s.Files); err != nil {
+				return err
+			}
+			main()
+			os.Exit(0)
+			return nil
+		}}
+	})
+}
+
+func writeFiles(files map[string]string) error {
+	for _, name := range slices.Sorted(maps.Keys(files)) {
+		if err := os.MkdirAll(path.Dir(name), 0o700); err != nil {
+			return err
+		}
+		if err := os.WriteFile(name, []byte(files[name]), 0o600); err != nil {
+			return err
+		}
+	}
+	return nil
+}
