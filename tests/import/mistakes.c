@@ -43,7 +43,8 @@ static struct imported import_all(const struct files *f, struct import_request r
     const char *paths[3] = {NULL};
     for (size_t k = 0; k < 3 && f->texts[k] != NULL; k++)
         paths[k] = scratch_file(names[k], f->texts[k]);
-    const struct imported i = import_with(request, paths[0], paths[1], paths[2], NULL);
+    const struct imported i
+        = import_with(request, paths[0], paths[1], paths[2], (const char *) NULL);
     for (size_t k = 0; k < 3 && paths[k] != NULL; k++)
         scratch_remove(paths[k]);
     return i;
