@@ -72,6 +72,13 @@ says 'In zalando.yaml:4, replace `failsafe_mode: false` with:' 'the operator und
 omits edit-config
 inside page.md says 'failsafe_mode: true'
 
+# A member with settings of its own gets those of the others.
+{ cat etcd.yml && printf '%s\n' 'heartbeat-interval: 1' 'election-timeout: 5'; } | sed 's/^name: a/name: b/' >hasty.yml
+review 0 etcd.yml hasty.yml --json
+is 'changes[0].settings[0].key' cluster.overrides
+is 'changes[0].steps[0].edits[1].file' hasty.yml
+is 'changes[0].steps[0].edits[1].text' 'election-timeout: 1000'
+
 # After its changes, the cluster needs no more.
 review 0 "$scenarios/patroni-witness.yaml" --json --set patroni.failsafe_mode=true --set patroni.synchronous_mode=true
 verdict nothing_to_change
@@ -145,6 +152,9 @@ omits Survives
 review 0 mistaken.yaml --set 'observed.mistakes=[]' --budget 1h
 says 'takes for granted'
 omits Mistake
+
+sed 's/kind: membership/kind: members/' "$root/scenarios/systems/consul.yaml" >consul.yaml
+refuses 'needs a known `kind`' review a/consul.hcl --system ./consul.yaml
 
 # The output of a status command is no configuration.
 echo '| 10.0.0.3:2379 | false | etcdserver: no leader |' >status.txt
