@@ -221,7 +221,7 @@ void fit_print(FILE *out, const struct story *s, const struct fit *fit, const ch
     const char *guesses = fit_describe_guesses(s, fit);
     const enum fit_verdict verdict = fit_verdict(s, fit);
     fprintf(out, "\n%s\n", fit_describe(s, fit));
-    if (*guesses != '\0')
+    if (*guesses != '\0' && verdict != FIT_MISTAKE)
         fprintf(out, "%s%s\n", guesses,
                 fit->guessed > 0 ? " `conclave probe` measures real stalls." : "");
     if (fit->left_out > 0)

@@ -154,6 +154,8 @@ is 'mistakes[0].kind' disk
 ends_with 0,1 review night.yaml
 says 'ran out of disk space'
 omits Survives
+ends_with 0,1 survive night.yaml --budget 1h
+says 'Your cluster has a mistake: e3 ran out of disk space'
 advises_nothing no_cure 'No timeout helps, because untimed met a member of another cluster' untimed.log
 advises_nothing cannot_tell 'This scenario does not reproduce your logs: no run has their reason' "$excerpts/consul-all-left.log"
 advises_nothing cannot_tell 'This scenario does not reproduce your logs: they end without a leader' \
