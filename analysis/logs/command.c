@@ -217,6 +217,7 @@ enum exit_status logs_run(const struct logs_request *request)
         status = cli_fail_with(&w->failure);
     }
     store_close(w->store);
+    story_close(&w->story);
     failure_clear(&w->failure);
     diagnostics_clear(&w->wrong);
     patterns_close(&w->patterns);

@@ -324,7 +324,7 @@ static sim_ns trouble_begins(const struct inquiry *q, const struct period *p)
 }
 
 /* Looks at the worst trouble first. False: memory is out. */
-static bool find_blamed(struct story *s, bool is_configured_wrongly)
+static bool find_blamed(struct story *s)
 {
     struct diagnosis *d = &s->diagnosis;
     const struct {
@@ -345,30 +345,34 @@ static bool find_blamed(struct story *s, bool is_configured_wrongly)
             continue;
         if (!begin_inquiry(&q, s, p))
             return false;
-        const bool is_evident = p != NULL && p->open && q.is_long;
+        const bool is_evident
+            = p != NULL && (p->state == PERIOD_TWO_LEADERS || p->open) && q.is_long;
         const bool blames = blame(d, &q, troubles[i].grade);
         const bool may_be_twins
             = blames || is_evident || (s->is_excerpt && troubles[i].trouble == TROUBLE_EXCERPT);
         d->blames_twins = d->twins.id != 0 && may_be_twins;
-        if (blames || d->blames_twins || (is_evident && is_configured_wrongly)) {
+        if (blames || d->blames_twins || (is_evident && d->configured.count > 0)) {
             d->trouble = troubles[i].trouble;
             d->period = p;
             d->since = p != NULL ? trouble_begins(&q, p) : TIME_NONE;
             break;
         }
     }
-    if (d->blames_twins) /* their errors follow from the equal ids */
+    /* Errors follow from equal ids, and failed connections from any mistake in the files. */
+    if (d->blames_twins
+        || (d->blamed_count > 0 && d->configured.count > 0 && d->period != NULL
+            && is_connection(s, d->blamed->first) && d->blamed->first->target != 0))
         d->blamed_count = 0;
     return true;
 }
 
-bool diagnosis_find(struct story *s, const struct mistakes *configured)
+bool diagnosis_find(struct story *s)
 {
     struct inquiry q;
     const struct period *vacancy = open_vacancy(s);
-    if (!find_blamed(s, configured->count > 0) || !begin_inquiry(&q, s, vacancy))
+    if (!find_blamed(s) || !begin_inquiry(&q, s, vacancy))
         return false;
     s->diagnosis.stays_leaderless = vacancy != NULL && (q.is_long || s->chapter_count == 0);
     hints_find(s, q.members, vacancy != NULL && q.is_long && q.enough_run ? vacancy : NULL);
-    return diagnosis_list_mistakes(s, configured);
+    return diagnosis_list_mistakes(s);
 }

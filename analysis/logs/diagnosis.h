@@ -48,6 +48,7 @@ struct diagnosis {
     enum trouble trouble;
     const struct period *period;
     sim_ns since; /* the beginning of the period, or the later time until which a member followed */
+    struct mistakes configured; /* in the files of --config; they are blamed if there is trouble */
     struct twins twins;
     bool blames_twins;
     struct error_group blamed[BLAMED_MAX]; /* the likeliest first, after the twins */
@@ -58,7 +59,6 @@ struct diagnosis {
     bool stays_leaderless; /* to the end of the logs, for longer than a failover takes */
 
     /* What the logs show beside that. None of it is called the cause. */
-    struct mistakes unblamed;              /* of the configuration, if the logs show no trouble */
     struct error_group away;               /* failed connections during the trouble */
     struct error_group asides[ASIDES_MAX]; /* errors that are not blamed */
     unsigned aside_count;
@@ -78,9 +78,8 @@ void twins_find(struct twins *twins, struct log_events *log);
 /* Sets `who` and `target` of the remarks, and finds those that concern clients. `members` has the
  * member of each name, or 0. */
 void remarks_find_members(struct story *s, const name_id *members);
-/* Fills in s->diagnosis. `configured` are the mistakes in the files of --config. False: memory is
- * out. */
-bool diagnosis_find(struct story *s, const struct mistakes *configured);
+/* Fills in s->diagnosis. False: memory is out. */
+bool diagnosis_find(struct story *s);
 
 /* What the logs show of one member up to some time. */
 struct presence {
@@ -101,7 +100,7 @@ const struct presence *presences_until(const struct story *s, sim_ns until);
 bool event_joins(enum line_kind kind);
 
 /* The steps of diagnosis_find(). */
-bool diagnosis_list_mistakes(struct story *s, const struct mistakes *configured);
+bool diagnosis_list_mistakes(struct story *s); /* with the present names of the files */
 void hints_find(struct story *s, const struct presence *members, const struct period *unexplained);
 void member_list_add(struct member_list *l, name_id member);
 void error_group_add(struct error_group *g, const struct log_remark *m);

@@ -112,9 +112,10 @@ static bool list_error(const struct story *s, const struct error_group *g, struc
     return true;
 }
 
-bool diagnosis_list_mistakes(struct story *s, const struct mistakes *configured)
+bool diagnosis_list_mistakes(struct story *s)
 {
     struct diagnosis *d = &s->diagnosis;
+    const struct mistakes *configured = &d->configured;
     struct mistake *list
         = arena_array(s->log->arena, BLAMED_MAX + 1 + configured->count, sizeof *list);
     uint32_t count = 0;
@@ -127,7 +128,6 @@ bool diagnosis_list_mistakes(struct story *s, const struct mistakes *configured)
     for (uint32_t i = 0; i < configured->count; i++)
         list[count++] = configured->list[i];
     d->mistakes = (struct mistakes){list, d->trouble != TROUBLE_NONE ? count : 0};
-    d->unblamed = d->trouble == TROUBLE_NONE ? *configured : (struct mistakes){0};
     return true;
 }
 
@@ -177,8 +177,12 @@ static void put_mistakes(FILE *out, const struct story *s)
     put_trouble(out, s);
     for (uint32_t i = 0; i < d->mistakes.count; i++) {
         const struct mistake *m = &d->mistakes.list[i];
-        if (i > 0)
-            fputs(i < d->logged_count ? "Also, " : "The configuration shows that ", out);
+        if (i >= d->logged_count)
+            fputs(i > 0 ? "The configuration has a mistake: "
+                        : "of a mistake in the configuration: ",
+                  out);
+        else if (i > 0)
+            fputs("Also, ", out);
         if (i < d->blamed_count) {
             fputs(m->says, out);
             put_lines(out, s, &d->blamed[i]);
@@ -267,9 +271,9 @@ const char *narrate_hints(const struct story *s)
         put_lines(out, s, &d->asides[i]);
         fputs("; the logs do not tell whether that mattered.", out);
     }
-    for (uint32_t i = 0; i < d->unblamed.count; i++) {
+    for (uint32_t i = 0; d->trouble == TROUBLE_NONE && i < d->configured.count; i++) {
         fputs(" The logs do not show its effect, but the configuration has a mistake: ", out);
-        mistake_write(out, &d->unblamed.list[i]);
+        mistake_write(out, &d->configured.list[i]);
     }
     return builder_close(&b);
 }

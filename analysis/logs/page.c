@@ -77,6 +77,9 @@ static const char *title_of(const struct writer *p)
     const struct sentence twice = narrate_overlap(s);
     struct sentence total = narrate_total(s);
     total.text[0] = (char) toupper((unsigned char) total.text[0]);
+    if (s->diagnosis.mistakes.count > 0 && harms_worst(&s->harms) > HARM_OUTAGE)
+        return builder_format(p->sheet.arena, "The logs show errors about %s",
+                              mistake_kinds[s->diagnosis.mistakes.list->kind].about);
     if (harms_have(&s->harms, HARM_OUTAGE))
         return builder_format(p->sheet.arena, "%s %s%s%s%s", total.text,
                               words(p, "without a leader"), two ? ", and " : "",
@@ -146,7 +149,10 @@ static void put_causes(const struct writer *p)
 {
     const struct story *s = p->story;
     uint32_t told = 0, reasons = 0;
+    const char *blamed = narrate_mistakes(s), *hints = narrate_hints(s);
     sheet_put(&p->sheet, SHEET_HEADING, "Cause");
+    if (*blamed != '\0')
+        sheet_put(&p->sheet, SHEET_HARM, "%.*s", (int) strlen(blamed) - 1, blamed);
     for (const struct period *t = s->periods; t < s->periods + s->period_count; t++)
         if (is_remarkable(t) && (t->open || (t->refusal != NULL && reasons++ < REASONS_MAX))) {
             sheet_put(&p->sheet, SHEET_PARAGRAPH, "%s from %s to %s. %s", narrate_state(s, t).text,
@@ -158,6 +164,8 @@ static void put_causes(const struct writer *p)
         told += put_cause(p, i % LOG_CAUSE_COUNT);
     if (told == 0)
         sheet_put(&p->sheet, SHEET_PARAGRAPH, "The logs show no failover.");
+    if (*hints != '\0')
+        sheet_put(&p->sheet, SHEET_PARAGRAPH, "%s", hints + 1);
 }
 
 static void put_cure(const struct writer *p, const struct fit *fit)
@@ -292,12 +300,13 @@ static const char style[]
 
 void page_write(FILE *out, const struct page *page)
 {
-    const struct story *s = page->story;
+    struct story story = *page->story, *s = &story;
     const struct writer p = {{out, s->log->arena, page->markdown}, s};
     struct log_file *const files = s->log->files, *const shortened = narrate_short_files(s->log);
     if (shortened == NULL)
         return;
-    s->log->files = shortened; /* every sentence takes the names from there */
+    s->log->files = shortened;         /* every sentence takes the names from there */
+    (void) diagnosis_list_mistakes(s); /* the arena tells */
     sheet_begin(&p.sheet, narrate_scope(s).text, style);
     put_impact(&p);
     if (!page->markdown && !s->clocks_differ)

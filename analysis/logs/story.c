@@ -8,6 +8,7 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
+#include "analysis/import/mistakes.h"
 #include "scenarios/language/text/wording.h"
 
 #define NAMED_MAX 6u
@@ -544,22 +545,43 @@ static void note_timing(struct story *s)
                    t->setting);
 }
 
-static bool tell_excerpt(struct story *s, const struct story_request *request)
+static bool read_config(struct story *s, const struct story_request *request)
+{
+    struct cluster_request wanted = {.files = request->configs,
+                                     .file_count = request->config_count,
+                                     .system = story_system_name(s)};
+    if (request->config_count == 0)
+        return true;
+    if (request->system != NULL)
+        wanted.system = request->system;
+    s->config = cluster_read(&wanted, request->wrong, &s->config_notes);
+    if (s->config == NULL && !request->wrong->out_of_memory) {
+        diagnostics_clear(request->wrong);
+        wanted.nodes = s->candidates > 3 ? s->candidates : 3; /* the timeouts do not depend on it */
+        s->config = cluster_read(&wanted, request->wrong, &s->config_notes);
+    }
+    if (s->config == NULL)
+        return false;
+    s->diagnosis.configured = cluster_mistakes(s->config, PLACES_SHORT);
+    return !s->config->arena.failed;
+}
+
+static bool tell_excerpt(struct story *s)
 {
     s->ending = (struct chapter){.term = NO_TERM, .noticed = TIME_NONE, .vacant = TIME_NONE};
     s->partial = true;
     s->chapters = &s->ending; /* there are none, but the pointer must be valid */
-    return measure_excerpt(s) && (s->system->system.name == NULL || timing_find(s, request));
+    return measure_excerpt(s) && (story_system_name(s) == NULL || timing_find(s));
 }
 
-static bool tell_elections(struct story *s, const struct story_request *request)
+static bool tell_elections(struct story *s)
 {
     if (!chapters_find(s))
         return false;
     causes_find(s);
     note_returns(s);
     note_gaps(s);
-    if (!timing_find(s, request))
+    if (!timing_find(s))
         return false;
     outages_estimate(s);
     if (!periods_find(s))
@@ -575,8 +597,13 @@ bool story_make(struct story *s, struct log_events *log, const struct story_requ
         = choose_system(s) && check_foreign(s) && keep_system(s) && choose_group(s, request->group);
     if (good)
         twins_find(&s->diagnosis.twins, log);
-    good = good && members_find(s) && order_events(s)
-           && (s->is_excerpt ? tell_excerpt : tell_elections)(s, request)
-           && diagnosis_find(s, &(struct mistakes){0});
+    good = good && members_find(s) && order_events(s) && read_config(s, request)
+           && (s->is_excerpt ? tell_excerpt : tell_elections)(s) && diagnosis_find(s);
     return (good && !log->arena->failed) || failure_set(log->failure, "out of memory");
+}
+
+void story_close(struct story *s)
+{
+    cluster_free(s->config);
+    diagnostics_clear(&s->config_notes);
 }

@@ -148,6 +148,8 @@ struct period {
 struct story {
     struct log_events *log;
     const struct log_system *system;
+    struct cluster *config;          /* the files of --config; or NULL */
+    struct diagnostics config_notes; /* nobody prints them */
     struct wording wording;
     const char *group; /* the lease, instance or master; or NULL */
 
@@ -195,14 +197,15 @@ struct story_request {
 };
 
 /* Makes the story in the arena of the log, and reorders the log's events. False: request->wrong or
- * log->failure says why. */
+ * log->failure says why. Call story_close() in any case; it also takes a zeroed story. */
 bool story_make(struct story *s, struct log_events *log, const struct story_request *request);
+void story_close(struct story *s);
 
 /* The steps of story_make(). Those that return false lack memory, or have set a failure. */
 bool members_find(struct story *s);
 bool chapters_find(struct story *s);
 void causes_find(struct story *s);
-bool timing_find(struct story *s, const struct story_request *request);
+bool timing_find(struct story *s);
 void outages_estimate(struct story *s);
 bool periods_find(struct story *s);
 

@@ -274,33 +274,15 @@ struct timeouts timing_at(const struct story *s, name_id member, name_id leader,
 
 /* ---- The whole story ------------------------------------------------------------------------- */
 
-static struct cluster *read_config(const struct story *s, const struct story_request *request,
-                                   struct diagnostics *notes)
-{
-    struct cluster_request wanted = {.files = request->configs,
-                                     .file_count = request->config_count,
-                                     .system = s->system->system.name};
-    if (request->system != NULL)
-        wanted.system = request->system;
-    struct cluster *cluster = cluster_read(&wanted, request->wrong, notes);
-    if (cluster != NULL || request->wrong->out_of_memory)
-        return cluster;
-    diagnostics_clear(request->wrong);
-    wanted.nodes = s->candidates > 3 ? s->candidates : 3; /* the timeouts do not depend on it */
-    return cluster_read(&wanted, request->wrong, notes);
-}
-
-bool timing_find(struct story *s, const struct story_request *request)
+bool timing_find(struct story *s)
 {
     const struct log_system *system = s->system;
     struct timing *t = &s->timing;
     struct settings *all = t->settings = arena_take(s->log->arena, sizeof *all);
     if (all == NULL)
         return false;
-    struct diagnostics notes = {0};
-    struct cluster *cluster = request->config_count > 0 ? read_config(s, request, &notes) : NULL;
     all->story = s;
-    collect(all, cluster);
+    collect(all, s->config);
     (void) evaluate(all, system->timeout, 0);
     if (all->first != NULL) {
         t->setting = all->first->name;
@@ -311,8 +293,5 @@ bool timing_find(struct story *s, const struct story_request *request)
     }
     t->timeout = evaluate(all, system->timeout, 0);
     t->fenced = evaluate(all, system->fence, 0) > 0;
-    const bool good = cluster != NULL || request->config_count == 0;
-    cluster_free(cluster);
-    diagnostics_clear(&notes);
-    return good;
+    return true;
 }

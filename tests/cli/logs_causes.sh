@@ -53,6 +53,23 @@ zookeeper-name-unresolved name because z1 could not resolve the name z1.cluster.
 zookeeper-same-myid identity from 13:01:59 on, probably because z2 and z3 have the same id
 END
 
+ends_with 0 logs "$logs/broken/zookeeper-same-myid.log.gz" -o page.md
+inside page.md says 'probably because z2 and z3 have the same id'
+inside page.md omits "$logs"
+
+# Redis writes no line about protected mode, but the files show it.
+configs=()
+for member in 2 3; do
+    mkdir redis$member
+    printf 'protected-mode yes\nport 6379\nreplicaof 10.0.0.1 6379\n' >redis$member/redis.conf
+    printf 'port 26379\nsentinel monitor cache 10.0.0.1 6379 2\nsentinel down-after-milliseconds cache 5000\n' >redis$member/sentinel.conf
+    configs+=(--config "redis$member/redis.conf" --config "redis$member/sentinel.conf")
+done
+blames address "$logs/broken/redis-protected-mode.log.gz" "${configs[@]}"
+says 'No master from 13:02:56 on' 'protected-mode'
+blames nothing "$logs/drills/redis-control-wrong-client-password.log.gz" "${configs[@]}"
+says 'The logs do not show its effect, but the configuration has a mistake'
+
 # ---- Noise --------------------------------------------------------------------------------------------
 # line MEMBER SECOND TEXT: prints a line of etcd.
 line() { printf '2026-03-01 10:%02d:%02d.000000 W | %s\n' $(($2 / 60)) $(($2 % 60)) "$3" >>"$1.log"; }
@@ -149,14 +166,14 @@ advises_nothing() {
     is ruling "$1"
     holds "j ->> 'answer' LIKE '$2%' AND json_array_length(j, '\$.cures') = 0 AND json_array_length(j, '\$.candidates') = 1"
 }
-advises_nothing no_cure 'No timeout helps, because e3 ran out of disk space' "$logs/broken/etcd-disk-full.log.gz"
+advises_nothing no_cure 'No timeout helps against a mistake in the set-up: e3 ran out of disk space' "$logs/broken/etcd-disk-full.log.gz"
 is 'mistakes[0].kind' disk
 ends_with 0,1 review night.yaml
 says 'ran out of disk space'
 omits Survives
 ends_with 0,1 survive night.yaml --budget 1h
 says 'Your cluster has a mistake: e3 ran out of disk space'
-advises_nothing no_cure 'No timeout helps, because untimed met a member of another cluster' untimed.log
+advises_nothing no_cure 'No timeout helps against a mistake in the set-up: untimed met a member of another cluster' untimed.log
 advises_nothing cannot_tell 'This scenario does not reproduce your logs: no run has their reason' "$excerpts/consul-all-left.log"
 advises_nothing cannot_tell 'This scenario does not reproduce your logs: they end without a leader' \
     "$logs/broken/zookeeper-election-port-blocked.log.gz"

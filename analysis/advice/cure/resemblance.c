@@ -69,7 +69,7 @@ static void write_figures(FILE *out, const struct cures *cures)
 
 static void write_mistakes(FILE *out, const struct mistakes *mistakes)
 {
-    fputs("No timeout helps, because ", out);
+    fputs("No timeout helps against a mistake in the set-up: ", out);
     for (uint32_t i = 0; i < mistakes->count; i++) {
         fputs(i > 0 ? " Also, " : "", out);
         mistake_write(out, &mistakes->list[i]);

@@ -47,7 +47,9 @@ static void tell_mistakes(FILE *out, const struct scenario *s)
     for (uint32_t i = 0; i < mistakes->count; i++) {
         fputs("Your cluster has a mistake: ", out);
         mistake_write(out, &mistakes->list[i]);
-        fputs(i + 1 < mistakes->count ? "\n" : " This answer holds only for the corrected cluster.\n\n", out);
+        fputs(i + 1 < mistakes->count ? "\n"
+                                      : " This answer holds only for the corrected cluster.\n\n",
+              out);
     }
 }
 
