@@ -372,7 +372,7 @@ bool diagnosis_find(struct story *s)
     const struct period *vacancy = open_vacancy(s);
     if (!find_blamed(s) || !begin_inquiry(&q, s, vacancy))
         return false;
-    s->diagnosis.stays_leaderless = vacancy != NULL && (q.is_long || s->chapter_count == 0);
+    s->diagnosis.stays_leaderless = vacancy != NULL && (q.is_long || story_changes(s) == 0);
     hints_find(s, q.members, vacancy != NULL && q.is_long && q.enough_run ? vacancy : NULL);
     return diagnosis_list_mistakes(s);
 }

@@ -56,7 +56,9 @@ struct diagnosis {
     struct mistakes mistakes; /* those of the twins, of `blamed`, and of the configuration */
     uint32_t logged_count;    /* of the mistakes that are not those of the configuration */
 
-    bool stays_leaderless; /* to the end of the logs, for longer than a failover takes */
+    /* The logs end without a leader, and that is all they show, or it lasts longer than a
+     * failover. */
+    bool stays_leaderless;
 
     /* What the logs show beside that. None of it is called the cause. */
     struct error_group away;               /* failed connections during the trouble */

@@ -97,7 +97,8 @@ static enum reading choose(struct incidents *found, const struct story *s, const
     } else if (c->cause == LOG_CAUSE_LEASE) {
         allowed[READING_STORE] = found->has_store;
         if (found->has_store && old != NULL && old->end != NULL
-            && others_miss_the_store(s, old->end, found->lease_timeout))
+            && (s->diagnosis.store_stall.number > 0
+                || others_miss_the_store(s, old->end, found->lease_timeout)))
             likely = READING_STORE;
     } else if (c->cause == LOG_CAUSE_SILENCE && !c->overlaps) {
         likely = READING_PAUSE;

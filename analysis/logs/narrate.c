@@ -346,17 +346,24 @@ static void add_changes(struct sentence *t, const struct story *s)
 {
     const uint32_t changes = story_changes(s);
     const bool troubled = s->leaderless || harms_have(&s->harms, HARM_TWO_WRITERS);
-    if (changes > 0)
+    const bool handed_over
+        = s->ending.cause == LOG_CAUSE_TAKEOVER || s->ending.cause == LOG_CAUSE_TRANSFER;
+    const struct phrase span = rounded(s->end - s->begin, ROUND_NEAREST);
+    if (changes > 0) {
         add(t, "%s%s", s->partial ? "At least " : "", phrase_counted(changes, "change").text);
-    add_words(t, s,
-              changes > 0             ? " of leader in "
-              : s->chapter_count == 0 ? "The logs name no leader in "
-              : s->ending.cause == LOG_CAUSE_TAKEOVER || s->ending.cause == LOG_CAUSE_TRANSFER
-                  ? "The logs do not name the successor of @ in "
-              : troubled ? "The logs show no successor of @ in "
-                         : "The logs show only one leader, @, in ",
-              s->chapters->member);
-    add(t, "%s.", rounded(s->end - s->begin, ROUND_NEAREST).text);
+        add_words(t, s, " of leader", 0);
+    } else if (s->chapter_count == 0) {
+        add_words(t, s, "The logs name no leader", 0);
+    } else if (handed_over || troubled) {
+        add_words(t, s,
+                  handed_over ? "The logs do not name the successor of @."
+                              : "The logs show no successor of @.",
+                  s->chapters->member);
+        return;
+    } else {
+        add_words(t, s, "The logs show only one leader, @,", s->chapters->member);
+    }
+    add(t, " in %s.", span.text);
     add_causes(t, s);
 }
 

@@ -1,4 +1,4 @@
-/* Chooses one election of one system from the events, and says what the logs lack. */
+/* Makes the story step by step, and says what the logs lack. */
 #include "analysis/logs/story.h"
 
 #include <inttypes.h>
@@ -9,9 +9,8 @@
 #include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
 #include "analysis/import/mistakes.h"
+#include "analysis/logs/listing.h"
 #include "scenarios/language/text/wording.h"
-
-#define NAMED_MAX 6u
 
 void story_note(struct story *s, const char *format, ...)
 {
@@ -125,237 +124,6 @@ void story_cite(const struct log_event *evidence[EVIDENCE_MAX], unsigned *count,
     evidence[at] = e;
 }
 
-/* "a, b, c, …" */
-struct listing {
-    char text[1400];
-    unsigned count;
-};
-
-static void list(struct listing *l, const char *name, unsigned most)
-{
-    const size_t length = strlen(l->text);
-    if (l->count++ <= most)
-        (void) snprintf(l->text + length, sizeof l->text - length, "%s%s", length > 0 ? ", " : "",
-                        l->count > most ? "…" : name);
-}
-
-/* ---- The system ------------------------------------------------------------------------------ */
-
-struct score {
-    uint32_t elections, all; /* events */
-    uint32_t hints;          /* errors, signs, and events without a time */
-};
-
-/* The first line of a system that Conclave cannot read; or NULL. With bits of `systems`, only that
- * of a system whose other lines look like theirs. */
-static const struct log_event *find_foreign(const struct log_events *log, uint32_t systems)
-{
-    for (const struct log_event *e = log->list; e < log->list + log->count; e++)
-        if (e->kind == LINE_FOREIGN
-            && (log->patterns->list[e->pattern].systems & systems) == systems)
-            return e;
-    return NULL;
-}
-
-static bool refuse_foreign(const struct log_events *log, const struct log_event *e)
-{
-    return failure_set_user(log->failure,
-                            "%s:%u: this is a log of %s, which Conclave does not read",
-                            log->files[log->stretches[e->stretch].file].name, e->line,
-                            log->patterns->list[e->pattern].setting);
-}
-
-static bool refuse_empty(const struct log_events *log, const struct log_system *likely)
-{
-    struct listing systems = {0};
-    const struct log_event *foreign = find_foreign(log, 0);
-    const char *warnings = story_warnings(log), *gap = log->unmatched.count > 0 ? ". " : "";
-    if (foreign != NULL)
-        return refuse_foreign(log, foreign);
-    if (likely != NULL)
-        return failure_set_user(log->failure,
-                                "no line shows a leader or a candidate of %s, as far as Conclave "
-                                "knows; bring %s%s%s",
-                                likely->system.name, likely->bring, gap, warnings);
-    for (unsigned i = 0; i < log->patterns->system_count; i++)
-        list(&systems, log->patterns->systems[i].system.name, LOG_SYSTEMS_MAX);
-    return failure_set_user(log->failure,
-                            "no line is about elections, as far as Conclave knows; bring the log "
-                            "of each server, at the level info, from before the trouble began. "
-                            "With --system, Conclave names this log for: %s%s%s",
-                            systems.text, gap, warnings);
-}
-
-/* A Redis Cluster shares lines with the servers that sentinels watch. */
-static bool check_foreign(struct story *s)
-{
-    const struct log_events *log = s->log;
-    const struct log_event *alike = find_foreign(log, story_system_bit(s));
-    const struct log_event *any = find_foreign(log, 0);
-    if (alike != NULL)
-        return refuse_foreign(log, alike);
-    if (any != NULL)
-        story_note(s, "The logs also have lines of %s, which Conclave does not read (%s:%u).",
-                   story_pattern(s, any)->setting, story_file(s, any), any->line);
-    return true;
-}
-
-static struct score score_of(const struct log_events *log, unsigned system)
-{
-    const struct pattern *patterns = log->patterns->list;
-    const struct log_remarks *remarks = &log->remarks;
-    struct score score = {.hints = remarks->signs[system]};
-    for (const struct log_event *e = log->list; e < log->list + log->count; e++)
-        if ((patterns[e->pattern].systems >> system & 1) != 0) {
-            score.all++;
-            score.elections += event_has(e, TRAIT_ELECTION);
-        }
-    for (const struct log_remark *m = remarks->list; m < remarks->list + remarks->count; m++)
-        score.hints
-            += m->pattern != NO_PATTERN && (patterns[m->pattern].systems >> system & 1) != 0;
-    return score;
-}
-
-/* Above 0: the lines fit `a` better. */
-static int64_t compare_scores(struct score a, struct score b)
-{
-    if ((a.elections > 0) != (b.elections > 0))
-        return a.elections > 0 ? 1 : -1;
-    if (a.elections > 0 && a.all != b.all)
-        return (int64_t) a.all - b.all;
-    return ((int64_t) a.all + a.hints) - ((int64_t) b.all + b.hints);
-}
-
-static bool choose_system(struct story *s)
-{
-    const struct log_events *log = s->log;
-    const struct patterns *p = log->patterns;
-    struct score scores[LOG_SYSTEMS_MAX] = {0};
-    unsigned best = 0;
-    for (unsigned i = 0; i < p->system_count; i++) {
-        scores[i] = score_of(log, i);
-        if ((p->wanted >> i & 1) != 0 && compare_scores(scores[i], scores[best]) > 0)
-            best = i;
-    }
-    s->system = &p->systems[best];
-    s->is_excerpt = scores[best].elections == 0;
-    if (s->is_excerpt && find_foreign(log, 0) != NULL)
-        return refuse_foreign(log, find_foreign(log, 0));
-    if (p->wanted != 1 && scores[best].all + scores[best].hints == 0) {
-        s->system = &p->systems[p->system_count];
-        return true;
-    }
-    struct listing equal = {0};
-    for (unsigned i = 0; i < p->system_count && p->wanted != 1; i++) {
-        const struct log_system *other = &p->systems[i];
-        const bool related = other->library != NULL && s->system->library != NULL;
-        if (related && compare_scores(scores[i], scores[best]) == 0)
-            list(&equal, other->system.name, NAMED_MAX);
-        else if (!related && i != best && scores[i].elections > 0)
-            story_note(s, "The logs also show elections of %s; see them with --system %s.",
-                       other->system.name, other->system.name);
-    }
-    s->wording = system_wording(&s->system->system);
-    if (equal.count > 1 && s->is_excerpt)
-        s->fitting = builder_format(log->arena, "%s", equal.text);
-    return equal.count < 2 || s->is_excerpt
-           || failure_set_user(log->failure, "these lines fit several systems (%s); give --system",
-                               equal.text);
-}
-
-/* k3s writes the lines of its store and those of its leases into one file. */
-static void keep_store_stall(struct story *s, const struct log_event *e)
-{
-    const struct patterns *p = s->log->patterns;
-    for (unsigned i = 0; i < p->system_count && e->number > s->diagnosis.store_stall.number; i++)
-        if ((story_pattern(s, e)->systems >> i & 1) != 0) {
-            s->diagnosis.store_stall = *e;
-            s->diagnosis.store = p->systems[i].system.name;
-        }
-}
-
-/* Systems with one library write equal lines, so the other lines of a stretch decide. */
-static bool keep_system(struct story *s)
-{
-    struct log_events *log = s->log;
-    const uint32_t bit = story_system_bit(s);
-    uint32_t *signs = arena_array(log->arena, log->stretch_count + 1, sizeof *signs), kept = 0;
-    if (signs == NULL)
-        return false;
-    for (const struct log_event *e = log->list; e < log->list + log->count; e++) {
-        const uint32_t systems = log->patterns->list[e->pattern].systems;
-        if (e->kind == LINE_NAMES && (systems & (systems - 1)) == 0)
-            signs[e->stretch] |= systems;
-    }
-    for (const struct log_event *e = log->list; e < log->list + log->count; e++) {
-        const uint32_t systems = log->patterns->list[e->pattern].systems;
-        const uint32_t writers = systems & signs[e->stretch];
-        if ((writers & bit) != 0 && writers != bit)
-            return failure_set_user(log->failure,
-                                    "%s: mixes several systems that use %s, whose lines look "
-                                    "alike; give the log of one system",
-                                    story_file(s, e), s->system->library);
-        if (((writers != 0 ? writers : systems) & bit) != 0)
-            log->list[kept++] = *e;
-        else if (e->kind == LINE_SLOW_DISK)
-            keep_store_stall(s, e);
-    }
-    log->count = kept;
-    return true;
-}
-
-/* ---- One of several elections ---------------------------------------------------------------- */
-
-static bool keep_group(struct story *s, name_id group)
-{
-    enum { OURS = 1, OTHERS = 2 };
-    struct log_events *log = s->log;
-    uint8_t *seen = arena_take(log->arena, log->stretch_count + 1);
-    uint32_t kept = 0;
-    if (seen == NULL)
-        return false;
-    for (const struct log_event *e = log->list; e < log->list + log->count; e++)
-        if (e->parts[PART_GROUP] != 0)
-            seen[e->stretch] |= e->parts[PART_GROUP] == group ? OURS : OTHERS;
-    for (const struct log_event *e = log->list; e < log->list + log->count; e++) {
-        const bool shared_term = e->kind == LINE_TERM && seen[e->stretch] == (OURS | OTHERS);
-        if (e->parts[PART_GROUP] != 0 ? e->parts[PART_GROUP] == group
-                                      : seen[e->stretch] != OTHERS && !shared_term)
-            log->list[kept++] = *e;
-    }
-    log->count = kept;
-    return true;
-}
-
-static bool choose_group(struct story *s, const char *wanted)
-{
-    const struct log_events *log = s->log;
-    uint32_t *weights = arena_array(log->arena, log->name_count + 1, sizeof *weights), best = 0;
-    struct listing groups = {0};
-    if (weights == NULL)
-        return false;
-    for (const struct log_event *e = log->list; e < log->list + log->count; e++)
-        weights[e->parts[PART_GROUP]]
-            += e->kind == LINE_LEADS || e->kind == LINE_ANNOUNCES ? 1000 : 1;
-    weights[0] = 0;
-    for (uint32_t i = 1; i <= log->name_count; i++) {
-        if (weights[i] == 0)
-            continue;
-        list(&groups, log->names[i], NAMED_MAX);
-        if (wanted != NULL ? strcmp(wanted, log->names[i]) == 0 : weights[i] > weights[best])
-            best = i;
-    }
-    if (wanted != NULL && best == 0)
-        return failure_set_user(log->failure,
-                                "--name: the logs have no election `%s`; they name %s", wanted,
-                                groups.count > 0 ? groups.text : "none");
-    s->group = log->names[best];
-    if (wanted == NULL && groups.count > 1)
-        story_note(s, "This story is about %s. Choose with --name from %u elections: %s.", s->group,
-                   groups.count, groups.text);
-    return keep_group(s, (name_id) best);
-}
-
 /* ---- The order ------------------------------------------------------------------------------- */
 
 static int by_time(const void *left, const void *right)
@@ -432,7 +200,7 @@ static bool measure_excerpt(struct story *s)
     }
     if (s->begin == 0)
         s->end = 0;
-    return shows || refuse_empty(s->log, story_system_name(s) != NULL ? s->system : NULL);
+    return shows || story_refuse_empty(s);
 }
 
 /* ---- What is missing ------------------------------------------------------------------------- */
@@ -452,7 +220,7 @@ static bool note_unused_files(struct story *s)
             story_note(s, "%s only repeats the lines of %s, so Conclave reads them once.",
                        log->files[i].name, log->files[i].original->name);
         else if (!used[i] && log->files[i].end != TIME_NONE)
-            list(&unused, log->files[i].name, NAMED_MAX);
+            listing_add(&unused, log->files[i].name, NAMED_MAX);
     if (unused.count > 0)
         story_note(s, "Conclave finds nothing more about this election in %s.", unused.text);
     return unused.count > 0;
@@ -463,7 +231,7 @@ static void note_gaps(struct story *s)
     struct listing absent = {0}, damaged = {0};
     for (uint32_t i = 1; i <= s->member_count; i++)
         if (s->members[i].is_candidate && s->members[i].last == 0)
-            list(&absent, s->members[i].name, NAMED_MAX);
+            listing_add(&absent, s->members[i].name, NAMED_MAX);
     s->partial = absent.count > 0 || s->logs <= 1 || s->writers_unknown;
     for (uint32_t i = 1; i < s->chapter_count; i++)
         s->partial |= s->chapters[i].predecessor == 0;
@@ -478,7 +246,7 @@ static void note_gaps(struct story *s)
                       "missing, so changes and causes can be missing.");
     for (uint32_t i = 0; i < s->log->file_count; i++)
         if (s->log->files[i].damaged)
-            list(&damaged, s->log->files[i].name, NAMED_MAX);
+            listing_add(&damaged, s->log->files[i].name, NAMED_MAX);
     if (damaged.count > 0)
         story_note(s, "Compressed data is cut off or damaged, and its rest is missing: %s.",
                    damaged.text);
@@ -593,8 +361,7 @@ static bool tell_elections(struct story *s)
 bool story_make(struct story *s, struct log_events *log, const struct story_request *request)
 {
     *s = (struct story){.log = log};
-    bool good
-        = choose_system(s) && check_foreign(s) && keep_system(s) && choose_group(s, request->group);
+    bool good = subject_choose(s, request->group);
     if (good)
         twins_find(&s->diagnosis.twins, log);
     good = good && members_find(s) && order_events(s) && read_config(s, request)

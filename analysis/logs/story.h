@@ -202,6 +202,8 @@ bool story_make(struct story *s, struct log_events *log, const struct story_requ
 void story_close(struct story *s);
 
 /* The steps of story_make(). Those that return false lack memory, or have set a failure. */
+bool subject_choose(struct story *s, const char *group); /* `group` can be NULL */
+bool story_refuse_empty(const struct story *s);          /* says which log to bring */
 bool members_find(struct story *s);
 bool chapters_find(struct story *s);
 void causes_find(struct story *s);

@@ -178,6 +178,11 @@ advises_nothing cannot_tell 'This scenario does not reproduce your logs: no run 
 advises_nothing cannot_tell 'This scenario does not reproduce your logs: they end without a leader' \
     "$logs/broken/zookeeper-election-port-blocked.log.gz"
 
+ends_with 0 logs "$excerpts/k3s-slow-fdatasync.log" --time-zone +01:00 -o k3s.yaml
+says 'a store outage'
+ends_with 0 tune k3s.yaml
+says 'leader-elect-renew-deadline' 'covers only the stall'
+
 # If only the counts differ, or a stall is logged, it advises with a caveat.
 stalls='system: etcd, cluster: {nodes: 3}, duration: 2m, faults: [{every: 30s, for: 2500ms, pause: leader}]'
 ends_with 0 tune - --json <<<"{$stalls, observed: {changes: 30}}"

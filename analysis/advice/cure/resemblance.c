@@ -93,7 +93,7 @@ void resemblance_write(FILE *out, const struct cures *cures)
         fprintf(out,
                 "This scenario lacks a part of the trouble in your logs. The advice covers only "
                 "the %s that they report.",
-                phrase_counted(logs->stalls, "stall").text);
+                logs->stalls > 1 ? phrase_counted(logs->stalls, "stall").text : "stall");
         return;
     case RESEMBLES_NOT_HARMS:
         fputs("This scenario does not reproduce your logs (", out);
