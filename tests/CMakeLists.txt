@@ -153,13 +153,13 @@ set(advice findings review survive tune tune_advice transcripts)
 conclave_label(advice ${advice})
 # sampled: these take a sample of their cases, unless CONCLAVE_THOROUGH is set. `./bootstrap thorough` sets it.
 conclave_label(sampled ${advice} analysis scenarios foreign_scenarios foreign_sweep released package install agreement
-  measured program words locks)
+  measured program words locks logs_damage)
 # once: these tests read sources, or run much that the compiler cannot change. So one build is enough.
 conclave_label(once tidy mutants_apply without_page subfolder papers real_clusters playground planted)
 # slow: with sanitizers, only `./bootstrap release` runs these. They simulate many runs, or mostly run other tools.
 conclave_label(slow ${advice} scenarios foreign_scenarios foreign_sweep foreign_example measured advice alarms tuning
   agreement verdict words regressions sweep mistakes examples install package released report review_alerts schema
-  logs_scenario plugin assumed pipes completion)
+  logs_scenario logs_damage plugin assumed pipes completion)
 
 # The longest tests start first, so that all processors have work until the end.
 set(cost 1000)
