@@ -17,6 +17,20 @@ static const struct cli_option option_x_axis
     = {"--x", VALUE_TEXT, FILE_NONE, "KEY", "metric or varied parameter on the x axis"};
 static const struct cli_option option_y_axis
     = {"--y", VALUE_TEXT, FILE_NONE, "KEY", "metric or varied parameter on the y axis"};
+static const struct cli_option option_title = {"--title", VALUE_TEXT, FILE_NONE, "TEXT",
+                                               "title; default: that of the scenario; '' for none"};
+static const struct cli_option option_x_label
+    = {"--x-label", VALUE_TEXT, FILE_NONE, "TEXT", "label of the x axis, with its unit"};
+static const struct cli_option option_y_label
+    = {"--y-label", VALUE_LIST, FILE_NONE, "TEXT", "label of the y axis; repeat it for each panel"};
+static const struct cli_option option_log
+    = {"--log", VALUE_TEXT, FILE_NONE, "AXES", "logarithmic axes: x, y, xy or none"};
+static const struct cli_option option_size
+    = {"--size", VALUE_TEXT, FILE_NONE, "WxH",
+       "800x600 (pixels), 8.5cmx6cm, 3.3inx2in, or only a width"};
+static const struct cli_option option_no_notes
+    = {"--no-notes", VALUE_FLAG, FILE_NONE, NULL,
+       "print the notes for a caption, and do not draw them"};
 
 static enum exit_status unknown_kind(const char *name)
 {
@@ -36,7 +50,7 @@ static enum exit_status unknown_kind(const char *name)
 
 /* Finds the file of the picture (NULL: none) and its format, from --format or the file's ending. */
 static enum exit_status choose_format(const struct cli *cli, const char **picture,
-                                      const struct plot_format **format)
+                                      struct plot_format *format)
 {
     const char *path = cli_text(cli, &option_output);
     const char *named = cli_text(cli, &option_format);
@@ -51,9 +65,11 @@ static enum exit_status choose_format(const struct cli *cli, const char **pictur
     path = *picture = output_choose(path, &failure);
     if (path == NULL)
         return cli_fail_with(&failure);
-    *format = plot_format_find(named != NULL ? named : path);
-    if (*format != NULL && strcmp((*format)->name, "terminal") != 0)
+    const struct plot_format *found = plot_format_find(named != NULL ? named : path);
+    if (found != NULL && found->medium != MEDIUM_TERMINAL) {
+        *format = *found;
         return EXIT_WELL;
+    }
     if (named == NULL && strcmp(path, "-") == 0)
         return cli_fail(EXIT_USAGE, "-o - needs --format svg, png, pdf or gp");
     return cli_fail(EXIT_USAGE,
@@ -61,19 +77,55 @@ static enum exit_status choose_format(const struct cli *cli, const char **pictur
                     named != NULL ? named : path);
 }
 
+static enum exit_status read_looks(const struct cli *cli, struct plot_request *request,
+                                   struct plot_outputs *to)
+{
+    const char *axes = cli_text(cli, &option_log), *size = cli_text(cli, &option_size);
+    struct failure failure = {0};
+    request->title = cli_text(cli, &option_title);
+    request->x_label = cli_text(cli, &option_x_label);
+    request->y_labels = cli_get(cli, &option_y_label)->texts;
+    request->y_label_count = cli_get(cli, &option_y_label)->count;
+    to->notes_apart = cli_given(cli, &option_no_notes);
+    if (axes != NULL) {
+        const bool both = strcmp(axes, "xy") == 0;
+        request->x_log = both || strcmp(axes, "x") == 0 ? LOG_YES : LOG_NO;
+        request->y_log = both || strcmp(axes, "y") == 0 ? LOG_YES : LOG_NO;
+        if (request->x_log == LOG_NO && request->y_log == LOG_NO && strcmp(axes, "none") != 0)
+            return cli_fail(EXIT_USAGE, "--log takes x, y, xy or none, not `%s`", axes);
+    }
+    if (size != NULL && to->picture == NULL)
+        return cli_fail(EXIT_USAGE, "--size needs a picture; add -o FILE.svg (or .png, .pdf)");
+    if (size != NULL && !canvas_size_read(size, &to->format.size, &failure))
+        return cli_fail_with(&failure);
+    return EXIT_WELL;
+}
+
 /* Rejects options that the kind of plot does not use. Users would think that they had an effect. */
 static enum exit_status refuse_unused(const struct plot_kind *kind,
                                       const struct plot_request *request)
 {
     if (request->metric_count > kind->metrics_max && kind->metrics_max > 0)
-        return cli_fail(EXIT_USAGE, "plot kind `%s` takes at most %s --metric", kind->name,
-                        kind->metrics_max == 1 ? "one" : "two");
+        return cli_fail(EXIT_USAGE, "plot kind `%s` takes at most %u --metric", kind->name,
+                        kind->metrics_max);
     if (request->metric_count > 0 && kind->metrics_max == 0)
         return cli_fail(EXIT_USAGE, "plot kind `%s` takes no --metric: its metric is fixed",
                         kind->name);
     if ((request->x != NULL && !kind->takes_x) || (request->y != NULL && !kind->takes_y))
         return cli_fail(EXIT_USAGE, "plot kind `%s` takes no --%c", kind->name,
                         request->x != NULL && !kind->takes_x ? 'x' : 'y');
+    const bool wrong_x = request->x_log == LOG_YES && !kind->logs_x;
+    if (wrong_x || (request->y_log == LOG_YES && !kind->logs_y))
+        return cli_fail(EXIT_USAGE, "plot kind `%s` has no logarithmic %c axis; it takes --log %s",
+                        kind->name, wrong_x ? 'x' : 'y',
+                        kind->logs_x   ? "x or none"
+                        : kind->logs_y ? "y or none"
+                                       : "none");
+    const unsigned panels
+        = kind->in_panels && request->metric_count > 1 ? request->metric_count : 1;
+    if (request->y_label_count > 0 && request->y_label_count != panels)
+        return cli_fail(EXIT_USAGE, panels > 1 ? "give one --y-label for each --metric"
+                                               : "give only one --y-label");
     return EXIT_WELL;
 }
 
@@ -97,7 +149,9 @@ static enum exit_status run(struct cli *cli)
                                    .run = (int64_t) cli_get(cli, &option_run)->number};
     if (request.one_run && request.variants != NULL)
         return cli_fail(EXIT_USAGE, "--run selects a single run; remove --variant");
-    status = refuse_unused(kind, &request);
+    request.for_csv = to.csv != NULL;
+    status = read_looks(cli, &request, &to);
+    status = status == EXIT_WELL ? refuse_unused(kind, &request) : status;
     return status == EXIT_WELL ? plot_to_files(cli->arguments[0], kind, request, &to) : status;
 }
 
@@ -113,14 +167,19 @@ const struct command plot_command = {
       "NAME.gp\n"
       "you get the gnuplot program with its data, so that you can change the picture yourself.\n"
       "--variant, repeatable, selects variants by the names that `conclave compare` prints.\n"
+      "A picture fits one column of a paper, 8.5 cm. An axis is logarithmic if its values are\n"
+      "positive and span more than a factor of 30. In a heatmap, --log y means the colours.\n"
+      "With several --metric, `sensitivity`, `messages` and `heatmap` draw a panel for each.\n"
       "This command needs gnuplot (package gnuplot-nox).",
     .example = "conclave plot results.db --kind downtime -o downtime.svg --csv downtime.csv",
-    .options = OPTIONS(
-        TAKES(option_variant), TAKES(option_output), TAKES(option_kind), TAKES(option_csv),
-        TAKES(option_terminal), TAKES(option_metric), TAKES(option_x_axis), TAKES(option_y_axis),
-        TAKES_AS(option_run, "ID", "draw only this run of the database; short form: DB ID"),
-        TAKES_AS(option_format, "FORMAT", "svg, png or pdf; default: by the ending of -o"),
-        TAKES_PLUGINS),
+    .options
+    = OPTIONS(TAKES(option_variant), TAKES(option_output), TAKES(option_kind), TAKES(option_csv),
+              TAKES(option_terminal), TAKES(option_metric), TAKES(option_x_axis),
+              TAKES(option_y_axis), TAKES(option_title), TAKES(option_x_label),
+              TAKES(option_y_label), TAKES(option_log), TAKES(option_size), TAKES(option_no_notes),
+              TAKES_AS(option_run, "ID", "draw only this run of the database; short form: DB ID"),
+              TAKES_AS(option_format, "FORMAT", "svg, png or pdf; default: by the ending of -o"),
+              TAKES_PLUGINS),
     .many_variants = true,
     .run = run,
 };

@@ -281,3 +281,14 @@ struct difference table_difference(const struct table_row *row, const struct tab
     free(differences);
     return d;
 }
+
+bool metric_is_flattered(const struct metric_info *metric)
+{
+    static const char *const families[]
+        = {"lost_time",     "availability",   "client_availability", "downtime.",
+           "write_outage.", "failover_time.", "recovery_time",       "stability"};
+    for (size_t i = 0; i < sizeof families / sizeof *families; i++)
+        if (strncmp(metric->name, families[i], strlen(families[i])) == 0)
+            return true;
+    return false;
+}

@@ -15,6 +15,10 @@
  * nearest name. */
 bool metric_named(const char *name, size_t length, uint32_t *metric, struct failure *failure);
 
+/* Whether a second writer makes the metric look better: it leads and writes where a safe cluster
+ * would have an outage. */
+bool metric_is_flattered(const struct metric_info *metric);
+
 /* How the estimate is computed. The metric's name decides. */
 enum estimate_kind {
     ESTIMATE_MEAN,     /* mean over runs; interval by Student's t */

@@ -7,10 +7,11 @@
 #include "analysis/base/array.h"
 #include "analysis/base/csv.h"
 #include "analysis/base/json.h"
+#include "sim/assert.h"
 
 bool chart_begin(struct chart *chart)
 {
-    *chart = (struct chart){.height = 1};
+    *chart = (struct chart){0};
     chart->program = builder_open(&chart->program_builder, &chart->arena);
     chart->csv = builder_open(&chart->csv_builder, &chart->arena);
     return chart->program_builder.out != NULL && chart->csv_builder.out != NULL;
@@ -35,23 +36,96 @@ void chart_free(struct chart *chart)
     *chart = (struct chart){0};
 }
 
-bool chart_empty(struct chart *chart, const char *format, ...)
+static const char *words_of(struct chart *chart, const char *format, va_list arguments)
+    __attribute__((format(printf, 2, 0)));
+static const char *words_of(struct chart *chart, const char *format, va_list arguments)
 {
     char buffer[WORDING_TEXT_MAX];
+    return builder_format_list(&chart->arena, wording_text(buffer, &chart->wording, format),
+                               arguments);
+}
+
+bool chart_empty(struct chart *chart, const char *format, ...)
+{
     va_list arguments;
     va_start(arguments, format);
-    chart->empty = builder_format_list(&chart->arena, wording_text(buffer, &chart->wording, format),
-                                       arguments);
+    chart->empty = words_of(chart, format, arguments);
     va_end(arguments);
     return !chart->arena.failed;
 }
 
-void chart_quote(FILE *out, const char *text)
+const char *chart_words(struct chart *chart, const char *format, ...)
+{
+    va_list arguments;
+    va_start(arguments, format);
+    const char *text = words_of(chart, format, arguments);
+    va_end(arguments);
+    return text;
+}
+
+void chart_note(struct chart *chart, const char *format, ...)
+{
+    va_list arguments;
+    va_start(arguments, format);
+    const char *note = words_of(chart, format, arguments);
+    va_end(arguments);
+    if (chart->notes == NULL)
+        chart->notes = note;
+    else if (strstr(chart->notes, note) == NULL)
+        chart->notes = builder_format(&chart->arena, "%s %s", chart->notes, note);
+}
+
+static bool is_same(const char *a, const char *b)
+{
+    return a == NULL || b == NULL ? a == b : strcmp(a, b) == 0;
+}
+
+void chart_entry(struct chart *chart, struct chart_entry entry)
+{
+    for (unsigned i = 0; i < chart->legend_count; i++)
+        if (is_same(chart->legend[i].text, entry.text)
+            && is_same(chart->legend[i].point, entry.point))
+            return;
+    (void) ARRAY_APPEND(&chart->arena, chart->legend, chart->legend_count, entry);
+}
+
+struct chart_panel *chart_panel(struct chart *chart)
+{
+    sim_assert(chart->panel_count < CHART_PANELS_MAX);
+    const long at = ftell(chart->program);
+    struct chart_panel *panel = &chart->panels[chart->panel_count++];
+    *panel = (struct chart_panel){.begin = at > 0 ? (size_t) at : 0,
+                                  .height = chart->panel_metric != NULL ? 12 : 15,
+                                  .least_height = 6,
+                                  .least_width = 10};
+    return panel;
+}
+
+void chart_mark(struct chart *chart, struct chart_axis *axis, double at, const char *text)
+{
+    const struct chart_mark mark = {at, builder_format(&chart->arena, "%s", text)};
+    (void) ARRAY_APPEND(&chart->arena, axis->marks, axis->mark_count, mark);
+}
+
+struct chart_axis chart_names(unsigned count, bool downwards)
+{
+    return (struct chart_axis){.from = downwards ? count + 0.5 : 0.5,
+                               .to = downwards ? 0.5 : count + 0.5,
+                               .kind = MARKS_NAMES};
+}
+
+/* gnuplot copies "&#x" and "]]>" into an SVG, where they are markup. */
+static bool begins_markup(const char *text, const char *end)
+{
+    return end - text >= 3 && (memcmp(text, "&#x", 3) == 0 || memcmp(text, "]]>", 3) == 0);
+}
+
+void chart_quote(FILE *out, const char *text, size_t length)
 {
     static const char plain[] = "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789"
                                 " .,:;()/=+-_%<>*?!#";
     fputc('"', out);
-    for (const char *end = text + strlen(text); text < end;) {
+    for (const char *end = text + length; text < end;) {
         const size_t size = xml_character_length(text, (size_t) (end - text));
         const unsigned char c = (unsigned char) *text;
         if (size == 0) /* gnuplot would copy it into the SVG */
@@ -60,9 +134,11 @@ void chart_quote(FILE *out, const char *text)
             fputc(c, out);
         else if (c < ' ' || c == 0x7f)
             fputc(' ', out);
-        else
+        else /* after "\0", gnuplot reads three more digits */
             for (size_t i = 0; i < size; i++)
-                fprintf(out, "\\%03o", (unsigned) (unsigned char) text[i]);
+                fprintf(out, c < 0100 ? "\\%04o" : "\\%03o", (unsigned) (unsigned char) text[i]);
+        if (begins_markup(text, end))
+            fputs("\\342\\200\\213", out); /* a space without width */
         text += size == 0 ? 1 : size;
     }
     fputc('"', out);
@@ -73,42 +149,14 @@ void chart_number(struct chart *chart, const char *name, double value)
     fprintf(chart->program, "%s = %.9g\n", name, value);
 }
 
-void chart_text(struct chart *chart, const char *name, const char *format, ...)
-{
-    va_list arguments;
-    va_start(arguments, format);
-    char buffer[WORDING_TEXT_MAX];
-    const char *text = builder_format_list(
-        &chart->arena, wording_text(buffer, &chart->wording, format), arguments);
-    va_end(arguments);
-    fprintf(chart->program, "%s = ", name);
-    chart_quote(chart->program, text);
-    fputc('\n', chart->program);
-}
-
-void chart_texts(struct chart *chart, const char *name, const char *const *texts, unsigned count)
-{
-    fprintf(chart->program, "array %s[%u]\n", name, count);
-    for (unsigned i = 0; i < count; i++) {
-        fprintf(chart->program, "%s[%u] = ", name, i + 1);
-        chart_quote(chart->program, texts[i]);
-        fputc('\n', chart->program);
-    }
-    if (strcmp(name, "label") != 0)
-        return;
-    chart->legend_count = 0;
-    for (unsigned i = 0; i < count; i++)
-        (void) ARRAY_APPEND(&chart->arena, chart->legend, chart->legend_count,
-                            builder_format(&chart->arena, "%s", texts[i]));
-}
-
 void chart_block(struct chart *chart, const char *name, const char *columns)
 {
     fprintf(chart->program, "$%s << END_OF_DATA\n", name);
     chart->in_csv = columns != NULL;
     chart->column = 0;
-    if (columns != NULL)
-        fprintf(chart->csv, "%s\n", columns);
+    if (columns != NULL && !chart->has_columns)
+        fprintf(chart->csv, "%s%s\n", columns, chart->panel_metric != NULL ? ",metric" : "");
+    chart->has_columns |= columns != NULL;
 }
 
 static void separate(struct chart *chart)
@@ -154,6 +202,8 @@ void chart_cell_text(struct chart *chart, const char *text)
 void chart_row_end(struct chart *chart)
 {
     fputc('\n', chart->program);
+    if (chart->in_csv && chart->panel_metric != NULL)
+        fprintf(chart->csv, ",%s", chart->panel_metric->name);
     if (chart->in_csv)
         fputc('\n', chart->csv);
     chart->column = 0;

@@ -1,4 +1,5 @@
-/* The contents of a picture, for gnuplot and for CSV: texts, numbers, and blocks of rows.
+/* The contents of a picture, for gnuplot and for CSV: its title, axes, legend and notes, and the
+ * numbers and blocks of rows that its script draws. A chart has no size; frame.h lays it out.
  *
  * A name or title from the user cannot run a gnuplot command. It is written as a double-quoted
  * string with octal escapes, or as a quoted cell of a data block. If memory runs out,
@@ -15,7 +16,54 @@
 #include "scenarios/language/text/wording.h"
 #include "sim/metrics.h"
 
-#define CHART_COLOURS 8u /* of style.gp and page.css */
+#define CHART_COLOURS 8u /* of style.gp */
+#define CHART_PANELS_MAX 6u
+
+struct chart_mark {
+    double at;
+    const char *text;
+};
+
+enum chart_marks {
+    MARKS_ROUND,  /* round numbers, as many as fit */
+    MARKS_WHOLE,  /* the same, without fractions */
+    MARKS_VALUES, /* the given numbers; one without room has no text */
+    MARKS_NAMES   /* the given names, 1 apart; each has its text */
+};
+
+struct chart_axis {
+    const char *label; /* or NULL */
+    double from, to;   /* at the left or the bottom, and at the other end */
+    bool logarithmic;
+    enum chart_marks kind;
+    struct chart_mark *marks;
+    unsigned mark_count;
+};
+
+/* A short text that belongs to a place. */
+struct chart_tag {
+    double x, y; /* y NAN: the text stands above the panel */
+    const char *text;
+};
+
+/* The script runs once for each panel. Lengths are in em, the size of the font. */
+struct chart_panel {
+    size_t begin;        /* of its part of the program */
+    const char *heading; /* or NULL */
+    struct chart_axis x, y;
+    double height, least_height, least_width; /* between the axes */
+    double right;                             /* room for what the script draws there */
+    struct chart_tag *tags;
+    unsigned tag_count;
+};
+
+struct chart_entry { /* of the legend */
+    const char *text;
+    /* Its sample: gnuplot's words for the style of a line, a point or a box. Each can be NULL. */
+    const char *line, *point, *box;
+};
+
+enum chart_log { LOG_AUTOMATIC, LOG_NO, LOG_YES };
 
 struct chart {
     struct builder program_builder, csv_builder;
@@ -24,17 +72,22 @@ struct chart {
     FILE *program, *csv; /* NULL after chart_finish() */
     struct arena arena;  /* for the texts of the chart and of its plot */
     bool in_csv;         /* the open block goes to CSV, too */
+    bool has_columns;    /* the CSV has its header */
     unsigned column;     /* of the open row */
     const char *empty;   /* the reason why there is nothing to draw, or NULL */
-    const char **legend; /* the names of the series */
+    const char *title;   /* or NULL */
+    const char *notes;   /* sentences below the legend, or NULL */
+    struct chart_entry *legend;
     unsigned legend_count;
-    const unsigned *looks; /* the colour of each drawn series, from 0; they begin the legend */
-    unsigned look_count;
-    const struct metric_info *metric; /* the main one, if the user can choose it; or NULL */
-    const char *script;               /* NULL: that of the kind of plot */
-    double height;                    /* of the picture; 1 is the usual height */
-    struct wording wording;           /* of the texts, but not of their arguments */
-    uint64_t left_out; /* number of runs that were ignored because they are stored twice */
+    struct chart_panel panels[CHART_PANELS_MAX];
+    unsigned panel_count;
+    /* If each panel shows another metric: that of the open panel. The CSV then has a column
+     * `metric`, and the panels can stand side by side. Otherwise NULL. */
+    const struct metric_info *panel_metric;
+    bool wide;              /* it is made for a screen or a whole page, not for one column */
+    const char *script;     /* NULL: that of the kind of plot */
+    struct wording wording; /* of the texts, but not of their arguments */
+    uint64_t left_out;      /* number of runs that were ignored because they are stored twice */
 };
 
 bool chart_begin(struct chart *chart);
@@ -47,15 +100,26 @@ void chart_free(struct chart *chart);
 bool chart_empty(struct chart *chart, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
-/* Set a variable of the gnuplot program. */
+/* Returns a text in the system's words, which lives in the chart. */
+const char *chart_words(struct chart *chart, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+/* Adds a sentence to the notes, unless they have it. */
+void chart_note(struct chart *chart, const char *format, ...) __attribute__((format(printf, 2, 3)));
+/* Adds an entry to the legend, unless it has an equal one. The texts must live as long as the
+ * chart. */
+void chart_entry(struct chart *chart, struct chart_entry entry);
+
+/* Begins a panel of the usual height, before its numbers and blocks are written. */
+struct chart_panel *chart_panel(struct chart *chart);
+void chart_mark(struct chart *chart, struct chart_axis *axis, double at, const char *text);
+/* An axis for `count` names at 1, 2, 3 …, which chart_mark() adds; `downwards` from the top. */
+struct chart_axis chart_names(unsigned count, bool downwards);
+
+/* Sets a variable of the gnuplot program. */
 void chart_number(struct chart *chart, const char *name, double value);
-void chart_text(struct chart *chart, const char *name, const char *format, ...)
-    __attribute__((format(printf, 3, 4)));
-/* Sets the array NAME[1…count]. The array `label` becomes the legend. */
-void chart_texts(struct chart *chart, const char *name, const char *const *texts, unsigned count);
 
 /* Begins the data block $NAME. `columns` is the header of the CSV, such as "series,time_s". Exactly
- * one block of a chart has it; for other blocks it is NULL, and they do not go to the CSV. */
+ * one block of a panel has it; for other blocks it is NULL, and they do not go to the CSV. */
 void chart_block(struct chart *chart, const char *name, const char *columns);
 /* A value that is not finite means a missing one. */
 void chart_cell(struct chart *chart, double value);
@@ -68,7 +132,6 @@ void chart_series_end(struct chart *chart);
 void chart_block_end(struct chart *chart);
 
 /* Writes any bytes as a quoted gnuplot string. */
-
-void chart_quote(FILE *out, const char *text);
+void chart_quote(FILE *out, const char *text, size_t length);
 
 #endif

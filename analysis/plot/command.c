@@ -17,7 +17,7 @@ static bool write_all(const struct plot_kind *kind, const struct chart *chart,
     if (good && csv != NULL)
         fwrite(chart->csv_text, 1, chart->csv_size, data.file);
     good = good && (csv == NULL || output_flush(&data, failure))
-           && (picture == NULL || plot_draw(kind, chart, to->format, drawn.file, failure));
+           && (picture == NULL || plot_draw(kind, chart, &to->format, drawn.file, failure));
     if (good && to->terminal)
         good = output_open(&screen, "-", failure)
                && plot_draw(kind, chart, plot_format_find("terminal"), screen.file, failure);
@@ -26,12 +26,28 @@ static bool write_all(const struct plot_kind *kind, const struct chart *chart,
     return output_close(&data, good, failure) && good;
 }
 
-static enum exit_status show(const struct plot_kind *kind, const struct chart *chart,
+/* A picture of a given size shrinks its letters until all texts have room. */
+static void warn_of_small_letters(const struct chart *chart, const struct plot_format *format)
+{
+    const struct canvas canvas = canvas_make(chart, format->medium, format->size);
+    if (canvas.shrunk < 0.85)
+        (void) cli_say("warning: the letters have only %.0f %% of their usual size, so that all "
+                       "fits; give a larger --size or only a width, or choose fewer variants",
+                       100 * canvas.shrunk);
+}
+
+static enum exit_status show(const struct plot_kind *kind, struct chart *chart,
                              const struct plot_outputs *to)
 {
     struct failure failure = {0};
     if (chart->empty != NULL)
         return cli_fail(EXIT_FAILED, "nothing to draw: %s", chart->empty);
+    if (to->notes_apart && chart->notes != NULL) {
+        (void) cli_say("for your caption: %s", chart->notes);
+        chart->notes = NULL;
+    }
+    if (to->picture != NULL)
+        warn_of_small_letters(chart, &to->format);
     return write_all(kind, chart, to, &failure) ? EXIT_WELL : cli_fail_with(&failure);
 }
 

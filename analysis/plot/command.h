@@ -6,9 +6,10 @@
 #include "analysis/plot/plot.h"
 
 struct plot_outputs {
-    const char *picture, *csv;        /* files, or NULL */
-    const struct plot_format *format; /* of `picture` */
+    const char *picture, *csv; /* files, or NULL */
+    struct plot_format format; /* of `picture` */
     bool terminal;
+    bool notes_apart; /* print the notes on standard error, and not into the picture */
 };
 
 /* EXIT_FAILED: there is nothing to draw. */

@@ -1,6 +1,7 @@
 /* The plots `downtime` and `election-time`: for each variant, the share of outages or elections
  * that ended within a time. The form is that of figure 16 in Ongaro's thesis. Many variants have a
  * row each instead of a curve. */
+#include <limits.h>
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
@@ -10,13 +11,13 @@
 #include "analysis/compare/sample.h"
 #include "analysis/plot/legend.h"
 #include "analysis/plot/plot.h"
-#include "analysis/plot/shade.h"
+#include "analysis/plot/scale.h"
+#include "analysis/plot/ticks.h"
 #include "analysis/store/read/events.h"
-#include "scenarios/language/text/wording.h"
 
-#define CURVES_MAX CHART_COLOURS
 #define ROWS_MAX 60u /* a picture with more rows would be higher than programs can show */
 #define POINTS_MAX 1000u
+#define STEPS 19u      /* so many percentiles tell whether two curves overlap */
 #define LEFT_EDGE 1e-6 /* s; a log axis has no 0, so shorter times are drawn here */
 
 /* The times of one series in seconds, ascending. `open` further elections had not ended when their
@@ -81,116 +82,137 @@ static const char *remark(struct arena *arena, const struct sample *s)
                           s->open > 0 ? phrase_format("; %u more did not end", s->open).text : "");
 }
 
-static void write_row(struct chart *chart, unsigned series, double time, double share)
+static double drawn_time(const struct scale *x, double time)
+{
+    return (x->axis.logarithmic && time < LEFT_EDGE ? LEFT_EDGE : time) * x->unit.factor;
+}
+
+static void write_row(struct chart *chart, const struct scale *x, unsigned series, double time,
+                      double share)
 {
     chart_cell(chart, series);
-    chart_cell(chart, time);
+    chart_cell_drawn(chart, drawn_time(x, time), time);
     chart_cell(chart, share);
 }
 
 /* Writes all steps of the curve, or POINTS_MAX of them with the first and the last. */
-static void write_curve(struct chart *chart, unsigned series, const struct sample *s,
-                        const char *label)
+static void write_curve(struct chart *chart, const struct scale *x, unsigned series,
+                        const struct sample *s, const char *label)
 {
     double all = s->count + s->open;
-    write_row(chart, series, s->times[0], 0);
+    write_row(chart, x, series, s->times[0], 0);
     chart_cell_text(chart, label);
     chart_row_end(chart);
     unsigned rows = s->count < POINTS_MAX ? s->count : POINTS_MAX;
     for (unsigned i = 0; i < rows; i++) {
         unsigned at
             = rows == s->count ? i : (unsigned) ((uint64_t) i * (s->count - 1) / (rows - 1));
-        write_row(chart, series, s->times[at], 100 * (at + 1) / all);
+        write_row(chart, x, series, s->times[at], 100 * (at + 1) / all);
         chart_cell_text(chart, label);
         chart_row_end(chart);
     }
     chart_series_end(chart);
 }
 
-static void write_legends(struct chart *chart, const struct plot_runs *runs,
-                          const struct sample *samples)
-{
-    struct legend_entry legend[ROWS_MAX];
-    for (unsigned i = 0; i < runs->series_count; i++)
-        legend[i] = (struct legend_entry){samples[i].count > 0, remark(&chart->arena, &samples[i])};
-    legend_write(chart, runs, legend);
-}
+static const double marked[] = {0.5, 0.9, 0.99};
+#define MARKED (sizeof marked / sizeof *marked)
 
 /* Writes a row for each variant, in their order. */
-static void write_rows(struct chart *chart, const struct plot_runs *runs,
-                       const struct sample *samples)
+static void write_rows(struct chart *chart, struct chart_panel *panel, const struct scale *x,
+                       const struct plot_runs *runs, const struct sample *samples)
 {
-    static const double shares[] = {0.5, 0.9, 0.99, 1};
+    unsigned least = UINT_MAX, most = 0;
+    panel->y = chart_names(runs->series_count, true);
     chart_block(chart, "rows", NULL);
     for (unsigned i = 0; i < runs->series_count; i++) {
+        const struct sample *s = &samples[i];
+        const char *name = legend_row_name(chart, runs, i);
+        if (s->count == 0)
+            name = chart_words(chart, "%s: %s", name, remark(&chart->arena, s));
+        else if (s->open > 0)
+            name = chart_words(chart, "%s (%u did not end)", name, s->open);
+        chart_mark(chart, &panel->y, i + 1, name);
+        least = s->count > 0 && s->count < least ? s->count : least;
+        most = s->count > most ? s->count : most;
         chart_cell(chart, i + 1);
-        for (unsigned k = 0; k < sizeof shares / sizeof *shares; k++)
-            chart_cell(chart, percentile(&samples[i], shares[k]));
-        chart_cell_text(chart, legend_text(chart, runs, i, remark(&chart->arena, &samples[i])));
+        chart_cell(chart, drawn_time(x, percentile(s, 0.5)));
+        chart_cell(chart, drawn_time(x, percentile(s, 0.9)));
+        chart_cell(chart, drawn_time(x, s->count > 0 ? s->times[0] : NAN));
+        chart_cell(chart, drawn_time(x, percentile(s, 1)));
         chart_row_end(chart);
     }
     chart_block_end(chart);
-    chart_number(chart, "row_count", runs->series_count);
-    chart_number(chart, "in_rows", runs->series_count > CURVES_MAX);
+    chart_entry(chart, (struct chart_entry){"median", .point = "linetype 1 pointsize 0.7 * dot"});
+    chart_entry(chart, (struct chart_entry){"p90", .point = "linetype 2"});
+    chart_entry(chart, (struct chart_entry){"shortest to longest", .line = "linetype 5"});
+    chart_note(chart, "n = %s%u per row.", least < most ? phrase_format("%u to ", least).text : "",
+               most);
 }
 
-static void write_marks(struct chart *chart, const struct plot_runs *runs,
-                        const struct sample *samples)
+static void write_marks(struct chart *chart, struct chart_panel *panel, const struct scale *x,
+                        const struct plot_runs *runs, const struct sample *samples)
 {
-    static const double shares[] = {0.5, 0.9, 0.99};
+    struct legend_entry legend[CHART_COLOURS];
+    double places[CHART_COLOURS * STEPS];
     chart_block(chart, "marks", NULL);
     for (unsigned i = 0, series = 0; i < runs->series_count; i++) {
-        series += samples[i].count > 0;
-        for (unsigned k = 0; samples[i].count > 0 && k < 3; k++) {
-            const double ended = samples[i].count / (double) (samples[i].count + samples[i].open);
-            write_row(chart, series, percentile(&samples[i], shares[k]), 100 * shares[k] * ended);
+        const struct sample *s = &samples[i];
+        legend[i] = (struct legend_entry){s->count > 0, remark(&chart->arena, s)};
+        series += s->count > 0;
+        for (unsigned k = 0; s->count > 0 && k < MARKED; k++) {
+            const double ended = s->count / (double) (s->count + s->open);
+            write_row(chart, x, series, percentile(s, marked[k]), 100 * marked[k] * ended);
             chart_row_end(chart);
         }
+        for (unsigned k = 0; k < STEPS; k++)
+            places[i * STEPS + k]
+                = ticks_place(&x->axis, drawn_time(x, percentile(s, (k + 1.0) / (STEPS + 1))));
     }
     chart_block_end(chart);
-}
-
-static bool write_chart(struct chart *chart, const struct plot_runs *runs,
-                        const struct sample *samples)
-{
-    double shortest = INFINITY, longest = 0;
-    chart_block(chart, "curves", "series,time_s,share_percent,label");
-    for (unsigned i = 0, series = 0; i < runs->series_count; i++) {
-        const struct sample *s = &samples[i];
-        if (s->count == 0)
-            continue;
-        write_curve(chart, ++series, s, runs->labels[i]);
-        shortest = fmin(shortest, s->times[0]);
-        longest = fmax(longest, s->times[s->count - 1]);
-    }
-    chart_block_end(chart);
-    write_marks(chart, runs, samples);
-    chart_number(chart, "left_edge", LEFT_EDGE);
-    chart_number(chart, "shortest", fmax(shortest, LEFT_EDGE));
-    chart_number(chart, "longest", fmax(longest, LEFT_EDGE));
-    write_rows(chart, runs, samples);
-    write_legends(chart, runs, samples);
-    return true;
+    panel->y = (struct chart_axis){.to = 100};
+    legend_write(chart, runs, legend, true);
+    chart_note(chart, "Marks: p50, p90, p99.");
+    legend_note_overlaps(chart, runs, places, STEPS);
 }
 
 /* What a plot shows. */
 struct subject {
     enum period_kind kind;
-    const char *headline, *axis;
-    const char *things; /* "outages" */
+    const char *time, *share; /* the labels of the axes */
+    const char *things;       /* "outages" */
+    enum chart_log log;
 };
 
-static bool write_all(struct chart *chart, const struct plot_runs *runs,
+static void write_all(struct chart *chart, const struct plot_runs *runs,
                       const struct sample *samples, const struct subject *subject)
 {
-    char headline[WORDING_TEXT_MAX], axis[WORDING_TEXT_MAX];
-    chart_text(chart, "headline", "%s", wording_text(headline, &chart->wording, subject->headline));
-    chart_text(chart, "subtitle", "%s", runs_title(runs).text);
-    chart_text(chart, "time_label", "%s", wording_text(axis, &chart->wording, subject->axis));
-    chart_text(chart, "share_label", "%s that ended within this time", subject->things);
-    bool rows = runs->series_count > CURVES_MAX;
-    chart->height = rows ? 0.4 + 0.085 * runs->series_count : 1 + 0.05 * runs->series_count;
-    return write_chart(chart, runs, samples);
+    struct extent extent = {0};
+    bool tiny = false;
+    for (const struct sample *s = samples; s < samples + runs->series_count; s++)
+        if (s->count > 0) {
+            tiny = tiny || s->times[0] < LEFT_EDGE;
+            extent_add(&extent, fmax(s->times[0], LEFT_EDGE), NAN, NAN);
+            extent_add(&extent, fmax(s->times[s->count - 1], LEFT_EDGE), NAN, NAN);
+        }
+    const bool in_rows = runs->series_count > CHART_COLOURS;
+    const struct scale x = scale_make(chart, &extent, UNIT_SECONDS, subject->time, subject->log);
+    struct chart_panel *panel = chart_panel(chart);
+    chart->title = chart_words(chart, "%s", runs_title(runs));
+    chart_note(chart, "%s.", phrase_counted(runs->count, "run").text);
+    chart_number(chart, "in_rows", in_rows);
+    chart_block(chart, "curves", "series,time_s,share_percent,label");
+    for (unsigned i = 0, series = 0; i < runs->series_count; i++)
+        if (samples[i].count > 0)
+            write_curve(chart, &x, ++series, &samples[i], runs->labels[i]);
+    chart_block_end(chart);
+    if (in_rows)
+        write_rows(chart, panel, &x, runs, samples);
+    else
+        write_marks(chart, panel, &x, runs, samples);
+    panel->x = x.axis;
+    panel->y.label = in_rows ? NULL : subject->share;
+    if (tiny && x.axis.logarithmic)
+        chart_note(chart, "Shorter times are drawn at 1\u00a0µs.");
 }
 
 static bool build(struct database *database, struct plot_runs *runs, const struct subject *subject,
@@ -221,7 +243,7 @@ static bool build(struct database *database, struct plot_runs *runs, const struc
         good = chart_empty(chart, "no %s ended in these runs", subject->things)
                || failure_set(failure, "out of memory");
     else if (good)
-        good = write_all(chart, runs, samples, subject) || failure_set(failure, "out of memory");
+        write_all(chart, runs, samples, subject);
     for (unsigned i = 0; i < runs->series_count; i++)
         free(samples[i].times);
     return good;
@@ -231,10 +253,8 @@ static bool build_downtime(struct database *database, struct plot_runs *runs,
                            const struct plot_request *request, struct chart *chart,
                            struct failure *failure)
 {
-    static const struct subject subject
-        = {PERIOD_OUTAGE, "How long is the cluster without a usable leader?",
-           "downtime: the length of an outage", "outages"};
-    (void) request;
+    const struct subject subject = {PERIOD_OUTAGE, "Length of the outage", "Outages that ended (%)",
+                                    "outages", request->x_log};
     return build(database, runs, &subject, chart, failure);
 }
 
@@ -242,10 +262,8 @@ static bool build_election_time(struct database *database, struct plot_runs *run
                                 const struct plot_request *request, struct chart *chart,
                                 struct failure *failure)
 {
-    static const struct subject subject
-        = {PERIOD_ELECTION, "How long does an election take?",
-           "election time: from the first candidacy to the new leader", "elections"};
-    (void) request;
+    const struct subject subject = {PERIOD_ELECTION, "Length of the election",
+                                    "Elections that ended (%)", "elections", request->x_log};
     return build(database, runs, &subject, chart, failure);
 }
 
@@ -255,13 +273,14 @@ const struct plot_kind downtime_plot = {
     .name = "downtime",
     .about = "share of outages that ended within a time, for each variant, with p50, p90, p99",
     .script = distribution_gp,
+    .logs_x = true,
     .build = build_downtime,
 };
 
 const struct plot_kind election_time_plot = {
     .name = "election-time",
     .about = "share of elections that ended within a time, for each variant, with p50, p90, p99",
-
     .script = distribution_gp,
+    .logs_x = true,
     .build = build_election_time,
 };

@@ -4,7 +4,9 @@
 #include <string.h>
 
 #include "analysis/plot/plot.h"
+#include "analysis/plot/scale.h"
 #include "analysis/plot/series.h"
+#include "analysis/plot/ticks.h"
 
 struct placing {
     const struct plot_runs *runs;
@@ -21,8 +23,11 @@ static uint32_t place(const void *context, int64_t id)
     return column < p->x->count && row < p->y->count ? row * p->x->count + column : GROUP_NONE;
 }
 
+#define FIGURE_COLUMNS_MAX 8u /* with more columns or rows, a bar explains the colours instead */
+#define FIGURE_ROWS_MAX 40u
+
 static void write_cells(struct chart *chart, const struct axis *x, const struct axis *y,
-                        const struct table_row *cells, double factor)
+                        const struct table_row *cells)
 {
     chart_block(chart, "cells", "x,y,estimate,low,high,runs,x_value,y_value");
     for (unsigned row = 0; row < y->count; row++)
@@ -31,10 +36,9 @@ static void write_cells(struct chart *chart, const struct axis *x, const struct 
             bool any = cell->count > 0;
             chart_cell(chart, column + 1);
             chart_cell(chart, row + 1);
-            chart_cell_drawn(chart, any ? cell->estimate * factor : NAN,
-                             any ? cell->estimate : NAN);
-            chart_cell_drawn(chart, any ? cell->low * factor : NAN, any ? cell->low : NAN);
-            chart_cell_drawn(chart, any ? cell->high * factor : NAN, any ? cell->high : NAN);
+            chart_cell(chart, any ? cell->estimate : NAN);
+            chart_cell(chart, any ? cell->low : NAN);
+            chart_cell(chart, any ? cell->high : NAN);
             chart_cell(chart, (double) cell->count);
             chart_cell_text(chart, x->texts[column]);
             chart_cell_text(chart, y->texts[row]);
@@ -43,75 +47,97 @@ static void write_cells(struct chart *chart, const struct axis *x, const struct 
     chart_block_end(chart);
 }
 
-/* Writes the text of each cell, in the words of the tables. A star marks two writers. Returns
- * whether there is a star. */
-static bool write_figures(struct chart *chart, const struct placing *placing,
-                          const struct table *table, double factor)
+/* Writes the colour and the text of each cell. A star marks two writers. Returns the width of the
+ * widest text. */
+static double write_figures(struct chart *chart, const struct placing *placing,
+                            const struct table *table, const struct scale *colours, bool turned)
 {
-    bool *starred = arena_array(&chart->arena, table->count, sizeof *starred), any = false;
-    size_t letters = 0;
+    bool *starred = arena_array(&chart->arena, table->count, sizeof *starred);
+    double widest = 0;
     if (starred == NULL)
-        return false;
+        return 0;
     for (unsigned i = 0; i < placing->runs->count; i++) {
         const uint32_t at = place(placing, placing->runs->runs[i].id);
-        if (at != GROUP_NONE && placing->runs->runs[i].two_writers)
-            any = starred[at] = true;
+        if (at != GROUP_NONE && placing->runs->runs[i].two_writers) {
+            starred[at] = true;
+            chart_note(chart, "*\u00a0Two leaders can write.");
+        }
     }
     chart_block(chart, "figures", NULL);
     for (unsigned i = 0; i < table->count; i++) {
         const struct table_row *cell = &table->rows[i];
-        const struct phrase figure = phrase_metric(table->metric->unit, cell->estimate);
+        const struct phrase figure = caption_number(cell->estimate, colours->unit);
         const char *missing = cell->runs > 0 ? "none" : "no run";
         const struct phrase text
             = phrase_format("%s%s", cell->count > 0 ? figure.text : missing, starred[i] ? "*" : "");
-        const unsigned row = i / placing->x->count;
-        letters = strlen(text.text) > letters ? strlen(text.text) : letters;
-        chart_cell(chart, i % placing->x->count + 1);
-        chart_cell(chart, row + 1);
-        chart_cell(chart, cell->count > 0 ? cell->estimate * factor : NAN);
+        const unsigned column = i % placing->x->count + 1, row = i / placing->x->count + 1;
+        widest = fmax(widest, letters_width(text.text, strlen(text.text), false));
+        chart_cell(chart, turned ? row : column);
+        chart_cell(chart, turned ? column : row);
+        chart_cell(chart, cell->count > 0 ? scale_value(colours, cell->estimate) : NAN);
         chart_cell_text(chart, text.text);
         chart_cell_text(chart, starred[i] ? "*" : "");
         chart_row_end(chart);
     }
     chart_block_end(chart);
-    chart_number(chart, "figure_letters", (double) letters);
-    return any;
+    return widest;
 }
 
-static bool write_chart(const struct plot_runs *runs, const struct axis *x, const struct axis *y,
-                        const struct table *table, struct chart *chart)
+static void write_colours(struct chart *chart, const struct extent *e, const struct scale *colours,
+                          const struct metric_info *metric)
 {
-    static const char *const kinds[]
-        = {"mean over all runs", "over all elections", "maximum over all elections"};
-    const struct table_row *cells = table->rows;
-    uint32_t metric = (uint32_t) (table->metric - metric_infos);
-    double least = INFINITY, most = -INFINITY, largest = 0;
-    for (size_t i = 0; i < (size_t) x->count * y->count; i++) {
-        if (cells[i].count == 0)
-            continue;
-        least = fmin(least, cells[i].estimate);
-        most = fmax(most, cells[i].estimate);
-        largest = fmax(largest, fabs(cells[i].estimate));
-    }
-    if (most < least)
-        return chart_empty(chart, "no run has a value of %s", metric_infos[metric].name);
-    struct metric_scale scale = metric_scale(metric, largest);
-    write_cells(chart, x, y, cells, scale.factor);
-    const bool stars = write_figures(chart, &(struct placing){runs, x, y}, table, scale.factor);
-    chart->metric = table->metric;
-    chart_number(chart, "less_is_better", table->metric->less_is_better);
-    chart_text(chart, "footnote", stars ? "%s two leaders can write" : "%s", stars ? "*" : "");
-    axis_write(x, "x", chart);
-    axis_write(y, "y", chart);
-    chart_number(chart, "least", least * scale.factor);
-    chart_number(chart, "most", most * scale.factor);
-    chart_text(chart, "metric_label", "%s%s%s%s, %s", metric_infos[metric].name,
-               *scale.unit == '\0' ? "" : " (", *scale.unit == '\0' ? "" : scale.unit + 1,
-               *scale.unit == '\0' ? "" : ")", kinds[table->kind]);
-    chart_text(chart, "headline", "%s by %s and %s", metric_infos[metric].name, x->key, y->key);
-    chart_text(chart, "subtitle", "%s; %s is better", runs_title(runs).text,
-               metric_infos[metric].less_is_better ? "less" : "more");
-    chart->height = y->count > 8 ? 0.6 + 0.05 * y->count : 1;
+    const bool logarithmic = colours->axis.logarithmic;
+    const double least = (logarithmic ? e->least_positive : e->least) * colours->unit.factor;
+    const double most = e->most * colours->unit.factor;
+    chart_number(chart, "less_is_better", metric->less_is_better);
+    chart_number(chart, "logarithmic", logarithmic);
+    chart_number(chart, "least", least);
+    const struct chart_axis bar = {.from = least,
+                                   .to = most > least * (1 + 1e-7) ? most : least + 1,
+                                   .logarithmic = logarithmic};
+    struct ticks ticks;
+    chart_number(chart, "most", bar.to);
+    ticks_choose(&ticks, &bar, 9, true);
+    fputs("set cbtics ", chart->program);
+    ticks_write(chart->program, &ticks);
+    fputc('\n', chart->program);
+    chart_note(chart, "Darker is worse.");
+    if (logarithmic)
+        chart_note(chart, "%s: the shades are logarithmic.", caption_metric(metric).text);
+}
+
+static bool write_chart(const struct placing *placing, const struct table *table,
+                        const struct plot_request *request, struct chart *chart)
+{
+    struct extent extent = {0};
+    for (const struct table_row *cell = table->rows; cell < table->rows + table->count; cell++)
+        if (cell->count > 0)
+            extent_add(&extent, cell->estimate, NAN, NAN);
+    if (extent.count == 0)
+        return chart_empty(chart, "no run has a value of %s", table->metric->name);
+    /* Names are long, and read better beside rows than below columns. */
+    const bool turned = request->x == NULL && request->y == NULL
+                        && placing->x->kind >= VALUES_RANGES && placing->y->kind < VALUES_RANGES;
+    const struct axis *across = turned ? placing->y : placing->x;
+    const struct axis *upright = turned ? placing->x : placing->y;
+    const bool written = across->count <= FIGURE_COLUMNS_MAX && upright->count <= FIGURE_ROWS_MAX;
+    chart->title = chart_words(chart, "%s", runs_title(placing->runs));
+    series_note_runs(chart, table, "cell", false);
+    struct chart_panel *panel = chart_panel(chart);
+    const struct scale colours = scale_of_metric(chart, &extent, table->metric, request->y_log);
+    write_cells(chart, placing->x, placing->y, table->rows);
+    const double widest = write_figures(chart, placing, table, &colours, turned);
+    write_colours(chart, &extent, &colours, table->metric);
+    chart_number(chart, "written", written);
+    panel->heading = colours.axis.label;
+    panel->x = axis_evenly(across, chart, false);
+    panel->y = axis_evenly(upright, chart, upright->kind == VALUES_NAMES);
+    if (strcmp(upright->key, "algorithm") == 0)
+        panel->y.label = NULL;
+    panel->least_width = written ? (widest + 0.35) * across->count : panel->least_width;
+    panel->least_height = 3;
+    panel->height = fmin(fmax(2.2 * upright->count, 7), 15);
+    panel->right = written ? 0 : 5.5;
     return true;
 }
 
@@ -163,10 +189,10 @@ static bool build(struct database *database, struct plot_runs *runs,
         return false;
     struct placing placing = {runs, &x, &y};
     struct table table = {0};
-    bool good
-        = table_read_by(database, &metric_infos[metric], x.count * y.count, place, &placing, &table,
-                        failure)
-          && (write_chart(runs, &x, &y, &table, chart) || failure_set(failure, "out of memory"));
+    bool good = table_read_by(database, &metric_infos[metric], x.count * y.count, place, &placing,
+                              &table, failure)
+                && (write_chart(&placing, &table, request, chart)
+                    || failure_set(failure, "out of memory"));
     table_free(&table);
     return good;
 }
@@ -177,7 +203,9 @@ const struct plot_kind heatmap_plot = {
     .name = "heatmap",
     .about = "a metric over two varied parameters (--metric, --x, --y)",
     .script = heatmap_gp,
-    .metrics_max = 1,
+    .metrics_max = CHART_PANELS_MAX,
+    .in_panels = true,
+    .logs_y = true,
     .takes_x = true,
     .takes_y = true,
     .build = build,

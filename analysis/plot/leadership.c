@@ -9,7 +9,7 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
-#include "analysis/plot/name_lines.h"
+#include "analysis/compare/captions.h"
 #include "analysis/plot/plot.h"
 #include "analysis/plot/shade.h"
 #include "analysis/runner/summary/fault_words.h"
@@ -20,6 +20,7 @@
 
 #define ROWS_MAX 40u /* in a larger cluster, only nodes that led have a row */
 #define NAMED_FAULTS_MAX 12u
+#define OUTLINED(fill, line) "fillcolor rgb " fill " fillstyle solid 1 border linecolor rgb " line
 
 enum part { PART_ACTING, PART_PAUSED, PART_SPLIT };
 static const char *const part_names[] = {"acting", "paused", "split_brain"};
@@ -253,13 +254,6 @@ static bool has_successor(const struct bars *bars, unsigned index)
 static void write_believers(struct chart *chart, const struct bars *bars, const struct rows *rows,
                             double unit, enum overlap_writers writers)
 {
-    static const char *const titles[] = {
-        [WRITERS_UNKNOWN] = "two leaders at once",
-        [WRITERS_ONE] = "old leader that cannot write",
-        [WRITERS_SOMETIMES_TWO] = "two leaders; at times both can write",
-        [WRITERS_TWO] = "split brain: both can write",
-    };
-    chart_text(chart, "split_title", "%s", titles[writers]);
     chart_number(chart, "one_writer", writers == WRITERS_ONE);
     chart_block(chart, "believers", NULL);
     for (unsigned i = 0; i < 3; i++) /* outside the picture: gnuplot refuses an empty block */
@@ -277,45 +271,23 @@ static void write_believers(struct chart *chart, const struct bars *bars, const 
     chart_block_end(chart);
 }
 
-/* Writes where a name begins, and its line. A name at the right edge ends there instead. False: no
- * line has room. */
-static bool place_name(struct chart *chart, struct name_lines *lines, const char *text, double at)
+static bool name_faults(struct database *database, const struct plot_run *run, double unit,
+                        struct chart *chart, struct failure *failure)
 {
-    const struct name_place place = name_lines_place(lines, at, strlen(text));
-    chart_cell(chart, place.from < at ? lines->width : at);
-    chart_cell(chart, place.line);
-    return place.line >= 0;
-}
-
-static bool write_fault_names(struct database *database, const struct plot_run *run, double unit,
-                              struct chart *chart, struct failure *failure)
-{
+    struct chart_panel *panel = chart->panels;
     struct stored_fault fault;
     struct selection faults = select_faults(database, run->id, &fault, failure);
-    const double width = run->duration / unit;
-    struct name_lines in_file = {.count = NAME_LINES_MAX, .width = width, .letter = width / 95};
-    struct name_lines on_page = {.count = NAME_LINES_MAX, .width = width, .letter = width / 60};
-    chart_block(chart, "fault_names", NULL);
-    unsigned count = 0, unnamed = 0;
-    while (count <= NAMED_FAULTS_MAX && selection_next(&faults)) {
+    unsigned count = 0;
+    for (; count <= NAMED_FAULTS_MAX && selection_next(&faults); count++) {
         char text[64];
         fault_words_short(text, sizeof text, fault.kind, fault.target);
-        chart_cell_text(chart, text);
-        unnamed += !place_name(chart, &in_file, text, fault.begin / unit);
-        (void) place_name(chart, &on_page, text, fault.begin / unit);
-        chart_row_end(chart);
-        count++;
+        const struct chart_tag tag = {fault.begin / unit, NAN, chart_words(chart, "%s", text)};
+        (void) ARRAY_APPEND(&chart->arena, panel->tags, panel->tag_count, tag);
     }
-    if (count == 0) { /* left of the picture: gnuplot takes an empty block for an error */
-        chart_cell_text(chart, "-");
-        for (unsigned i = 0; i < 4; i++)
-            chart_cell(chart, -1);
-        chart_row_end(chart);
-    }
-    chart_block_end(chart);
-    chart_number(chart, "named_faults", count <= NAMED_FAULTS_MAX ? count : 0);
-    chart_number(chart, "unnamed_faults", count <= NAMED_FAULTS_MAX ? unnamed : 0);
-    chart_number(chart, "fault_count", count);
+    if (count > NAMED_FAULTS_MAX)
+        panel->tag_count = 0;
+    if (count > 0)
+        chart_entry(chart, (struct chart_entry){"active fault", .box = BOX("shade")});
     return selection_close(&faults);
 }
 
@@ -343,7 +315,8 @@ static int write_violations(struct database *database, const struct plot_run *ru
         chart_row_end(chart);
     }
     chart_block_end(chart);
-    chart_number(chart, "violation_count", count);
+    if (count > 0)
+        chart_entry(chart, (struct chart_entry){"broken promise", .point = "linetype 5"});
     return selection_close(&violations) ? count : -1;
 }
 
@@ -366,7 +339,9 @@ static bool write_nonvoters(struct database *database, const struct plot_run *ru
         count++;
     } while (selection_next(&periods));
     chart_block_end(chart);
-    chart_number(chart, "nonvoter_count", count - 1);
+    if (count > 1)
+        chart_entry(chart,
+                    (struct chart_entry){"no vote", .box = OUTLINED("'#f7f0d8'", "'#8a7a40'")});
     return selection_close(&periods);
 }
 
@@ -393,35 +368,47 @@ static void write_stale(const struct plot_request *request, const struct rows *r
         chart_row_end(chart);
     }
     chart_block_end(chart);
-    chart_number(chart, "stale_count", count);
+    if (count > 0)
+        chart_entry(chart, (struct chart_entry){"stale write", .point = "linetype 5 pointtype 9"});
 }
 
-/* Counts the parts, so that the legend explains only those in the picture. */
-static void count_parts(const struct bars *bars, struct chart *chart)
+/* The legend explains only the parts that the picture has. */
+static void explain_parts(const struct bars *bars, enum overlap_writers writers,
+                          struct chart *chart)
 {
+    static const char *const titles[] = {
+        [WRITERS_UNKNOWN] = "two leaders at once",
+        [WRITERS_ONE] = "old leader that cannot write",
+        [WRITERS_SOMETIMES_TWO] = "two leaders; at times both can write",
+        [WRITERS_TWO] = "split brain: both can write",
+    };
+    char title[WORDING_TEXT_MAX];
     unsigned paused = 0, split = 0;
     for (size_t i = 0; i < bars->count; i++) {
         paused += bars->items[i].part == PART_PAUSED;
         split += bars->items[i].part == PART_SPLIT;
     }
-    chart_number(chart, "paused_count", paused);
-    chart_number(chart, "split_count", split);
+    chart_entry(chart, (struct chart_entry){chart_words(chart, "leader, with its term"),
+                                            .box = BOX("sky")});
+    if (paused > 0)
+        chart_entry(chart, (struct chart_entry){chart_words(chart, "paused leader"),
+                                                .line = "linecolor rgb grey linewidth 5"});
+    if (split > 0)
+        chart_entry(chart, (struct chart_entry){
+                               chart_words(chart, "%s",
+                                           wording_text(title, &chart->wording, titles[writers])),
+                               .box = writers == WRITERS_ONE ? OUTLINED("'#ffffff'", "'#444444'")
+                                                             : BOX("dark_red")});
 }
 
-#define SUBTITLE_WIDTH 80u
-
-/* Writes two lines: the scenario and its variant; the seed, the split-brain time and the number of
- * stale writes. */
-static bool write_subtitle(struct database *database, const struct plot_run *run, double split,
-                           struct stored_overlap overlap, struct chart *chart,
-                           struct failure *failure)
+/* Notes the variant, the seed, the split-brain time and the number of stale writes. */
+static bool write_note(struct database *database, const struct plot_run *run, double split,
+                       struct stored_overlap overlap, struct chart *chart, struct failure *failure)
 {
     double stale = 0;
     if (!select_stale_writes(database, run->id, &stale, failure))
         return false;
     struct phrase noted = {""}, two = {"no split brain"};
-    char scenario[SHORT_TITLE_MAX];
-    runs_short_title(scenario, run->scenario);
     if (stale > 0)
         noted = phrase_format(", %s", phrase_counted((uint64_t) stale, "stale write").text);
     if (split > 0 && overlap.writers == WRITERS_ONE)
@@ -432,12 +419,10 @@ static bool write_subtitle(struct database *database, const struct plot_run *run
     else if (split > 0)
         two = phrase_format("split brain, two leaders can write for %s",
                             phrase_seconds(overlap.writing).text);
-    bool named = *run->variant != '\0';
-    bool wrapped = named && strlen(scenario) + strlen(run->variant) > SUBTITLE_WIDTH;
-    chart_text(chart, "subtitle", "%s%s%s", scenario, named && !wrapped ? ", " : "",
-               wrapped ? "" : run->variant);
-    chart_text(chart, "more", "%s%sseed %lld: %s%s", wrapped ? run->variant : "",
-               wrapped ? ", " : "", (long long) run->seed, two.text, noted.text);
+    char words[WORDING_TEXT_MAX];
+    chart_note(chart, "%s%s %lld: %s%s.", caption_variant(&chart->arena, run->variant),
+               *run->variant != '\0' ? ", seed" : "Seed", (long long) run->seed,
+               wording_text(words, &chart->wording, two.text), noted.text);
     return true;
 }
 
@@ -456,29 +441,26 @@ static bool write_chart(struct database *database, const struct plot_run *run,
     }
     qsort(bars->items, bars->count, sizeof *bars->items, by_begin);
     struct time_scale scale = time_scale(run->duration);
+    struct chart_panel *panel = chart_panel(chart);
     write_bars(chart, bars, &rows, scale.seconds);
     write_believers(chart, bars, &rows, scale.seconds, overlap.writers);
-    fprintf(chart->program, "array name[%u]\n", rows.count);
-    for (unsigned i = 0; i < rows.count; i++) {
-        char variable[24];
-        (void) snprintf(variable, sizeof variable, "name[%u]", i + 1);
-        chart_text(chart, variable, "%s", rows.names[i]);
-    }
+    panel->x = time_axis(chart, run->duration, scale);
+    panel->y = chart_names(rows.count, true);
+    panel->y.label = "Node";
+    panel->height = fmin(2.2 * rows.count, 15);
+    for (unsigned i = 0; i < rows.count; i++)
+        chart_mark(chart, &panel->y, i + 1, rows.names[i]);
     chart_number(chart, "rows", rows.count);
     chart_number(chart, "duration", run->duration / scale.seconds);
-    chart_number(chart, "split", split);
-    chart_text(chart, "time_unit", "%s", scale.unit);
-    chart->height = rows.count <= 5 ? 0.85 : 0.6 + 0.05 * rows.count;
-    chart_number(chart, "height", chart->height);
-    count_parts(bars, chart);
+    explain_parts(bars, overlap.writers, chart);
     write_stale(request, &rows, scale.seconds, chart);
     chart_block(chart, "faults", NULL);
     bool good = shade_write(database, run->id, run->duration, scale, chart, failure);
     chart_block_end(chart);
-    good = good && write_fault_names(database, run, scale.seconds, chart, failure)
+    good = good && name_faults(database, run, scale.seconds, chart, failure)
            && write_violations(database, run, &rows, scale.seconds, chart, failure) >= 0
            && write_nonvoters(database, run, &rows, scale.seconds, chart, failure)
-           && write_subtitle(database, run, split, overlap, chart, failure);
+           && write_note(database, run, split, overlap, chart, failure);
     free(rows.names);
     return good;
 }
@@ -487,11 +469,7 @@ static bool build(struct database *database, struct plot_runs *runs,
                   const struct plot_request *request, struct chart *chart, struct failure *failure)
 {
     const struct plot_run *run = request->one_run ? runs_find(runs, request->run) : &runs->runs[0];
-    if (request->one_run || runs->count == 1)
-        chart_text(chart, "headline", "Who leads when?");
-    else
-        chart_text(chart, "headline",
-                   "Who leads when? (one of %u runs; --run or --variant chooses)", runs->count);
+    chart->title = chart_words(chart, "%s", run->scenario);
     struct bars bars = {0};
     bool good = read_leaderships(database, run->id, &bars, failure);
     if (good && bars.count == 0)
@@ -500,6 +478,8 @@ static bool build(struct database *database, struct plot_runs *runs,
     else if (good)
         good = cut_pauses(database, run->id, &bars, failure)
                && write_chart(database, run, request, &bars, chart, failure);
+    if (!request->one_run && runs->count > 1)
+        chart_note(chart, "This is the first of %u runs.", runs->count);
     free(bars.items);
     return good;
 }
@@ -510,7 +490,6 @@ const struct plot_kind leadership_plot = {
     .name = "leadership",
     .about
     = "the leaders of one run (--run) over time, with terms, split brain, faults, violations",
-
     .script = leadership_gp,
     .build = build,
 };

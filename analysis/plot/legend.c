@@ -1,5 +1,9 @@
 #include "analysis/plot/legend.h"
 
+#include <math.h>
+
+#include "analysis/plot/scale.h"
+
 #define UNDRAWN_MAX 8u /* further series without a value are only counted */
 
 struct legend_entry *legend_begin(struct chart *chart, const struct plot_runs *runs)
@@ -7,58 +11,107 @@ struct legend_entry *legend_begin(struct chart *chart, const struct plot_runs *r
     return arena_array(&chart->arena, runs->series_count, sizeof(struct legend_entry));
 }
 
+static const char *name_of(struct chart *chart, const struct plot_runs *runs, unsigned series)
+{
+    return caption_variant(&chart->arena, runs->labels[series]);
+}
+
 const char *legend_text(struct chart *chart, const struct plot_runs *runs, unsigned series,
                         const char *remark)
 {
-    char buffer[WORDING_TEXT_MAX];
-    const char *warning = runs_have_two_writers(runs, series)
-                              ? wording_text(buffer, &chart->wording, " (two leaders can write)")
-                              : "";
-    return builder_format(&chart->arena, "%s%s%s%s", runs->labels[series], warning,
-                          remark == NULL ? "" : ": ", remark == NULL ? "" : remark);
+    return chart_words(
+        chart, runs_have_two_writers(runs, series) ? "%s (two leaders can write)%s%s" : "%s%s%s",
+        name_of(chart, runs, series), remark == NULL ? "" : ": ", remark == NULL ? "" : remark);
 }
 
-/* A series keeps its place among those of the whole database. Beyond the last colour, two places
- * could look alike, so the series then take the colours in their order. */
-static void write_looks(struct chart *chart, const struct plot_runs *runs,
-                        const struct legend_entry *entries, unsigned drawn)
+const char *legend_row_name(struct chart *chart, const struct plot_runs *runs, unsigned series)
 {
-    unsigned *looks = arena_array(&chart->arena, drawn + 1, sizeof *looks);
-    bool fit = true;
-    for (unsigned i = 0, at = 0; looks != NULL && i < runs->series_count; i++)
-        if (entries[i].drawn) {
-            looks[at] = runs_place(runs, i);
-            fit = fit && looks[at] < CHART_COLOURS;
-            at++;
-        }
-    fprintf(chart->program, "array look[%u]\n", drawn);
-    for (unsigned i = 0; looks != NULL && i < drawn; i++) {
-        looks[i] = fit ? looks[i] : i;
-        fprintf(chart->program, "look[%u] = %u\n", i + 1, looks[i] + 1);
-    }
-    chart->looks = looks;
-    chart->look_count = looks == NULL ? 0 : drawn;
+    if (!runs_have_two_writers(runs, series))
+        return name_of(chart, runs, series);
+    chart_note(chart, "*\u00a0Two leaders can write.");
+    return builder_format(&chart->arena, "*%s", name_of(chart, runs, series));
+}
+
+void legend_add(struct chart *chart, const char *text, unsigned look, bool with_line)
+{
+    const char *style = builder_format(&chart->arena, "linetype %u", look % CHART_COLOURS + 1);
+    chart_entry(chart, (struct chart_entry){text, with_line ? style : NULL, style, NULL});
 }
 
 void legend_write(struct chart *chart, const struct plot_runs *runs,
-                  const struct legend_entry *entries)
+                  const struct legend_entry *entries, bool with_lines)
 {
-    const char **texts = arena_array(&chart->arena, runs->series_count + 1, sizeof *texts);
-    unsigned count = 0;
-    if (texts == NULL)
-        return;
-    for (unsigned i = 0; i < runs->series_count; i++)
-        if (entries[i].drawn)
-            texts[count++] = legend_text(chart, runs, i, entries[i].remark);
-    const unsigned drawn = count;
-    for (unsigned i = 0; i < runs->series_count && count - drawn < UNDRAWN_MAX; i++)
+    unsigned drawn = 0, undrawn = 0;
+    bool placed = true;
+    for (unsigned i = 0; i < runs->series_count; i++) {
+        drawn += entries[i].drawn;
+        placed = placed && (!entries[i].drawn || runs_place(runs, i) < CHART_COLOURS);
+    }
+    /* A series keeps its place among those of the whole database. Beyond the last colour, two
+     * places could look alike, so the series then take the colours in their order. */
+    fprintf(chart->program, "series = %u\narray look[%u]\n", drawn, drawn);
+    for (unsigned i = 0, at = 0; i < runs->series_count; i++) {
         if (!entries[i].drawn)
-            texts[count++] = legend_text(chart, runs, i, entries[i].remark);
-    const unsigned others = runs->series_count - count;
-    if (others > 0)
-        texts[count++] = builder_format(&chart->arena, "and %u more without a value", others);
-    chart_texts(chart, "label", texts, count);
-    chart_number(chart, "series", drawn);
-    chart_number(chart, "labels", count);
-    write_looks(chart, runs, entries, drawn);
+            continue;
+        const unsigned own = runs->series_count <= CHART_COLOURS ? i : at;
+        const unsigned look = placed ? runs_place(runs, i) : own;
+        fprintf(chart->program, "look[%u] = %u\n", ++at, look + 1);
+        legend_add(chart, legend_text(chart, runs, i, entries[i].remark), look, with_lines);
+    }
+    for (unsigned i = 0; i < runs->series_count; i++)
+        if (!entries[i].drawn && ++undrawn <= UNDRAWN_MAX)
+            chart_entry(chart, (struct chart_entry){
+                                   .text = legend_text(chart, runs, i, entries[i].remark)});
+    if (undrawn > UNDRAWN_MAX)
+        chart_entry(chart,
+                    (struct chart_entry){.text = chart_words(chart, "and %u more without a value",
+                                                             undrawn - UNDRAWN_MAX)});
+}
+
+enum overlap { OVERLAP_NONE, OVERLAP_PARTLY, OVERLAP_WHOLLY };
+
+/* Curves that only cross do not overlap. */
+static enum overlap overlap_of(const double *a, const double *b, unsigned points)
+{
+    unsigned common = 0, close = 0, stretches = 0;
+    bool before = false;
+    for (unsigned i = 0; i < points; i++) {
+        const bool touches = fabs(a[i] - b[i]) < SCALE_TOUCHING;
+        common += !isnan(a[i]) && !isnan(b[i]);
+        close += touches;
+        stretches += touches && before;
+        before = touches;
+    }
+    if (close > 0 && close == common)
+        return OVERLAP_WHOLLY;
+    return stretches > 0 && 8 * stretches >= points - 1 ? OVERLAP_PARTLY : OVERLAP_NONE;
+}
+
+void legend_note_overlaps(struct chart *chart, const struct plot_runs *runs, const double *places,
+                          unsigned points)
+{
+    bool *told = arena_array(&chart->arena, runs->series_count, sizeof *told);
+    for (unsigned i = 0; told != NULL && i < runs->series_count; i++) {
+        const char *names = NULL;
+        const char *last = name_of(chart, runs, i);
+        bool wholly = true;
+        for (unsigned k = i + 1; k < runs->series_count; k++) {
+            const enum overlap o
+                = overlap_of(places + (size_t) i * points, places + (size_t) k * points, points);
+            if (o == OVERLAP_NONE || (told[i] && told[k]))
+                continue;
+            names = names == NULL ? last : builder_format(&chart->arena, "%s, %s", names, last);
+            last = name_of(chart, runs, k);
+            wholly = wholly && o == OVERLAP_WHOLLY;
+            told[k] = true;
+        }
+        if (names == NULL)
+            continue;
+        const char *how = wholly ? "overlap" : "partly overlap";
+        if (chart->panel_metric != NULL)
+            chart_note(chart, "%s: %s and %s %s.", caption_metric(chart->panel_metric).text, names,
+                       last, how);
+        else
+            chart_note(chart, "The curves of %s and %s %s.", names, last, how);
+    }
 }

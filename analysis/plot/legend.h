@@ -1,5 +1,5 @@
 /* The legend of a plot. It names every series, also one that has nothing to draw, and gives a
- * series the same colour in all plots of a database. */
+ * series the same look in all plots of a database. */
 #ifndef CONCLAVE_PLOT_LEGEND_H
 #define CONCLAVE_PLOT_LEGEND_H
 
@@ -17,9 +17,19 @@ struct legend_entry *legend_begin(struct chart *chart, const struct plot_runs *r
 /* Returns the name of a series, with a warning if it had two writers, and then the remark. */
 const char *legend_text(struct chart *chart, const struct plot_runs *runs, unsigned series,
                         const char *remark);
+/* The name for a row of its own, where room is short: a star and a note replace the warning. */
+const char *legend_row_name(struct chart *chart, const struct plot_runs *runs, unsigned series);
 
-/* Writes label[1…labels] and look[1…series]. The `series` that are drawn come first. */
+/* Adds an entry with the colour and the shape of a look, which counts from 0. */
+void legend_add(struct chart *chart, const char *text, unsigned look, bool with_line);
+
+/* Adds the entries, the drawn ones first. Writes their number `series`, and look[1…series]. */
 void legend_write(struct chart *chart, const struct plot_runs *runs,
-                  const struct legend_entry *entries);
+                  const struct legend_entry *entries, bool with_lines);
+
+/* Notes which curves hide each other. `places` has `points` numbers for each series: where its
+ * curve is, as a share of the axis, or NAN. */
+void legend_note_overlaps(struct chart *chart, const struct plot_runs *runs, const double *places,
+                          unsigned points);
 
 #endif

@@ -5,13 +5,16 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/compare/captions.h"
 #include "analysis/plot/plot.h"
 #include "analysis/plot/series.h"
+
+#define GUIDE "linecolor rgb '#aaaaaa' linewidth 3" /* as in messages.gp */
 
 /* Puts the cluster sizes of the runs on an axis. */
 static bool sizes_of(const struct plot_runs *runs, struct axis *axis)
 {
-    *axis = (struct axis){.key = "cluster.nodes", .numeric = true};
+    *axis = (struct axis){.key = "cluster.nodes", .kind = VALUES_COUNTS};
     for (unsigned i = 0; i < runs->count; i++) {
         unsigned at = 0;
         while (at < axis->count && axis->at[at] != runs->runs[i].nodes)
@@ -38,32 +41,51 @@ static unsigned find_size(const struct axis *axis, const struct plot_run *run)
     return at;
 }
 
-/* A log axis has no 0. */
-static void leave_out_zero(struct table *table)
+/* Lines that grow with n and with n², from below the lowest point of the smallest cluster. */
+static void write_guides(struct chart *chart, const struct axis *axis, const struct table *table)
+{
+    double least = INFINITY, largest = 0;
+    unsigned first = axis->count;
+    for (unsigned i = 0; i < table->count; i++) {
+        const struct table_row *row = &table->rows[i];
+        if (row->count == 0 || row->estimate <= 0)
+            continue;
+        largest = fmax(largest, row->estimate);
+        least = fmin(least, row->estimate / axis->at[i % axis->count]);
+        first = i % axis->count < first ? i % axis->count : first;
+    }
+    const double factor = caption_unit(table->metric->unit, largest).factor;
+    const double from = 0.8 * least * axis->at[first] * factor;
+    struct chart_axis *y = &chart->panels[chart->panel_count - 1].y;
+    y->from = fmin(y->from, from);
+    chart_number(chart, "smallest", axis->at[first]);
+    chart_number(chart, "largest", axis->at[axis->count - 1]);
+    chart_number(chart, "least", from);
+    chart_entry(chart, (struct chart_entry){"growth with n", .line = GUIDE " dashtype solid"});
+    chart_entry(chart, (struct chart_entry){"growth with n²", .line = GUIDE " dashtype (3,2)"});
+}
+
+static bool has_positive(const struct table *table)
 {
     for (size_t i = 0; i < table->count; i++)
-        if (table->rows[i].count > 0 && table->rows[i].estimate <= 0)
-            table->rows[i].count = 0;
+        if (table->rows[i].count > 0 && table->rows[i].estimate > 0)
+            return true;
+    return false;
 }
 
 static bool write_chart(const struct plot_runs *runs, const struct axis *axis,
-                        const struct table *table, struct chart *chart)
+                        const struct table *table, const struct plot_request *request,
+                        struct chart *chart)
 {
-    uint32_t metric = (uint32_t) (table->metric - metric_infos);
-    if (series_write(chart, runs, axis, table) == 0)
+    if (!has_positive(table))
         return chart_empty(chart, "%s is 0 in all runs", table->metric->name);
-    double least = INFINITY;
-    unsigned smallest = axis->count;
-    for (unsigned i = 0; i < table->count; i++)
-        if (table->rows[i].count > 0) {
-            least = fmin(least, table->rows[i].estimate);
-            smallest = i % axis->count < smallest ? i % axis->count : smallest;
-        }
-    chart_number(chart, "smallest", axis->at[smallest]);
-    chart_number(chart, "largest", axis->at[axis->count - 1]);
-    chart_number(chart, "least", least * metric_scale(metric, least).factor);
-    chart_text(chart, "headline", "How does the cost of an election grow with the cluster?");
-    chart_text(chart, "subtitle", "%s; bars: 95 %% confidence", runs_title(runs).text);
+    struct chart_panel *panel
+        = series_write(chart, runs, axis, table, request->x_log == LOG_NO ? LOG_NO : LOG_YES,
+                       request->y_log == LOG_NO ? LOG_NO : LOG_YES);
+    if (panel == NULL)
+        return false;
+    panel->x.label = "Number of nodes n";
+    write_guides(chart, axis, table);
     return true;
 }
 
@@ -92,9 +114,9 @@ static bool build(struct database *database, struct plot_runs *runs,
     if (!series_few(runs, &axis, find_size, failure))
         return false;
     bool good = series_read(database, runs, &axis, find_size, metric, &table, failure);
-    leave_out_zero(&table);
     good = good
-           && (write_chart(runs, &axis, &table, chart) || failure_set(failure, "out of memory"));
+           && (write_chart(runs, &axis, &table, request, chart)
+               || failure_set(failure, "out of memory"));
     table_free(&table);
     return good;
 }
@@ -104,8 +126,10 @@ extern const char messages_gp[];
 const struct plot_kind messages_plot = {
     .name = "messages",
     .about = "messages per election by cluster size, compared with n and n²",
-
     .script = messages_gp,
-    .metrics_max = 1,
+    .metrics_max = CHART_PANELS_MAX,
+    .in_panels = true,
+    .logs_x = true,
+    .logs_y = true,
     .build = build,
 };

@@ -1,4 +1,4 @@
-/* Chooses the metric of a plot, and a readable unit for its values. */
+/* Chooses the metric of a plot. */
 #ifndef CONCLAVE_PLOT_METRIC_H
 #define CONCLAVE_PLOT_METRIC_H
 
@@ -11,18 +11,5 @@
  * ones. False: *failure says why. */
 bool metric_choose(struct database *database, const struct plot_runs *runs, const char *name,
                    uint32_t *metric, struct failure *failure);
-
-/* Whether a second writer makes the metric look better: it leads and writes where a safe cluster
- * would have an outage. */
-bool metric_is_flattered(const struct metric_info *metric);
-
-/* Multiply the values by `factor` to get them in `unit`, for example " %" or " ms". `unit` is ""
- * for a plain number. The choice depends on the `largest` value. */
-
-struct metric_scale {
-    double factor;
-    const char *unit;
-};
-struct metric_scale metric_scale(uint32_t metric, double largest);
 
 #endif

@@ -1,5 +1,6 @@
 #include "analysis/plot/observed.h"
 
+#include <math.h>
 #include <string.h>
 
 #include "analysis/plot/shade.h"
@@ -10,6 +11,11 @@
 
 extern const char observed_leaders_gp[], observed_storm_gp[];
 
+static const char *logs_label(struct chart *chart, const struct plot_run *run)
+{
+    return chart_words(chart, "Time in the logs (%s)", time_scale(run->duration).unit);
+}
+
 static bool build_leaders(struct database *database, const struct plot_run *run,
                           struct chart *chart, struct failure *failure)
 {
@@ -18,6 +24,7 @@ static bool build_leaders(struct database *database, const struct plot_run *run,
     unsigned count = 0;
     struct stored_leadership l;
     struct selection rows = select_leaderships(database, run->id, BY_BEGIN_AND_NODE, &l, failure);
+    struct chart_panel *panel = chart_panel(chart);
     chart_block(chart, "bars", "row,begin,end,node");
     while (selection_next(&rows)) {
         unsigned row = 0;
@@ -38,17 +45,15 @@ static bool build_leaders(struct database *database, const struct plot_run *run,
     if (count == 0)
         return chart_empty(chart, "the logs name no leader")
                || failure_set(failure, "out of memory");
-    fprintf(chart->program, "array name[%u]\n", count);
-    for (unsigned i = 0; i < count; i++) {
-        char variable[24];
-        (void) snprintf(variable, sizeof variable, "name[%u]", i + 1);
-        chart_text(chart, variable, "%.40s", names[i]);
-    }
-    chart_text(chart, "headline", "Who led when?");
-    chart_text(chart, "subtitle", "%s", run->scenario);
-    chart_text(chart, "time_unit", "%s", scale.unit);
+    panel->y = chart_names(count, true);
+    for (unsigned i = 0; i < count; i++)
+        chart_mark(chart, &panel->y, i + 1, names[i]);
+    panel->height = fmin(2.5 * count, 15);
+    panel->x = time_axis(chart, run->duration, scale);
+    panel->x.label = logs_label(chart, run);
+    panel->heading = "Who led when?";
+    chart->title = chart_words(chart, "%s", run->scenario);
     chart_number(chart, "duration", run->duration / scale.seconds);
-    chart->height = count <= 5 ? 0.85 : 0.6 + 0.05 * count;
     chart->script = observed_leaders_gp;
     return true;
 }
@@ -71,6 +76,12 @@ bool observed_build(const struct plot_kind *kind, struct database *database, str
     if (kind == plot_find("leadership"))
         return build_leaders(database, run, chart, failure);
     chart->script = observed_storm_gp;
-    return kind->build(database, runs, &(struct plot_request){.one_run = true, .run = run->id},
-                       chart, failure);
+    if (!kind->build(database, runs, &(struct plot_request){.one_run = true, .run = run->id}, chart,
+                     failure))
+        return false;
+    /* Logs tell neither the faults, nor which elections were needless. */
+    chart->legend_count = 0;
+    chart->panels[0].heading = NULL;
+    chart->panels[0].x.label = logs_label(chart, run);
+    return true;
 }

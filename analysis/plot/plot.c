@@ -4,12 +4,13 @@
 #include <string.h>
 #include <strings.h>
 
+#include "analysis/compare/table.h"
 #include "analysis/plot/gnuplot.h"
 #include "analysis/plot/observed.h"
 #include "analysis/store/stored_wording.h"
 
 /* Made at build time from the files of this folder. */
-extern const char style_gp[], legend_gp[];
+extern const char style_gp[];
 
 #define PLOTS(X)                                                                                   \
     X(downtime)                                                                                    \
@@ -32,6 +33,41 @@ const struct plot_kind *plot_find(const char *name)
         if (strcmp((*k)->name, name) == 0)
             return *k;
     return NULL;
+}
+
+/* Builds a panel for each metric. A picture would mislead if one of them were missing. */
+static bool build_panels(const struct plot_kind *kind, struct database *database,
+                         struct plot_runs *runs, const struct plot_request *request,
+                         struct chart *chart, struct failure *failure)
+{
+    if (!kind->in_panels || request->metric_count < 2)
+        return kind->build(database, runs, request, chart, failure);
+    bool good = true;
+    for (unsigned i = 0; good && chart->empty == NULL && i < request->metric_count; i++) {
+        struct plot_request one = *request;
+        uint32_t metric;
+        one.metrics = &request->metrics[i];
+        one.metric_count = 1;
+        if (!metric_named(*one.metrics, strlen(*one.metrics), &metric, failure))
+            return false;
+        chart->panel_metric = &metric_infos[metric];
+        good = kind->build(database, runs, &one, chart, failure);
+    }
+    return good;
+}
+
+static void take_texts(struct chart *chart, const struct plot_request *request)
+{
+    if (request->title != NULL)
+        chart->title = request->title;
+    for (unsigned i = 0; i < chart->panel_count; i++) {
+        struct chart_panel *p = &chart->panels[i];
+        if (request->x_label != NULL && p->x.label != NULL)
+            p->x.label = request->x_label;
+        if (request->y_label_count > 0)
+            p->y.label
+                = request->y_labels[i < request->y_label_count ? i : request->y_label_count - 1];
+    }
 }
 
 bool plot_build(const struct plot_kind *kind, struct database *database,
@@ -61,7 +97,8 @@ bool plot_build(const struct plot_kind *kind, struct database *database,
     else if (good && database_is_observed(database))
         good = observed_build(kind, database, &runs, request, chart, failure);
     else if (good)
-        good = kind->build(database, &runs, request, chart, failure);
+        good = build_panels(kind, database, &runs, request, chart, failure);
+    take_texts(chart, request);
     runs_free(&runs);
     runs_free(&whole);
     groups_free(&groups);
@@ -73,21 +110,17 @@ bool plot_build(const struct plot_kind *kind, struct database *database,
 
 /* ---- Formats --------------------------------------------------------------------------------- */
 
-#define PICTURE_WIDTH 830
-#define PICTURE_HEIGHT 470
-
 static const struct plot_format formats[] = {
-    {"svg", "svg font \"DejaVu Sans,sans-serif,12\" background '#ffffff'", true, 0, 0},
-    {"png", "pngcairo font 'DejaVu Sans,10.5' background '#ffffff'", true, 0, 0},
-    {"pdf", "pdfcairo font 'DejaVu Sans,9' background '#ffffff'", false, 0, 0},
-    {"terminal", "dumb", false, 0, 0},
-    {"gp", NULL, true, 0, 0},
+    {.name = "svg", .medium = MEDIUM_SVG},
+    {.name = "png", .medium = MEDIUM_PNG},
+    {.name = "pdf", .medium = MEDIUM_PDF},
+    {.name = "terminal", .medium = MEDIUM_TERMINAL},
+    {.name = "gp", .medium = MEDIUM_SVG, .is_program = true},
 };
 
-#define PAGE_TERMINAL "svg font \"DejaVu Sans,sans-serif,14\""
 const struct plot_format plot_page_formats[PLOT_PAGE_FORMATS] = {
-    [PLOT_WIDE] = {"wide", PAGE_TERMINAL, true, 580, 380},
-    [PLOT_NARROW] = {"narrow", PAGE_TERMINAL, true, 350, 330},
+    [PLOT_WIDE] = {"wide", MEDIUM_SVG, .size = {.width = 580, .font = 14}},
+    [PLOT_NARROW] = {"narrow", MEDIUM_SVG, .size = {.width = 358, .font = 12}},
 };
 
 const struct plot_format *plot_format_find(const char *name)
@@ -99,34 +132,27 @@ const struct plot_format *plot_format_find(const char *name)
     return NULL;
 }
 
-static void write_terminal(const struct plot_format *format, double height, FILE *out)
-{
-    const char *terminal = format->terminal != NULL ? format->terminal : formats[0].terminal;
-    unsigned width = format->width > 0 ? format->width : PICTURE_WIDTH;
-    unsigned usual = format->height > 0 ? format->height : PICTURE_HEIGHT;
-    fprintf(out, "on_page = %d\nnarrow = %d\n", format->width > 0,
-            format == &plot_page_formats[PLOT_NARROW]);
-    if (strcmp(format->name, "terminal") == 0)
-        fprintf(out, "set terminal dumb noenhanced size 110,%d\nin_terminal = 1\n",
-                (int) (34 * height));
-    else if (format->pixels)
-        fprintf(out, "set terminal %s noenhanced size %u,%d\nin_terminal = 0\n", terminal, width,
-                (int) (usual * height));
-    else
-        fprintf(out, "set terminal %s noenhanced size 18cm,%.1fcm\nin_terminal = 0\n", terminal,
-                10.2 * height);
-}
-
 void plot_write_program(const struct plot_kind *kind, const struct chart *chart,
                         const struct plot_format *format, FILE *out)
 {
+    struct canvas canvas = canvas_make(chart, format->medium, format->size);
+    struct frame *frame = &canvas.frame;
+    frame->sheet.out = out;
     fprintf(out, "# A `%s` plot by Conclave. To draw it: gnuplot THIS_FILE > picture.svg\n\n",
-
             kind->name);
-    write_terminal(format, chart->height, out);
-    fwrite(chart->program_text, 1, chart->program_size, out);
-    fprintf(out, "\n%s\n%s\n", style_gp, legend_gp);
-    wording_put_quoted(out, &chart->wording, chart->script != NULL ? chart->script : kind->script);
+    canvas_write(&canvas, out);
+    fprintf(out, "\n%s\n%s", style_gp, chart->panel_count > 1 ? "set multiplot\n" : "");
+    frame_write(frame);
+    for (unsigned i = 0; i < chart->panel_count; i++) {
+        const size_t begin = i == 0 ? 0 : chart->panels[i].begin;
+        const size_t end
+            = i + 1 < chart->panel_count ? chart->panels[i + 1].begin : chart->program_size;
+        fputs(i == 0 ? "\n" : "\nunset label; unset arrow; unset object\n", out);
+        panel_write(&frame->sheet, &chart->panels[i], &frame->boxes[i]);
+        fwrite(chart->program_text + begin, 1, end - begin, out);
+        fprintf(out, "\n%s", chart->script != NULL ? chart->script : kind->script);
+    }
+    fputs(chart->panel_count > 1 ? "unset multiplot\n" : "", out);
 }
 
 bool plot_draw(const struct plot_kind *kind, const struct chart *chart,
@@ -137,7 +163,7 @@ bool plot_draw(const struct plot_kind *kind, const struct chart *chart,
     plot_write_program(kind, chart, format, builder_open(&b, &arena));
     const char *program = builder_close(&b);
     bool good = arena_check(&arena, failure);
-    if (good && format->terminal != NULL)
+    if (good && !format->is_program)
         good = gnuplot_draw(program, b.size, out, failure);
     else
         fwrite(program, 1, b.size, out); /* closing the file reports an error */

@@ -3,7 +3,7 @@
 #ifndef CONCLAVE_PLOT_PLOT_H
 #define CONCLAVE_PLOT_PLOT_H
 
-#include "analysis/plot/chart.h"
+#include "analysis/plot/canvas.h"
 #include "analysis/plot/runs.h"
 
 struct plot_mark { /* an event at a node */
@@ -20,6 +20,11 @@ struct plot_request {
     int64_t run;                          /* the id after --run */
     const struct plot_mark *stale_writes; /* of that run, for the plot `leadership`; borrowed */
     unsigned stale_write_count;
+    const char *title, *x_label; /* NULL: the usual one; "": none */
+    const char *const *y_labels; /* one for each panel; the last one also for further panels */
+    unsigned y_label_count;
+    enum chart_log x_log, y_log;
+    bool for_csv; /* a script may read the figures, so the data must not choose the metrics */
 };
 
 struct plot_kind {
@@ -28,6 +33,8 @@ struct plot_kind {
     const char *script;   /* the text of NAME.gp */
     unsigned metrics_max; /* how often --metric can be given; 0: not at all */
     bool takes_x, takes_y;
+    bool in_panels;      /* each --metric gets a panel, and a call of build() */
+    bool logs_x, logs_y; /* the axis can be logarithmic */
     /* Fills the chart, or calls chart_empty() with the reason why there is nothing to draw. There
      * is at least one run. False: *failure says why. */
     bool (*build)(struct database *database, struct plot_runs *runs,
@@ -47,13 +54,12 @@ bool plot_build(const struct plot_kind *kind, struct database *database,
 /* An output format of a picture. */
 struct plot_format {
     const char *name; /* the ending of the file name, such as "svg"; "terminal" for the screen */
-    const char *terminal;   /* gnuplot's terminal; NULL: write the gnuplot program itself */
-    bool pixels;            /* the size is in pixels, not in centimetres or characters */
-    unsigned width, height; /* of a picture on a web page; 0: the usual size */
+    enum canvas_medium medium;
+    bool is_program; /* write the gnuplot program itself */
+    struct canvas_size size;
 };
 
-/* Pictures on a web page: one for a wide screen, and one for a narrow screen. The page writes the
- * title and the legend (chart->legend), so that their letters keep their size. */
+/* Pictures on a web page: one for a wide screen, and one for a narrow screen. */
 enum { PLOT_WIDE, PLOT_NARROW, PLOT_PAGE_FORMATS };
 extern const struct plot_format plot_page_formats[PLOT_PAGE_FORMATS];
 
@@ -61,7 +67,6 @@ extern const struct plot_format plot_page_formats[PLOT_PAGE_FORMATS];
 const struct plot_format *plot_format_find(const char *name);
 
 /* Writes the whole gnuplot program: terminal, data, style and script. The program uses no files. */
-
 void plot_write_program(const struct plot_kind *kind, const struct chart *chart,
                         const struct plot_format *format, FILE *out);
 

@@ -349,27 +349,7 @@ bool runs_have_two_writers(const struct plot_runs *runs, unsigned series)
     return false;
 }
 
-void runs_short_title(char text[SHORT_TITLE_MAX], const char *title)
+const char *runs_title(const struct plot_runs *runs)
 {
-    static const char more[] = "…";
-    size_t length = strlen(title);
-    if (length >= SHORT_TITLE_MAX) {
-        length = SHORT_TITLE_MAX - sizeof more;
-        while (length > 0
-               /* do not cut inside a UTF-8 character */
-               && ((unsigned char) title[length] & 0xc0) == 0x80)
-            length--;
-        memcpy(text + length, more, sizeof more);
-    } else {
-        text[length] = '\0';
-    }
-    memcpy(text, title, length);
-}
-
-struct phrase runs_title(const struct plot_runs *runs)
-{
-    char scenario[SHORT_TITLE_MAX];
-    runs_short_title(scenario, runs->runs[0].scenario);
-    return phrase_format("%s (%u %s)", runs->several_scenarios ? "Several scenarios" : scenario,
-                         runs->count, plural(runs->count, "run", "runs"));
+    return runs->several_scenarios ? "Several scenarios" : runs->runs[0].scenario;
 }

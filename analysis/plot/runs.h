@@ -74,11 +74,7 @@ const char *runs_parameter(const struct plot_run *run, const char *key);
  * first. Returns the number of keys, which are borrowed. */
 unsigned runs_varied(const struct plot_runs *runs, const char **keys, unsigned max);
 
-/* Writes the beginning of a scenario's title, because the title of a picture must be short. */
-#define SHORT_TITLE_MAX 68
-void runs_short_title(char text[SHORT_TITLE_MAX], const char *title);
-
-/* Returns a title for all runs, such as "Quick start (12 runs)". */
-struct phrase runs_title(const struct plot_runs *runs);
+/* The title of the scenario, or "Several scenarios". */
+const char *runs_title(const struct plot_runs *runs);
 
 #endif

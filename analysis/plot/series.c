@@ -5,6 +5,8 @@
 #include <string.h>
 
 #include "analysis/plot/legend.h"
+#include "analysis/plot/scale.h"
+#include "analysis/plot/ticks.h"
 #include "scenarios/language/diagnostic.h"
 
 struct placing {
@@ -52,34 +54,71 @@ bool series_few(const struct plot_runs *runs, const struct axis *axis, axis_find
                                SERIES_SHOWN_MAX, count);
 }
 
-static double largest_of(const struct table *t)
+void series_note_runs(struct chart *chart, const struct table *table, const char *point,
+                      bool with_bars)
 {
-    double largest = 0;
-    for (size_t i = 0; i < t->count; i++)
-        if (t->rows[i].count > 0)
-            largest = fmax(largest, fabs(t->rows[i].estimate));
-    return largest;
+    uint64_t least = UINT64_MAX, most = 0, open = 0;
+    bool some = false, all = true;
+    for (const struct table_row *row = table->rows; row < table->rows + table->count; row++) {
+        if (row->count == 0)
+            continue;
+        least = row->runs < least ? row->runs : least;
+        most = row->runs > most ? row->runs : most;
+        open += table->of_elections ? row->censored : 0;
+        some = some || (isfinite(row->low) && isfinite(row->high));
+        all = all && isfinite(row->low) && isfinite(row->high);
+    }
+    const struct phrase from = least < most ? phrase_format("%llu to ", (unsigned long long) least)
+                                            : (struct phrase){""};
+    chart_note(chart, "%s%s per %s.", from.text, phrase_counted(most, "run").text, point);
+    if (with_bars && some)
+        chart_note(chart, "Bars: 95\u00a0%% confidence.");
+    if (with_bars && some && !all)
+        chart_note(chart, "Some points have too few values for a bar.");
+    if (open > 0)
+        chart_note(chart, "%s: %llu did not end within a run.", caption_metric(table->metric).text,
+                   (unsigned long long) open);
+}
+
+struct curve_writing {
+    struct chart *chart;
+    const struct plot_runs *runs;
+    const struct axis *axis;
+    const struct chart_axis *x;
+    struct scale y;
+    double *places; /* see legend_note_overlaps() */
+};
+
+/* No line joins names, so their points stand beside each other. */
+static double x_of(const struct curve_writing *w, unsigned series, unsigned i)
+{
+    const double at = w->axis->at[i];
+    if (w->axis->kind == VALUES_NAMES)
+        return at + 0.7 * ((series + 0.5) / w->runs->series_count - 0.5);
+    return w->x->logarithmic && at <= 0 ? (double) NAN : at;
 }
 
 /* Writes the points of a series, and returns their number. */
-static unsigned write_series(struct chart *chart, const struct axis *axis,
-                             const struct table_row *rows, const struct metric_scale *scale,
-                             unsigned number, const char *label)
+static unsigned write_series(const struct curve_writing *w, const struct table_row *rows,
+                             unsigned series, unsigned number)
 {
+    struct chart *chart = w->chart;
     unsigned points = 0;
-    for (unsigned i = 0; i < axis->count; i++) {
+    for (unsigned i = 0; i < w->axis->count; i++) {
         const struct table_row *row = &rows[i];
+        const double y = row->count == 0 ? (double) NAN : scale_value(&w->y, row->estimate);
+        w->places[(size_t) series * w->axis->count + i] = ticks_place(&w->y.axis, y);
         if (row->count == 0)
             continue;
         points++;
         chart_cell(chart, number);
-        chart_cell(chart, axis->at[i]);
-        chart_cell_drawn(chart, row->estimate * scale->factor, row->estimate);
-        chart_cell_drawn(chart, row->low * scale->factor, row->low);
-        chart_cell_drawn(chart, row->high * scale->factor, row->high);
+        chart_cell_drawn(chart, x_of(w, series, i), w->axis->at[i]);
+        chart_cell_drawn(chart, y, row->estimate);
+        chart_cell_drawn(chart, scale_end(&w->y, row->low), row->low);
+        chart_cell_drawn(chart, scale_end(&w->y, row->high), row->high);
         chart_cell(chart, (double) row->count);
-        chart_cell_text(chart, axis->texts[i]);
-        chart_cell_text(chart, label);
+        chart_cell_text(chart, w->axis->texts[i]);
+        chart_cell_text(chart, w->runs->labels[series]);
         chart_row_end(chart);
     }
     if (points > 0)
@@ -87,30 +126,45 @@ static unsigned write_series(struct chart *chart, const struct axis *axis,
     return points;
 }
 
-unsigned series_write(struct chart *chart, const struct plot_runs *runs, const struct axis *axis,
-                      const struct table *table)
+struct chart_panel *series_write(struct chart *chart, const struct plot_runs *runs,
+                                 const struct axis *axis, const struct table *table,
+                                 enum chart_log x_log, enum chart_log y_log)
 {
     struct legend_entry *legend = legend_begin(chart, runs);
-    unsigned shown = 0, points = 0;
-    uint32_t metric = (uint32_t) (table->metric - metric_infos);
-    struct metric_scale scale = metric_scale(metric, largest_of(table));
+    double *places = arena_array(&chart->arena, table->count, sizeof *places);
+    struct extent extent = {0};
+    for (const struct table_row *row = table->rows; row < table->rows + table->count; row++)
+        if (row->count > 0)
+            extent_add(&extent, row->estimate, row->low, row->high);
+    if (extent.count == 0 || legend == NULL || places == NULL)
+        return NULL;
+    for (size_t i = 0; i < table->count; i++)
+        for (size_t k = i + axis->count; k < table->count; k += axis->count)
+            if (table->rows[i].count > 0 && table->rows[k].count > 0)
+                scale_keep_apart(&extent, table->rows[i].estimate, table->rows[k].estimate, &y_log);
+    chart->title = chart_words(chart, "%s", runs_title(runs));
+    series_note_runs(chart, table, "point", true);
+    struct chart_panel *panel = chart_panel(chart);
+    panel->x = axis_to_scale(axis, chart, x_log);
+    const struct curve_writing w
+        = {chart, runs, axis, &panel->x, scale_of_metric(chart, &extent, table->metric, y_log),
+           places};
+    panel->y = w.y.axis;
+    const char *missing = chart_words(chart, "no value of %s", table->metric->name);
     chart_block(chart, "points", "series,x,estimate,low,high,runs,value,label");
-    for (unsigned i = 0; legend != NULL && i < runs->series_count; i++) {
-        unsigned written = write_series(chart, axis, &table->rows[(size_t) i * axis->count], &scale,
-                                        shown + 1, runs->labels[i]);
-        points += written;
-        shown += written > 0;
-        legend[i] = (struct legend_entry){written > 0, written > 0 ? NULL : "no value to draw"};
+    for (unsigned i = 0, shown = 0; i < runs->series_count; i++) {
+        const bool drawn
+            = write_series(&w, &table->rows[(size_t) i * axis->count], i, shown + 1) > 0;
+        shown += drawn;
+        legend[i] = (struct legend_entry){drawn, drawn ? NULL : missing};
     }
     chart_block_end(chart);
-    if (shown > 0)
-        legend_write(chart, runs, legend);
-    chart_number(chart, "warned", runs_have_two_writers(runs, 0));
-    chart->metric = table->metric;
-    chart_text(chart, "metric_label", "%s%s%s%s", metric_infos[metric].name,
-               *scale.unit == '\0' ? "" : " (", *scale.unit == '\0' ? "" : scale.unit + 1,
-               *scale.unit == '\0' ? "" : ")");
-    return points;
+    const bool joined = axis->kind != VALUES_NAMES;
+    chart_number(chart, "joined", joined);
+    legend_write(chart, runs, legend, joined);
+    if (joined)
+        legend_note_overlaps(chart, runs, places, axis->count);
+    return panel;
 }
 
 static const char *no_such_key(const struct plot_runs *runs, const char *wanted,

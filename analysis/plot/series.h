@@ -21,11 +21,16 @@ bool series_read(struct database *database, const struct plot_runs *runs, const 
 bool series_few(const struct plot_runs *runs, const struct axis *axis, axis_finder *find,
                 struct failure *failure);
 
-/* Writes $points: series, place on the axis, estimate, low and high end of its 95 % interval, runs;
- * one index for each series that has a value. Also writes the legend and `metric_label`.
- * Returns the number of points. */
-unsigned series_write(struct chart *chart, const struct plot_runs *runs, const struct axis *axis,
-                      const struct table *table);
+/* Writes a panel, the legend and the notes, and $points: series, place on the axis, estimate, low
+ * and high end of its 95 % interval, runs; one index for each series that has a value. Returns the
+ * panel; NULL if there is no value. */
+struct chart_panel *series_write(struct chart *chart, const struct plot_runs *runs,
+                                 const struct axis *axis, const struct table *table,
+                                 enum chart_log x_log, enum chart_log y_log);
+
+/* Notes how many runs a point has, and what its bars mean. */
+void series_note_runs(struct chart *chart, const struct table *table, const char *point,
+                      bool with_bars);
 
 /* Chooses the parameter for an axis: `wanted`, or else number `index` of those that differ between
  * the runs. NULL: *failure says why. `option` is the plot's name, for the message. */

@@ -13,6 +13,12 @@ struct time_scale time_scale(double duration)
     return duration >= 5 * 60 ? (struct time_scale){60, "min"} : (struct time_scale){1, "s"};
 }
 
+struct chart_axis time_axis(struct chart *chart, double duration, struct time_scale scale)
+{
+    return (struct chart_axis){chart_words(chart, "Simulated time (%s)", scale.unit),
+                               .to = duration > 0 ? duration / scale.seconds : 1};
+}
+
 static void write_stretch(struct chart *chart, double begin, double end, double scale)
 {
     chart_cell(chart, begin / scale);

@@ -11,6 +11,11 @@ struct time_scale {
     const char *unit;
 };
 struct time_scale time_scale(double duration);
+/* The axis for a run of `duration` s. */
+struct chart_axis time_axis(struct chart *chart, double duration, struct time_scale scale);
+
+/* The sample of a legend's entry, in a colour of style.gp. */
+#define BOX(colour) "fillcolor rgb " colour " fillstyle solid 1 noborder"
 
 /* Writes rows into the open block: begin and end of each time with at least one active fault, in
  * the unit of `scale`. A fault without duration gets a small width, so that it is visible. Without

@@ -9,7 +9,7 @@
 #include "analysis/store/read/events.h"
 
 #define PANELS_MAX 60u /* a picture with more panels would be higher than programs can show */
-#define LARGE_MAX 4u   /* with more panels than this, each panel is smaller */
+#define LARGE_MAX 4u   /* more runs get a row each in one panel of the chart */
 #define BINS_MAX 100u
 
 struct panel {
@@ -64,95 +64,108 @@ static bool count_elections(struct database *database, struct panel *panel, doub
     return selection_close(&elections);
 }
 
-static double write_bins(struct chart *chart, const struct panel *panels, unsigned count,
-                         const struct plot_runs *runs, double bin, struct time_scale scale)
+struct storm {
+    struct database *database;
+    const struct plot_runs *runs;
+    const struct panel *panels;
+    unsigned count;
+    double bin, duration; /* in s */
+    struct time_scale scale;
+    double most; /* elections in one bar */
+};
+
+/* Writes the data of the panels from `first` to before `end`. */
+static bool write_data(const struct storm *s, unsigned first, unsigned end, struct chart *chart,
+                       struct failure *failure)
 {
-    double most = 0;
     chart_block(chart, "bins", "panel,time,elections,needless,run,label");
-    for (unsigned p = 0; p < count; p++) {
-        const struct panel *panel = &panels[p];
-        for (unsigned i = 0; i * bin < panel->run->duration && i <= BINS_MAX; i++) {
-            most = fmax(most, panel->bins[i]);
-            chart_cell(chart, p + 1);
-            chart_cell_drawn(chart, (i + 0.5) * bin / scale.seconds, (i + 0.5) * bin);
-            chart_cell(chart, panel->bins[i]);
-            chart_cell(chart, panel->needless[i]);
-            chart_cell(chart, (double) panel->run->id);
-            chart_cell_text(chart, runs->labels[panel->run->series]);
+    for (const struct panel *p = s->panels + first; p < s->panels + end; p++) {
+        for (unsigned i = 0; i * s->bin < p->run->duration && i <= BINS_MAX; i++) {
+            chart_cell(chart, (double) (p - s->panels + 1));
+            chart_cell_drawn(chart, (i + 0.5) * s->bin / s->scale.seconds, (i + 0.5) * s->bin);
+            chart_cell(chart, p->bins[i]);
+            chart_cell(chart, p->needless[i]);
+            chart_cell(chart, (double) p->run->id);
+            chart_cell_text(chart, s->runs->labels[p->run->series]);
             chart_row_end(chart);
         }
         chart_series_end(chart);
     }
     chart_block_end(chart);
-    return most;
-}
-
-static void write_labels(struct chart *chart, const struct panel *panels, unsigned count,
-                         const struct plot_runs *runs)
-{
-    fprintf(chart->program, "array label[%u]\n", count);
-    for (unsigned p = 0; p < count; p++) {
-        char name[24];
-        (void) snprintf(name, sizeof name, "label[%u]", p + 1);
-        const char *variant = legend_text(chart, runs, panels[p].run->series, NULL);
-        if (panels[p].elections == 0)
-            chart_text(chart, name, "%s: none in %s", variant,
-                       phrase_seconds(panels[p].run->duration).text);
-        else
-            chart_text(chart, name, "%s: %s, %u of them needless", variant,
-                       phrase_counted(panels[p].elections, "election").text,
-                       panels[p].needless_count);
-    }
-}
-
-static void write_texts(struct chart *chart, const struct panel *panels, unsigned count,
-                        const struct plot_runs *runs, double bin)
-{
-    const struct plot_run *first = panels[0].run;
-    char scenario[SHORT_TITLE_MAX];
-    runs_short_title(scenario, first->scenario);
-    double unit = bin >= 3600 ? 3600 : bin >= 60 ? 60 : 1;
-    chart_text(chart, "headline", "When do elections happen?");
-    if (first->seed == NO_NUMBER)
-        chart_text(chart, "subtitle", "%s", first->scenario);
-    else if (count < runs->series_count && count > 1)
-        chart_text(chart, "subtitle", "%s, seed %lld; the first %u of %u variants",
-                   runs->several_scenarios ? "Several scenarios" : scenario,
-                   (long long) first->seed, count, runs->series_count);
-    else
-        chart_text(chart, "subtitle", "%s, seed %lld",
-                   runs->several_scenarios && count > 1 ? "Several scenarios" : scenario,
-                   (long long) first->seed);
-    chart_text(chart, "bin_label", "%.3g %s", bin / unit, unit > 60 ? "h" : unit > 1 ? "min" : "s");
-}
-
-static bool write_chart(struct database *database, const struct panel *panels, unsigned count,
-                        const struct plot_runs *runs, double bin, struct chart *chart,
-                        struct failure *failure)
-{
-    double duration = 0;
-    for (unsigned p = 0; p < count; p++)
-        duration = fmax(duration, panels[p].run->duration);
-    struct time_scale scale = time_scale(duration);
-    chart->height = 0.55 + (count <= LARGE_MAX ? 0.35 : 0.17) * count;
-    write_texts(chart, panels, count, runs, bin);
-    write_labels(chart, panels, count, runs);
-    double most = write_bins(chart, panels, count, runs, bin, scale);
-    chart_number(chart, "panels", count);
-    chart_number(chart, "height", 470 * chart->height);
-    chart_number(chart, "bin", bin / scale.seconds);
-    chart_number(chart, "duration", duration / scale.seconds);
-    chart_number(chart, "most", most == 0 ? 1 : most);
-    chart_text(chart, "time_unit", "%s", scale.unit);
+    chart_number(chart, "rows", end - first);
+    chart_number(chart, "bin", s->bin / s->scale.seconds);
+    chart_number(chart, "most", s->most);
     chart_block(chart, "faults", NULL);
-    for (unsigned p = 0; p < count; p++) {
-        if (!shade_write(database, panels[p].run->id, panels[p].run->duration, scale, chart,
-                         failure))
+    for (const struct panel *p = s->panels + first; p < s->panels + end; p++) {
+        if (!shade_write(s->database, p->run->id, p->run->duration, s->scale, chart, failure))
             return false;
         chart_series_end(chart);
     }
     chart_block_end(chart);
     return true;
+}
+
+static struct phrase bin_text(double bin)
+{
+    const double unit = bin >= 3600 ? 3600 : bin >= 60 ? 60 : 1;
+    return phrase_format("%.3g\u00a0%s", bin / unit, unit > 60 ? "h" : unit > 1 ? "min" : "s");
+}
+
+static bool write_large(const struct storm *s, struct chart *chart, struct failure *failure)
+{
+    for (unsigned i = 0; i < s->count; i++) {
+        const struct panel *p = &s->panels[i];
+        const char *variant = legend_text(chart, s->runs, p->run->series, NULL);
+        struct chart_panel *drawn = chart_panel(chart);
+        if (p->elections == 0)
+            drawn->heading = chart_words(chart, "%s: none in %s", variant,
+                                         phrase_seconds(p->run->duration).text);
+        else
+            drawn->heading
+                = chart_words(chart, "%s: %s, %u of them needless", variant,
+                              phrase_counted(p->elections, "election").text, p->needless_count);
+        drawn->x = time_axis(chart, s->duration, s->scale);
+        drawn->x.label = i + 1 == s->count ? drawn->x.label : NULL;
+        drawn->y = (struct chart_axis){chart_words(chart, "Elections in %s", bin_text(s->bin).text),
+                                       .to = 1.1 * s->most, .kind = MARKS_WHOLE};
+        drawn->height = s->count == 1 ? 11 : 5.5;
+        drawn->least_height = 3.5;
+        if (!write_data(s, i, i + 1, chart, failure))
+            return false;
+    }
+    return true;
+}
+
+static bool write_rows(const struct storm *s, struct chart *chart, struct failure *failure)
+{
+    struct chart_panel *drawn = chart_panel(chart);
+    drawn->x = time_axis(chart, s->duration, s->scale);
+    drawn->y = chart_names(s->count, true);
+    for (unsigned i = 0; i < s->count; i++)
+        chart_mark(chart, &drawn->y, i + 1,
+                   legend_row_name(chart, s->runs, s->panels[i].run->series));
+    chart_note(chart, "A full bar is %s in %s.",
+               phrase_counted((uint64_t) s->most, "election").text, bin_text(s->bin).text);
+    return write_data(s, 0, s->count, chart, failure);
+}
+
+static bool write_chart(struct storm *s, struct chart *chart, struct failure *failure)
+{
+    const struct plot_run *first = s->panels[0].run;
+    s->most = 1;
+    for (unsigned p = 0; p < s->count; p++)
+        for (unsigned i = 0; i <= BINS_MAX; i++)
+            s->most = fmax(s->most, s->panels[p].bins[i]);
+    chart->title = chart_words(chart, "%s", s->count > 1 ? runs_title(s->runs) : first->scenario);
+    if (first->seed != NO_NUMBER)
+        chart_note(chart, "Seed %lld, without the first election.", (long long) first->seed);
+    if (s->count < s->runs->series_count && s->count > 1)
+        chart_note(chart, "The first %u of %u variants.", s->count, s->runs->series_count);
+    chart_entry(chart, (struct chart_entry){"failover, takeover or handover", .box = BOX("sky")});
+    chart_entry(chart, (struct chart_entry){chart_words(chart, "needless: the leader was healthy"),
+                                            .box = BOX("dark_red")});
+    chart_entry(chart, (struct chart_entry){"active fault", .box = BOX("shade")});
+    return s->count <= LARGE_MAX ? write_large(s, chart, failure) : write_rows(s, chart, failure);
 }
 
 static bool build(struct database *database, struct plot_runs *runs,
@@ -171,7 +184,8 @@ static bool build(struct database *database, struct plot_runs *runs,
     bool good = true;
     for (unsigned p = 0; good && p < count; p++)
         good = count_elections(database, &panels[p], bin, failure);
-    good = good && write_chart(database, panels, count, runs, bin, chart, failure);
+    struct storm storm = {database, runs, panels, count, bin, duration, time_scale(duration), 0};
+    good = good && write_chart(&storm, chart, failure);
     free(panels);
     return good;
 }
@@ -181,7 +195,6 @@ extern const char storm_gp[];
 const struct plot_kind storm_plot = {
     .name = "storm",
     .about = "elections over the time of a run, with needless elections and faults",
-
     .script = storm_gp,
     .build = build,
 };

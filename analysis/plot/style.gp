@@ -1,21 +1,23 @@
 # Style of all plots. The colours are Okabe and Ito's, told apart by colour-blind people, too.
+# Each curve also has its own dashes and shape, so that a picture can be read in grey.
+# Conclave has placed the axes, the title and the legend; a script draws only the data.
 set encoding utf8
 blue = '#0072B2'; vermillion = '#D55E00'; green = '#009E73'; purple = '#CC79A7'
-orange = '#E69F00'; sky = '#56B4E9'; black = '#000000'; grey = '#999999'
-set linetype 1 linecolor rgb blue       linewidth 2 dashtype 1 pointtype 7
-set linetype 2 linecolor rgb vermillion linewidth 2 dashtype 1 pointtype 5
-set linetype 3 linecolor rgb green      linewidth 2 dashtype 2 pointtype 9
-set linetype 4 linecolor rgb purple     linewidth 2 dashtype 1 pointtype 11
-set linetype 5 linecolor rgb orange     linewidth 2 dashtype 4 pointtype 13
-set linetype 6 linecolor rgb sky        linewidth 2 dashtype 1 pointtype 6
-set linetype 7 linecolor rgb black      linewidth 2 dashtype 2 pointtype 4
-set linetype 8 linecolor rgb grey       linewidth 2 dashtype 1 pointtype 8
+orange = '#E69F00'; sky = '#56B4E9'; black = '#000000'; grey = '#777777'
+dark_red = '#8F2400'; shade = '#e6e6e6'
+set linetype 1 linecolor rgb blue       linewidth 1.6 dashtype solid        pointtype 7 pointsize dot
+set linetype 2 linecolor rgb vermillion linewidth 1.6 dashtype (8,4)        pointtype 4 pointsize dot
+set linetype 3 linecolor rgb green      linewidth 1.6 dashtype (2,3)        pointtype 9 pointsize dot
+set linetype 4 linecolor rgb purple     linewidth 1.6 dashtype (8,3,2,3)    pointtype 12 pointsize dot
+set linetype 5 linecolor rgb black      linewidth 1.2 dashtype solid        pointtype 2 pointsize dot
+set linetype 6 linecolor rgb orange     linewidth 1.6 dashtype (4,4)        pointtype 11 pointsize dot
+set linetype 7 linecolor rgb sky        linewidth 1.6 dashtype (14,4)       pointtype 6 pointsize dot
+set linetype 8 linecolor rgb grey       linewidth 1.6 dashtype (6,3,2,3,2,3) pointtype 5 pointsize dot
 set linetype cycle 8
-font_size = GPVAL_TERM eq "svg" ? 12 : GPVAL_TERM eq "pngcairo" ? 10.5 : 9 # as in plot.c
-set border 3 linecolor rgb '#444444'
-set tics nomirror out scale 0.6
-set grid xtics ytics linecolor rgb '#dddddd' linewidth 1 dashtype 1
-set key below left Left reverse maxcols 2 samplen 2 spacing 1.1 height 0.5
-if (!on_page) set title headline."\n".subtitle
-# A web page has the title and the names of the series as its own text.
-if (on_page) unset key
+set border 3 linewidth 1 linecolor rgb '#444444'
+set tics nomirror out textcolor rgb black
+set grid xtics ytics linetype 1 linecolor rgb '#e6e6e6' linewidth 0.6 dashtype solid
+if (GPVAL_TERM eq "dumb") unset grid
+if (GPVAL_TERM ne "dumb") set xtics offset 0, 0.3
+set errorbars 0.5
+unset key

@@ -14,13 +14,17 @@ static unsigned shade_of(const struct outcome *o)
 static void write_chart(const struct surveys *all, const enum case_kind *kinds, unsigned count,
                         struct chart *chart)
 {
-    const char *names[SURVEYS_MAX], *labels[CASE_KIND_COUNT];
+    struct chart_panel *panel = chart_panel(chart);
+    panel->x = chart_names(count, false);
+    panel->y = chart_names(all->count, true);
+    for (unsigned column = 0; column < count; column++)
+        chart_mark(chart, &panel->x, column + 1, case_words[kinds[column]].label);
+    for (unsigned row = 0; row < all->count; row++)
+        chart_mark(chart, &panel->y, row + 1, all->list[row].name);
     chart_block(chart, "cells", "failure,variant,fate,text,remark");
     for (unsigned row = 0; row < all->count; row++)
         for (unsigned column = 0; column < count; column++) {
             const struct outcome o = survey_outcome(&all->list[row], kinds[column]);
-            names[row] = all->list[row].name;
-            labels[column] = case_words[kinds[column]].label;
             chart_cell(chart, column + 1.0);
             chart_cell(chart, row + 1.0);
             chart_cell(chart, shade_of(&o));
@@ -29,12 +33,11 @@ static void write_chart(const struct surveys *all, const enum case_kind *kinds, 
             chart_row_end(chart);
         }
     chart_block_end(chart);
-    chart_texts(chart, "variant", names, all->count);
-    chart_texts(chart, "failure", labels, count);
-    chart_text(chart, "headline", "Which failures does the cluster survive?");
-    chart_text(chart, "subtitle",
-               "the longest outage in the trials, with the leader in the worst place");
-    chart->height = 0.4 + 0.11 * all->count;
+    chart->title = "Which failures does the cluster survive?";
+    chart->wide = true;
+    panel->heading = "The longest outage in the trials, with the leader in the worst place";
+    panel->height = panel->least_height = 3.6 * all->count;
+    panel->least_width = 5.6 * count;
 }
 
 bool survive_draw(const struct surveys *all, const char *path, FILE *file, struct failure *failure)

@@ -4,18 +4,19 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/compare/table.h"
 #include "analysis/plot/legend.h"
-#include "analysis/plot/metric.h"
 #include "analysis/plot/plot.h"
+#include "analysis/plot/scatter.h"
+#include "analysis/plot/series.h"
 
 #define DEFAULT_Y "needless_elections"
-#define POINTS_MAX 24u
+#define SECOND_Y "messages_per_second" /* if no variant has needless elections */
 
 struct point {
     const struct table_row *x, *y;
-    bool competes; /* it has both figures, and no second writer flatters them */
-    bool best;     /* no other variant is better in one metric and at least as good in the other */
+    bool competes;              /* it has both figures, and no second writer flatters them */
+    const struct plot_run *run; /* the first one */
+    bool best; /* no other variant is better in one metric and at least as good in the other */
 };
 
 static bool no_worse(uint32_t metric, double a, double b)
@@ -38,101 +39,161 @@ static void mark_front(struct point *points, unsigned count, uint32_t x, uint32_
     }
 }
 
-static void write_cells(struct chart *chart, const struct table_row *row, double factor)
+struct trade {
+    struct plot_runs *runs;
+    const struct plot_request *request;
+    struct table xs, ys;
+    struct point *points; /* one for each variant */
+    unsigned count;
+};
+
+static bool is_drawn(const struct point *p)
 {
-    chart_cell_drawn(chart, row->estimate * factor, row->estimate);
-    chart_cell_drawn(chart, row->low * factor, row->low);
-    chart_cell_drawn(chart, row->high * factor, row->high);
+    return p->x->count > 0 && p->y->count > 0;
 }
 
-/* The next of the best points, to the right of `after`. With this function, the line goes from left
- * to right. */
-static const struct point *next_best(const struct point *points, unsigned count,
-                                     const struct point *after)
+static struct scatter_value value_of(const struct table_row *row)
 {
-    const struct point *next = NULL;
-    for (unsigned i = 0; i < count; i++) {
-        const struct point *p = &points[i];
-        if (p->best && (after == NULL || p->x->estimate > after->x->estimate)
-            && (next == NULL || p->x->estimate < next->x->estimate))
-            next = p;
-    }
-    return next;
+    return (struct scatter_value){row->estimate, row->low, row->high};
 }
 
-/* Writes the points. Returns the number of points. */
-static unsigned write_points(struct chart *chart, const struct plot_runs *runs,
-                             const struct point *points, double x_factor, double y_factor,
-                             const struct legend_entry *legend)
+static void write_csv(const struct trade *t, struct chart *chart)
 {
-    unsigned shown = 0;
-    chart_block(chart, "points", "series,x,x_low,x_high,y,y_low,y_high,best,runs,label");
-    for (unsigned i = 0; i < runs->series_count; i++) {
-        if (!legend[i].drawn)
+    chart_block(chart, "variants", "series,x,x_low,x_high,y,y_low,y_high,best,runs,label");
+    for (unsigned i = 0, shown = 0; i < t->count; i++) {
+        const struct point *p = &t->points[i];
+        if (!is_drawn(p))
             continue;
-        chart_cell(chart, ++shown);
-        write_cells(chart, points[i].x, x_factor);
-        write_cells(chart, points[i].y, y_factor);
-        chart_cell(chart, points[i].best);
-        chart_cell(chart, (double) points[i].x->count);
-        chart_cell_text(chart, runs->labels[i]);
+        const double cells[]
+            = {++shown,   p->x->estimate, p->x->low, p->x->high,          p->y->estimate,
+               p->y->low, p->y->high,     p->best,   (double) p->x->count};
+        for (size_t k = 0; k < sizeof cells / sizeof *cells; k++)
+            chart_cell(chart, cells[k]);
+        chart_cell_text(chart, t->runs->labels[i]);
         chart_row_end(chart);
     }
     chart_block_end(chart);
-    chart_block(chart, "front", NULL);
-    for (const struct point *p = next_best(points, runs->series_count, NULL); p != NULL;
-         p = next_best(points, runs->series_count, p)) {
-        chart_cell(chart, p->x->estimate * x_factor);
-        chart_cell(chart, p->y->estimate * y_factor);
-        chart_row_end(chart);
-    }
-    if (next_best(points, runs->series_count, NULL) == NULL)
-        fputs("NaN NaN\n", chart->program); /* gnuplot warns of a block without rows */
-    chart_block_end(chart);
-    return shown;
 }
 
-static void write_axis(struct chart *chart, const char *name, uint32_t metric, const char *unit)
+/* Many variants are easier to read as a few lines, along a varied number. If there is such a
+ * number, the series of the runs are these lines afterwards. */
+static bool find_lines(struct trade *t, struct axis *axis)
 {
-    bool less = metric_infos[metric].less_is_better;
-    chart_text(chart, name, "%s%s%s%s, %s is better", metric_infos[metric].name,
-               *unit == '\0' ? "" : " (", *unit == '\0' ? "" : unit + 1, *unit == '\0' ? "" : ")",
-               less ? "less" : "more");
+    const char *keys[16];
+    const unsigned count = t->count > CHART_COLOURS ? runs_varied(t->runs, keys, 16) : 0;
+    for (unsigned i = count; i-- > 0;) {
+        axis_read(axis, t->runs, keys[i]);
+        if (axis->kind != VALUES_NAMES && !axis->overflow && runs_group(t->runs, &keys[i], 1)
+            && t->runs->series_count <= CHART_COLOURS)
+            return true;
+    }
+    if (count > 0)
+        (void) runs_group(t->runs, NULL, 0); /* the caller checks the arena */
+    return false;
 }
 
-static bool write_chart(const struct plot_runs *runs, struct point *points, uint32_t x, uint32_t y,
-                        struct chart *chart)
+static void list_lines(const struct trade *t, const struct axis *axis, struct scatter *s,
+                       struct chart *chart)
 {
-    struct legend_entry legend[POINTS_MAX];
-    const bool flattered
-        = metric_is_flattered(&metric_infos[x]) || metric_is_flattered(&metric_infos[y]);
-    double x_largest = 0, y_largest = 0;
-    for (unsigned i = 0; i < runs->series_count; i++) {
-        legend[i]
-            = (struct legend_entry){.drawn = points[i].x->count > 0 && points[i].y->count > 0};
-        if (!legend[i].drawn)
-            legend[i].remark = builder_format(&chart->arena, "no value of %s",
-                                              metric_infos[points[i].x->count > 0 ? y : x].name);
-        points[i].competes = legend[i].drawn && !(flattered && runs_have_two_writers(runs, i));
-        x_largest = fmax(x_largest, fabs(points[i].x->estimate));
-        y_largest = fmax(y_largest, fabs(points[i].y->estimate));
+    for (unsigned series = 0; series < t->runs->series_count; series++) {
+        const char *name = legend_text(chart, t->runs, series, NULL);
+        const unsigned place = runs_place(t->runs, series), before = s->count;
+        for (unsigned at = 0; at < axis->count; at++)
+            for (const struct point *p = t->points; p < t->points + t->count; p++)
+                if (is_drawn(p) && p->run->series == series && axis_find(axis, p->run) == at)
+                    s->points[s->count++] = (struct scatter_point){
+                        value_of(p->x), value_of(p->y), name,
+                        .look
+                        = t->runs->whole == NULL || t->runs->whole->series_count > CHART_COLOURS
+                              ? series
+                              : place,
+                        .size = at / (axis->count - 1.0)};
+        if (s->count == before)
+            chart_entry(chart, (struct chart_entry){
+                                   .text = legend_text(chart, t->runs, series, "no value")});
     }
-    struct metric_scale x_scale = metric_scale(x, x_largest), y_scale = metric_scale(y, y_largest);
-    mark_front(points, runs->series_count, x, y);
-    unsigned shown = write_points(chart, runs, points, x_scale.factor, y_scale.factor, legend);
-    if (shown == 0)
-        return chart_empty(chart, "no variant has values of both %s and %s", metric_infos[x].name,
-                           metric_infos[y].name);
-    legend_write(chart, runs, legend);
-    chart->metric = &metric_infos[x];
-    write_axis(chart, "x_label", x, x_scale.unit);
-    write_axis(chart, "y_label", y, y_scale.unit);
-    chart_number(chart, "x_zero", metric_infos[x].unit != UNIT_RATIO);
-    chart_number(chart, "y_zero", metric_infos[y].unit != UNIT_RATIO);
-    chart_text(chart, "headline", "What does a better %s cost in %s?", metric_infos[x].name,
-               metric_infos[y].name);
-    chart_text(chart, "subtitle", "%s; bars: 95 %% confidence", runs_title(runs).text);
-    chart->height = 1 + 0.04 * runs->series_count;
+    const char *ends = chart_words(chart, "%s to %s", axis->texts[0], axis->texts[axis->count - 1]);
+    chart_note(chart, "Along each line, the marks grow from %s.",
+               caption_setting(&chart->arena, axis->key, ends));
+}
+
+static void list_points(const struct trade *t, struct scatter *s, struct chart *chart)
+{
+    const bool placed = t->runs->whole != NULL && t->runs->whole->series_count <= CHART_COLOURS;
+    for (unsigned i = 0; i < t->count; i++) {
+        const struct point *p = &t->points[i];
+        if (is_drawn(p))
+            s->points[s->count++] = (struct scatter_point){
+                value_of(p->x), value_of(p->y), legend_text(chart, t->runs, i, NULL),
+                .look = placed ? runs_place(t->runs, i) : i, .best = p->best};
+    }
+}
+
+static void name_undrawn(const struct trade *t, struct chart *chart)
+{
+    for (unsigned i = 0; i < t->count; i++) {
+        const struct table *lacking = t->points[i].x->count > 0 ? &t->ys : &t->xs;
+        const char *why = chart_words(chart, "no value of %s", lacking->metric->name);
+        if (!is_drawn(&t->points[i]))
+            chart_entry(chart, (struct chart_entry){.text = legend_text(chart, t->runs, i, why)});
+    }
+}
+
+static struct scale scale_of(const struct table *t, const struct extent *e, enum chart_log wish,
+                             struct chart *chart)
+{
+    for (size_t i = 0; i < t->count && i < AXIS_VALUES_MAX; i++)
+        for (size_t k = 0; k < i; k++)
+            if (t->rows[i].count > 0 && t->rows[k].count > 0)
+                scale_keep_apart(e, t->rows[i].estimate, t->rows[k].estimate, &wish);
+    return scale_of_metric(chart, e, t->metric, wish);
+}
+
+static bool write_chart(struct trade *t, struct chart *chart, struct failure *failure)
+{
+    const struct metric_info *x = t->xs.metric, *y = t->ys.metric;
+    const bool flattered = metric_is_flattered(x) || metric_is_flattered(y);
+    struct extent xs = {0}, ys = {0};
+    for (unsigned i = t->runs->count; i-- > 0;)
+        t->points[t->runs->runs[i].series].run = &t->runs->runs[i];
+    for (unsigned i = 0; i < t->count; i++) {
+        struct point *p = &t->points[i];
+        p->x = &t->xs.rows[i];
+        p->y = &t->ys.rows[i];
+        p->competes = is_drawn(p) && !(flattered && p->run->two_writers);
+        if (is_drawn(p)) {
+            extent_add(&xs, p->x->estimate, p->x->low, p->x->high);
+            extent_add(&ys, p->y->estimate, p->y->low, p->y->high);
+        }
+    }
+    if (xs.count == 0)
+        return chart_empty(chart, "no variant has values of both %s and %s", x->name, y->name)
+               || failure_set(failure, "out of memory");
+    mark_front(t->points, t->count, (uint32_t) (x - metric_infos), (uint32_t) (y - metric_infos));
+    write_csv(t, chart);
+    chart->title = chart_words(chart, "%s", runs_title(t->runs));
+    series_note_runs(chart, &t->xs, "point", true);
+    struct axis axis;
+    struct scatter s = {.points = arena_array(&chart->arena, t->count, sizeof *s.points)};
+    s.x = scale_of(&t->xs, &xs, t->request->x_log, chart);
+    s.y = scale_of(&t->ys, &ys, t->request->y_log, chart);
+    s.joined = find_lines(t, &axis);
+    if (!arena_check(&chart->arena, failure) || !arena_check(&t->runs->arena, failure))
+        return false;
+    if (!s.joined && t->count > SCATTER_NAMES_MAX)
+        return failure_set_user(failure,
+                                "one picture shows at most %u variants, but there are %u; choose "
+                                "some with --variant NAME, which can be repeated",
+                                SCATTER_NAMES_MAX, t->count);
+    if (s.joined)
+        list_lines(t, &axis, &s, chart);
+    else
+        list_points(t, &s, chart);
+    chart_note(chart, "The %s %s is better.", y->less_is_better ? "lower" : "upper",
+               x->less_is_better ? "left" : "right");
+    scatter_write(chart, &s);
+    if (!s.joined)
+        name_undrawn(t, chart);
     return true;
 }
 
@@ -154,6 +215,17 @@ static uint32_t place(const void *context, int64_t id)
     return run == NULL ? GROUP_NONE : run->series;
 }
 
+/* Needless elections that no variant has would put all points on one line. */
+static bool shows_nothing(const struct trade *t)
+{
+    const struct plot_request *r = t->request;
+    bool nothing = r->y == NULL && r->metric_count < 2 && !r->for_csv
+                   && strcmp(t->xs.metric->name, SECOND_Y) != 0;
+    for (size_t i = 0; i < t->ys.count; i++)
+        nothing = nothing && t->ys.rows[i].count > 0 && t->ys.rows[i].estimate == 0;
+    return nothing;
+}
+
 static bool build(struct database *database, struct plot_runs *runs,
                   const struct plot_request *request, struct chart *chart, struct failure *failure)
 {
@@ -162,23 +234,19 @@ static bool build(struct database *database, struct plot_runs *runs,
         return false;
     if (!runs_group(runs, NULL, 0))
         return failure_set(failure, "out of memory");
-    if (runs->series_count > POINTS_MAX)
-        return failure_set_user(failure,
-                                "one picture shows at most %u variants, but there are %u; choose "
-                                "some with --variant NAME, which can be repeated",
-                                POINTS_MAX, runs->series_count);
-    struct table xs = {0}, ys = {0};
-    struct point points[POINTS_MAX] = {0};
-    bool good
-        = table_read_by(database, &metric_infos[x], runs->series_count, place, runs, &xs, failure)
-          && table_read_by(database, &metric_infos[y], runs->series_count, place, runs, &ys,
-                           failure);
-    for (unsigned i = 0; good && i < runs->series_count; i++)
-        points[i] = (struct point){.x = &xs.rows[i], .y = &ys.rows[i]};
-    good
-        = good && (write_chart(runs, points, x, y, chart) || failure_set(failure, "out of memory"));
-    table_free(&xs);
-    table_free(&ys);
+    struct trade t = {runs, request, .count = runs->series_count};
+    t.points = arena_array(&chart->arena, t.count, sizeof *t.points);
+    bool good = arena_check(&chart->arena, failure)
+                && table_read_by(database, &metric_infos[x], t.count, place, runs, &t.xs, failure)
+                && table_read_by(database, &metric_infos[y], t.count, place, runs, &t.ys, failure);
+    if (good && shows_nothing(&t)) {
+        y = metric_find(SECOND_Y, strlen(SECOND_Y));
+        table_free(&t.ys);
+        good = table_read_by(database, &metric_infos[y], t.count, place, runs, &t.ys, failure);
+    }
+    good = good && write_chart(&t, chart, failure);
+    table_free(&t.xs);
+    table_free(&t.ys);
     return good;
 }
 
@@ -187,10 +255,11 @@ extern const char trade_off_gp[];
 const struct plot_kind trade_off_plot = {
     .name = "trade-off",
     .about = "two metrics (--x, --y; default: lost time and needless elections) of each variant",
-
     .script = trade_off_gp,
     .metrics_max = 2,
     .takes_x = true,
     .takes_y = true,
+    .logs_x = true,
+    .logs_y = true,
     .build = build,
 };

@@ -4,6 +4,7 @@
 
 #include "analysis/advice/tune/answer.h"
 #include "analysis/plot/plot.h"
+#include "analysis/plot/scatter.h"
 
 struct point {
     const struct tune_candidate *candidate;
@@ -27,51 +28,35 @@ static unsigned find_points(const struct tune *t, struct point points[TUNE_ROWS_
     return count;
 }
 
-static void write_front(const struct point *points, unsigned count, struct chart *chart)
-{
-    chart_block(chart, "front", NULL);
-    for (unsigned i = 0; i < count; i++) {
-        bool beaten = false;
-        for (unsigned k = i + 1; k < count; k++)
-            beaten |= points[k].crash < points[i].crash;
-        if (beaten)
-            continue;
-        chart_cell(chart, points[i].rides_out);
-        chart_cell(chart, points[i].crash);
-        chart_row_end(chart);
-    }
-    chart_block_end(chart);
-}
-
 static void write_chart(const struct tune *t, const struct point *points, unsigned count,
                         struct chart *chart)
 {
-    const char *labels[TUNE_ROWS_MAX];
-    chart_block(chart, "points", "series,x,x_low,x_high,y,y_low,y_high,best,runs,label");
+    struct scatter_point drawn[TUNE_ROWS_MAX];
+    struct extent xs = {0}, ys = {0};
     for (unsigned i = 0; i < count; i++) {
         const struct tune_candidate *c = points[i].candidate;
         const char *mark = tune_row_mark(t, c);
         const double x = points[i].rides_out, y = points[i].crash;
-        const double cells[]
-            = {i + 1.0, x, x, x, y, y, y, c == t->best, (double) c->cure->crash.harms.runs};
-        labels[i] = builder_format(&chart->arena, "%s%s%s", mark,
-                                   *mark != '\0' && c != t->now ? ": " : "", tune_name(t, c));
-        for (size_t k = 0; k < sizeof cells / sizeof *cells; k++)
-            chart_cell(chart, cells[k]);
-        chart_cell_text(chart, labels[i]);
-        chart_row_end(chart);
+        drawn[i] = (struct scatter_point){{x, x, x},
+                                          {y, y, y},
+                                          builder_format(&chart->arena, "%s%s%s", mark,
+                                                         *mark != '\0' && c != t->now ? ": " : "",
+                                                         tune_name(t, c)),
+                                          .look = i,
+                                          .best = true};
+        for (unsigned k = i + 1; k < count; k++)
+            drawn[i].best = drawn[i].best && points[k].crash >= y;
+        extent_add(&xs, x, x, x);
+        extent_add(&ys, y, y, y);
     }
-    chart_block_end(chart);
-    write_front(points, count, chart);
-    chart_texts(chart, "label", labels, count);
-    chart_number(chart, "series", count);
-    chart_text(chart, "x_label", "longest hiccup that is ridden out (s), more is better");
-    chart_text(chart, "y_label", "outage after a crash (s), less is better");
-    chart_number(chart, "x_zero", 1);
-    chart_number(chart, "y_zero", 1);
-    chart_text(chart, "headline", "What does it cost to ride out longer hiccups?");
-    chart_text(chart, "subtitle", "the worst kind of hiccup, and the usual outage");
-    chart->height = 1 + 0.03 * count;
+    const struct scale x
+        = scale_make(chart, &xs, UNIT_SECONDS, "Longest hiccup that is ridden out", LOG_AUTOMATIC);
+    const struct scale y
+        = scale_make(chart, &ys, UNIT_SECONDS, "Outage after a crash", LOG_AUTOMATIC);
+    chart->title = "What does it cost to ride out longer hiccups?";
+    chart->wide = true;
+    chart_note(chart, "The worst kind of hiccup, and the usual outage. The lower right is better.");
+    scatter_write(chart, &(struct scatter){drawn, count, x, y, false});
 }
 
 bool tune_draw(const struct tune *t, const char *path, FILE *file, struct failure *failure)

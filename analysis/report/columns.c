@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "analysis/compare/sample.h"
-#include "analysis/plot/metric.h"
 
 const struct column columns[COLUMN_COUNT] = {
     {"safety_violations", "broken promises", "broken promises per run", PART_PROBLEMS,

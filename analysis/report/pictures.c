@@ -17,20 +17,6 @@ static bool write_picture(struct report *r, const struct plot_kind *kind, const 
     return good;
 }
 
-/* Writes the names of the series as text: each has the number and the colour of its series. */
-static void write_series(FILE *out, const struct chart *chart)
-{
-    fputs("<ol class=\"series\">", out);
-    for (unsigned i = 0; i < chart->legend_count; i++) {
-        fputs("<li>", out);
-        if (i < chart->look_count)
-            fprintf(out, "<i class=\"series%u\"></i>", chart->looks[i] % CHART_COLOURS + 1);
-        report_variant(out, chart->legend[i]);
-        fputs("</li>", out);
-    }
-    fputs("</ol>", out);
-}
-
 static bool write_figure(struct report *r, const struct plot_kind *kind, const struct chart *chart,
                          const char *caption)
 {
@@ -44,14 +30,6 @@ static bool write_figure(struct report *r, const struct plot_kind *kind, const s
     good = good && write_picture(r, kind, chart, &plot_page_formats[PLOT_WIDE]);
     fputs("\"></picture><figcaption>", r->out);
     xml_escape(r->out, caption);
-    if (chart->metric != NULL) {
-        char about[WORDING_TEXT_MAX];
-        fprintf(r->out, " <code>%s</code>: ", chart->metric->name);
-        xml_escape(r->out, wording_text(about, &r->groups.wording, chart->metric->about));
-        fprintf(r->out, "; %s is better.", chart->metric->less_is_better ? "less" : "more");
-    }
-    if (chart->legend_count > 0)
-        write_series(r->out, chart);
     fputs("</figcaption></figure>\n", r->out);
     return good;
 }
@@ -59,7 +37,7 @@ static bool write_figure(struct report *r, const struct plot_kind *kind, const s
 bool report_plot(struct report *r, const char *kind_name, const char *caption, int64_t run)
 {
     const struct plot_kind *kind = plot_find(kind_name);
-    struct plot_request request = {.one_run = run > 0, .run = run};
+    struct plot_request request = {.one_run = run > 0, .run = run, .title = ""};
     struct chart chart = {0};
     struct failure none = {0};
     struct stale_writes stale = {0};
@@ -93,12 +71,11 @@ bool report_pictures(struct report *r)
         bool wanted;
     } all[] = {
         {"trade-off",
-         "Each point is a variant. If no variant is best in both figures, a dashed line joins the "
-         "candidates; those with two writers are not among them.",
+         "What one figure costs in the other. Each point is a variant; one with two writers is "
+         "never on the Pareto front.",
          variants >= 2},
         {"sensitivity", "The effect of the varied parameter.", variants >= 3 && one_algorithm},
-        {"heatmap", "The effect of the two varied parameters. The brightest cell is the worst.",
-         variants >= 4 && one_algorithm},
+        {"heatmap", "The effect of the two varied parameters.", variants >= 4 && one_algorithm},
         {"messages", "Messages per election, by size of the cluster.",
          r->overview.cluster_sizes > 1},
     };

@@ -150,15 +150,12 @@ static bool write_details(struct report *r, uint32_t group, int64_t run, bool op
         report_repeat(r, r->out, words[i], run, strcmp(words[i], "replay") == 0 ? NULL : bound);
     }
     fputs("</p>\n", r->out);
-    bool good = !pictures
-                || (report_plot(
-                        r, "leadership",
-                        "Leaders over time, with a row for each server and a number for each term. "
-                        "Outline: an old leader that cannot write. Red: two leaders that may both "
-                        "write. Grey: a fault, or a paused leader. Beige: a server without a vote. "
-                        "Cross: a broken promise. Triangle: a write of an old leader.",
-                        run)
-                    && report_diagram(r, run));
+    bool good
+        = !pictures
+          || (report_plot(
+                  r, "leadership",
+                  "Leaders over time, with a row for each server and a number for each term.", run)
+              && report_diagram(r, run));
     fputs("</details>\n", r->out);
     return good;
 }

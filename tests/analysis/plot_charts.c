@@ -80,7 +80,7 @@ Test(plot_charts, needless_elections_are_counted_apart_in_a_storm)
                                 ELECTION(1, 3, "timeout", "won", NULL, 2, 30000000001)
                                     ELECTION(1, 4, "timeout", "failed", NULL, 2, NULL));
     struct chart chart = plot_chart("storm", d, &plain);
-    expect_holds(chart.program_text, "\"v: 2 elections, 1 of them needless\"");
+    cr_expect_str_eq(chart.panels[0].heading, "v: 2 elections, 1 of them needless");
     expect_holds(chart.csv_text, "\n1,30.5,2,1,1,\"v\"\n");
     chart_free(&chart);
     database_close(d);
@@ -171,13 +171,15 @@ Test(plot_charts, a_variant_keeps_its_colour_and_one_without_a_value_is_named)
     for (unsigned k = 0; k < sizeof kinds / sizeof *kinds; k++) {
         struct plot_request request = {.x = "downtime.mean"};
         struct chart chart = plot_chart(kinds[k], d, &request);
-        cr_assert(chart.look_count == 2 && chart.legend_count == 3, "%s", kinds[k]);
-        cr_expect(chart.looks[0] == 0 && chart.looks[1] == 2, "%s", kinds[k]);
-        expect_holds(chart.legend[2], "b: no");
+        cr_assert_eq(chart.legend_count, 3, "%s", kinds[k]);
+        cr_expect_str_eq(chart.legend[0].point, "linetype 1", "%s", kinds[k]);
+        cr_expect_str_eq(chart.legend[1].point, "linetype 3", "%s", kinds[k]);
+        expect_holds(chart.legend[2].text, "b: no");
         chart_free(&chart);
         request.variants = (const char *const[]){"c", NULL};
         chart = plot_chart(kinds[k], d, &request);
-        cr_expect(chart.look_count == 1 && chart.looks[0] == 2, "%s", kinds[k]);
+        cr_expect_str_eq(chart.legend[0].point, "linetype 3", "%s", kinds[k]);
+        expect_holds(chart.program_text, "look[1] = 3\n");
         chart_free(&chart);
     }
     database_close(d);
@@ -192,7 +194,8 @@ Test(plot_charts, a_percentile_is_that_of_the_table)
                                 ELECTION(1, 2, "crash", "won", 0, 0, 2000000000)
                                     ELECTION(1, 3, "crash", "open", 0, 59990000000, NULL));
     struct chart chart = plot_chart("election-time", d, &plain);
-    cr_expect_str_eq(chart.legend[0], "v: p50 1 s, p90 2 s, p99 2 s (n = 2; 1 more did not end)");
+    cr_expect_str_eq(chart.legend[0].text,
+                     "v: p50 1 s, p90 2 s, p99 2 s (n = 2; 1 more did not end)");
     chart_free(&chart);
     chart = plot_chart("trade-off", d,
                        &(struct plot_request){.x = "election_time.p50", .y = "election_time.p50"});
@@ -232,8 +235,10 @@ Test(plot_charts, more_variants_than_colours_have_a_row_each)
                         ELECTION(9, 1, "crash", "won", 0, 1, 3000000000));
     struct chart chart = plot_chart("downtime", d, &plain);
     expect_holds(chart.program_text, "in_rows = 1\n");
-    expect_holds(chart.program_text, "\n1 NaN NaN NaN NaN \"a: none in 60 s\"\n");
-    expect_holds(chart.program_text, "\n9 3 3 3 3 \"i: p50 3 s, p90 3 s, p99 3 s (n = 1)\"\n");
+    cr_assert_eq(chart.panels[0].y.mark_count, 9);
+    cr_expect_str_eq(chart.panels[0].y.marks[0].text, "a: none in 60 s");
+    expect_holds(chart.program_text, "\n1 NaN NaN NaN NaN\n");
+    expect_holds(chart.program_text, "\n9 3 3 3 3\n");
     chart_free(&chart);
     chart = plot_chart("downtime", d,
                        &(struct plot_request){.variants = (const char *const[]){"i", NULL}});
@@ -249,7 +254,7 @@ Test(plot_charts, an_empty_result_says_so_for_every_kind)
                                            RUN_ROW(2, "a=2, b=2", 3, "{\"a\":\"2\",\"b\":\"2\"}"));
     for (const struct plot_kind *const *k = plot_kinds; *k != NULL; k++) {
         struct chart chart = plot_chart((*k)->name, d, &(struct plot_request){.x = NULL});
-        cr_expect(chart.empty != NULL || strstr(chart.program_text, "b=1: none in") != NULL,
+        cr_expect(chart.empty != NULL || strstr(chart.panels[0].heading, "b=1: none in") != NULL,
                   "%s drew nothing and said nothing", (*k)->name);
         chart_free(&chart);
     }
@@ -278,9 +283,11 @@ Test(plot_charts, no_text_can_end_a_string_or_start_a_command)
     char *text = NULL;
     size_t size = 0;
     FILE *out = open_memstream(&text, &size);
-    chart_quote(out, "a\"b`c`\\d\n$e@f'{g}ü");
+    static const char hostile[] = "a\"b`c`\\d\n$1@f'{g}ü";
+    chart_quote(out, hostile, strlen(hostile));
     cr_assert_eq(fclose(out), 0);
-    cr_expect_str_eq(text, "\"a\\042b\\140c\\140\\134d \\044e\\100f\\047\\173g\\175\\303\\274\"");
+    cr_expect_str_eq(text,
+                     "\"a\\0042b\\140c\\140\\134d \\00441\\100f\\0047\\173g\\175\\303\\274\"");
     free(text);
 }
 
@@ -340,8 +347,7 @@ Test(plot_charts, an_election_that_took_no_time_is_told_as_it_was)
     struct chart chart = plot_chart("election-time", d, &plain);
     cr_expect_str_eq(chart.csv_text, "series,time_s,share_percent,label\n1,0,0,\"v\"\n"
                                      "1,0,50,\"v\"\n1,5e-07,100,\"v\"\n");
-    expect_holds(chart.program_text, "v: p50 0 s, p90 500 ns");
-    expect_holds(chart.program_text, "shortest = 1e-06");
+    expect_holds(chart.legend[0].text, "v: p50 0 s, p90 500 ns");
     chart_free(&chart);
     database_close(d);
     d = plot_database(RUN_ROW(1, "v", 3, "{}") ELECTION(1, 1, "crash", "won", 0, 7, 7));

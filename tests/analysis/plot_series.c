@@ -61,9 +61,9 @@ Test(plot_series, algorithms_on_the_axis_are_one_series)
     cr_expect_str_eq(runs.labels[1], "network.loss=5%");
     struct axis axis;
     axis_read(&axis, &runs, "algorithm");
-    cr_expect_not(axis.ordered, "no algorithm lies between two others");
+    cr_expect_eq(axis.kind, VALUES_NAMES, "no algorithm lies between two others");
     axis_read(&axis, &runs, "network.loss");
-    cr_expect(axis.ordered);
+    cr_expect_eq(axis.kind, VALUES_RATES);
     unload(&runs);
     database_close(d);
 }
@@ -97,7 +97,7 @@ Test(plot_series, values_with_different_units_stand_in_order_of_their_size)
     cr_expect_str_eq(axis.texts[0], "20us");
     cr_expect_str_eq(axis.texts[1], "900ms");
     cr_expect_str_eq(axis.texts[2], "1s");
-    cr_expect(axis.numeric && axis.logarithmic);
+    cr_expect_eq(axis.kind, VALUES_DURATIONS);
     cr_expect_float_eq(axis.at[1], 0.9, 1e-12);
     cr_expect_eq(axis_find(&axis, &runs.runs[3]), 2);
     unload(&runs);
@@ -112,7 +112,7 @@ Test(plot_series, ranges_are_ordered_but_stand_at_even_distances)
     struct axis axis;
     axis_read(&axis, &runs, "t");
     cr_expect_str_eq(axis.texts[0], "150ms..300ms");
-    cr_expect(!axis.numeric);
+    cr_expect_eq(axis.kind, VALUES_RANGES);
     cr_expect_eq(axis.at[1], 2);
     unload(&runs);
     database_close(d);
@@ -145,13 +145,4 @@ Test(plot_series, a_run_that_does_not_set_the_key_stands_nowhere_on_its_axis)
     cr_expect_str_eq(keys[0], "u");
     unload(&runs);
     database_close(d);
-}
-
-Test(plot_series, a_long_title_is_cut_between_characters)
-{
-    char text[SHORT_TITLE_MAX];
-    runs_short_title(text, "ääääääääääääääääääääääääääääääääääääääää");
-    cr_expect_str_eq(text, "ääääääääääääääääääääääääääääääää…");
-    runs_short_title(text, "short");
-    cr_expect_str_eq(text, "short");
 }

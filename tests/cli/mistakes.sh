@@ -55,7 +55,7 @@ expect 0 "" "$conclave" compare "$work/blanks.db" --baseline raft.pre_vote=false
 expect 2 "same.db: has the same run numbers as" "$conclave" merge "$work/both.db" "$work/one.db" "$work/same.db"
 expect 2 "other.db: has the same run numbers as" "$conclave" merge "$work/both.db" "$work/one.db" "$work/other.db"
 expect 2 "sensitivity needs a parameter with different values, but this database has none" "$conclave" plot "$work/one.db" --kind sensitivity -o "$work/none.svg"
-expect 2 "\`sensitivity\` takes at most one --metric" "$conclave" plot "$work/one.db" --kind sensitivity --metric elections --metric availability -o "$work/none.svg"
+expect 2 "\`trade-off\` takes at most 2 --metric" "$conclave" plot "$work/one.db" --kind trade-off --metric lost_time --metric elections --metric availability -o "$work/none.svg"
 expect 2 "\`downtime\` takes no --metric: its metric is fixed" "$conclave" plot "$work/one.db" --kind downtime --metric availability -o "$work/none.svg"
 expect 2 "\`storm\` takes no --x" "$conclave" plot "$work/one.db" --kind storm --x network.loss -o "$work/none.svg"
 expect 2 "unknown metric \`availabilty\`; did you mean \`availability\`?" "$conclave" compare "$work/one.db" --json --metric elections --metric availabilty

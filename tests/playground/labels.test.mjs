@@ -31,10 +31,14 @@ test("no labels of a picture collide, with crowded faults, late times, members a
     [`timeline '${late}'`, /magnified/],
     [`timeline '${unsafe}' --from 0s --to 1s`, /violation 3/],
     ["timeline dead-voters --from 0s --to 2m", />spare<.*>learner</s],
-    ['plot "$WORK/crowded.db" --kind leadership', /1 without a name/],
+    ['plot "$WORK/crowded.db" --kind leadership', /isolate n4.*partition/s],
+    ...["downtime", "heatmap", "sensitivity", "storm", "messages", "trade-off"].map((kind) =>
+      [`plot "$WORK/grid.db" --kind ${kind}`, /viewstamped_replication/]),
+    ['plot "$WORK/grid.db" --kind sensitivity --metric lost_time --metric availability --size 17cmx6cm', /Availability/],
   ];
   const file = `${process.env.WORK}/picture.svg`;
   shell(`conclave run '${crowded}' --db "$WORK/crowded.db"`);
+  shell(`conclave sweep quickstart --set expect=[] --seeds 1..2 --vary algorithm=raft,lease,viewstamped_replication --vary cluster.nodes=3,5,9 --db "$WORK/grid.db"`);
   const page = await openReport("/dev/null");
   for (const [command, shows] of pictures) {
     shell(`rm -f '${file}'; conclave ${command} -o '${file}'`);

@@ -1,0 +1,169 @@
+#include "analysis/plot/frame.h"
+
+#include <math.h>
+
+#include "sim/assert.h"
+
+#define PANEL_WIDTH 22.0 /* panels stand side by side if each gets so much */
+#define COLUMNS_MAX 8u   /* of the legend */
+#define COLUMN_GAP 1.2
+
+/* ---- The legend ------------------------------------------------------------------------------ */
+
+static double sample_width(const struct chart *chart)
+{
+    for (unsigned i = 0; i < chart->legend_count; i++)
+        if (chart->legend[i].line != NULL)
+            return 3;
+    return 1.6;
+}
+
+static struct lines entry_text(const struct sheet *s, const struct chart *chart, unsigned i)
+{
+    return letters_wrap(chart->legend[i].text, s->width - 2 * SHEET_EDGE - sample_width(chart), 6,
+                        s->cells);
+}
+
+/* `y` is the middle of the entry's first line. */
+static void write_sample(const struct sheet *s, const struct chart_entry *entry, double x, double y,
+                         double width)
+{
+    if (entry->line != NULL && !s->cells) {
+        fputs("set arrow from ", s->out);
+        sheet_put_place(s, x, y);
+        fputs(" to ", s->out);
+        sheet_put_place(s, x + width, y);
+        fprintf(s->out, " nohead %s\n", entry->line);
+    }
+    if (entry->point != NULL) {
+        fputs("set label \"\" at ", s->out);
+        sheet_put_place(s, x + width / 2, y);
+        fprintf(s->out, " point %s front\n", entry->point);
+    }
+    if (entry->box != NULL) {
+        fputs("set object rectangle from ", s->out);
+        sheet_put_place(s, x, y - 0.4);
+        fputs(" to ", s->out);
+        sheet_put_place(s, x + width, y + 0.4);
+        fprintf(s->out, " noclip %s\n", entry->box);
+    }
+}
+
+/* Writes columns of `rows` entries each. Returns the height, and sets *width. */
+static double write_columns(const struct sheet *s, const struct chart *chart, unsigned rows,
+                            double left, double top, double *width)
+{
+    const double sample = sample_width(chart);
+    double x = left, y = 0, widest = 0, height = 0;
+    for (unsigned i = 0; i < chart->legend_count; i++) {
+        if (i > 0 && i % rows == 0) {
+            x += sample + widest + COLUMN_GAP;
+            y = widest = 0;
+        }
+        const struct lines text = entry_text(s, chart, i);
+        if (s->out != NULL)
+            write_sample(s, &chart->legend[i], x, top + y + SHEET_LINE / 2, sample - 0.5);
+        y += sheet_put_lines(s, &text, x + sample, top + y, "left");
+        widest = fmax(widest, text.width);
+        height = fmax(height, y);
+    }
+    *width = x + sample + widest - left;
+    return height;
+}
+
+/* Writes the legend with as few rows as fit, and the notes. Returns their height. */
+static double write_below(const struct sheet *s, const struct chart *chart, double top)
+{
+    const struct sheet measure = {NULL, s->width, s->height, s->cells};
+    const double room = s->width - 2 * SHEET_EDGE;
+    double width = 0, height = 0;
+    if (chart->legend_count > 0) {
+        unsigned rows = (chart->legend_count + COLUMNS_MAX - 1) / COLUMNS_MAX;
+        for (;; rows++) {
+            (void) write_columns(&measure, chart, rows, 0, 0, &width);
+            if (width <= room || rows >= chart->legend_count)
+                break;
+        }
+        height = write_columns(s, chart, rows, (s->width - width) / 2, top, &width) + sheet_gap(s);
+    }
+    const struct lines notes = letters_wrap(chart->notes, room, LINES_MAX, s->cells);
+    height += sheet_put_lines(s, &notes, SHEET_EDGE, top + height, "left textcolor rgb '#444444'");
+    return height + sheet_gap(s) / 2;
+}
+
+/* ---- The whole ------------------------------------------------------------------------------- */
+
+static double write_title(const struct sheet *s, const struct chart *chart)
+{
+    const struct lines title = letters_wrap(chart->title, s->width - 2 * SHEET_EDGE, 4, s->cells);
+    const double height = sheet_put_lines(s, &title, s->width / 2, sheet_gap(s), "center");
+    return height + (title.count > 0 ? 1.5 : 0.5) * sheet_gap(s);
+}
+
+static unsigned count_columns(const struct frame *f)
+{
+    const unsigned count = f->chart->panel_count;
+    const unsigned fit = (unsigned) fmax(f->sheet.width / PANEL_WIDTH, 1);
+    const unsigned rows = (count + fit - 1) / fit;
+    return f->chart->panel_metric == NULL ? 1 : (count + rows - 1) / rows;
+}
+
+/* Places the panels, whose `inner` is set. Panels above each other have the same left margin.
+ * Returns the height of the whole picture. */
+static double place_panels(struct frame *f, unsigned columns)
+{
+    const struct chart *chart = f->chart;
+    const struct sheet *s = &f->sheet;
+    double y = write_title(s, chart), bottom = y;
+    f->lacks_width = 0;
+    for (unsigned i = 0; i < chart->panel_count; i++) {
+        struct panel_box *box = &f->boxes[i];
+        box->left = 0;
+        for (unsigned k = i % columns; k < chart->panel_count; k += columns)
+            box->left = fmax(box->left, panel_left(s, &chart->panels[k], &f->boxes[k]));
+        if (i % columns == 0)
+            y = bottom;
+        box->x = i % columns * box->width;
+        box->y = y;
+        panel_margins(s, &chart->panels[i], box);
+        bottom = fmax(bottom, y + box->top + box->inner + box->bottom);
+        const double needed = box->left + panel_least_width(&chart->panels[i]) + box->right;
+        f->lacks_width = fmax(f->lacks_width, columns * (needed - box->width));
+    }
+    f->legend_top = bottom;
+    return bottom + write_below(s, chart, bottom);
+}
+
+struct frame frame_make(const struct chart *chart, struct sheet sheet)
+{
+    sim_assert(chart->panel_count > 0);
+    struct frame f = {.chart = chart, .sheet = sheet};
+    f.sheet.out = NULL;
+    const unsigned columns = count_columns(&f), rows = (chart->panel_count + columns - 1) / columns;
+    double least = 0, inner = 0;
+    for (unsigned i = 0; i < chart->panel_count; i++) {
+        f.boxes[i].width = sheet.width / columns;
+        least = fmax(least, panel_least_height(&sheet, &chart->panels[i], f.boxes[i].width));
+        inner = fmax(inner, fmax(least, chart->panels[i].height));
+    }
+    if (sheet.cells)
+        inner = ceil(1.5 * inner / SHEET_LINE) * SHEET_LINE;
+    /* The margins depend a little on the height, so a given height needs a few rounds. */
+    double height = 0;
+    for (unsigned round = 0; round < (sheet.height > 0 ? 4 : 1); round++) {
+        if (round > 0)
+            inner = fmax(inner + (sheet.height - height) / rows, least);
+        for (unsigned i = 0; i < chart->panel_count; i++)
+            f.boxes[i].inner = inner;
+        height = place_panels(&f, columns);
+    }
+    f.sheet.height = sheet.height > 0 ? sheet.height : height;
+    f.lacks_height = height - f.sheet.height < 0.01 ? 0 : height - f.sheet.height;
+    return f;
+}
+
+void frame_write(const struct frame *frame)
+{
+    (void) write_title(&frame->sheet, frame->chart);
+    (void) write_below(&frame->sheet, frame->chart, frame->legend_top);
+}

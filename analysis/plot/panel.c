@@ -1,0 +1,263 @@
+#include "analysis/plot/panel.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "analysis/plot/ticks.h"
+
+#define TICK_ROOM 1.1   /* from an axis to its numbers */
+#define NAME_WIDTH 24.0 /* a longer name below an axis is cut */
+#define NAME_SHARE 0.56 /* of the panel's width, for the names of rows */
+#define SLANT_PITCH 1.7 /* slanted names need so much room each; else they stand upright */
+#define TAGS_MAX 64u    /* further ones are left out */
+#define LABEL_LINES 3u  /* of a label or a heading */
+
+static double inner_width(const struct panel_box *box)
+{
+    return fmax(box->width - box->left - box->right, 1);
+}
+
+static double width_of(const struct sheet *s, const char *text)
+{
+    return letters_width(text, strlen(text), s->cells);
+}
+
+/* ---- Names ----------------------------------------------------------------------------------- */
+
+static struct lines row_name(const struct sheet *s, const struct chart_mark *mark, double width)
+{
+    return letters_wrap(mark->text, NAME_SHARE * width, 4, s->cells);
+}
+
+static struct lines column_name(const struct sheet *s, const struct chart_mark *mark)
+{
+    return letters_wrap(mark->text, NAME_WIDTH, 1, s->cells);
+}
+
+struct column_names {
+    int angle; /* in degrees */
+    double height;
+    double overhang; /* beyond the left end of the axis */
+};
+
+static struct column_names column_names(const struct sheet *s, const struct chart_axis *x,
+                                        double length)
+{
+    const double pitch = length / fabs(x->to - x->from);
+    double widest = 0, overhang = 0;
+    for (unsigned i = 0; i < x->mark_count; i++) {
+        const double width = column_name(s, &x->marks[i]).width;
+        widest = fmax(widest, width);
+        overhang = fmax(overhang, 0.71 * width - ticks_place(x, x->marks[i].at) * length);
+    }
+    if (widest + 0.4 <= pitch || s->cells)
+        return (struct column_names){0, SHEET_LINE, 0};
+    if (pitch >= SLANT_PITCH)
+        return (struct column_names){45, 0.71 * widest + 0.8, overhang + 0.5};
+    return (struct column_names){90, widest + 0.3, 0};
+}
+
+double panel_least_width(const struct chart_panel *p)
+{
+    return fmax(p->least_width, p->x.kind == MARKS_NAMES ? 1.2 * fabs(p->x.to - p->x.from) : 0);
+}
+
+double panel_least_height(const struct sheet *s, const struct chart_panel *p, double width)
+{
+    double least = p->least_height;
+    for (unsigned i = 0; p->y.kind == MARKS_NAMES && i < p->y.mark_count; i++) {
+        const unsigned lines = row_name(s, &p->y.marks[i], width).count;
+        const double row = lines * SHEET_LINE + (lines > 1 ? 2 * sheet_gap(s) : 0);
+        least = fmax(least, row * fabs(p->y.to - p->y.from));
+    }
+    return least;
+}
+
+/* ---- Tags ------------------------------------------------------------------------------------ */
+
+struct spot {
+    double x, y, width; /* x: of the text's begin */
+};
+
+static bool is_free(const struct spot *taken, unsigned count, struct spot spot)
+{
+    for (unsigned i = 0; i < count; i++)
+        if (fabs(taken[i].y - spot.y) < SHEET_LINE - 0.01
+            && spot.x < taken[i].x + taken[i].width + 0.5 && taken[i].x < spot.x + spot.width + 0.5)
+            return false;
+    return true;
+}
+
+static void write_leader_line(const struct sheet *s, double x, double from, double to)
+{
+    if (s->out == NULL || s->cells)
+        return;
+    fputs("set arrow from ", s->out);
+    sheet_put_place(s, x, from);
+    fputs(" to ", s->out);
+    sheet_put_place(s, x, to);
+    fputs(" nohead linewidth 0.6 linecolor rgb '#999999' back\n", s->out);
+}
+
+/* Each tag moves up until it is free. Returns the height that the tags need above the panel. */
+static double write_tags(const struct sheet *s, const struct chart_panel *p,
+                         const struct panel_box *box)
+{
+    struct spot taken[TAGS_MAX];
+    const double top = box->y + box->top, end = box->x + box->width - SHEET_EDGE;
+    double above = 0;
+    for (unsigned i = 0; i < p->tag_count && i < TAGS_MAX; i++) {
+        const struct chart_tag *tag = &p->tags[i];
+        const struct lines text = letters_wrap(tag->text, inner_width(box), 1, s->cells);
+        const double x = box->x + box->left + ticks_place(&p->x, tag->x) * inner_width(box);
+        const bool on_top = isnan(tag->y);
+        const double y = on_top ? top : top + (1 - ticks_place(&p->y, tag->y)) * box->inner - 0.4;
+        const double begin = on_top ? x + 0.1 : fmax(x - text.width / 2, box->x + box->left + 0.2);
+        struct spot spot = {fmin(begin, end - text.width), y - SHEET_LINE / 2, text.width};
+        while (!is_free(taken, i, spot))
+            spot.y -= SHEET_LINE;
+        taken[i] = spot;
+        if (spot.y < y - SHEET_LINE)
+            write_leader_line(s, x, y, spot.y + 0.5);
+        (void) sheet_put_lines(s, &text, spot.x, spot.y - SHEET_LINE / 2, "left");
+        above = fmax(above, top - spot.y + SHEET_LINE / 2);
+    }
+    return above;
+}
+
+/* ---- Margins --------------------------------------------------------------------------------- */
+
+/* A terminal cannot turn text, so the label of the y axis stands above the panel there. */
+static struct lines y_label(const struct sheet *s, const struct chart_panel *p,
+                            const struct panel_box *box)
+{
+    return letters_wrap(p->y.label, s->cells ? box->width : box->inner + 2.5, LABEL_LINES,
+                        s->cells);
+}
+
+static struct lines across(const struct sheet *s, const char *text, const struct panel_box *box)
+{
+    return letters_wrap(text, box->width - 2 * SHEET_EDGE, LABEL_LINES, s->cells);
+}
+
+double panel_left(const struct sheet *s, const struct chart_panel *p, const struct panel_box *box)
+{
+    double widest = 0, overhang = 0;
+    if (p->y.kind == MARKS_NAMES) {
+        for (unsigned i = 0; i < p->y.mark_count; i++)
+            widest = fmax(widest, row_name(s, &p->y.marks[i], box->width).width - 0.6);
+    } else {
+        struct ticks ticks;
+        ticks_choose(&ticks, &p->y, box->inner, true);
+        widest = ticks.widest + (s->cells ? 1 : 0);
+    }
+    const unsigned lines = s->cells ? 0 : y_label(s, p, box).count;
+    const double left
+        = SHEET_EDGE + lines * SHEET_LINE + (lines > 0 ? 0.2 : 0) + widest + TICK_ROOM;
+    if (p->x.kind == MARKS_NAMES)
+        overhang = column_names(s, &p->x, box->width - left - p->right - 1).overhang;
+    return fmax(left, overhang + SHEET_EDGE);
+}
+
+/* The height of the numbers or names below the axis. */
+static double marks_height(const struct sheet *s, const struct chart_panel *p,
+                           const struct panel_box *box)
+{
+    if (p->x.kind == MARKS_NAMES)
+        return column_names(s, &p->x, inner_width(box)).height + sheet_gap(s);
+    return SHEET_LINE + (s->cells ? SHEET_LINE : 0.6);
+}
+
+void panel_margins(const struct sheet *s, const struct chart_panel *p, struct panel_box *box)
+{
+    const struct sheet measure = {NULL, s->width, s->height, s->cells};
+    box->right = SHEET_EDGE + p->right + 0.2;
+    if (p->x.kind != MARKS_NAMES) {
+        struct ticks ticks;
+        ticks_choose(&ticks, &p->x, inner_width(box), false);
+        for (unsigned i = 0; i < ticks.count; i++) {
+            const double rest = (1 - ticks_place(&p->x, ticks.all[i].at)) * inner_width(box);
+            box->right = fmax(box->right, width_of(s, ticks.all[i].label.text) / 2 - rest + 0.6);
+        }
+    }
+    const unsigned lines
+        = across(s, p->heading, box).count + (s->cells ? y_label(s, p, box).count : 0);
+    box->top = 0;
+    box->top = lines * SHEET_LINE + fmax(write_tags(&measure, p, box), 1.5 * sheet_gap(s));
+    box->bottom
+        = marks_height(s, p, box) + across(s, p->x.label, box).count * SHEET_LINE + sheet_gap(s);
+}
+
+/* ---- Writing --------------------------------------------------------------------------------- */
+
+static void write_axis(FILE *out, char name, const struct chart_axis *axis, double length)
+{
+    struct ticks ticks;
+    fprintf(out, "%sset logscale %c\nset %crange [%.12g:%.12g]\nset %ctics ",
+            axis->logarithmic ? "" : "un", name, name, axis->from, axis->to, name);
+    if (axis->kind == MARKS_NAMES) {
+        fputc('(', out);
+        for (unsigned i = 0; i < axis->mark_count; i++)
+            fprintf(out, "%s\"\" %.12g", i == 0 ? "" : ", ", axis->marks[i].at);
+        fputs(") scale 0\n", out);
+        return;
+    }
+    ticks_choose(&ticks, axis, length, name == 'y');
+    ticks_write(out, &ticks);
+    fputs(" scale 0.5, 0.25\n", out);
+}
+
+static void write_names(const struct sheet *s, const struct chart_panel *p,
+                        const struct panel_box *box)
+{
+    const double left = box->x + box->left, bottom = box->y + box->top + box->inner;
+    for (unsigned i = 0; p->y.kind == MARKS_NAMES && i < p->y.mark_count; i++) {
+        const struct lines name = row_name(s, &p->y.marks[i], box->width);
+        const double middle = bottom - ticks_place(&p->y, p->y.marks[i].at) * box->inner;
+        (void) sheet_put_lines(s, &name, left - 0.5, middle - name.count * SHEET_LINE / 2, "right");
+    }
+    if (p->x.kind != MARKS_NAMES)
+        return;
+    const int angle = column_names(s, &p->x, inner_width(box)).angle;
+    const struct phrase how = phrase_format(angle == 0 ? "center" : "right rotate by %d", angle);
+    for (unsigned i = 0; i < p->x.mark_count; i++) {
+        const struct lines name = column_name(s, &p->x.marks[i]);
+        (void) sheet_put_lines(s, &name,
+                               left + ticks_place(&p->x, p->x.marks[i].at) * inner_width(box),
+                               bottom + (angle == 0 ? sheet_gap(s) : 0), how.text);
+    }
+}
+
+/* Centres the text on the panel's inside, as far as the panel's edges allow. */
+static void write_across(const struct sheet *s, const char *text, const struct panel_box *box,
+                         double top)
+{
+    const struct lines lines = across(s, text, box);
+    const double x
+        = fmin(box->left + inner_width(box) / 2, box->width - SHEET_EDGE - lines.width / 2);
+    (void) sheet_put_lines(s, &lines, box->x + x, top, "center");
+}
+
+void panel_write(const struct sheet *s, const struct chart_panel *p, const struct panel_box *box)
+{
+    const double top = box->y + box->top, bottom = top + box->inner;
+    fprintf(s->out, "set lmargin at screen %.4f\nset rmargin at screen %.4f\n",
+            (box->x + box->left) / s->width, (box->x + box->left + inner_width(box)) / s->width);
+    fprintf(s->out, "set tmargin at screen %.4f\nset bmargin at screen %.4f\n", 1 - top / s->height,
+            1 - bottom / s->height);
+    fprintf(s->out, "across = %.2f # the width between the axes, in em\n", inner_width(box));
+    fprintf(s->out, "em = %.5f # as a share of the picture's width\n", 1 / s->width);
+    write_axis(s->out, 'x', &p->x, inner_width(box));
+    write_axis(s->out, 'y', &p->y, box->inner);
+    write_names(s, p, box);
+    (void) write_tags(s, p, box);
+    write_across(s, p->heading, box, box->y);
+    write_across(s, p->x.label, box, bottom + marks_height(s, p, box));
+    const struct lines label = y_label(s, p, box);
+    if (s->cells)
+        (void) sheet_put_lines(s, &label, box->x + 1, top - label.count * SHEET_LINE, "left");
+    for (unsigned i = 0; !s->cells && i < label.count; i++)
+        sheet_put_line(s, label.all[i], label.cut && i + 1 == label.count,
+                       box->x + SHEET_EDGE + (i + 0.45) * SHEET_LINE, (top + bottom) / 2,
+                       "center rotate by 90");
+}

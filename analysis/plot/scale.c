@@ -1,0 +1,85 @@
+#include "analysis/plot/scale.h"
+
+#include <math.h>
+
+void extent_add(struct extent *e, double value, double low, double high)
+{
+    if (e->count++ == 0)
+        e->least = e->most = e->low = e->high = value;
+    if (value > 0 && (e->positive++ == 0 || value < e->least_positive))
+        e->least_positive = value;
+    e->least = fmin(e->least, value);
+    e->most = fmax(e->most, value);
+    e->low = fmin(e->low, isfinite(low) ? fmin(low, value) : value);
+    e->high = fmax(e->high, isfinite(high) ? fmax(high, value) : value);
+}
+
+bool scale_is_logarithmic(const struct extent *e, enum chart_log wish)
+{
+    if (wish != LOG_AUTOMATIC)
+        return wish == LOG_YES && e->positive > 0;
+    return e->least > 0 && e->most > SCALE_LOG_SPAN * e->least;
+}
+
+void scale_keep_apart(const struct extent *e, double a, double b, enum chart_log *wish)
+{
+    if (*wish == LOG_AUTOMATIC && e->least > 0 && e->most > 10 * e->least
+        && fabs(a - b) < SCALE_TOUCHING * e->most
+        && fabs(log(a / b)) > 2 * SCALE_TOUCHING * log(e->most / e->least))
+        *wish = LOG_YES;
+}
+
+struct scale scale_make(struct chart *chart, const struct extent *e, enum metric_unit unit,
+                        const char *words, enum chart_log wish)
+{
+    struct scale s = {.unit = caption_unit(unit, e->most)};
+    struct chart_axis *axis = &s.axis;
+    axis->label = caption_with_unit(&chart->arena, words, s.unit);
+    axis->logarithmic = scale_is_logarithmic(e, wish);
+    /* The wide interval of a few runs must not squeeze the curves. */
+    const double high = fmin(e->high, 2 * e->most);
+    if (axis->logarithmic) {
+        const double low = fmax(e->low, e->least_positive / 2);
+        const double room = fmax(pow(high / low, 0.05), 1.05);
+        axis->from = low / room;
+        axis->to = high * room;
+    } else if (unit == UNIT_RATIO) {
+        const double lacking = fmin(1 - e->low, 2 * (1 - e->least));
+        axis->from = fmax(1 - (lacking > 1e-9 ? 1.08 * lacking : 0.01), 0);
+    } else {
+        axis->to = high > 0 ? 1.06 * high : 1;
+        axis->from = e->least < 0.04 * axis->to ? -0.04 * axis->to : 0; /* off the other axis */
+        axis->kind = high > 0 ? MARKS_ROUND : MARKS_WHOLE;
+    }
+    if (unit == UNIT_RATIO)
+        axis->to = 1;
+    axis->from *= s.unit.factor;
+    axis->to *= s.unit.factor;
+    if (axis->logarithmic && e->positive < e->count)
+        chart_note(chart, "%s: the logarithmic axis leaves out %s of 0.", words,
+                   phrase_counted(e->count - e->positive, "value").text);
+    return s;
+}
+
+struct scale scale_of_metric(struct chart *chart, const struct extent *e,
+                             const struct metric_info *metric, enum chart_log wish)
+{
+    char words[WORDING_TEXT_MAX];
+    const char *remark = caption_remark(metric);
+    if (remark != NULL)
+        chart_note(chart, "%s", wording_text(words, &chart->wording, remark));
+    return scale_make(chart, e, metric->unit,
+                      wording_text(words, &chart->wording, caption_metric(metric).text), wish);
+}
+
+double scale_value(const struct scale *scale, double value)
+{
+    return scale->axis.logarithmic && value <= 0 ? (double) NAN : value * scale->unit.factor;
+}
+
+double scale_end(const struct scale *scale, double value)
+{
+    if (!isfinite(value))
+        return NAN;
+    return fmin(fmax(value * scale->unit.factor, fmax(scale->axis.from, 0)), scale->axis.to);
+}

@@ -1,0 +1,46 @@
+/* Chooses the range of an axis for some values, and whether it is logarithmic. */
+#ifndef CONCLAVE_PLOT_SCALE_H
+#define CONCLAVE_PLOT_SCALE_H
+
+#include "analysis/compare/captions.h"
+#include "analysis/plot/chart.h"
+
+/* Values that are all positive and span more than this factor get a logarithmic axis. */
+#define SCALE_LOG_SPAN 30
+#define SCALE_TOUCHING 0.015 /* of an axis: lines that are closer cannot be told apart */
+
+/* All zero is an extent without values. */
+struct extent {
+    unsigned count, positive;
+    double least, most, least_positive;
+    double low, high; /* with the intervals */
+};
+
+/* The ends of the value's interval can be infinite or NAN. */
+void extent_add(struct extent *e, double value, double low, double high);
+
+/* A logarithmic axis needs a positive value, whatever the user wishes. */
+bool scale_is_logarithmic(const struct extent *e, enum chart_log wish);
+
+/* Makes an automatic axis logarithmic if only that keeps the values of two curves apart, and all
+ * values span more than a factor of 10. */
+void scale_keep_apart(const struct extent *e, double a, double b, enum chart_log *wish);
+
+struct scale {
+    struct chart_axis axis; /* in `unit` */
+    struct caption_unit unit;
+};
+
+/* For values in the base unit. A linear axis begins at 0, but that of a share ends at 100 %. The
+ * label is `words` with the unit. Notes in the chart if the axis has no place for some values. */
+struct scale scale_make(struct chart *chart, const struct extent *e, enum metric_unit unit,
+                        const char *words, enum chart_log wish);
+struct scale scale_of_metric(struct chart *chart, const struct extent *e,
+                             const struct metric_info *metric, enum chart_log wish);
+
+/* A value in the axis's unit; NAN if the axis has no place for it. */
+double scale_value(const struct scale *scale, double value);
+/* The same for an end of an interval, which stops at the end of the axis. */
+double scale_end(const struct scale *scale, double value);
+
+#endif

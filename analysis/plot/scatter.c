@@ -1,0 +1,133 @@
+#include "analysis/plot/scatter.h"
+
+#include <math.h>
+
+#include "analysis/base/array.h"
+#include "analysis/plot/legend.h"
+#include "analysis/plot/ticks.h"
+#include "sim/assert.h"
+
+#define FRONT "linecolor rgb '#aaaaaa' linewidth 3" /* as in trade-off.gp */
+
+static void write_value(struct chart *chart, const struct scale *scale, struct scatter_value v)
+{
+    const double value = scale_value(scale, v.estimate);
+    chart_cell(chart, value);
+    chart_cell(chart, isfinite(v.low) && isfinite(v.high) ? scale_end(scale, v.low) : value);
+    chart_cell(chart, isfinite(v.low) && isfinite(v.high) ? scale_end(scale, v.high) : value);
+}
+
+/* The next of the best points, to the right of `after`. */
+static const struct scatter_point *next_best(const struct scatter *s,
+                                             const struct scatter_point *after)
+{
+    const struct scatter_point *next = NULL;
+    for (const struct scatter_point *p = s->points; p < s->points + s->count; p++)
+        if (p->best && (after == NULL || p->x.estimate > after->x.estimate)
+            && (next == NULL || p->x.estimate < next->x.estimate))
+            next = p;
+    return next;
+}
+
+static void write_front(struct chart *chart, const struct scatter *s)
+{
+    unsigned count = 0;
+    chart_block(chart, "front", NULL);
+    for (const struct scatter_point *p = next_best(s, NULL); p != NULL; p = next_best(s, p)) {
+        chart_cell(chart, scale_value(&s->x, p->x.estimate));
+        chart_cell(chart, scale_value(&s->y, p->y.estimate));
+        chart_row_end(chart);
+        count++;
+    }
+    if (count == 0)
+        fputs("NaN NaN\n", chart->program); /* gnuplot warns of a block without rows */
+    chart_block_end(chart);
+    if (count > 1)
+        chart_entry(chart, (struct chart_entry){"Pareto front", .line = FRONT});
+}
+
+static double distance(const struct scale *scale, double a, double b)
+{
+    return fabs(ticks_place(&scale->axis, scale_value(scale, a))
+                - ticks_place(&scale->axis, scale_value(scale, b)));
+}
+
+static bool touch(const struct scatter *s, unsigned a, unsigned b)
+{
+    return distance(&s->x, s->points[a].x.estimate, s->points[b].x.estimate) < 0.025
+           && distance(&s->y, s->points[a].y.estimate, s->points[b].y.estimate) < 0.045;
+}
+
+static bool needs_numbers(const struct scatter *s)
+{
+    for (unsigned i = 0; i < s->count; i++)
+        for (unsigned k = 0; k < i; k++)
+            if (touch(s, i, k)
+                || s->points[i].look % CHART_COLOURS == s->points[k].look % CHART_COLOURS)
+                return true;
+    return false;
+}
+
+/* Points that touch share a tag. */
+static void write_numbers(struct chart *chart, struct chart_panel *panel, const struct scatter *s)
+{
+    bool tagged[SCATTER_NAMES_MAX] = {false};
+    sim_assert(s->count <= SCATTER_NAMES_MAX);
+    for (unsigned i = 0; i < s->count; i++) {
+        struct chart_tag tag
+            = {scale_value(&s->x, s->points[i].x.estimate),
+               scale_value(&s->y, s->points[i].y.estimate), chart_words(chart, "%u", i + 1)};
+        if (tagged[i] || isnan(tag.x) || isnan(tag.y))
+            continue;
+        for (unsigned k = i + 1; k < s->count; k++)
+            if (!tagged[k] && touch(s, i, k)) {
+                tagged[k] = true;
+                tag.text = chart_words(chart, "%s, %u", tag.text, k + 1);
+            }
+        (void) ARRAY_APPEND(&chart->arena, panel->tags, panel->tag_count, tag);
+    }
+}
+
+static void note_covered(struct chart *chart, const struct scatter *s)
+{
+    for (unsigned i = 0; i < s->count; i++)
+        for (unsigned k = 0; k < i; k++)
+            if (s->points[i].look != s->points[k].look && touch(s, i, k))
+                chart_note(chart, "Some marks cover others.");
+}
+
+void scatter_write(struct chart *chart, const struct scatter *s)
+{
+    struct chart_panel *panel = chart_panel(chart);
+    const bool numbered = !s->joined && needs_numbers(s);
+    unsigned series = 0;
+    panel->x = s->x.axis;
+    panel->y = s->y.axis;
+    panel->height = chart->wide ? 24 : 17;
+    fprintf(chart->program, "array look[%u]\n", s->count);
+    for (unsigned i = 0; i < s->count; i++) {
+        const struct scatter_point *p = &s->points[i];
+        if (s->joined && i > 0 && p[-1].look == p->look)
+            continue;
+        fprintf(chart->program, "look[%u] = %u\n", ++series, p->look % CHART_COLOURS + 1);
+        legend_add(chart, numbered ? chart_words(chart, "%u: %s", i + 1, p->name) : p->name,
+                   p->look, s->joined);
+    }
+    chart_number(chart, "series", series);
+    chart_block(chart, "points", NULL);
+    for (unsigned i = 0; i < s->count; i++) {
+        const struct scatter_point *p = &s->points[i];
+        write_value(chart, &s->x, p->x);
+        write_value(chart, &s->y, p->y);
+        chart_cell(chart, s->joined ? 0.55 + 0.75 * p->size : 1.15);
+        chart_row_end(chart);
+        if (!s->joined || i + 1 == s->count || p[1].look != p->look)
+            chart_series_end(chart);
+    }
+    chart_block_end(chart);
+    write_front(chart, s);
+    if (numbered)
+        write_numbers(chart, panel, s);
+    if (s->joined)
+        note_covered(chart, s);
+}

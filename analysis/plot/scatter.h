@@ -1,0 +1,33 @@
+/* Points with two figures each, for the script trade-off.gp. */
+#ifndef CONCLAVE_PLOT_SCATTER_H
+#define CONCLAVE_PLOT_SCATTER_H
+
+#include "analysis/plot/scale.h"
+
+#define SCATTER_NAMES_MAX 40u
+
+struct scatter_value { /* in the base unit */
+    double estimate, low, high;
+};
+
+struct scatter_point {
+    struct scatter_value x, y;
+    const char *name; /* lives as long as the chart */
+    unsigned look;    /* from 0 */
+    bool best;        /* it is on the Pareto front */
+    double size;      /* on a line: from 0 for its first point to 1 for its last one */
+};
+
+struct scatter {
+    struct scatter_point *points;
+    unsigned count;
+    struct scale x, y;
+    /* Lines join neighbours with the same look. Otherwise each point has a name of its own, and
+     * there are at most SCATTER_NAMES_MAX. */
+    bool joined;
+};
+
+/* Writes a panel and its legend. Points have numbers if their looks do not tell them apart. */
+void scatter_write(struct chart *chart, const struct scatter *scatter);
+
+#endif

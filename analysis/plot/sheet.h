@@ -1,0 +1,31 @@
+/* The surface of a picture, and text on it. Lengths are in em, the size of the font. Places count
+ * from the top left corner. */
+#ifndef CONCLAVE_PLOT_SHEET_H
+#define CONCLAVE_PLOT_SHEET_H
+
+#include <stdio.h>
+
+#include "analysis/plot/letters.h"
+
+#define SHEET_LINE 1.25 /* from one line of text to the next */
+#define SHEET_EDGE 0.4  /* stays empty at the left and the right */
+
+struct sheet {
+    FILE *out; /* takes gnuplot's commands; NULL: only measure */
+    double width, height;
+    bool cells; /* it is a terminal, where all heights are whole lines */
+};
+
+/* A little room between two parts. */
+double sheet_gap(const struct sheet *s);
+/* Writes "screen X, screen Y". */
+void sheet_put_place(const struct sheet *s, double x, double y);
+/* Writes a label, with an ellipsis if the line is `cut`. `y` is the middle of the line. `how` are
+ * gnuplot's words, such as "left". */
+void sheet_put_line(const struct sheet *s, struct line line, bool cut, double x, double y,
+                    const char *how);
+/* Writes lines below each other, and returns their height. */
+double sheet_put_lines(const struct sheet *s, const struct lines *lines, double x, double top,
+                       const char *how);
+
+#endif
