@@ -4,6 +4,8 @@
 #include <stddef.h>
 #include <string.h>
 
+#include "analysis/store/parameter_view.h"
+
 const struct compact_table compact_tables[COMPACT_TABLE_COUNT] = {
     {"name", "2"},          {"scenario_file", "3"},
     {"build", "3"},         {"configuration", "10"},
@@ -160,6 +162,8 @@ char *earlier_additions_sql(int version, const struct names *names)
     if (version > STORE_VERSION_COMPACT)
         sqlite3_str_appendall(sql, ", 'table origin_text', 'table origin_of_run', 'trigger "
                                    "origin_insert', 'table recording_text'");
+    if (version >= 4)
+        sqlite3_str_appendall(sql, ", 'view " PARAMETER_VIEW "'");
     for (unsigned i = 0; version == STORE_VERSION_COMPACT && i < COMPACT_TABLE_COUNT; i++)
         sqlite3_str_appendf(sql, ", 'table %s'", compact_tables[i].name);
     for (unsigned i = 0; i < TABLE_COUNT; i++) {

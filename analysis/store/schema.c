@@ -4,6 +4,7 @@
 #include <stddef.h>
 
 #include "analysis/store/names.h"
+#include "analysis/store/parameter_view.h"
 
 /* ---- The declaration ------------------------------------------------------------------------- */
 
@@ -247,6 +248,7 @@ static void write_finish(sqlite3_str *sql, int version, const struct names *name
         if (schema_tables[i].key == NULL && schema_tables[i].since > version)
             sqlite3_str_appendf(sql, "CREATE INDEX %s ON %s (run_id);", names->index[i],
                                 names->table[i]);
+    parameter_view_write(sql);
     /* Most clients, the sqlite3 shell too, ignore foreign keys unless the user turns them on. */
     sqlite3_str_appendall(sql, "CREATE TRIGGER run_delete AFTER DELETE ON run BEGIN");
     for (unsigned i = TABLE_RUN + 1; i < TABLE_COUNT; i++)
