@@ -19,15 +19,16 @@ static const struct cli_option option_tolerance
 
 static bool form_of(const struct cli *cli, enum table_form *form)
 {
-    static const char *const forms[] = {"text", "markdown", "csv"};
+    static const char *const forms[] = {"text", "markdown", "csv", "latex"};
     const char *wanted = cli_text(cli, &option_format);
     *form = TABLE_AS_TEXT;
-    for (unsigned i = 0; i < 3; i++)
+    for (unsigned i = 0; i < sizeof forms / sizeof *forms; i++)
         if (wanted == NULL || strcmp(wanted, forms[i]) == 0) {
             *form = i;
             return true;
         }
-    cli_fail(EXIT_USAGE, "unknown format `%s`; --format takes text, markdown or csv", wanted);
+    cli_fail(EXIT_USAGE, "unknown format `%s`; --format takes text, markdown, csv or latex",
+             wanted);
     return false;
 }
 
@@ -68,10 +69,10 @@ static enum exit_status run(struct cli *cli)
     if (!form_of(cli, &form))
         return EXIT_USAGE;
     if (cli_given(cli, &option_against))
-        return form == TABLE_AS_CSV ? cli_fail(
+        return form > TABLE_AS_MARKDOWN ? cli_fail(
                    EXIT_USAGE,
                    "with --against, --format takes text or markdown; scripts can use --json")
-                                    : run_against(cli, form == TABLE_AS_MARKDOWN);
+                                        : run_against(cli, form == TABLE_AS_MARKDOWN);
     if (cli_given(cli, &option_tolerance) || cli_given(cli, &option_junit))
         return cli_fail(EXIT_USAGE, "--tolerance and --junit need --against OLD.db");
     const struct compare_request request = {
@@ -109,6 +110,9 @@ const struct command compare_command = {
       "The runs of a row differ only in their seed. --variant selects rows; it is repeatable. A "
       "run\n"
       "that the database has twice counts once. `conclave describe statistics` explains more.\n\n"
+      "--format latex prints one `tabular` that needs no package, with a figure and its interval "
+      "for "
+      "each --metric.\n\n"
       "With --against, it compares each variant with the one of the same name in an older "
       "database. The exit status is 1 if a figure got worse by more than --tolerance and by more "
       "than chance. Without --metric, the figures are those of safety, outages and elections. A "
@@ -118,7 +122,7 @@ const struct command compare_command = {
     = "conclave compare storm.db --baseline plain --metric elections --metric availability",
     .options
     = OPTIONS(TAKES(option_variant), TAKES(option_json), TAKES(option_junit), TAKES(option_metric),
-              TAKES_AS(option_format, "FORMAT", "text, markdown or csv; default text"),
+              TAKES_AS(option_format, "FORMAT", "text, markdown, csv or latex; default text"),
               TAKES(option_baseline), TAKES(option_against), TAKES(option_tolerance),
               TAKES(option_prefer)),
     .many_variants = true,

@@ -7,6 +7,7 @@
 #include "analysis/base/markdown.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
+#include "analysis/compare/latex.h"
 #include "analysis/compare/overview.h"
 #include "analysis/compare/verdict.h"
 
@@ -68,19 +69,60 @@ static enum exit_status print_one(struct comparison *c, const char *name, bool f
     return status;
 }
 
+static enum exit_status print_curves(struct comparison *c, const struct verdict *verdict)
+{
+    struct failure failure = {0};
+    struct table table = {0};
+    const bool markdown = c->request->form == TABLE_AS_MARKDOWN;
+    const char *prefer = c->request->prefer;
+    const bool read = read_table(c, prefer != NULL ? prefer : "lost_time", &table, &failure);
+    if (read)
+        overview_print_curves(markdown ? stdout : text_out(), &c->arena, verdict, &table, markdown);
+    table_free(&table);
+    return read && arena_check(&c->arena, &failure) ? EXIT_WELL : cli_fail_with(&failure);
+}
+
 static enum exit_status print_overview(struct comparison *c)
 {
     struct failure failure = {0};
-    struct table lost_time = {0}, availability = {0};
+    struct table lost_time = {0}, availability = {0}, startup = {0};
     const bool markdown = c->request->form == TABLE_AS_MARKDOWN;
     const bool read = read_table(c, "lost_time", &lost_time, &failure)
-                      && read_table(c, "availability", &availability, &failure);
+                      && read_table(c, "availability", &availability, &failure)
+                      && read_table(c, "startup_time", &startup, &failure);
     if (read)
         overview_print(markdown ? stdout : text_out(), &c->arena,
-                       &(struct overview){c->harms, &lost_time, &availability}, markdown);
+                       &(struct overview){c->harms, &lost_time, &availability, &startup}, markdown);
     table_free(&lost_time);
     table_free(&availability);
+    table_free(&startup);
     return read && arena_check(&c->arena, &failure) ? EXIT_WELL : cli_fail_with(&failure);
+}
+
+/* A paper has room for few figures. */
+static enum exit_status print_latex(struct comparison *c)
+{
+    static const char *const few[]
+        = {"lost_time", "availability", "downtime.mean", "elections_per_hour"};
+    const struct compare_request *r = c->request;
+    struct failure failure = {0};
+    struct verdict verdict;
+    if (!verdict_read(c->database, &c->groups, r->prefer, r->baseline, &c->arena, &verdict,
+                      &failure))
+        return cli_fail_with(&failure);
+    const unsigned count = r->metrics.count > 0 ? r->metrics.count : sizeof few / sizeof *few;
+    struct table *tables = arena_array(&c->arena, count, sizeof *tables);
+    bool good = arena_check(&c->arena, &failure);
+    for (unsigned i = 0; good && i < count; i++)
+        good = read_table(c,
+                          r->metrics.count > 0 ? r->metrics.texts[i]
+                                               : database_usual_metric(c->database, few[i]),
+                          &tables[i], &failure);
+    if (good)
+        latex_print(stdout, &c->arena, &verdict, tables, count, r->baseline);
+    for (unsigned i = 0; tables != NULL && i < count; i++)
+        table_free(&tables[i]);
+    return good && arena_check(&c->arena, &failure) ? EXIT_WELL : cli_fail_with(&failure);
 }
 
 /* The answer in one sentence, above the tables that people read. */
@@ -95,13 +137,15 @@ static enum exit_status print_verdict(struct comparison *c)
         return cli_fail_with(&failure);
     if (c->request->form == TABLE_AS_MARKDOWN) {
         fputs("**", stdout);
-        markdown_escape(stdout, verdict.text);
+        markdown_escape(stdout, verdict.opening);
         fputs("**\n", stdout);
     } else {
-        text_print(verdict.text, 0, 100);
+        text_print(verdict.opening, 0, 100);
     }
     c->harms = verdict.harms;
-    return c->request->metrics.count == 0 ? print_overview(c) : EXIT_WELL;
+    const enum exit_status status
+        = verdict.curves.count > 0 ? print_curves(c, &verdict) : EXIT_WELL;
+    return status == EXIT_WELL && c->request->metrics.count == 0 ? print_overview(c) : status;
 }
 
 static enum exit_status print_all(struct comparison *c)
@@ -153,7 +197,7 @@ static enum exit_status compare_groups(struct comparison *c)
     if (c->groups.proofs > 0)
         (void) cli_say("left out %s that `tune` ran without faults; --variant shows them",
                        phrase_counted(c->groups.proofs, "variant").text);
-    return print_all(c);
+    return c->json == NULL && c->request->form == TABLE_AS_LATEX ? print_latex(c) : print_all(c);
 }
 
 enum exit_status compare_variants(const struct compare_request *request)

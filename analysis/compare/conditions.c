@@ -57,6 +57,11 @@ static enum part part_of(const char *path)
     return PART_SETUP;
 }
 
+bool is_condition(const char *key)
+{
+    return part_of(key) == PART_CONDITIONS;
+}
+
 void fingerprint_add(struct fingerprint *f, const char *key, const char *value)
 {
     const enum part part = part_of(key);

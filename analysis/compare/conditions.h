@@ -11,6 +11,9 @@ struct fingerprint fingerprint_of(const struct scenario *scenario);
 /* Adds a setting as `--set` writes it, for a scenario that cannot be read completely. */
 void fingerprint_add(struct fingerprint *f, const char *key, const char *value);
 
+/* Whether the setting, as `--set` names it, is a condition. */
+bool is_condition(const char *key);
+
 enum variation {
     VARIES_SETUP,      /* all variants meet the same conditions */
     VARIES_CONDITIONS, /* all have the same setup */

@@ -44,15 +44,17 @@ struct gathering {
     struct arena arena;
     struct group_facts *facts; /* by group */
     struct source source;
+    bool several_algorithms;
     struct document *document; /* of `source`; variants share it */
 };
 
 /* ---- The scenario of a group ----------------------------------------------------------------- */
 
 /* NULL if this program cannot read it, for example without its plug-in. */
-static struct scenario *rebuild(struct gathering *g, const char *text, const struct stored_run *run,
+static struct scenario *rebuild(struct gathering *g, uint32_t group, const struct stored_run *run,
                                 struct fingerprint *print, struct diagnostics *d)
 {
+    const char *text = g->groups->groups[group].texts[GROUP_SCENARIO_TEXT];
     if (g->source.text != text) {
         document_free(g->document);
         g->source = (struct source){"-", text, strlen(text)};
@@ -76,6 +78,9 @@ static struct scenario *rebuild(struct gathering *g, const char *text, const str
         }
     }
     free(all);
+    if (complete && g->several_algorithms
+        && !handicaps_add(&g->into->handicaps, g->groups, group, s))
+        d->out_of_memory = true;
     struct fingerprint changes = {0};
     for (unsigned i = 0; !complete && i < own; i++)
         fingerprint_add(&changes, run->overrides[i].key, run->overrides[i].value);
@@ -114,8 +119,7 @@ static bool begin_contender(struct gathering *g, const struct grouped_run *first
     struct stored_run run;
     struct diagnostics d = {0};
     const bool read = stored_run_read(g->database, first->id, &run, g->failure);
-    struct scenario *s
-        = read ? rebuild(g, group->texts[GROUP_SCENARIO_TEXT], &run, &c->fingerprint, &d) : NULL;
+    struct scenario *s = read ? rebuild(g, first->group, &run, &c->fingerprint, &d) : NULL;
     if (s != NULL) {
         c->traits = traits_of(s);
         note_facts(g, s, &c->traits, &g->facts[first->group]);
@@ -298,6 +302,7 @@ bool contenders_read(struct database *database, const struct run_groups *groups,
         return false;
     struct gathering g = {.database = database, .groups = groups, .into = into, .failure = failure};
     const size_t room = (size_t) groups->count + 1;
+    g.several_algorithms = groups_differ_in_algorithm(groups);
     into->preferred = prefer == NULL ? NULL : &metric_infos[metric];
     into->all = calloc(room, sizeof *into->all);
     into->failed = calloc(room, sizeof *into->failed);
@@ -335,5 +340,6 @@ void contenders_free(struct contenders *c)
     }
     free(c->all);
     free(c->failed);
+    arena_free(&c->handicaps.arena);
     *c = (struct contenders){0};
 }

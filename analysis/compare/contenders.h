@@ -3,6 +3,7 @@
 #define CONCLAVE_COMPARE_CONTENDERS_H
 
 #include "analysis/compare/evidence.h"
+#include "analysis/compare/fairness.h"
 #include "analysis/compare/table.h"
 
 /* The first expectation that a variant failed. */
@@ -18,6 +19,7 @@ struct contenders {
     const struct metric_info *preferred; /* or NULL */
     uint64_t limited;                    /* runs that a limit of events or memory ended */
     struct wording wording;
+    struct handicaps handicaps; /* none if all groups have the same algorithm */
 };
 
 /* `prefer` is the name of a metric, or NULL. False with *failure. Call contenders_free() in any

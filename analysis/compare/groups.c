@@ -364,6 +364,14 @@ void groups_free(struct run_groups *g)
     *g = (struct run_groups){0};
 }
 
+bool groups_differ_in_algorithm(const struct run_groups *g)
+{
+    for (uint32_t i = 1; i < g->count; i++)
+        if (g->groups[i].texts[GROUP_ALGORITHM] != g->groups[0].texts[GROUP_ALGORITHM])
+            return true;
+    return false;
+}
+
 uint32_t groups_of(const struct run_groups *g, int64_t run)
 {
     size_t low = 0, high = g->run_count;

@@ -81,6 +81,8 @@ bool groups_fail_unknown(const struct run_groups *groups, const char *name,
 /* The run's group; GROUP_NONE if the run does not count. */
 uint32_t groups_of(const struct run_groups *groups, int64_t run);
 
+bool groups_differ_in_algorithm(const struct run_groups *groups);
+
 /* The length of the shortest clear form of a title: up to its first comma or colon, or all of it if
  * another title begins in the same way. In bytes. */
 size_t groups_title_length(const struct run_groups *groups, const char *title);

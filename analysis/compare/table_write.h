@@ -5,7 +5,12 @@
 #include "analysis/base/json.h"
 #include "analysis/compare/table.h"
 
-enum table_form { TABLE_AS_TEXT, TABLE_AS_MARKDOWN, TABLE_AS_CSV };
+enum table_form {
+    TABLE_AS_TEXT,
+    TABLE_AS_MARKDOWN,
+    TABLE_AS_CSV,
+    TABLE_AS_LATEX /* see latex.h */
+};
 
 /* Prints to standard output. In CSV, only the `first` table has headings. False: out of memory. */
 bool table_print(const struct table *t, const struct table_row *base, enum table_form form,

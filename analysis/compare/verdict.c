@@ -5,6 +5,7 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/compare/conditions.h"
+#include "analysis/compare/curve_sentences.h"
 #include "analysis/compare/sentences.h"
 #include "analysis/store/stored_advice.h"
 
@@ -71,6 +72,30 @@ static void cut_headline(struct headline h, struct arena *arena, struct verdict 
                                  after + 1 + (after[1] == ' '));
 }
 
+/* Replaces the answer if the variants are curves. The choice stays. */
+static void tell_curves(const struct run_groups *groups, const struct contenders *c,
+                        struct arena *arena, struct verdict *v)
+{
+    struct curve_standings standings;
+    v->curves = curves_find(groups, c, arena);
+    if (v->curves.count == 0 || !curves_judge(&v->curves, c, arena, &standings))
+        return;
+    curve_sentences_write(c, &standings, arena, v);
+    if (v->ruling == VERDICT_CHOOSE)
+        v->ruling = VERDICT_RESERVED;
+}
+
+static void add_doubts(const struct run_groups *groups, const struct contenders *c,
+                       struct arena *arena, struct verdict *v)
+{
+    v->doubts.all = handicaps_sentences(&c->handicaps, groups, arena, &v->doubts.count);
+    for (unsigned i = 0; i < v->doubts.count; i++) {
+        v->text = builder_format(arena, "%s %s", v->text, v->doubts.all[i]);
+        if (v->opening != NULL)
+            v->opening = builder_format(arena, "%s %s", v->opening, v->doubts.all[i]);
+    }
+}
+
 static void judge_variants(const struct run_groups *groups, const struct contenders *c,
                            const char *baseline, struct arena *arena, struct verdict *v)
 {
@@ -95,6 +120,8 @@ static void judge_variants(const struct run_groups *groups, const struct contend
             v->choice = (uint32_t) judgement.best;
             v->ruling = h.recommends ? VERDICT_CHOOSE : VERDICT_RESERVED;
         }
+        tell_curves(groups, c, arena, v);
+        add_doubts(groups, c, arena, v);
     } else {
         arena->failed = true;
     }
@@ -152,6 +179,8 @@ bool verdict_read(struct database *database, const struct run_groups *groups, co
     v->harms = harms;
     if (good && v->text == NULL)
         judge_variants(groups, &contenders, baseline, arena, v);
+    if (v->opening == NULL)
+        v->opening = v->text;
     contenders_free(&contenders);
     return good && arena_check(arena, failure);
 }

@@ -2,7 +2,7 @@
 #ifndef CONCLAVE_COMPARE_VERDICT_H
 #define CONCLAVE_COMPARE_VERDICT_H
 
-#include "analysis/compare/groups.h"
+#include "analysis/compare/curves.h"
 #include "analysis/harm/harms.h"
 #include "scenarios/language/text/arena.h"
 
@@ -13,6 +13,11 @@ enum verdict_ruling {
     VERDICT_EFFECT    /* the variants meet different conditions, which nobody chooses */
 };
 
+struct sentences {
+    const char **all;
+    unsigned count;
+};
+
 struct verdict {
     enum verdict_ruling ruling;
     uint32_t choice;      /* a group, or GROUP_NONE */
@@ -20,6 +25,14 @@ struct verdict {
     const char *headline; /* the answer in a few words, without a full stop */
     const char *rest;     /* the whole sentences of the text that the headline does not replace */
     const struct harms *harms; /* of each group */
+    /* The last sentences of `text`, which `rest` lacks: why the comparison may be unfair. */
+    struct sentences doubts;
+    struct curves curves;
+    /* What stands above a table: `text`; but with curves only the worst flaw, the headline and the
+     * doubts. The other sentences are then the details, and `rest` is empty. */
+    const char *opening;
+    struct sentences details; /* the best curve at each value, and the changes of the order */
+    struct sentences flaws;   /* of the curves, the worst first */
 };
 
 /* `prefer` is the name of a metric, and `baseline` that of the variant in use today; both can be

@@ -56,7 +56,7 @@ struct watch {
 };
 
 /* `value` is what the bound limits, and `shown` is what the page shows. */
-static void judge(struct watch *w, int64_t run, int64_t seed, double value, double shown)
+static void check_run(struct watch *w, int64_t run, int64_t seed, double value, double shown)
 {
     uint32_t group = groups_of(&w->report->groups, run);
     if (group == GROUP_NONE)
@@ -86,7 +86,7 @@ static bool judge_values(struct report *r, struct watch *w)
         double value = isnan(row.value) ? w->alert->bound : row.value;
         if (strcmp(w->alert->metric, "effective_split_brain_time") == 0)
             value = report_writer_time(r, row.run);
-        judge(w, row.run, row.seed, value, value);
+        check_run(w, row.run, row.seed, value, value);
     }
     return selection_close(&rows);
 }
@@ -105,8 +105,8 @@ static void end_run(struct watch *w)
 {
     double hours = w->duration / 3600;
     if (w->run != 0)
-        judge(w, w->run, w->seed, (double) w->elections / (hours > 1 ? hours : 1),
-              (double) w->elections);
+        check_run(w, w->run, w->seed, (double) w->elections / (hours > 1 ? hours : 1),
+                  (double) w->elections);
 }
 
 static bool judge_elections(struct report *r, struct watch *w)

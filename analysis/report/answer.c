@@ -92,19 +92,44 @@ static void write_size(struct report *r)
 
 #define HEADLINE_MAX 90u /* bytes */
 
+static void write_each(FILE *out, struct sentences sentences, const char *before, const char *after)
+{
+    for (unsigned i = 0; i < sentences.count; i++) {
+        fputs(before, out);
+        write_line(out, sentences.all[i], strlen(sentences.all[i]));
+        fputs(after, out);
+    }
+}
+
+static bool write_curves(struct report *r, const struct verdict *v)
+{
+    fputs("<div class=\"curves\">\n", r->out);
+    if (!report_curve_picture(r))
+        return false;
+    fputs("<div>\n", r->out);
+    write_each(r->out, v->flaws, "<p class=\"harm\">", "</p>\n");
+    fputs("<ul>\n", r->out);
+    write_each(r->out, v->details, "<li>", "</li>\n");
+    fputs("</ul>\n</div>\n</div>\n", r->out);
+    return report_curve_table(r);
+}
+
 /* The headline, the choice in figures, and then the verdict's reasons and limits. */
 static bool write_verdict(struct report *r, const struct verdict *v)
 {
     const char *headline = v->headline, *rest = v->rest;
     const bool chooses = v->ruling == VERDICT_CHOOSE;
-    if (strlen(headline) > HEADLINE_MAX
+    if (strlen(headline) > HEADLINE_MAX && v->curves.count == 0
         && (chooses || (v->ruling == VERDICT_OPEN && r->groups.count > 1))) {
         headline = chooses ? "Choose these settings" : "No variant is the clear choice";
         rest = v->text;
     }
     fputs("<header>\n<h1>", r->out);
     write_line(r->out, headline, strlen(headline));
-    fputs(".</h1>\n", r->out);
+    fputs(v->doubts.count > 0 ? ". But the comparison may be unfair.</h1>\n" : ".</h1>\n", r->out);
+    write_each(r->out, v->doubts, "<p class=\"doubt\">", "</p>\n");
+    if (v->curves.count > 0)
+        return write_curves(r, v);
     if (r->groups.count > 1) /* the verdict on a single variant begins with its harms */
         report_harms(r);
     if (chooses && !report_choice(r, v->choice))
@@ -120,6 +145,7 @@ bool report_answer(struct report *r)
     if (!verdict_read(r->database, &r->groups, NULL, NULL, &r->arena, &verdict, r->failure))
         return false;
     r->harms = verdict.harms;
+    r->curves = verdict.curves;
     if (!write_verdict(r, &verdict))
         return false;
     const char *text = r->groups.groups[0].texts[GROUP_SCENARIO_TEXT];

@@ -27,6 +27,24 @@ static void write_setting(struct report *r, const char *heading, const char *lin
     fprintf(r->out, "%s<dd>%s</dd>\n", heading, report_code(r, part));
 }
 
+/* If the choice has the scenario's own algorithm, its settings do not name it. */
+static const char *settings_of(struct report *r, const struct run_group *own,
+                               const struct run_group *other)
+{
+    const char *settings = own->texts[GROUP_SETTINGS];
+    if (find_key(settings, "algorithm=") != NULL
+        || find_key(other->texts[GROUP_SETTINGS], "algorithm=") == NULL)
+        return settings;
+    return builder_format(&r->arena, "algorithm=%s\n%s", own->texts[GROUP_ALGORITHM], settings);
+}
+
+/* Nobody can unset a system. */
+static bool lacks_system(const struct run_group *own, const struct run_group *other)
+{
+    return find_key(own->texts[GROUP_SETTINGS], "system=") == NULL
+           && find_key(other->texts[GROUP_SETTINGS], "system=") != NULL;
+}
+
 static void write_settings(struct report *r, const char *own, const char *other)
 {
     const char *heading = "<dt>Set</dt>";
@@ -101,9 +119,9 @@ static void write_against(struct report *r, const struct column_tables *tables, 
     fputs("<div><p>Compared with <b>", r->out);
     report_variant(r->out, other->name);
     fputs("</b></p>\n<dl>", r->out);
-    if (!own->drawn && !other->drawn
+    if (!own->drawn && !other->drawn && !lacks_system(own, other)
         && own->texts[GROUP_SCENARIO_TEXT] == other->texts[GROUP_SCENARIO_TEXT]) {
-        write_settings(r, own->texts[GROUP_SETTINGS], other->texts[GROUP_SETTINGS]);
+        write_settings(r, settings_of(r, own, other), other->texts[GROUP_SETTINGS]);
     } else { /* the settings are not the whole difference */
         fputs("<dt>Use</dt><dd>", r->out);
         report_variant(r->out, own->name);

@@ -20,7 +20,7 @@ struct column {
     enum column_weight weight;
 };
 
-#define COLUMN_COUNT 14u
+#define COLUMN_COUNT 15u
 extern const struct column columns[COLUMN_COUNT]; /* the most important first */
 
 struct column_tables {

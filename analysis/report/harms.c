@@ -95,7 +95,9 @@ void report_harms(struct report *r)
                 continue;
             if (report_entry(r->out, entry, count)) {
                 fprintf(r->out, "<p class=\"harm%s\" data-harm=\"%s\">",
-                        r->harms[i].of[kind].by_design ? " by-design" : "", harm_keys[kind]);
+                        kind != HARM_TWO_WRITERS && r->harms[i].of[kind].by_design ? " by-design"
+                                                                                   : "",
+                        harm_keys[kind]);
                 report_harm(r, i, kind);
                 fputs("</p>\n", r->out);
             }

@@ -34,10 +34,12 @@ static bool write_figure(struct report *r, const struct plot_kind *kind, const s
     return good;
 }
 
-bool report_plot(struct report *r, const char *kind_name, const char *caption, int64_t run)
+/* `x` is the parameter on the x axis, or NULL. */
+static bool write_plot(struct report *r, const char *kind_name, const char *caption, int64_t run,
+                       const char *x)
 {
     const struct plot_kind *kind = plot_find(kind_name);
-    struct plot_request request = {.one_run = run > 0, .run = run, .title = ""};
+    struct plot_request request = {.one_run = run > 0, .run = run, .x = x, .title = ""};
     struct chart chart = {0};
     struct failure none = {0};
     struct stale_writes stale = {0};
@@ -62,6 +64,17 @@ bool report_plot(struct report *r, const char *kind_name, const char *caption, i
     return good;
 }
 
+bool report_plot(struct report *r, const char *kind, const char *caption, int64_t run)
+{
+    return write_plot(r, kind, caption, run, NULL);
+}
+
+bool report_curve_picture(struct report *r)
+{
+    return write_plot(r, "sensitivity", "A curve for each algorithm; less is better.", 0,
+                      r->curves.key);
+}
+
 bool report_pictures(struct report *r)
 {
     const uint32_t variants = r->groups.count;
@@ -75,7 +88,8 @@ bool report_pictures(struct report *r)
          "never on the Pareto front.",
          variants >= 2},
         {"sensitivity", "The effect of the varied parameter.", variants >= 3 && one_algorithm},
-        {"heatmap", "The effect of the two varied parameters.", variants >= 4 && one_algorithm},
+        {"heatmap", "The effect of the two varied parameters.",
+         variants >= 4 && (one_algorithm || r->curves.count > 0)},
         {"messages", "Messages per election, by size of the cluster.",
          r->overview.cluster_sizes > 1},
     };

@@ -170,11 +170,18 @@ bool report_write(struct report *r)
 {
     static const struct {
         bool (*write)(struct report *);
-        bool of_all; /* says something about all variants, however many there are */
+        bool of_all;        /* says something about all variants, however many there are */
+        const char *folded; /* after curves, the section is folded away under this name */
     } sections[] = {
-        {report_elections, false},   {report_outages, false}, {report_variants, false},
-        {report_expectations, true}, {report_alerts, true},   {report_pictures, false},
-        {report_worst_run, false},   {report_origin, false},  {report_player, false},
+        {report_elections, false, "When was a new leader elected?"},
+        {report_outages, false, "How long were the outages?"},
+        {report_variants, false, "The variants in figures"},
+        {report_expectations, true, NULL},
+        {report_alerts, true, "Alerts"},
+        {report_pictures, false, "More pictures"},
+        {report_worst_run, false, "The worst run"},
+        {report_origin, false, "How to repeat these runs"},
+        {report_player, false, NULL},
     };
     struct few few = {0};
     const bool observed = database_is_observed(r->database);
@@ -182,8 +189,16 @@ bool report_write(struct report *r)
         = write_head(r)
           && (observed ? report_observed(r)
                        : report_read_writer_times(r) && report_answer(r) && choose_few(r, &few));
-    for (size_t i = 0; good && !observed && i < sizeof sections / sizeof *sections; i++)
+    for (size_t i = 0; good && !observed && i < sizeof sections / sizeof *sections; i++) {
+        const bool folded = r->curves.count > 0 && sections[i].folded != NULL;
+        if (folded) {
+            fputs("<details class=\"folded\"><summary>", r->out);
+            wording_put(r->out, &r->groups.wording, sections[i].folded);
+            fputs("</summary>\n", r->out);
+        }
         good = write_section(r, sections[i].write, sections[i].of_all ? NULL : &few);
+        fputs(folded ? "</details>\n" : "", r->out);
+    }
     groups_free(&few.groups);
     good = arena_check(&r->arena, r->failure) && good;
     arena_free(&r->arena);

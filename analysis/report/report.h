@@ -9,7 +9,7 @@
 #include "analysis/base/builder.h"
 #include "analysis/base/failure.h"
 #include "analysis/base/grid.h"
-#include "analysis/compare/table.h"
+#include "analysis/compare/verdict.h"
 #include "analysis/harm/harms.h"
 #include "analysis/store/read/runs.h"
 
@@ -26,6 +26,7 @@ struct report {
     const char *playground;    /* the page that plays runs, without a run; or NULL */
     struct run_groups groups;  /* the variants; report_write() reads them, the caller frees them */
     const struct harms *harms; /* of each of these variants; report_answer() reads them */
+    struct curves curves;      /* of all variants; report_answer() finds them */
     const struct writer_time *writer_times; /* of all runs, by id; see report_writer_time() */
     size_t writer_time_count;
     struct stored_overview overview; /* report_write() reads it */
@@ -39,12 +40,15 @@ struct report {
  */
 bool report_write(struct report *report);
 
-/* ---- Sections of the page, in order. False: report->failure or report->arena has failed. ---- */
+/* ---- Sections of the page, in order. False: report->failure or report->arena has failed. ----- */
 
 /* A part of the answer: the settings of the chosen group, and what they gain and cost. */
 bool report_choice(struct report *r, uint32_t choice);
 /* Another part: the harms that are worse than an outage, the worst first. */
 void report_harms(struct report *r);
+/* Another part, for curves: their picture, and their table. */
+bool report_curve_picture(struct report *r);
+bool report_curve_table(struct report *r);
 bool report_answer(struct report *report);       /* which variant to choose; what was simulated */
 bool report_elections(struct report *report);    /* over time, a row for each variant */
 bool report_outages(struct report *report);      /* by length, a row for each variant */

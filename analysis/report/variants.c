@@ -3,19 +3,25 @@
 #include <math.h>
 #include <string.h>
 
+#include "analysis/base/json.h"
+#include "analysis/compare/captions.h"
+#include "analysis/compare/flaws.h"
+#include "analysis/compare/overview.h"
 #include "analysis/report/columns.h"
 
 /* Returns "best" or "worst" if the row is as good or as bad as any row of the table; else NULL. A
  * difference that may be chance gets no mark. A flattered figure is no yardstick for the others,
- * and can only be the worst. */
+ * and can only be the worst. But no figure is called the best beside a better one. */
 static const char *mark_of(const struct column_tables *tables, size_t figure, size_t row)
 {
     const struct table *t = &tables->of[figure];
     const double sign = t->metric->less_is_better ? 1 : -1;
     size_t best = row, worst = row;
+    bool beaten = false;
     for (size_t i = 0; i < t->count; i++) {
         if (!columns_known(tables, figure, i))
             continue;
+        beaten = beaten || columns_better(tables, figure, i, row);
         if (sign * t->rows[i].estimate > sign * t->rows[worst].estimate)
             worst = i;
         if (sign * t->rows[i].estimate < sign * t->rows[best].estimate
@@ -27,7 +33,14 @@ static const char *mark_of(const struct column_tables *tables, size_t figure, si
         return NULL;
     if (is_worst)
         return "worst";
-    return columns_flattery(tables, figure, row) == FLATTERY_NONE ? "best" : NULL;
+    return columns_flattery(tables, figure, row) == FLATTERY_NONE && !beaten ? "best" : NULL;
+}
+
+static struct phrase changes_of(const struct harms *h)
+{
+    const struct phrase n
+        = flaws_number((double) h->of[HARM_LEADER_CHANGES].count / (double) h->runs);
+    return phrase_format("%s change%s", n.text, strcmp(n.text, "1") == 0 ? "" : "s");
 }
 
 static const char *note_of(struct arena *arena, const struct column_tables *tables, size_t figure,
@@ -38,8 +51,16 @@ static const char *note_of(struct arena *arena, const struct column_tables *tabl
     const bool bounded = isfinite(row->low) || isfinite(row->high);
     const bool open = t->of_elections && row->censored > 0;
     const bool two = columns_flattery(tables, figure, index) == FLATTERY_TWO_WRITERS;
+    const struct harms *h = &tables->harms[index];
+    /* The price of many changes can exceed the length of a run. */
+    struct phrase parts = {""};
+    if (strcmp(t->metric->name, "lost_time") == 0 && h->runs > 0)
+        parts = phrase_format("%s%s down, plus the price of %s", bounded ? "; " : "",
+                              phrase_seconds(harms_time_down(h) / (double) h->runs).text,
+                              changes_of(h).text);
     return builder_format(
-        arena, "%s%s%s", bounded ? figure_interval(t->metric->unit, row->low, row->high).text : "",
+        arena, "%s%s%s%s",
+        bounded ? figure_interval(t->metric->unit, row->low, row->high).text : "", parts.text,
         open ? phrase_format(" (%" PRIu64 " did not end)", row->censored).text : "",
         two ? " (with two writers)" : "");
 }
@@ -112,6 +133,36 @@ static void write_table(struct report *r, const struct column_tables *tables, co
     grid_write_html(r->out, &g, label, "sortable");
 }
 
+bool report_curve_table(struct report *r)
+{
+    struct table table = {0};
+    struct curve_table made;
+    const struct metric_info *metric = &metric_infos[metric_find("lost_time", strlen("lost_time"))];
+    const bool read = table_read(r->database, metric, &r->groups, &table, r->failure);
+    if (read && table_is_stored(&table)) {
+        overview_of_curves(&made, &r->arena, &r->curves, &table, r->harms);
+        fputs("<h3>", r->out);
+        xml_escape(r->out, made.title);
+        fputs("</h3>\n", r->out);
+        for (unsigned i = 0; !r->arena.failed && i < made.grid_count; i++) {
+            struct grid *g = &made.grids[i];
+            for (size_t k = 1; k < strlen(g->alignment); k++) /* a card has no row of headings */
+                g->cells[k].text = caption_setting(&r->arena, r->curves.key, g->cells[k].text);
+            g->cells[0].text = "algorithm";
+            g->labelled = true;
+            grid_write_html(r->out, g, "A row for each curve", "labelled by-value");
+        }
+        fputs("<p class=\"note\">", r->out);
+        for (unsigned i = 0; i < made.notes.count; i++) {
+            xml_escape(r->out, made.notes.all[i]);
+            fputc('\n', r->out);
+        }
+        fputs("</p>\n", r->out);
+    }
+    table_free(&table);
+    return read;
+}
+
 bool report_variants(struct report *r)
 {
     struct column_tables tables;
@@ -124,7 +175,9 @@ bool report_variants(struct report *r)
         fputs("<h3>Problems and costs</h3>\n", r->out);
         write_table(r, &tables, "Problems and costs of each variant", PART_PROBLEMS);
         fputs("<p class=\"note\">Lost time is the time of a run without a leader or without "
-              "writes, plus an assumed price for each change of leader. The mean downtime is never "
+              "writes, plus an assumed price for each change of leader, so it can exceed the "
+              "length of the run. Availability counts the start; the other figures do not. The "
+              "mean downtime is never "
               "marked, because it falls when a storm adds many short outages. A second writer "
               "hides outages, so a variant with two writers is never best in the first table. “Two "
               "can write” leaves out the short overlap of a handover.</p>\n"

@@ -266,7 +266,7 @@ Test(program, help_says_what_an_option_means_to_its_command)
     expect_says("help why", 0, "explain the N-th election");
     expect_says("help timeline", 0, "conclave timeline SCENARIO|DB");
     expect_says("help timeline", 0, "svg, text, perfetto or shiviz");
-    expect_says("help compare", 0, "text, markdown or csv");
+    expect_says("help compare", 0, "text, markdown, csv or latex");
     expect_says("threshold " QUICK " --vary", 2, "--vary KEY=A..B");
 }
 

@@ -62,3 +62,53 @@ refuses '`storm` has no logarithmic y axis' plot paper.db --kind storm --log y -
 refuses 'or have a unit: cm or in' plot paper.db --kind storm --size 8x6 -o wrong.svg
 refuses 'one --y-label for each --metric' plot paper.db --kind sensitivity --metric elections --metric lost_time --y-label a -o wrong.svg
 [ ! -e wrong.svg ] || fail "a refused command wrote a picture"
+
+# ---- A grid gets curves ----
+ends_with 0 sweep paper.yaml --vary algorithm=raft,ring,viewstamped_replication --vary network.loss=20%,0%,5% --seeds 1..10 --db loss.db
+says 'With 5% loss, viewstamped_replication does best.' 'Between 0% and 5% loss, raft falls behind'
+says 'With 20% loss, the runs do not decide between ring and viewstamped_replication.'
+matches '^  Packet loss +0% +5% +20%$' '^  raft( +[0-9.]+ s){3}$'
+omits 'algorithm=' unfair
+ends_with 0 compare paper.db
+says 'The order by lost time shows no clear change.' 'With 25 nodes, ring had two leaders'
+matches 'availability +start' # Raft is down for less time than viewstamped replication, but starts later
+ends_with 0 report loss.db -o page.html
+sed '/<\/header>/q' page.html >top.html
+inside top.html matches '<figure>' 'raft falls behind' 'data-label="5% loss"'
+[ "$(sed '/<details class="folded">/q' page.html | grep -c 'class="lane"')" = 0 ] || fail "a variant's strip is not folded away"
+
+# ---- Numbers in SQL ----
+numbers() { sqlite3 "$1" "SELECT DISTINCT $2 FROM parameter_value WHERE key = '$3' ORDER BY $2" | paste -sd ' '; }
+[ "$(numbers loss.db value network.loss)" = '0.0 0.05 0.2' ] || fail "rates are no numbers"
+[ "$(numbers paper.db value cluster.nodes)" = '3.0 5.0 9.0 15.0 25.0' ] || fail "counts are no numbers"
+ends_with 0 sweep paper.yaml --vary 'network.latency=2ms,500us..0.01s,uniform(1ms, 5ms),1s1ms' --set duration=6s --seed 1 --db latency.db
+[ "$(numbers latency.db 'low, high, value' network.latency)" = '|| 0.0005|0.01| 0.002|0.002|0.002' ] || fail "durations are no numbers"
+cp "$root/tests/released/0.4.0/sweep.db" old.db
+ends_with 0 merge merged.db old.db
+omits parameter_value
+[ "$(sqlite3 merged.db 'SELECT count(DISTINCT run_id) = (SELECT count(*) FROM run) FROM parameter_value')" = 1 ] || fail "old runs lack numbers"
+
+# ---- Warnings that make a comparison unfair; users' text in LaTeX ----
+cat >homework.yaml <<'END'
+duration: 30s
+cluster: {nodes: 5}
+algorithm: raft
+network: {latency: 10ms..50ms}
+faults: [{at: 5s, partition: [[n1, n2], [n3, n4, n5]], for: 20s}]
+variants:
+  - {name: raft}
+  - {name: "[1] \\input{x} 5% & $_#^~\n\\end{tabular}", set: {algorithm: bully}}
+  - {name: lease, set: {algorithm: lease}}
+END
+ends_with 0 sweep homework.yaml --seeds 1..5
+inside out says 'is shorter than the latency' 'The comparison may be unfair to lease: no node can reach s1'
+ends_with 0 report homework.db -o page.html
+inside page.html says 'But the comparison may be unfair.</h1>' '<dt>Set</dt><dd><code>algorithm=raft' '<p class="harm" data-harm="two_writers">' 'down, plus the price of'
+inside page.html omits Unset 'data-label="availability"[^/]*/b> <i>best'
+ends_with 0 compare homework.db --format latex
+says '{[}1] \textbackslash{}input\{x\} 5\% \& \$\_\#\textasciicircum{}\textasciitilde{} \textbackslash{}end\{tabular\} & $'
+matches '^% .*unfair' '^raft( & \$[0-9.]+ \\pm [0-9.]+[^&]*){4}\\\\$'
+[ "$(grep -v '^%' out | grep -cE '\\(end|input)\{')" = 1 ] || fail "a name became a command"
+ends_with 0 compare loss.db --format latex --metric downtime.mean
+says 'Packet loss & 0\% & 5\% & 20\% \\' '{Mean outage (ms)}' 'viewstamped\_replication & $'
+refuses 'with --against, --format takes text or markdown' compare loss.db --against loss.db --format latex

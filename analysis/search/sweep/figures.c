@@ -3,13 +3,12 @@
 #include <string.h>
 
 #include "analysis/compare/overview.h"
-#include "analysis/compare/verdict.h"
 #include "analysis/harm/words.h"
 
 static const char *const metrics[FIGURE_TABLES]
     = {"downtime.mean",    "elections_per_hour", "availability", "effective_split_brain_time",
-       "split_brain_time", "lost_time"};
-enum { AVAILABILITY = 2, LOST_TIME = 5 }; /* places in this list */
+       "split_brain_time", "lost_time",          "startup_time"};
+enum { AVAILABILITY = 2, LOST_TIME = 5, STARTUP = 6 }; /* places in this list */
 
 /* The functions for the columns: each takes one figure from a table's row. */
 static double estimate_of(const struct table_row *row)
@@ -88,7 +87,10 @@ bool figures_read(struct sweep *s, struct figures *figures, struct failure *fail
     }
     struct verdict verdict = {.choice = GROUP_NONE};
     read = read && verdict_read(d, &figures->groups, NULL, NULL, figures->arena, &verdict, failure);
-    figures->verdict = verdict.text;
+    figures->verdict = verdict;
+    if (read && verdict.curves.count > 0)
+        read = table_read(d, figures->tables[LOST_TIME].metric, &figures->groups,
+                          &figures->curve_table, failure);
     figures->harms = arena_array(figures->arena, s->plan->variant_count, sizeof *figures->harms);
     read = read && arena_check(figures->arena, failure);
     for (uint32_t i = 0; read && i < figures->groups.count; i++)
@@ -104,6 +106,7 @@ void figures_free(struct figures *figures)
 {
     for (unsigned i = 0; i < FIGURE_TABLES; i++)
         table_free(&figures->tables[i]);
+    table_free(&figures->curve_table);
     groups_free(&figures->groups);
 }
 
@@ -117,9 +120,12 @@ static const struct table_row *row_of(const struct figures *figures, size_t colu
 
 void figures_print(const struct figures *figures, FILE *out)
 {
-    const struct overview overview
-        = {figures->harms, &figures->tables[LOST_TIME], &figures->tables[AVAILABILITY]};
-    overview_print(out, figures->arena, &overview, false);
+    const struct overview overview = {figures->harms, &figures->tables[LOST_TIME],
+                                      &figures->tables[AVAILABILITY], &figures->tables[STARTUP]};
+    if (figures->verdict.curves.count > 0)
+        overview_print_curves(out, figures->arena, &figures->verdict, &figures->curve_table, false);
+    else
+        overview_print(out, figures->arena, &overview, false);
 }
 
 void figures_write_harms(const struct figures *figures, struct json *j)

@@ -4,27 +4,28 @@
 #define CONCLAVE_SEARCH_SWEEP_FIGURES_H
 
 #include "analysis/base/json.h"
-#include "analysis/compare/table.h"
+#include "analysis/compare/verdict.h"
 #include "analysis/search/sweep/sweep.h"
 
-#define FIGURE_TABLES 6
+#define FIGURE_TABLES 7
 
 struct figures {
     const struct plan *plan;
     struct arena *arena;
     struct run_groups groups;
-    uint32_t *variants;                 /* by group: its variant in the plan */
-    const char *verdict;                /* see analysis/compare/verdict.h */
+    uint32_t *variants; /* by group: its variant in the plan */
+    struct verdict verdict;
     const char *choice;                 /* the variant that wins, or NULL; borrowed */
     struct harms *harms;                /* of each variant of the plan */
     struct table tables[FIGURE_TABLES]; /* with a row for each variant of the plan */
+    struct table curve_table;           /* with a row for each group, if the verdict has curves */
 };
 
 /* Reads all runs of the sweep's database. False with *failure. Call figures_free() in any case. */
 bool figures_read(struct sweep *s, struct figures *figures, struct failure *failure);
 void figures_free(struct figures *figures);
 
-/* Prints a line for each variant; nothing if the arena fails. */
+/* Prints a line for each variant, or for each curve; nothing if the arena fails. */
 void figures_print(const struct figures *figures, FILE *out);
 /* Writes members of a JSON object, in base units; null if the variant has nothing to measure. */
 void figures_write_json(const struct figures *figures, unsigned variant, struct json *j);

@@ -100,7 +100,7 @@ void sweep_print_json(const struct sweep *s, const struct figures *figures, bool
     json_unsigned(&j, "broken_runs", s->broken_runs);
     json_unsigned(&j, "limited_runs", s->limited_runs);
     json_bool(&j, "passed", passed);
-    json_text(&j, "verdict", figures->verdict);
+    json_text(&j, "verdict", figures->verdict.text);
     json_text(&j, "choice", figures->choice);
     figures_write_harms(figures, &j);
     add_expectations(s, &j);

@@ -105,7 +105,7 @@ static bool print_text(struct sweep *s)
     struct figures figures = {0};
     bool good = quiet || figures_read(s, &figures, &s->failure);
     if (!quiet && good) {
-        text_print(figures.verdict, 0, 100);
+        text_print(figures.verdict.opening, 0, 100);
         if (s->width > 0 || s->broken_runs > 0)
             text_line("");
     }
