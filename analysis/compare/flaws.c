@@ -18,6 +18,11 @@ struct phrase flaws_in_runs(size_t some, size_t all)
     return phrase_format("in %zu of %zu runs", some, all);
 }
 
+bool flaws_stay_down(const struct harms *harms)
+{
+    return harms_have(harms, HARM_STAYS_DOWN) && !harms_are_restless(harms);
+}
+
 static struct phrase how_often(const struct contender *c, enum score score)
 {
     return flaws_in_runs(contender_runs_with(c, score), c->run_count);
@@ -98,12 +103,16 @@ static void say_defect(FILE *out, const struct contenders *all, const struct con
 
 static void say_down(FILE *out, const struct contenders *all, const struct contender *c)
 {
-    SAY("stays down %s", how_often(c, SCORE_STAYS_DOWN).text);
-    if (c->harms.down == DOWN_RESTLESS)
-        SAY(" (its leader keeps changing)");
-    else
-        SAY(" (it did not recover in the remaining %s)",
+    const struct phrase runs = how_often(c, SCORE_STAYS_DOWN);
+    if (c->harms.restless_runs == 0) {
+        SAY("stays down %s (it did not recover in the remaining %s)", runs.text,
             phrase_seconds(c->harms.of[HARM_STAYS_DOWN].remaining).text);
+        return;
+    }
+    fputs(harms_are_restless(&c->harms) ? "" : "stays down or ", out);
+    SAY(harms_have_storm(&c->harms) ? "keeps changing its leader %s"
+                                    : "has one outage after another %s",
+        runs.text);
 }
 
 static void say_flaw(FILE *out, const struct contenders *all, const struct contender *c,

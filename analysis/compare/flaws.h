@@ -10,6 +10,9 @@ struct phrase flaws_number(double value);
 /* "in 3 of 10 runs" */
 struct phrase flaws_in_runs(size_t some, size_t all);
 
+/* Whether a run stayed down, and not only in a storm that did not end. */
+bool flaws_stay_down(const struct harms *harms);
+
 /* What a variant can fail, each with a bit in a set. The harms have their own numbers. */
 enum { FLAW_DEFECT = HARM_COUNT, FLAW_EXPECTATION, FLAW_STALE_WRITES };
 #define FLAW(number) (1u << (number))

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/compare/captions.h"
+#include "analysis/compare/flaws.h"
 
 struct printing {
     FILE *out;
@@ -102,7 +103,7 @@ static void put_figure(struct printing *p, const struct table *t, size_t index)
     const struct harms *harms = &p->verdict->harms[index];
     const bool two = harms_have(harms, HARM_TWO_WRITERS) && metric_is_flattered(t->metric);
     const bool open = (t->of_elections && row->censored > 0)
-                      || (harms_have(harms, HARM_STAYS_DOWN) && metric_is_flattered(t->metric));
+                      || (flaws_stay_down(harms) && metric_is_flattered(t->metric));
     fputs(" & $", p->out);
     if (row->count == 0)
         fputs("\\mbox{--}", p->out);

@@ -12,7 +12,8 @@
 
 double overview_remaining(const struct harms *harms)
 {
-    return fmax(harms->of[HARM_STAYS_DOWN].remaining, harms->of[HARM_OUTAGE].remaining);
+    return fmax(flaws_stay_down(harms) ? harms->of[HARM_STAYS_DOWN].remaining : 0,
+                harms->of[HARM_OUTAGE].remaining);
 }
 
 static struct phrase mean_of(const struct table *t, size_t row)
@@ -24,7 +25,7 @@ static struct phrase mean_of(const struct table *t, size_t row)
 static struct phrase longest_of(const struct harms *harms)
 {
     const struct harm *outage = &harms->of[HARM_OUTAGE];
-    if (harms_have(harms, HARM_STAYS_DOWN))
+    if (flaws_stay_down(harms))
         return phrase_format("stays down");
     if (outage->remaining > outage->longest)
         return phrase_format("did not end");
@@ -122,7 +123,7 @@ static const struct {
     const char *sign, *note;
 } signs[] = {
     {HARM_TWO_WRITERS, "*", "* Two leaders can write."},
-    {HARM_STAYS_DOWN, "!", "! The cluster stays down in some runs."},
+    {HARM_STAYS_DOWN, "!", "! In some runs, the trouble does not end."},
 };
 #define SIGN_COUNT (sizeof signs / sizeof *signs)
 

@@ -355,7 +355,8 @@ static void say_all_remaining_flaws(const struct telling *t)
         unguarded |= c->traits.guard_left_out && fails(t, c, STEP_WRITES);
     }
     if (harmful > 0)
-        SAY(t, " %zu more broke a promise, stayed down, had two writers or lost writes.", harmful);
+        SAY(t, " %zu more broke a promise, did not settle, had two writers or lost writes.",
+            harmful);
     if (unguarded)
         SAY(t, " An old leader can write, because `workload.guard` is not set.");
 }
@@ -430,7 +431,7 @@ static void say_only_variant(const struct telling *t)
         SAY(t, " ");
     }
     /* Else the time without service is only the rest of the run. */
-    if (c->harms.of[HARM_STAYS_DOWN].runs < c->run_count)
+    if (c->harms.of[HARM_STAYS_DOWN].runs < c->run_count || harms_are_restless(&c->harms))
         say_outages(t, left != 0 ? "It" : "The cluster");
     if (c->traits.guard_left_out && fails(t, c, STEP_WRITES))
         SAY(t, "An old leader can write, because `workload.guard` is not set. ");

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "analysis/compare/flaws.h"
 #include "analysis/compare/sample.h"
 
 const struct column columns[COLUMN_COUNT] = {
@@ -78,8 +79,8 @@ enum flattery columns_flattery(const struct column_tables *tables, size_t figure
         && metric_is_flattered(tables->of[figure].metric))
         return FLATTERY_TWO_WRITERS;
     /* A cluster that stays down loses more time after its run, and holds no elections. */
-    const bool down = harms_have(&tables->harms[variant], HARM_STAYS_DOWN)
-                      && columns[figure].part != PART_PROBLEMS;
+    const bool down
+        = flaws_stay_down(&tables->harms[variant]) && columns[figure].part != PART_PROBLEMS;
     return down || has_open_outage(tables, figure, variant) ? FLATTERY_OPEN_OUTAGE : FLATTERY_NONE;
 }
 
