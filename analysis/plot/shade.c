@@ -4,7 +4,7 @@
 
 #include "analysis/store/read/events.h"
 
-#define HAIR (1.0 / 800) /* the smallest width of a shaded time, as a share of the run */
+#define HAIR (1.0 / 400) /* the smallest width of a shaded time, as a share of the run */
 
 struct time_scale time_scale(double duration)
 {
