@@ -4,7 +4,8 @@
 
 #include "analysis/logs/story.h"
 
-#define NEAR (10 * SECOND) /* an error and its consequence lie so close together */
+#define NEAR (10 * SECOND)  /* an error and its consequence lie so close together */
+#define AWHILE (5 * SECOND) /* errors of a restart or a rollout end sooner */
 #define LASTING_LINES 3u
 
 /* How well an error explains the trouble. Only those of the best grade are blamed. */
@@ -64,6 +65,13 @@ static sim_ns in_until(const struct inquiry *q, name_id member)
     return until < q->from ? until : q->from;
 }
 
+static bool is_passing(const struct story *s, const struct log_remark *m)
+{
+    const bool goes_on
+        = m->first != TIME_NONE ? m->last >= m->first + AWHILE : m->count >= LASTING_LINES;
+    return s->log->patterns->list[m->pattern].in_rollouts && !goes_on;
+}
+
 static bool is_healed(const struct inquiry *q, const struct log_remark *m)
 {
     return (m->who != 0 && presence_joins_after(&q->members[m->who], m->last))
@@ -101,12 +109,13 @@ static bool blames_connection(const struct inquiry *q, const struct log_remark *
 {
     const struct story *s = q->story;
     const struct presence *writer = &q->members[m->who], *target = &q->members[m->target];
-    const sim_ns last = m->is_open ? q->to : m->last;
+    const sim_ns from = m->first > q->from ? m->first : q->from,
+                 last = m->is_open ? q->to : m->last;
     if (!q->is_open || !q->is_long || !(m->is_open || lasts_until(m, q->to))
-        || last < m->first + NEAR / 2)
+        || last < from + AWHILE)
         return false;
     if (m->target != 0 && m->target != m->who && target->heard != 0)
-        return target->heard + NEAR >= writer->heard && target->heard > m->first + NEAR / 2
+        return target->heard + NEAR >= writer->heard && target->heard >= from + AWHILE / 2
                && (target->start == NULL || target->start->at + NEAR < last);
     const sim_ns begin = writer->start != NULL ? writer->start->at : s->begin;
     return kind_of(s, m) == MISTAKE_NAME && m->concern == CONCERN_MEMBERS && writer->joined < begin
@@ -174,7 +183,7 @@ static enum grade grade_lasting(const struct inquiry *q, const struct log_remark
     const bool is_leading = s->system->any_program && q->members[m->who].is_in;
     const bool is_over = s->chapter_count > 0 && s->chapters[s->chapter_count - 1].at > m->last;
     const bool lasts = !is_over && !is_leading && m->first != TIME_NONE && m->count >= LASTING_LINES
-                       && m->last >= m->first + NEAR / 2 && lasts_until(m, q->to);
+                       && m->last >= m->first + AWHILE && lasts_until(m, q->to);
     return lasts && m->concern == CONCERN_MEMBERS && !is_connection(s, m) ? GRADE_CERTAIN
                                                                           : GRADE_NONE;
 }
@@ -234,7 +243,8 @@ static bool blame(struct diagnosis *d, const struct inquiry *q, grader *grade)
     struct error_group groups[MISTAKE_KIND_COUNT] = {0};
     enum grade best = GRADE_CONNECTION;
     for (const struct log_remark *m = all->list; m < all->list + all->count; m++) {
-        const enum grade g = story_error(s, m) != NULL ? grade(q, m) : GRADE_NONE;
+        const enum grade g
+            = story_error(s, m) != NULL && !is_passing(s, m) ? grade(q, m) : GRADE_NONE;
         if (g < best)
             continue;
         if (g > best)
@@ -284,7 +294,7 @@ static bool begin_inquiry(struct inquiry *q, const struct story *s, const struct
         *q = (struct inquiry){s,   NULL, p->from, p->to, p->open, p->to - p->from >= long_time(s),
                               true};
     /* The members join a moment before the period ends. */
-    q->members = presences_until(s, q->is_open ? q->to : q->to - NEAR / 2);
+    q->members = presences_until(s, q->is_open ? q->to : q->to - AWHILE);
     if (q->members != NULL && p != NULL)
         q->enough_run = enough_run(q);
     return q->members != NULL;

@@ -313,12 +313,14 @@ static void add_remark(struct log_events *e, const struct log_line *line, struct
 static bool find_error(struct log_events *e, struct span text, const uint16_t *found,
                        unsigned count, struct remarked_line *m)
 {
-    for (unsigned i = 0; i < count && !e->line_is_ignored; i++)
+    for (unsigned i = 0; i < count && !e->line_is_ignored; i++) {
+        size_t offset = 0;
         if (e->patterns->list[found[i]].kind == LINE_ERROR
-            && patterns_match(e->patterns, found[i], text, &(size_t){0}, m->parts)) {
+            && patterns_match(e->patterns, found[i], text, &offset, m->parts)) {
             m->pattern = found[i];
             return true;
         }
+    }
     return false;
 }
 

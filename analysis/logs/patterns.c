@@ -43,6 +43,9 @@ const struct log_key log_keys[] = {
     {"kind", LOG_KEY_OF_PATTERN, 0, "beside `error`: the kind of mistake; see below"},
     {"says", LOG_KEY_OF_PATTERN, 0,
      "beside `error`: what happened to the writer, in the past tense: `ran out of disk space`"},
+    {"in_rollouts", LOG_KEY_OF_PATTERN, 0,
+     "beside `error`: `true` if a rollout causes it for a moment. It then counts only if it goes "
+     "on"},
     {"hint", LOG_KEY_OF_PATTERN, 0, "beside `reason` or `error`: a sentence about the remedy"},
     {"by", TEXT(observer),
      "beside an event: what the writer is, if it only watches and cannot lead: `by: sentinel`"},
@@ -197,7 +200,9 @@ static void read_error(struct reader *r, const struct yaml *entry, struct patter
 {
     const struct yaml *kind = yaml_find(entry, "kind", NULL);
     struct mistake mistake = {0};
+    const char *in_rollouts = text_of(entry, "in_rollouts");
     into->says = text_of(entry, "says");
+    into->in_rollouts = in_rollouts != NULL && strcmp(in_rollouts, "true") == 0;
     if (kind == NULL || into->says == NULL)
         complain(r, entry, NULL, "an error needs the keys `kind` and `says`");
     else

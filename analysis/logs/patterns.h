@@ -181,6 +181,7 @@ struct pattern {
     enum mistake_kind mistake; /* of LINE_ERROR */
     const char *says;          /* of LINE_ERROR: what happened to the writer, in the past tense */
     const char *hint; /* a sentence about the remedy for the refusal or the error; or NULL */
+    bool in_rollouts; /* of LINE_ERROR: healthy clusters have it for a moment */
     bool two_lines;   /* counts only if patterns_continue() accepts the next line */
 };
 

@@ -17,11 +17,18 @@ static void copy_name(char into[REMARK_NAME_MAX], struct span name)
     into[i] = '\0';
 }
 
+static bool matches(struct patterns *p, unsigned number, struct span text,
+                    struct span parts[PART_COUNT])
+{
+    size_t offset = 0;
+    return patterns_match(p, number, text, &offset, parts);
+}
+
 static bool find_context(struct patterns *p, enum line_kind kind, struct span text,
                          struct span parts[PART_COUNT])
 {
     for (unsigned i = 0; i < p->count; i++)
-        if (p->list[i].kind == kind && patterns_match(p, i, text, &(size_t){0}, parts))
+        if (p->list[i].kind == kind && matches(p, i, text, parts))
             return true;
     return false;
 }
@@ -169,7 +176,7 @@ void remarks_count_signs(struct log_remarks *r, struct patterns *p, struct span 
 {
     struct span parts[PART_COUNT];
     for (unsigned i = 0; i < p->count; i++) {
-        if (p->list[i].kind != LINE_SIGN || !patterns_match(p, i, text, &(size_t){0}, parts))
+        if (p->list[i].kind != LINE_SIGN || !matches(p, i, text, parts))
             continue;
         for (unsigned k = 0; k < p->system_count; k++)
             r->signs[k] += p->list[i].systems >> k & 1;

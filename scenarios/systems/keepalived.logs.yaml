@@ -39,5 +39,5 @@ logs:
   - {error: 'invalid ip number count', kind: identity, says: got advertisements with other addresses for the same virtual_router_id}
   - {error: 'unexpected ip number count', kind: identity, says: got advertisements with other addresses for the same virtual_router_id}
   - {error: 'not a unicast peer', kind: membership, says: dropped advertisements of a router that unicast_peer lacks}
-  - {error: 'advertisement interval mismatch', kind: membership, says: dropped advertisements with another advert_int,
+  - {error: 'advertisement interval mismatch', kind: membership, says: dropped advertisements with another advert_int, in_rollouts: true,
      hint: "Give all routers the same advert_int."}

@@ -76,7 +76,10 @@ static void write_crash(const struct tune *t, const struct tune_candidate *c, FI
 {
     const struct tune_candidate *now = t->now;
     if (crash_stays_down(&c->cure->crash)) {
-        SAY(t, out, "the cluster stays down if its leader crashes");
+        if (harms_are_restless(&c->cure->crash.harms))
+            SAY(t, out, "the elections do not end if the leader crashes");
+        else
+            SAY(t, out, "the cluster stays down if its leader crashes");
         return;
     }
     const bool compares = c != now && !crash_stays_down(&now->cure->crash);
