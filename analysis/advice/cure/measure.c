@@ -39,6 +39,7 @@ struct collecting {
     unsigned count;
     sim_ns longest_timeout; /* of the sensible ones */
     sim_ns settled;         /* the start is over */
+    sim_ns setup;           /* of a trial */
     sim_ns cut_at;          /* above 0: a run had too many events */
 };
 
@@ -60,7 +61,8 @@ static bool collect(void *context, const struct run_record *record)
     const struct scenario *s = record->scenario;
     struct cure_run *run = &all->runs[all->count++];
     sim_ns first = r->fault_count > 0 ? r->faults[0].begin : r->ended_at;
-    *run = (struct cure_run){harms_after_start(record, first < all->settled ? first : all->settled),
+    const sim_ns started = first < all->settled ? first : all->settled;
+    *run = (struct cure_run){harms_after_start(record, all->setup > started ? all->setup : started),
                              NODE_NONE, .faults = r->fault_count, .harmless = r->harmless.count,
                              .overlap = excuses_find_overlap(record)};
     const uint64_t changes = run->harms.of[HARM_LEADER_CHANGES].count;
@@ -106,6 +108,8 @@ static bool run_seeds(struct cures *cures, const struct scenario *s, struct coll
     /* In a short scenario, the start can take more than half of the run. */
     if (slower == 1 && all->settled < start->settled)
         all->settled = start->settled;
+    all->setup
+        = (sim_ns) ((double) r->setup * (double) s->duration / (double) r->scenario->duration);
     all->longest_timeout = (sim_ns) (cures->range.longest * cures->range.standard);
     const bool good = budget_run(cures->budget, &batch, collect, all, failure);
     cures->events += batch.events;

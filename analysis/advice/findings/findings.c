@@ -73,6 +73,7 @@ static bool search_trial(struct findings *f, struct finding *one, struct failure
                                          .subject = SUBJECT_TRIAL,
                                          .tolerance = one->tolerance,
                                          .only = HARM_BIT(one->harm),
+                                         .setup = *one->trial.setup != '\0' ? one->trial.ready : 0,
                                          .no_waiting = true,
                                          .ride_out = f->request.ride_out,
                                          .limits = f->request.limits,
