@@ -32,7 +32,7 @@ class Consul(Cluster):
                 "data_dir": self.path(server), "bind_addr": HOST, "ports": {**ports, "dns": -1, "serf_wan": -1},
                 "retry_join": [f"{HOST}:{other['serf_lan']}" for other in self.ports.values() if other != ports],
                 "retry_interval": "1s", "disable_update_check": True, "performance": {"raft_multiplier": 1},
-                "autopilot": {"cleanup_dead_servers": False}}))  # every trial begins with three voters
+                "autopilot": {"cleanup_dead_servers": False}}, indent=1))  # every trial begins with three voters
 
     def start(self, server: str) -> None:
         self.launch(server, ["consul", "agent", "-config-file", self.path(server + ".json")])

@@ -243,6 +243,9 @@ class Cluster:
     def prepare(self):
         """Chooses ports, and writes configurations."""
 
+    def choose_ports(self, count: int) -> list[int]:
+        return free_ports(count)
+
     def start(self, server):
         """Starts a server, for the first time or again."""
         raise NotImplementedError

@@ -16,14 +16,17 @@ class Etcd(Cluster):
         self.clients = dict(zip(self.servers, ports))
         self.peers = {server: f"http://{HOST}:{port}" for server, port in zip(self.servers, ports[3:])}
 
-    def start(self, server):
+    def start(self, server, data=None):
         client = f"http://{HOST}:{self.clients[server]}"
         self.launch(server, [
-            "etcd", "--name", server, "--data-dir", self.path(server), *self.flags,
+            "etcd", "--name", server, "--data-dir", data or self.path(server), *self.flags,
             "--logger", "zap", "--log-outputs", "stderr",
             "--listen-client-urls", client, "--advertise-client-urls", client,
             "--listen-peer-urls", self.peers[server], "--initial-advertise-peer-urls", self.peers[server],
-            "--initial-cluster", ",".join(f"{name}={url}" for name, url in self.peers.items())])
+            "--initial-cluster", self.members()])
+
+    def members(self) -> str:
+        return ",".join(f"{name}={url}" for name, url in self.peers.items())
 
     def status(self, server):
         return ask(self.clients[server], "POST", "/v3/maintenance/status", {})

@@ -58,6 +58,7 @@ class JavaCluster(Cluster):
     delay_limit = 50.0
     profiles: tuple[str, ...] = ()  # of pom.xml; the first one is that of the servers
     other_machines: tuple[str, ...] = ()
+    nice_at_start = 10  # so that a start does not disturb the measurements of other clusters
     ready = ""  # pattern of the log line that ends the start of a server
 
     @classmethod
@@ -80,7 +81,7 @@ class JavaCluster(Cluster):
     def launch_java(self, machine: str, profile: str, *words: str) -> None:
         self.starts[machine] = len(self.log.lines)
         self.launch(machine, within(self.network.holders[machine], *self.java(profile, *words)))
-        set_session_priority(self.processes[machine].pid, 10)
+        set_session_priority(self.processes[machine].pid, self.nice_at_start)
 
     def all_have_started(self) -> bool:
         return all(self.log.wait_for(self.ready, self.starts[server], {server}, 0) for server in self.servers)

@@ -37,15 +37,20 @@ log.dirs={self.path(server)}
     def start(self, server: str) -> None:
         self.launch_java(server, self.profiles[0], "kafka.Kafka", self.path(server + ".properties"))
 
-    def is_followed_by_all(self, server: str) -> bool:
-        """Whether the server leads, and every voter has all committed records."""
+    def quorum(self, server: str) -> tuple[int, list[int]] | None:
+        """The high watermark, and where the log of each voter ends. None if the server does not lead."""
         with socket.create_connection((self.addresses[server], PORT), 2) as connection:
             answer = exchange(connection, DESCRIBE_QUORUM).partition(b"__cluster_metadata")[2]
         if not answer:
-            return False
+            return None
         error, _, _, committed, count = struct.unpack_from(">5xhiiqB", answer)
         ends = [struct.unpack_from(">4xq", answer, 24 + 13 * voter)[0] for voter in range(count - 1)]
-        return error == 0 and min(ends) >= committed - 1 >= 0  # a record can be on its way
+        return None if error else (committed, ends)
+
+    def is_followed_by_all(self, server: str) -> bool:
+        """Whether the server leads, and every voter has all committed records."""
+        quorum = self.quorum(server)
+        return quorum is not None and min(quorum[1]) >= quorum[0] - 1 >= 0  # a record can be on its way
 
     def leader(self) -> str | None:
         if not self.all_have_started():

@@ -1,4 +1,5 @@
 """keepalived: three routers with the default times, each in a network namespace of its own."""
+import os
 import re
 import subprocess
 
@@ -49,7 +50,7 @@ class Keepalived(Cluster):
         self.launch(server, self.command(
             server, "keepalived", "--dont-fork", "--vrrp", "--log-console", "--log-detail", "--no-syslog",
             "--use-file", self.path(server + ".conf"), "--pid", self.path(server + ".pid"),
-            "--vrrp_pid", self.path(server + ".vrrp.pid")))
+            "--vrrp_pid", self.path(server + ".vrrp.pid")), env={**os.environ, "TMPDIR": self.folder})
 
     def leader(self):
         holders = [server for server in self.servers if ADDRESS in self.inside(server, "ip address show dev eth0")]

@@ -18,33 +18,45 @@ class KubeScheduler(Cluster):
     period = 2.0  # leader-elect-retry-period
     rest = 3.0
     thaw_after = None  # it would exit
+    flags: tuple[str, ...] = ()
 
     def prepare(self) -> None:
         self.port, *ports = free_ports(3)
-        store, peer = (f"http://{HOST}:{port}" for port in ports)
-        token, key = secrets.token_hex(), self.path("accounts.key")
+        token = secrets.token_hex()
         self.started: dict[str, int] = {}  # where the lines of its latest process begin in the log
-        subprocess.run(["openssl", "genrsa", "-out", key, "2048"], check=True, capture_output=True)
-        self.launch("etcd", ["etcd", "--data-dir", self.path("etcd"), "--listen-client-urls", store,
-                             "--advertise-client-urls", store, "--listen-peer-urls", peer])
-        self.launch("api", [
-            "kube-apiserver", "--etcd-servers", store, "--cert-dir", self.folder, "--secure-port", str(self.port),
-            "--bind-address", HOST, "--advertise-address", HOST, "--endpoint-reconciler-type", "none",
-            "--service-account-key-file", key, "--service-account-signing-key-file", key,
-            "--service-account-issuer", f"https://{HOST}", "--service-cluster-ip-range", "10.0.0.0/24",
-            "--token-auth-file", self.write("tokens.csv", f"{token},trial,1,system:masters\n")])
+        subprocess.run(["openssl", "genrsa", "-out", self.path("accounts.key"), "2048"], check=True, capture_output=True)
+        self.write("tokens.csv", f"{token},trial,1,system:masters\n")
         self.write("kubeconfig", json.dumps({
             "apiVersion": "v1", "kind": "Config", "current-context": "trial",
             "clusters": [{"name": "trial", "cluster": {"server": f"https://{HOST}:{self.port}",
                                                        "certificate-authority": self.path("apiserver.crt")}}],
             "users": [{"name": "trial", "user": {"token": token}}],
             "contexts": [{"name": "trial", "context": {"cluster": "trial", "user": "trial"}}]}))
-        if self.log.wait_for("Serving securely", 0, {"api"}, self.timeout) is None:
+        self.stores = self.start_store(*ports)
+        self.start_api()
+
+    def start_store(self, port: int, peer: int) -> list[int]:
+        """Returns the ports for its clients."""
+        client = f"http://{HOST}:{port}"
+        self.launch("etcd", ["etcd", "--data-dir", self.path("etcd"), "--listen-client-urls", client,
+                             "--advertise-client-urls", client, "--listen-peer-urls", f"http://{HOST}:{peer}"])
+        return [port]
+
+    def start_api(self) -> None:
+        since, key = len(self.log.lines), self.path("accounts.key")
+        self.launch("api", [
+            "kube-apiserver", "--etcd-servers", ",".join(f"http://{HOST}:{port}" for port in self.stores),
+            "--cert-dir", self.folder, "--secure-port", str(self.port),
+            "--bind-address", HOST, "--advertise-address", HOST, "--endpoint-reconciler-type", "none",
+            "--service-account-key-file", key, "--service-account-signing-key-file", key,
+            "--service-account-issuer", f"https://{HOST}", "--service-cluster-ip-range", "10.0.0.0/24",
+            "--token-auth-file", self.path("tokens.csv")])
+        if self.log.wait_for("Serving securely", since, {"api"}, self.timeout) is None:
             raise TimeoutError(f"the API server did not start within {self.timeout} s")
 
     def start(self, server: str) -> None:
         self.started[server] = len(self.log.lines)
-        self.launch(server, ["kube-scheduler", "--kubeconfig", self.path("kubeconfig"), "--secure-port", "0"])
+        self.launch(server, ["kube-scheduler", "--kubeconfig", self.path("kubeconfig"), "--secure-port", "0", *self.flags])
 
     def that_wrote(self, pattern: str) -> list[str]:
         return [server for server in self.servers

@@ -4,7 +4,7 @@ import os
 from collections.abc import Callable
 from typing import Any
 
-from core import ACTIONS, HOST, Cluster, free_ports
+from core import ACTIONS, HOST, Cluster
 
 
 class MongoDB(Cluster):
@@ -17,10 +17,11 @@ class MongoDB(Cluster):
     period = 2.0  # the heartbeat interval
     rest = 4.0
     shutdown = 0.5  # it would wait 15 s for its clients
+    members: dict[str, dict[str, object]] = {}  # what the configuration says about each, besides its address
 
     def prepare(self) -> None:
         self.driver = importlib.import_module("pymongo")  # `make` works without it
-        self.ports = dict(zip(self.servers, free_ports(3)))
+        self.ports = dict(zip(self.servers, self.choose_ports(3)))
         self.clients = {server: self.driver.MongoClient(HOST, port, directConnection=True, serverSelectionTimeoutMS=1000,
                                                         socketTimeoutMS=1000 * self.timeout)
                         for server, port in self.ports.items()}
@@ -42,13 +43,15 @@ class MongoDB(Cluster):
         hosts = {server: f"{HOST}:{port}" for server, port in self.ports.items()}
         self.initiated = self.initiated or bool(self.command("n1", "replSetInitiate", {
             "_id": "trial", "settings": {"electionTimeoutMillis": 2500},
-            "members": [{"_id": number, "host": host} for number, host in enumerate(hosts.values())]}))
+            "members": [{"_id": number, "host": hosts[server], **self.members.get(server, {})}
+                        for number, server in enumerate(self.servers)]}))
         found = [self.command(server, "hello") for server in self.servers]
-        if sum(hello.get("secondary", False) for hello in found) != 2:
+        copies = sum(not hello.get("arbiterOnly") for hello in found)
+        if sum(hello.get("secondary", False) for hello in found) != copies - 1:
             return None
         named = {hello.get("primary") for hello in found}
         # Without writes, a restarted member would not choose a member to fetch from.
-        return next((server for server, host in hosts.items() if named == {host} and self.insert(server, 3)), None)
+        return next((server for server, host in hosts.items() if named == {host} and self.insert(server, copies)), None)
 
     def insert(self, server: str, copies: int | str) -> bool:
         answer = self.command(server, "insert", "trial", "trial", documents=[{}], writeConcern={"w": copies})

@@ -8,6 +8,10 @@ import shutil
 from core import HOST, Cluster, family, free_ports
 
 
+def postgresql_programs() -> str:
+    return "/usr/lib/postgresql/" + max(os.listdir("/usr/lib/postgresql"), key=int) + "/bin"
+
+
 class Patroni(Cluster):
     title = "Patroni"
     trials = {"kill": 30, "stop": 30, "freeze": 30}
@@ -20,22 +24,25 @@ class Patroni(Cluster):
 
     def prepare(self):
         ports = free_ports(2 + 2 * len(self.servers))
-        self.store, peer = ports[:2]
         self.databases = dict(zip(self.servers, ports[2:5]))
         self.apis = dict(zip(self.servers, ports[5:]))
-        programs = "/usr/lib/postgresql/" + max(os.listdir("/usr/lib/postgresql"), key=int) + "/bin"
         self.user = {}
         if os.getuid() == 0:  # PostgreSQL refuses to run as root
             shutil.chown(self.folder, "postgres", "postgres")
             self.user = {"user": "postgres", "group": "postgres", "extra_groups": []}
-        client, own = f"http://{HOST}:{self.store}", f"http://{HOST}:{peer}"
+        self.stores = self.start_store(*ports[:2])
+        for server in self.servers:
+            self.write(server + ".yml", json.dumps(self.configuration(server, postgresql_programs())))
+
+    def start_store(self, port: int, peer: int) -> list[int]:
+        """Returns the ports for its clients."""
+        client, own = f"http://{HOST}:{port}", f"http://{HOST}:{peer}"
         self.launch("etcd", ["etcd", "--name", "etcd", "--data-dir", self.path("etcd"),
                              "--logger", "zap", "--log-outputs", "stderr",
                              "--listen-client-urls", client, "--advertise-client-urls", client,
                              "--listen-peer-urls", own, "--initial-advertise-peer-urls", own,
                              "--initial-cluster", "etcd=" + own], **self.user)
-        for server in self.servers:
-            self.write(server + ".yml", json.dumps(self.configuration(server, programs)))
+        return [port]
 
     def configuration(self, server, programs):
         """Patroni reads YAML, and JSON is YAML."""
@@ -43,7 +50,7 @@ class Patroni(Cluster):
         return {
             "scope": "group", "name": server,
             "restapi": {"listen": api, "connect_address": api},
-            "etcd3": {"hosts": [f"{HOST}:{self.store}"]},
+            "etcd3": {"hosts": [f"{HOST}:{port}" for port in self.stores]},
             "bootstrap": {
                 "dcs": {"ttl": 30, "loop_wait": 10, "retry_timeout": 10,
                         "postgresql": {"use_pg_rewind": True, "use_slots": True}},
@@ -60,7 +67,7 @@ class Patroni(Cluster):
 
     def start(self, server):
         self.clean(server)
-        self.launch(server, ["patroni", self.path(server + ".yml")], **self.user,
+        self.launch(server, [shutil.which("patroni") or "patroni", self.path(server + ".yml")], **self.user,
                     env={"PATH": "/usr/bin:/bin", "HOME": self.folder, "LANG": "C.UTF-8"})
 
     def lock(self, server):
@@ -112,7 +119,7 @@ class Patroni(Cluster):
 
     def connect(self):
         """To etcd, which gets most of Patroni's messages."""
-        connection = http.client.HTTPConnection(HOST, self.store, timeout=2)
+        connection = http.client.HTTPConnection(HOST, self.stores[0], timeout=2)
 
         def request():
             connection.request("GET", "/version")

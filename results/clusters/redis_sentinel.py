@@ -1,11 +1,12 @@
 """Redis Sentinel: a master, two replicas and three sentinels, with the times of the example in Redis's manual."""
 import re
+import shutil
 import socket
 
-from core import HOST, Cluster, free_ports
+from core import HOST, Cluster
 
 # Debian's redis-server is a link to this program. Its package would also start a service.
-PROGRAM = "/usr/bin/redis-check-rdb"
+PROGRAM = shutil.which("redis-server") or "/usr/bin/redis-check-rdb"
 
 
 class RedisSentinel(Cluster):
@@ -20,7 +21,7 @@ class RedisSentinel(Cluster):
 
     def prepare(self):
         names = self.servers + self.sentinels
-        self.ports = dict(zip(names, free_ports(len(names))))
+        self.ports = dict(zip(names, self.choose_ports(len(names))))
         self.master = "n1"
         for sentinel in self.sentinels:
             file = self.write(sentinel + ".conf", f"""port {self.ports[sentinel]}

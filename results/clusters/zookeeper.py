@@ -3,7 +3,7 @@ import os
 import re
 import socket
 
-from core import HOST, Cluster, free_ports
+from core import HOST, Cluster
 
 LIBRARIES = ["zookeeper.jar", "slf4j-log4j12.jar", "log4j-1.2.jar"]
 
@@ -18,7 +18,7 @@ class ZooKeeper(Cluster):
     thaw_after = 1.0
 
     def prepare(self):
-        ports = free_ports(3 * len(self.servers))
+        ports = self.choose_ports(3 * len(self.servers))
         self.clients = dict(zip(self.servers, ports))
         members = "".join(f"server.{number}={HOST}:{peer}:{election}\n"
                           for number, (peer, election) in enumerate(zip(ports[3:6], ports[6:]), 1))
@@ -37,11 +37,14 @@ dataDir={self.path(server)}
 clientPort={self.clients[server]}
 clientPortAddress={HOST}
 admin.enableServer=false
-4lw.commands.whitelist=srvr
+4lw.commands.whitelist=srvr,conf
 {members}""")
 
+    def libraries(self) -> list[str]:
+        return ["/usr/share/java/" + library for library in LIBRARIES]
+
     def start(self, server):
-        path = ":".join([self.folder] + ["/usr/share/java/" + library for library in LIBRARIES])
+        path = ":".join([self.folder, *self.libraries()])
         self.launch(server, ["java", "-Xmx192m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1",
                              "-Dzookeeper.jmx.log4j.disable=true", *self.options, "-cp", path,
                              "org.apache.zookeeper.server.quorum.QuorumPeerMain", self.path(server + ".cfg")])

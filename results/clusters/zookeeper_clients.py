@@ -70,15 +70,20 @@ class KafkaZooKeeper(ZooKeeperClients):
     stages = {"leader": r"successfully elected as the controller"}
     ready = r"\[KafkaServer id=\d+\] started"
 
-    def start(self, server: str) -> None:
-        self.launch_java(server, "kafka_zookeeper", "kafka.Kafka", self.write(server + ".properties", f"""\
+    def prepare(self) -> None:
+        super().prepare()
+        for server in self.servers:
+            self.write(server + ".properties", f"""\
 broker.id={server[1:]}
 listeners=PLAINTEXT://{self.addresses[server]}:9092
 log.dirs={self.path(server)}
 log.cleaner.dedupe.buffer.size=2097152
 zookeeper.connect={self.store}
 zookeeper.session.timeout.ms=6000
-"""))
+""")
+
+    def start(self, server: str) -> None:
+        self.launch_java(server, "kafka_zookeeper", "kafka.Kafka", self.path(server + ".properties"))
 
     def holder(self) -> str | None:
         is_complete = len(self.children("/brokers/ids")) == len(self.servers)
@@ -91,6 +96,7 @@ class Curator(ZooKeeperClients):
     stages = {"leader": r"INFO is the leader"}
     ready = r"INFO has started"
     tick = 1000
+    session_timeout = "4000"
     period = 4.0  # four ticks, and three times the time between two pings
 
     def prepare(self) -> None:
@@ -99,7 +105,7 @@ class Curator(ZooKeeperClients):
         super().prepare()
 
     def start(self, server: str) -> None:
-        self.launch_java(server, "curator", "Latch", self.store, "4000", server)
+        self.launch_java(server, "curator", "Latch", self.store, self.session_timeout, server)
 
     def holder(self) -> str | None:
         queue = [self.data("/latch/" + node) for node in sorted(self.children("/latch"), key=lambda node: node[-10:])]
