@@ -451,6 +451,7 @@ static const struct json_key {
     {NULL, "variants[].crash", "as crash, which is that of the first variant"},
     {NULL, "variants[].crash.p50", "as crash.p50"},
     {NULL, "variants[].crash.p99", "as crash.p99"},
+    {NULL, "variants[].crash_error", "known error of these figures, in words; or null"},
     {NULL, "failures[].variant", "name of the variant"},
     {NULL, "failures[].failure",
      "kill, unhealthy, crash, cut, link, one_way, store, maintenance or replace"},

@@ -49,6 +49,8 @@ options:
 network: {transport: tcp}
 
 outage_stops: changes of metadata
+crash_error: "The usual time can be too long: Conclave predicts too many split votes. Beside real Kafka 4.0 and 4.1, its median was up
+  to 72 % too long."
 leader_change_cost:
   time: 1s
   because: standby controllers have the metadata in memory, so brokers only have to find the new controller

@@ -158,3 +158,9 @@ grep -q '>down<' a.svg || fail "the picture lacks an outcome"
 survive 2 "$bully" -o a.txt
 survive 2 "$bully" --require 'downtime.mx < 1s'
 says downtime.max
+
+# The known error of a model follows the figures to which it applies.
+survive 0 'cluster: {nodes: 3}, system: kafka' --json
+holds "j ->> '\$.variants[0].crash_error' LIKE '%too many split votes%'"
+survive 0 'cluster: {nodes: 3}, system: kafka'
+grep -A1 'usually' out | grep -q 'too many split votes' || fail "the answer does not state the error for KRaft"

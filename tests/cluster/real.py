@@ -189,6 +189,11 @@ class Readme(unittest.TestCase):
                        r"(up to [\d.]+ times as many)"):
             self.assertIn(re.findall(figure, self.page)[0], self.readme)
 
+    def test_and_kafkas_file_have_the_error_of_kraft(self) -> None:
+        error = re.findall(r"(\d+ %) for Kafka with KRaft", self.page)[0] + " too long"
+        self.assertIn(error, self.readme)
+        self.assertIn(error, (self.root / "scenarios/systems/kafka.yaml").read_text(encoding="utf8"))
+
     def test_has_the_worst_error_of_the_90th_percentile(self) -> None:
         times = r"[\d.]+ m?s, ([\d.]+) (m?s)"
         rows = re.findall(rf"(?:killed|frozen) \| \d+ \| {times} \| {times} \| [*\d]", self.page)

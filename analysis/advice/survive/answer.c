@@ -2,6 +2,7 @@
 
 #include <math.h>
 
+#include "scenarios/language/systems/translation.h"
 #include "scenarios/language/text/wording.h"
 
 #define NAMED_MAX 5u
@@ -169,6 +170,14 @@ static void write_survival(FILE *out, const struct survey *v, enum case_kind kin
     fputs(".\n", out);
 }
 
+const char *answer_crash_error(const struct survey *v)
+{
+    const struct translation *system = scenario_translation(v->testbed.source);
+    const struct yaml *error
+        = system != NULL ? yaml_find(system->system->file, "crash_error", NULL) : NULL;
+    return error != NULL ? error->text : NULL;
+}
+
 void answer_write_crash(FILE *out, const struct survey *v)
 {
     const struct scenario *s = v->testbed.source;
@@ -180,6 +189,8 @@ void answer_write_crash(FILE *out, const struct survey *v)
     else
         fputs("causes an outage", out);
     fprintf(out, ": %s.\n", crash_phrase(&v->crash).text);
+    if (answer_crash_error(v) != NULL)
+        fprintf(out, "%s\n", answer_crash_error(v));
 }
 
 void answer_write_gaps(FILE *out, const struct survey *survey)

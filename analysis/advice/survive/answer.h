@@ -15,6 +15,8 @@ void answer_write_notes(FILE *out, const struct survey *survey);
 /* What was not tried, and why. */
 void answer_write_gaps(FILE *out, const struct survey *survey);
 void answer_write_crash(FILE *out, const struct survey *v);
+/* How far that outage is known to be from real clusters, as sentences; or NULL. */
+const char *answer_crash_error(const struct survey *v);
 void answer_write_breaches(FILE *out, const struct survey *survey);
 void answer_write_ride_out(FILE *out, const struct survey *v);
 void answer_write_limits(FILE *out, const struct survey *survey);

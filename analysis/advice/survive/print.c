@@ -249,6 +249,7 @@ static void json_answer(const struct printer *p, struct json *j)
                   && !budget_left_out(&p->survey->findings.budget, PART_FAILURES));
     json_unsigned(j, "trials", p->survey->harms.runs);
     crash_write_json(j, &p->survey->crash);
+    json_text(j, "crash_error", answer_crash_error(p->survey));
     json_end(j, '}');
 }
 

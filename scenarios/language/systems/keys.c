@@ -429,6 +429,10 @@ const struct system_key system_file_keys[] = {
      "the time after which the system starts a killed member again. The trials of `survive` use "
      "it; the fault `kill` does not",
      NULL},
+    {"crash_error", SHAPE_TEXT,
+     "sentences about how far the outage after a crash is from that of real clusters. `survive` "
+     "and `review` print them after this outage",
+     NULL},
     {"outage_stops", SHAPE_TEXT,
      "what an outage stops. It continues \"The loss of the leader's machine stops\". Without this "
      "key, writes",
