@@ -114,7 +114,7 @@ endif()
 file(GLOB scripts CONFIGURE_DEPENDS RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} cli/*.sh docs/*.sh tooling/*.sh)
 list(REMOVE_ITEM scripts cli/gallery.sh cli/growth.sh) # these take minutes, and are commands of ./bootstrap
 foreach(script machine/signals.sh machine/interrupt.sh machine/locks.sh package/completion.sh cluster/slurm.sh
-    language/schema.sh ${scripts})
+    language/schema.sh cluster/drills.sh ${scripts})
   get_filename_component(name ${script} NAME_WE)
   if(TEST ${name})
     string(REGEX REPLACE "/.*" _${name} name ${script})

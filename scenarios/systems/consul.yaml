@@ -116,19 +116,28 @@ metrics:
   setup: Scrape /v1/agent/metrics?format=prometheus of the servers. In `telemetry`, set disable_hostname = true and
     prometheus_retention_time = "60s". With a metrics_prefix, replace consul_ in the names.
 
+placeholders:
+  DATA_DIR: the server's `data_dir`
+  COPY: a directory that does not exist yet
+  NODE_ID: its `node_id`, or else the text of the file `node-id` there
+  ADDRESS: its IP address and `ports.server`, such as 10.0.0.1:8300
 recovery:
   - after: lost_quorum
-    recognise: "`consul operator raft list-peers` and all writes keep failing with `No cluster leader`."
+    recognise:
+      say: All writes and this command keep failing with `No cluster leader`.
+      run: [consul operator raft list-peers]
     do:
-      - "Bring servers back with their data and addresses, or repair the network, until a majority is connected. This loses
-        nothing. Go on only if the missing servers will never return."
-      - "Stop all surviving servers, and copy the `data_dir` of each."
-      - "Warning: the next steps can lose acknowledged writes, and commit unfinished ones. Make sure that the missing servers
-        stay off."
-      - "Give each survivor the same file `raft/peers.json` in its `data_dir`, with one entry for each survivor: `[{\"id\":
-        \"NODE_ID\", \"address\": \"IP:8300\", \"non_voter\": false}]`. NODE_ID is in the file `node-id` there, and the port is
-        `ports.server`. A plain list of addresses does not work."
-      - "Start the survivors. Check that `consul operator raft list-peers` shows all of them, and one leader."
+      - Bring servers back with their data and addresses, or repair the network, until a majority is connected.
+        This loses nothing. Go on only if the missing servers will never return.
+      - say: Make sure that the missing servers stay off. Stop all surviving servers, and copy the data of each.
+        run: [cp -a <DATA_DIR> <COPY>]
+      - warning: this step can lose acknowledged writes, and commit unfinished ones.
+        say: Give all survivors the same list of peers. This list is for one survivor; add an entry for each other one.
+        run:
+          - 'echo ''[{"id": "<NODE_ID>", "address": "<ADDRESS>", "non_voter": false}]'' > <DATA_DIR>/raft/peers.json'
+      - say: Start the survivors. Check that this list has all of them, and one `leader`.
+        run: [consul operator raft list-peers]
+    tried_with: Consul 1.7.3
     source: Consul's manual, "Outage Recovery"
 
 import:

@@ -47,26 +47,28 @@ source: CuratorFrameworkFactory, LeaderLatch and ConnectionStateManager of Curat
 
 recovery:
   - after: no_store
-    recognise: "The instances log `State change: SUSPENDED` and later `State change: LOST`, but no `State change: RECONNECTED`."
+    recognise: 'The instances log "State change: SUSPENDED" and later "State change: LOST", but no "State change: RECONNECTED".'
     do:
       - "Bring a majority of the ZooKeeper servers back with their data, or repair the network. The latches then elect a leader
         by themselves; do not start the leader's work by hand meanwhile. Never start a majority with empty data directories: it
         can elect an empty leader. Go on only if the majority is lost for good."
-      - "Keep the surviving servers running, and copy their `dataDir` and `dataLogDir`. A snapshot file alone is not enough,
-        because the newest writes are only in the transaction log."
-      - "Warning: this step loses the writes that only the lost servers had, and these servers must stay off. Replace lost
-        servers by empty ones with the same address and `myid`. Start only as many as the survivors need for a majority: one, in
-        an ensemble of three. Wait until `echo srvr | nc HOST 2181` shows `Mode: follower` there, then start the next one."
-    source: LeaderLatch and ConnectionStateManager of Curator; its manual, "Tech Note 14"
+      - Keep the surviving servers running, and copy their `dataDir` and `dataLogDir`. A snapshot file alone is not enough, because
+        the newest writes are only in the transaction log.
+      - warning: this step loses the writes that only the lost servers had, and these servers must stay off.
+        say: "Replace lost servers by empty ones with the same address and `myid`. Start only as many as the survivors need for a
+          majority: one, in an ensemble of three. Wait until it is a follower, then start the next one."
+    source: LeaderLatch and ConnectionStateManager of Curator; its manual, "Tech Note 14"; ZooKeeper's manual, "Data File Management"
   - after: no_candidate
-    recognise: "ZooKeeper answers, but `ls PATH` in `zkCli.sh` shows no children of the latch's path."
+    recognise: ZooKeeper answers, but the latch's path has no children.
     do: Start an instance on a healthy machine. It leads as soon as its node is the first one below that path.
     source: LeaderLatch of Curator
   - after: two_leaders
-    recognise: "After a long pause, an instance logs `State change: SUSPENDED` or `State change: LOST` only after another one
-      has begun to lead."
-    do: "End the old leader's process if its work does not stop, and check what both did in that time. Then keep pauses, such as
-      garbage collections, shorter than the session timeout."
+    recognise: 'After a long pause, an instance logs "State change: SUSPENDED" or "State change: LOST" only after another one has
+      begun to lead.'
+    do:
+      - End the old leader's process if its work does not stop.
+      - Check what both instances did in that time.
+      - Keep pauses, such as garbage collections, shorter than the session timeout.
     source: Curator's manual, "Tech Note 10"
 
 import:

@@ -107,25 +107,37 @@ metrics:
   changes: floor(quantile(0.5, increase(etcd_server_leader_changes_seen_total{$job}[$window])))
   setup: etcd serves /metrics on its client port, and on --listen-metrics-urls.
 
+placeholders:
+  URL: the client URL of a member that runs
+  FILE: the file for the snapshot
+  NEW_DIR: a data directory that does not exist yet
+  NAME: this member's name
+  PEER_URL: this member's peer URL
+  MEMBERS: the names and peer URLs of all members, as in `initial-cluster`
 recovery:
   - after: lost_quorum
-    recognise: "`etcdctl endpoint status` keeps showing `etcdserver: no leader` for every member that answers, and writes time
-      out."
+    recognise:
+      say: "Writes time out, and every member that answers keeps showing `etcdserver: no leader`."
+      run: [etcdctl --endpoints=<URL> endpoint status -w table]
     do:
-      - "Bring members back with their data, or repair the network, until a majority is connected. This loses nothing. Go on
-        only if the majority is lost for good."
-      - "Save what is left before you stop anything. `etcdctl --endpoints=URL endpoint status -w table` shows the raft index of
-        a survivor. For the one with the highest index, run `etcdctl --endpoints=URL snapshot save FILE`; this needs no quorum.
-        Use an older backup only if no member has its data."
-      - "Warning: the next steps lose all writes that the snapshot lacks. Make sure that the lost members stay off. Stop the
-        clients (under Kubernetes, the API servers), then stop all members. Keep their data directories."
-      - "On each member, restore the same file: `etcdutl snapshot restore FILE --data-dir NEW_DIR --name OWN_NAME
-        --initial-cluster NAME1=PEER_URL1,NAME2=PEER_URL2,NAME3=PEER_URL3 --initial-advertise-peer-urls OWN_PEER_URL` (etcd 3.4
-        has `etcdctl` in place of `etcdutl`). List all members in `--initial-cluster`. Without the last three flags, each member
-        becomes a cluster of its own that accepts writes, and no error appears. Under Kubernetes, add `--bump-revision
-        1000000000 --mark-compacted` if `snapshot restore --help` lists them; older releases do not."
-      - "Set each member's `data-dir` to NEW_DIR, and start all members. Check that `etcdctl member list` shows all of them
-        before you start the clients."
+      - Bring members back with their data, or repair the network, until a majority is connected. This loses nothing. Go on only
+        if the majority is lost for good.
+      - say: Save what is left before you stop anything; this needs no quorum. Take the survivor with the highest raft index in
+          the table above. Use an older backup only if no member has its data.
+        run: [etcdctl --endpoints=<URL> snapshot save <FILE>]
+      - Make sure that the lost members stay off. Stop the clients (under Kubernetes, the API servers), then stop all members.
+        Keep their data directories.
+      - warning: this step loses all writes that the snapshot lacks.
+        say: Restore the same file on each member. Without the name and the URLs, each member becomes a cluster of its own that
+          accepts writes, and no error appears. The last two flags make clients drop their caches; leave them out if your release
+          refuses them. etcd 3.4 has this command in `etcdctl`.
+        run:
+          - etcdutl snapshot restore <FILE> --data-dir <NEW_DIR> --name <NAME> --initial-advertise-peer-urls <PEER_URL>
+            --initial-cluster <MEMBERS> --bump-revision 1000000000 --mark-compacted
+      - say: Give the new directory to etcd's user, set `data-dir` to it, and start all members. Start the clients only when this
+          list has all members.
+        run: [etcdctl --endpoints=<URL> member list]
+    tried_with: etcd 3.7.5
     source: etcd's manual, "Disaster recovery"; Kubernetes's manual, "Operating etcd clusters for Kubernetes"
 
 import:

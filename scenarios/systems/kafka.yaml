@@ -92,21 +92,26 @@ advice:
   - {say: a cluster should have at most five controllers, if: servers > 5}
 source: QuorumConfig, KRaftConfigs and KafkaRaftClient of Kafka 3.8 to 4.1; KIP-996; KIP-1166; KAFKA-15489; KAFKA-18345; docs/ops.html
 
+placeholders: {CONTROLLER: "the host and port of a controller that runs, such as 10.0.0.1:9093"}
 recovery:
   - after: lost_quorum
-    recognise: "`kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --status` keeps failing, and the metric
-      `current-state` of `kafka.server:type=raft-metrics` is `leader` on no controller. Do not trust `current-leader`: it can
-      still name the dead leader."
+    recognise:
+      say: "This command keeps failing, and the metric `current-state` of `kafka.server:type=raft-metrics` is `leader` on no
+        controller. Do not trust `current-leader`: it can still name the dead leader. Before Kafka 3.7, only brokers answer the
+        command (`--bootstrap-server`)."
+      run: [kafka-metadata-quorum.sh --bootstrap-controller <CONTROLLER> describe --status]
     do:
-      - "Bring controllers back with their metadata directories, or repair the network, until a majority is connected. This
-        loses nothing."
-      - "Before you try anything else, copy the metadata directory of each controller that is left."
-      - "Warning: do not format a controller while the majority is away, because empty controllers can elect a leader that lacks
-        committed metadata. The manual has no procedure for a majority that is lost for good."
+      - Bring controllers back with their metadata directories, or repair the network, until a majority is connected. This loses
+        nothing. The command above then names a `LeaderId`.
+      - Before you try anything else, copy the metadata directory of each controller that is left.
+      - warning: empty controllers can elect a leader that lacks committed metadata.
+        say: Do not format a controller while the majority is away. The manual has no procedure for a majority that is lost for
+          good.
+    tried_with: Kafka 4.4.0
     source: Kafka's manual, "KRaft" and "Replace KRaft Controller Disk"
   - after: two_leaders
-    recognise: "Two controllers report `ActiveControllerCount` 1; the one with the lower `current-epoch` in
-      `kafka.server:type=raft-metrics` is the old one."
+    recognise: Two controllers report `ActiveControllerCount` 1; the one with the lower `current-epoch` in
+      `kafka.server:type=raft-metrics` is the old one.
     do: "Repair the network, or stop the old controller: it cannot commit anything, but it can serve stale metadata. From 3.7
       on, it resigns by itself."
     source: KAFKA-15489; Kafka's manual, "Monitoring"
@@ -135,7 +140,7 @@ import:
   joins: [controller.quorum.bootstrap.servers]
   lists: all
   nodes_are: controllers
-  show: "`kafka-metadata-quorum.sh --bootstrap-server HOST:9092 describe --status` lists them"
+  show: "`kafka-metadata-quorum.sh --bootstrap-controller <CONTROLLER> describe --status` lists them"
   writes: 100ms
   defaults:
     "@image=*apache/*": usual

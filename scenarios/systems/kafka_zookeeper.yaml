@@ -49,27 +49,26 @@ source: ZkConfigs and KafkaController of Kafka 2.4 to 3.8; ZooKeeper Administrat
 
 recovery:
   - after: no_store
-    recognise: "The brokers keep logging `Opening socket connection to server`, and
-      `zookeeper-shell.sh HOST:2181 get /controller` fails."
+    recognise: The brokers keep logging "Opening socket connection to server", and ZooKeeper answers no request.
     do:
       - "Bring a majority of the ZooKeeper servers back with their data, or repair the network; the brokers reconnect and elect
         a controller by themselves. Do not restart brokers meanwhile, since they cannot start without ZooKeeper. Never give them
         an empty ZooKeeper, since it holds the topics and their assignments. Go on only if the majority is lost for good."
-      - "Keep the surviving servers running, and copy their `dataDir` and `dataLogDir`. A snapshot file alone is not enough,
-        because the newest writes are only in the transaction log."
-      - "Warning: this step loses the writes that only the lost servers had, and these servers must stay off. Replace lost
-        servers by empty ones with the same address and `myid`. Start only as many as the survivors need for a majority: one, in
-        an ensemble of three. Wait until `echo srvr | nc HOST 2181` shows `Mode: follower` there, then start the next one."
+      - Keep the surviving servers running, and copy their `dataDir` and `dataLogDir`. A snapshot file alone is not enough, because
+        the newest writes are only in the transaction log.
+      - warning: this step loses the writes that only the lost servers had, and these servers must stay off.
+        say: "Replace lost servers by empty ones with the same address and `myid`. Start only as many as the survivors need for a
+          majority: one, in an ensemble of three. Wait until it is a follower, then start the next one."
     source: ZooKeeperClient and KafkaController of Kafka; ZooKeeper's manual, "Snapshot and Restore Guide"
   - after: no_candidate
-    recognise: "ZooKeeper answers, but `zookeeper-shell.sh HOST:2181 get /controller` finds no node."
+    recognise: ZooKeeper answers, but has no node `/controller`.
     do: Start a broker with its data. The first one that reaches ZooKeeper becomes the controller.
     source: KafkaController of Kafka
   - after: two_leaders
-    recognise: "Two brokers report `ActiveControllerCount` 1; `zookeeper-shell.sh HOST:2181 get /controller` names the real
-      controller."
-    do: "Let the old controller reach ZooKeeper again; it then logs `Resigned`. If it does not, restart that broker, but only
-      when its partitions have other replicas in sync."
+    recognise: Two brokers report `ActiveControllerCount` 1. ZooKeeper's node `/controller` names the real controller.
+    do:
+      - Let the old controller reach ZooKeeper again; it then logs `Resigned`.
+      - If it does not, restart that broker, but only when its partitions have other replicas in sync.
     source: Kafka's manual, "Monitoring"; KafkaController of Kafka
 
 import:
@@ -93,7 +92,7 @@ import:
   meets_at: [zookeeper.connect]
   count: [spec.kafka.replicas]
   nodes_are: brokers
-  show: "`zookeeper-shell.sh HOST:2181 ls /brokers/ids` lists them"
+  show: ZooKeeper has one node for each below `/brokers/ids`
   mentions: [maxSessionTimeout, minSessionTimeout]
   store: [zookeeper]
   from_store: tickTime

@@ -113,19 +113,33 @@ advice:
   - all machines should have the same advert_int, or with version 2 there are two masters
 source: vrrp.c, vrrp_track.c, vrrp_parser.c and keepalived.conf(5) of keepalived 2.4.3
 
+placeholders:
+  INTERFACE: the `interface` of the instance
+  ADDRESS: the virtual address
+  PREFIX: the length of its prefix, such as 24
 recovery:
   - after: no_candidate
-    recognise: "`ip address show` lists the address on no machine, and those that run have logged `Entering FAULT STATE`; or the
-      master keeps the address although its service is down."
-    do: "Repair the service, script or interface that the log names on one machine; keepalived then takes the address by itself.
-      If a master with a dead service keeps the address and a backup is healthy, stop keepalived on that master."
+    recognise:
+      say: No machine lists the address, and those that run have logged `Entering FAULT STATE`. Or the master keeps the address
+        although its service is down.
+      run: [ip address show dev <INTERFACE>]
+    do:
+      - Repair the service, script or interface that the log names on one machine; keepalived then takes the address by itself.
+      - If a master with a dead service keeps the address and a backup is healthy, stop keepalived on that master.
+    tried_with: keepalived 2.2.7
     source: keepalived.conf(5), vrrp_script; vrrp.c of keepalived
   - after: two_leaders
-    recognise: "`ip address show` lists the address on two machines, and the last state that both logged is
-      `Entering MASTER STATE`. A dead keepalived leaves the address behind only if both of its processes were killed."
-    do: "Let VRRP (IP protocol 112) pass between them again, or stop keepalived on one; if it is dead or frozen there, end it
-      and run `ip address del ADDRESS/PREFIX dev INTERFACE`. If clients still reach the wrong machine, announce an IPv4 address
-      from the master with `arping -U -c 3 -I INTERFACE ADDRESS`."
+    recognise:
+      say: Two machines list the address, and the last state that both logged is `Entering MASTER STATE`. A dead keepalived
+        leaves the address behind only if both of its processes were killed.
+      run: [ip address show dev <INTERFACE>]
+    do:
+      - Let VRRP (IP protocol 112) pass between them again, or stop keepalived on one of them.
+      - say: If keepalived is dead or frozen on one machine, end it there, and take the address away.
+        run: [ip address del <ADDRESS>/<PREFIX> dev <INTERFACE>]
+      - say: If clients still reach the wrong machine, announce an IPv4 address from the master, with the `arping` of iputils.
+        run: [arping -U -c 3 -I <INTERFACE> <ADDRESS>]
+    tried_with: keepalived 2.2.7
     source: keepalived.conf(5), on gratuitous ARP after two masters; vrrp.c of keepalived
 
 import:

@@ -101,36 +101,59 @@ metrics:
   changes: sum by (name) (resets(leader_election_master_status{$job}[$window]))
   setup: Scrape /metrics of every replica of the component or operator. The label `name` is the lease, and each lease counts separately.
 
+placeholders:
+  LEASE: the name of the lease
+  NAMESPACE: its namespace
+  URL: the client URL of a member of etcd that runs
+  FILE: the file for the snapshot
+  NEW_DIR: a data directory that does not exist yet
+  NAME: this member's name
+  PEER_URL: this member's peer URL
+  MEMBERS: the names and peer URLs of all members, as in `initial-cluster`
 recovery:
   - after: no_store
-    recognise: "The holder logs `failed to renew lease` (newer versions: `Failed`), no replica takes over, and
-      `kubectl get lease -n NAMESPACE` fails or hangs."
+    recognise:
+      say: The holder logs `failed to renew lease`, in newer versions with a capital F. No replica takes over, and this command fails.
+      run: [kubectl get lease <LEASE> -n <NAMESPACE> --request-timeout=10s]
     do:
-      - "Bring the API server and a majority of etcd back, or repair the network; a replica then takes the lease by itself. Go
-        on only if etcd's majority is lost for good."
-      - "Save what is left before you stop anything. `etcdctl --endpoints=URL endpoint status -w table` shows the raft index of
-        a survivor. For the one with the highest index, run `etcdctl --endpoints=URL snapshot save FILE`; this needs no quorum.
-        Use an older backup only if no member has its data."
-      - "Warning: the next steps lose all changes that the snapshot lacks. Make sure that the lost members of etcd stay off.
-        Stop all API servers, then all members. Keep their data directories."
-      - "On each member, restore the same file: `etcdutl snapshot restore FILE --data-dir NEW_DIR --name OWN_NAME
-        --initial-cluster NAME1=PEER_URL1,NAME2=PEER_URL2,NAME3=PEER_URL3 --initial-advertise-peer-urls OWN_PEER_URL` (etcd 3.4
-        has `etcdctl` in place of `etcdutl`). List all members in `--initial-cluster`. Without the last three flags, each member
-        becomes a cluster of its own that accepts writes, and no error appears. Add `--bump-revision 1000000000
-        --mark-compacted` if `snapshot restore --help` lists them; older releases do not."
-      - "Set each member's `data-dir` to NEW_DIR, and start all members. Check that `etcdctl member list` shows all of them.
-        Then start the API servers, and restart the controllers."
+      - Bring the API server and a majority of etcd back, or repair the network; a replica then takes the lease by itself. Go on
+        only if etcd's majority is lost for good.
+      - say: Find the surviving member of etcd with the highest raft index.
+        run: [etcdctl --endpoints=<URL> endpoint status -w table]
+      - say: Save its data before you stop anything; this needs no quorum. Use an older backup only if no member has its data.
+        run: [etcdctl --endpoints=<URL> snapshot save <FILE>]
+      - Make sure that the lost members stay off. Stop all API servers, then all members. Keep their data directories.
+      - warning: this step loses all changes that the snapshot lacks.
+        say: Restore the same file on each member. Without the name and the URLs, each member becomes a cluster of its own that
+          accepts writes, and no error appears. The last two flags make clients drop their caches; leave them out if your release
+          refuses them. etcd 3.4 has this command in `etcdctl`.
+        run:
+          - etcdutl snapshot restore <FILE> --data-dir <NEW_DIR> --name <NAME> --initial-advertise-peer-urls <PEER_URL>
+            --initial-cluster <MEMBERS> --bump-revision 1000000000 --mark-compacted
+      - say: Give the new directory to etcd's user, set `data-dir` to it, and start all members. Check that this list has all of
+          them.
+        run: [etcdctl --endpoints=<URL> member list]
+      - Start the API servers, and restart the controllers.
+    tried_with: kube-scheduler 1.34.3, etcd 3.7.5
     source: Kubernetes's manual, "Operating etcd clusters for Kubernetes"; etcd's manual, "Disaster recovery"; client-go,
       tools/leaderelection
   - after: no_candidate
-    recognise: "`kubectl get lease NAME -n NAMESPACE -o yaml` works, but `renewTime` stays older than the lease duration."
-    do: "Start a replica on a healthy node; it takes the lease after one lease duration. Do not delete the lease, because a
-      holder that still runs would work beside the new one."
+    recognise:
+      say: The API server answers, but the lease's `renewTime` stays older than the lease duration.
+      run: [kubectl get lease <LEASE> -n <NAMESPACE> -o yaml]
+    do: Start a replica on a healthy node; it takes the lease after one lease duration. Do not delete the lease, because a holder
+      that still runs would work beside the new one.
+    tried_with: kube-scheduler 1.34.3, etcd 3.7.5
     source: client-go, tools/leaderelection
   - after: two_leaders
-    recognise: "A replica still works although `kubectl get lease NAME -n NAMESPACE` names another one as the holder."
-    do: "End the process of the replica that is not the holder, or switch its node off if you cannot reach it; the lease does
-      not fence it. Then check what both changed in that time."
+    recognise:
+      say: A replica still takes itself for the leader, although the lease names another one as its holder.
+      run: [kubectl get lease <LEASE> -n <NAMESPACE>]
+    do:
+      - End the process of the replica that is not the holder, or switch its node off if you cannot reach it. The lease does not
+        fence it.
+      - Check what both replicas changed in that time.
+    tried_with: kube-scheduler 1.34.3, etcd 3.7.5
     source: client-go, tools/leaderelection
 
 import:

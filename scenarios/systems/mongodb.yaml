@@ -110,47 +110,77 @@ advice:
   - members in the other data centre should have a lower priority
 source: repl_set_config.cpp, repl_set_config.idl and member_config.idl of MongoDB; its manual, "Replica Set Deployment Architectures"
 
+placeholders:
+  MEMBER: the host and port of the member to which the step applies
+  MISSING: the missing member, as `host` in the configuration names it
+  SURVIVORS: all survivors, as `host` in the configuration names them, with commas and without spaces
+  ARBITER: the host and port of the new arbiter
 recovery:
   - after: lost_quorum
-    recognise: "`rs.status()` shows too few reachable voters and no `PRIMARY`; or a primary is left with an arbiter, and writes
-      with `w: \"majority\"` hang."
+    recognise:
+      say: 'Too many voters are `(not reachable/healthy)`, and no member is `PRIMARY`. Or a primary is left with an arbiter, and
+        majority writes hang.'
+      run: ["mongosh <MEMBER> --eval 'rs.status().members.map(m => [m.name, m.stateStr, m.optimeDate])'"]
     do:
-      - "Bring members back, or repair the network. This loses nothing."
-      - "If a primary is left and majority writes hang, you can give the missing member `votes: 0` and `priority: 0` in `cfg =
-        rs.conf()`, and run `rs.reconfig(cfg)`. New writes then have only one copy. When the member is back, restore both values
-        with `rs.reconfigForPSASet(INDEX, cfg)`, where INDEX is its place in `cfg.members`, from 0; `rs.reconfig` refuses that."
-      - "Go on only if there is no primary anywhere, and the missing members stay off. Back up the survivor with the newest
-        data: stop it, copy its `dbPath`, and start it again."
-      - "Warning: this step can roll back even majority writes. On that survivor, take `cfg = rs.conf()`, keep only the
-        survivors in `cfg.members`, and run `rs.reconfig(cfg, {force: true})`."
-      - "If the set had an arbiter, MongoDB can refuse this: the configuration `would change the implicit default write
-        concern`. Then start an empty `mongod` with the same `replSetName` as a new arbiter. Run `cfg.members.push({_id:
-        UNUSED_ID, host: \"NEW:27017\", arbiterOnly: true})`, and force the configuration again."
-      - "After such a refusal, set your default write concern with `setDefaultRWConcern` once the set is healthy. The error asks
-        for this command, but it needs a primary."
+      - Bring members back, or repair the network. This loses nothing.
+      - say: If a primary is left and majority writes hang, you can take the vote from the missing member, on the primary. New
+          writes then have only one copy.
+        run:
+          - mongosh <MEMBER> --eval 'c = rs.conf(); m = c.members.find(m => m.host == "<MISSING>"); m.votes = 0; m.priority = 0;
+            rs.reconfig(c)'
+      - say: When that member is back, give it its vote and its old priority (here 1) again. `rs.reconfig` refuses this.
+        run:
+          - mongosh <MEMBER> --eval 'c = rs.conf(); i = c.members.findIndex(m => m.host == "<MISSING>"); c.members[i].votes = 1;
+            c.members[i].priority = 1; rs.reconfigForPSASet(i, c)'
+      - "Go on only if there is no primary anywhere, and the missing members stay off. Back up the survivor with the newest data:
+        stop it, copy its `dbPath`, and start it again."
+      - warning: this step can roll back even majority writes.
+        say: On that survivor, force a configuration that has only the survivors.
+        run:
+          - "mongosh <MEMBER> --eval 'c = rs.conf(); c.members = c.members.filter(m => \"<SURVIVORS>\".split(\",\").includes(m.host));
+            rs.reconfig(c, {force: true})'"
+      - warning: this step can roll back even majority writes.
+        say: If the set had an arbiter, MongoDB can answer that this `would change the implicit default write concern`. Then start
+          an empty `mongod` with the same `replSetName`, and force a configuration with it as the arbiter.
+        run:
+          - "mongosh <MEMBER> --eval 'c = rs.conf(); id = Math.max(...c.members.map(m => m._id)) + 1;
+            c.members = c.members.filter(m => \"<SURVIVORS>\".split(\",\").includes(m.host));
+            c.members.push({_id: id, host: \"<ARBITER>\", arbiterOnly: true}); rs.reconfig(c, {force: true})'"
+      - After such a refusal, choose a default write concern with `setDefaultRWConcern` once the set is healthy. The error asks for
+        it, but it needs a primary.
+    tried_with: MongoDB 8.3.7
     source: MongoDB's manual, "Reconfigure Self-Managed Replica Set for Unavailable Members" and "Mitigate Performance Issues
       with PSA Replica Set"
   - after: no_candidate
-    recognise: "`rs.status()` shows a reachable majority but no `PRIMARY`, and in `rs.conf()` these members are arbiters or have
-      `priority: 0`."
+    recognise:
+      say: A majority is reachable, but no member is `PRIMARY`. In the configuration, these members are arbiters or have the
+        priority 0.
+      run: ["mongosh <MEMBER> --eval 'rs.status().members.map(m => [m.name, m.stateStr, m.optimeDate])'"]
     do:
-      - "Bring back a member whose priority is above 0. This loses nothing. Go on only if there is no primary anywhere, and
-        those members stay off."
+      - Bring back a member whose priority is above 0. This loses nothing. Go on only if there is no primary anywhere, and those
+        members stay off.
       - "Back up the secondary with the newest data: stop it, copy its `dbPath`, and start it again."
-      - "Warning: this step loses the writes that this secondary lacks. Give it `priority: 1` in `cfg = rs.conf()` (it must not
-        be hidden or delayed), and run `rs.reconfig(cfg, {force: true})` there."
+      - warning: this step loses the writes that this secondary lacks.
+        say: Give that secondary a priority. It must not be hidden or delayed.
+        run:
+          - "mongosh <MEMBER> --eval 'c = rs.conf(); me = db.hello().me; c.members.find(m => m.host == me).priority = 1;
+            rs.reconfig(c, {force: true})'"
+    tried_with: MongoDB 8.3.7
     source: MongoDB's manual, "Replica Set Elections" and "Reconfigure Self-Managed Replica Set for Unavailable Members"
   - after: two_leaders
-    recognise: "`db.hello().isWritablePrimary` is true on two members; the one with the lower `term` in `rs.status()` is the old
-      primary."
-    do: "Repair the network; the old primary steps down by itself, and cannot complete writes with `w: \"majority\"`. Its other
-      new writes are rolled back, so look into `rollback` in its `dbPath` afterwards."
+    recognise: Two members report `isWritablePrimary`. The one with the lower `term` in its status is the old primary.
+    do:
+      - Keep clients away from the old primary. It cannot complete majority writes, and steps down by itself.
+      - warning: this step rolls back the old primary's other new writes.
+        say: Repair the network. Then look into the folder `rollback` in that member's `dbPath`.
     source: MongoDB's manual, "Replica Set Elections" and "Rollbacks During Replica Set Failover"
   - after: lost_writes
-    recognise: "After the old primary has rejoined, its log contains `rollback file`, and its `dbPath` has new files
-      `rollback/UUID/removed.TIME.bson`."
-    do: "Copy these files before anybody resyncs the member, read them with `bsondump`, and decide for each document whether to
-      write it again. Deletions and drops that were rolled back leave no file."
+    recognise: After the old primary has rejoined, its log contains "rollback file", and its `dbPath` has new files
+      `rollback/UUID/removed.TIME.bson`.
+    do:
+      - Copy these files before anybody resyncs the member.
+      - Read them with `bsondump`, and decide for each document whether to write it again. Deletions and drops that were rolled
+        back leave no file.
     source: MongoDB's manual, "Rollbacks During Replica Set Failover"
 
 import:

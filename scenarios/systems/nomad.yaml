@@ -103,19 +103,28 @@ metrics:
     unless nomad_raft_state_leader{$job} <= nomad_raft_state_leader{$job} offset 30s)[$window:30s]))
   setup: Scrape /v1/metrics?format=prometheus of the servers. In `telemetry`, set prometheus_metrics = true and disable_hostname = true.
 
+placeholders:
+  DATA_DIR: the server's `data_dir`
+  COPY: a directory that does not exist yet
+  NODE_ID: the text of the file `server/node-id` there
+  ADDRESS: its IP address and `ports.rpc`, such as 10.0.0.1:4647
 recovery:
   - after: lost_quorum
-    recognise: "`nomad operator raft list-peers` and new jobs keep failing with `No cluster leader`."
+    recognise:
+      say: New jobs and this command keep failing with `No cluster leader`.
+      run: [nomad operator raft list-peers]
     do:
-      - "Bring servers back with their data and addresses, or repair the network, until a majority is connected. This loses
-        nothing. Go on only if the missing servers will never return."
-      - "Stop all surviving servers, and copy the `data_dir` of each."
-      - "Warning: the next steps can lose acknowledged writes, and commit unfinished ones. Make sure that the missing servers
-        stay off."
-      - "Give each survivor the same file `server/raft/peers.json` in its `data_dir`, with one entry for each survivor:
-        `[{\"id\": \"NODE_ID\", \"address\": \"IP:4647\", \"non_voter\": false}]`. NODE_ID is in the file `server/node-id`
-        there, and the port is `ports.rpc`. A plain list of addresses does not work."
-      - "Start the survivors. Check that `nomad operator raft list-peers` shows all of them, and one leader."
+      - Bring servers back with their data and addresses, or repair the network, until a majority is connected.
+        This loses nothing. Go on only if the missing servers will never return.
+      - say: Make sure that the missing servers stay off. Stop all surviving servers, and copy the data of each.
+        run: [cp -a <DATA_DIR> <COPY>]
+      - warning: this step can lose acknowledged writes, and commit unfinished ones.
+        say: Give all survivors the same list of peers. This list is for one survivor; add an entry for each other one.
+        run:
+          - 'echo ''[{"id": "<NODE_ID>", "address": "<ADDRESS>", "non_voter": false}]'' > <DATA_DIR>/server/raft/peers.json'
+      - say: Start the survivors. Check that this list has all of them, and one `leader`.
+        run: [nomad operator raft list-peers]
+    tried_with: Nomad 1.11.3
     source: Nomad's manual, "Recover from an outage"
 
 import:

@@ -105,9 +105,6 @@ change:
       section: patroni
       names: {ttl: leaderLeaseDurationSeconds, loop_wait: syncPeriodSeconds}
     - {if: postgresVersion, owner: operator, beside: [postgresVersion], section: patroni.dynamicConfiguration}
-placeholders:
-  PATRONI_YML: the path of the member's patroni.yml
-
 advice:
   - {say: ttl should be at least loop_wait + 2 * retry_timeout, if: ttl < loop_wait + 2 * retry_timeout}
   - {say: ttl should be at least 20, if: ttl < 20s}
@@ -123,57 +120,86 @@ metrics:
   changes: sum(resets(patroni_primary{$job}[$window]) + resets(patroni_standby_leader{$job}[$window]))
   setup: Patroni serves /metrics on the port of its REST API. Its store needs rules of its own.
 
+placeholders:
+  PATRONI_YML: the path of the member's patroni.yml
+  DATABASE: the URL of a member's PostgreSQL, such as postgresql://postgres@10.0.0.1:5432
+  CLUSTER: the cluster's `scope`
+  MEMBER: the `name` of that replica
+  URL: the client URL of a server of etcd
+  FILE: a new file
+  DATA_DIR: that member's `data_dir`
+  COPY: a directory that does not exist yet
+  TIMELINE: the number in the column TL
+  LSN: the decimal number in the column LSN
 recovery:
   - after: no_store
-    recognise: "Patroni logs `Error communicating with DCS` and `DCS is not accessible`, and the primary becomes read-only
-      unless `failsafe_mode` keeps it."
+    recognise: Patroni logs `Error communicating with DCS`. The primary then logs `DCS is not accessible` and becomes read-only,
+      or it logs `continue to run as a leader because failsafe mode is enabled`.
     do:
-      - "Bring the store's majority back, or repair the network; Patroni recovers by itself, so do not run `pg_ctl promote`.
-        Keep all members running: with `failsafe_mode`, the primary steps down as soon as one of them stops. Go on only if the
-        store is lost for good."
-      - "Save what is left: copy `patroni.dynamic.json` from the primary's data directory. If a server of etcd still runs, run
-        `etcdctl --endpoints=URL snapshot save FILE` for it; this needs no quorum."
-      - "Warning: an empty store lacks the keys of all other programs that used the old one. Stop the store's remaining servers.
-        Create an empty store at the same addresses, but with a new `initial-cluster-token`. With the old token, Patroni takes
-        the store for a stale copy, logs `StaleEtcdNode`, and does not use it."
-      - "Patroni fills the new store by itself. Check that `patronictl list` shows all members and a leader before you stop any
-        of them."
+      - "Bring the store's majority back, or repair the network; Patroni recovers by itself, so promote no replica by hand. Keep
+        all members running: with `failsafe_mode`, the primary steps down as soon as one of them stops. Go on only if the store is
+        lost for good."
+      - say: Copy `patroni.dynamic.json` from the primary's data directory. If a server of etcd still runs, save its data; this
+          needs no quorum.
+        run: [etcdctl --endpoints=<URL> snapshot save <FILE>]
+      - warning: an empty store lacks the keys of all other programs that used the old one.
+        say: Stop the store's remaining servers. Create an empty store at the same addresses, but with a new
+          `initial-cluster-token`. With the old token, Patroni takes the store for a stale copy, logs `StaleEtcdNode`, and does
+          not use it.
+      - say: Patroni fills the new store by itself. Stop no member until this list has all members and a `Leader`.
+        run: [patronictl -c <PATRONI_YML> list]
+    tried_with: Patroni 4.1.5, etcd 3.7.5
     source: Patroni's manual, "FAQ" and "DCS Failsafe Mode"
   - after: no_candidate
-    recognise: "`patronictl list` shows no leader, and replicas log `i am not the healthiest node`, or with the tag
-      `nofailover`, `I am not allowed to promote`. Or, with `synchronous_mode_strict`, it shows no synchronous standby, and
-      commits hang."
+    recognise:
+      say: The list has no `Leader`, and replicas log `i am not the healthiest node`, or with the tag `nofailover`,
+        `I am not allowed to promote`. Or, with `synchronous_mode_strict`, it has no synchronous standby, and commits hang.
+      run: [patronictl -c <PATRONI_YML> list]
     do:
-      - "Bring the old primary back, or a replica if commits hang. This loses nothing. Go on only if there is no leader, and the
-        old primary is surely off."
-      - "Keep the old primary from starting, and copy its data directory with its WAL if you can reach its disk. Find the
-        replica with the most WAL: `SELECT pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()` on each."
-      - "Warning: the next steps lose the commits that the new primary lacks."
-      - "If that replica has the tag `nofailover`, set the tag to `false` in its `patroni.yml`, and reload Patroni there
-        (SIGHUP). `patronictl failover` refuses a member with this tag."
-      - "If there is still no leader, run `patronictl failover --candidate NAME` for that replica."
+      - Bring the old primary back, or a replica if commits hang. This loses nothing. Go on only if there is no leader, and the
+        old primary is surely off.
+      - say: Keep the old primary from starting, and copy its data directory with its WAL if you can reach its disk. Then find the
+          replica with the most WAL.
+        run: ["psql <DATABASE> -c 'SELECT pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()'"]
+      - warning: this step loses the commits that the new primary lacks.
+        say: If that replica has the tag `nofailover`, set the tag to `false` in its `patroni.yml`, and reload it.
+        run: [patronictl -c <PATRONI_YML> reload <CLUSTER> <MEMBER> --force]
+      - warning: this step loses the commits that the new primary lacks.
+        say: If there is still no leader, promote that replica.
+        run: [patronictl -c <PATRONI_YML> failover <CLUSTER> --candidate <MEMBER> --force]
+    tried_with: Patroni 4.1.5, etcd 3.7.5
     source: Patroni's manual, "Replication modes" and "Patroni REST API", Failover
   - after: two_leaders
-    recognise: "`SELECT pg_is_in_recovery()` returns `f` on two members, but `patronictl list` names only one of them as the
-      leader."
+    recognise:
+      say: PostgreSQL answers `f` on two members.
+      run: ["psql <DATABASE> -Atc 'SELECT pg_is_in_recovery()'"]
     do:
-      - "Before you repair the network, stop Patroni and PostgreSQL on the member that is not the leader, or switch its machine
-        off. Keep Patroni from starting there."
-      - "Copy that member's data directory with its WAL."
-      - "Only then repair the network, and start Patroni there. Warning: Patroni can run `pg_rewind` by itself, which erases the
-        commits that only this member has."
+      - say: Find the one that is the `Leader`.
+        run: [patronictl -c <PATRONI_YML> list]
+      - Before you repair the network, stop Patroni and PostgreSQL on the other one, or switch its machine off. Keep Patroni from
+        starting there.
+      - say: Copy that member's data directory. If its WAL or tablespaces are elsewhere, copy them, too.
+        run: [cp -a <DATA_DIR> <COPY>]
+      - warning: Patroni can run `pg_rewind` by itself, which erases the commits that only this member has.
+        say: Only then repair the network, and start Patroni there.
+    tried_with: Patroni 4.1.5, etcd 3.7.5
     source: Patroni's manual, "Watchdog support" and "Replication modes"
   - after: lost_writes
-    recognise: "`patronictl history` shows the LSN at which the old timeline ended, as a decimal number N. `printf '%X/%X\\n'
-      $((N >> 32)) $((N & 0xFFFFFFFF))` turns it into the form for `pg_waldump --start`, which finds `COMMIT` records beyond it
-      in the old primary's WAL of that timeline."
+    recognise:
+      say: Any failover can lose writes. The last line of the history shows where the old primary's timeline ended.
+      run: [patronictl -c <PATRONI_YML> history]
     do:
-      - "Before you repair the network, stop Patroni on the old primary. If its machine is off, keep Patroni from starting with
-        it. A Patroni that reaches the cluster again can run `pg_rewind` by itself within seconds."
-      - "Copy the old primary's data directory with its WAL."
-      - "Only then repair the network, and start Patroni there. Warning: `pg_rewind` or `patronictl reinit` now erases the lost
-        commits on this member."
-      - "Start the copy without Patroni and apart from the cluster, and move the missing rows by hand."
+      - Before you repair the network, stop Patroni on the old primary. If its machine is off, keep Patroni from starting with it.
+        A Patroni that reaches the cluster again can run `pg_rewind` by itself within seconds.
+      - say: Copy the old primary's data directory. If its WAL or tablespaces are elsewhere, copy them, too.
+        run: [cp -a <DATA_DIR> <COPY>]
+      - say: List the lost commits. An error about an invalid record only marks the end of the WAL.
+        run:
+          - pg_waldump -p <COPY>/pg_wal -t <TIMELINE> -s $(printf '%X/%X' $((<LSN> >> 32)) $((<LSN> & 0xFFFFFFFF))) | grep COMMIT
+      - warning: "`pg_rewind` or a new copy of the leader now erases the lost commits on this member."
+        say: Only then repair the network, and start Patroni there.
+      - Start the copy without Patroni, where it can reach neither the cluster nor its WAL archive. Move the missing rows by hand.
+    tried_with: Patroni 4.1.5, etcd 3.7.5
     source: Patroni's manual, "Replication modes" and "patronictl"
 
 import:

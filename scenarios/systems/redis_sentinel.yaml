@@ -107,47 +107,80 @@ change:
       then: set the same on each running server with CONFIG SET, which needs no restart
     # A new container starts from its variables, or from a fresh copy of the file.
     - {if: "@image", where: for every sentinel, then: replace one sentinel's container at a time}
-placeholders:
-  SENTINEL_PORT: the sentinel's port, usually 26379
-  MASTER_NAME: the name behind `sentinel monitor`
-
 advice:
   - {say: "at least three sentinels should run, on separate machines", if: sentinels < 3}
   - {say: "quorum should be at most the number of sentinels, or no failover begins", if: quorum > sentinels}
   - min-replicas-to-write should be 1 if a master that is cut off must not accept writes for long
 source: sentinel.c, config.c and sentinel.conf of Redis 2.8 to 7.4; redis.io, "High availability with Redis Sentinel"
 
+placeholders:
+  SENTINEL: the URL of a sentinel, such as redis://10.0.0.1:26379; with a password, add `--askpass`
+  SERVER: the URL of a Redis server, such as redis://10.0.0.1:6379; with a password, add `--askpass`
+  SENTINEL_PORT: the sentinel's port, usually 26379
+  MASTER_NAME: the name behind `sentinel monitor`
+  HOST: the IP address of the new master
+  PORT: its port
+  QUORUM: the quorum in `sentinel.conf`
+  FILE: a new file
 recovery:
   - after: lost_quorum
-    recognise: "`redis-cli -p 26379 SENTINEL CKQUORUM mymaster` answers `NOQUORUM`, and the sentinels log `+sdown master` but no
-      `+switch-master`."
+    recognise:
+      say: The sentinels log `+sdown master` but no `+switch-master`, and answer `NOQUORUM`.
+      run: [redis-cli -u <SENTINEL> SENTINEL CKQUORUM <MASTER_NAME>]
     do:
-      - "Bring sentinels back, or repair the network, until both `quorum` and a majority are connected."
-      - "Go on only if the master is surely off and no other sentinels can have promoted a replica. Copy the master's RDB and
-        AOF files if you can reach its disk."
-      - "Warning: this step loses the writes that the replica lacks, and during a partition it makes a second master. Run
-        `SENTINEL FAILOVER mymaster` on one sentinel; it asks no other sentinel."
+      - Bring sentinels back, or repair the network, until both `quorum` and a majority are connected. Go on only if the master is
+        surely off, and no other sentinels can have promoted a replica.
+      - Copy the master's RDB and AOF files if you can reach its disk.
+      - warning: this step loses the writes that the replica lacks, and during a partition it makes a second master.
+        say: Let one sentinel promote a replica. It asks no other sentinel, and answers `OK`. It answers `NOGOODSLAVE` while its
+          data about the replicas is too old, so repeat the command for some seconds.
+        run: [redis-cli -u <SENTINEL> SENTINEL FAILOVER <MASTER_NAME>]
+    tried_with: Redis 8.8.0
     source: Redis's manual, "High availability with Redis Sentinel"
   - after: no_candidate
-    recognise: "A sentinel logs `-failover-abort-no-good-slave`, or the master refuses writes with `NOREPLICAS`."
+    recognise: A sentinel logs `-failover-abort-no-good-slave`, or the master refuses writes with `NOREPLICAS`.
     do:
-      - "Bring a replica back, or the master with its data. Never start the master without its data, because it then empties its
-        replicas. Go on only if the master is surely off for good."
-      - "Copy the RDB and AOF files of the master, if you can reach its disk, and those of the replicas."
-      - "Warning: this step loses the writes that the new master lacks. Run `REPLICAOF NO ONE` on the best replica, and point the other replicas
-        and all sentinels at it (`SENTINEL REMOVE`, `MONITOR` and `SET`)."
+      - Bring a replica back, or the master with its data. Never start the master without its data, because it then empties its
+        replicas. Go on only if the master is surely off for good.
+      - say: Let each replica write its RDB file, and copy that file. Copy the master's files, too, if you can reach its disk. The
+          best replica has the highest `master_repl_offset`.
+        run: [redis-cli -u <SERVER> SAVE, redis-cli -u <SERVER> INFO replication]
+      - warning: this step loses the writes that the new master lacks.
+        say: Promote the best replica.
+        run: [redis-cli -u <SERVER> REPLICAOF NO ONE]
+      - say: Let each other replica follow it. Correct `replicaof` in the files of all servers, too.
+        run: [redis-cli -u <SERVER> REPLICAOF <HOST> <PORT>]
+      - say: Copy `sentinel.conf`, then point each sentinel at the new master. The sentinel forgets its other settings for this
+          master, such as `auth-pass` and the timeouts, so set them again from the copy.
+        run:
+          - redis-cli -u <SENTINEL> SENTINEL REMOVE <MASTER_NAME>
+          - redis-cli -u <SENTINEL> SENTINEL MONITOR <MASTER_NAME> <HOST> <PORT> <QUORUM>
+    tried_with: Redis 8.8.0
     source: Redis's manual, "High availability with Redis Sentinel" and "Redis replication"
   - after: two_leaders
-    recognise: "`redis-cli -h HOST ROLE` answers `master` on two servers; `SENTINEL MASTER mymaster` on the sentinel with the
-      highest `config-epoch` names the one that will stay."
-    do: "Keep clients away from the other server, and save its data with `redis-cli -h HOST --rdb FILE` before you repair the
-      network. The sentinels then make it a replica, which discards all writes that only it has."
+    recognise:
+      say: Two servers answer `master`.
+      run: [redis-cli -u <SERVER> ROLE]
+    do:
+      - say: Ask each sentinel, and ask again while one has the flag `failover_in_progress`. The one with the highest
+          `config-epoch` names the master that will stay.
+        run: [redis-cli -u <SENTINEL> SENTINEL MASTER <MASTER_NAME>]
+      - say: Keep clients away from the other server, and save its data.
+        run: [redis-cli -u <SERVER> --rdb <FILE>]
+      - warning: the sentinels then make that server a replica, which discards all writes that only it has.
+        say: Repair the network.
+    tried_with: Redis 8.8.0
     source: Redis's manual, "High availability with Redis Sentinel", Consistency under partitions
   - after: lost_writes
-    recognise: "Any `+switch-master` in a sentinel's log can mean lost writes; the new master may also log
-      `Requested offset for second ID` when a server that was ahead of it returns."
-    do: "Copy the old master's RDB and AOF files before it rejoins, load them into a separate Redis, and move the missing keys
-      by hand. Once it has synchronised with the new master, only the clients can repeat these writes."
+    recognise: Any `+switch-master` in a sentinel's log can mean lost writes.
+    do:
+      - say: Save the old master's data before it rejoins. If it does not run, copy its RDB and AOF files instead. Once it has
+          synchronised with the new master, only the clients can repeat the lost writes.
+        run: [redis-cli -u <SERVER> --rdb <FILE>]
+      - warning: the old master then discards the writes that only it has.
+        say: Only then repair the network, or start the old master.
+      - Load the copy into a separate Redis, and move the missing keys by hand.
+    tried_with: Redis 8.8.0
     source: Redis's manual, "High availability with Redis Sentinel"; replication.c of Redis
 
 import:

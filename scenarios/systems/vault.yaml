@@ -118,22 +118,30 @@ metrics:
   setup: Scrape /v1/sys/metrics?format=prometheus of every server. In `telemetry`, set disable_hostname = true. In the listener's
     `telemetry`, set unauthenticated_metrics_access = true, or standby servers redirect to the active one and look like leaders.
 
+placeholders:
+  DATA_DIR: the server's storage `path`
+  COPY: a directory that does not exist yet
+  NODE_ID: its `node_id`, or else the text of the file `node-id` there
+  ADDRESS: the host and port of its `cluster_addr`, such as 10.0.0.1:8201
 recovery:
   - after: lost_quorum
-    recognise: "Unsealed servers keep logging `pre-vote campaign failed` (before 1.18: `Election timeout reached`). Requests
-      fail with `local node not active but active cluster node not found`. Or, if the active server died, the others still
-      redirect to it (307): requests then fail with an error such as `connection refused`, and `vault status` names the dead
-      server as active."
+    recognise:
+      say: Unsealed servers keep logging `pre-vote campaign failed`, or before 1.18 "Election timeout reached". Requests fail
+        with `local node not active but active cluster node not found`. If the active server died, the others still redirect to
+        it, so requests fail with an error such as `connection refused`.
+      run: [vault operator raft list-peers]
     do:
-      - "Bring servers back with their data and addresses and unseal them, or repair the network, until a majority is connected.
-        This loses nothing. Go on only if the missing servers will never return."
-      - "Stop all surviving servers, and copy the storage `path` of each."
-      - "Warning: the next steps can lose acknowledged writes, and commit unfinished ones. Make sure that the missing servers
-        stay off."
-      - "Give each survivor the same file `raft/peers.json` in its storage `path`, with one entry for each survivor: `[{\"id\":
-        \"NODE_ID\", \"address\": \"IP:8201\", \"non_voter\": false}]`. NODE_ID is the server's `node_id`, or else in the file
-        `node-id` there. The address is that of `cluster_addr`. A plain list of addresses does not work."
-      - "Start and unseal the survivors. Check that `vault operator raft list-peers` shows all of them, and one leader."
+      - Bring servers back with their data and addresses and unseal them, or repair the network, until a majority is connected.
+        This loses nothing. Go on only if the missing servers will never return.
+      - say: Make sure that the missing servers stay off. Stop all surviving servers, and copy the data of each.
+        run: [cp -a <DATA_DIR> <COPY>]
+      - warning: this step can lose acknowledged writes, and commit unfinished ones.
+        say: Give all survivors the same list of peers. This list is for one survivor; add an entry for each other one.
+        run:
+          - 'echo ''[{"id": "<NODE_ID>", "address": "<ADDRESS>", "non_voter": false}]'' > <DATA_DIR>/raft/peers.json'
+      - say: Start and unseal the survivors. Check that this list has all of them, and one `leader`.
+        run: [vault operator raft list-peers]
+    tried_with: Vault 2.0.1
     source: Vault's manual, "Integrated Storage", Outage Recovery
 
 import:

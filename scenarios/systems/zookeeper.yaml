@@ -96,24 +96,27 @@ metrics:
   changes: floor(quantile(0.5, increase(election_time_count{$job}[$window])))
   setup: Set metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider, and scrape port 7000.
 
+placeholders: {HOST: a server that runs, PORT: its `clientPort`}
 recovery:
   - after: lost_quorum
-    recognise: "`echo srvr | nc HOST 2181` keeps answering `This ZooKeeper instance is not currently serving requests` on every
-      server that runs."
+    recognise:
+      say: Every server that runs keeps answering `This ZooKeeper instance is not currently serving requests`.
+      run: [printf srvr | nc <HOST> <PORT>]
     do:
-      - "Bring servers back with their data, or repair the network, until a majority is connected. This loses nothing. Never
-        start a majority with empty data directories: it can elect an empty leader. Go on only if the majority is lost for
-        good."
-      - "Keep the surviving servers running, and copy their `dataDir` and `dataLogDir`. A snapshot file alone is not enough,
-        because the newest writes are only in the transaction log."
-      - "Warning: this step loses the writes that only the lost servers had, and these servers must stay off. Replace lost
-        servers by empty ones with the same address and `myid`. Start only as many as the survivors need for a majority: one, in
-        an ensemble of three. Wait until `echo srvr | nc HOST 2181` shows `Mode: follower` there, then start the next one."
-      - "Only if no server has data, block the clients, and restore one backup on every server of a new ensemble (from 3.9 on:
-        `/commands/restore` of the admin server, with an `Authorization` header). Warning: this loses all writes after the
-        backup."
-    source: ZooKeeper's manual, "Snapshot and Restore Guide" and "Data File Management"; the empty servers were tried only in an
-      ensemble of three
+      - "Bring servers back with their data, or repair the network, until a majority is connected. This loses nothing. Never start
+        a majority with empty data directories: it can elect an empty leader. Go on only if the majority is lost for good."
+      - Keep the surviving servers running, and copy their `dataDir` and `dataLogDir`. A snapshot file alone is not enough, because
+        the newest writes are only in the transaction log.
+      - warning: this step loses the writes that only the lost servers had, and these servers must stay off.
+        say: "Replace lost servers by empty ones with the same address and `myid`. Start only as many as the survivors need for a
+          majority: one, in an ensemble of three."
+      - say: "Wait until each new server shows `Mode: follower`. Only then start the next one."
+        run: [printf srvr | nc <HOST> <PORT>]
+      - warning: this step loses all writes after the backup.
+        say: Only if no server has data, restore a backup as the "Snapshot and Restore Guide" describes. Conclave has not tried
+          this step.
+    tried_with: ZooKeeper 3.10.0
+    source: ZooKeeper's manual, "Snapshot and Restore Guide" and "Data File Management"
 
 import:
   programs: [zkServer.sh, "zookeeper-server-start*", start-zookeeper]

@@ -26,6 +26,7 @@ parts=(
     "planted-1: ./bootstrap planted 1..250"
     "planted-2: ./bootstrap planted 251..500"
     "go: ./bootstrap go --all"
+    "drills: ./bootstrap drills"
     "allocations: ./bootstrap allocations$sample"
     "sanitizers: ./bootstrap sanitizers --rest"
     "advice-sanitizers: ./bootstrap sanitizers --advice"

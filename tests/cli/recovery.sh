@@ -13,20 +13,24 @@ in_order() {
     done
 }
 
-restore=('snapshot save' Warning 'snapshot restore' --name --initial-cluster --initial-advertise-peer-urls 'member list')
+restore=('snapshot save' warning: 'snapshot restore' --name --initial-advertise-peer-urls --initial-cluster 'member list')
 in_order etcd lost_quorum "${restore[@]}"
 in_order kubernetes no_store "${restore[@]}"
-in_order zookeeper lost_quorum dataLogDir Warning 'Mode: follower' 'Only if no server has data' /commands/restore
-in_order kafka_zookeeper no_store dataLogDir Warning 'Mode: follower'
-in_order curator no_store dataLogDir Warning 'Mode: follower'
+in_order zookeeper lost_quorum dataLogDir warning: 'Mode: follower' warning: 'Only if no server has data'
+in_order kafka_zookeeper no_store dataLogDir warning: 'is a follower'
+in_order curator no_store dataLogDir warning: 'is a follower'
 for system in consul nomad vault; do
-    in_order $system lost_quorum copy Warning peers.json non_voter list-peers
+    in_order $system lost_quorum 'cp -a' warning: non_voter peers.json list-peers
 done
-in_order mongodb lost_quorum reconfigForPSASet 'Back up' Warning 'force: true' arbiterOnly
-in_order patroni no_store 'snapshot save' Warning initial-cluster-token
-in_order patroni no_candidate copy Warning nofailover 'patronictl failover'
+in_order mongodb lost_quorum reconfigForPSASet 'Back up' warning: 'force: true' arbiterOnly
+in_order patroni no_store 'snapshot save' warning: initial-cluster-token
+in_order patroni no_candidate copy warning: nofailover warning: --candidate
 for emergency in two_leaders lost_writes; do
-    in_order patroni $emergency 'Before you repair the network' Copy 'then repair the network' Warning
+    in_order patroni $emergency 'Before you repair the network' 'cp -a' warning: 'then repair the network'
+done
+in_order redis_sentinel no_candidate SAVE warning: 'REPLICAOF NO ONE'
+for emergency in two_leaders lost_writes; do
+    in_order redis_sentinel $emergency --rdb warning: 'epair the network'
 done
 
 # JSON has the steps, their commands and the placeholders in them as data, and also as one text.

@@ -25,7 +25,7 @@ answers maintenance no
 inside page.html omits SECRET
 inside page.html omits '<script|<link|src=|href=|url\('
 inside page.html says 'class="point now"'
-inside page.html says 'etcdctl endpoint status'
+inside page.html says 'endpoint status -w table'
 
 # A cure with the present timeouts does not hide behind the point "now".
 echo '{duration: 3m, system: etcd 3.4, cluster: {nodes: 3}, faults: [{every: 30s, for: 8s, isolate: follower}]}' >old.yaml

@@ -1,0 +1,52 @@
+"""The programs that the drills of each system need, where to get them, and their versions."""
+import glob
+import os
+import re
+import shutil
+import subprocess
+
+from java import jars
+
+CONDA = "conda-forge has it in "
+SOURCES = {"etcd": "etcd's releases have it, from 3.5 on", "etcdctl": "etcd's releases have it",
+           "etcdutl": "etcd's releases have it, from 3.5 on", "consul": CONDA + "consul", "vault": CONDA + "vault",
+           "nomad": CONDA + "nomad", "mongod": CONDA + "mongodb", "mongosh": "npm has it",
+           "redis-server": CONDA + "redis-server", "redis-cli": CONDA + "redis-server",
+           "kube-apiserver": CONDA + "kubernetes-server", "kube-scheduler": CONDA + "kubernetes-server",
+           "kubectl": CONDA + "kubernetes-client", "patroni": "PyPI has it in patroni[etcd3]",
+           "patronictl": "PyPI has it in patroni[etcd3]", "arping": "Debian has it in iputils-arping",
+           "nc": "Debian has it in netcat-openbsd", "psql": "Debian has it in postgresql",
+           "keepalived": "Debian has it", "mvn": "Debian has it in maven", "java": "Debian has it in default-jdk-headless"}
+ETCD, JAVA = ["etcd", "etcdctl", "etcdutl"], ["java", "mvn"]
+NEEDS = {"etcd": ETCD, "kubernetes": ["kube-apiserver", "kube-scheduler", "kubectl", *ETCD],
+         "patroni": ["patroni", "patronictl", "psql", *ETCD], "consul": ["consul"], "vault": ["vault"], "nomad": ["nomad"],
+         "mongodb": ["mongod", "mongosh"], "redis_sentinel": ["redis-server", "redis-cli"],
+         "keepalived": ["keepalived", "arping"], "zookeeper": [*JAVA, "nc"], "kafka": JAVA, "kafka_zookeeper": JAVA,
+         "curator": JAVA}
+# The programs whose versions the page names.
+TITLES = {"etcd": "etcd", "kube-scheduler": "kube-scheduler", "patroni": "Patroni", "consul": "Consul", "vault": "Vault",
+          "nomad": "Nomad", "mongod": "MongoDB", "redis-server": "Redis", "keepalived": "keepalived"}
+# For Java: the title, the jar with the version, and the profiles of results/clusters/pom.xml.
+JARS = {"zookeeper": ("ZooKeeper", "zookeeper-[0-9]*", ["zookeeper"]),
+        "kafka": ("Kafka", "kafka_2*", ["kafka_newest"]),
+        "kafka_zookeeper": ("Kafka", "kafka_2*", ["kafka_zookeeper"]),
+        "curator": ("Curator", "curator-recipes-*", ["curator", "kafka_zookeeper"])}
+NUMBER = r"\d+\.\d+\.\d+"
+
+
+def missing(systems: set[str]) -> list[str]:
+    names = sorted({name for system in systems for name in NEEDS[system]})
+    return [f"PATH has no {name}; {SOURCES[name]}" for name in names if not shutil.which(name)]
+
+
+def version(system: str) -> str:
+    """As `tried_with` has it. Downloads the jars that the cache lacks."""
+    if system in JARS:
+        title, jar, profiles = JARS[system]
+        folder = os.path.dirname([jars(profile) for profile in profiles][0])
+        return f"{title} {re.findall(NUMBER, glob.glob(jar, root_dir=folder)[0])[-1]}"
+    found = []
+    for name in filter(TITLES.__contains__, NEEDS[system]):
+        said = subprocess.run([name, "--version"], check=True, text=True, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+        found.append(f"{TITLES[name]} {re.findall(NUMBER, said.stdout)[0]}")
+    return ", ".join(found)

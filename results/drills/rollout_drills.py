@@ -1,0 +1,311 @@
+"""One change for each system. `review` reads the files of the running cluster, and must ride out longer hiccups."""
+import json
+import re
+import signal
+import time
+from contextlib import suppress
+
+import core
+import hashicorp_drills
+import kafka_drills
+import kubernetes_drills
+import zookeeper_clients
+import zookeeper_drills
+from change import Change
+from core import HOST, Cluster, ask
+from drill import KEYS, Trial, drill, eventually, require
+from etcd_drills import Etcd
+from hashicorp_drills import Consul, Nomad, Vault
+from keepalived import Keepalived
+from mongodb_drills import MongoDB
+from patroni_drills import Patroni
+from redis_drills import Redis, answers_ok
+
+
+def files(cluster: Cluster, ending: str) -> list[str]:
+    return [server + ending for server in cluster.servers]
+
+
+def last_logged(cluster: Cluster, server: str, pattern: str) -> str | None:
+    found = [match[1] for _, writer, text in cluster.log.lines if writer == server and (match := re.search(pattern, text))]
+    return found[-1] if found else None
+
+
+class EtcdWithFiles(Etcd):
+    def prepare(self) -> None:
+        super().prepare()
+        for server in self.servers:
+            self.write(server + ".yml", f"""name: {server}
+data-dir: {self.path(server)}
+listen-client-urls: {self.url(server)}
+advertise-client-urls: {self.url(server)}
+listen-peer-urls: {self.peers[server]}
+initial-advertise-peer-urls: {self.peers[server]}
+initial-cluster: {self.members()}
+heartbeat-interval: 100
+""")
+
+    def start(self, server: str, data: str | None = None) -> None:
+        self.launch(server, ["etcd", "--config-file", server + ".yml"])
+
+
+@drill("etcd", "rollout", "`election-timeout` in YAML; restarts", EtcdWithFiles)
+def etcd_rollout(trial: Trial, cluster: EtcdWithFiles) -> None:
+    change = Change(trial, "election-timeout", *files(cluster, ".yml"), "--ride-out=3s")
+    trial.variables["ETCDCTL_ENDPOINTS"] = cluster.url("n1")
+    require(trial.hint("etcdctl member list").count("started") == 3, "the list lacks members")
+    cluster.fill()
+    change.edit()
+    change.says("restart one server at a time")
+    change.restart_each(lambda server: cluster.put(server, "meanwhile"), wait=lambda _: change.wait_for().until(
+        lambda output: output.count(" is healthy") == 3, "all are healthy"))
+    change.has_effect(lambda server: last_logged(cluster, server, r'"election-timeout":"([\d.]+)s"'), f"{int(change.value) / 1000:g}")
+    trial.keeps(cluster.keys("n1"), KEYS, "keys")
+
+
+def roll_out_multiplier(trial: Trial, cluster: Consul | Nomad) -> Change:
+    change = Change(trial, "raft_multiplier", *files(cluster, ".json"), "--ride-out=2s")
+    trial.variables = cluster.variables(hashicorp_drills.fill(cluster))
+    require(trial.hint(trial.system + " operator raft list-peers").count(" true ") == 3, "the list lacks servers")
+    change.edit()
+    change.says(health := "/v1/operator/autopilot/health")
+
+    def is_healthy(server: str) -> bool:
+        answer = ask(cluster.ports[server]["http"], "GET", health) or {}
+        return [member["Healthy"] and member["Voter"] for member in answer.get("Servers", [])] == [True] * 3
+
+    change.restart_each(lambda server: cluster.put(server, "meanwhile"),
+                        wait=lambda server: eventually(lambda: is_healthy(server), "all are healthy"))
+    trial.keeps(cluster.keys("n1"), KEYS, "keys")
+    return change
+
+
+@drill("consul", "rollout", "`raft_multiplier` in JSON; restarts", Consul)
+def consul_rollout(trial: Trial, cluster: Consul) -> None:
+    change = roll_out_multiplier(trial, cluster)
+    change.has_effect(lambda server: ask(cluster.ports[server]["http"], "GET", "/v1/agent/self")["DebugConfig"]
+                      ["ConsulRaftElectionTimeout"], change.value + "s")
+
+
+@drill("nomad", "rollout", "`raft_multiplier` in JSON; restarts", Nomad)
+def nomad_rollout(trial: Trial, cluster: Nomad) -> None:
+    roll_out_multiplier(trial, cluster).has_effect(
+        lambda server: ask(cluster.ports[server]["http"], "GET", "/v1/agent/self")["config"]["Server"]["RaftMultiplier"])
+
+
+@drill("vault", "rollout", "`performance_multiplier` in HCL; restarts with unsealing", Vault)
+def vault_rollout(trial: Trial, cluster: Vault) -> None:
+    change = Change(trial, "performance_multiplier", *files(cluster, ".hcl"), "--ride-out=2s")
+    trial.variables = cluster.variables(hashicorp_drills.fill(cluster))
+    require(trial.hint("vault operator raft list-peers").count(" true") == 3, "the list lacks servers")
+    change.edit()
+    change.says("restart and unseal one server at a time, the active one last")
+
+    def wait(server: str) -> None:
+        change.wait_for().until(lambda output: (server, "true") in re.findall(r"(?s)Name: +(\w+).*?Healthy: +(\w+)", output),
+                                f"{server} is healthy")
+
+    change.restart_each(lambda server: cluster.put(server, "meanwhile"), cluster.start_and_unseal, wait)
+    change.has_effect(lambda server: last_logged(cluster, server, r"LeaderLeaseTimeout:(\d+)"), int(change.value) * 500_000_000)
+    trial.keeps(cluster.keys(cluster.wait_until_calm()), KEYS, "keys")
+
+
+class ZooKeeper(zookeeper_drills.ZooKeeper):
+    def choose_ports(self, count: int) -> list[int]:
+        return list(range(2181, 2181 + count))  # zkCli.sh looks at the first one
+
+    def works(self, server: str) -> bool:
+        with suppress(OSError):
+            return self.try_write(server)
+        return False
+
+
+@drill("zookeeper", "rollout", "`syncLimit` in zoo.cfg; restarts", ZooKeeper)
+def zookeeper_rollout(trial: Trial, cluster: ZooKeeper) -> None:
+    change = Change(trial, "syncLimit", *files(cluster, ".cfg"), "--ride-out=15s")
+    zookeeper_drills.fill(trial, cluster)
+    require(trial.hint("zkCli.sh config").count(":participant") == 3, "the list lacks servers")
+    change.edit()
+    change.says("restart one server at a time, the leader last")
+    change.restart_each(cluster.works)
+    change.has_effect(lambda server: trial.do(f"printf conf | nc {HOST} {cluster.clients[server]} | sed -n s/^syncLimit=//p").strip())
+    trial.keeps(zookeeper_drills.keys(trial, cluster, "n1"), KEYS, "nodes")
+
+
+@drill("kafka", "rollout", "`controller.quorum.fetch.timeout.ms` in server.properties; restarts", kafka_drills.Kafka)
+def kafka_rollout(trial: Trial, cluster: kafka_drills.Kafka) -> None:
+    setting = "controller.quorum.fetch.timeout.ms"
+    change = Change(trial, setting, *files(cluster, ".properties"), "--ride-out=3s")
+    change.edit()
+    change.says("restart one controller at a time, the active one last")
+
+    def commits(server: str) -> bool:
+        with suppress(OSError):
+            before = cluster.quorum(server)
+            time.sleep(1)
+            after = cluster.quorum(server)
+            return bool(before and after and after[0] > before[0])
+        return False
+
+    change.restart_each(commits)
+    change.has_effect(lambda server: last_logged(cluster, server, setting + r" = (\d+)"))
+
+
+class KafkaZooKeeper(zookeeper_clients.KafkaZooKeeper):
+    nice_at_start = 0
+
+
+class Curator(zookeeper_clients.Curator):
+    nice_at_start = 0
+
+
+def restart_clients(cluster: zookeeper_clients.ZooKeeperClients, change: Change) -> None:
+    def leads(server: str) -> bool:
+        pattern = cluster.stages["leader"]
+        return [writer for _, writer, text in cluster.log.lines if re.search(pattern, text)][-1] == server
+
+    change.restart_each(leads)
+    change.has_effect(lambda server: last_logged(cluster, server, r"negotiated timeout = (\d+)"))
+
+
+@drill("kafka_zookeeper", "rollout", "`zookeeper.session.timeout.ms` in server.properties; restarts", KafkaZooKeeper)
+def kafka_zookeeper_rollout(trial: Trial, cluster: KafkaZooKeeper) -> None:
+    change = Change(trial, "zookeeper.session.timeout.ms", *files(cluster, ".properties"), "--ride-out=10s")
+    change.edit()
+    change.says("restart one broker after the other, the controller last")
+    restart_clients(cluster, change)
+
+
+@drill("curator", "rollout", "`sessionTimeoutMs` in the program; restarts", Curator)
+def curator_rollout(trial: Trial, cluster: Curator) -> None:
+    scenario = {"duration": "1m", "system": "curator", "cluster": {"nodes": 3},
+                "curator": {"sessionTimeoutMs": int(cluster.session_timeout), "tickTime": cluster.tick}}
+    change = Change(trial, "sessionTimeoutMs", cluster.write("review.yaml", json.dumps(scenario)), "--ride-out=3s")
+    cluster.session_timeout = change.value
+    change.says("restart one instance after the other")
+    restart_clients(cluster, change)
+
+
+@drill("keepalived", "rollout", "`advert_int` in keepalived.conf; a reload", Keepalived)
+def keepalived_rollout(trial: Trial, cluster: Keepalived) -> None:
+    change, since = Change(trial, "advert_int", *files(cluster, ".conf"), "--ride-out=5s"), len(cluster.log.lines)
+    change.edit()
+    change.says("reload keepalived on all machines at the same time")
+    core.send([cluster.processes[server].pid for server in cluster.servers], signal.SIGHUP)
+    require(not cluster.log.wait_for("Entering (MASTER|FAULT) STATE", since, {"n2", "n3"}, 5 * float(change.value))
+            and cluster.leader(), "the address has moved")
+
+    def interval(server: str) -> str | None:
+        trial.do("rm -f keepalived.data")
+        cluster.processes[server].send_signal(signal.SIGUSR1)  # it writes its state into this file
+        time.sleep(1)
+        return trial.shell(r"sed -n 's/^ *Advert interval = \([0-9]*\) sec/\1/p' keepalived.data")[1].strip()
+
+    change.has_effect(interval)
+
+
+class RedisWithHighQuorum(Redis):
+    def __init__(self) -> None:
+        super().__init__()
+        self.settings = {"quorum": 3}
+
+
+def set_on_sentinels(trial: Trial, cluster: Redis, setting: str, *options: str) -> None:
+    change = Change(trial, setting, *(sentinel + ".conf" for sentinel in cluster.sentinels), *options)
+    cluster.fill_all()
+    require("slaves=2" in trial.hint("redis-cli -p 26379 INFO sentinel"), "the sentinel does not count the replicas")
+    for sentinel in cluster.sentinels:
+        answers_ok(change.commands(), SENTINEL_PORT=cluster.ports[sentinel], MASTER_NAME="group")
+        require(cluster.try_write("n1"), "the master takes no writes")
+    change.has_effect(lambda sentinel: re.findall(setting + r"\r\n\$\d+\r\n(\d+)", cluster.ask(sentinel, "SENTINEL MASTER group"))[0],
+                      members=cluster.sentinels)
+    trial.keeps(cluster.keys(cluster.wait_until_calm()), KEYS, "keys")
+
+
+@drill("redis_sentinel", "rollout", "`down-after-milliseconds` by a command", Redis)
+def timeout_rollout(trial: Trial, cluster: Redis) -> None:
+    set_on_sentinels(trial, cluster, "down-after-milliseconds", "--ride-out=10s")
+
+
+@drill("redis_sentinel", "rollout", "`quorum` by a command", RedisWithHighQuorum)
+def quorum_rollout(trial: Trial, cluster: Redis) -> None:
+    set_on_sentinels(trial, cluster, "quorum")
+
+
+def edit_config(trial: Trial, cluster: Patroni, setting: str) -> str:
+    """Returns the primary."""
+    change, primary = Change(trial, setting, *files(cluster, ".yml")), cluster.fill()
+    trial.variables["PATRONICTL_CONFIG_FILE"] = "n1.yml"
+    require("Leader" in trial.hint("patronictl list"), "the list has no leader")
+    change.commands().run(PATRONI_YML="n1.yml")
+    require(f"{setting}: true" in trial.hint("patronictl show-config"), "the configuration lacks the setting")
+    time.sleep(2 * cluster.dynamic["loop_wait"])
+    require(cluster.wait_until_calm() == primary, "the leader has changed")
+    cluster.check(trial, "n1")
+    return primary
+
+
+@drill("patroni", "rollout", "`failsafe_mode` by a command", Patroni)
+def failsafe_rollout(trial: Trial, cluster: Patroni) -> None:
+    primary = edit_config(trial, cluster, "failsafe_mode")
+    cluster.store.lose_quorum()
+    time.sleep(2 * cluster.dynamic["ttl"])
+    require(cluster.put(primary, "without a store"), "the primary does not outlast its store")
+
+
+@drill("patroni", "rollout", "`synchronous_mode` by a command", Patroni)
+def synchronous_rollout(trial: Trial, cluster: Patroni) -> None:
+    primary = edit_config(trial, cluster, "synchronous_mode")
+    eventually(lambda: "sync" in (cluster.sql(primary, "SELECT sync_state FROM pg_stat_replication") or []), "a synchronous standby")
+
+
+class MongoDBAtUsualPort(MongoDB):
+    def choose_ports(self, count: int) -> list[int]:
+        return list(range(27017, 27017 + count))
+
+
+@drill("mongodb", "rollout", "`electionTimeoutMillis` by commands", MongoDBAtUsualPort)
+def mongodb_rollout(trial: Trial, cluster: MongoDB) -> None:
+    primary = cluster.fill()
+    file = cluster.write("conf.js", trial.hint("mongosh --eval 'rs.conf()'"))
+    change = Change(trial, "electionTimeoutMillis", file, "--ride-out=5s")
+    change.run_in_mongosh(cluster.host(primary))
+    change.has_effect(lambda server: cluster.command(server, "replSetGetConfig")["config"]["settings"]["electionTimeoutMillis"])
+    require(cluster.wait_until_calm() == primary, "the primary has changed")
+    cluster.check(trial, primary)
+
+
+class KubernetesWithManifest(kubernetes_drills.Kubernetes):
+    def prepare(self) -> None:
+        super().prepare()
+        self.write("kube-scheduler.yaml", """apiVersion: v1
+kind: Pod
+metadata:
+  name: kube-scheduler
+spec:
+  containers:
+    - name: kube-scheduler
+      image: registry.k8s.io/kube-scheduler:v1.34.3
+      command:
+        - kube-scheduler
+        - --leader-elect=true
+""")
+
+    def start(self, server: str) -> None:
+        """There is no kubelet, so this takes the flags from the manifest."""
+        with open(self.path("kube-scheduler.yaml"), encoding="utf8") as file:
+            self.flags = tuple(re.findall(r"(?m)^        - (--\S+)$", file.read()))
+        super().start(server)
+
+
+@drill("kubernetes", "rollout", "`leader-elect-lease-duration` in a manifest; restarts", KubernetesWithManifest)
+def kubernetes_rollout(trial: Trial, cluster: KubernetesWithManifest) -> None:
+    change = Change(trial, "leader-elect-lease-duration", "kube-scheduler.yaml", "--nodes=3", "--ride-out=15s")
+    kubernetes_drills.fill(trial, cluster)
+    trial.hint("kubectl get pods")
+    change.edit()
+    change.says("let one replica restart at a time")
+    change.restart_each(lambda server: server in cluster.that_wrote(cluster.stages["leader"]))
+    change.has_effect(lambda _: trial.do("kubectl get lease kube-scheduler -n kube-system -o jsonpath={.spec.leaseDurationSeconds}"),
+                      change.value.removesuffix("s"))
+    kubernetes_drills.check(trial, cluster)
