@@ -149,6 +149,8 @@ static void name_fault(const struct drawing *d, const struct fault_row *f,
         (void) snprintf(target + used, sizeof target - used, "%s%s", i == 0 ? "" : " ", name);
     }
     fault_words_short(text, FAULT_NAME_MAX, fault_kinds[f->kind]->name, target);
+    (void) snprintf(text + strlen(text), FAULT_NAME_MAX - strlen(text), "%s",
+                    fault_words_direction(fault_direction_of(d->run, f)));
     if (strlen(text) == FAULT_NAME_MAX - 1)
         memcpy(text + FAULT_NAME_MAX - sizeof "...", "...", sizeof "...");
 }

@@ -90,6 +90,15 @@ const struct advice_change advice_changes[] = {
      "a cluster that serves again in a longer run no longer stays down. A storm of elections that "
      "does not end is still the harm stays_down, but is called a storm, and all its outages belong "
      "to the harm outage. In a storm, `why` details an election of the main cause, also in --json"},
+    {"0.5.0", "logs",
+     "bounds of outages rest only on lines and on known timeouts; earlier ones could miss the "
+     "truth. "
+     "Lines without an election or a time get an answer and the exit status 0, if they show "
+     "something"},
+    {"0.5.0", "tune",
+     "it advises no timeouts if the scenario's logs showed a mistake in the set-up, or another "
+     "kind "
+     "of trouble than its runs. If only the counts differ, it now advises with a caveat"},
     {"0.5.0", "why, shrink",
      "they name one cure, from the same search as `tune`. A stale write long after a handover "
      "counts as two_writers"},

@@ -84,6 +84,13 @@ void fault_words_short(char *text, size_t size, const char *kind, const char *ta
         (void) snprintf(text, size, "%s%s%s", kind, *target == '\0' ? "" : " ", target);
 }
 
+const char *fault_words_direction(enum fault_direction direction)
+{
+    if (direction == DIRECTION_BOTH)
+        return "";
+    return direction == DIRECTION_IN ? " (cannot receive)" : " (cannot send)";
+}
+
 /* ---- What only the scenario knows ------------------------------------------------------------ */
 
 /* Room for a fault of `chaos:`, which each seed draws anew. */
@@ -193,7 +200,7 @@ bool fault_words_write(FILE *out, const struct run_record *record, const struct 
     fault_target_write(out, record, fault);
     const enum fault_direction direction = fault_direction_of(record, fault);
     if (direction != DIRECTION_BOTH)
-        fputs(direction == DIRECTION_IN ? " (cannot receive)" : " (cannot send)", out);
+        fputs(fault_words_direction(direction), out);
     else if (cuts_one_way(&record->result, fault, &hit))
         fputs(" (one way)", out);
     return true;

@@ -19,6 +19,8 @@ void fault_words_short(char *text, size_t size, const char *kind, const char *ta
  * was no leader)". A cut in one direction says so: "isolate n3 (cannot receive)". False: the fault
  * needs a node, but hit none. */
 bool fault_words_write(FILE *out, const struct run_record *record, const struct fault_row *fault);
+/* What follows the nodes of a cut: " (cannot receive)", " (cannot send)" or "". */
+const char *fault_words_direction(enum fault_direction direction);
 /* The value of the fault's `direction`; DIRECTION_BOTH if it has none. */
 enum fault_direction fault_direction_of(const struct run_record *record,
                                         const struct fault_row *fault);
