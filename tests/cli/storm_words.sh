@@ -27,7 +27,7 @@ says '"restless_runs": ?1' run deaf.yaml --json
 says '^All 17 elections happened because n3 could send but not receive' why deaf.yaml
 lacks 'stays down'
 says 'isolate n3 \(cannot send\)' run deaf.yaml --set faults.0.direction=out
-"$conclave" timeline deaf.yaml -o deaf.svg --quiet
+"$conclave" timeline deaf.yaml -o deaf.svg >out
 grep -qF '>isolate n3 (cannot receive)</text>' deaf.svg || fail 'the label in the timeline lacks the direction'
 says 'block n1 \| n2 n3 \(one way\)' run deaf.yaml --set 'faults=[{at: 1s, block: {from: n1, to: [n2, n3]}}]'
 says 'block n1 n2 \| n1 n2 until' run deaf.yaml --set 'faults=[{at: 1s, block: {from: [n1, n2], to: [n1, n2]}}]'
