@@ -232,6 +232,7 @@ bool events_read(struct log_events *e, const char *const *paths, unsigned count,
     /* Loops add the count to the list, which C forbids for NULL even with 0. */
     if (in.buffer == NULL || e->files == NULL
         || !array_make_room(NULL, &e->list, e->count, sizeof *e->list)
+        || !array_make_room(NULL, &e->remarks.list, e->remarks.count, sizeof *e->remarks.list)
         || (in.forms = forms_create(e)) == NULL)
         return failure_set(e->failure, "out of memory");
     const bool good = read_files(&in, paths, count);

@@ -338,8 +338,10 @@ static bool tell_excerpt(struct story *s)
 {
     s->ending = (struct chapter){.term = NO_TERM, .noticed = TIME_NONE, .vacant = TIME_NONE};
     s->partial = true;
-    s->chapters = &s->ending; /* there are none, but the pointer must be valid */
-    return measure_excerpt(s) && (story_system_name(s) == NULL || timing_find(s));
+    /* There are no chapters and no periods, but loops need valid pointers. */
+    s->chapters = &s->ending;
+    s->periods = arena_take(s->log->arena, sizeof *s->periods);
+    return s->periods != NULL && measure_excerpt(s) && (story_system_name(s) == NULL || timing_find(s));
 }
 
 static bool tell_elections(struct story *s)

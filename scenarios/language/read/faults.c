@@ -67,7 +67,8 @@ static void complain_unknown_kind(struct reader *r, const struct yaml *key)
 /* Other tools write `type: crash`. Returns whether the entry has this mistake. */
 static bool complain_of_kind_as_value(struct reader *r, const struct yaml *entry)
 {
-    for (const struct yaml_entry *e = entry->entries; e < entry->entries + entry->count; e++) {
+    for (uint32_t i = 0; i < entry->count; i++) {
+        const struct yaml_entry *e = &entry->entries[i];
         uint32_t index;
         if (e->value->kind != YAML_SCALAR || is_common_key(e->key->text))
             continue;
