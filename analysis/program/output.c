@@ -69,8 +69,6 @@ static bool follow(struct hosting *h, const struct node *self, const struct line
         note_reason(s, e->kind, life->transfers);
         become(s, ROLE_FOLLOWER, peer);
         life->transfers = false;
-        if (peer != NODE_NONE && h->lives[hosting_number_of(h, peer) - 1].led_term > s->view.term)
-            s->view.term = h->lives[hosting_number_of(h, peer) - 1].led_term;
     } else if (e->kind == LINE_TIMES_OUT && s->view.role != ROLE_LEADER) {
         become(s, ROLE_PRE_CANDIDATE, NODE_NONE);
     } else if (e->kind == LINE_LEAVES && s->view.role == ROLE_FOLLOWER) {

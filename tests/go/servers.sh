@@ -19,11 +19,11 @@ command: ./server ${test} ${node}
 environment: {REAL: "127.0.0.1:${port}", PEERS: "${peers:${address}:${number}}", HERE: "${here}"}
 files: {etc/nodes: "$${kept} ${nodes:[${node}]} ${wait:ms} ${wait}\n"}
 options:
-  test: [sealed, names, stream, overtake, deadline, restart, datagram, files, signal, unhandled, exit, usage, refusal, unknown, orders]
+  test: [sealed, names, stream, overtake, deadline, restart, datagram, files, signal, unhandled, exit, usage, refusal, unknown, orders, late]
   port: 0
   wait: 1500ms
-promises: []
-logs: [leads: I lead]
+promises: [term_monotonic]
+logs: [leads: 'I lead term {term}', follows: 'I follow {peer}', term: 'stored term {term}']
 END
 runs() { # STATUS TEST [FAULT [OPTION…]]
     ends_with "$1" run two.yaml --program inside.yaml --trace - --set "inside.test=$2" --set "faults=[${3:-}]" "${@:4}"
@@ -73,6 +73,7 @@ cmp 1.txt 3.txt || fail 'the same seed gives another run'
 passes orders && [ "$(grep -o 'drew .*' out | sort -u | wc -l)" = 2 ] || fail 'the nodes draw the same numbers in init'
 
 # ---- A second program is the service, and lines tell the role ----
+passes late # a node has only the terms that it prints
 cat >lock.yaml <<'END'
 name: inside
 command: [./server, lock, "${node}"]

@@ -42,6 +42,7 @@ var tests = map[string]func(){
 	"refusal":   aMachineRefusesAChildProcess,
 	"unknown":   func() { syscall.Nanosleep(&syscall.Timespec{Nsec: 1}, nil) },
 	"orders":    ordersComeFromTheSeed,
+	"late":      aFollowerLearnsOfAnOldLeader,
 	"lock":      holdALock,
 	"keeper":    keepTheLock,
 }
@@ -249,6 +250,17 @@ func ordersComeFromTheSeed() {
 	fmt.Println("drew", initToken)
 	reply := must(http.Post("http://n1/", "text/plain", strings.NewReader(text)))
 	check(string(must(io.ReadAll(reply.Body))) == text)
+	pass()
+}
+
+func aFollowerLearnsOfAnOldLeader() {
+	if node == "n1" {
+		fmt.Println("I lead term 2")
+	} else {
+		fmt.Println("I follow n1")
+		time.Sleep(time.Second)
+		fmt.Println("I have stored term 1")
+	}
 	pass()
 }
 
