@@ -1,0 +1,10 @@
+# An operator of controller-runtime. Build the programs here: go run conclave/gobuild -o bin/ ./...
+name: operator
+command: bin/manager http://s1:8001 ${release_on_cancel}
+service: {command: "bin/leases :8001"}
+options: {release_on_cancel: false}
+promises: [one_leader]
+assumes: [no_pause, durable_storage, clean_cut]
+logs:
+  - leads: the controllers run
+  - lost_lease: the controllers have stopped

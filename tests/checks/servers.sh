@@ -1,0 +1,43 @@
+#!/usr/bin/env bash
+# servers etcd|others|tutorials: build real Go servers, and check them under the simulator
+# etcd: compare it with our model, repeat 200 seeds, and measure the speed. others: repeat 200 seeds of the other examples, and
+# find the bugs of results/bugs.md again. tutorials: follow the manual's pages about Go from an empty folder.
+source tests/checks/library
+source tests/go/library
+
+need "python3:the tests of programs"
+need_program
+conclave=$PWD/build/conclave programs=$PWD/build-go
+use_any_go
+
+breaks() { # promise, scenario, server, then options
+    local said
+    said=$("$conclave" run "$go_servers/$2.yaml" --program "$programs/$3.yaml" "${@:4}" 2>&1) || true
+    grep -q "$1" <<<"$said" || die "$3 keeps its promise $1: ${*:2}"
+}
+
+case ${1:-} in
+    etcd)
+        results/real/make-etcd "$programs"
+        bash tests/go/repeat_servers.sh "$conclave" "$programs/etcd.yaml"
+        bash tests/bench/go.sh "$conclave" "$programs/etcd.yaml"
+        ;;
+    others)
+        for name in nats locks raft dragonboat operator; do
+            build_server $name "$programs"
+            [ $name = nats ] || vet_go "$go_servers/$name" ./...
+            bash tests/go/repeat_servers.sh "$conclave" "$programs/$name.yaml"
+        done
+        breaks one_leader cut locks --set locks.library=rueidislock
+        breaks one_leader loss locks --set network.loss=40% --seed 1
+        breaks term_monotonic loss raft --set raft_tcp.timeout=200ms --set duration=60s --seed 49
+        breaks one_leader cut operator --set operator.release_on_cancel=true --seed 4
+        go build -C "$go_servers/locks" -o "$programs/plain/" ./...
+        python3 tests/go/without_conclave.py "$programs/plain"
+        ;;
+    tutorials)
+        bash tests/go/tutorial.sh "$conclave" analysis/manual/program-servers.md 'Switching to leader' 'became leader at term'
+        bash tests/go/tutorial.sh "$conclave" analysis/manual/program-go.md 'broken in 20 of 20'
+        ;;
+    *) die "this check needs one of etcd, others and tutorials" ;;
+esac
