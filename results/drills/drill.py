@@ -16,6 +16,7 @@ HERE = os.path.dirname(os.path.abspath(__file__))
 CONCLAVE = os.path.abspath(os.environ.get("CONCLAVE") or os.path.join(HERE, "../../build/conclave"))
 KEYS = [f"key{number}" for number in range(50)]  # what a drill writes before the failure
 LATE_KEYS = [f"late{number}" for number in range(25)]  # what only an old leader gets
+NO_DATA = "no data was written"
 PATIENCE = 120.0  # seconds
 Found = TypeVar("Found")
 
@@ -69,7 +70,7 @@ class Trial:
     machine: list[str] = field(default_factory=list)  # the words that run a command on one of the cluster's machines
     ran: set[str] = field(default_factory=set)  # Conclave's commands, with their placeholders
     seen: set[str] = field(default_factory=set)  # messages that Conclave quotes
-    data: str = "none"  # what has remained
+    data: str = NO_DATA  # what has remained
     has_begun: bool = False  # whether the cluster was healthy, and Conclave has answered
 
     def shell(self, command: str) -> tuple[int, str]:
@@ -117,7 +118,7 @@ class Trial:
 
     def keeps(self, found: Iterable[str], keys: list[str], place: str = "") -> None:
         count = len(set(keys) & set(found))
-        before = "" if self.data == "none" else self.data + "; "
+        before = "" if self.data == NO_DATA else self.data + "; "
         self.data = f"{before}{count} of {len(keys)} {place}".strip()
         require(count == len(keys), "data is missing: " + self.data)
 
