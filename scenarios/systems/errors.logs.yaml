@@ -42,7 +42,7 @@ logs:
      hint: "Check the free space and the free inodes of the data directory."}
   - {error: 'Disk quota exceeded', kind: disk, says: ran out of disk space}
   - {error: 'database space exceeded', kind: disk, says: found etcd's database at its quota,
-     hint: "Compact and defragment etcd, or raise quota-backend-bytes; then run `etcdctl alarm disarm`."}
+     hint: "Compact and defragment etcd, or raise quota-backend-bytes; then disarm its alarm."}
   - {error: 'Read-only file system', kind: disk, says: could not write to a read-only file system}
   - {error: '[:(\]] ?Input/output error', kind: disk, says: got an I/O error from a disk}
   - {error: '(?:open|mkdir|write|stat|chmod|rename) \S*/\S*: permission denied', kind: disk, says: had no permission for a file,

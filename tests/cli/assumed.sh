@@ -41,6 +41,7 @@ printf 'sentinel monitor mymaster 127.0.0.1 1 2\nsentinel down-after-millisecond
 ! grep -F redis_sentinel.down-after known.yaml || fail 'a configured timeout is no guess'
 
 # ---- check ------------------------------------------------------------------------------------------
+refuses 'is not from 0 to 1000' check - <<<'{system: mongodb, duration: 1m, cluster: {nodes: 3, priorities: {n2: -1}}}'
 printf 'system: etcd\ncluster: {nodes: 3}\nduration: 1s\nobserved: {mistakes: [{kind: tsl, says: x}, {kind: tls}]}\n' >mistaken.yaml
 refuses 'mistaken.yaml:4:30: unknown kind of mistake' check mistaken.yaml
 says "did you mean \`tls\`?" "missing key \`says\`"

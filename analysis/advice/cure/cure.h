@@ -48,8 +48,7 @@ struct cure_request {
     enum cure_subject subject;
     enum tolerance tolerance;
     uint32_t only; /* HARM_BIT() of the harms to cure; 0: the worst ones */
-    sim_ns
-        setup; /* of a trial: until then, faults only move the leadership, and do no harm that counts */
+    sim_ns setup;  /* of a trial: until then, faults only move the leadership */
     /* The rest is for `tune`. */
     bool thorough;   /* also runs idle or busy, lists the other cures, and weighs a year */
     bool no_waiting; /* tries no longer timeouts */

@@ -65,7 +65,7 @@ void read_spares(struct reader *r, const struct yaml *value, void *base)
         (void) keeps_limit(r, value, LIMIT_CHANGING_NODES, count);
 }
 
-/* ---- Machines and regions ------------------------------------------------------------------ */
+/* ---- Machines and regions -------------------------------------------------------------------- */
 
 /* Both are named groups, and a node is in at most one group of each sort. */
 struct grouping {
@@ -204,7 +204,7 @@ void read_regions(struct reader *r, const struct yaml *value, void *base)
     r->scenario->region_count = value->count;
 }
 
-/* ---- What each member counts --------------------------------------------------------------- */
+/* ---- What each member counts ----------------------------------------------------------------- */
 
 /* Reads the member that a key of a mapping names. Returns false after a diagnostic. */
 static bool read_member(struct reader *r, const struct yaml *key, node_id *id)
@@ -232,12 +232,13 @@ static void read_own_priorities(struct reader *r, const struct yaml *value, int3
         const struct yaml *text = value->entries[i].value;
         int64_t number;
         node_id id;
-        const char *why = "is not from 0 to 1000";
+        const char *why;
         if (!read_member(r, value->entries[i].key, &id) || !need_scalar(r, text, "a number"))
             continue;
-        if (!read_fixed(text->text, text->length, &number, &why) || number < 0
-            || number > (int64_t) OWN_PRIORITY_MAX << 32)
+        if (!read_fixed(text->text, text->length, &number, &why))
             complain(r, text, NULL, "`%.80s` %s", text->text, why);
+        else if (number < 0 || number > (int64_t) OWN_PRIORITY_MAX << 32)
+            complain(r, text, NULL, "`%.80s` is not from 0 to %u", text->text, OWN_PRIORITY_MAX);
         else if (number == 0)
             priorities[id] = -1;
         else
