@@ -341,7 +341,8 @@ static bool tell_excerpt(struct story *s)
     /* There are no chapters and no periods, but loops need valid pointers. */
     s->chapters = &s->ending;
     s->periods = arena_take(s->log->arena, sizeof *s->periods);
-    return s->periods != NULL && measure_excerpt(s) && (story_system_name(s) == NULL || timing_find(s));
+    return s->periods != NULL && measure_excerpt(s)
+           && (story_system_name(s) == NULL || timing_find(s));
 }
 
 static bool tell_elections(struct story *s)

@@ -238,7 +238,7 @@ static void read_own_priorities(struct reader *r, const struct yaml *value, int3
         if (!read_fixed(text->text, text->length, &number, &why))
             complain(r, text, NULL, "`%.80s` %s", text->text, why);
         else if (number < 0 || number > (int64_t) OWN_PRIORITY_MAX << 32)
-            complain(r, text, NULL, "`%.80s` is not from 0 to %u", text->text, OWN_PRIORITY_MAX);
+            complain(r, text, NULL, "`%.80s` is not from 0 to %d", text->text, OWN_PRIORITY_MAX);
         else if (number == 0)
             priorities[id] = -1;
         else
