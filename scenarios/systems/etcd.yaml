@@ -46,7 +46,8 @@ options:
   max_learners: "{max-learners}"
 # 3.4 closes a stream that is silent for 5 s (ConnReadTimeout). From 3.5 on, that timeout has no effect: NewTimeoutTransport() sets
 # Dial, and Go prefers DialContext (etcd #18052). TCP's keep-alive remains: 30 s of silence, then 9 probes, 30 s apart.
-network: {transport: tcp, keep_alive: {"3.4": 5s, "3.5": 5m}}
+# 3.5.37, 3.6.18 and 3.7.5 close it after 5 s again. Most clusters are older, so only a version with three numbers gets that rule.
+network: {transport: tcp, keep_alive: {"3.4": 5s, "3.5": 5m, "3.5.37+": 5s, "3.6": 5m, "3.6.18+": 5s, "3.7": 5m, "3.7.5+": 5s}}
 
 leader_change_cost:
   time: 1s

@@ -117,6 +117,23 @@ Test(system, etcd_keeps_a_silent_connection_for_minutes_since_3_5)
     reading_close(&new);
 }
 
+Test(system, only_an_exact_version_of_etcd_gets_the_repaired_timeout)
+{
+    static const struct {
+        const char *text;
+        sim_ns seconds;
+    } cases[] = {{HEAD "system: etcd 3.5.37\n", 5},
+                 {HEAD "system: etcd 3.6.17\n", 300},
+                 {HEAD "system: etcd 3.7.5\n", 5},
+                 {HEAD "system: etcd 3.5\n", 300},
+                 {HEAD "system: etcd\n", 300}};
+    for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
+        struct reading r = read_right(cases[i].text, NULL, NULL, 0);
+        cr_expect_eq(r.scenario->keep_alive, cases[i].seconds * SECOND, "%s", cases[i].text);
+        reading_close(&r);
+    }
+}
+
 Test(system, a_section_accepts_options_of_the_algorithm_too)
 {
     expect_same(ETCD "etcd: {election_timeout: 2s..3s, quorum: 4}\n", NULL, NULL, 0,
@@ -461,7 +478,7 @@ Test(system, a_value_with_another_effect_gets_a_warning)
     }
 }
 
-/* ---- Formulas ------------------------------------------------------------------------------ */
+/* ---- Formulas -------------------------------------------------------------------------------- */
 
 static bool find_ms(void *context, const char *name, size_t length, struct formula_value *value)
 {

@@ -44,13 +44,22 @@ bool system_is_older_than(const struct system *system, const char *version)
     return compare_versions(system->version, version) < 0;
 }
 
+/* 3.5 means the newest release of 3.5, so it has reached the key 3.5.30. But it has not reached
+ * 3.5.37+, which is for changes that few clusters have yet. */
+static bool holds_from(const char *key, const char *version)
+{
+    const bool needs_patch = strchr(key, '+') != NULL;
+    const bool has_patch = strchr(version, '.') != strrchr(version, '.');
+    return compare_versions(key, version) <= 0 && (has_patch || !needs_patch);
+}
+
 const struct yaml *system_value_of(const struct system *system, const struct yaml *value)
 {
     const struct yaml *found = value;
     if (value == NULL || value->kind != YAML_MAP)
         return value;
     for (uint32_t i = 0; i < value->count; i++)
-        if (i == 0 || compare_versions(value->entries[i].key->text, system->version) <= 0)
+        if (i == 0 || holds_from(value->entries[i].key->text, system->version))
             found = value->entries[i].value;
     return found;
 }

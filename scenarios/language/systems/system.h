@@ -40,7 +40,8 @@ bool system_has_shape(struct reader *r, const struct yaml *file);
 bool system_is_older_than(const struct system *system, const char *version);
 
 /* A value that can depend on the version: `{"3.4": false, "3.5": true}` has a value for each
- * version from which on it holds. */
+ * version from which on it holds. A key like "3.5.37+" counts only for versions with three
+ * numbers. */
 const struct yaml *system_value_of(const struct system *system, const struct yaml *value);
 
 /* What the system calls a leader, a follower and a term. */
