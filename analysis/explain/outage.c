@@ -149,7 +149,11 @@ static bool try_fast_disks(struct search *s, sim_ns *start)
                       || run_once(fast, s->record->result.seed,
                                   s->record->result.events + EXPERIMENT_EVENTS_MAX / 4, NULL,
                                   &there, s->failure);
+    /* Other disks also shift a program's random timeouts. If a sync is tiny beside an election,
+     * a faster start is only luck. */
+    const sim_ns noticeable = sim_times(scenario_disk_upper(s->record->scenario), 20);
     if (good && there.result.outage_count > 0 && !outage_start_failed(&there)
+        && there.result.outages[0].end <= noticeable
         && there.result.outages[0].end <= s->record->result.outages[0].end / 2)
         *start = there.result.outages[0].end;
     run_record_free(&there);

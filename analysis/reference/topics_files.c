@@ -160,7 +160,8 @@ const struct topic file_topics[] = {
      "begin with a setting that must be true: `cleanup_dead_servers and min_quorum < 3`.\n"
      "\n"
      "A default or an option can depend on the version: {\"3.4\": false, \"3.5\": true} means "
-     "false in 3.4, and true from 3.5 on.\n",
+     "false in 3.4, and true from 3.5 on. A key like \"3.5.37+\" counts only if the scenario's "
+     "version has three numbers.\n",
      print_system},
     {"system_import", "the keys that tell `import` how to read a system's configuration",
      "These keys stand under `import:` in a system's file (`conclave describe system_file`).\n"

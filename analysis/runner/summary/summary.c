@@ -51,11 +51,11 @@ static void print_header(const struct run_record *record, struct palette p, FILE
     fprintf(out, "%s\n\n%s%s%s%s\n", p.plain, s->title, *s->variant == '\0' ? "" : " [", s->variant,
             *s->variant == '\0' ? "" : "]");
     const bool named = *s->system != '\0' && !is_same_word(s->system, s->algorithm->title);
-    fprintf(out,
-            "%s%s%s%s, %" PRIu32 " nodes, seed %" PRIu64 ", %s simulated: %s events, %s messages\n",
+    fprintf(out, "%s%s%s%s, %s, seed %" PRIu64 ", %s simulated: %s events, %s messages\n",
             named ? s->system : "", named ? " (" : "", s->algorithm->title, named ? ")" : "",
-            scenario_first_members(s), r->seed, phrase_time(r->ended_at).text,
-            phrase_count(r->events).text, phrase_count(r->messages).text);
+            phrase_counted(scenario_first_members(s), "node").text, r->seed,
+            phrase_time(r->ended_at).text, phrase_count(r->events).text,
+            phrase_count(r->messages).text);
     fprintf(out, "trace hash %016" PRIx64 "\n", run_record_hash(record));
     if (r->status != WORLD_ENDED)
         fprintf(out, "%sended early: %s%s\n", p.bad, world_status_names[r->status], p.plain);
