@@ -65,6 +65,9 @@ static bool search_trial(struct findings *f, struct finding *one, struct failure
     if (one->scenario == NULL)
         return false;
     one->cures = arena_take(f->request.arena, sizeof *one->cures);
+    /* The setup can cause two writers with any settings. The writes that it loses can show only
+     * after the failure, so their time does not tell them apart. */
+    const bool skips_setup = *one->trial.setup != '\0' && one->harm == HARM_TWO_WRITERS;
     const struct cure_request request = {one->scenario,
                                          CURE_BUDGET_QUICK,
                                          one->trial.seed,
@@ -73,7 +76,7 @@ static bool search_trial(struct findings *f, struct finding *one, struct failure
                                          .subject = SUBJECT_TRIAL,
                                          .tolerance = one->tolerance,
                                          .only = HARM_BIT(one->harm),
-                                         .setup = *one->trial.setup != '\0' ? one->trial.ready : 0,
+                                         .setup = skips_setup ? one->trial.ready : 0,
                                          .no_waiting = true,
                                          .ride_out = f->request.ride_out,
                                          .limits = f->request.limits,
