@@ -164,7 +164,8 @@ conclave_label(slow ${advice} scenarios foreign_scenarios foreign_sweep foreign_
 # The longest tests start first, so that all processors have work until the end.
 set(cost 1000)
 foreach(name playground planted analysis released scenarios subfolder transcripts review survive algorithms program tune_advice
-    review_alerts examples samples install foreign_scenarios agreement sim signals mistakes plugin)
+    review_alerts examples samples install foreign_scenarios agreement sim signals mistakes plugin
+    json_keys why outputs logs_causes)
   if(TEST ${name})
     set_tests_properties(${name} PROPERTIES COST ${cost})
   endif()
