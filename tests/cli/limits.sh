@@ -56,7 +56,8 @@ beyond --jobs sweep base.yaml --jobs 1025 --db runs.db
 beyond --jobs threshold base.yaml --jobs 4294967297 --vary network.loss=1%..9% --for 'elections > 3'
 [ ! -e runs.db ] || fail "a refused sweep left a database"
 seq -f '2026-01-01 10:00:00 a%g became leader at term 1' 30001 | beyond 'log names' logs
-seq 30002 | awk '{ print "1700000010 a became leader at term 1\n1700000000 a became leader at term 1" }' | beyond 'log jumps' logs
+# Three of four lines jump back. More would look like a log with its newest line first.
+seq 0 40010 | awk '{ print 1700000000 + (4 - $1 % 4) % 4 * 10, "a became leader at term 1" }' | beyond 'log jumps' logs
 seq -f '%.0f successfully acquired lease a' 1700000000 1700001002 | beyond 'log scenario' logs -o many.yaml
 # A long line is no mistake, and a million events take more than a second.
 printf 'log %s\n' line events >>tried
