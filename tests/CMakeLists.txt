@@ -159,7 +159,7 @@ conclave_label(once tidy mutants_apply without_page subfolder papers real_cluste
 # slow: with sanitizers, only `./bootstrap release` runs these. They simulate many runs, or mostly run other tools.
 conclave_label(slow ${advice} scenarios foreign_scenarios foreign_sweep foreign_example measured advice alarms tuning
   agreement verdict words regressions sweep mistakes examples install package released report review_alerts schema
-  logs_scenario logs_damage plugin assumed pipes completion)
+  logs_scenario logs_damage plugin assumed pipes completion json_keys outputs why)
 
 # The longest tests start first, so that all processors have work until the end.
 set(cost 1000)
