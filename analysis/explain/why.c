@@ -20,6 +20,7 @@
 #include "analysis/explain/why_outage.h"
 #include "analysis/explain/why_storm.h"
 #include "analysis/explain/why_violation.h"
+#include "analysis/runner/advise.h"
 #include "analysis/runner/load.h"
 #include "analysis/runner/load_stored.h"
 #include "scenarios/language/text/wording.h"
@@ -483,6 +484,7 @@ static bool tell(const struct why_request *request, const struct subject *subjec
     struct run_record record = {0};
     const bool is_plain = !request->json && request->election == NULL && request->outage == NULL
                           && request->violation == NULL;
+    advise_of_mistakes(text_err(), subject->scenario);
     const bool good
         = run_once(subject->scenario, subject->seed, subject->events_max, NULL, &record, failure)
           && run_find_outlook(&record, failure)

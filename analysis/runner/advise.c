@@ -2,8 +2,10 @@
 
 #include <string.h>
 
+#include "analysis/base/mistake.h"
 #include "analysis/base/text.h"
 #include "analysis/runner/trial.h"
+#include "scenarios/language/read/assumed.h"
 #include "scenarios/language/systems/translation.h"
 
 #define SEEDS 200u /* for scenarios with `draw:`: so many seeds draw every choice */
@@ -57,6 +59,23 @@ static void try_pre_vote(const struct scenario *scenario, uint64_t events,
     diagnostics_clear(&ignored);
 }
 
+static const struct mistakes *mistakes_of(const struct scenario *scenario)
+{
+    return &scenario_provenance(scenario)->observed.mistakes;
+}
+
+void advise_of_mistakes(FILE *out, const struct scenario *scenario)
+{
+    const struct mistakes *mistakes = mistakes_of(scenario);
+    for (uint32_t i = 0; i < mistakes->count; i++) {
+        fputs("Your cluster has a mistake: ", out);
+        mistake_write(out, &mistakes->list[i]);
+        fputs(i + 1 < mistakes->count ? "\n"
+                                      : " This answer holds only for the corrected cluster.\n\n",
+              out);
+    }
+}
+
 unsigned advise(const struct load_request *request, const struct loaded *loaded,
                 struct scenario *const *scenarios, unsigned count, struct advise_options options)
 {
@@ -78,12 +97,14 @@ unsigned advise(const struct load_request *request, const struct loaded *loaded,
         add_draws(&list, scenarios[i]);
     if (advice_may_be_used(&list))
         add_variants(&list, request, loaded);
-    if (!quiet)
+    if (!quiet) {
+        advise_of_mistakes(text_err(), scenarios[0]);
         advice_print(&list, text_err());
+    }
     /* `import` of version 0.2.0 wrote such stalls, and its scenarios must still pass --strict. */
     const unsigned warnings = advice_count_without(&list, "idle_stalls");
     advice_clear(&list);
-    return warnings;
+    return warnings + mistakes_of(scenarios[0])->count;
 }
 
 void advise_on_answer(struct scenario *const *scenarios, unsigned count, bool uses_faults)

@@ -11,9 +11,13 @@ struct advise_options {
     bool tries;  /* short runs show whether the simulation agrees with a system's makers */
 };
 
-/* Prints the warnings to standard error, each one once. A setting that another variant of the
- * document or another seed uses gives no warning. Returns the number of warnings that fail
- * --strict. */
+/* Names the mistakes of the real cluster (`observed.mistakes`), because no simulated run has them.
+ * Prints nothing for a scenario without such mistakes. */
+void advise_of_mistakes(FILE *out, const struct scenario *scenario);
+
+/* Prints the first scenario's mistakes and all warnings to standard error, each one once. A setting
+ * that another variant of the document or another seed uses gives no warning. Returns the number of
+ * mistakes and warnings that fail --strict. `count` is at least 1. */
 unsigned advise(const struct load_request *request, const struct loaded *loaded,
                 struct scenario *const *scenarios, unsigned count, struct advise_options options);
 

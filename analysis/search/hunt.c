@@ -11,6 +11,7 @@
 #include "analysis/base/phrase.h"
 #include "analysis/base/progress.h"
 #include "analysis/base/text.h"
+#include "analysis/runner/advise.h"
 #include "analysis/runner/repeat.h"
 
 struct match {
@@ -195,6 +196,8 @@ enum exit_status hunt_seeds(const struct hunt_request *request)
         return status;
     status = plan_make(&request->plan, &loaded, &plan);
     if (status == EXIT_WELL) {
+        if (!request->quiet)
+            advise_of_mistakes(text_err(), plan.scenarios[0]);
         status = hunt(request, &plan, request->condition);
         plan_free(&plan);
     }

@@ -9,6 +9,7 @@
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
 #include "analysis/compare/share.h"
+#include "analysis/runner/advise.h"
 #include "analysis/runner/batch.h"
 #include "scenarios/language/read/catalog.h"
 #include "scenarios/language/text/units.h"
@@ -368,6 +369,8 @@ static enum exit_status search(struct search *s, const char *expression)
         = load_scenario(&s->request->load, s->loaded, s->request->load.variant, NULL, 0, &status);
     if (own == NULL)
         return status;
+    if (!s->request->quiet)
+        advise_of_mistakes(text_err(), own);
     find_shape(&s->range, own);
     scenario_free(own);
     status = add_point(s, 0, s->range.low);

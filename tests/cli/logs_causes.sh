@@ -171,8 +171,14 @@ is 'mistakes[0].kind' disk
 ends_with 0,1 review night.yaml
 says 'ran out of disk space'
 omits Survives
-ends_with 0,1 survive night.yaml --budget 1h
-says 'Your cluster has a mistake: e3 ran out of disk space'
+# Every other command that simulates the scenario says that its runs lack the mistake.
+for command in 'survive --budget 1h' run why 'sweep --seeds 1..2 --db night.db' 'hunt --seeds 1..2 --for elections>0' \
+    'shrink --for elections>0' 'threshold --vary cluster.nodes=3..5 --seeds 1..2 --for elections>99' check; do
+    read -ra words <<<"$command"
+    ends_with 0,1 "${words[0]}" night.yaml "${words[@]:1}"
+    says 'Your cluster has a mistake: e3 ran out of disk space' 'only for the corrected cluster'
+done
+ends_with 1 check night.yaml --strict
 advises_nothing no_cure 'No timeout helps against a mistake in the set-up: untimed met a member of another cluster' untimed.log
 advises_nothing cannot_tell 'This scenario does not reproduce your logs: no run has their reason' "$excerpts/consul-all-left.log"
 advises_nothing cannot_tell 'This scenario does not reproduce your logs: they end without a leader' \

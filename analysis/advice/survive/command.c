@@ -1,11 +1,9 @@
 #include "analysis/advice/survive/command.h"
 
 #include "analysis/base/interrupt.h"
-#include "analysis/base/mistake.h"
 #include "analysis/base/output.h"
 #include "analysis/base/text.h"
 #include "analysis/runner/advise.h"
-#include "scenarios/language/read/assumed.h"
 
 /* Beyond these, the trials would take hours. */
 #define PROCESSES_MAX 200u
@@ -40,24 +38,11 @@ enum exit_status surveys_status(const struct surveys *all)
     return EXIT_WELL;
 }
 
-/* No trial has the mistakes of the real cluster. */
-static void tell_mistakes(FILE *out, const struct scenario *s)
-{
-    const struct mistakes *mistakes = &scenario_provenance(s)->observed.mistakes;
-    for (uint32_t i = 0; i < mistakes->count; i++) {
-        fputs("Your cluster has a mistake: ", out);
-        mistake_write(out, &mistakes->list[i]);
-        fputs(i + 1 < mistakes->count ? "\n"
-                                      : " This answer holds only for the corrected cluster.\n\n",
-              out);
-    }
-}
-
 static enum exit_status conclude(const struct survive_request *request, const struct surveys *all)
 {
     if (!request->quiet)
-        tell_mistakes(request->json || request->markdown ? text_err() : text_out(),
-                      all->list->findings.request.scenario);
+        advise_of_mistakes(request->json || request->markdown ? text_err() : text_out(),
+                           all->list->findings.request.scenario);
     if (request->json)
         surveys_print_json(all);
     else if (!request->quiet)

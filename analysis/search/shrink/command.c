@@ -9,6 +9,7 @@
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
 #include "analysis/harm/words.h"
+#include "analysis/runner/advise.h"
 #include "analysis/runner/load.h"
 #include "analysis/runner/repeat.h"
 #include "analysis/search/shrink/findings.h"
@@ -245,6 +246,8 @@ enum exit_status shrink_scenario(const struct shrink_request *request)
     enum exit_status read = load_twin(&request->load, &changes, &count);
     if (status == EXIT_WELL)
         status = read == EXIT_WELL ? check_twin(request, &loaded, changes, count) : read;
+    if (scenario != NULL && status == EXIT_WELL && !request->quiet)
+        advise_of_mistakes(text_err(), scenario);
     if (scenario != NULL && status == EXIT_WELL)
         status = shrink_run(request, &(struct subject){scenario, expression, changes, count,
                                                        load_seed(&request->load, scenario)});
