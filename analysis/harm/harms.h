@@ -35,8 +35,7 @@ struct harm {
     sim_ns at;
     uint64_t seed;
     bool by_design; /* the system accepts this harm; see words.c for the reasons */
-    /* Of HARM_TWO_WRITERS, in all runs together: the writes of harms_count_stale_writes(). A
-     * database does not keep this number. */
+    /* Of HARM_TWO_WRITERS, in all runs together: the writes of harms_count_stale_writes(). */
     uint64_t stale_writes;
     uint64_t stale_incidents; /* so many of `count` are such writes, and no overlap */
 };

@@ -155,7 +155,8 @@ static const struct schema_column harm_columns[] = {
     {"remaining_ns", COLUMN_INTEGER, .about = "time from the begin of that incident to the end"},
     {"by_design", COLUMN_INTEGER, .about = "1 if the system accepts this harm, or 0"},
     {"detail", COLUMN_TEXT,
-     .about = "of stays_down: no_leader, no_writes, never_led or restless; else NULL"},
+     .about = "of stays_down: no_leader, no_writes, never_led or restless; of two_writers with "
+              "late stale writes: their counts as JSON; else NULL"},
 };
 
 #define COLUMNS(columns) columns, sizeof(columns) / sizeof *(columns)

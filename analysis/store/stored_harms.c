@@ -1,6 +1,8 @@
 #include "analysis/store/stored_harms.h"
 
+#include <inttypes.h>
 #include <math.h>
+#include <stdlib.h>
 #include <string.h>
 
 /* The places of the columns in schema_tables[]. */
@@ -18,8 +20,27 @@ static int64_t nanoseconds(double seconds)
     return llround(fmin(seconds * 1e9, 9e18));
 }
 
-static bool write_harm(struct rows *rows, const char *kind, const struct harm *h,
-                       const char *detail)
+/* The keys in the detail of two_writers, which is JSON. */
+#define STALE_WRITES "\"stale_writes\": "
+#define STALE_INCIDENTS "\"stale_incidents\": "
+
+static void write_stale_writes(struct row *row, const struct harm *h)
+{
+    char text[96];
+    (void) snprintf(text, sizeof text,
+                    "{" STALE_WRITES "%" PRIu64 ", " STALE_INCIDENTS "%" PRIu64 "}",
+                    h->stale_writes, h->stale_incidents);
+    row_copied_text(row, text);
+}
+
+/* 0 if there is no detail, or if it lacks the key. */
+static uint64_t number_in(const char *detail, const char *key)
+{
+    const char *found = detail != NULL ? strstr(detail, key) : NULL;
+    return found != NULL ? strtoull(found + strlen(key), NULL, 10) : 0;
+}
+
+static bool write_harm(struct rows *rows, const char *kind, const struct harm *h, const char *down)
 {
     struct row row = row_begin(rows, TABLE_HARM);
     row_fixed_text(&row, kind);
@@ -30,8 +51,10 @@ static bool write_harm(struct rows *rows, const char *kind, const struct harm *h
     row_integer(&row, (int64_t) h->unfinished);
     row_integer(&row, nanoseconds(h->remaining));
     row_integer(&row, h->by_design);
-    if (detail != NULL)
-        row_fixed_text(&row, detail);
+    if (down != NULL)
+        row_fixed_text(&row, down);
+    else if (h->stale_incidents > 0)
+        write_stale_writes(&row, h);
     else
         row_null(&row);
     return row_end(&row);
@@ -64,7 +87,8 @@ bool stored_harms_next(struct run_rows *rows, int64_t run, uint64_t seed, struct
     *harms = (struct harms){0};
     for (const struct database_row *row; (row = run_rows_next(rows, run)) != NULL;) {
         const unsigned kind = place_of(row_text(row, KIND), harm_keys, HARM_COUNT);
-        const unsigned down = place_of(row_text(row, DETAIL), down_names, DOWN_COUNT);
+        const char *detail = row_text(row, DETAIL);
+        const unsigned down = place_of(detail, down_names, DOWN_COUNT);
         harms->runs = 1;
         if (down < DOWN_COUNT)
             harms->down = down;
@@ -78,7 +102,9 @@ bool stored_harms_next(struct run_rows *rows, int64_t run, uint64_t seed, struct
                                             .remaining = row_real(row, REMAINING) / 1e9,
                                             .at = row_number(row, AT),
                                             .seed = seed,
-                                            .by_design = row_number(row, BY_DESIGN) != 0};
+                                            .by_design = row_number(row, BY_DESIGN) != 0,
+                                            .stale_writes = number_in(detail, STALE_WRITES),
+                                            .stale_incidents = number_in(detail, STALE_INCIDENTS)};
     }
     return harms->runs > 0;
 }
