@@ -190,6 +190,22 @@ static bool accepts(struct vrrp *v, const struct node *self, uint32_t priority)
     return delay > 0 && v->preempt_at > now;
 }
 
+/* Notes an advertisement. Returns whether two masters advertise in turn at their usual pace,
+ * because one cannot hear the other. Neither takes over then, so neither needs a new number. */
+static bool hears_two_masters(struct vrrp *v, const struct node *self, node_id from)
+{
+    const sim_ns now = node_monotonic(self), silence = now - v->rival_heard_at;
+    const sim_ns interval = v->master_advert_int;
+    const bool takes_turns = from != v->master && from == v->rival && silence > interval / 2
+                             && silence < sim_times(interval, v->config->down_timer_adverts);
+    if (from != v->master) {
+        v->rival = v->master;
+        v->rival_heard_at = v->master_heard_at;
+    }
+    v->master_heard_at = now;
+    return takes_turns;
+}
+
 /* vrrp_state_backup(). After an advertisement that does not count, the wait goes on. A router in
  * the state FAULT waits for nothing; it notes the master only for Conclave's reports. */
 static void backup_receives(struct vrrp *v, struct node *self, node_id from,
@@ -203,8 +219,9 @@ static void backup_receives(struct vrrp *v, struct node *self, node_id from,
             take_over_after(v, self, skew(v));
         return;
     }
+    const bool has_rival = hears_two_masters(v, self, from);
     follow(v, self, from, m->number);
-    if (m->number < v->number)
+    if (m->number < v->number && !has_rival)
         node_send(self, from, VRRP_NEWER_MASTER, &(struct vrrp_newer_master){v->number});
     if (is_in_fault(v))
         return;
@@ -307,7 +324,7 @@ static void on_start(void *state, struct node *self, const void *config, const v
     (void) durable;
     v->config = config;
     v->self = node_self(self);
-    v->master = NODE_NONE;
+    v->master = v->rival = NODE_NONE;
     v->script_failed = v->config->track_script && !node_is_healthy(self);
     v->priority = priority_of(v, self);
     sim_assert(v->priority > 0);

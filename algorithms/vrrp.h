@@ -44,6 +44,8 @@ struct vrrp {
     sim_ns master_down_at;       /* when a backup takes over */
     bool script_failed;
     uint32_t other_results; /* runs of the script in a row that contradict `script_failed` */
+    node_id rival;          /* the master that a backup followed before `master`; or NODE_NONE */
+    sim_ns master_heard_at, rival_heard_at; /* when their last advertisements arrived */
 };
 
 #endif

@@ -294,6 +294,10 @@ const struct version_change version_changes[] = {
      "etcd 3.5.37, 3.6.18, 3.7.5 and their later patches close a silent connection after 5 s, if "
      "`system:` has the whole version; `network.keep_alive: 5m` is the old rule",
      NULL},
+    {"0.5.0", NULL, "vrrp",
+     "if a backup hears two masters that do not hear each other, their advertisements no longer "
+     "count as elections. Earlier versions showed a storm that real routers do not have",
+     NULL},
     {"0.5.0", NULL, "patroni",
      "with `system: patroni`, maximum_lag_on_failover takes a unit: `100 writes` or `1MiB`. A "
      "plain number below 65536 counts writes again, as in 0.3.0, unless the scenario has `assumed` "

@@ -54,6 +54,16 @@ Test(vrrp, a_backup_that_misses_the_advertisements_deposes_a_healthy_master)
                  0);
 }
 
+Test(vrrp, two_masters_that_only_a_backup_hears_both_stay_without_further_elections)
+{
+    const char *cut = "for: 30s, block: {from: n1, to: n2}}, "
+                      "{at: 20s, for: 31s, block: {from: n2, to: n1}";
+    cr_expect_gt(mean(cut, "split_brain_time"), 25);
+    cr_expect_leq(mean(cut, "elections"), 2); /* n2 begins, and n1 is the only master again */
+    /* Here n1 answers each advertisement of n2, and its first answer can overtake that one. */
+    cr_expect_leq(mean("for: 30s, block: {from: n1, to: n2}", "elections"), 4);
+}
+
 Test(vrrp, the_address_outlives_the_process_until_that_starts_again)
 {
     cr_expect_float_eq(mean("for: 10s, kill: leader", "split_brain_time"), 10 - 3.1, 0.1);
