@@ -177,6 +177,8 @@ Test(advice, a_holder_that_gives_up_later_than_its_lease_ends_gets_a_warning)
     expect_no_advice(head);
     (void) snprintf(text, sizeof text, "%slease: {renew_deadline: 12s}\n", head);
     expect_no_advice(text);
+    (void) snprintf(text, sizeof text, "%slease: {retry_period: 5s}\n", head); /* exactly 15 s */
+    expect_no_advice(text);
 }
 
 Test(advice, heartbeats_that_are_too_rare_get_a_warning_at_the_interval)

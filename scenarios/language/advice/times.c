@@ -187,16 +187,23 @@ void look_at_rivals(struct look *l)
 
 /* ---- Leases ---------------------------------------------------------------------------------- */
 
+/* Equal times get no warning, because others count only from when they have read the renewal. */
 void look_at_leases(struct look *l)
 {
     const struct part *p = &l->parts[0];
     char stops[UNIT_TEXT_MAX], ends[UNIT_TEXT_MAX], name[TIME_NAME_MAX];
-    for (const struct timing_advice *a = timing_of(p); a->rule != TIMING_END; a++)
-        if (a->rule == TIMING_LEASE && reaches_limit(p, a, stops, ends))
-            tell(l, place_of(l, p, a->time.option, a->limit.option),
-                 "a holder that loses the store acts for up to %s after its last renewal (%s), "
-                 "but others may take the lease after %s: two leaders may act",
-                 stops, name_of(name, &a->time), ends);
+    for (const struct timing_advice *a = timing_of(p); a->rule != TIMING_END; a++) {
+        sim_ns acts, lasts;
+        if (a->rule != TIMING_LEASE || !time_of(p, &a->time, &acts)
+            || !time_of(p, &a->limit, &lasts) || acts <= lasts)
+            continue;
+        write_duration(stops, acts);
+        write_duration(ends, lasts);
+        tell(l, place_of(l, p, a->time.option, a->limit.option),
+             "a holder that loses the store acts for up to %s after its last renewal (%s), "
+             "but others may take the lease after %s: two leaders may act",
+             stops, name_of(name, &a->time), ends);
+    }
 }
 
 /* A typical latency: the median, or a lower value. */
