@@ -71,7 +71,7 @@ remedies:
     source: Patroni's manual, "DCS Failsafe Mode"
   - set: {synchronous_mode: true}
     for: [lost_writes, two_writers]
-    cost: each write waits for a replica
+    cost: each write waits for one replica, which alone may take over
     how: on any member
     paste: patronictl -c <PATRONI_YML> edit-config --force -s synchronous_mode=true
     source: Patroni's manual, "Replication modes"
