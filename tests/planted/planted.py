@@ -81,11 +81,22 @@ class Examiner:
         if self.has_findings:
             self.check_healthy(result, twin, f"healthy {twin.system.name}")
             if seed % SEEDS_PER_VENDOR == 0:
-                vendor, name, settings = VENDORS[seed // SEEDS_PER_VENDOR % len(VENDORS)]
-                shipped = plain(self.systems[name])
-                shipped.settings.update(settings)
-                self.check_healthy(result, shipped, f"{name} with the settings of {vendor}")
+                self.check_vendor(result, *VENDORS[seed // SEEDS_PER_VENDOR % len(VENDORS)])
         return result
+
+    def check_vendor(self, result: Result, vendor: str, name: str, settings: dict[str, int]) -> None:
+        """Vendors make mistakes, too. If plain runs show two writers, their settings must get an alarm."""
+        twin, shipped = plain(self.systems[name]), plain(self.systems[name])
+        shipped.settings.update(settings)
+        title = f"{name} with the settings of {vendor}"
+        _, harms = outcome(self.program, Plant(twin, shipped, title))
+        if all(harm.name != "two_writers" for harm in harms):
+            self.check_healthy(result, shipped, title)
+            return
+        review = self.review(shipped)
+        if "error" in review or not alarms(review):
+            result.counts.update(["reassured"])
+            result.problems.append(result.report(f"reassured: {title}", shipped, [*shown("plain runs", harms), *told(review)]))
 
     def plant(self, result: Result) -> Cluster:
         """Draws until Conclave accepts a mistake, and judges that one. Returns the twin."""
