@@ -1,4 +1,4 @@
-# Measured and predicted times of one system, after analysis/plot/style.gp and what `make` writes.
+# Measured and predicted times of one system, after results/style.gp and what `make` writes.
 #   actions                a panel for each
 #   $measured, $predicted  time in its panel's unit, share in percent; one block for each action
 #   array from, to, step   of each panel: its range in seconds or milliseconds, and the distance of the tics

@@ -157,7 +157,7 @@ findings() {
 
 # ---- Pictures -----------------------------------------------------------------------------------------
 
-# picture NAME WIDTH HEIGHT TITLE SUBTITLE < PROGRAM : $out/NAME.svg in the style of the program's own plots.
+# picture NAME WIDTH HEIGHT TITLE SUBTITLE < PROGRAM : $out/NAME.svg in the style of results/style.gp.
 picture() {
     local name=$1 width=$2 height=$3 title=$4 subtitle=$5
     {
@@ -165,8 +165,7 @@ picture() {
             "$width" "$height"
         printf "set output '%s/%s.svg'\nheadline = '%s'\nsubtitle = '%s'\nwork = '%s'\n" \
             "$out" "$name" "${title//\'/\'\'}" "${subtitle//\'/\'\'}" "$work"
-        echo "on_page = 0; narrow = 0" # style.gp asks for both
-        cat analysis/plot/style.gp -
+        cat results/style.gp -
     } >"$work/$name.gp"
     gnuplot --default-settings "$work/$name.gp" 2>"$work/gnuplot" || { cat "$work/gnuplot" >&2; return 1; }
 }
