@@ -84,16 +84,28 @@ static void write_setting(char *text, size_t size, const struct algorithm *a, co
     }
 }
 
-const struct yaml *place_of(struct look *l, const struct part *p, const char *first,
-                            const char *second)
+/* The second option if the document sets only that one; else the first. */
+static const char *option_written(const struct part *p, const char *first, const char *second)
 {
-    const char *option = first;
     if (second != NULL && yaml_find(p->section, first, NULL) == NULL
         && yaml_find(p->section, second, NULL) != NULL)
-        option = second;
-    const struct yaml *at = yaml_find(p->section, option, NULL);
-    l->setting = setting_name_of(scenario_translation(l->scenario), option);
+        return second;
+    return first;
+}
+
+const struct yaml *place_of(const struct look *l, const struct part *p, const char *first,
+                            const char *second)
+{
+    const struct yaml *at = yaml_find(p->section, option_written(p, first, second), NULL);
     return at != NULL ? at : yaml_find(l->root, "algorithm", NULL);
+}
+
+const struct yaml *warn_about(struct look *l, const struct part *p, const char *first,
+                              const char *second)
+{
+    l->setting
+        = setting_name_of(scenario_translation(l->scenario), option_written(p, first, second));
+    return place_of(l, p, first, second);
 }
 
 bool names_node(const struct scenario *s, const struct selector *selector, node_id id)
@@ -153,7 +165,7 @@ static void look_at_weighted_quorum(struct look *l)
         const struct part *p = &l->parts[i];
         const struct field *f = quorum_of(p->algorithm);
         if (f != NULL && option_is_on(l, p, f, NULL))
-            tell(l, place_of(l, p, f->name, NULL),
+            tell(l, warn_about(l, p, f->name, NULL),
                  "all members have the same weight, so this quorum is a majority; set "
                  "`cluster.weights`");
     }

@@ -28,7 +28,7 @@ void look_at_health_weights(struct look *l)
     const struct health_rule rule = rule_of(s, first);
     if (rule.reaction != HEALTH_RANKS_LOWER)
         return;
-    const struct yaml *at = place_of(l, &l->parts[0], rule.option, NULL);
+    const struct yaml *at = warn_about(l, &l->parts[0], rule.option, NULL);
     const char *name = setting_name_of(scenario_translation(s), rule.option);
     if (next == NODE_NONE)
         tell(l, at,

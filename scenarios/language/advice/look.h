@@ -41,9 +41,12 @@ const struct field *option_of(const struct algorithm *a, const char *name);
 bool option_is_on(const struct look *l, const struct part *p, const struct field *f,
                   const char *words);
 /* Where the document sets the first option, or else the second one (can be NULL), or else the
- * algorithm. The next warning is about that option. */
-const struct yaml *place_of(struct look *l, const struct part *p, const char *first,
+ * algorithm. */
+const struct yaml *place_of(const struct look *l, const struct part *p, const char *first,
                             const char *second);
+/* Makes that option the setting of the next warning, and returns its place. */
+const struct yaml *warn_about(struct look *l, const struct part *p, const char *first,
+                              const char *second);
 bool names_node(const struct scenario *s, const struct selector *selector, node_id id);
 
 #define ADVICE_SETTING_MAX 128

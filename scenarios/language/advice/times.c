@@ -77,7 +77,7 @@ void look_at_rhythms(struct look *l)
     for (const struct part *p = l->parts; p < l->parts + l->part_count; p++)
         for (const struct timing_advice *a = timing_of(p); a->rule != TIMING_END; a++)
             if (a->rule == TIMING_HEARTBEAT && !adapts(l, p) && reaches_limit(p, a, every, waits))
-                tell(l, place_of(l, p, a->time.option, a->limit.option),
+                tell(l, warn_about(l, p, a->time.option, a->limit.option),
                      "with a heartbeat every %s, a follower that waits only %s (%s) will try to "
                      "replace a healthy leader",
                      every, waits, name_of(name, &a->limit));
@@ -89,7 +89,7 @@ void look_at_joins(struct look *l)
     for (const struct part *p = l->parts; p < l->parts + l->part_count; p++)
         for (const struct timing_advice *a = timing_of(p); a->rule != TIMING_END; a++)
             if (a->rule == TIMING_JOIN && reaches_limit(p, a, needs, waits))
-                tell(l, place_of(l, p, a->time.option, a->limit.option),
+                tell(l, warn_about(l, p, a->time.option, a->limit.option),
                      "a follower needs %s for its leader's data, but gives up after %s (%s): it "
                      "never joins",
                      needs, waits, name_of(name, &a->limit));
@@ -177,7 +177,7 @@ void look_at_rivals(struct look *l)
         write_duration(late, apart);
         write_duration(from, range.min);
         write_duration(to, sim_add(range.min, needed));
-        tell(l, place_of(l, p, f->name, NULL),
+        tell(l, warn_about(l, p, f->name, NULL),
              "%u members with this `%s` may never elect a leader: requests for votes arrive up to "
              "%s apart, and in this time about %lld members become candidates, so their votes "
              "split; with %s..%s, it is about one member",
@@ -199,7 +199,7 @@ void look_at_leases(struct look *l)
             continue;
         write_duration(stops, acts);
         write_duration(ends, lasts);
-        tell(l, place_of(l, p, a->time.option, a->limit.option),
+        tell(l, warn_about(l, p, a->time.option, a->limit.option),
              "a holder that loses the store acts for up to %s after its last renewal (%s), "
              "but others may take the lease after %s: two leaders may act",
              stops, name_of(name, &a->time), ends);
@@ -304,7 +304,7 @@ void look_at_round_trips(struct look *l)
         if ((a->rule != TIMING_ROUND_TRIP && !one_way) || !time_of(p, &a->time, &timeout))
             continue;
         listed = true;
-        compare_with_network(l, place_of(l, p, a->time.option, NULL), name_of(name, &a->time),
+        compare_with_network(l, warn_about(l, p, a->time.option, NULL), name_of(name, &a->time),
                              timeout, one_way);
     }
     if (!listed && p->algorithm->patience != NULL)
@@ -460,7 +460,7 @@ void look_at_lengths(struct look *l)
     for (const struct part *p = l->parts; p < l->parts + l->part_count; p++)
         for (const struct timing_advice *a = timing_of(p); a->rule != TIMING_END; a++)
             if (a->rule == TIMING_INTERVAL && time_of(p, &a->time, &every))
-                tell_long(l, place_of(l, p, a->time.option, NULL), every);
+                tell_long(l, warn_about(l, p, a->time.option, NULL), every);
     if (workload != NULL)
         tell_long(l, yaml_find(workload, "interval", NULL), l->scenario->workload.interval);
 }
