@@ -103,7 +103,8 @@ struct log_events {
 };
 
 /* Reads plain or gzip files in any form of forms.h; "-" is standard input. Set the first four
- * fields of zeroed memory before. False: e->failure says why. */
+ * fields of zeroed memory before. False: e->failure says why. In any case, the caller frees
+ * e->list and e->remarks.list. */
 bool events_read(struct log_events *e, const char *const *paths, unsigned count, bool progress);
 
 /* The steps of events_read(). Check e->failure. */

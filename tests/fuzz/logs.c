@@ -24,7 +24,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size)
     (void) snprintf(path, sizeof path, "/dev/fd/%d", fileno(file));
     struct arena arena = {0};
     struct failure failure = {0};
-    struct story story;
+    struct story story = {0};
     struct log_events *log = arena_take(&arena, sizeof *log);
     if (log == NULL || ftruncate(fileno(file), 0) != 0
         || pwrite(fileno(file), bytes, size, 0) != (ssize_t) size)
@@ -40,8 +40,10 @@ int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size)
     } else if (!failure.user) {
         abort(); /* memory does not end here, so this is a failure without a message */
     }
+    story_close(&story);
     failure_clear(&failure);
     free(log->list);
+    free(log->remarks.list);
     arena_free(&arena);
     return 0;
 }
