@@ -67,12 +67,13 @@ bool own_file_keys_show_scenario(struct key_tally tally)
 /* ---- Outputs --------------------------------------------------------------------------------- */
 
 #define PAGE "a page of Conclave"
+#define PICTURE "a picture"
 #define RESULT "a result of Conclave"
 #define RULES "a file of alerting rules"
 #define FIRST_KEY(key) "{\n  \"" key "\": "
 
 /* How each output begins, in this and in earlier releases. `*` is the rest of a line. Outputs
- * that quote no settings need no row. */
+ * that quote neither settings nor the scenario's title need no row. */
 static const struct {
     const char *start, *kind;
 } outputs[] = {
@@ -80,6 +81,8 @@ static const struct {
     {"# *\n\nDesign review", PAGE},
     {"# *\n\nFrom the logs of ", PAGE},
     {"<?xml *\n<testsuites", RESULT},
+    {"<?xml *\n<svg", PICTURE},
+    {"<svg ", PICTURE},
     {STALLS_HEADING "\n", "a recording of stalls"},
     {FIRST_KEY("scenario"), RESULT},
     {FIRST_KEY("answer"), RESULT},

@@ -3,7 +3,7 @@
 # inputs_stay.sh has the files that the same command reads.
 # shellcheck source=tests/library
 source "$(dirname "$0")/../library"
-needs sqlite3
+needs sqlite3 gnuplot
 mkdir "$work/files"
 cd "$work/files"
 samples=$root/tests/import/samples
@@ -80,6 +80,16 @@ for system in "${systems[@]}"; do
     cp "$work/out" own/describe.json
     for file in own/*; do is_ours "$file"; done
 done
+# A picture quotes the scenario's title, which can look like a command line.
+title=(--set 'scenario=Two etcd clusters --name a')
+ends_with 0 run s.yaml "${title[@]}" --db own/titled.db
+for _ in 1 2; do
+    ends_with 0 plot own/titled.db --kind leadership -o own/plot.svg
+    ends_with 0 plot own/titled.db --kind leadership -o own/plot.gp
+    ends_with 0 timeline s.yaml "${title[@]}" -o own/timeline.svg
+done
+is_ours own/plot.svg
+is_ours own/timeline.svg
 for system in $(system_names); do
     cat "$root/scenarios/systems/$system.yaml" >own/system.yaml
     is_ours own/system.yaml
