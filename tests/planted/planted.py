@@ -10,8 +10,8 @@ from typing import Any
 
 from oracle import HARMS, Harm, Oracle, Refused, Subject, Undecided, outcome
 from plants import Cluster, Plant, draw, plain
-from program import FILE, Program
-from systems import VENDORS, System, read_systems
+from program import FILE, Program, as_options
+from systems import UNSAFE_VENDORS, VENDORS, System, read_systems
 
 CURED_PERCENT_MIN = 95
 ATTEMPTS_MAX = 50
@@ -85,18 +85,20 @@ class Examiner:
         return result
 
     def check_vendor(self, result: Result, vendor: str, name: str, settings: dict[str, int]) -> None:
-        """Vendors make mistakes, too. If plain runs show two writers, their settings must get an alarm."""
-        twin, shipped = plain(self.systems[name]), plain(self.systems[name])
+        shipped = plain(self.systems[name])
         shipped.settings.update(settings)
         title = f"{name} with the settings of {vendor}"
-        _, harms = outcome(self.program, Plant(twin, shipped, title))
-        if all(harm.name != "two_writers" for harm in harms):
+        if vendor not in UNSAFE_VENDORS:
             self.check_healthy(result, shipped, title)
             return
+        cut = as_options([("duration", "15m"), ("faults", "[{at: 2m, isolate: leader}]")])
+        runs = (self.program.run(shipped.text(), ["--seed", str(seed), *cut]) for seed in range(1, 101))
+        if not any(harm["harm"] == "two_writers" for run in runs for harm in run["harms"]):
+            raise RuntimeError(f"{title} counts as unsafe, but no plain run has two writers")
         review = self.review(shipped)
         if "error" in review or not alarms(review):
             result.counts.update(["reassured"])
-            result.problems.append(result.report(f"reassured: {title}", shipped, [*shown("plain runs", harms), *told(review)]))
+            result.problems.append(result.report(f"reassured: {title}", shipped, told(review)))
 
     def plant(self, result: Result) -> Cluster:
         """Draws until Conclave accepts a mistake, and judges that one. Returns the twin."""

@@ -59,6 +59,8 @@ VENDORS: list[tuple[str, str, dict[str, int]]] = [
     ("Pigsty for wide networks", "patroni", {"ttl": 120, "loop_wait": 20, "retry_timeout": 30}),
     ("ClickHouse's manual", "zookeeper", {"syncLimit": 10}),
 ]
+# Their settings must get an alarm. This holder acts for 300 s after a cut, but its lease ends after 270 s.
+UNSAFE_VENDORS = ("OpenShift on a single node",)
 
 SECONDS = {"ns": 1e-9, "us": 1e-6, "ms": 1e-3, "s": 1.0, "m": 60.0, "min": 60.0, "h": 3600.0}
 NUMBER = re.compile(r"(\d+(?:\.\d+)?) ?(ns|us|ms|s|min|m|h)?")
