@@ -4,62 +4,65 @@
 #ifdef __linux__
 #include <sched.h>
 #include <stdatomic.h>
-#include <stdbool.h>
 
-/* Of each round of events, the first few are free. The kernel then moves the pair away from a core
- * that has become busy. */
+#include "analysis/program/child.h"
+
+/* Of each round of events, the first few are free. The kernel then moves the worker away from a
+ * core that has become busy, and its children follow. */
 #define ROUND 2048u
 #define FREE 4u
 
-static atomic_uint pairs_on[CPU_SETSIZE];
+static atomic_uint workers_on[CPU_SETSIZE];
 
 static _Thread_local struct {
     cpu_set_t allowed;
-    pid_t child; /* 0: the thread is not bound */
-    size_t core;
+    unsigned core; /* counted from 1; 0: the thread is not bound */
     unsigned events;
-} pair;
+} worker;
 
-static void bind_pair(pid_t child)
+static void bind_worker(void)
 {
     const int present = sched_getcpu();
     if (present < 0 || present >= CPU_SETSIZE
-        || sched_getaffinity(0, sizeof pair.allowed, &pair.allowed) != 0)
+        || sched_getaffinity(0, sizeof worker.allowed, &worker.allowed) != 0)
         return;
-    pair.core = (size_t) present;
-    for (size_t core = 0; core < CPU_SETSIZE && pairs_on[pair.core] > 0; core++)
-        if (CPU_ISSET(core, &pair.allowed) && pairs_on[core] < pairs_on[pair.core])
-            pair.core = core;
-    pairs_on[pair.core]++;
-    pair.child = child;
+    unsigned best = (unsigned) present;
+    for (unsigned core = 0; core < CPU_SETSIZE && workers_on[best] > 0; core++)
+        if (CPU_ISSET(core, &worker.allowed) && workers_on[core] < workers_on[best])
+            best = core;
+    workers_on[best]++;
+    worker.core = best + 1;
     cpu_set_t one;
     CPU_ZERO(&one);
-    CPU_SET(pair.core, &one);
+    CPU_SET(best, &one);
     (void) sched_setaffinity(0, sizeof one, &one);
-    (void) sched_setaffinity(child, sizeof one, &one);
 }
 
-void core_share(pid_t child)
+void core_share(struct child *child)
 {
-    pair.events++;
-    if (pair.events == FREE)
-        bind_pair(child);
-    else if (pair.events == ROUND)
+    worker.events++;
+    if (worker.events == FREE)
+        bind_worker();
+    else if (worker.events == ROUND)
         core_release();
+    cpu_set_t ours;
+    if (child->core != worker.core && sched_getaffinity(0, sizeof ours, &ours) == 0) {
+        (void) sched_setaffinity(child->process, sizeof ours, &ours);
+        child->core = worker.core;
+    }
 }
 
 void core_release(void)
 {
-    pair.events = 0;
-    if (pair.child == 0)
+    worker.events = 0;
+    if (worker.core == 0)
         return;
-    (void) sched_setaffinity(0, sizeof pair.allowed, &pair.allowed);
-    (void) sched_setaffinity(pair.child, sizeof pair.allowed, &pair.allowed);
-    pairs_on[pair.core]--;
-    pair.child = 0;
+    (void) sched_setaffinity(0, sizeof worker.allowed, &worker.allowed);
+    workers_on[worker.core - 1]--;
+    worker.core = 0;
 }
 #else
-void core_share(pid_t child)
+void core_share(struct child *child)
 {
     (void) child;
 }

@@ -75,8 +75,7 @@ static bool ask(struct hosting *h)
     if ((*child == NULL || (is_own && h->turn.is_start)) && !replace_child(h, child))
         return false;
     h->asked = *child;
-    if (!is_own)
-        core_share(h->asked->process);
+    core_share(h->asked);
     return child_ask(h->asked, h->event.at, h->event.length, h->program->timeout, &h->failure);
 }
 
@@ -331,7 +330,6 @@ static bool is_first_of_its_kind(struct hosting *h)
  * long as the answers are the same, the events are, too. */
 static struct json_span replay(struct hosting *h, uint64_t last)
 {
-    core_release();
     child_free(h->shared);
     h->asked = h->shared = NULL;
     run_folder_clear(&h->folder);

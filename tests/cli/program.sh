@@ -81,4 +81,14 @@ END
     says 'the program failed: ' 'Error: a bad mood' 'n1 at 600.500000 s'
     matches "output \| .*${program#* }" # the stack
 done
+
+# ---- Every process of a job shares its core, but a new process sees all cores ----
+if [ "$(uname)" = Linux ]; then
+    printf 'duration: 8s\ncluster: {nodes: 3}\nalgorithm: cores\nfaults: [{at: 5500ms, for: 1s, crash: n2}]\n' >cores.yaml
+    for fresh in false true; do
+        ends_with 0 run cores.yaml --program 'python3 cores.py' --set cores.fresh_process=$fresh --trace -
+        [ "$(grep -cE '^5\.000000000 n[123] prints cores 1$' out)" = 3 ] || fail "with fresh_process $fresh, a process leaves the job's core"
+    done
+    says "6.500000000 n2 prints cores $(python3 -c 'import os; print(len(os.sched_getaffinity(0)))')"
+fi
 echo "programs work"
