@@ -63,6 +63,15 @@ ask review zookeeper-image-defaults.yaml
 is 'verdicts[0].verdict' nothing_to_change
 reassures
 
+# A cure that fits only an idle cluster says so. Here, a write takes two syncs, and clients give up before that.
+cluster 'algorithm: raft' 'raft: {election_timeout: 300ms..600ms, heartbeat_interval: 50ms}' 'disk: {sync: 700ms..900ms}'
+for command in tune review; do
+    ask $command "$work/a.yaml"
+    says 'that holds only while the cluster is idle'
+done
+ask tune "$work/a.yaml" --set workload.timeout=10s
+holds "j ->> 'ruling' = 'choose' AND j ->> 'answer' NOT LIKE '%holds only%'"
+
 # The rest tries more causes and systems.
 thorough || exit 0
 

@@ -158,10 +158,24 @@ void cure_write_effect(FILE *out, const struct cures *cures, const struct cure *
 
 /* ---- Costs ----------------------------------------------------------------------------------- */
 
+/* Whether the cure ends a grave harm under one load, and leaves it under the other one. */
+static bool fits_one_load(const struct cure *c)
+{
+    for (unsigned kind = 0; kind < HARM_OUTAGE; kind++)
+        if ((c->verdict.removes & HARM_BIT(kind)) != 0 && c->impact.of[kind] == 0
+            && c->other_impact.of[kind] > 0)
+            return true;
+    return false;
+}
+
 static void add_costs(struct clauses *all, const struct cures *cures, const struct cure *c)
 {
     const struct impact *was = &cures->present->impact, *is = &c->impact;
     const uint64_t failed = was->late < 1 ? is->failed & ~was->failed : 0;
+    if (fits_one_load(c))
+        add(all, cures->plan.interval == 0
+                     ? "that holds only while the cluster is idle (not while clients write)"
+                     : "that holds only while clients write (not while the cluster is idle)");
     if (cures->is_measured && isinf(is->crash) && !isinf(was->crash))
         add(all, "a crash of the leader then leaves the cluster down");
     if (cures->is_measured && is->stays_unhealthy && !was->stays_unhealthy)
