@@ -1,0 +1,58 @@
+scenario: "Claim: micro-partitions cost a MongoDB cluster 127 elections in six hours"
+about: |
+  Claim: Network micro-partitions gave a MongoDB cluster 127 elections in six hours, each with some 30 s without a primary.
+
+  Source: the leader-election pattern, and a longer page by its author (outages of 10 to 15 s, timeout of 10 s); no primary source is known
+
+  Verdict: Possible, if each of 127 outages isolates the primary; outages of random members cause a third of these elections; each election leaves the cluster 10 s without a primary, not 30 s
+
+  Seeds: 1..12
+
+  Figures: elections needless_elections downtime.mean downtime.max availability
+
+  127 elections in six hours are one every 170 s. So here a member is isolated every 170 s,
+  for 10 to 15 s. The other members wait 10 to 11.5 s before they start an election.
+    - An outage of the primary usually causes one election. An outage of another member causes
+      none, because the dry run keeps its term from rising.
+    - Without the dry run, an isolated member returns with a higher term. Most elections are
+      then needless.
+    - An outage of 5 s causes no election.
+    - If only one secondary does not hear the primary, there is no election. That secondary
+      follows the primary through the other one.
+    - With an election timeout of 30 s there is no election, but the cluster has no reachable
+      primary for longer. The elections solve the problem; they do not cause it.
+    - An election itself takes milliseconds. The timeout before it takes 10 s, and about twice
+      as long if the first election fails.
+duration: 6h
+settle: 1m
+seed: 127
+
+cluster: {nodes: 3}
+algorithm: mongodb
+network: {latency: "uniform(1ms, 5ms)"}
+workload: {interval: 1s, guard: quorum}
+faults:
+  - {every: 165s..175s, for: 10s..15s, isolate: random}
+
+variants:
+  - name: any member, 10-15 s
+    set: {expect: [safety_violations == 0, elections >= 25, elections <= 60, needless_elections == 0]}
+  - name: the primary, 10-15 s
+    set:
+      faults: [{every: 165s..175s, for: 10s..15s, isolate: leader}]
+      expect: [safety_violations == 0, elections >= 120, elections <= 127, downtime.p90 < 12s, downtime.max < 30s]
+  - name: any member, without dry run
+    set: {mongodb.dry_run: false, expect: [safety_violations == 0, elections >= 90, needless_elections > 50]}
+  - name: the primary, 5 s
+    set:
+      faults: [{every: 165s..175s, for: 5s, isolate: leader}]
+      expect: [safety_violations == 0, elections == 0]
+  - name: the primary not heard by one other, 10-15 s
+    set:
+      faults: [{every: 165s..175s, for: 10s..15s, block: {from: leader, to: follower}}]
+      expect: [safety_violations == 0, elections == 0]
+  - name: the primary, 10-15 s, election timeout 30 s
+    set:
+      mongodb.election_timeout: 30s
+      faults: [{every: 165s..175s, for: 10s..15s, isolate: leader}]
+      expect: [safety_violations == 0, elections == 0, availability < 93.5%]

@@ -1,0 +1,45 @@
+scenario: "Claim: Bully elects a leader in 50 to 200 ms"
+about: |
+  Claim: Bully's election time is 50 to 200 ms.
+
+  Source: table of the leader-election pattern; Garcia-Molina 1982 for the time limits
+
+  Verdict: True for the election alone, if the limit for a message delay is 25 to 100 ms; the detection of the crash takes additional time
+
+  Seeds: 1..200
+
+  Query: SELECT variant, count(*) AS crashes, printf('%.1f ms', min(decided_ns - started_ns) / 1e6) AS 'election, shortest', printf('%.1f ms', avg(decided_ns - started_ns) / 1e6) AS mean, printf('%.1f ms', max(decided_ns - started_ns) / 1e6) AS longest, printf('%.0f ms', avg(decided_ns - vacant_ns) / 1e6) AS 'downtime, mean', printf('%.0f ms', max(decided_ns - vacant_ns) / 1e6) AS 'downtime, longest' FROM election JOIN run ON run_id = id WHERE trigger = 'crash' GROUP BY variant ORDER BY min(id)
+
+  The leader crashes and stays away. Later its successor crashes, too. The next server asks
+  all higher servers, which have crashed. It waits for an answer for twice the assumed limit
+  of a message delay (`message_delay`) plus the processing time. The real latency of 1 to 5 ms
+  does not matter.
+    - A limit of 10 ms gives an election of 21 ms, 50 ms gives 101 ms, and 500 ms (a busy
+      wide-area network) gives one second. So 50 to 200 ms correspond to limits of about 25 to
+      100 ms.
+    - Users also wait for the detection of the crash. `downtime` includes it. Heartbeats come
+      every 100 ms here.
+    - The table does not contain the first election of a run, nor the takeover by a server
+      that returns. The highest server knows that no server is above it, and leads at once.
+duration: 60s
+seed: 1
+
+cluster: {nodes: 5}
+algorithm: bully
+bully: {message_delay: 10ms, processing_delay: 1ms, heartbeat_interval: 100ms}
+network: {latency: "uniform(1ms, 5ms)"}
+faults:
+  - {at: 10s..20s, crash: leader}
+  - {at: 40s..50s, crash: leader}
+
+variants:
+  - name: bound of 10 ms
+    set: {expect: [safety_violations == 0, election_time.p50 > 20ms, election_time.max < 30ms, downtime.mean > 30ms, downtime.max < 140ms]}
+  - name: bound of 50 ms
+    set:
+      bully.message_delay: 50ms
+      expect: [safety_violations == 0, election_time.p50 > 100ms, election_time.max < 110ms, downtime.mean > 150ms, downtime.max < 260ms]
+  - name: bound of 500 ms
+    set:
+      bully.message_delay: 500ms
+      expect: [safety_violations == 0, election_time.p50 > 1s, election_time.max < 1010ms, downtime.mean > 1500ms, downtime.max < 1610ms]

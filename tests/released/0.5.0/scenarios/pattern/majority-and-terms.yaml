@@ -1,0 +1,42 @@
+scenario: "Claim: a majority and terms invalidate stale leaders"
+about: |
+  Claim: A majority of N/2+1 prevents split brain, and terms invalidate stale leaders.
+
+  Source: the leader-election pattern; Ongaro and Ousterhout 2014, section 5
+
+  Verdict: True for Raft, if it means what an old leader can do, not what it believes; a majority without terms, as in Bully, leaves a short split brain
+
+  Seeds: 1..12
+
+  Figures: split_brain_time effective_split_brain_time stale_writes
+
+  The leader is isolated for 20 s, again and again.
+    - Raft: the old leader believes that it leads (`split_brain_time`) until it hears the
+      newer term. With check-quorum, it stops when it receives no answers. It cannot commit
+      anything in the meantime (`effective_split_brain_time` is 0).
+    - Bully has two leaders that are obeyed during the whole isolation.
+    - Bully that requires a majority has two such leaders only for a fraction of a second per
+      isolation, which is one or two seconds in half an hour. The isolated leader steps down
+      when acknowledgements are missing for some time. The others may have elected a new
+      leader before that. There are no terms, so no guard can refuse the writes of the old
+      leader.
+duration: 30m
+settle: 1m
+seed: 1
+
+cluster: {nodes: 5}
+algorithm: raft
+network: {latency: "uniform(1ms, 5ms)"}
+workload: {interval: 200ms, guard: quorum}
+faults:
+  - {every: 60s..80s, for: 20s, isolate: leader}
+
+variants:
+  - name: raft
+    set: {expect: [safety_violations == 0, split_brain_time > 7m, effective_split_brain_time == 0s, stale_writes == 0]}
+  - name: raft with check-quorum
+    set: {raft.check_quorum: true, expect: [safety_violations == 0, split_brain_time < 4s, effective_split_brain_time == 0s, stale_writes == 0]}
+  - name: bully
+    set: {algorithm: bully, workload.guard: none, expect: [safety_violations == 0, effective_split_brain_time > 7m, stale_writes > 2000]}
+  - name: bully that requires a majority
+    set: {algorithm: bully, bully.require_majority: true, workload.guard: none, expect: [safety_violations == 0, effective_split_brain_time > 0s, effective_split_brain_time < 4s, stale_writes < 25]}

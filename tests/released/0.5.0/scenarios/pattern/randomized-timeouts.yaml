@@ -1,0 +1,37 @@
+scenario: "Claim: randomised timeouts prevent split votes"
+about: |
+  Claim: Randomised election timeouts prevent split votes.
+
+  Source: the leader-election pattern; Ongaro and Ousterhout 2014, sections 5.2 and 9.3
+
+  Verdict: Randomised timeouts make split votes rare, but not impossible; the wider the range of the timeouts is, compared with the latency, the fewer votes split
+
+  Seeds: 1..12
+
+  Figures: elections split_votes election_time.p50 election_time.max
+
+  All variants have the same crashes. Their ranges of election timeouts differ.
+    - If all servers have the same timeout, there is no leader in half an hour. All servers
+      become candidates at the same time, again and again, and each votes for itself.
+    - A range of 5 ms is about as long as a message takes. There are more split votes than
+      elections.
+    - A range of 50 ms causes a few split votes in half an hour. The paper's range of 150 ms
+      causes fewer, and 450 ms hardly any.
+duration: 30m
+settle: 10s
+seed: 1
+
+cluster: {nodes: 5}
+algorithm: raft
+raft: {heartbeat_interval: 75ms}
+network: {latency: "uniform(1ms, 5ms)"}
+faults:
+  - {every: 25s..30s, for: 10s, crash: leader}
+
+variants:
+  - {name: 150 ms for all, set: {raft.election_timeout: 150ms..150ms, expect: [safety_violations == 0, split_votes > 10000, elections == 0, availability < 1%]}}
+  - {name: 150-155 ms, set: {raft.election_timeout: 150ms..155ms, expect: [safety_violations == 0, split_votes > 65]}}
+  - {name: 150-200 ms, set: {raft.election_timeout: 150ms..200ms, expect: [safety_violations == 0, split_votes < 20]}}
+  - {name: 150-300 ms, set: {raft.election_timeout: 150ms..300ms, expect: [safety_violations == 0, split_votes < 10]}}
+  - {name: 150-600 ms, set: {raft.election_timeout: 150ms..600ms, expect: [safety_violations == 0, split_votes < 3]}}
+

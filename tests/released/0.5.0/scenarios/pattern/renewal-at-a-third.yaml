@@ -1,0 +1,45 @@
+scenario: "Claim: renew a lease at a third of its duration"
+about: |
+  Claim: Renew at a third of the timeout.
+
+  Source: the leader-election pattern; no primary source is known
+
+  Verdict: Good enough for a network that loses few messages; what matters is how many attempts fit into the renew deadline
+
+  Seeds: 1..12
+
+  Figures: needless_elections availability messages_per_second
+
+  A lease lasts 15 s. Its holder stops after 10 s without a successful renewal.
+    - If the network loses 2 % of all messages, every renewal period works.
+    - If the network loses 20 %, about one attempt in three fails, because the request and the
+      answer must both arrive. With a renewal every 5 s (a third of the lease), two attempts
+      fit into the deadline, and there is no leader for a fifth of the time. With client-go's
+      2 s, five attempts fit, and there is no leader for a twentieth of the time.
+    - More frequent renewals cost more messages. The waiting candidates read the lease equally
+      often.
+duration: 2h
+settle: 1m
+seed: 1
+
+cluster: {nodes: 3}
+algorithm: lease
+# `check` warns of it: with a renewal every 5 s or more, the holder gives up too late.
+lease: {lease_duration: 15s, renew_deadline: 10s, request_timeout: 1s}
+network: {latency: "uniform(1ms, 5ms)", loss: 20%}
+
+variants:
+  - name: every 1 s, a fifth lost
+    set: {lease.retry_period: 1s, expect: [safety_violations == 0, availability > 94%, messages_per_second > 3.5]}
+  - name: every 2 s (client-go), a fifth lost
+    set: {lease.retry_period: 2s, expect: [safety_violations == 0, availability > 92%, needless_elections < 35]}
+  - name: every 5 s (a third), a fifth lost
+    set: {lease.retry_period: 5s, expect: [safety_violations == 0, availability < 85%, needless_elections > 50]}
+  - name: every 7.5 s (a half), a fifth lost
+    set: {lease.retry_period: 7500ms, expect: [safety_violations == 0, availability < 82%, needless_elections > 45]}
+  - name: every 2 s (client-go), 2 % lost
+    set: {lease.retry_period: 2s, network.loss: 2%, expect: [safety_violations == 0, availability > 99.8%, needless_elections <= 1]}
+  - name: every 5 s (a third), 2 % lost
+    set: {lease.retry_period: 5s, network.loss: 2%, expect: [safety_violations == 0, availability > 99.5%, needless_elections <= 3]}
+  - name: every 7.5 s (a half), 2 % lost
+    set: {lease.retry_period: 7500ms, network.loss: 2%, expect: [safety_violations == 0, availability > 99.5%, needless_elections <= 3]}

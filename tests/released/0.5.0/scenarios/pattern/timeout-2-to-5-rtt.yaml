@@ -1,0 +1,69 @@
+scenario: "Claim: an election timeout of 2 to 5 round trips"
+about: |
+  Claim: Set the election timeout to 2 to 5 network round trips, typically 5 to 15 seconds.
+
+  Source: the leader-election pattern, compared with Ongaro 2014, section 9.3: 10 to 20 one-way latencies
+
+  Verdict: Half true: two round trips are best in a steady network, and five already cost time; a network with loss and varying latency needs more; 5 to 15 seconds are far more than 2 to 5 round trips
+
+  Seeds: 1..12
+
+  Figures: downtime.mean downtime.p99 split_votes needless_elections
+
+  A round trip takes 70 ms. Timeouts are drawn from T to 2T, and T contains two heartbeats.
+  The variants are named after T.
+    - One round trip does not elect a leader sooner than two. Votes split several times as
+      often. Healthy leaders are deposed, because a server that has voted hears the new leader
+      one round trip later.
+    - With more than two round trips, the cluster only waits longer after a crash: noticeably
+      with five, and most of a second with ten. The thesis recommends 10 to 20 one-way
+      latencies, which are 5 to 10 round trips.
+    - The claim calls 5 to 15 s typical. These are 70 to 210 round trips, and they cost
+      seconds.
+    - With 2 % loss and sometimes long latencies, two round trips depose more than a hundred
+      healthy leaders in half an hour. Five round trips depose about twenty, and ten depose
+      several.
+    - More heartbeats per timeout help most. With five heartbeats in ten round trips, there is
+      hardly any needless election. The downtime after a crash is slightly longer, because the
+      last heartbeat is younger.
+duration: 30m
+settle: 10s
+seed: 1
+
+cluster: {nodes: 5}
+algorithm: raft
+network: {latency: "uniform(30ms, 40ms)"}
+faults:
+  - {every: 25s..30s, for: 10s, crash: leader}
+
+variants:
+  - name: 1 round trip
+    set: {raft.election_timeout: 70ms..140ms, raft.heartbeat_interval: 35ms,
+          expect: [safety_violations == 0, downtime.mean > 280ms, split_votes > 100, needless_elections > 5]}
+  - name: 2 round trips
+    set: {raft.election_timeout: 140ms..280ms, raft.heartbeat_interval: 70ms,
+          expect: [safety_violations == 0, downtime.mean > 280ms, downtime.mean < 370ms, split_votes < 60, needless_elections == 0]}
+  - name: 5 round trips
+    set: {raft.election_timeout: 350ms..700ms, raft.heartbeat_interval: 175ms,
+          expect: [safety_violations == 0, downtime.mean > 420ms, downtime.mean < 560ms, split_votes < 20, needless_elections == 0]}
+  - name: 10 round trips
+    set: {raft.election_timeout: 700ms..1400ms, raft.heartbeat_interval: 350ms,
+          expect: [safety_violations == 0, downtime.mean > 700ms, downtime.mean < 1s, needless_elections == 0]}
+  - name: 20 round trips
+    set: {raft.election_timeout: 1400ms..2800ms, raft.heartbeat_interval: 700ms,
+          expect: [safety_violations == 0, downtime.mean > 1300ms, needless_elections == 0]}
+  - name: 70 to 210 round trips, the 5 to 15 s that are typical
+    set: {raft.election_timeout: 5s..15s, raft.heartbeat_interval: 2500ms,
+          expect: [safety_violations == 0, downtime.mean > 5s, needless_elections == 0]}
+  - name: 2 round trips, 2 % lost and a long tail
+    set: {raft.election_timeout: 140ms..280ms, raft.heartbeat_interval: 70ms, network.loss: 2%,
+          network.latency: "lognormal(35ms, 0.4)", expect: [safety_violations == 0, needless_elections > 90]}
+  - name: 5 round trips, 2 % lost and a long tail
+    set: {raft.election_timeout: 350ms..700ms, raft.heartbeat_interval: 175ms, network.loss: 2%,
+          network.latency: "lognormal(35ms, 0.4)", expect: [safety_violations == 0, needless_elections > 10, needless_elections < 50]}
+  - name: 10 round trips, 2 % lost and a long tail
+    set: {raft.election_timeout: 700ms..1400ms, raft.heartbeat_interval: 350ms, network.loss: 2%,
+          network.latency: "lognormal(35ms, 0.4)", expect: [safety_violations == 0, needless_elections > 0, needless_elections < 17]}
+  - name: 10 round trips, the same, five heartbeats a timeout
+    set: {raft.election_timeout: 700ms..1400ms, raft.heartbeat_interval: 140ms, network.loss: 2%,
+          network.latency: "lognormal(35ms, 0.4)", expect: [safety_violations == 0, needless_elections <= 3]}
