@@ -3,10 +3,13 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "analysis/base/bundle.h"
 #include "analysis/import/own_files.h"
 #include "analysis/import/pasted.h"
 #include "analysis/import/tree.h"
 #include "scenarios/language/text/characters.h"
+
+#define BUNDLED_MAX 256u /* files in all bundles of an import */
 
 static bool complain_about(struct input *input, const char *file, const char *remedy,
                            const char *message)
@@ -108,6 +111,70 @@ struct import_file *input_open_up_to(struct input *input, const char *path, size
     if (file->text[strspn(file->text, " \t\r\n")] == '\0')
         return complain_about(input, file->name, NULL, "the file is empty"), NULL;
     return file;
+}
+
+/* ---- Bundles --------------------------------------------------------------------------------- */
+
+struct file_list {
+    struct import_file **files;
+    unsigned count, room;
+};
+
+/* Adds the text from `begin` to `end` as a file, unless it is empty. */
+static bool add_part(struct input *input, struct file_list *list, struct import_file part,
+                     const char *begin, const char *end)
+{
+    if (begin + strspn(begin, " \t\r\n") >= end)
+        return true;
+    if (list->count == list->room)
+        return complain_about(input, part.name, "give only the files that are about the cluster",
+                              "the input has too many files");
+    struct import_file *file = arena_take(input->arena, sizeof *file);
+    part.length = (size_t) (end - begin);
+    part.text = arena_text(input->arena, begin, part.length);
+    if (file == NULL || part.text == NULL)
+        return false;
+    *file = part;
+    list->files[list->count++] = file;
+    return true;
+}
+
+/* Each file of a bundle gets its own name and its own numbers of lines. As one file, the settings
+ * of the last member would hide those of the others. */
+static bool add_parts(struct input *input, struct file_list *list, const struct import_file *whole)
+{
+    static const char mark[] = "\xef\xbb\xbf";
+    struct import_file part = *whole;
+    const char *begin = whole->text;
+    for (const char *line = begin, *next; *line != '\0'; line = next) {
+        size_t length = strcspn(line, "\n");
+        next = line + length + (line[length] != '\0');
+        const char *path = bundle_heading(line, &length);
+        if (path == NULL)
+            continue;
+        if (!add_part(input, list, part, begin, line))
+            return false;
+        part.name = or_empty(shown_name(input->arena, text_copy(input->arena, path, length)));
+        part.shown = base_name(part.name);
+        begin = next + (strncmp(next, mark, strlen(mark)) == 0 ? strlen(mark) : 0);
+    }
+    return add_part(input, list, part, begin, whole->text + whole->length);
+}
+
+static bool open_all(struct input *input, const char *const *paths, unsigned count,
+                     struct file_list *list)
+{
+    list->room = count + BUNDLED_MAX;
+    list->files = arena_array(input->arena, list->room, sizeof(struct import_file *));
+    for (unsigned i = 0; i < count && list->files != NULL; i++) {
+        const struct import_file *file = input_open(input, paths[i]);
+        const unsigned before = list->count;
+        if (file == NULL || !add_parts(input, list, file))
+            return false;
+        if (list->count == before)
+            return complain_about(input, file->name, NULL, "the files in it are empty");
+    }
+    return list->files != NULL;
 }
 
 /* ---- Who reads which file -------------------------------------------------------------------- */
@@ -241,14 +308,15 @@ static void read_file(struct input *input, struct import_file *file)
 
 bool input_read(struct input *input, const char *const *paths, unsigned count)
 {
-    input->files = arena_array(input->arena, count + 1, sizeof(struct import_file *));
+    struct file_list list = {0};
+    if (!open_all(input, paths, count, &list))
+        return false;
+    input->files = arena_array(input->arena, list.count + 1, sizeof(struct import_file *));
     for (unsigned pass = 0; pass < 2; pass++) /* .env comes first, because the others use it */
-        for (unsigned i = 0; i < count && input->files != NULL && input_good(input); i++) {
-            if ((strcmp(base_name(paths[i]), ".env") == 0) != (pass == 0))
+        for (unsigned i = 0; i < list.count && input->files != NULL && input_good(input); i++) {
+            struct import_file *file = list.files[i];
+            if ((strcmp(file->shown, ".env") == 0) != (pass == 0))
                 continue;
-            struct import_file *file = input_open(input, paths[i]);
-            if (file == NULL)
-                return false;
             input->files[input->file_count++] = file;
             read_file(input, file);
         }

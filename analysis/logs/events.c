@@ -103,12 +103,12 @@ void events_doubt(struct log_events *e, enum log_doubt_kind kind, uint32_t line)
 }
 
 /* Operators mix the lines of klog, which have no year, with their own. */
-void events_find_year(struct log_events *e, const char *text, size_t length)
+void events_find_year(struct log_events *e, const char *text, size_t length, char line_end)
 {
     const char *end = text + length, *newline;
     for (unsigned i = 0; e->calendar.year == 0 && i < YEAR_LINES; i++, text = newline + 1) {
         char line[256];
-        if ((newline = memchr(text, '\n', (size_t) (end - text))) == NULL)
+        if ((newline = memchr(text, line_end, (size_t) (end - text))) == NULL)
             return;
         (void) snprintf(line, sizeof line, "%.*s", (int) (newline - text), text);
         const struct stamp stamp = stamp_find(line, 1);

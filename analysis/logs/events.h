@@ -109,7 +109,7 @@ bool events_read(struct log_events *e, const char *const *paths, unsigned count,
 
 /* The steps of events_read(). Check e->failure. */
 void events_begin_file(struct log_events *e, const char *path);
-void events_find_year(struct log_events *e, const char *text, size_t length);
+void events_find_year(struct log_events *e, const char *text, size_t length, char line_end);
 void events_begin_section(struct log_events *e, const char *path); /* a file within the file */
 void events_add_line(struct log_events *e, struct log_line *line);
 void events_doubt(struct log_events *e, enum log_doubt_kind kind, uint32_t line);

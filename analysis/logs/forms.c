@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/base/bundle.h"
 #include "analysis/logs/order.h"
 #include "analysis/logs/record_json.h"
 #include "analysis/logs/record_table.h"
@@ -109,7 +110,7 @@ static const char *json_start(const char *at)
         at++;
     if (*at != '{' && *at != '[')
         return NULL;
-    return strchr(*at == '{' ? "\"" : "{[", at[1 + strspn(at + 1, " \r")]) != NULL ? at : NULL;
+    return strchr(*at == '{' ? "\"" : "{[", at[1 + strspn(at + 1, " \t\r")]) != NULL ? at : NULL;
 }
 
 static void take_line(struct forms *f, const struct piece *piece);
@@ -289,11 +290,12 @@ static void take_piece(struct forms *f, const struct piece *piece)
     f->line += piece->begins_line;
     f->may_be_last = piece->may_be_last;
     char *text = piece->text;
-    if (*text == '=' && piece->begins_line && piece->length > 8 && memcmp(text, "==> ", 4) == 0
-        && strcmp(text + piece->length - 4, " <==") == 0) {
+    size_t length = 0;
+    const char *path = piece->begins_line ? bundle_heading(text, &length) : NULL;
+    if (path != NULL) {
         end_section(f);
-        text[piece->length - 4] = '\0'; /* a heading of `tail` */
-        events_begin_section(f->events, text + 4);
+        text[(size_t) (path - text) + length] = '\0';
+        events_begin_section(f->events, path);
     } else if (f->form == FORM_LINES) {
         if (piece->begins_line)
             take_line(f, piece);

@@ -41,8 +41,25 @@ static void show_progress(struct input *in, gzFile file)
         fprintf(stderr, "\r%.0f MB read\033[K", (double) gztell(file) / 1e6);
 }
 
+/* The length of the mark of the byte order that begins the text; or 0. */
+static size_t mark_length(const char *text, size_t length)
+{
+    if (length >= 3 && memcmp(text, "\xef\xbb\xbf", 3) == 0)
+        return 3;
+    const bool is_utf16
+        = length >= 2 && (memcmp(text, "\xff\xfe", 2) == 0 || memcmp(text, "\xfe\xff", 2) == 0);
+    return is_utf16 ? 2 : 0;
+}
+
+/* No form of a log gives a meaning to blanks at the end of a line, or to a mark of the byte order,
+ * which `cat` and `tail` move into the middle of a file. Tabs stay, because they separate cells. */
 static void add_piece(struct input *in, char *text, size_t length, bool ends_line, bool may_be_last)
 {
+    const size_t mark = in->in_line ? 0 : mark_length(text, length);
+    text += mark;
+    length -= mark;
+    while (ends_line && length > 0 && (text[length - 1] == '\r' || text[length - 1] == ' '))
+        length--;
     text[length] = '\0';
     forms_add(in->forms, &(struct piece){text, length, !in->in_line, ends_line, may_be_last});
     in->in_line = !ends_line;
@@ -71,16 +88,14 @@ static size_t count_bytes(const char *at, const char *end, char byte)
 /* Removes the mark of the byte order, and finds out how lines end. */
 static void begin_text(struct input *in)
 {
-    in->buffer[in->filled] = '\0';
-    const size_t mark
-        = strncmp(in->buffer, "\xef\xbb\xbf", 3) == 0 ? 3 : strspn(in->buffer, "\xfe\xff");
+    const size_t mark = mark_length(in->buffer, in->filled);
     in->filled -= mark;
     if (mark > 0)
         memmove(in->buffer, in->buffer + mark, in->filled);
     const char *end = in->buffer + in->filled;
     const size_t returns = count_bytes(in->buffer, end, '\r');
     in->line_end = returns > 0 && count_bytes(in->buffer, end - 1, '\n') == 0 ? '\r' : '\n';
-    events_find_year(in->events, in->buffer, in->filled);
+    events_find_year(in->events, in->buffer, in->filled, in->line_end);
 }
 
 static void take_lines(struct input *in)

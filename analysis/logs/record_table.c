@@ -95,7 +95,7 @@ void record_table_add(struct record_table *t, const char *piece)
                    && (t->state != IN_CELL || t->column + 1 != t->column_count
                        || t->columns[t->column]->meaning != MEANS_MESSAGE)) {
             end_cell(t); /* a message in the last column needs no quotes */
-        } else if (*at != '\r' && (*at != ' ' || t->state == IN_CELL)) {
+        } else if (t->state == IN_CELL ? *at != '\r' : strchr(" \t\r", *at) == NULL) {
             t->damaged |= t->state == AFTER_QUOTE;
             keep(t, *at);
             t->state = IN_CELL;

@@ -57,7 +57,7 @@ static size_t rewrite_valkey(char *line, size_t length)
 struct span wrapper_clean(char *line, size_t length)
 {
     length = remove_colours(line, length);
-    while (length > 0 && (line[length - 1] == '\r' || line[length - 1] == ' '))
+    while (length > 0 && isspace((unsigned char) line[length - 1]))
         line[--length] = '\0';
     if (length > 0 && (line[length - 1] == '"' || line[length - 1] == '}'))
         length = rewrite_valkey(line, length);
