@@ -304,15 +304,23 @@ void case_write_restart(FILE *out, const struct scenario *s)
     fprintf(out, ", for: %s", time);
 }
 
+static sim_ns time_of_sign(char sign, sim_ns prepared_at, sim_ns at)
+{
+    return sign == '@' ? at : sign == '<' ? prepared_at : at + (at - prepared_at) / 4;
+}
+
+sim_ns case_last_fault_at(const struct failure_case *c, sim_ns prepared_at, sim_ns at)
+{
+    return time_of_sign(strchr(fault_patterns[c->kind], '>') != NULL ? '>' : '@', prepared_at, at);
+}
+
 void case_write_faults(FILE *out, const struct scenario *s, const struct failure_case *c,
                        sim_ns prepared_at, sim_ns at)
 {
     for (const char *p = fault_patterns[c->kind]; *p != '\0'; p++) {
         char time[UNIT_TEXT_MAX];
         if (*p == '@' || *p == '<' || *p == '>') {
-            write_duration(time, *p == '@'   ? at
-                                 : *p == '<' ? prepared_at
-                                             : at + (at - prepared_at) / 4);
+            write_duration(time, time_of_sign(*p, prepared_at, at));
             fputs(time, out);
         } else if (*p == '1' || *p == '2') {
             write_selector(out, s, *p == '1' ? c->first : c->second);

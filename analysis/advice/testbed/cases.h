@@ -92,5 +92,7 @@ void case_write_restart(FILE *out, const struct scenario *s);
 /* Writes entries of `faults:` in flow style. Except for such a restart, the failure never ends. */
 void case_write_faults(FILE *out, const struct scenario *s, const struct failure_case *c,
                        sim_ns prepared_at, sim_ns at);
+/* When the last of these entries begins. */
+sim_ns case_last_fault_at(const struct failure_case *c, sim_ns prepared_at, sim_ns at);
 
 #endif

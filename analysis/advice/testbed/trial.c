@@ -98,6 +98,16 @@ static void change_if(struct changes *c, bool needed, const char *key, const cha
         c->list[c->count++] = (struct override){key, value};
 }
 
+/* A window can end before the last fault: a replacement adds its new member later, and a cluster
+ * can stay down from the planned step on. */
+static sim_ns end_of(const struct testbed *testbed, const struct trial *t)
+{
+    const sim_ns end = sim_add(t->at, t->window);
+    const sim_ns last
+        = t->failure != NULL ? case_last_fault_at(t->failure, t->ready, t->at) : t->at;
+    return end >= last ? end : trial_round(testbed, sim_add(last, trial_window(testbed)));
+}
+
 /* The faults are the first change. */
 static void changes_make(struct changes *c, struct arena *arena, const struct testbed *testbed,
                          const struct trial *t)
@@ -110,7 +120,7 @@ static void changes_make(struct changes *c, struct arena *arena, const struct te
     if (t->failure != NULL)
         case_write_faults(out, s, t->failure, t->ready, t->at);
     fputc(']', out);
-    write_duration(c->duration, sim_add(t->at, t->window));
+    write_duration(c->duration, end_of(testbed, t));
 
     change_if(c, true, "faults", builder_close(&b));
     change_if(c, true, "duration", c->duration);

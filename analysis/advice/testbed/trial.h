@@ -17,7 +17,7 @@ struct trial {
     uint64_t seed;
     sim_ns ready;  /* the start and the setup are over */
     sim_ns at;     /* of the failure */
-    sim_ns window; /* the scenario goes on for so long after `at` */
+    sim_ns window; /* the scenario goes on for so long after `at`, and always past its faults */
 };
 
 struct trial_result {
