@@ -153,6 +153,7 @@ static bool find_shortage(const struct work *w, struct outcome *outcome)
     struct shortage s;
     const bool good
         = trial_simulate(w->testbed, &outcome->worst.trial, &record, w->failure)
+          && budget_pay(w->testbed->budget, &record, w->failure) /* the search repeats the run */
           && shortage_find(&record, EVENTS_MAX_DEFAULT, record.result.ended_at, &s, w->failure);
     if (good && s.nodes != NULL) {
         outcome->shortage = shortage_reason(&s);

@@ -6,7 +6,8 @@
 
 #define DAYS_MAX 100.0
 #define PROGRAM_SLOWNESS 30 /* an event in another process takes at least so many times as long */
-#define CACHED_NODES 32
+#define SMALL_NODES 32   /* up to so many nodes, an event takes the usual time */
+#define SLOWING_NODES 10 /* each so many further nodes add the usual time once more */
 #define RUN_SHARES 24  /* a single run may take one of so many shares of the total */
 #define RUN_EVENTS 200 /* making a world and its result takes as long as so many events, */
 #define NODE_EVENTS 20 /* and so many more for each node */
@@ -22,8 +23,10 @@ struct budget budget_of(const struct scenario *scenario, sim_ns asked)
 {
     const struct plugin_origin *origin = plugin_origin_of(scenario);
     const double days = fmin(fmax((double) asked / (double) DAY, 1), DAYS_MAX);
-    /* The state of a large cluster does not fit into the caches, so its events take longer. */
-    const double slowness = fmax(1, (double) (scenario->nodes + scenario->services) / CACHED_NODES);
+    /* The state of a large cluster does not fit into the caches, and some algorithms, such as
+     * ZooKeeper's, count the votes of all members after each message. */
+    const double further = fmax(0, (double) (scenario->nodes + scenario->services) - SMALL_NODES);
+    const double slowness = 1 + further / SLOWING_NODES;
     uint64_t total = (uint64_t) (days * (double) BUDGET_EVENTS / slowness);
     if (origin != NULL && origin->program != NULL)
         total /= PROGRAM_SLOWNESS;
@@ -74,6 +77,7 @@ static uint64_t price_of(const struct run_record *record)
 
 bool budget_spend(struct budget *budget, uint64_t events, struct failure *failure)
 {
+    budget->spent += events;
     budget->left -= events < budget->left ? events : budget->left;
     return !budget_is_spent(budget) || fail(failure);
 }

@@ -35,6 +35,7 @@ extern const char *const budget_part_keys[PART_COUNT], *const budget_part_words[
 struct budget {
     uint64_t total, left;      /* events */
     uint64_t kept;             /* so many of `left` are for a later part */
+    uint64_t spent;            /* also the events of a last run that took more than was left */
     uint32_t untried;          /* bit i: part i did not reach its end */
     struct notebook *notebook; /* results that are paid for already; or NULL */
 };

@@ -67,7 +67,7 @@ static bool finish_task(void *context, size_t number)
 {
     const struct tasks_work *w = context;
     struct budget *own = &w->budgets[number];
-    if (!budget_spend(w->testbed->budget, w->allowance.left - own->left, w->failure))
+    if (!budget_spend(w->testbed->budget, own->spent, w->failure))
         return false;
     if (own->untried != 0)
         return budget_spend(own, own->left, w->failure);
