@@ -17,6 +17,9 @@ test_runtime() {
     bash tests/go/runtime.sh "$conclave" "$programs/ordinary"
     build_go "$programs/server" tests/go ./server
     bash tests/go/servers.sh "$conclave" "$programs/server"
+    build_go "$programs/properties" tests/go ./properties
+    go build -C tests/go -o "$programs/properties-plain" ./properties
+    bash tests/go/properties.sh "$conclave" "$programs"/properties{,-plain}
 }
 
 use_any_go
@@ -26,7 +29,7 @@ build_go "$programs/hashicorp_raft" "$go_examples" ./hashicorp_raft
 build_go "$programs/client_go" "$go_examples" ./client_go
 build_go "$programs/snapshots" "$go_examples" "$PWD/tests/go/snapshots/main.go"
 go test -C tests/go -vet=off conclave/internal/network
-vet_go tests/go ./ordinary ./server
+vet_go tests/go ./ordinary ./server ./properties
 vet_go "$go_examples" "$PWD/tests/go/snapshots/main.go"
 vet_go "$go_examples" ./... conclave conclave/{gobuild,internal/machine,internal/network,hashicorpraft,clientgo}
 bash tests/go/libraries.sh "$conclave" "$programs"

@@ -23,6 +23,19 @@ func inLife(file, head, statements string) edit {
 	return after(file, head, " if "+test+" { "+statements+" };")
 }
 
+// drawsFrom links a package to a function of the additions instead of runtime.rand.
+func drawsFrom(file, function string) edit {
+	const link = "//go:linkname runtime_rand runtime."
+	return edit{file, link + "rand\n", link + function + "\n"}
+}
+
+// yieldsName leaves the symbol of a generator to the additions. Libraries that link to it then draw
+// from the seed. The runtime keeps its own generator, because its draws depend on earlier runs.
+func yieldsName(function string) edit {
+	link := "//go:linkname " + function
+	return edit{"runtime/rand.go", link + "\n", link + " runtime.own_" + function + "\n"}
+}
+
 var edits = []edit{
 	// A goroutine belongs to the life in which it starts, and ends with it.
 	after("runtime/runtime2.go", "\tbubble  *synctestBubble", "; life *conclaveLife"),
@@ -48,8 +61,22 @@ var edits = []edit{
 	inLife("runtime/sema.go", "func internal_sync_nanotime() int64 {", "return conclaveBubble.now"),
 
 	// Random numbers come from the seed. Hash functions have the same keys in every process.
-	after("runtime/rand.go", "\t\"internal/goarch\"", "; \"internal/runtime/sys\""),
-	inLife("runtime/rand.go", "func rand() uint64 {", "return conclaveRand(sys.GetCallerPC())"),
+	// The compiler calls runtime.rand for maps, which get one value for the whole event, because
+	// caches create them on their first use. So every other caller must be led to a stream.
+	inLife("runtime/rand.go", "func rand() uint64 {", "return getg().life.mapSeed"),
+	drawsFrom("math/rand/rand.go", "conclaveNumber"),
+	drawsFrom("math/rand/v2/rand.go", "conclaveNumber"),
+	drawsFrom("hash/maphash/maphash_runtime.go", "conclaveRand"),
+	drawsFrom("net/dnsclient.go", "conclaveRand"),
+	drawsFrom("os/tempfile.go", "conclaveRand"),
+	{"runtime/alg.go", "rand()))) // any kind of NaN\n\tdefault:\n\t\treturn memhash(p, h, 4)", "conclaveRand())))\n\tdefault:\n\t\treturn memhash(p, h, 4)"},
+	{"runtime/alg.go", "rand()))) // any kind of NaN", "conclaveRand())))"},
+	inLife("runtime/rand.go", "func legacy_fastrand() uint32 {", "return uint32(conclaveRand())"),
+	inLife("runtime/rand.go", "func randn(n uint32) uint32 {", "return conclaveCheaprandn(n)"),
+	inLife("runtime/rand.go", "func legacy_fastrand64() uint64 {", "return conclaveRand()"),
+	yieldsName("cheaprand"),
+	yieldsName("cheaprandn"),
+	yieldsName("cheaprand64"),
 	{"runtime/rand.go", "globalRand.state.Init(*seed)", "globalRand.state.Init([32]byte{})"},
 	{"crypto/internal/sysrand/rand.go", "func Read(b []byte) {", "func Read(b []byte) { conclaveEntropy(b) }; func _(b []byte) {"},
 

@@ -8,10 +8,7 @@
 
 package runtime
 
-import (
-	"internal/stringslite"
-	"unsafe"
-)
+import "unsafe"
 
 const (
 	conclaveBoot  = 1e9          // the runtime needs times above zero
@@ -27,8 +24,8 @@ type conclaveLife struct {
 
 	// Separate streams, so that one more select does not change the program's random numbers.
 	// Only numbers and events last longer than an event: see conclaveEnter.
-	numbers, events, order, names conclaveStream
-	mapSeed                       uint64
+	numbers, events, order, others conclaveStream
+	mapSeed                        uint64
 }
 
 var (
@@ -89,7 +86,7 @@ func conclaveEnter(pointer unsafe.Pointer, now, wallOffset int64) {
 	life.wallOffset = wallOffset
 	life.mapSeed = life.events.next()
 	life.order = conclaveStream(life.events.next())
-	life.names = conclaveStream(life.events.next())
+	life.others = conclaveStream(life.events.next())
 	conclaveBubble.now = conclaveBoot + now
 	conclaveRunning = life
 }
@@ -238,20 +235,37 @@ func conclaveOrder(n uint32) uint32 {
 	return cheaprandn(n)
 }
 
-// conclaveRand serves math/rand, temporary files and hash/maphash from streams. Maps get one value
-// for the whole event, because caches create them on their first use.
-func conclaveRand(caller uintptr) uint64 {
-	life := getg().life
-	inlined, frame := newInlineUnwinder(findfunc(caller), caller-1)
-	switch name := inlined.srcFunc(frame).name(); {
-	case stringslite.HasPrefix(name, "math/rand"), stringslite.HasPrefix(name, "runtime.legacy_fastrand"):
+// conclaveNumber serves math/rand.
+//
+//go:linkname conclaveNumber
+func conclaveNumber() uint64 {
+	if life := getg().life; life != nil {
 		conclaveLogDraw()
 		return life.numbers.next()
-	case stringslite.HasPrefix(name, "os."), stringslite.HasPrefix(name, "hash/maphash."):
-		return life.names.next()
 	}
-	return life.mapSeed
+	return rand()
 }
+
+// conclaveRand serves all others but maps: temporary files, hash/maphash, and the libraries that link
+// to the runtime's generators. Pools and caches are among them, so this stream ends with the event.
+//
+//go:linkname conclaveRand
+func conclaveRand() uint64 {
+	if life := getg().life; life != nil {
+		conclaveLogDraw()
+		return life.others.next()
+	}
+	return rand()
+}
+
+//go:linkname conclaveCheaprand runtime.cheaprand
+func conclaveCheaprand() uint32 { return uint32(conclaveRand()) }
+
+//go:linkname conclaveCheaprandn runtime.cheaprandn
+func conclaveCheaprandn(n uint32) uint32 { return uint32(conclaveRand() >> 32 * uint64(n) >> 32) }
+
+//go:linkname conclaveCheaprand64 runtime.cheaprand64
+func conclaveCheaprand64() int64 { return int64(conclaveRand() >> 1) }
 
 // conclaveEntropy replaces the kernel's random bytes. Outside of lives, all processes get the same.
 //
