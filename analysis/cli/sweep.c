@@ -5,8 +5,9 @@
 
 static const struct cli_option option_resume
     = {"--resume", VALUE_FLAG, FILE_NONE, NULL, "continue an interrupted sweep"};
-static const struct cli_option option_replace = {
-    "--replace", VALUE_FLAG, FILE_NONE, NULL, "first delete the database's runs of this scenario"};
+static const struct cli_option option_replace
+    = {"--replace", VALUE_FLAG, FILE_NONE, NULL,
+       "delete the earlier runs when the new ones are complete"};
 static const struct cli_option option_fail_fast
     = {"--fail-fast", VALUE_FLAG, FILE_NONE, NULL, "stop at the first violation"};
 static const struct cli_option option_until
@@ -22,9 +23,6 @@ static enum exit_status run(struct cli *cli)
 {
     if (!cli_check_jobs(cli))
         return EXIT_USAGE;
-    if (cli_given(cli, &option_resume) && cli_given(cli, &option_replace))
-        return cli_fail(EXIT_USAGE, "--resume keeps the stored runs, and --replace deletes them; "
-                                    "give only one of the two");
     const struct sweep_request request = {
         .plan = cli_plan_request(cli, cli_given(cli, &option_until) ? UNTIL_SEEDS : SEEDS),
         .pool = cli_pool_options(cli),
@@ -58,7 +56,9 @@ const struct command sweep_command = {
       "hold\n"
       "the first runs of the same sweep. With --replace it may hold runs of this scenario, also of "
       "an\n"
-      "earlier text. Jobs, shards and interruptions do not change the result.\n"
+      "earlier text. They stay until the new runs are complete; with --variant, the other "
+      "variants\n"
+      "stay for good. Jobs, shards and interruptions do not change the result.\n"
       "In a Slurm array or an indexed Kubernetes job, --shard comes from the environment.\n"
       "--until checks the interval of every variant after each 100 seeds. Such intervals are "
       "slightly\n"

@@ -113,6 +113,7 @@ static const struct json_key {
     {NULL, "runs", "number of runs"},
     {NULL, "broken_runs", "runs with a broken promise"},
     {NULL, "limited_runs", "runs that met a limit of events or memory"},
+    {NULL, "replaced_runs", "earlier runs that --replace deleted"},
     {NULL, "passed", "whether all expectations passed"},
     {NULL, "verdict", "which variant to choose, as a sentence: see `conclave describe verdict`"},
     {NULL, "choice",

@@ -78,8 +78,11 @@ void source_close(struct source *source)
 
 bool source_next(const struct source *source, int64_t *run)
 {
-    if (source->more[TABLE_RUN])
-        *run = sqlite3_column_int64(source->tables[TABLE_RUN], RUN_ID);
+    /* Users can give a run any number. */
+    if (source->more[TABLE_RUN]
+        && __builtin_add_overflow(sqlite3_column_int64(source->tables[TABLE_RUN], RUN_ID),
+                                  source->shift, run))
+        *run = INT64_MAX;
     return source->more[TABLE_RUN];
 }
 
@@ -109,12 +112,13 @@ static bool copy_row(sqlite3_stmt *from, struct rows *target, enum table_id tabl
 bool source_copy(struct source *source, struct rows *target, const char *target_path,
                  struct failure *failure)
 {
-    target->run = sqlite3_column_int64(source->tables[TABLE_RUN], RUN_ID);
+    const int64_t run = sqlite3_column_int64(source->tables[TABLE_RUN], RUN_ID);
+    (void) source_next(source, &target->run);
     for (unsigned i = 0; i < TABLE_COUNT; i++) {
         sqlite3_stmt *from = source->tables[i];
-        while (source->more[i] && sqlite3_column_int64(from, RUN_ID) <= target->run) {
+        while (source->more[i] && sqlite3_column_int64(from, RUN_ID) <= run) {
             /* A row with a lower number is what a deleted run left behind. */
-            if (sqlite3_column_int64(from, RUN_ID) == target->run && !copy_row(from, target, i))
+            if (sqlite3_column_int64(from, RUN_ID) == run && !copy_row(from, target, i))
                 return sqlite3_errcode(target->db) == SQLITE_OK
                            ? failure_set(failure, "out of memory")
                            : failure_set(failure, "%s: %s", target_path,

@@ -10,6 +10,7 @@ struct source {
     struct sqlite3 *db; /* borrowed */
     const char *path;   /* for messages; borrowed */
     int version;        /* of the schema */
+    int64_t shift;      /* is added to the number of each run; 0 after source_open() */
     struct names names;
     struct sqlite3_stmt *tables[TABLE_COUNT]; /* each stands at its next row */
     bool more[TABLE_COUNT];                   /* whether there is such a row */
@@ -20,7 +21,7 @@ bool source_open(struct source *source, struct sqlite3 *db, int version, const c
                  struct failure *failure);
 void source_close(struct source *source);
 
-/* The number of the next run. False: there is none. */
+/* The number that the next run gets. False: there is none. */
 bool source_next(const struct source *source, int64_t *run);
 /* A text that is equal for the runs of one sweep: the version, the build and the scenario file of
  * the next run. Free it with sqlite3_free(). NULL: memory is out. */

@@ -4,6 +4,7 @@
 #include <stddef.h>
 #include <string.h>
 
+#include "analysis/store/numbering.h"
 #include "analysis/store/parameter_view.h"
 
 const struct compact_table compact_tables[COMPACT_TABLE_COUNT] = {
@@ -154,6 +155,9 @@ char *earlier_views_sql(int version, const struct names *names)
 
 char *earlier_additions_sql(int version, const struct names *names)
 {
+    char *view = parameter_view_sql();
+    if (view == NULL)
+        return NULL;
     sqlite3_str *sql = sqlite3_str_new(NULL);
     sqlite3_str_appendall(sql, "SELECT type, name, tbl_name, sql FROM main.sqlite_schema"
                                " WHERE name NOT GLOB 'sqlite_*' AND type || ' ' || name NOT IN (");
@@ -163,7 +167,7 @@ char *earlier_additions_sql(int version, const struct names *names)
         sqlite3_str_appendall(sql, ", 'table origin_text', 'table origin_of_run', 'trigger "
                                    "origin_insert', 'table recording_text'");
     if (version >= 4)
-        sqlite3_str_appendall(sql, ", 'view " PARAMETER_VIEW "'");
+        sqlite3_str_appendall(sql, ", 'table " NUMBERING_TABLE "'");
     for (unsigned i = 0; version == STORE_VERSION_COMPACT && i < COMPACT_TABLE_COUNT; i++)
         sqlite3_str_appendf(sql, ", 'table %s'", compact_tables[i].name);
     for (unsigned i = 0; i < TABLE_COUNT; i++) {
@@ -174,6 +178,7 @@ char *earlier_additions_sql(int version, const struct names *names)
         if (is_table && (table->key == NULL || (version == 1 && i == TABLE_ELECTION)))
             sqlite3_str_appendf(sql, ", 'index %s'", names->index[i]);
     }
-    sqlite3_str_appendall(sql, ") ORDER BY rowid");
+    sqlite3_str_appendf(sql, ") AND sql <> %Q ORDER BY rowid", view);
+    sqlite3_free(view);
     return sqlite3_str_finish(sql);
 }

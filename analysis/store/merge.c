@@ -10,6 +10,7 @@
 #include "analysis/base/interrupt.h"
 #include "analysis/store/copy.h"
 #include "analysis/store/earlier.h"
+#include "analysis/store/numbering.h"
 #include "analysis/store/path.h"
 #include "analysis/store/query.h"
 #include "analysis/store/stored_recordings.h"
@@ -23,6 +24,7 @@ struct merge {
     struct database **databases; /* one for each input, all open at the same time */
     struct source *sources;
     char *identity; /* of the last run: see source_identity() */
+    int64_t offset; /* of the result: see numbering.h */
     struct rows rows;
     struct missing missing;
 };
@@ -54,6 +56,57 @@ static bool read_plan(struct merge *m, sqlite3 *db, int version, const char *pat
     return missing_add_plan(&m->missing, &plan, path, failure);
 }
 
+/* A shard whose replacement has not ended still holds its old runs, and looks complete. */
+static bool is_settled(const char *path, struct failure *failure)
+{
+    char *new_runs = sqlite3_mprintf("%s" PATH_NEW_RUNS, path);
+    if (new_runs == NULL)
+        return failure_set(failure, "out of memory");
+    const bool settled
+        = access(new_runs, F_OK) != 0
+          || failure_set_user(failure,
+                              "%s: still holds its old runs, because `sweep --replace` has not "
+                              "ended. Continue that sweep with --resume, or remove %s to merge the "
+                              "old runs; nothing was written",
+                              path, new_runs);
+    sqlite3_free(new_runs);
+    return settled;
+}
+
+/* Shards that were not replaced equally often number their runs from different offsets. The result
+ * takes the highest. The variants that a replacement has kept have no such common numbering. */
+static bool align_numbers(struct merge *m, struct failure *failure)
+{
+    const struct source *behind = NULL;
+    bool has_kept_runs = false;
+    for (struct source *source = m->sources; source < m->sources + m->count; source++) {
+        int64_t offset, first;
+        if (!numbering_read(source->db, &offset))
+            return failure_set(failure, "%s: %s", source->path, sqlite3_errmsg(source->db));
+        has_kept_runs |= offset > 0 && source_next(source, &first) && first <= offset;
+        source->shift = -offset;
+        if (offset > m->offset)
+            m->offset = offset;
+    }
+    for (struct source *source = m->sources; source < m->sources + m->count; source++) {
+        source->shift += m->offset;
+        if (source->shift > 0)
+            behind = source;
+    }
+    if (behind != NULL && has_kept_runs)
+        return failure_set_user(failure,
+                                "%s: has missed a `sweep --variant … --replace` of the other "
+                                "databases. Repeat it for this shard, or replace all variants in "
+                                "all shards; nothing was written",
+                                behind->path);
+    if (behind != NULL)
+        fprintf(stderr,
+                "warning: %s has missed a `sweep --replace` of the other databases. Check that its "
+                "runs are not older than theirs\n",
+                behind->path);
+    return true;
+}
+
 static bool open_inputs(struct merge *m, struct failure *failure)
 {
     bool good = true;
@@ -63,10 +116,10 @@ static bool open_inputs(struct merge *m, struct failure *failure)
         if (m->databases[i] == NULL)
             return false;
         sqlite3 *db = database_connection(m->databases[i], &version);
-        good = read_plan(m, db, version, m->inputs[i], failure)
+        good = is_settled(m->inputs[i], failure) && read_plan(m, db, version, m->inputs[i], failure)
                && source_open(&m->sources[i], db, version, m->inputs[i], failure);
     }
-    return good;
+    return good && align_numbers(m, failure);
 }
 
 static bool open_output(struct merge *m, struct failure *failure)
@@ -80,7 +133,8 @@ static bool open_output(struct merge *m, struct failure *failure)
                            m->db == NULL ? "out of memory" : sqlite3_errmsg(m->db));
     return (rows_configure(m->db)
             && sqlite3_exec(m->db, "BEGIN IMMEDIATE", NULL, NULL, NULL) == SQLITE_OK
-            && rows_execute(m->db, schema_sql()) && rows_open(&m->rows, m->db))
+            && rows_execute(m->db, schema_sql()) && numbering_write(m->db, m->offset)
+            && rows_open(&m->rows, m->db))
            || fail(m, failure);
 }
 
@@ -234,8 +288,8 @@ static bool copy_runs(struct merge *m, int64_t *runs, struct failure *failure)
         if (!is_of_the_sweep(m, &m->sources[from], failure)
             || !source_copy(&m->sources[from], &m->rows, m->output, failure))
             return false;
-        if (run > 0) /* users can give a run any number */
-            missing_pass(&m->missing, run);
+        if (run > m->offset) /* the others are no part of the plan */
+            missing_pass(&m->missing, run - m->offset);
     }
     missing_pass(&m->missing, INT64_MAX);
     for (unsigned i = 0; i < m->count; i++)

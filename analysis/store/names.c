@@ -3,28 +3,37 @@
 #include <sqlite3.h>
 #include <string.h>
 
+#include "analysis/store/parameter_view.h"
+
 void names_usual(struct names *names)
 {
+    names->is_parameter_view_taken = false;
     for (unsigned i = 0; i < TABLE_COUNT; i++) {
         sqlite3_snprintf(NAME_SIZE, names->table[i], "%s", schema_tables[i].name);
         sqlite3_snprintf(NAME_SIZE, names->index[i], "%s_run", schema_tables[i].name);
     }
 }
 
-/* `is_made`: the file has our table or index already, under one of the two names. */
-static bool choose(char name[NAME_SIZE], sqlite3 *db, bool is_made)
+static bool find(sqlite3 *db, const char *name, bool *found)
 {
     /* Tables, views and indexes share their names, and case does not count. */
     static const char sql[]
         = "SELECT 1 FROM main.sqlite_schema WHERE type <> 'trigger' AND lower(name) = ?";
-    char prefixed[NAME_SIZE];
     sqlite3_stmt *statement;
-    sqlite3_snprintf(NAME_SIZE, prefixed, NAMES_PREFIX "%s", name);
     if (sqlite3_prepare_v2(db, sql, -1, &statement, NULL) != SQLITE_OK)
         return false;
-    (void) sqlite3_bind_text(statement, 1, is_made ? prefixed : name, -1, SQLITE_STATIC);
-    const bool found = sqlite3_step(statement) == SQLITE_ROW;
-    if (sqlite3_finalize(statement) != SQLITE_OK)
+    (void) sqlite3_bind_text(statement, 1, name, -1, SQLITE_STATIC);
+    *found = sqlite3_step(statement) == SQLITE_ROW;
+    return sqlite3_finalize(statement) == SQLITE_OK;
+}
+
+/* `is_made`: the file has our table or index already, under one of the two names. */
+static bool choose(char name[NAME_SIZE], sqlite3 *db, bool is_made)
+{
+    char prefixed[NAME_SIZE];
+    bool found;
+    sqlite3_snprintf(NAME_SIZE, prefixed, NAMES_PREFIX "%s", name);
+    if (!find(db, is_made ? prefixed : name, &found))
         return false;
     if (found)
         memcpy(name, prefixed, strlen(prefixed) + 1);
@@ -41,5 +50,5 @@ bool names_read(struct names *names, struct sqlite3 *db, int version)
                  && choose(names->index[i], db, since <= version)))
             return false;
     }
-    return true;
+    return find(db, PARAMETER_VIEW, &names->is_parameter_view_taken);
 }

@@ -16,6 +16,7 @@ struct sqlite3;
 struct names {
     char table[TABLE_COUNT][NAME_SIZE];
     char index[TABLE_COUNT][NAME_SIZE]; /* on `run_id`; only tables without a key have it */
+    bool is_parameter_view_taken;       /* then a conversion leaves that view out */
 };
 
 /* The names in a new file. */

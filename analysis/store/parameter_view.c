@@ -25,10 +25,10 @@ static void write_number(sqlite3_str *sql, const char *text)
     sqlite3_str_appendall(sql, " END END");
 }
 
-void parameter_view_write(struct sqlite3_str *sql)
+static void write_view(sqlite3_str *sql)
 {
     sqlite3_str_appendall(
-        sql, "CREATE VIEW IF NOT EXISTS " PARAMETER_VIEW " AS SELECT run_id, key, text,"
+        sql, "CREATE VIEW " PARAMETER_VIEW " AS SELECT run_id, key, text,"
              " CASE WHEN low = high THEN low END AS value,"
              " CASE WHEN high NOT NULL THEN low END AS low,"
              " CASE WHEN low NOT NULL THEN high END AS high FROM (SELECT run_id, key, text,");
@@ -42,5 +42,12 @@ void parameter_view_write(struct sqlite3_str *sql)
                           " trim(substr(p.value, 1, instr(p.value || '..', '..') - 1)) AS head,"
                           " trim(CASE instr(p.value, '..') WHEN 0 THEN p.value"
                           " ELSE substr(p.value, instr(p.value, '..') + 2) END) AS tail"
-                          " FROM run, json_each(run.parameters) AS p));");
+                          " FROM run, json_each(run.parameters) AS p))");
+}
+
+char *parameter_view_sql(void)
+{
+    sqlite3_str *sql = sqlite3_str_new(NULL);
+    write_view(sql);
+    return sqlite3_str_finish(sql);
 }

@@ -6,9 +6,9 @@
 
 #define PARAMETER_VIEW "parameter_value"
 
-struct sqlite3_str;
-
-/* Appends the SQL that makes the view, unless the user has a table or view of this name. */
-void parameter_view_write(struct sqlite3_str *sql);
+/* The statement that makes the view, as `sqlite_schema` shows it. Only this text tells our view
+ * from a user's view of the same name, so it must not change. Free it with sqlite3_free(). NULL:
+ * memory is out. */
+char *parameter_view_sql(void);
 
 #endif

@@ -4,6 +4,9 @@
 
 #include "analysis/base/failure.h"
 
+/* `sweep --replace` adds this to the name of a database, for the file in which its runs wait. */
+#define PATH_NEW_RUNS ".new-runs"
+
 /* SQLite takes some names for something else than a file: `:memory:`, or `file:a?mode=memory`. This
  * function returns a name of the same file that SQLite takes as it is. The caller frees the name.
  * NULL: memory is out. */

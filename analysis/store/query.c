@@ -9,6 +9,7 @@
 #include <unistd.h>
 
 #include "analysis/store/earlier.h"
+#include "analysis/store/numbering.h"
 #include "analysis/store/path.h"
 #include "analysis/store/rows.h"
 
@@ -20,6 +21,9 @@ struct database {
     char *path;
     int version; /* of the file's schema */
     int64_t observed;
+    bool has_offset;
+    int64_t offset;        /* see numbering.h */
+    unsigned data_version; /* SQLite's count of changes when `offset` was read */
 };
 
 struct database_row {
@@ -42,6 +46,28 @@ static bool fail(const struct database *d, struct failure *failure)
     if (path_explain_read_only(d->path, sqlite3_extended_errcode(d->db), failure))
         return false;
     return failure_set(failure, "%s: %s", d->path, sqlite3_errmsg(d->db));
+}
+
+/* A command asks many queries, and must not mix old runs with those that have replaced them. Each
+ * replacement raises the offset. */
+static bool has_same_runs(struct database *d, struct failure *failure)
+{
+    unsigned version = 0;
+    int64_t offset;
+    (void) sqlite3_file_control(d->db, "main", SQLITE_FCNTL_DATA_VERSION, &version);
+    if (d->has_offset && version == d->data_version)
+        return true;
+    if (!numbering_read(d->db, &offset))
+        return fail(d, failure);
+    if (d->has_offset && offset != d->offset)
+        return failure_set(failure,
+                           "%s: a sweep replaced the runs while this command read them; repeat "
+                           "the command",
+                           d->path);
+    d->has_offset = true;
+    d->offset = offset;
+    d->data_version = version;
+    return true;
 }
 
 static bool take_number(void *context, const struct database_row *row)
@@ -184,7 +210,7 @@ bool database_each(struct database *d, const char *sql, const char *const *texts
         go_on = visitor(context, &row);
     bool done = !go_on || code == SQLITE_DONE || fail(d, failure);
     sqlite3_finalize(row.statement);
-    return done;
+    return done && has_same_runs(d, failure);
 }
 
 struct database_cursor *cursor_open(struct database *d, const char *sql, struct failure *failure)
@@ -235,6 +261,7 @@ bool cursor_close(struct database_cursor *cursor, struct failure *failure)
     bool good = cursor->code == SQLITE_ROW || cursor->code == SQLITE_DONE
                 || fail(cursor->database, failure);
     (void) sqlite3_finalize(cursor->row.statement);
+    good = good && has_same_runs(cursor->database, failure);
     free(cursor);
     return good;
 }

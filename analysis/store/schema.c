@@ -243,13 +243,20 @@ static void write_table(sqlite3_str *sql, enum table_id id, const char *name, co
     sqlite3_str_appendall(sql, ");");
 }
 
-static void write_finish(sqlite3_str *sql, int version, const struct names *names)
+/* Ends `sql` and returns its text. */
+static char *finish(sqlite3_str *sql, int version, const struct names *names)
 {
+    char *view = parameter_view_sql();
+    if (view == NULL) {
+        sqlite3_free(sqlite3_str_finish(sql));
+        return NULL;
+    }
     for (unsigned i = 0; i < TABLE_COUNT; i++)
         if (schema_tables[i].key == NULL && schema_tables[i].since > version)
             sqlite3_str_appendf(sql, "CREATE INDEX %s ON %s (run_id);", names->index[i],
                                 names->table[i]);
-    parameter_view_write(sql);
+    if (!names->is_parameter_view_taken)
+        sqlite3_str_appendf(sql, "%s;", view);
     /* Most clients, the sqlite3 shell too, ignore foreign keys unless the user turns them on. */
     sqlite3_str_appendall(sql, "CREATE TRIGGER run_delete AFTER DELETE ON run BEGIN");
     for (unsigned i = TABLE_RUN + 1; i < TABLE_COUNT; i++)
@@ -257,6 +264,8 @@ static void write_finish(sqlite3_str *sql, int version, const struct names *name
                             i == TABLE_ORIGIN ? "origin_of_run" : names->table[i]);
     sqlite3_str_appendf(sql, " END; PRAGMA application_id = %d; PRAGMA user_version = %d;",
                         STORE_APPLICATION_ID, STORE_VERSION);
+    sqlite3_free(view);
+    return sqlite3_str_finish(sql);
 }
 
 char *schema_sql(void)
@@ -267,8 +276,7 @@ char *schema_sql(void)
     write_private(sql, 0);
     for (unsigned i = 0; i < TABLE_COUNT; i++)
         write_table(sql, i, names.table[i], "");
-    write_finish(sql, 0, &names);
-    return sqlite3_str_finish(sql);
+    return finish(sql, 0, &names);
 }
 
 char *schema_columns_sql(enum table_id id)
@@ -295,7 +303,5 @@ char *schema_table_sql(enum table_id id, const char *name, const char *more)
 
 char *schema_finish_sql(int version, const struct names *names)
 {
-    sqlite3_str *sql = sqlite3_str_new(NULL);
-    write_finish(sql, version, names);
-    return sqlite3_str_finish(sql);
+    return finish(sqlite3_str_new(NULL), version, names);
 }

@@ -7,7 +7,9 @@
  * and `origin_of_run` points to them. `sweep` is private, too: see analysis/store/sweep_plan.h.
  *
  * To store more, declare a table, or a column at the end of its table, with `since`. Then write its
- * values in writer.c. A released schema never changes without a new STORE_VERSION. */
+ * values in writer.c. A released schema never changes without a new STORE_VERSION. The name of each
+ * new table, view, index and trigger begins with `conclave_`, because all other names belong to the
+ * users. The test `database_names` enforces this. */
 #ifndef CONCLAVE_STORE_SCHEMA_H
 #define CONCLAVE_STORE_SCHEMA_H
 
@@ -79,5 +81,6 @@ char *schema_finish_sql(int version, const struct names *names);
 /* The `outcome` of a run that comes from logs. A database has only such runs, or none of them. */
 #define OUTCOME_OBSERVED "observed"
 #define IS_OBSERVED_SQL "SELECT outcome = '" OUTCOME_OBSERVED "' FROM run LIMIT 1"
+#define NEVER_SHARE "%s: observed and simulated runs never share a database; give --db another file"
 
 #endif

@@ -11,7 +11,8 @@
 struct sqlite3;
 
 /* The runs have the numbers 1 to variant_count * seed_count: first all seeds of the first variant,
- * and so on. Shard i has the runs of which the number minus 1, modulo shard_count, is i. */
+ * and so on. Shard i has the runs of which the number minus 1, modulo shard_count, is i. The
+ * database adds the offset of numbering.h. */
 struct sweep_plan {
     uint64_t variant_count, seed_first, seed_count;
     uint64_t shard_count; /* 1 after all shards were merged */

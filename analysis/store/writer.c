@@ -1,5 +1,6 @@
 #include "analysis/store/writer.h"
 
+#include <errno.h>
 #include <fcntl.h>
 #include <inttypes.h>
 #include <sqlite3.h>
@@ -9,10 +10,11 @@
 #include <unistd.h>
 
 #include "analysis/base/build.h"
-#include "analysis/base/phrase.h"
 #include "analysis/store/claim.h"
 #include "analysis/store/convert.h"
+#include "analysis/store/copy.h"
 #include "analysis/store/inputs.h"
+#include "analysis/store/numbering.h"
 #include "analysis/store/path.h"
 #include "analysis/store/result_rows.h"
 #include "analysis/store/settings.h"
@@ -25,19 +27,23 @@ struct store {
     sqlite3 *db;
     struct rows rows; /* open after the first store_begin() */
     int64_t last_run; /* the highest number of a run */
+    int64_t offset;   /* see numbering.h; known after store_resume() */
     char *path;
     int file; /* holds the claim; closing it before the database would end SQLite's locks */
-    bool made, committed, in_transaction, ready, observed, replaces;
+    bool made, committed, in_transaction, ready, observed;
     bool locked; /* the last failure: another process holds the database */
     /* The origin of the last run, because the next one usually has the same. */
     const struct scenario *scenario;
     char *settings;
     const char *inputs;
     struct arena texts; /* holds `inputs` */
+    struct arena words; /* about the old runs */
 };
 
 static bool fail(struct store *s, struct failure *failure, const char *doing)
 {
+    if (failure->set) /* the cause is known already */
+        return false;
     int code = sqlite3_extended_errcode(s->db);
     if (code == SQLITE_OK || code == SQLITE_ROW || code == SQLITE_DONE) /* not SQLite's failure */
         return failure_set(failure, "out of memory");
@@ -206,25 +212,30 @@ static bool make_ready(struct store *s, struct failure *failure)
     return s->ready;
 }
 
-bool store_begin(struct store *s, struct failure *failure)
+static bool begin(struct store *s, const char *sql, struct failure *failure)
 {
     s->locked = false;
-    if (!execute(s, "BEGIN IMMEDIATE", "beginning to write", failure))
+    if (!execute(s, sql, "beginning to write", failure))
         return false;
     s->in_transaction = true;
     if (!s->ready && !make_ready(s, failure))
         return roll_back(s);
     /* Another process may have written since the last transaction. */
-    int64_t observed = s->observed;
+    int64_t observed = s->observed, offset;
+    if (!numbering_read(s->db, &offset))
+        return fail(s, failure, "reading the database") || roll_back(s);
     if (!read_number(s, "SELECT max(id) FROM run", &s->last_run, failure)
         || (s->last_run > 0 && !read_number(s, IS_OBSERVED_SQL, &observed, failure)))
         return roll_back(s);
-    return observed == s->observed
-           || failure_set_user(
-               failure,
-               "%s: observed and simulated runs never share a database; give --db another file",
-               s->path)
+    if (offset > s->last_run)
+        s->last_run = offset;
+    return observed == s->observed || failure_set_user(failure, NEVER_SHARE, s->path)
            || roll_back(s);
+}
+
+bool store_begin(struct store *s, struct failure *failure)
+{
+    return begin(s, "BEGIN IMMEDIATE", failure);
 }
 
 bool store_write_observed(struct store *s, bool (*write)(struct rows *, const void *),
@@ -272,23 +283,16 @@ static bool end_note(struct store *s, bool written, const char *doing, struct fa
     return true;
 }
 
-/* The trigger of `run` deletes the rows of each run. The user's own tables stay. */
-static bool delete_runs(struct store *s)
-{
-    return sqlite3_exec(s->db,
-                        "DELETE FROM run; DELETE FROM origin_text; DELETE FROM sweep;"
-                        " DROP TABLE IF EXISTS recording_text; DROP TABLE IF EXISTS tune_advice",
-                        NULL, NULL, NULL)
-           == SQLITE_OK;
-}
-
 bool store_plan(struct store *s, const struct sweep_plan *plan, struct failure *failure)
 {
     return store_begin(s, failure)
-           && end_note(s,
-                       (!s->replaces || delete_runs(s))
-                           && (plan == NULL || sweep_plan_write(s->db, plan)),
+           && end_note(s, plan == NULL || sweep_plan_write(s->db, plan),
                        "writing the plan of the sweep", failure);
+}
+
+bool store_read_plan(struct store *s, struct sweep_plan *plan, struct failure *failure)
+{
+    return sweep_plan_read(s->db, plan) || fail(s, failure, "reading the plan of the sweep");
 }
 
 bool store_advice(struct store *s, const struct stored_advice *advice, struct failure *failure)
@@ -325,105 +329,106 @@ void store_close(struct store *s)
         (void) close(s->file);
     free(s->settings);
     arena_free(&s->texts);
+    arena_free(&s->words);
     free(s->path);
     free(s);
 }
 
-static bool refuse_other_scenario(const struct store *s, const char *title, struct failure *failure)
+bool store_remove(struct store *s, struct failure *failure)
 {
-    return failure_set_user(failure,
-                            "%s: holds runs of another scenario, `%s`; give --db another file, or "
-                            "remove it; nothing was written",
-                            s->path, title);
+    const bool removed
+        = unlink(s->path) == 0
+          || failure_set(failure, "%s: cannot remove this file: %s", s->path, strerror(errno));
+    s->made = false;
+    store_close(s);
+    return removed;
 }
 
-/* Says why the run in the row (its scenario, version and build) is not of the same sweep. */
-static void explain_stranger(const struct store *s, const struct scenario *scenario,
-                             sqlite3_stmt *row, struct failure *failure)
+/* ---- Sweeps ---------------------------------------------------------------------------------- */
+
+static struct old_runs old_runs_of(struct store *s, const struct sweep_scope *scope,
+                                   struct failure *failure)
 {
-    static const char advice[]
-        = "; give --db another file, or delete these runs with --replace; nothing was written";
-    const char *title = (const char *) sqlite3_column_text(row, 0);
-    const char *version = (const char *) sqlite3_column_text(row, 1);
-    const char *build = (const char *) sqlite3_column_text(row, 2);
-    if (title == NULL || version == NULL || build == NULL)
-        (void) failure_set(failure, "out of memory");
-    else if (strcmp(title, scenario->title) != 0)
-        (void) refuse_other_scenario(s, title, failure);
-    else if (strcmp(version, CONCLAVE_VERSION) != 0 || strcmp(build, build_digest) != 0)
-        (void) failure_set_user(
-            failure, "%s: holds runs of version %s%s%s of the program, this is %s+%s%s", s->path,
-            version, *build == '\0' ? "" : "+", build, CONCLAVE_VERSION, build_digest, advice);
-    else
-        (void) failure_set_user(failure, "%s: holds runs of this scenario as its file was before%s",
-                                s->path, advice);
+    return (struct old_runs){s->db, s->path, scope, &s->words, failure};
 }
 
-/* Looks for a stored run that cannot be of the same sweep. Returns true with *failure if there is
- * one. */
-static bool find_stranger(struct store *s, const struct scenario *scenario, struct failure *failure)
-{
-    static const char new_sql[] = "SELECT scenario, version, o.build FROM run JOIN origin AS o"
-                                  " ON o.run_id = id WHERE scenario_text <> ? OR version <> ?"
-                                  " OR o.build <> ? LIMIT 1";
-    static const char old_sql[] = "SELECT scenario, version, '' FROM run"
-                                  " WHERE scenario_text <> ? OR version <> ? OR '' <> ? LIMIT 1";
-    int64_t schema;
-    if (!read_number(s, "PRAGMA user_version", &schema, failure))
-        return true;
-    const char *sql = schema < schema_tables[TABLE_ORIGIN].since ? old_sql : new_sql;
-    sqlite3_stmt *statement;
-    if (sqlite3_prepare_v2(s->db, sql, -1, &statement, NULL) != SQLITE_OK)
-        return !fail(s, failure, "reading the runs");
-    sqlite3_bind_text(statement, 1, scenario->text, -1, SQLITE_STATIC);
-    sqlite3_bind_text(statement, 2, CONCLAVE_VERSION, -1, SQLITE_STATIC);
-    sqlite3_bind_text(statement, 3, build_digest, -1, SQLITE_STATIC);
-    int step = sqlite3_step(statement);
-    if (step == SQLITE_ROW)
-        explain_stranger(s, scenario, statement, failure);
-    else if (step != SQLITE_DONE)
-        fail(s, failure, "reading the runs");
-    sqlite3_finalize(statement);
-    return failure->set;
-}
-
-bool store_resume(struct store *s, const struct scenario *scenario, bool resume, uint64_t *first,
+bool store_resume(struct store *s, const struct sweep_scope *scope, bool resume, uint64_t *first,
                   struct failure *failure)
 {
-    int64_t highest = 0, count = 0;
+    const struct old_runs old = old_runs_of(s, scope, failure);
+    int64_t highest = 0;
+    if (!old_runs_allow_more(&old, resume) || !numbering_read(s->db, &s->offset))
+        return fail(s, failure, "reading the runs");
     if (!read_number(s, "SELECT coalesce(max(id), 0) FROM run", &highest, failure))
         return false;
-    *first = (uint64_t) highest;
-    if (highest == 0)
-        return true;
-    if (find_stranger(s, scenario, failure))
-        return false;
-    return resume
-           || (read_number(s, "SELECT count(*) FROM run", &count, failure)
-               && failure_set_user(failure,
-                                   "%s: already holds %" PRId64 " %s of this scenario; "
-                                   "continue with --resume, start anew with --replace, or choose "
-                                   "another file with --db",
-                                   s->path, count, plural((uint64_t) count, "run", "runs")));
+    *first = highest > s->offset ? (uint64_t) (highest - s->offset) : 0;
+    return true;
 }
 
-bool store_replace(struct store *s, const struct scenario *scenario, struct failure *failure)
+int64_t store_offset(const struct store *s)
 {
-    sqlite3_stmt *statement;
-    if (sqlite3_prepare_v2(s->db, "SELECT scenario FROM run WHERE scenario <> ? LIMIT 1", -1,
-                           &statement, NULL)
-        != SQLITE_OK)
+    return s->offset;
+}
+
+bool store_is_unused(struct store *s, bool *is_unused, struct failure *failure)
+{
+    int64_t last, runs = 0;
+    if (!numbering_last(s->db, &last))
         return fail(s, failure, "reading the runs");
-    sqlite3_bind_text(statement, 1, scenario->title, -1, SQLITE_STATIC);
-    const int step = sqlite3_step(statement);
-    const unsigned char *title = step == SQLITE_ROW ? sqlite3_column_text(statement, 0) : NULL;
-    if (title != NULL)
-        (void) refuse_other_scenario(s, (const char *) title, failure);
-    else if (step != SQLITE_DONE)
-        (void) fail(s, failure, "reading the runs");
-    sqlite3_finalize(statement);
-    s->replaces = step == SQLITE_DONE;
-    return s->replaces;
+    if (!read_number(s, "SELECT EXISTS (SELECT 1 FROM run)", &runs, failure))
+        return false;
+    *is_unused = last == 0 && runs == 0;
+    return true;
+}
+
+static bool find_new_offset(struct store *s, int64_t *offset, struct failure *failure)
+{
+    if (!numbering_last(s->db, offset))
+        return fail(s, failure, "reading the runs");
+    return *offset <= NUMBERING_OFFSET_MAX
+           || failure_set_user(failure,
+                               "%s: the numbers of its runs are too high for more runs; give --db "
+                               "another file; nothing was written",
+                               s->path);
+}
+
+bool store_may_replace(struct store *s, const struct sweep_scope *scope,
+                       struct replacement *replacement, struct failure *failure)
+{
+    const struct old_runs old = old_runs_of(s, scope, failure);
+    int64_t offset;
+    return (old_runs_allow_replacement(&old, replacement) || fail(s, failure, "reading the runs"))
+           && find_new_offset(s, &offset, failure);
+}
+
+static bool copy_runs(struct store *s, struct store *from, int64_t offset, struct failure *failure)
+{
+    struct source source;
+    int64_t run;
+    bool good = source_open(&source, from->db, STORE_VERSION, from->path, failure);
+    source.shift = offset;
+    while (good && source_next(&source, &run))
+        good = source_copy(&source, &s->rows, s->path, failure);
+    source_close(&source);
+    return good && stored_recordings_copy(from->db, s->db);
+}
+
+bool store_replace(struct store *s, const struct sweep_scope *scope, struct store *from,
+                   struct replacement *replacement, struct failure *failure)
+{
+    const struct old_runs old = old_runs_of(s, scope, failure);
+    struct sweep_plan plan;
+    int64_t offset;
+    /* A large transaction would wait for a reader again and again, so it waits once, now. */
+    if (!store_read_plan(from, &plan, failure) || !begin(s, "BEGIN EXCLUSIVE", failure))
+        return false;
+    /* The user's own SQL may have changed the old runs since the sweep began. */
+    const bool replaced = store_may_replace(s, scope, replacement, failure)
+                          && find_new_offset(s, &offset, failure) && old_runs_delete(&old)
+                          && numbering_write(s->db, offset)
+                          && (plan.variant_count == 0 || sweep_plan_write(s->db, &plan))
+                          && copy_runs(s, from, offset, failure);
+    return replaced ? store_commit(s, failure) : fail(s, failure, "replacing runs") || roll_back(s);
 }
 
 /* ---- Writing a run --------------------------------------------------------------------------- */

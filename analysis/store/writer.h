@@ -4,6 +4,7 @@
 
 #include "analysis/base/failure.h"
 #include "analysis/base/run_record.h"
+#include "analysis/store/old_runs.h"
 #include "analysis/store/sweep_plan.h"
 
 struct store;
@@ -34,19 +35,30 @@ bool store_write_observed(struct store *s, bool (*write)(struct rows *, const vo
                           const void *context, struct failure *failure);
 
 /* Prepares a sweep, which stores its runs in the order of their numbers. *first becomes the highest
- * number that is stored. Without `resume` the database must be empty. With `resume`, the stored
- * runs must have the same scenario text and the same build of the program. False: *failure says
- * why. */
-bool store_resume(struct store *s, const struct scenario *scenario, bool resume, uint64_t *first,
+ * number that is stored, less store_offset(). Without `resume` the database must be empty. With
+ * `resume`, the stored runs must have the same scenario text and the same build of the program.
+ * This function and the next ones return false with *failure. */
+bool store_resume(struct store *s, const struct sweep_scope *scope, bool resume, uint64_t *first,
                   struct failure *failure);
+/* After store_resume(): what the sweep adds to the numbers of its runs; see numbering.h. */
+int64_t store_offset(const struct store *s);
+/* Whether the database has no runs, and no sweep has planned any. */
+bool store_is_unused(struct store *s, bool *is_unused, struct failure *failure);
 
-/* The other way to prepare a sweep: store_plan() will delete all runs. They must be of a scenario
- * with the same title; its text and the program may have changed. False: *failure says why. */
-bool store_replace(struct store *s, const struct scenario *scenario, struct failure *failure);
+/* Says what store_replace() would do, or why it would refuse; see old_runs.h. The words of
+ * *replacement are valid until store_close(). */
+bool store_may_replace(struct store *s, const struct sweep_scope *scope,
+                       struct replacement *replacement, struct failure *failure);
+/* Puts the runs and the plan of `from` in the place of the old runs, in one transaction. The new
+ * runs get numbers that the database has not used. `from` has today's schema, and stays. */
+bool store_replace(struct store *s, const struct sweep_scope *scope, struct store *from,
+                   struct replacement *replacement, struct failure *failure);
 
 /* Stores what a sweep is going to run; NULL: its runs have gaps in their numbers. Call it before
  * the first run, outside a transaction. */
 bool store_plan(struct store *s, const struct sweep_plan *plan, struct failure *failure);
+/* All fields become 0 if the database has no plan. */
+bool store_read_plan(struct store *s, struct sweep_plan *plan, struct failure *failure);
 
 /* Stores the answer of `tune` (stored_advice.h), unless the database also has runs of another
  * scenario. Call it after the last run, outside a transaction. */
@@ -62,5 +74,7 @@ bool store_is_locked(const struct store *s);
 /* Closes the database, and rolls an open transaction back. Removes a file that store_open() made if
  * nothing was committed to it, and no other store has it open. NULL is fine. */
 void store_close(struct store *s);
+/* Removes the file with all its runs, and closes the store in any case. */
+bool store_remove(struct store *s, struct failure *failure);
 
 #endif

@@ -4,6 +4,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "analysis/store/query.h"
 #include "analysis/store/schema.h"
 #include "analysis/store/stored_run.h"
 #include "analysis/store/stored_wording.h"
@@ -315,5 +316,42 @@ Test(store, questions_about_ten_times_as_many_runs_take_ten_times_as_long)
     finished_close(&f);
     free(few);
     free(many);
+    remove_folder(folder);
+}
+
+static bool skip_row(void *context, const struct database_row *row)
+{
+    (void) context, (void) row;
+    return true;
+}
+
+Test(store, a_reader_sees_added_runs_but_never_mixes_old_runs_with_their_replacement)
+{
+    char *folder = make_folder(), *path = path_in(folder, "a.db"), *next = path_in(folder, "b.db");
+    struct finished f = finish_run(crash, 7);
+    struct failure failure = {0};
+    struct replacement replacement;
+    store_run(path, &f.record, 1);
+    store_run(next, &f.record, 1);
+    struct database *d = database_open(path, &failure);
+    cr_assert_not_null(d);
+    store_run(path, &f.record, 2);
+    cr_expect(database_each(d, "SELECT id FROM run", NULL, 0, skip_row, NULL, &failure));
+
+    struct store *s = store_open_alone(path, &failure), *from = store_open_alone(next, &failure);
+    cr_assert(s != NULL && from != NULL);
+    cr_assert(store_replace(s, &(struct sweep_scope){.scenario = f.scenario}, from, &replacement,
+                            &failure));
+    cr_expect_eq(replacement.deleted, 2);
+    cr_expect_eq(number_in(path, "SELECT id FROM run"), 3);
+    cr_expect_not(database_each(d, "SELECT id FROM run", NULL, 0, skip_row, NULL, &failure));
+    cr_expect_not_null(strstr(failure_text(&failure), "repeat the command"));
+    failure_clear(&failure);
+    database_close(d);
+    store_close(from);
+    store_close(s);
+    finished_close(&f);
+    free(next);
+    free(path);
     remove_folder(folder);
 }

@@ -127,7 +127,8 @@ Test(store_convert, a_command_that_refuses_leaves_the_file_as_it_was)
     char *folder = make_folder(), *path = copy_of(released[0], folder);
     struct store *s = store_open(path, &failure);
     cr_assert_not_null(s);
-    cr_expect_not(store_resume(s, f.scenario, true, &first, &failure));
+    cr_expect_not(
+        store_resume(s, &(struct sweep_scope){.scenario = f.scenario}, true, &first, &failure));
     cr_expect(failure.user);
     failure_clear(&failure);
     store_close(s);

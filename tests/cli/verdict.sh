@@ -173,13 +173,14 @@ rm -f ./*.db
 cp "$root/scenarios/quickstart.yaml" mine.yaml
 plain() { ends_with "$1" sweep "${@:3}" --seeds 1..2 && inside err says "$2"; } # STATUS WORDS ARGUMENT…
 plain 0 "stored in mine.db" mine.yaml
-plain 2 "mine.db: already holds 2 runs of this scenario; continue with --resume, start anew with --replace, or choose another file with --db" mine.yaml
+plain 2 "mine.db: already holds 2 runs of this scenario; continue with --resume, or choose another file with --db. --replace would delete 2 runs" mine.yaml
 plain 0 "0 runs in" mine.yaml --resume
 plain 2 "mine.db: holds runs of another scenario, \`Quick start" "$root/scenarios/raft-figure-16.yaml" --db mine.db
 plain 2 "mine.db: holds runs of another scenario, \`Quick start" "$root/scenarios/raft-figure-16.yaml" --db mine.db --resume
 sed -i 's/^duration: .*/duration: 31s/' mine.yaml
-plain 2 "mine.db: holds runs of this scenario as its file was before" mine.yaml
-plain 2 "mine.db: holds runs of this scenario as its file was before" mine.yaml --resume
+plain 2 "mine.db: holds runs of a scenario with the same title but another text" mine.yaml
+plain 2 "mine.db: holds runs of a scenario with the same title but another text" mine.yaml --resume
+cp "$root/scenarios/quickstart.yaml" mine.yaml
 sqlite3 mine.db "UPDATE run SET version = '0.0.1'"
 plain 2 "mine.db: holds runs of version 0.0.1+" mine.yaml
 plain 0 "stored in results.db" - < mine.yaml

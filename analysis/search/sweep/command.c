@@ -33,7 +33,7 @@ static bool consume(void *context, uint64_t round_index, struct run_record *reco
     if (s->until != NULL)
         until_add(s->until, plan_variant(s->plan, index), record);
     bool broken = run_record_broken(record) > 0;
-    if (!sweep_store(s, record, (int64_t) index + 1))
+    if (!sweep_store(s, record, s->offset + (int64_t) index + 1))
         return false;
     sweep_show_progress(s, seconds_now());
     return !(s->fail_fast && broken);
@@ -90,6 +90,10 @@ static enum exit_status sweep_into(struct sweep *s, const struct pool_options *o
         return cli_fail(
             EXIT_MACHINE, "out of memory%s; the first %" PRIu64 " runs are stored in %s",
             s->request->causes ? ", or a run is too long for --causes" : "", s->done, s->db);
+    /* --fail-fast can stop at the very last run. */
+    const bool is_complete = end == POOL_DONE || (end == POOL_STOPPED && s->done == s->wanted);
+    if (s->old_store != NULL && is_complete && !sweep_replace(s))
+        return cli_fail_with(&s->failure);
     return sweep_verdict(s, end);
 }
 
@@ -141,14 +145,10 @@ static enum exit_status sweep_plan(const struct sweep_request *request, const st
     const bool ready
         = !s.failure.set && arena_check(&s.arena, &s.failure)
           && (request->db != NULL || claims_add(CLAIM_DATABASE, s.db, "--db", &s.failure))
-          && (s.store = store_open_alone(s.db, &s.failure)) != NULL
-          && (request->replace ? store_replace(s.store, plan->scenarios[0], &s.failure)
-                               : store_resume(s.store, plan->scenarios[0], request->resume,
-                                              &options.first, &s.failure))
-          && (options.first == 0 || sweep_recall(&s));
+          && sweep_open(&s, &options.first);
     const enum exit_status status = ready ? sweep_into(&s, &options) : cli_fail_with(&s.failure);
     sweep_store_forget(&s);
-    store_close(s.store);
+    sweep_close(&s, ready);
     until_close(&until);
     arena_free(&s.arena);
     return status;

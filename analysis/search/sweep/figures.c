@@ -72,11 +72,26 @@ static bool find_variants(struct figures *figures)
     return good;
 }
 
+/* The result speaks only of the sweep's own variants, not of those that --replace has kept. */
+static bool read_groups(struct sweep *s, struct database *d, struct run_groups *groups,
+                        struct failure *failure)
+{
+    if (s->kept == 0)
+        return groups_read(d, NULL, groups, failure);
+    const char **wanted = arena_array(&s->arena, s->plan->variant_count + 1, sizeof *wanted);
+    if (wanted == NULL)
+        return failure_set(failure, "out of memory");
+    for (unsigned v = 0, count = 0; v < s->plan->variant_count; v++)
+        if (s->promises[v].shown + s->promises[v].failures > 0)
+            wanted[count++] = s->plan->names[v];
+    return groups_read(d, wanted, groups, failure);
+}
+
 bool figures_read(struct sweep *s, struct figures *figures, struct failure *failure)
 {
     *figures = (struct figures){.plan = s->plan, .arena = &s->arena};
     struct database *d = database_open(s->db, failure);
-    bool read = d != NULL && groups_read(d, NULL, &figures->groups, failure)
+    bool read = d != NULL && read_groups(s, d, &figures->groups, failure)
                 && (find_variants(figures) || failure_set(failure, "out of memory"));
     for (unsigned i = 0; read && i < FIGURE_TABLES; i++) {
         uint32_t metric = metric_find(metrics[i], strlen(metrics[i]));

@@ -99,6 +99,7 @@ void sweep_print_json(const struct sweep *s, const struct figures *figures, bool
     json_unsigned(&j, "runs", s->before + s->done);
     json_unsigned(&j, "broken_runs", s->broken_runs);
     json_unsigned(&j, "limited_runs", s->limited_runs);
+    json_unsigned(&j, "replaced_runs", s->replaced);
     json_bool(&j, "passed", passed);
     json_text(&j, "verdict", figures->verdict.text);
     json_text(&j, "choice", figures->choice);

@@ -20,12 +20,24 @@ static bool refuse(struct sweep *s, const struct named_run *row)
     return false;
 }
 
+/* A run that --replace has kept must be of another variant, or the sweep would store it twice. */
+static bool recall_kept_run(struct sweep *s, const struct named_run *row)
+{
+    s->kept++;
+    for (unsigned v = 0; v < s->plan->variant_count; v++)
+        if (strcmp(row->variant, s->plan->names[v]) == 0)
+            return refuse(s, row);
+    return true;
+}
+
 /* Runs are stored in the order of their numbers, without gaps. */
 static bool recall_run(struct sweep *s, const struct named_run *row)
 {
+    if (row->id <= s->offset)
+        return recall_kept_run(s, row);
     uint64_t index = plan_mine(s->plan, s->before++);
     s->limited_runs += row->limited;
-    if (index >= plan_run_count(s->plan) || row->id != (int64_t) index + 1)
+    if (index >= plan_run_count(s->plan) || row->id - s->offset != (int64_t) index + 1)
         return refuse(s, row);
     unsigned variant = plan_variant(s->plan, index);
     const struct scenario *sc = s->plan->scenarios[variant];
@@ -44,7 +56,9 @@ static bool recall_run(struct sweep *s, const struct named_run *row)
 /* Checks one run for each set of files that the runs of a variant used. */
 static bool recall_inputs(struct sweep *s, const struct stored_inputs *row)
 {
-    uint64_t index = (uint64_t) row->run - 1;
+    if (row->run <= s->offset)
+        return true;
+    uint64_t index = (uint64_t) (row->run - s->offset) - 1;
     struct diagnostics wrong = {0};
     struct scenario *now = scenario_of_seed(s->plan->scenarios[plan_variant(s->plan, index)],
                                             plan_seed(s->plan, index), &wrong);
@@ -111,6 +125,17 @@ bool sweep_recall(struct sweep *s)
     good = selection_close(&tallies) && good;
     database_close(d);
     return good;
+}
+
+void sweep_recall_forget(struct sweep *s)
+{
+    s->offset = 0;
+    s->before = s->kept = s->limited_runs = s->broken_runs = 0;
+    for (unsigned v = 0; v < s->plan->variant_count; v++) {
+        s->promises[v] = (struct tally){0};
+        for (uint32_t i = 0; i < s->width; i++)
+            *sweep_tally_of(s, v, i) = (struct tally){0};
+    }
 }
 
 static bool add_causes(void *context, uint64_t index, struct run_record *record)

@@ -35,16 +35,29 @@ void sweep_store_forget(struct sweep *s)
 }
 
 /* Forgets a failure that ends by itself, and says so once. */
-static bool can_wait(struct sweep *s)
+static bool can_wait_for(struct sweep *s, const struct store *store, const char *db)
 {
-    if (!store_is_locked(s->store))
+    if (!store_is_locked(store))
         return false;
     failure_clear(&s->failure);
     if (!s->told_of_lock)
-        (void) cli_say("%s: another program holds the database; finished runs wait in memory until "
+        (void) cli_say("%s: another program holds the database; finished runs wait until "
                        "the database is free",
-                       s->db);
+                       db);
     s->told_of_lock = true;
+    return true;
+}
+
+static bool can_wait(struct sweep *s)
+{
+    return can_wait_for(s, s->store, s->db);
+}
+
+bool sweep_store_replacement(struct sweep *s)
+{
+    while (!store_replace(s->old_store, &s->scope, s->store, &s->replacement, &s->failure))
+        if (interrupt_came() || !can_wait_for(s, s->old_store, s->old_db))
+            return false;
     return true;
 }
 

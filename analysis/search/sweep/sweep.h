@@ -1,7 +1,7 @@
-/* The state of `conclave sweep`, and its parts: command.c runs the plan; recall.c reads the runs
- * that are already in the database; tally.c counts each finished run; store.c stores the runs;
- * expectations.c judges the expectations; result.c prints the result, json.c prints it as JSON, and
- * junit.c as JUnit XML. */
+/* The state of `conclave sweep`, and its parts: command.c runs the plan; files.c opens the database
+ * and replaces its runs; recall.c reads the runs that are already in the database; tally.c counts
+ * each finished run; store.c stores the runs; expectations.c judges the expectations; result.c
+ * prints the result, json.c prints it as JSON, and junit.c as JUnit XML. */
 #ifndef CONCLAVE_SEARCH_SWEEP_SWEEP_H
 #define CONCLAVE_SEARCH_SWEEP_SWEEP_H
 
@@ -24,9 +24,16 @@ struct sweep {
     const struct plan *plan;
     const struct plan *round; /* the part of the plan that is running: the plan, or with --until a
                                * round of seeds */
-    const char *db;
-    struct arena arena; /* holds the arrays below */
+    const char *db;           /* the file of `store`, which takes the runs */
+    struct arena arena;       /* holds the arrays below */
     struct store *store;
+    struct sweep_scope scope;
+    int64_t offset; /* is added to the number of each run */
+    /* Until the new runs replace the old ones: the user's database. Else `old_store` is NULL. */
+    struct store *old_store;
+    const char *old_db;
+    struct replacement replacement;
+    uint64_t replaced, kept; /* runs that --replace has deleted; runs of other variants in `db` */
     struct failure failure;
     uint64_t before; /* runs that were in the database before --resume */
     uint64_t done, wanted, events, failed_runs, broken_runs, limited_runs;
@@ -51,8 +58,16 @@ struct tally *sweep_tally_of(const struct sweep *s, size_t variant, uint32_t i);
 void sweep_count(struct sweep *s, unsigned variant, const struct run_record *record);
 void sweep_show_progress(struct sweep *s, double now);
 
+/* Opens s->db, and for a replacement the file of the new runs. *first becomes the index of the
+ * first run that is not stored yet. This function and the next one return false with s->failure. */
+bool sweep_open(struct sweep *s, uint64_t *first);
+/* Puts the complete new runs in the place of the old ones, and says so. Needs s->old_store. */
+bool sweep_replace(struct sweep *s);
+/* Closes the files. If a replacement has begun and not ended, it says where the runs are. */
+void sweep_close(struct sweep *s, bool has_begun);
+
 /* Stores a finished run now or later, and takes the record over. This function and the next
- * three return false with s->failure. */
+ * four return false with s->failure. */
 bool sweep_store(struct sweep *s, struct run_record *record, int64_t id);
 /* Stores the runs that wait, unless another program holds the database. */
 bool sweep_store_soon(struct sweep *s);
@@ -60,12 +75,16 @@ bool sweep_store_soon(struct sweep *s);
 bool sweep_store_waiting(struct sweep *s);
 /* Stores what the sweep is going to run. Call it before the first run. */
 bool sweep_store_plan(struct sweep *s);
+/* Copies the runs of s->store into s->old_store, in the place of the old runs. */
+bool sweep_store_replacement(struct sweep *s);
 /* Drops the runs that wait. */
 void sweep_store_forget(struct sweep *s);
 
 /* With --resume, counts the stored runs, too. False with s->failure, also if the stored runs are
  * not the first runs of this plan. */
 bool sweep_recall(struct sweep *s);
+/* Takes back what sweep_recall() has counted. */
+void sweep_recall_forget(struct sweep *s);
 /* With --causes and --resume, repeats the stored runs to find the root causes of their elections.
  * The database does not hold root causes. */
 enum pool_end sweep_recall_causes(struct sweep *s, const struct pool_options *options);

@@ -1,0 +1,25 @@
+/* The numbers of a sweep's runs. They begin at 1 in a new database. After `sweep --replace` they
+ * begin above all earlier numbers, so that no row of a user's table joins to another run.
+ *
+ * The n-th run of the sweep has the number `offset + n`. Runs up to the offset belong to the
+ * variants that --replace has kept. The private table exists only if the offset is not 0. */
+#ifndef CONCLAVE_STORE_NUMBERING_H
+#define CONCLAVE_STORE_NUMBERING_H
+
+#include <stdbool.h>
+#include <stdint.h>
+
+#define NUMBERING_TABLE "conclave_numbering"
+#define NUMBERING_OFFSET_MAX (INT64_MAX / 2) /* leaves room for every sweep */
+
+struct sqlite3;
+
+/* These functions return false after an error that SQLite knows. */
+bool numbering_read(struct sqlite3 *db, int64_t *offset);
+bool numbering_write(struct sqlite3 *db, int64_t offset);
+/* The highest number that the database holds, or that its sweep has planned. All shards of a sweep
+ * get the same answer. A number above NUMBERING_OFFSET_MAX can come out lower, but stays above it.
+ */
+bool numbering_last(struct sqlite3 *db, int64_t *last);
+
+#endif

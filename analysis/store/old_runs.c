@@ -1,0 +1,258 @@
+#include "analysis/store/old_runs.h"
+
+#include <inttypes.h>
+#include <sqlite3.h>
+#include <string.h>
+
+#include "analysis/base/build.h"
+#include "analysis/base/builder.h"
+#include "analysis/base/phrase.h"
+#include "analysis/store/rows.h"
+
+#define CELLS_MAX 5
+#define VARIANTS_SHOWN 5
+#define LINE_SHOWN 100 /* bytes */
+
+/* The first row of a query. All cells are empty if there is none. */
+struct answer {
+    bool found;
+    const char *texts[CELLS_MAX];
+    int64_t numbers[CELLS_MAX];
+};
+
+/* `format` is for sqlite3_mprintf(). */
+static bool ask(const struct old_runs *old, struct answer *answer, const char *format, ...)
+{
+    va_list arguments;
+    va_start(arguments, format);
+    char *sql = sqlite3_vmprintf(format, arguments);
+    va_end(arguments);
+    sqlite3_stmt *row = NULL;
+    const bool prepared
+        = sql != NULL && sqlite3_prepare_v2(old->db, sql, -1, &row, NULL) == SQLITE_OK;
+    sqlite3_free(sql);
+    *answer = (struct answer){.found = prepared && sqlite3_step(row) == SQLITE_ROW};
+    for (int i = 0; i < CELLS_MAX; i++) {
+        const bool is_there = answer->found && i < sqlite3_column_count(row);
+        const char *text = is_there ? (const char *) sqlite3_column_text(row, i) : NULL;
+        answer->texts[i] = text == NULL ? "" : builder_format(old->arena, "%s", text);
+        answer->numbers[i] = is_there ? sqlite3_column_int64(row, i) : 0;
+    }
+    return prepared && sqlite3_finalize(row) == SQLITE_OK && arena_check(old->arena, old->failure);
+}
+
+/* ---- Conditions on a row of `run` ------------------------------------------------------------ */
+
+#define ALL "1"
+
+/* With --vary, the runs of the variant `a` are called "a, network.loss=1%". A variant of the file
+ * can be called "a, slow", so the word after the comma must be a key of the run. */
+static const char *in_scope(const struct old_runs *old)
+{
+    const struct text_list *variants = &old->scope->variants;
+    if (variants->count == 0)
+        return ALL;
+    sqlite3_str *sql = sqlite3_str_new(NULL);
+    for (unsigned i = 0; i < variants->count; i++)
+        sqlite3_str_appendf(sql, "%s(%Q)", i == 0 ? "" : ", ", variants->texts[i]);
+    char *names = sqlite3_str_finish(sql);
+    old->arena->failed |= names == NULL;
+    const char *condition = builder_format(
+        old->arena,
+        "EXISTS (SELECT 1 FROM (VALUES %s) AS v WHERE run.variant = v.column1 OR EXISTS"
+        " (SELECT 1 FROM json_each(run.parameters) AS p"
+        " WHERE instr(run.variant, v.column1 || ', ' || p.key || '=') = 1))",
+        names == NULL ? "" : names);
+    sqlite3_free(names);
+    return condition;
+}
+
+static const char *out_of_scope(const struct old_runs *old)
+{
+    return builder_format(old->arena, "NOT %s", in_scope(old));
+}
+
+/* ---- Words ----------------------------------------------------------------------------------- */
+
+/* The start of a line, without the characters that would steer a terminal. */
+static const char *line_words(struct arena *arena, const char *line)
+{
+    if (*line == '\0')
+        return "missing";
+    const size_t whole = strcspn(line, "\n");
+    size_t length = whole < LINE_SHOWN ? whole : LINE_SHOWN;
+    while (length > 0 && ((unsigned char) line[length] & 0xc0) == 0x80) /* within a character */
+        length--;
+    struct builder b;
+    FILE *out = builder_open(&b, arena);
+    fputc('`', out);
+    for (size_t i = 0; i < length; i++)
+        fputc((unsigned char) line[i] < ' ' ? ' ' : line[i], out);
+    fputs(length < whole ? "…`" : "`", out);
+    return builder_close(&b);
+}
+
+static const char *difference_words(struct arena *arena, const char *stored, const char *now)
+{
+    size_t line = 1, begin = 0;
+    for (size_t i = 0; stored[i] != '\0' && stored[i] == now[i]; i++)
+        if (stored[i] == '\n') {
+            line++;
+            begin = i + 1;
+        }
+    return builder_format(arena, "line %zu is %s there, and %s in your file", line,
+                          line_words(arena, stored + begin), line_words(arena, now + begin));
+}
+
+/* Counts and names the runs that meet the condition. */
+static bool describe(const struct old_runs *old, const char *condition, int64_t *count,
+                     const char **words)
+{
+    struct answer all, shown;
+    if (!ask(old, &all,
+             "SELECT count(*), min(seed), max(seed), group_concat(DISTINCT version),"
+             " count(DISTINCT variant) FROM run WHERE %s",
+             condition)
+        || !ask(old, &shown,
+                "SELECT group_concat('`' || variant || '`', ', '), count(*) FROM (SELECT variant"
+                " FROM run WHERE variant <> '' AND %s GROUP BY variant ORDER BY min(id) LIMIT %d)",
+                condition, VARIANTS_SHOWN))
+        return false;
+    *count = all.numbers[0];
+    struct builder b;
+    FILE *out = builder_open(&b, old->arena);
+    fprintf(out, "%" PRId64 " %s of `%s`", *count, plural((uint64_t) *count, "run", "runs"),
+            old->scope->scenario->title);
+    if (*count > 0) {
+        fprintf(out, " (seeds %s..%s; ", all.texts[1], all.texts[2]);
+        if (shown.numbers[1] > 0) {
+            fprintf(out, "%s %s", plural((uint64_t) all.numbers[4], "variant", "variants"),
+                    shown.texts[0]);
+            if (all.numbers[4] > shown.numbers[1])
+                fprintf(out, " and %" PRId64 " more", all.numbers[4] - shown.numbers[1]);
+            fputs("; ", out);
+        }
+        fprintf(out, "version %s)", all.texts[3]);
+    }
+    *words = builder_close(&b);
+    return arena_check(old->arena, old->failure);
+}
+
+/* ---- Checks ---------------------------------------------------------------------------------- */
+
+/* Looks for a run of another text or build, which cannot share a database with the sweep's runs.
+ * *words completes "runs of …", or becomes NULL if there is no such run. The text comes first,
+ * because it can tell two clusters apart. */
+static bool find_stranger(const struct old_runs *old, const char *condition, const char **words)
+{
+    const char *text = old->scope->scenario->text;
+    struct answer schema, run;
+    *words = NULL;
+    if (!ask(old, &run, "SELECT scenario_text FROM run WHERE scenario_text <> %Q AND %s LIMIT 1",
+             text, condition))
+        return false;
+    if (run.found) {
+        *words = builder_format(old->arena, "a scenario with the same title but another text: %s",
+                                difference_words(old->arena, run.texts[0], text));
+        return true;
+    }
+    if (!ask(old, &schema, "PRAGMA user_version"))
+        return false;
+    const char *build = schema.numbers[0] < schema_tables[TABLE_ORIGIN].since
+                            ? "''"
+                            : "(SELECT o.build FROM origin AS o WHERE o.run_id = run.id)";
+    if (!ask(old, &run,
+             "SELECT version, %s FROM run WHERE (version <> %Q OR %s <> %Q) AND %s LIMIT 1", build,
+             CONCLAVE_VERSION, build, build_digest, condition))
+        return false;
+    if (run.found)
+        *words = builder_format(old->arena, "version %s%s%s of the program, this is %s+%s",
+                                run.texts[0], *run.texts[1] == '\0' ? "" : "+", run.texts[1],
+                                CONCLAVE_VERSION, build_digest);
+    return true;
+}
+
+/* No option lets a sweep delete observed runs, or those of another scenario. */
+static bool are_of_this_scenario(const struct old_runs *old)
+{
+    struct answer other, observed;
+    if (!ask(old, &other, "SELECT scenario FROM run WHERE scenario <> %Q LIMIT 1",
+             old->scope->scenario->title)
+        || !ask(old, &observed, IS_OBSERVED_SQL))
+        return false;
+    if (other.found)
+        return failure_set_user(old->failure,
+                                "%s: holds runs of another scenario, `%s`; give --db another file, "
+                                "or remove it; nothing was written",
+                                old->path, other.texts[0]);
+    return observed.numbers[0] == 0 || failure_set_user(old->failure, NEVER_SHARE, old->path);
+}
+
+/* Says what the command with --replace would delete. If the other variants cannot stay, it speaks
+ * of the command without --variant. */
+static bool advise_replacement(const struct old_runs *old, const char **advice)
+{
+    const char *obstacle, *words;
+    int64_t count;
+    if (!find_stranger(old, out_of_scope(old), &obstacle)
+        || !describe(old, obstacle == NULL ? in_scope(old) : ALL, &count, &words))
+        return false;
+    *advice = count == 0 ? "--replace would add the new runs, and delete none"
+                         : builder_format(old->arena, "%s--replace would delete %s",
+                                          obstacle == NULL ? "" : "Without --variant, ", words);
+    return true;
+}
+
+bool old_runs_allow_more(const struct old_runs *old, bool resume)
+{
+    struct answer runs;
+    const char *stranger, *advice;
+    if (!ask(old, &runs, "SELECT count(*) FROM run") || !find_stranger(old, ALL, &stranger))
+        return false;
+    if (runs.numbers[0] == 0 || (resume && stranger == NULL))
+        return true;
+    if (!are_of_this_scenario(old) || !advise_replacement(old, &advice))
+        return false;
+    if (stranger != NULL)
+        return failure_set_user(old->failure,
+                                "%s: holds runs of %s. Nothing was written; give --db another "
+                                "file. %s",
+                                old->path, stranger, advice);
+    return failure_set_user(old->failure,
+                            "%s: already holds %s %s of this scenario; continue with --resume, or "
+                            "choose another file with --db. %s",
+                            old->path, runs.texts[0],
+                            plural((uint64_t) runs.numbers[0], "run", "runs"), advice);
+}
+
+bool old_runs_allow_replacement(const struct old_runs *old, struct replacement *replacement)
+{
+    const char *stranger, *advice, *kept;
+    if (!are_of_this_scenario(old) || !find_stranger(old, out_of_scope(old), &stranger)
+        || !describe(old, out_of_scope(old), &replacement->kept, &kept))
+        return false;
+    if (stranger == NULL)
+        return describe(old, in_scope(old), &replacement->deleted, &replacement->words);
+    return advise_replacement(old, &advice)
+           && failure_set_user(old->failure,
+                               "%s: the other variants cannot stay beside the new runs, because "
+                               "they are runs of %s. Nothing was written; give --db another file. "
+                               "%s",
+                               old->path, stranger, advice);
+}
+
+/* The trigger of `run` deletes the rows of each run. */
+bool old_runs_delete(const struct old_runs *old)
+{
+    struct answer left;
+    const char *condition = in_scope(old);
+    return arena_check(old->arena, old->failure)
+           && rows_execute(old->db,
+                           sqlite3_mprintf("DELETE FROM run WHERE %s; DELETE FROM origin_text"
+                                           " WHERE id NOT IN (SELECT text_id FROM origin_of_run);"
+                                           " DELETE FROM sweep; DROP TABLE IF EXISTS tune_advice",
+                                           condition))
+           && ask(old, &left, "SELECT 1 FROM run LIMIT 1")
+           && (left.found
+               || rows_execute(old->db, sqlite3_mprintf("DROP TABLE IF EXISTS recording_text")));
+}

@@ -1,0 +1,45 @@
+/* The runs that a database holds before a sweep begins: whether the sweep may go on with them, and
+ * which of them --replace deletes. These functions read files of every version. */
+#ifndef CONCLAVE_STORE_OLD_RUNS_H
+#define CONCLAVE_STORE_OLD_RUNS_H
+
+#include <stdint.h>
+
+#include "analysis/base/failure.h"
+#include "analysis/base/text_list.h"
+#include "scenarios/language/text/arena.h"
+#include "sim/scenario.h"
+
+struct sqlite3;
+
+/* What a sweep runs. --replace deletes the runs of these variants, with all their values of --vary.
+ * Without variants it deletes all runs. */
+struct sweep_scope {
+    const struct scenario *scenario;
+    struct text_list variants;
+};
+
+struct old_runs {
+    struct sqlite3 *db;
+    const char *path;
+    const struct sweep_scope *scope;
+    struct arena *arena;     /* for texts */
+    struct failure *failure; /* stays empty if a function fails with an error that SQLite knows */
+};
+
+/* What --replace does to a database. */
+struct replacement {
+    int64_t deleted, kept; /* numbers of runs */
+    const char *words;     /* names the deleted runs: "20 runs of `storm` (seeds 1..20, …)" */
+};
+
+/* Whether the sweep may add its runs. The database must be empty; or, with `resume`, hold runs of
+ * the same text and build. A refusal names the runs that --replace would delete. */
+bool old_runs_allow_more(const struct old_runs *old, bool resume);
+/* Whether the sweep may replace runs. All runs must be simulated and have the scenario's title.
+ * Those that stay must also have its text and this build. */
+bool old_runs_allow_replacement(const struct old_runs *old, struct replacement *replacement);
+/* Deletes the runs, inside the caller's transaction. The user's own tables stay. */
+bool old_runs_delete(const struct old_runs *old);
+
+#endif
