@@ -77,6 +77,12 @@ sed '/<\/header>/q' page.html >top.html
 inside top.html matches '<figure>' 'raft falls behind' 'data-label="5% loss"'
 [ "$(sed '/<details class="folded">/q' page.html | grep -c 'class="lane"')" = 0 ] || fail "a variant's strip is not folded away"
 
+# ---- The CSV of `sensitivity` has a series for each algorithm; `--x algorithm` gives the form of 0.4.0 ----
+ends_with 0 plot paper.db --kind sensitivity --csv -
+matches '^series,x,estimate,low,high,runs,value,label$' '^[1-5],9,.*,"9","raft"$'
+ends_with 0 plot paper.db --kind sensitivity --x algorithm --csv -
+matches '^series,x,estimate,low,high,runs,value,label$' '^[1-5],3,.*,"raft","cluster.nodes=9"$'
+
 # ---- Numbers in SQL ----
 numbers() { sqlite3 "$1" "SELECT DISTINCT $2 FROM parameter_value WHERE key = '$3' ORDER BY $2" | paste -sd ' '; }
 [ "$(numbers loss.db value network.loss)" = '0.0 0.05 0.2' ] || fail "rates are no numbers"
