@@ -5,6 +5,7 @@
 #include "algorithms/ring/ring.h"
 #include "sim/base/rng.h"
 #include "tests/algorithms/bench.h"
+#include "tests/checks/thorough.h"
 
 extern const struct algorithm ring_algorithm;
 
@@ -118,7 +119,7 @@ Test(ring, a_greater_number_that_comes_back_takes_over)
  * average (Chang and Roberts 1979): 5.5 for three nodes, 11.417 for five, 21.743 for eight. */
 Test(ring, an_election_costs_n_times_the_harmonic_number_of_n_messages_on_average)
 {
-    enum { TRIALS = 12000 };
+    const unsigned trials = quick_size(12000);
     static const struct {
         unsigned nodes;
         double mean;
@@ -127,7 +128,7 @@ Test(ring, an_election_costs_n_times_the_harmonic_number_of_n_messages_on_averag
     for (size_t c = 0; c < sizeof cases / sizeof *cases; c++) {
         unsigned n = cases[c].nodes;
         uint64_t messages = 0;
-        for (int trial = 0; trial < TRIALS; trial++) {
+        for (unsigned trial = 0; trial < trials; trial++) {
             int32_t numbers[8] = {0};
             struct bench *b = bench_create(&ring_algorithm, n);
             for (unsigned i = 0; i < n; i++) {
@@ -142,7 +143,7 @@ Test(ring, an_election_costs_n_times_the_harmonic_number_of_n_messages_on_averag
             messages += bench_sent_count(b, NODE_NONE, NODE_NONE, ELECTION);
             bench_destroy(b);
         }
-        double mean = (double) messages / TRIALS;
+        double mean = (double) messages / trials;
         cr_expect_lt(fabs(mean / cases[c].mean - 1), 0.01, "n=%u: %.3f", n, mean);
     }
 }

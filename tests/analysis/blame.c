@@ -9,6 +9,7 @@
 #include "analysis/runner/summary/own_words.h"
 #include "scenarios/language/systems/system.h"
 #include "tests/analysis/finished.h"
+#include "tests/checks/thorough.h"
 
 #define TEXT_MAX 1024
 #define LENGTH(array) (sizeof(array) / sizeof *(array))
@@ -135,6 +136,8 @@ static unsigned expect_only_fault(const struct scenario *s, const struct run_rec
 Test(blame, every_system_names_every_kind_of_fault)
 {
     for (const char *const *system = shipped_systems; *system != NULL; system += 2) {
+        if ((system - shipped_systems) / 2 % quick_step() != 0)
+            continue;
         const long timeout = timeout_ms_of(*system);
         struct finished calm = run_system(*system, timeout, "");
         unsigned count = 0;
@@ -196,7 +199,7 @@ Test(blame, of_two_faults_that_overlap_the_deciding_one_is_named)
     for (const char *const *system = shipped_systems; *system != NULL; system += 2)
         systems++;
     const unsigned step = getenv("BLAME_ALL_PAIRS") != NULL ? 1 : 2 * systems + 1;
-    for (size_t turn = 0; turn < systems; turn++) {
+    for (size_t turn = 0; turn < systems; turn += quick_step()) {
         const char *system = shipped_systems[2 * turn];
         const long timeout = timeout_ms_of(system);
         for (size_t pair = turn % step; pair < (size_t) kinds * kinds; pair += step) {
@@ -215,7 +218,7 @@ Test(blame, of_two_faults_that_overlap_the_deciding_one_is_named)
                 finished_close(&runs[k]);
         }
     }
-    cr_expect_gt(count, 150);
+    cr_expect_gt(count, quick_size(150));
 }
 
 static void expect_known_names(const struct algorithm *a, const char *text)

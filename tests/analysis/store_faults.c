@@ -58,6 +58,13 @@ static int xClose(sqlite3_file *f)
 {
     return real_of(f)->pMethods->xClose(real_of(f));
 }
+/* A killed process loses nothing that it has written, so no sync must reach the disk. */
+static int xSync(sqlite3_file *f, int flags)
+{
+    (void) f;
+    (void) flags;
+    return step(OPERATION_SYNC);
+}
 static int xFileSize(sqlite3_file *f, sqlite3_int64 *size)
 {
     return real_of(f)->pMethods->xFileSize(real_of(f), size);
@@ -90,7 +97,6 @@ STEP(xRead, OPERATION_READ, (sqlite3_file * f, void *into, int size, sqlite3_int
      at)
 STEP(xWrite, OPERATION_WRITE, (sqlite3_file * f, const void *from, int size, sqlite3_int64 at),
      from, size, at)
-STEP(xSync, OPERATION_SYNC, (sqlite3_file * f, int flags), flags)
 STEP(xLock, OPERATION_LOCK, (sqlite3_file * f, int level), level)
 
 static const sqlite3_io_methods methods = {.iVersion = 1,
@@ -214,9 +220,8 @@ static struct finished finish_short_run(void)
 /* There are hundreds of reads and writes, but few syncs and locks. */
 static int next_try(enum operation operation, int at)
 {
-    return at
-           + (operation == OPERATION_READ || operation == OPERATION_WRITE ? (int) sample_step()
-                                                                          : 1);
+    const bool frequent = operation == OPERATION_READ || operation == OPERATION_WRITE;
+    return at + (frequent ? (int) (sample_step() * quick_step()) : 1);
 }
 
 /* Lets each operation fail, one in each try. Returns how many failures were reported. */

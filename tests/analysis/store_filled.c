@@ -21,6 +21,7 @@ struct database *plot_database(const char *sql)
     cr_assert_geq(file, 0);
     (void) close(file);
     cr_assert_eq(sqlite3_open(path, &db), SQLITE_OK);
+    execute(db, "PRAGMA synchronous = OFF; PRAGMA journal_mode = MEMORY"); /* no crash follows */
     char *tables = schema_sql();
     cr_assert_not_null(tables);
     execute(db, tables);

@@ -16,10 +16,12 @@ END
 ends_with 0 sweep paper.yaml --vary algorithm=raft,bully,ring,viewstamped_replication,lease \
     --vary cluster.nodes=3,5,9,15,25 --seeds 1..3
 
+python=$(python3 -c 'import sys; print(sys.executable)') # a version manager's wrapper starts slowly
+
 # draw ARGUMENT…: the picture must be well-formed. Its texts go to `out`, one on each line.
 draw() {
     ends_with 0 plot paper.db -o picture.svg "$@"
-    python3 -c 'import xml.etree.ElementTree as x
+    "$python" -S -c 'import xml.etree.ElementTree as x
 for text in x.parse("picture.svg").findall(".//{*}text"): print("".join(text.itertext()).strip().replace("\u200b", ""))' >out
 }
 

@@ -21,6 +21,27 @@ changes() { is 'verdicts[0].verdict' change && is 'changes[0].optional' 0 && set
 finds() { holds "EXISTS (SELECT 1 FROM json_each(j, '\$.findings') WHERE $1)"; }
 reassures() { holds "NOT EXISTS (SELECT 1 FROM json_each(j, '\$.findings') WHERE NOT value ->> 'normal') AND j -> 'untried' = '[]'"; }
 
+# Added writes must not serve as heartbeats, and they get the algorithm's guard.
+cluster 'algorithm: raft'
+ask tune "$work/a.yaml" --set network.latency=10ms..40ms --set network.loss=2% --set cluster.nodes=5
+problem leader_changes
+chooses raft.pre_vote=true
+ask tune "$work/a.yaml" --set 'faults=[{at: 20s, for: 60s, disk_stall: leader}]' --set raft.check_quorum=true -o "$work/tuned.yaml"
+says 'while clients write'
+inside "$work/tuned.yaml" says 'workload.guard: quorum'
+
+# A cure that fits only an idle cluster says so. Here, a write takes two syncs, and clients give up before that.
+cluster 'algorithm: raft' 'raft: {election_timeout: 300ms..600ms, heartbeat_interval: 50ms}' 'disk: {sync: 700ms..900ms}'
+for command in tune review; do
+    ask $command "$work/a.yaml"
+    says 'that holds only while the cluster is idle'
+done
+ask tune "$work/a.yaml" --set workload.timeout=10s
+holds "j ->> 'ruling' = 'choose' AND j ->> 'answer' NOT LIKE '%holds only%'"
+
+# The rest tries more causes and systems.
+in_ci || exit 0
+
 # A storm that only an idle cluster has. Its cause is a setting of the user.
 ask tune kafka-short-fetch.yaml --set duration=1m --set 'workload.interval=50ms' -o "$work/tuned.yaml"
 problem stays_down kafka.controller.quorum.fetch.timeout.ms
@@ -31,15 +52,6 @@ changes="(SELECT value ->> 'count' FROM json_each(j, '\$.harms') WHERE value ->>
 storm=$(query "SELECT $changes FROM answer")
 ask sweep "$work/tuned.yaml" --variant present --seeds 1..20 --db "$work/tuned.db"
 holds "abs($changes - $storm) < 0.1 * $storm AND $storm > 100"
-
-# Added writes must not serve as heartbeats, and they get the algorithm's guard.
-cluster 'algorithm: raft'
-ask tune "$work/a.yaml" --set network.latency=10ms..40ms --set network.loss=2% --set cluster.nodes=5
-problem leader_changes
-chooses raft.pre_vote=true
-ask tune "$work/a.yaml" --set 'faults=[{at: 20s, for: 60s, disk_stall: leader}]' --set raft.check_quorum=true -o "$work/tuned.yaml"
-says 'while clients write'
-inside "$work/tuned.yaml" says 'workload.guard: quorum'
 
 # A timeout far above the range gets the upper end, although the budget does not suffice for its trials.
 ask review mongodb-day.yaml
@@ -63,18 +75,7 @@ ask review zookeeper-image-defaults.yaml
 is 'verdicts[0].verdict' nothing_to_change
 reassures
 
-# A cure that fits only an idle cluster says so. Here, a write takes two syncs, and clients give up before that.
-cluster 'algorithm: raft' 'raft: {election_timeout: 300ms..600ms, heartbeat_interval: 50ms}' 'disk: {sync: 700ms..900ms}'
-for command in tune review; do
-    ask $command "$work/a.yaml"
-    says 'that holds only while the cluster is idle'
-done
-ask tune "$work/a.yaml" --set workload.timeout=10s
-holds "j ->> 'ruling' = 'choose' AND j ->> 'answer' NOT LIKE '%holds only%'"
-
-# The rest tries more causes and systems.
-thorough || exit 0
-
+# Other causes have other cures.
 ask tune bully-wan.yaml
 chooses bully.message_delay=100ms
 ask tune raft-slow-fsync.yaml

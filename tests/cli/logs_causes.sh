@@ -179,6 +179,22 @@ for command in 'survive --budget 1h' run why 'sweep --seeds 1..2 --db night.db' 
     says 'Your cluster has a mistake: e3 ran out of disk space' 'only for the corrected cluster'
 done
 ends_with 1 check night.yaml --strict
+
+# ---- A user's own system ------------------------------------------------------------------------------
+sed 's/^system: etcd/system: mine/' "$root/scenarios/systems/etcd.yaml" >mine.yaml
+echo '2026-03-01T10:00:00Z I am the boss now' >mine.log
+echo '2026-03-01T10:00:05Z level=fatal the secret handshake failed' >>mine.log
+refuses 'write its patterns into mine.logs.yaml' logs mine.log --system ./mine.yaml
+printf '%s\n' 'logs:' "  - leads: 'I am the boss'" "  - {error: 'secret handshake', kind: auht, says: was not let in}" >mine.logs.yaml
+refuses 'mine.logs.yaml:3:39: unknown kind of mistake' logs mine.log --system ./mine.yaml
+sed -i s/auht/auth/ mine.logs.yaml
+blames auth mine.log --system ./mine.yaml
+is 'leaders[0].member' mine
+says 'mine was not let in'
+
+# The rest tunes the scenarios of more logs.
+in_ci || exit 0
+
 advises_nothing no_cure 'No timeout helps against a mistake in the set-up: untimed met a member of another cluster' untimed.log
 advises_nothing cannot_tell 'This scenario does not reproduce your logs: no run has their reason' "$excerpts/consul-all-left.log"
 advises_nothing cannot_tell 'This scenario does not reproduce your logs: they end without a leader' \
@@ -197,15 +213,3 @@ holds "j ->> 'notes' LIKE '%same kind of trouble as your logs, but other counts%
 ends_with 0 tune - --json <<<"{$stalls, observed: {changes: 3, ends_without_leader: true, stalls: 2}}"
 is ruling trade
 holds "j ->> 'notes' LIKE '%covers only the 2 stalls%'"
-
-# ---- A user's own system ------------------------------------------------------------------------------
-sed 's/^system: etcd/system: mine/' "$root/scenarios/systems/etcd.yaml" >mine.yaml
-echo '2026-03-01T10:00:00Z I am the boss now' >mine.log
-echo '2026-03-01T10:00:05Z level=fatal the secret handshake failed' >>mine.log
-refuses 'write its patterns into mine.logs.yaml' logs mine.log --system ./mine.yaml
-printf '%s\n' 'logs:' "  - leads: 'I am the boss'" "  - {error: 'secret handshake', kind: auht, says: was not let in}" >mine.logs.yaml
-refuses 'mine.logs.yaml:3:39: unknown kind of mistake' logs mine.log --system ./mine.yaml
-sed -i s/auht/auth/ mine.logs.yaml
-blames auth mine.log --system ./mine.yaml
-is 'leaders[0].member' mine
-says 'mine was not let in'

@@ -12,19 +12,6 @@ fits() { # VERDICT FILE…: writes s.yaml
 }
 page() { "$conclave" logs --quiet --year 2026 -o "$@"; }
 
-# ---- A follower that returns deposes the leader, so pre-vote is off ---------------------------------
-fits same "$incidents"/etcd-returning-follower-?.log
-[ "$(grep -c '^  - .*isolate: follower' s.yaml)" = 3 ] || fail 'three followers were cut off'
-inside s.yaml matches '^  etcd.pre-vote: false'
-inside s.yaml matches '^observed: \{changes: 3, no_leader: 3'
-page follower.md "$incidents"/etcd-returning-follower-?.log
-inside follower.md matches '^Cure: pre-vote true'
-ends_with 0 tune s.yaml --json
-is ruling choose
-is 'cures[0].settings[0].key' etcd.pre-vote
-printf 'name: a\npre-vote: true\nelection-timeout: 1000\n' >etcd.yml
-fits other_changes "$incidents"/etcd-returning-follower-?.log --config etcd.yml
-
 # ---- The timing of the logs limits an unknown timeout -----------------------------------------------
 fits same "$logs/nights/sentinel-night.log.gz"
 inside s.yaml matches '^  redis_sentinel.down-after-milliseconds: ([5-9]..|1...)$'
@@ -34,19 +21,6 @@ fits same "$incidents"/keepalived-stalled-master-?.log
 inside s-leader-stalls.csv matches '^wake,[0-9.]+,8500.0$'
 fits same "$incidents"/keepalived-both-master-?.log
 inside s.yaml matches 'two_leaders: 23..s'
-
-# ---- No fault stands for a refusal, so there is no cure ---------------------------------------------
-for name in zookeeper-initlimit sentinel-not-elected patroni-lagging-replica sentinel-hostname; do
-    fits lacks_refusal "$incidents/$name.log"
-    [ $name = sentinel-hostname ] && continue # its logs measure no outage
-    ends_with 0 tune s.yaml --json
-    is ruling cannot_tell
-done
-page refused.html "$incidents/sentinel-not-elected.log"
-inside refused.html matches '<h1>[^<]*1[23] min without a master'
-inside refused.html matches '<rect class="outage" [^>]*width="5..\..'
-inside refused.html matches '<rect class="needless"'
-inside refused.html omits 'Cure:'
 
 # ---- The page has the logged stalls, and no folders or options; names stay text ---------------------
 mkdir -p secret/a secret/b
@@ -61,3 +35,32 @@ done
 inside stall.html matches '<rect class="believer"'
 inside stall.md matches '\(a/&lt;b>\\\*\\\[x\\\]\(y\)\\\|\.log:2\)'
 [ "$(grep '^## ' stall.md | head -n 3 | xargs)" = '## Cause ## Cure ## Evidence' ] || fail 'the order'
+
+# The rest simulates longer incidents, and tunes their scenarios.
+in_ci || exit 0
+
+# ---- A follower that returns deposes the leader, so pre-vote is off ---------------------------------
+fits same "$incidents"/etcd-returning-follower-?.log
+[ "$(grep -c '^  - .*isolate: follower' s.yaml)" = 3 ] || fail 'three followers were cut off'
+inside s.yaml matches '^  etcd.pre-vote: false'
+inside s.yaml matches '^observed: \{changes: 3, no_leader: 3'
+page follower.md "$incidents"/etcd-returning-follower-?.log
+inside follower.md matches '^Cure: pre-vote true'
+ends_with 0 tune s.yaml --json
+is ruling choose
+is 'cures[0].settings[0].key' etcd.pre-vote
+printf 'name: a\npre-vote: true\nelection-timeout: 1000\n' >etcd.yml
+fits other_changes "$incidents"/etcd-returning-follower-?.log --config etcd.yml
+
+# ---- No fault stands for a refusal, so there is no cure ---------------------------------------------
+for name in zookeeper-initlimit sentinel-not-elected patroni-lagging-replica sentinel-hostname; do
+    fits lacks_refusal "$incidents/$name.log"
+    [ $name = sentinel-hostname ] && continue # its logs measure no outage
+    ends_with 0 tune s.yaml --json
+    is ruling cannot_tell
+done
+page refused.html "$incidents/sentinel-not-elected.log"
+inside refused.html matches '<h1>[^<]*1[23] min without a master'
+inside refused.html matches '<rect class="outage" [^>]*width="5..\..'
+inside refused.html matches '<rect class="needless"'
+inside refused.html omits 'Cure:'

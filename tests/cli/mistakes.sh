@@ -112,9 +112,13 @@ expect 1 "means 100%" "$conclave" check $quick --set network.loss=1 --strict
 expect 1 "" "$conclave" check $quick --set network.loss=1 --strict --quiet
 expect 0 "means 100%" "$conclave" check $quick --set network.loss=1
 expect 0 "" "$conclave" check $quick --strict
-# A shipped scenario may have a warning only if a comment in the line above explains it.
+# The program accepts each shipped scenario. It may warn only if a comment in the line above explains why.
+turn=0
 for scenario in scenarios/*.yaml scenarios/*/*.yaml; do
-    { "$conclave" check "$scenario" 2>&1 >/dev/null || true; } | sed -n 's/^[^:]*:\([0-9]*\):[0-9]*: warning: .*/\1/p' > "$work/lines"
+    in_ci || ((turn++ % 5 == 0)) || continue
+    "$conclave" check "$scenario" > "$work/out" 2> "$work/err" || [[ $scenario == scenarios/systems/* ]] \
+        || matches 'built without|plug-in'
+    sed -n 's/^[^:]*:\([0-9]*\):[0-9]*: warning: .*/\1/p' "$work/err" > "$work/lines"
     while read -r line; do
         sed -n "$((line - 1))p" "$scenario" | grep -q '`check` warns of it' || fail "$scenario:$line warns"
     done < "$work/lines"

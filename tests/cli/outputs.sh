@@ -69,6 +69,7 @@ is_ours() {
 }
 mkdir own
 systems=(etcd kubernetes)
+in_ci || systems=(kubernetes)
 ! thorough || mapfile -t systems < <(system_names)
 for system in "${systems[@]}"; do
     ends_with 0 import --system "$system" --nodes 3 -o own/mine.yaml

@@ -25,8 +25,8 @@ fi
 
 # ---- The examples keep their promises ----
 examples=('python3 my_raft.py') clocks=('python3 clocks.py')
-if installed node; then examples+=('node my_raft.js') clocks+=('node clocks.js'); fi
-if installed go; then
+if in_ci && installed node; then examples+=('node my_raft.js') clocks+=('node clocks.js'); fi
+if in_ci && installed go; then # the first build also compiles Go's library
     go build my_raft.go
     examples+=(./my_raft)
 fi

@@ -13,31 +13,6 @@ finds() { # VARIANT SED STEP… : plants a mistake
     ends_with 0 why lease-mistakes --program 'python3 bug.py' --variant "$1" --seed 1 && says 'promise one_leader' "${@:3}"
 }
 finds pause 's/"compare_and_swap", "lock", expect=self.me/"set", "lock"/' 'was paused' 'op=set key=lock'
-finds 'slow then cut' 's/hold_until(sent/hold_until(self.now/' 'held back a StoreReply' 'which had expired at'
-finds 'late release' 's/"delete_if_equal", "lock", expect=self.me/"delete", "lock"/' 'deleted the key `lock`' 'held back a StoreRequest'
-finds 'clock jump' 's/on_reply, self.now/on_reply, self.wall/; s/\(hold_until(.*\))/\1, wall=True)/' 'jumped back by'
-finds cut '/hold_until/d' 'lost a StoreRequest' 'has named no end of its role'
-finds pause '/hold_until/d' resumed 'ok=false' 'and stopped leading'
-
-# ---- Excuses ----
-sed 's/needs="store",/& assumes=["no_pause"],/; s/"compare_and_swap", "lock", expect=self.me/"set", "lock"/' my_lease.py >excused.py
-ends_with 0 run lease-mistakes --program 'python3 excused.py'
-faults() { ends_with 0,1 run lease-mistakes --json --program "python3 ${3:-my_lease.py}" --set "faults=[$1]" --set duration=40s && holds "$2"; }
-excused="j ->> '\$.metrics.split_brain_events' > 0 AND j ->> 'violations' = '[]'"
-faults '{at: 10s, wipe: store}, {at: 20s, wipe: store}, {at: 31s, wipe: store}' "$excused"
-slow_holder='{at: 10s, clock_drift: leader, to: -500000ppm}, {at: 15s, isolate: leader}'
-faults "$slow_holder" "$excused"
-sed '/drift_bound/d' my_lease.py >any_drift.py
-faults "$slow_holder" "j ->> '\$.violations[0].property' = 'one_leader'" any_drift.py
-
-# ---- A role ends during a pause, and a leader needs only the store ----
-faults '{at: 10s, for: 20s, pause: leader}' "j ->> '\$.metrics.stale_writes' = 0 AND j ->> '\$.metrics.split_brain_events' = 0"
-faults '{at: 10s, crash: [n1, n2, n3]}' "j ->> '\$.metrics.availability' > 0.6"
-quick=(--set 'my_lease={ttl: 1s, interval: 300ms}' --set duration=5s --set settle=101s --set cluster.nodes=2)
-ends_with 0 run lease-mistakes "${lease[@]}" "${quick[@]}" --set heal=core --set 'faults=[{at: 2s, crash: store}]'
-sed 's/expect=self.me, value=self.me, ttl=ttl/expect=self.me, value=self.me/' my_lease.py >forever.py
-ends_with 0 why lease-mistakes --program 'python3 forever.py' "${quick[@]}" --set 'faults=[{at: 3s, crash: leader, for: 1s}]'
-says 'promise eventual_leader' 'op=set_if_absent' 'ok=false'
 
 # ---- The operations of the store, and the events that a program asks for ----
 cat >events.yaml <<'END'
@@ -91,4 +66,33 @@ printf 'duration: 1s\ncluster: {nodes: 3}\nalgorithm: raft\nvariants: [{name: a}
 ends_with 0 sweep both.yaml "${lease[@]}" --seed 1 --db both.db
 omits 'testing|no run uses' # a variant uses the program
 ends_with 0,1 run both.yaml --variant a "${lease[@]}" --json && is algorithm my_lease
-echo "leases of programs work"
+
+# The rest tries more mistakes and faults.
+in_ci || exit 0
+
+# ---- More classic mistakes ----
+finds 'slow then cut' 's/hold_until(sent/hold_until(self.now/' 'held back a StoreReply' 'which had expired at'
+finds 'late release' 's/"delete_if_equal", "lock", expect=self.me/"delete", "lock"/' 'deleted the key `lock`' 'held back a StoreRequest'
+finds 'clock jump' 's/on_reply, self.now/on_reply, self.wall/; s/\(hold_until(.*\))/\1, wall=True)/' 'jumped back by'
+finds cut '/hold_until/d' 'lost a StoreRequest' 'has named no end of its role'
+finds pause '/hold_until/d' resumed 'ok=false' 'and stopped leading'
+
+# ---- Excuses ----
+sed 's/needs="store",/& assumes=["no_pause"],/; s/"compare_and_swap", "lock", expect=self.me/"set", "lock"/' my_lease.py >excused.py
+ends_with 0 run lease-mistakes --program 'python3 excused.py'
+faults() { ends_with 0,1 run lease-mistakes --json --program "python3 ${3:-my_lease.py}" --set "faults=[$1]" --set duration=40s && holds "$2"; }
+excused="j ->> '\$.metrics.split_brain_events' > 0 AND j ->> 'violations' = '[]'"
+faults '{at: 10s, wipe: store}, {at: 20s, wipe: store}, {at: 31s, wipe: store}' "$excused"
+slow_holder='{at: 10s, clock_drift: leader, to: -500000ppm}, {at: 15s, isolate: leader}'
+faults "$slow_holder" "$excused"
+sed '/drift_bound/d' my_lease.py >any_drift.py
+faults "$slow_holder" "j ->> '\$.violations[0].property' = 'one_leader'" any_drift.py
+
+# ---- A role ends during a pause, and a leader needs only the store ----
+faults '{at: 10s, for: 20s, pause: leader}' "j ->> '\$.metrics.stale_writes' = 0 AND j ->> '\$.metrics.split_brain_events' = 0"
+faults '{at: 10s, crash: [n1, n2, n3]}' "j ->> '\$.metrics.availability' > 0.6"
+quick=(--set 'my_lease={ttl: 1s, interval: 300ms}' --set duration=5s --set settle=101s --set cluster.nodes=2)
+ends_with 0 run lease-mistakes "${lease[@]}" "${quick[@]}" --set heal=core --set 'faults=[{at: 2s, crash: store}]'
+sed 's/expect=self.me, value=self.me, ttl=ttl/expect=self.me, value=self.me/' my_lease.py >forever.py
+ends_with 0 why lease-mistakes --program 'python3 forever.py' "${quick[@]}" --set 'faults=[{at: 3s, crash: leader, for: 1s}]'
+says 'promise eventual_leader' 'op=set_if_absent' 'ok=false'

@@ -47,6 +47,49 @@ repeats crash us command "$same_outage"
 holds "(SELECT max(value ->> 'outage_max') FROM json_each(j, '\$.failures') WHERE value ->> 'failure' = 'crash')
     BETWEEN 1.5 AND j ->> '\$.crash.p99' AND j ->> '\$.crash.p50' BETWEEN 1 AND 1.5"
 
+# Kubernetes starts a killed replica again, but not a lost machine.
+survive 0 'system: kubernetes, cluster: {nodes: 1}' --json
+outcome kill n1 fails_over
+outcome crash n1 down
+
+# Two backups with equal priorities take over together, but only for a round trip.
+survive 0 'system: keepalived, cluster: {nodes: 3}' --json
+outcome crash n1 fails_over
+outcome kill n1 two_leaders
+
+# keepalived notices a dead service only with a script.
+survive 0 'system: keepalived, cluster: {nodes: 2, priorities: {n1: 150}}' --json
+outcome unhealthy n1 down
+survive 0 'system: keepalived, keepalived: {track_script: true}, cluster: {nodes: 2, priorities: {n1: 150}}' --json
+outcome unhealthy n1 fails_over
+repeats unhealthy n1 command "$same_outage"
+
+# Without a quorum, a cut gives two leaders. Only --require turns this into a failure.
+bully='algorithm: bully, cluster: {nodes: 3}'
+survive 0 "$bully" --json --require 'downtime.max < 5s'
+outcome cut n3 two_leaders
+repeats cut n3 command "$same_harm"
+survive 1 "$bully" --require 'effective_split_brain_time < 100ms' --json
+[ "$(count "NOT value ->> 'passed'")" = 3 ] || fail "not 3 cases fail"
+
+# Two members cannot remove a dead one, and a spare is no member.
+survive 0 'system: etcd, cluster: {nodes: 2, spares: 1}' --json
+outcome replace n1 down
+outcome crash n3 ''
+
+# Variants stand side by side, and their names stay text.
+survive 0 "$bully, variants: [{name: '<b>|'}, {name: one, set: {cluster.nodes: 1}}]" --format markdown -o a.svg
+grep -q '^| machine lost | .* ms | down |$' out || fail "the variants are not side by side"
+! grep -q '[^\]<b>' out a.svg || fail "a name became markup"
+grep -q '>down<' a.svg || fail "the picture lacks an outcome"
+
+survive 2 "$bully" -o a.txt
+survive 2 "$bully" --require 'downtime.mx < 1s'
+says downtime.max
+
+# The rest tries more systems and layouts.
+in_ci || exit 0
+
 # A primary that cannot write counts as down.
 arbiter='system: mongodb, mongodb: {arbiters: 1}, cluster: {nodes: 3}'
 survive 0 "$arbiter, workload: {acknowledged_by: majority}" --json --jobs 1
@@ -58,11 +101,6 @@ repeats crash n1 command "$same_harm"
 survive 0 "$arbiter" --json
 outcome crash n2 fails_over
 holds "j ->> '\$.assumptions[0].key' = 'workload.acknowledged_by' AND j ->> '\$.assumptions[0].value' = 'leader'"
-
-# Kubernetes starts a killed replica again, but not a lost machine.
-survive 0 'system: kubernetes, cluster: {nodes: 1}' --json
-outcome kill n1 fails_over
-outcome crash n1 down
 
 # Lost writes are a time, and an asynchronous system accepts them.
 survive 0 'system: patroni, patroni: {store: replicated}, cluster: {nodes: 2, machines: {a: [n1, s1], b: [n2, s2]}}' --json
@@ -93,11 +131,6 @@ outcome kill n2 fails_over
 outcome kill s2 unaffected
 outcome crash b down
 
-# Two backups with equal priorities take over together, but only for a round trip.
-survive 0 'system: keepalived, cluster: {nodes: 3}' --json
-outcome crash n1 fails_over
-outcome kill n1 two_leaders
-
 # ZooKeeper prefers high ids, but n1 leads if only it has the newest data.
 survive 0 'system: zookeeper, cluster: {nodes: 3}' --json
 outcome crash n1 fails_over
@@ -121,43 +154,13 @@ outcome store store unaffected
 survive 0 'system: redis_sentinel, redis_sentinel: {quorum: 3, down-after-milliseconds: 5000}, cluster: {nodes: 3}' --json
 outcome maintenance 'n1 during maintenance of s1' down
 
-# keepalived notices a dead service only with a script.
-survive 0 'system: keepalived, cluster: {nodes: 2, priorities: {n1: 150}}' --json
-outcome unhealthy n1 down
-survive 0 'system: keepalived, keepalived: {track_script: true}, cluster: {nodes: 2, priorities: {n1: 150}}' --json
-outcome unhealthy n1 fails_over
-repeats unhealthy n1 command "$same_outage"
-
-# Without a quorum, a cut gives two leaders. Only --require turns this into a failure.
-bully='algorithm: bully, cluster: {nodes: 3}'
-survive 0 "$bully" --json --require 'downtime.max < 5s'
-outcome cut n3 two_leaders
-repeats cut n3 command "$same_harm"
-survive 1 "$bully" --require 'effective_split_brain_time < 100ms' --json
-[ "$(count "NOT value ->> 'passed'")" = 3 ] || fail "not 3 cases fail"
-
 # In a large cluster, a follower does not stand for a member that could lead. Only the replacement costs nothing.
 survive 0 'algorithm: raft, cluster: {nodes: 7}' --json
 [ "$(count "value ->> 'outcome' = 'unaffected'")" = 1 ] || fail "the loss of a member looks harmless"
 
-# Two members cannot remove a dead one, and a spare is no member.
-survive 0 'system: etcd, cluster: {nodes: 2, spares: 1}' --json
-outcome replace n1 down
-outcome crash n3 ''
-
 # A cluster that never works gets no verdict on failures.
 survive 1 'algorithm: raft, cluster: {nodes: 3}' --set network.latency=1s --json
 is 'variants[0].complete' 0
-
-# Variants stand side by side, and their names stay text.
-survive 0 "$bully, variants: [{name: '<b>|'}, {name: one, set: {cluster.nodes: 1}}]" --format markdown -o a.svg
-grep -q '^| machine lost | .* ms | down |$' out || fail "the variants are not side by side"
-! grep -q '[^\]<b>' out a.svg || fail "a name became markup"
-grep -q '>down<' a.svg || fail "the picture lacks an outcome"
-
-survive 2 "$bully" -o a.txt
-survive 2 "$bully" --require 'downtime.mx < 1s'
-says downtime.max
 
 # The known error of a model follows the figures to which it applies.
 survive 0 'cluster: {nodes: 3}, system: kafka' --json

@@ -4,8 +4,8 @@
 # A line `$ COMMAND` is followed by the command's output and errors, and by `[status N]` unless the status is 0. With
 # --write, the script writes the transcripts again. The commands of one transcript run in order, in a folder with the
 # files of tests/transcripts/scenarios and tests/logs.
-# Without arguments and $CONCLAVE_THOROUGH, only every third command of review.txt, survive.txt and tune.txt runs.
-# These files begin with the same scenarios, so each file takes another third.
+# Without arguments and outside of CI, only every sixth command of review.txt, survive.txt and tune.txt runs.
+# These files begin with the same scenarios, so each file takes another sixth.
 source "$(dirname "$0")/../library"
 shift
 write=0
@@ -16,8 +16,8 @@ fi
 cd "$root/tests/transcripts"
 names=("$@")
 [ $# -gt 0 ] || names=(*.txt)
-declare -A third=()
-[ $# -gt 0 ] || [ $write -eq 1 ] || thorough || third=([tune]=0 [review]=1 [survive]=2)
+declare -A sixth=()
+[ $# -gt 0 ] || [ $write -eq 1 ] || in_ci || sixth=([review]=1 [survive]=3 [tune]=5)
 mkdir "$work/bin"
 ln -s "$conclave" "$work/bin/conclave"
 CONCLAVE_SCENARIOS=$(realpath ../../scenarios)
@@ -47,7 +47,7 @@ record() { # NAME
 failed=0
 for name in "${names[@]%.txt}"; do
     grep -q '^\$ ' "$name.txt" || { echo "tests/transcripts/$name.txt has no command"; exit 2; }
-    awk -v third="${third[$name]:-}" '/^\$ / { left_out = third != "" && commands++ % 3 != third } !left_out' "$name.txt" \
+    awk -v sixth="${sixth[$name]:-}" '/^\$ / { left_out = sixth != "" && commands++ % 6 != sixth } !left_out' "$name.txt" \
         >"$work/$name.old"
     record "$name" >"$work/$name.txt"
     if [ $write -eq 1 ]; then

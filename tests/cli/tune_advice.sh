@@ -28,6 +28,31 @@ rules choose keepalived.nopreempt=true
 finds "best ->> 'leader_changes_per_year' = 12"
 ends_with 0 sweep tuned.yaml --seeds 1..10 --json
 is choice recommended
+
+# Nothing shows that real machines allow shorter timeouts, even where they would save minutes.
+tune "system: kubernetes" --failures 200/year
+rules keep
+finds "EXISTS (SELECT 1 FROM json_each(j, '\$.candidates') WHERE value ->> 'rides_out' < now ->> 'rides_out'
+    AND value ->> 'lost_time_per_year' < now ->> 'lost_time_per_year' - 120)"
+says 'only if no network cut'
+
+# Longer timeouts would hide these two masters, but only in a cut of this length.
+tune "system: keepalived, faults: [{at: 30s, for: 5s, isolate: leader}]"
+finds "now = best AND j ->> '\$.harms[0].harm' = 'two_writers'"
+
+# Guesses are not the user's settings, and invented faults never change the ruling.
+tune "system: keepalived, keepalived: {advert_int: 1}, faults: [{at: 30s, for: 5s, isolate: leader}],
+    assumed: {keepalived.advert_int: 1, faults: [{at: 30s, for: 5s, isolate: leader}]}"
+rules keep
+holds "j ->> '\$.assumptions[0].key' = 'keepalived.advert_int' AND j ->> '\$.harms[0].harm' = 'two_writers'"
+holds "j ->> 'answer' LIKE '%assumed%' AND j ->> 'notes' LIKE '%two masters%'"
+again --set 'observed={changes: 9}'
+rules cannot_tell
+
+# The rest tries more kinds of advice, systems and options.
+in_ci || exit 0
+
+# Other systems have other remedies.
 known k8s-rolling-update
 rules choose kubernetes.LeaderElectionReleaseOnCancel=true
 known patroni-frozen
@@ -53,12 +78,6 @@ finds "best ->> '\$.hiccups[3].seconds' >= 24 AND best ->> 'crash_outage_p99' < 
 tune 'system: kubernetes, hiccups: [{pause: store, every: 1d, for: "lognormal(5s, 0.5)"}]'
 finds "j ->> 'ruling' = 'choose' AND best ->> 'lost_time_per_year' < now ->> 'lost_time_per_year'"
 
-# Nothing shows that real machines allow shorter timeouts, even where they would save minutes.
-tune "system: kubernetes" --failures 200/year
-rules keep
-finds "EXISTS (SELECT 1 FROM json_each(j, '\$.candidates') WHERE value ->> 'rides_out' < now ->> 'rides_out'
-    AND value ->> 'lost_time_per_year' < now ->> 'lost_time_per_year' - 120)"
-says 'only if no network cut'
 # The makers' advice for production replaces the default.
 tune "system: consul"
 rules choose consul.raft_multiplier=1
@@ -71,10 +90,6 @@ finds "EXISTS (SELECT 1 FROM json_each(j, '\$.candidates') WHERE value ->> 'ride
 # Shorter ticks shorten neither initLimit nor sessions.
 tune "system: zookeeper" --vary zookeeper.tickTime=400..500
 holds "j ->> 'change' GLOB '*tickTime=500?minSessionTimeout=4000?maxSessionTimeout=40000?initLimit=40'"
-# Longer timeouts would hide these two masters, but only in a cut of this length.
-tune "system: keepalived, faults: [{at: 30s, for: 5s, isolate: leader}]"
-finds "now = best AND j ->> '\$.harms[0].harm' = 'two_writers'"
-
 # --ride-out says where the system's limit is.
 tune "system: etcd" --ride-out 60s
 rules no_cure
@@ -83,18 +98,6 @@ says 'election-timeout 50000' '50000 ms'
 tune "system: curator" --ride-out 60s
 is found 0
 says '`conclave describe curator`'
-
-# Guesses are not the user's settings, and invented faults never change the ruling.
-tune "system: keepalived, keepalived: {advert_int: 1}, faults: [{at: 30s, for: 5s, isolate: leader}],
-    assumed: {keepalived.advert_int: 1, faults: [{at: 30s, for: 5s, isolate: leader}]}"
-rules keep
-holds "j ->> '\$.assumptions[0].key' = 'keepalived.advert_int' AND j ->> '\$.harms[0].harm' = 'two_writers'"
-holds "j ->> 'answer' LIKE '%assumed%' AND j ->> 'notes' LIKE '%two masters%'"
-again --set 'observed={changes: 9}'
-rules cannot_tell
-
-# The rest tries these kinds of advice with more systems and options.
-thorough || exit 0
 
 # More remedies.
 known patroni-etcd-away

@@ -5,7 +5,9 @@ systems=$(cd "$root/scenarios/systems" && grep -lE '^terms: .*leader:' -- *.yaml
 cd "$work"
 [ -n "$systems" ] || fail "no system has a word for its leader"
 
-turn=0
+turn=0 step=1
+thorough || step=3
+in_ci || step=9
 for system in $systems; do
     system=${system%.yaml}
     printf 'duration: 40s\nsystem: %s\ncluster: {nodes: 3}\nfaults: [{at: 20s, for: 10s, crash: leader}]\n' "$system" >a.yaml
@@ -15,8 +17,8 @@ for system in $systems; do
     "$conclave" why a.yaml --outage 0 >outage
     "$conclave" check a.yaml >check 2>&1
     "$conclave" compare runs.db >compare
-    : >tune # it takes longer than all the rest, so the sample is every third system
-    if thorough || ((turn++ % 3 == 0)); then "$conclave" tune a.yaml --budget 1h --jobs 1 >tune; fi
+    : >tune # it takes longer than all the rest, so it gets a sample of the systems
+    if ((turn++ % step == 0)); then "$conclave" tune a.yaml --budget 1h --jobs 1 >tune; fi
     rm runs.db
     # Names stay: fields of messages, and the fault's `leader`.
     if grep -wniE 'leaders?|leads|leading' -- * | grep -vE 'leader=|"leader":|"cat":"leads"|crash: leader|leader-elect'; then

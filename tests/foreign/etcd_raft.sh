@@ -8,8 +8,10 @@ if "$conclave" list algorithms | grep '^ *etcd_raft  *not built in'; then
     exit 77
 fi
 
-# Twenty processes run the same seed.
-for _ in {1..20}; do
+# Many processes run the same seed.
+processes=20
+in_ci || processes=3
+for _ in $(seq $processes); do
     "$conclave" run scenarios/swarm.yaml --set algorithm=etcd_raft --seed 5 --trace - --quiet 2>"$work/log" |
         sha256sum
 done | sort -u >"$work/hashes"
@@ -35,7 +37,9 @@ long() { # algorithm, signal
 long raft TERM
 [ "$(cat "$work/loaded")" = 0 ] || fail "raft runs with Go's runtime in its process"
 [ "$(cat "$work/threads")" = 1 ] || fail "raft runs with $(cat "$work/threads") threads"
-for signal in TERM INT HUP; do
+signals=(TERM INT HUP)
+in_ci || signals=(INT)
+for signal in "${signals[@]}"; do
     long raft $signal
     expected=$(cat "$work/status")
     long etcd_raft $signal
@@ -50,4 +54,4 @@ for algorithm in raft etcd_raft; do
 done
 cmp "$work/raft" "$work/etcd_raft"
 cmp "$work/raft.status" "$work/etcd_raft.status"
-echo "20 processes run alike; signals end it as they end others"
+echo "$processes processes run alike; signals end it as they end others"

@@ -70,7 +70,8 @@ check_defaults(schema["properties"], "schema")
 
 shipped = [file for file in sorted((root / "scenarios").rglob("*.yaml")) if "systems" not in file.parts]
 for file in shipped:
-    check_scenario(file.relative_to(root), file.read_text())
+    if errors_in(file.read_text()):  # else it is enough that the test `mistakes` asks the program, which takes long
+        check_scenario(file.relative_to(root), file.read_text())
 examples = 0
 for page in [root / "README.md", *sorted(root.glob("[a-z]*/README.md"))]:
     for name, text in re.findall(r"^```yaml ?(\S*)\n(.*?)^```$", page.read_text(), re.M | re.S):

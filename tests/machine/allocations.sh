@@ -1,13 +1,14 @@
 #!/usr/bin/env bash
 # allocations.sh CONCLAVE [STEP [COMMAND]]: lets every allocation of whole commands fail, one in
 # each run. With STEP, only every STEP-th one, and at most $FAILURES (60) for each command; with COMMAND, only for
-# this command. A run must end normally, or with status 3 and a message. Files must be complete or
-# missing.
+# this command. Outside of CI, only a third of a given $FAILURES counts.
+# A run must end normally, or with status 3 and a message. Files must be complete or missing.
 source "$(dirname "$0")/../library"
 set +e # most commands here are meant to fail
 shopt -s nullglob
 most=${FAILURES:-60}
 step=${2:-1}
+[ -z "${FAILURES:-}" ] || in_ci || most=$(((most + 2) / 3))
 only=${3:-}
 cd "$root" || exit 2
 cc -shared -fPIC -O1 -fno-builtin tests/machine/fail_allocation.c -o "$work/fail.so" || exit 1

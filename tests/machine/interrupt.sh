@@ -27,11 +27,12 @@ ends_by INT 130 run "${long[@]}"
 cat >"$work/loop" <<'END'
 for i in 1 2 3; do
     echo "sweep $i"
-    "$@"
+    sh -c 'echo $$ >"$SWEEP"; exec "$@"' - "$@"
 done
 END
-env --default-signal=INT,HUP setsid bash "$work/loop" "$conclave" sweep "${long[@]}" --seeds 1..10 --db "$work/c.db" >"$work/out" 2>"$work/log" &
-sleep 2
+SWEEP=$work/sweep env --default-signal=INT,HUP setsid bash "$work/loop" "$conclave" sweep "${long[@]}" --seeds 1..10 --db "$work/c.db" >"$work/out" 2>"$work/log" &
+for _ in {1..1000}; do [ ! -s "$work/sweep" ] || break; sleep 0.02; done
+computes "$(<"$work/sweep")"
 kill -INT -- -$! || fail "the loop ended by itself" "$work/log"
 wait $! || true
 [ "$(cat "$work/out")" = "sweep 1" ] || fail "the loop went on" "$work/out"

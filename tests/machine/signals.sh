@@ -6,6 +6,7 @@ source "$(dirname "$0")/../library"
 cd "$root"
 storm=(scenarios/mongodb-micro-partitions.yaml --variant plain --set duration=30m --set expect=[])
 moments=(0.002 0.005 0.01 0.02 0.03 0.05 0.08 0.12 0.2 0.3)
+in_ci || moments=(0.002 0.01 0.03 0.12)
 ended=0 stopped=0
 
 # after SIGNAL SECONDS COMMAND…: sends the signal after this time, if the command still runs.
@@ -74,10 +75,15 @@ done
 
 # Ten runs of 20 s, and ten that would take many minutes.
 long=(quickstart --set duration=9000d --set expect=[] --max-events 1000000000000)
+. tests/machine/computes
 ends_soon() {
     local status=0
-    timeout --signal=TERM --kill-after=20 1 "$conclave" "$@" >"$work/out" 2>"$work/log" || status=$?
-    [ $status = 124 ] || fail "status $status 20 s after SIGTERM: $*" "$work/log"
+    "$conclave" "$@" >"$work/out" 2>"$work/log" &
+    computes $!
+    kill -TERM $!
+    timeout 20 tail --pid=$! --sleep-interval=0.02 -f /dev/null || kill -KILL $!
+    wait $! 2>>"$work/shell" || status=$?
+    [ $status = 143 ] || fail "status $status 20 s after SIGTERM: $*" "$work/log"
 }
 ends_soon sweep "${long[@]}" --seeds 1..10 --vary duration=20s,9000d --jobs 2 --db "$work/long.db"
 said=$(sed -n 's/^interrupted: \([0-9]*\) of 20 runs are stored.*/\1/p' "$work/log")
@@ -87,9 +93,13 @@ sound "$work/long.db" "a sweep of long runs"
 ends_soon run "${long[@]}" --db "$work/none.db"
 [ ! -e "$work/none.db" ] || fail "stored a run that had not ended"
 if command -v script >"$work/log"; then # on a terminal, a long run shows its progress
-    printf -v told '%q ' timeout 4 "$conclave" run "${long[@]}"
-    script --quiet --command "$told" "$work/terminal" >"$work/log"
-    grep -q '% simulated, .* left' "$work/terminal" || fail "a long run tells nothing" "$work/terminal"
+    printf -v told '%q ' timeout 20 "$conclave" run "${long[@]}"
+    tells() { grep -sq '% simulated, .* left' "$work/terminal"; }
+    script --quiet --flush --command "echo \$\$ >'$work/run'; exec $told" "$work/terminal" >"$work/log" &
+    for _ in {1..150}; do if tells; then break; fi; sleep 0.1; done
+    kill -TERM "$(<"$work/run")"
+    wait $!
+    tells || fail "a long run tells nothing" "$work/terminal"
 fi
 ends_soon hunt "${long[@]}" --for 'elections > 9'
 ends_soon threshold "${long[@]}" --vary network.loss=0%..60% --for 'elections > 9'
@@ -97,5 +107,5 @@ for command in survive tune; do
     ends_soon $command quickstart --set cluster.nodes=199 --set raft.heartbeat_interval=1ms --budget 100d
     grep -qx 'conclave: interrupted' "$work/log" || fail "$command does not say that it was interrupted" "$work/log"
 done
-[ "$stopped" -gt 20 ] || fail "only $stopped of $((stopped + ended)) commands were stopped: the moments are too late"
+[ "$stopped" -gt $((2 * ${#moments[@]})) ] || fail "only $stopped of $((stopped + ended)) commands were stopped: the moments are too late"
 echo "$stopped commands stopped, $ended ended before: nothing torn"

@@ -37,10 +37,23 @@ static char *hashes_with(void (*write)(FILE *, enum scheduler_structure),
     return text;
 }
 
-static void is_as_written(const char *now)
+static size_t count_lines(const char *text)
+{
+    size_t count = 0;
+    for (; *text != '\0'; text++)
+        count += *text == '\n';
+    return count;
+}
+
+/* Unless `now` is `whole`, it has only the last lines of the file. */
+static void is_as_written(const char *now, bool whole)
 {
     char *expected = whole_file(golden_path);
     const char *then_at = expected, *now_at = now;
+    const size_t lines = count_lines(now);
+    cr_assert_gt(lines, 0);
+    for (size_t left = count_lines(expected); !whole && left > lines; left--)
+        then_at = strchr(then_at, '\n') + 1;
     while (*now_at != '\0' || *then_at != '\0') {
         size_t now_length = strcspn(now_at, "\n"), then_length = strcspn(then_at, "\n");
         cr_assert(
@@ -54,16 +67,18 @@ static void is_as_written(const char *now)
     free(expected);
 }
 
+/* The shipped scenarios take most of the time, so only CI runs them. */
 Test(golden, trace_hashes_are_what_they_were)
 {
-    char *now = hashes_with(hashes_write, SCHEDULER_AUTO);
-    if (getenv("GOLDEN_REWRITE") != NULL) {
+    const bool rewrite = getenv("GOLDEN_REWRITE") != NULL, whole = rewrite || is_in_ci();
+    char *now = hashes_with(whole ? hashes_write : hashes_write_generated, SCHEDULER_AUTO);
+    if (rewrite) {
         FILE *file = fopen(golden_path, "w");
         cr_assert_not_null(file);
         fputs(now, file);
         fclose(file);
     }
-    is_as_written(now);
+    is_as_written(now, whole);
     free(now);
 }
 
@@ -71,12 +86,7 @@ Test(golden, trace_hashes_are_what_they_were)
 static void is_the_same_with(enum scheduler_structure structure)
 {
     char *now = hashes_with(is_thorough() ? hashes_write : hashes_write_swarm, structure);
-    char *expected = whole_file(golden_path);
-    if (is_thorough())
-        is_as_written(now);
-    else
-        cr_expect(*now != '\0' && strstr(expected, now) != NULL, "%s lacks:\n%s", golden_path, now);
-    free(expected);
+    is_as_written(now, is_thorough());
     free(now);
 }
 

@@ -1,4 +1,4 @@
-/* Compares a million draws of each kind with the exact distribution functions. The tests may use
+/* Compares many draws of each kind with the exact distribution functions. The tests may use
  * floating point, but the draws do not. One sample in a thousand exceeds the bounds by chance: 1.95
  * / sqrt(draws) for the distance of Kolmogorov and Smirnov, and 148.2 for chi-square over a hundred
  * equally likely bins. */
@@ -8,29 +8,39 @@
 
 #include "sim/base/fixed.h"
 #include "sim/distribution.h"
+#include "tests/checks/thorough.h"
 
-#define DRAWS 1000000
+#define DRAWS_MAX 1000000
 #define BINS 100
 #define CHI_SQUARE_MAX 148.23                 /* 99 degrees of freedom */
 #define DURATION_MAX ((INT64_C(1) << 62) - 1) /* the longest duration that the header promises */
 
+static int draws;
+
+static void choose_draws(void)
+{
+    draws = (int) quick_size(DRAWS_MAX);
+}
+
+TestSuite(distribution, .init = choose_draws);
+
 /* A radix sort, because qsort() would take half of the time of these tests. */
-static void sort_draws(sim_ns drawn[DRAWS])
+static void sort_draws(sim_ns drawn[DRAWS_MAX])
 {
     enum { BITS = 16, DIGITS = 1 << BITS };
-    static sim_ns sorted[DRAWS];
+    static sim_ns sorted[DRAWS_MAX];
     static uint32_t ends[DIGITS];
     for (int shift = 0; shift < 64; shift += BITS) {
         memset(ends, 0, sizeof ends);
-        for (int i = 0; i < DRAWS; i++)
+        for (int i = 0; i < draws; i++)
             ends[drawn[i] >> shift & (DIGITS - 1)]++;
         for (int digit = 1; digit < DIGITS; digit++)
             ends[digit] += ends[digit - 1];
-        for (int i = DRAWS - 1; i >= 0; i--)
+        for (int i = draws - 1; i >= 0; i--)
             sorted[--ends[drawn[i] >> shift & (DIGITS - 1)]] = drawn[i];
-        memcpy(drawn, sorted, sizeof sorted);
+        memcpy(drawn, sorted, (size_t) draws * sizeof *sorted);
     }
-    cr_assert_geq(drawn[DRAWS - 1], 0); /* a negative draw comes last */
+    cr_assert_geq(drawn[draws - 1], 0); /* a negative draw comes last */
 }
 
 struct misfit {
@@ -40,23 +50,23 @@ struct misfit {
 static struct misfit misfit_of(const struct distribution *d,
                                double (*cdf)(double x, double a, double b), double a, double b)
 {
-    static sim_ns drawn[DRAWS];
+    static sim_ns drawn[DRAWS_MAX];
     uint32_t bins[BINS] = {0};
     struct misfit m = {0};
     struct rng r = rng_stream(11, RNG_LINK, d->kind, (uint64_t) d->b);
     cr_assert_null(distribution_check(d));
-    for (int i = 0; i < DRAWS; i++)
+    for (int i = 0; i < draws; i++)
         drawn[i] = distribution_draw(d, &r);
     sort_draws(drawn);
-    for (int i = 0; i < DRAWS; i++) {
+    for (int i = 0; i < draws; i++) {
         double at = cdf((double) drawn[i], a, b);
         m.distance = fmax(m.distance,
-                          fmax(fabs(at - i / (double) DRAWS), fabs(at - (i + 1) / (double) DRAWS)));
+                          fmax(fabs(at - i / (double) draws), fabs(at - (i + 1) / (double) draws)));
         bins[at >= 1 ? BINS - 1 : (int) (at * BINS)]++;
     }
     for (int i = 0; i < BINS; i++) {
-        double more = bins[i] - (double) DRAWS / BINS;
-        m.chi_square += more * more / ((double) DRAWS / BINS);
+        double more = bins[i] - (double) draws / BINS;
+        m.chi_square += more * more / ((double) draws / BINS);
     }
     return m;
 }
@@ -118,7 +128,7 @@ static void fits(enum distribution_kind kind, double a, double b, bool b_is_numb
 {
     struct distribution d = made(kind, a, b, b_is_number);
     struct misfit m = misfit_of(&d, cdf, a, b);
-    cr_assert_lt(m.distance, 1.95 / sqrt(DRAWS), "%s(%g, %g): %g", distribution_infos[kind].name, a,
+    cr_assert_lt(m.distance, 1.95 / sqrt(draws), "%s(%g, %g): %g", distribution_infos[kind].name, a,
                  b, m.distance);
     cr_assert_lt(m.chi_square, CHI_SQUARE_MAX, "%s(%g, %g): %g", distribution_infos[kind].name, a,
                  b, m.chi_square);
@@ -190,7 +200,7 @@ Test(distribution, empirical_draws_fit_the_line_through_the_samples)
                              .table = samples,
                              .table_count = sizeof samples / sizeof *samples};
     struct misfit m = misfit_of(&d, samples_cdf, 0, 0);
-    cr_assert_lt(m.distance, 1.95 / sqrt(DRAWS), "%g", m.distance);
+    cr_assert_lt(m.distance, 1.95 / sqrt(draws), "%g", m.distance);
     cr_assert_lt(m.chi_square, CHI_SQUARE_MAX, "%g", m.chi_square);
 }
 
@@ -280,21 +290,21 @@ Test(distribution, wrong_parameters_are_named)
 static void fits_in_whole_numbers(enum distribution_kind kind, double a, double b, bool b_is_number,
                                   double (*cdf)(double, double, double))
 {
-    static sim_ns drawn[DRAWS];
+    static sim_ns drawn[DRAWS_MAX];
     struct distribution d = made(kind, a, b, b_is_number);
     struct rng r = rng_stream(13, RNG_LINK, kind, (uint64_t) d.b);
     double distance = 0;
-    for (int i = 0; i < DRAWS; i++)
+    for (int i = 0; i < draws; i++)
         drawn[i] = distribution_draw(&d, &r);
     sort_draws(drawn);
-    for (int i = 0; i + 1 < DRAWS && drawn[i] < DURATION_MAX; i++) {
+    for (int i = 0; i + 1 < draws && drawn[i] < DURATION_MAX; i++) {
         if (drawn[i + 1] == drawn[i])
             continue;
-        double share = (i + 1) / (double) DRAWS, least = drawn[i] == 0 ? 1e-9 : (double) drawn[i];
+        double share = (i + 1) / (double) draws, least = drawn[i] == 0 ? 1e-9 : (double) drawn[i];
         distance = fmax(distance, cdf(least, a, b) - share);
         distance = fmax(distance, share - cdf((double) drawn[i] + 1, a, b));
     }
-    cr_assert_lt(distance, 1.95 / sqrt(DRAWS), "%s(%g, %g): %g", distribution_infos[kind].name, a,
+    cr_assert_lt(distance, 1.95 / sqrt(draws), "%s(%g, %g): %g", distribution_infos[kind].name, a,
                  b, distance);
 }
 
@@ -335,12 +345,12 @@ Test(distribution, each_of_a_few_whole_numbers_is_equally_likely)
     struct distribution d = {.kind = DISTRIBUTION_UNIFORM, .a = 10, .b = 29};
     struct rng r = rng_stream(14, RNG_LINK, 0, 0);
     uint32_t count[20] = {0};
-    for (int i = 0; i < DRAWS; i++) {
+    for (int i = 0; i < draws; i++) {
         sim_ns drawn = distribution_draw(&d, &r);
         cr_assert(drawn >= 10 && drawn <= 29);
         count[drawn - 10]++;
     }
-    double chi_square = 0, expected = DRAWS / 20.0;
+    double chi_square = 0, expected = draws / 20.0;
     for (int i = 0; i < 20; i++)
         chi_square += (count[i] - expected) * (count[i] - expected) / expected;
     cr_assert_lt(chi_square, 43.82, "%f", chi_square); /* 1 in 1 000, 19 degrees of freedom */

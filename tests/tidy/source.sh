@@ -120,18 +120,16 @@ report "function longer than $function_limit lines" < <(awk -v limit=$function_l
     ' "${files[@]}")
 
 report "longer than $line_limit lines" < <(
-    for file in "${files[@]}"; do
-        [ "$(wc -l <"$file")" -le $line_limit ] || printf '%s\n' "$file"
-    done | grep -vxFf <(printf '%s\n' "${long_files[@]%%:*}") || true)
+    awk -v limit=$line_limit 'FNR == limit + 1 { print FILENAME }' "${files[@]}" \
+        | grep -vxFf <(printf '%s\n' "${long_files[@]%%:*}") || true)
 
 report "header without a guard" < <(
-    for file in "${files[@]}"; do
-        [ "${file##*.}" != h ] || awk '
-            /^#ifndef / { name = $2 }
-            /^#define / && $2 == name && name != "" { found = 1 }
-            /^#pragma once/ { found = 1 }
-            END { exit !found }' "$file" || printf '%s\n' "$file"
-    done)
+    awk '
+        FNR == 1 { name = "" }
+        /^#ifndef / { name = $2 }
+        /^#define / && $2 == name && name != "" || /^#pragma once/ { guarded[FILENAME] = 1 }
+        END { for (i = 1; i < ARGC; i++) if (ARGV[i] ~ /\.h$/ && !(ARGV[i] in guarded)) print ARGV[i] }
+        ' "${files[@]}")
 
 # registered REGISTRY SUFFIX FILE…: checks that the registry has X(NAME) for every NAME_SUFFIX in
 # the files.

@@ -47,3 +47,7 @@ status=0
 inside message says 'skipped: no-such-tool is not installed'
 CONCLAVE_THOROUGH=1 thorough || fail "CONCLAVE_THOROUGH has no effect"
 ! CONCLAVE_THOROUGH='' thorough || fail "no test takes a sample"
+CONCLAVE_THOROUGH='' CONCLAVE_IN_CI=1 in_ci || fail "CONCLAVE_IN_CI has no effect"
+CONCLAVE_THOROUGH=1 CONCLAVE_IN_CI='' in_ci || fail "a thorough test lacks the cases of CI"
+! CONCLAVE_THOROUGH='' CONCLAVE_IN_CI=1 thorough || fail "CI runs the cases of the release"
+! CONCLAVE_THOROUGH='' CONCLAVE_IN_CI='' in_ci || fail "the default tests run the cases of CI"

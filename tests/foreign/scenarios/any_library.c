@@ -69,7 +69,8 @@ static void live_through(struct running *r, const char *algorithm, const struct 
 void lives_through_every_kind_of_fault(struct running *r, const char *algorithm)
 {
     for (const struct fault_kind *const *kind = fault_kinds; *kind != NULL; kind++)
-        live_through(r, algorithm, *kind);
+        if ((kind - fault_kinds) % quick_step() == 0)
+            live_through(r, algorithm, *kind);
 }
 
 void a_lone_server_leads(struct running *r, const char *algorithm)
