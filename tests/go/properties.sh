@@ -25,9 +25,10 @@ sed -n 's/^.* prints sample //p' out | diff samples-1 - || fail 'the same seed g
 
 # gobuild proves that each edit finds its passage. But the compiler must also read the edited file.
 edits=$root/analysis/program/go/gobuild/edits.go
-go list -f '{{range .GoFiles}}{{$.ImportPath}}/{{.}}{{"\n"}}{{end}}' std | sort >compiled
-grep -oE '"[a-z/]+/[a-z0-9_]+\.go"' "$edits" | tr -d '"' | sort -u | comm -23 - compiled >unread
-[ ! -s unread ] || fail 'edits change files that no build reads' unread
+files_of_go() { go list -f "{{range .$1}}{{\$.ImportPath}}/{{println .}}{{end}}" std; }
+files_of_go GoFiles >compiled
+files_of_go IgnoredGoFiles | sed 's/.*/"&"/' >ignored
+! grep -F -f ignored "$edits" >unread || fail 'edits change files that this build ignores' unread
 
 # A package that links to runtime.rand gets one number for the whole event. That is right only for the seeds of maps.
 (cd "$(go env GOROOT)/src" && xargs grep -lE '^//go:linkname(std)? .* runtime\.rand$' <"$work/compiled") >linked

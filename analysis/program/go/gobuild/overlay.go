@@ -23,7 +23,7 @@ func hasMachine(in installation) bool {
 
 // adapt adds the edits and the additions for the source of Go in the folder.
 func (o overlay) adapt(source string, in installation) error {
-	all := edits
+	all := append(edits, releaseEdits(in.GOVERSION)...)
 	if hasMachine(in) {
 		all = append(all, machineEdits(in.GOARCH)...)
 	}
