@@ -6,8 +6,8 @@
 
 #define DAYS_MAX 100.0
 #define PROGRAM_SLOWNESS 30 /* an event in another process takes at least so many times as long */
-#define SMALL_NODES 32   /* up to so many nodes, an event takes the usual time */
-#define SLOWING_NODES 10 /* each so many further nodes add the usual time once more */
+#define CACHED_NODES 32
+#define PEERS_PER_EVENT 10 /* going through so many peers takes as long as an event */
 #define RUN_SHARES 24  /* a single run may take one of so many shares of the total */
 #define RUN_EVENTS 200 /* making a world and its result takes as long as so many events, */
 #define NODE_EVENTS 20 /* and so many more for each node */
@@ -19,15 +19,19 @@
 const char *const budget_part_keys[] = {BUDGET_PARTS(KEY)}, *const budget_part_words[]
                                                             = {BUDGET_PARTS(WORDS)};
 
+/* The state of a large cluster does not fit into the caches, so its events take longer. Members
+ * that all talk to each other also go through their list of peers after each message. */
+static double slowness_of(const struct scenario *s)
+{
+    const double further = fmax(0, (double) (s->nodes + s->services) - CACHED_NODES);
+    return 1 + further / (s->algorithm->all_to_all ? PEERS_PER_EVENT : CACHED_NODES);
+}
+
 struct budget budget_of(const struct scenario *scenario, sim_ns asked)
 {
     const struct plugin_origin *origin = plugin_origin_of(scenario);
     const double days = fmin(fmax((double) asked / (double) DAY, 1), DAYS_MAX);
-    /* The state of a large cluster does not fit into the caches, and some algorithms, such as
-     * ZooKeeper's, count the votes of all members after each message. */
-    const double further = fmax(0, (double) (scenario->nodes + scenario->services) - SMALL_NODES);
-    const double slowness = 1 + further / SLOWING_NODES;
-    uint64_t total = (uint64_t) (days * (double) BUDGET_EVENTS / slowness);
+    uint64_t total = (uint64_t) (days * (double) BUDGET_EVENTS / slowness_of(scenario));
     if (origin != NULL && origin->program != NULL)
         total /= PROGRAM_SLOWNESS;
     return (struct budget){total, .left = total};
