@@ -3,8 +3,10 @@
 source "$(dirname "$0")/../library"
 cd "$root"
 
-listed=$(./bootstrap help | awk '/^  / { print $1 }')
-grep -qx release <<<"$listed" || fail "the help lacks \`release'"
+for_users=$(./bootstrap help | awk '/^  / { print $1 }' | xargs)
+[ "$for_users" = 'demo build test playground package bench' ] || fail "the short help lists: $for_users"
+listed=$(./bootstrap help --all | awk '/^  / { print $1 }')
+[ "$(sort <<<"$listed")" = "$(basename -s .sh cmake/commands/*.sh tests/checks/*.sh | sort)" ] || fail "the whole help lists: $listed"
 named=$({
     .ci/run --list && ./bootstrap release --list &&
         find . \( -path './build*' -o -name node_modules \) -prune -o -name '*.md' -exec cat {} +
