@@ -17,9 +17,12 @@ endif()
 set(CMAKE_C_FLAGS_RELWITHDEBINFO "-O2 -g")
 
 # Every event calls functions of several files. So link-time optimisation saves a fifth of the time.
-include(CheckIPOSupported)
-check_ipo_supported(RESULT ipo_supported OUTPUT ipo_output LANGUAGES C)
-if(ipo_supported AND NOT CONCLAVE_TRAINING)
+option(CONCLAVE_LTO "In a Release build, optimise the engine fully, and again at link time" ON)
+if(CONCLAVE_LTO AND NOT CONCLAVE_TRAINING)
+  include(CheckIPOSupported)
+  check_ipo_supported(RESULT ipo_supported OUTPUT ipo_output LANGUAGES C)
+endif()
+if(ipo_supported)
   set(CMAKE_INTERPROCEDURAL_OPTIMIZATION_RELEASE ON)
   if(CMAKE_C_COMPILER_ID STREQUAL "GNU") # keep normal objects, too, for other linkers and for tests
     set(CMAKE_C_COMPILE_OPTIONS_IPO -flto=auto -ffat-lto-objects)
@@ -30,6 +33,7 @@ endif()
 option(CONCLAVE_PROGRAM "Build the program (needs SQLite, libfyaml, PCRE2 and zlib)" ${PROJECT_IS_TOP_LEVEL})
 option(CONCLAVE_TESTS "Build the tests (needs the program and Criterion)" ${PROJECT_IS_TOP_LEVEL})
 option(CONCLAVE_INSTALL "Add the rules of `cmake --install`" ${PROJECT_IS_TOP_LEVEL})
+option(CONCLAVE_QUICK "In a Release build, optimise only the folders in which commands spend their time" OFF)
 option(CONCLAVE_WERROR "Treat warnings as errors" OFF)
 option(CONCLAVE_ETCD "Include etcd's raft, if Go and the source of etcd are installed" ON)
 include(GNUInstallDirs)
@@ -54,7 +58,7 @@ endif()
 
 add_library(conclave_options INTERFACE)
 target_compile_options(conclave_options INTERFACE
-  -Wall -Wextra -Wpedantic -Wshadow -Wconversion -ffp-contract=off
+  -Wall -Wextra -Wpedantic -Wshadow -Wconversion -ffp-contract=off -pipe
   $<$<BOOL:${CONCLAVE_WERROR}>:-Werror>)
 target_compile_definitions(conclave_options INTERFACE $<$<CONFIG:Debug>:CONCLAVE_DEBUG>) # for sim_debug_assert()
 target_include_directories(conclave_options INTERFACE ${CMAKE_CURRENT_SOURCE_DIR})
@@ -100,6 +104,12 @@ function(conclave_library name folder)
   target_link_libraries(${name} PRIVATE $<BUILD_INTERFACE:conclave_options>)
 endfunction()
 
+# Runs spend their time in the engine. More optimisation of the other libraries would only make the build longer.
+function(conclave_optimise_moderately library)
+  set_target_properties(${library} PROPERTIES INTERPROCEDURAL_OPTIMIZATION_RELEASE OFF)
+  target_compile_options(${library} PRIVATE $<$<CONFIG:Release>:-O2>)
+endfunction()
+
 # These two libraries are pure: they use no I/O, no clock and no global state. Each needs the other one.
 conclave_library(conclave_sim sim)
 conclave_library(conclave_algorithms algorithms)
@@ -110,12 +120,16 @@ target_link_libraries(conclave_algorithms PRIVATE $<BUILD_INTERFACE:conclave_pro
 if(CMAKE_C_COMPILER_ID STREQUAL "GNU") # would pack neighbours into vectors, which takes longer than storing them
   target_compile_options(conclave_profile INTERFACE -fno-tree-slp-vectorize)
 endif()
+if(NOT CONCLAVE_LTO)
+  target_compile_options(conclave_profile INTERFACE $<$<CONFIG:Release>:-O2>)
+endif()
 if(CONCLAVE_PROFILE) # a profile knows functions by the paths of their files, which ccache would change
   set_target_properties(conclave_sim conclave_algorithms PROPERTIES C_COMPILER_LAUNCHER "")
 endif()
 set(libraries sim algorithms)
 if(FYAML_FOUND)
   conclave_library(conclave_language scenarios/language)
+  conclave_optimise_moderately(conclave_language)
   target_link_libraries(conclave_language PUBLIC conclave_sim PRIVATE PkgConfig::FYAML m)
   set_target_properties(conclave_language PROPERTIES OPTIMIZE_DEPENDENCIES ON) # does not wait for the engine's profile
   # The language contains the files of all systems. A new file needs no other change.
@@ -174,10 +188,14 @@ if(NOT ETCD_FOUND)
     COMPILE_DEFINITIONS CONCLAVE_ETCD_ABSENT="${etcd_absent}")
 endif()
 add_library(conclave_analysis STATIC ${analysis_sources})
-# Runs spend their time in the engine. More optimisation of this code would only make the build longer.
-set_target_properties(conclave_analysis PROPERTIES INTERPROCEDURAL_OPTIMIZATION_RELEASE OFF)
-set(CONCLAVE_ANALYSIS_FLAGS $<$<CONFIG:Release>:-O2> CACHE STRING "More flags for the sources in analysis/")
+conclave_optimise_moderately(conclave_analysis)
+set(CONCLAVE_ANALYSIS_FLAGS "" CACHE STRING "More flags for the sources in analysis/")
 target_compile_options(conclave_analysis PRIVATE ${CONCLAVE_ANALYSIS_FLAGS})
+if(CONCLAVE_QUICK) # these folders decide and write sentences; the others work on every event, row or line of a log
+  set(rarely_run ${analysis_sources})
+  list(FILTER rarely_run INCLUDE REGEX "/analysis/(advice|cli|explain|import|playground|reference|search)/")
+  set_property(SOURCE ${rarely_run} APPEND PROPERTY COMPILE_OPTIONS $<$<CONFIG:Release>:-O0>)
+endif()
 target_compile_definitions(conclave_analysis PRIVATE CONCLAVE_VERSION="${PROJECT_VERSION}")
 target_link_libraries(conclave_analysis PRIVATE conclave_options PkgConfig::SQLITE PkgConfig::FYAML
   PkgConfig::PCRE2 PkgConfig::ZLIB Threads::Threads m)

@@ -1,5 +1,6 @@
 #!/usr/bin/env bash
-# build: install missing packages, and build the program build/conclave
+# build: build the fastest program, build/conclave
+# It optimises the engine with the profile of a training run. `demo` and `test` leave that out, because it takes time.
 source cmake/commands/library
 
 need "${program_packages[@]}"

@@ -5,7 +5,7 @@ source cmake/commands/library
 
 CONCLAVE_CACHE= # ccache changes the paths that the program contains
 need "${program_packages[@]}" "dpkg-dev:the package's dependencies" "file:the package's dependencies"
-build_for_speed build -DCONCLAVE_TESTS=OFF
+build_for_speed build -DCONCLAVE_TESTS=OFF -DCONCLAVE_QUICK=OFF
 rm -f build-playground/playground.html # a page from other sources would play other runs
 ./bootstrap playground || say "The packages lack the page that \`conclave playground' fills in. To get the page, install" \
     "what is missing above (the page needs npm and ${playground_packages[*]%%:*}), then repeat \`./bootstrap package'."

@@ -13,6 +13,7 @@ for word in "$@"; do
         *) words+=("$word") ;;
     esac
 done
+export CONCLAVE_IN_CI=1 # no part takes a smaller sample than CI
 [ -n "$sample" ] || export CONCLAVE_THOROUGH=1
 # Split a part whose sample takes more than 20 minutes on two cores.
 parts=(
@@ -34,6 +35,7 @@ parts=(
     "sanitizers: ./bootstrap sanitizers --rest"
     "advice-sanitizers: ./bootstrap sanitizers --advice"
     "gcc-sanitizers: ./bootstrap sanitizers$all gcc"
+    "warnings: ./bootstrap warnings"
     "clang: ./bootstrap clang$sample"
     "lint: ./bootstrap lint --deep$sample"
     "fuzz: ./bootstrap fuzz${sample:- 1800}"
