@@ -85,7 +85,9 @@ aws_tail() {
     awk -v stream="ecs/$member" 'match($0, /[0-9][0-9]:[0-9][0-9]:[0-9][0-9]/) { at = substr($0, RSTART, RLENGTH) }
         { print "2026-12-25T" (at == "" ? "02:00:00" : at) ".000000+00:00", stream, $0 }'
 }
-for recording in consul nomad zookeeper kafka; do
+recordings=(consul nomad zookeeper kafka)
+in_ci || recordings=(nomad)
+for recording in "${recordings[@]}"; do
     load $recording
     filtered aws_tail
     cat changed/*.log >aws.log
@@ -97,7 +99,9 @@ done
 # ---- Numbered lines, and empty lines ----------------------------------------------------------------
 with_context() { awk '{ print NR (NR % 2 ? ":" : "-") $0 }'; }
 with_name() { with_context | sed -E "s/^[0-9]+([:-])/$member.log\1&/"; }
-for recording in nomad nomad-json kafka zookeeper etcd incidents/sentinel-killed; do
+recordings=(nomad nomad-json kafka zookeeper etcd incidents/sentinel-killed)
+in_ci || recordings=(nomad-json incidents/sentinel-killed)
+for recording in "${recordings[@]}"; do
     load $recording
     same_after cat -n
     same_after with_context

@@ -27,8 +27,8 @@ quiet 1 run $quick --set 'expect=[elections > 100]'
 quiet 0 sweep $quick --seeds 1..4 --db "$work/four.db"
 quiet 0 hunt $quick --seeds 1..9 --for 'elections > 1'
 quiet 0 threshold $quick --vary network.loss=1%..60% --for 'elections > 4' --seeds 1..4
-quiet 0 tune $quick --vary raft.election_timeout=100ms..200ms --budget 1h
-quiet 0 survive scenarios/layouts.yaml --variant 2+1
+quiet 0 tune tests/transcripts/scenarios/keepalived-preempt.yaml
+quiet 0 survive tests/transcripts/scenarios/keepalived-preempt.yaml
 quiet 0 review --system keepalived --nodes 2 -o "$work/review.md"
 quiet 0 probe --duration 1s --dir "$work" -o "$work/stalls.csv"
 quiet 0 shrink $quick --for 'elections > 1'

@@ -32,24 +32,6 @@ echo $'duration: 1m\ncluster: {nodes: 2}\nsystem: keepalived' >pair.yaml
 tune 0 pair.yaml --budget 2h --failures 120/year
 holds "$(asked recommended now) AND round($(asked quiet_seconds now)) = 7200"
 holds "$(asked leader_changes_per_year now) = 120"
-# --require and --vary can exclude the present settings.
-tune 0 pair.yaml --set keepalived.advert_int=4 --require 'downtime.max < 8s'
-chooses 'advert_int 2'
-says 'The risk: '
-tune 0 pair.yaml --set keepalived.advert_int=4 --vary keepalived.advert_int=1..2
-chooses 'advert_int 2'
-says 'The risk: '
-tune 1 pair.yaml --require 'downtime.max < 1us'
-is found 0
-# --ride-out allows shorter settings, but they must gain a minute a year.
-tune 0 pair.yaml --set keepalived.advert_int=2 --ride-out 1s
-is ruling keep
-tune 0 pair.yaml --set keepalived.advert_int=10 --ride-out 1s
-chooses 'advert_int 1'
-# An expectation stays, and the answer says what it costs.
-tune 1 pair.yaml --ride-out 9s --set 'expect=[downtime.max < 5s]'
-is found 0
-says '`downtime.max < 5s`' 'advert_int 5'
 
 # A length of --ride-out gets no margin. The files have failures although the scenario has none.
 tune 0 pair.yaml --ride-out 9s -o tuned.yaml
@@ -84,4 +66,25 @@ refuses "--ride-out: " tune quickstart --ride-out soon
 refuses "at least 1h" tune quickstart --budget 1s
 refuses "use .yaml for a scenario" tune "${few[@]}" -o tuned.txt
 [ ! -e tuned.txt ] || fail "leaves a file behind"
-echo "tune finds better settings"
+
+# The rest tries more limits for the search.
+in_ci || exit 0
+
+# --require and --vary can exclude the present settings.
+tune 0 pair.yaml --set keepalived.advert_int=4 --require 'downtime.max < 8s'
+chooses 'advert_int 2'
+says 'The risk: '
+tune 0 pair.yaml --set keepalived.advert_int=4 --vary keepalived.advert_int=1..2
+chooses 'advert_int 2'
+says 'The risk: '
+tune 1 pair.yaml --require 'downtime.max < 1us'
+is found 0
+# --ride-out allows shorter settings, but they must gain a minute a year.
+tune 0 pair.yaml --set keepalived.advert_int=2 --ride-out 1s
+is ruling keep
+tune 0 pair.yaml --set keepalived.advert_int=10 --ride-out 1s
+chooses 'advert_int 1'
+# An expectation stays, and the answer says what it costs.
+tune 1 pair.yaml --ride-out 9s --set 'expect=[downtime.max < 5s]'
+is found 0
+says '`downtime.max < 5s`' 'advert_int 5'
