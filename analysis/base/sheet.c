@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "analysis/base/array.h"
 #include "analysis/base/builder.h"
 #include "analysis/base/json.h"
 #include "analysis/base/markdown.h"
@@ -72,24 +73,65 @@ void sheet_put(const struct sheet *sheet, enum sheet_block block, const char *fo
     end_block(sheet, block);
 }
 
-/* Markdown cannot escape inside of code, so code with a line break stays plain text. */
+void sheet_add_name(struct sheet *sheet, const char *path)
+{
+    for (; *path != '\0'; path += strspn(path, "/")) {
+        const size_t length = strcspn(path, "/");
+        const char *part = builder_format(sheet->arena, "%.*s", (int) length, path);
+        if (strchr(part, '`') != NULL)
+            (void) ARRAY_APPEND(sheet->arena, sheet->names, sheet->name_count, part);
+        path += length;
+    }
+}
+
+/* The next backquote that is no part of a user's name; or the end of the text. */
+static const char *next_mark(const struct sheet *sheet, const char *text)
+{
+    for (;;) {
+        size_t name = 0;
+        for (uint32_t i = 0; i < sheet->name_count; i++) {
+            const size_t length = strlen(sheet->names[i]);
+            if (length > name && strncmp(text, sheet->names[i], length) == 0)
+                name = length;
+        }
+        if (name == 0 && (*text == '`' || *text == '\0'))
+            return text;
+        text += name > 0 ? name : 1;
+    }
+}
+
+/* A part of a marked text: code without its backquotes, or plain text. */
+struct span {
+    const char *text;
+    bool is_code;
+};
+
+static struct span take_span(const struct sheet *sheet, const char **text)
+{
+    const char *begin = *text;
+    const bool opens = next_mark(sheet, begin) == begin;
+    const char *end = next_mark(sheet, begin + opens);
+    const bool is_code
+        = opens && *end == '`' && end > begin + 1 && begin + strcspn(begin, "\r\n") > end;
+    *text = end + is_code;
+    begin += is_code;
+    return (struct span){builder_format(sheet->arena, "%.*s", (int) (end - begin), begin), is_code};
+}
+
+/* Markdown cannot escape inside of code, so code with a backquote becomes plain text. */
 static void write_marked(const struct sheet *sheet, FILE *out, const char *text)
 {
     while (*text != '\0') {
-        const size_t code = *text == '`' ? strcspn(text + 1, "`\r\n") : 0;
-        const bool is_code = code > 0 && text[code + 1] == '`';
-        const size_t length = is_code ? code + 2 : 1 + strcspn(text + 1, "`");
-        if (is_code && sheet->markdown) {
-            fwrite(text, 1, length, out);
-        } else if (is_code) {
-            fputs("<code>", out);
-            xml_escape_part(out, text + 1, code);
-            fputs("</code>", out);
+        const struct span span = take_span(sheet, &text);
+        if (!sheet->markdown) {
+            fputs(span.is_code ? "<code>" : "", out);
+            xml_escape(out, span.text);
+            fputs(span.is_code ? "</code>" : "", out);
+        } else if (span.is_code && strchr(span.text, '`') == NULL) {
+            fprintf(out, "`%s`", span.text);
         } else {
-            const char *plain = builder_format(sheet->arena, "%.*s", (int) length, text);
-            (sheet->markdown ? markdown_escape : xml_escape)(out, plain);
+            markdown_escape(out, span.text);
         }
-        text += length;
     }
 }
 
@@ -113,9 +155,8 @@ void sheet_add_marked(const struct sheet *sheet, struct grid *grid, const char *
     FILE *out = builder_open(&b, sheet->arena);
     if (!sheet->markdown)
         write_marked(sheet, out, text);
-    for (const char *at = text; sheet->markdown && *at != '\0'; at++)
-        if (*at != '`')
-            fputc(*at, out);
+    for (const char *at = text; sheet->markdown && *at != '\0';)
+        fputs(take_span(sheet, &at).text, out);
     const char *built = builder_close(&b);
     GRID_CELL(grid, .text = sheet->markdown ? built : text, .markup = built);
 }

@@ -3,12 +3,17 @@
 #ifndef CONCLAVE_BASE_SHEET_H
 #define CONCLAVE_BASE_SHEET_H
 
+#include <stdint.h>
+
 #include "analysis/base/grid.h"
 
 struct sheet {
     FILE *out;
     struct arena *arena;
     bool markdown;
+    /* Users' names, such as those of files. Their backquotes mark no code in any text. */
+    const char **names;
+    uint32_t name_count;
 };
 
 enum sheet_block {
@@ -21,6 +26,9 @@ enum sheet_block {
     SHEET_NOTE,
     SHEET_BLOCK_COUNT
 };
+
+/* Adds each part of a path, or another name, to `names`. */
+void sheet_add_name(struct sheet *sheet, const char *path);
 
 /* `title` is for the browser's tab; `style` follows the style of the report. */
 void sheet_begin(const struct sheet *sheet, const char *title, const char *style);

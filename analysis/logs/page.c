@@ -301,7 +301,7 @@ static const char style[]
 void page_write(FILE *out, const struct page *page)
 {
     struct story story = *page->story, *s = &story;
-    const struct writer p = {{out, s->log->arena, page->markdown}, s};
+    const struct writer p = {{out, s->log->arena, .markdown = page->markdown}, s};
     struct log_file *const files = s->log->files, *const shortened = narrate_short_files(s->log);
     if (shortened == NULL)
         return;

@@ -28,8 +28,9 @@ static bool write_files(const struct review_request *request, const struct revie
                         struct files *files, struct failure *failure)
 {
     if (files->page.file != NULL)
-        review_write_page(&(struct sheet){files->page.file, all->surveys.arena, request->markdown},
-                          all);
+        review_write_page(
+            &(struct sheet){files->page.file, all->surveys.arena, .markdown = request->markdown},
+            all);
     if (files->alerts.file != NULL)
         alert_rules_write(files->alerts.file, &all->list[0].alerts);
     return arena_check(all->surveys.arena, failure)

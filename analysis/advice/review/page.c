@@ -7,6 +7,7 @@
 #include "analysis/advice/review/recovery.h"
 #include "analysis/base/build.h"
 #include "analysis/base/builder.h"
+#include "analysis/import/cluster.h"
 #include "scenarios/language/systems/translation.h"
 
 extern const char review_css[];
@@ -369,8 +370,24 @@ static void put_reviews(const struct sheet *sheet, const struct reviews *all)
     }
 }
 
-void review_write_page(const struct sheet *sheet, const struct reviews *all)
+/* A scenario that `import` has written names the files in its mistakes. */
+static void add_users_names(struct sheet *sheet, const struct reviews *all)
 {
+    const struct cluster *c = all->input.imported.cluster;
+    const struct mistakes *mistakes = &all->input.carried;
+    sheet_add_name(sheet, all->input.path);
+    for (unsigned i = 0; c != NULL && i < c->input.file_count; i++)
+        sheet_add_name(sheet, c->input.files[i]->name);
+    for (uint32_t i = 0; i < mistakes->count; i++)
+        for (uint32_t k = 0; k < mistakes->list[i].evidence.count; k++)
+            sheet_add_name(sheet, mistakes->list[i].evidence.list[k]);
+    for (unsigned i = 0; i < all->surveys.count; i++)
+        sheet_add_name(sheet, all->list[i].survey->name);
+}
+
+void review_write_page(struct sheet *sheet, const struct reviews *all)
+{
+    add_users_names(sheet, all);
     sheet_begin(sheet, all->list->scenario->title, review_css);
     if (all->input.mistakes.count > 0) {
         mistaken_put(sheet, all);

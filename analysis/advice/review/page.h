@@ -5,7 +5,7 @@
 #include "analysis/advice/review/answer.h"
 #include "analysis/base/sheet.h"
 
-void review_write_page(const struct sheet *sheet, const struct reviews *all);
+void review_write_page(struct sheet *sheet, const struct reviews *all);
 
 /* layout.c: the regions, machines and processes. Markdown gets a table instead of the picture. */
 void review_put_layout(const struct sheet *sheet, const struct review *r);
