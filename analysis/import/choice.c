@@ -33,16 +33,16 @@ static bool open_system(struct cluster *c, const char *text)
 
 /* ---- The version ----------------------------------------------------------------------------- */
 
-/* `3.4` of `v3.4.27-alpine`; "" if the process does not show its version. */
-static const char *version_of(struct cluster *c, const struct seat *seat, const struct item **item)
+const char *seat_version(struct cluster *c, const struct profile *profile, const struct seat *seat,
+                         const struct item **item)
 {
     const struct yaml *tags = NULL;
-    *item = profile_finds(&c->profile, "version", &seat->process, NULL);
+    *item = profile_finds(profile, "version", &seat->process, NULL);
     if (*item == NULL || ((*item)->kind == ITEM_FACT && (seat->evidence & EVIDENCE_IMAGE) == 0))
         return "";
     const char *colon = strchr(base_name((*item)->value), ':');
     const char *tag = colon != NULL && (*item)->kind != ITEM_FACT ? colon + 1 : (*item)->value;
-    const char *text = profile_finds(&c->profile, "tags", &seat->process, &tags) != NULL ? "" : tag;
+    const char *text = profile_finds(profile, "tags", &seat->process, &tags) != NULL ? "" : tag;
     for (uint32_t i = 0; tags != NULL && i < tags->count && *text == '\0'; i++) {
         const char *form = tags->entries[i].key->text, *meant = tags->entries[i].value->text;
         const size_t fixed = strcspn(meant, "*");
@@ -55,10 +55,9 @@ static const char *version_of(struct cluster *c, const struct seat *seat, const 
                                      meant[fixed] != '\0' ? rest : ""));
     }
     text += *text == 'v';
-    if (!path_matches("#.#*", text))
-        return "";
-    const size_t major = strcspn(text, ".") + 1,
-                 length = major + strspn(text + major, "0123456789");
+    size_t length = strspn(text, "0123456789");
+    if (path_matches("#.#*", text))
+        length += 1 + strspn(text + length + 1, "0123456789");
     return length < 8 ? text_copy(&c->arena, text, length) : "";
 }
 
@@ -69,11 +68,14 @@ static bool find_version(struct cluster *c)
         return true;
     for (const struct seat *seat = c->election->seats; seat != NULL; seat = seat->next) {
         const struct item *item = NULL;
-        const char *own = seat->role <= SEAT_SILENT ? version_of(c, seat, &item) : "";
-        if (*own != '\0' && *version == '\0') {
+        const char *own
+            = seat->role <= SEAT_SILENT ? seat_version(c, &c->profile, seat, &item) : "";
+        if (strchr(own, '.') == NULL) /* the rules of a model need two numbers */
+            continue;
+        if (*version == '\0') {
             version = own;
             c->version = item;
-        } else if (*own != '\0' && strcmp(own, version) != 0) {
+        } else if (strcmp(own, version) != 0) {
             cluster_note(c, item, "this is version %s, but the scenario has %s for all members",
                          own, version);
         }

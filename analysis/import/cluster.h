@@ -64,7 +64,9 @@ struct cluster {
     struct counted watchers;    /* voters that are no nodes, such as sentinels */
     struct counted store_nodes; /* 0: not known */
     bool nodes_guessed, watchers_guessed, store_guessed;
-    const struct item *together;    /* shows that each watcher is beside a server; or NULL */
+    const struct item *together; /* shows that processes share a machine; or NULL */
+    /* With `together`: the machine of each node, and then of each watcher, from 1. 0: its own. */
+    uint32_t *machines, machine_count;
     const struct item *unreachable; /* shows that no quorum can form; or NULL */
     struct left_out *left_out;
     uint32_t left_out_count;

@@ -53,6 +53,9 @@ const struct item *elections_suspect(struct cluster *c, const char **system);
 /* choice.c: sets the election, the store, the system and its version. */
 bool election_choose(struct cluster *c);
 void election_note_idle_files(struct cluster *c);
+/* `3.4` of `v3.4.27-alpine`, or `7` of `7-alpine`; "" if the process does not show its version. */
+const char *seat_version(struct cluster *c, const struct profile *profile, const struct seat *seat,
+                         const struct item **item);
 
 /* seats.c: joins the files of one member, and finds the role of each process. */
 void seats_settle(struct cluster *c, struct election *election);
@@ -85,8 +88,15 @@ const char *with_show(struct cluster *c, const char *remedy);
 uint32_t item_number(const struct item *item);
 /* layout.c */
 bool cluster_find_layout(struct cluster *c);
+/* neighbours.c: the machines that watchers share with servers, or with each other. */
+void cluster_find_neighbours(struct cluster *c);
 /* left_out.c. `effect` is a clause that says what the real cluster does. */
 void cluster_find_left_out(struct cluster *c);
+/* The first item that shows this setting. `rule` can have the keys `if` and `default`, or be NULL.
+ */
+const struct item *election_finds(struct cluster *c, const struct election *election,
+                                  const struct profile *profile, const char *name,
+                                  const struct yaml *rule);
 void cluster_leave_out(struct cluster *c, const struct item *item, const char *name,
                        const char *effect);
 /* members.c */

@@ -1,6 +1,5 @@
-/* Finds how the processes stand to each other: the size of the store, watchers that share a machine
- * with a server, and members that cannot reach each other. */
-#include <string.h>
+/* Finds how the processes stand to each other: the size of the store, and members that cannot
+ * reach each other. */
 #include <strings.h>
 
 #include "analysis/import/election.h"
@@ -42,31 +41,6 @@ static void find_store(struct cluster *c)
     }
 }
 
-/* The containers of a pod have the name and the file of their workload. */
-static bool share_a_pod(const struct process *a, const struct process *b)
-{
-    return a->file == b->file && strcmp(a->name, b->name) == 0
-           && process_item(a, "@workload") != NULL && process_item(b, "@workload") != NULL;
-}
-
-static const struct item *find_neighbours(const struct cluster *c)
-{
-    for (const struct seat *seat = c->election->seats; seat != NULL; seat = seat->next) {
-        const struct process *p = &seat->process;
-        if (seat->role != SEAT_VOTER)
-            continue;
-        const struct item *item = profile_finds(&c->profile, "together_if", p, NULL);
-        if (item != NULL)
-            return item;
-        if (starts_two_programs(&c->profile, p))
-            return process_item(p, "@program");
-        for (const struct seat *o = c->election->seats; o != NULL; o = o->next)
-            if (o->role == SEAT_SILENT && share_a_pod(p, &o->process))
-                return process_item(p, "@workload");
-    }
-    return NULL;
-}
-
 static bool has_address_of(const struct member *a, const struct member *b)
 {
     return a->port != 0 && a->port == b->port && *a->host != '\0'
@@ -104,6 +78,6 @@ bool cluster_find_layout(struct cluster *c)
     find_store(c);
     check_addresses(c);
     if (c->watchers.count > 0)
-        c->together = find_neighbours(c);
+        cluster_find_neighbours(c);
     return input_good(&c->input);
 }

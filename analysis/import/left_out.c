@@ -17,22 +17,38 @@ void cluster_leave_out(struct cluster *c, const struct item *item, const char *n
 
 /* Without `if`, the name can stand in any section. */
 static const struct item *find_in(struct cluster *c, const struct profile *profile,
-                                  const struct yaml_entry *rule, const struct process *p)
+                                  const char *name, const struct yaml *rule,
+                                  const struct process *p)
 {
-    const struct yaml *condition = yaml_find(rule->value, "if", NULL);
+    const struct yaml *condition = yaml_find(rule, "if", NULL);
     if (condition != NULL)
         return process_meets(profile, condition, p);
-    const struct yaml *usual = yaml_find(rule->value, "default", NULL);
-    const char *inner = or_empty(arena_format(&c->arena, "*.%s", rule->key->text));
+    const struct yaml *usual = yaml_find(rule, "default", NULL);
+    const char *inner = or_empty(arena_format(&c->arena, "*.%s", name));
     for (uint32_t i = 0; i < p->count; i++) {
         const struct item *item = p->items[i];
-        if (!item_is(profile, rule->key->text, item) && !item_is(profile, inner, item))
+        if (!item_is(profile, name, item) && !item_is(profile, inner, item))
             continue;
         if (usual == NULL || strcmp(item->value, or_empty(usual->text)) != 0)
             return item;
         item_use(item);
     }
     return NULL;
+}
+
+const struct item *election_finds(struct cluster *c, const struct election *election,
+                                  const struct profile *profile, const char *name,
+                                  const struct yaml *rule)
+{
+    const struct item *first = NULL;
+    for (const struct seat *seat = election->seats; seat != NULL; seat = seat->next) {
+        if (seat->role == SEAT_MERGED || seat->role == SEAT_OFF)
+            continue;
+        const struct item *item = find_in(c, profile, name, rule, &seat->process);
+        item_use(item);
+        first = first != NULL ? first : item;
+    }
+    return first;
 }
 
 static void find_left_out(struct cluster *c, const char *key, const struct election *election,
@@ -42,14 +58,11 @@ static void find_left_out(struct cluster *c, const char *key, const struct elect
     for (uint32_t i = 0; i < rules->count; i++) {
         const struct yaml_entry *rule = &rules->entries[i];
         const struct yaml *does = yaml_find(rule->value, "does", NULL);
-        for (const struct seat *seat = election->seats; seat != NULL; seat = seat->next) {
-            const struct item *item = seat->role != SEAT_MERGED && seat->role != SEAT_OFF
-                                          ? find_in(c, profile, rule, &seat->process)
-                                          : NULL;
-            if (item != NULL)
-                cluster_leave_out(c, item, rule->key->text,
-                                  or_empty((does != NULL ? does : rule->value)->text));
-        }
+        const struct item *item
+            = election_finds(c, election, profile, rule->key->text, rule->value);
+        if (item != NULL)
+            cluster_leave_out(c, item, rule->key->text,
+                              or_empty((does != NULL ? does : rule->value)->text));
     }
 }
 

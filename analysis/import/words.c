@@ -167,6 +167,10 @@ static void add_words(struct blocks *b, const struct word_line *line)
             &b->text, line->number, ITEM_SETTING, path_join(arena, section, word), word,
             line->count > 1 ? text_copy(arena, line->words[1], strcspn(line->words[1], "#!"))
                             : "true");
+    for (unsigned i = 1; path_matches("*.virtual_ipaddress", section) && i + 1 < line->count; i++)
+        if (strcmp(line->words[i], "dev") == 0)
+            (void) items_add(&b->text, line->number, ITEM_SETTING, path_join(arena, section, "dev"),
+                             NULL, line->words[i + 1]);
 }
 
 static void read_block_line(struct blocks *b, const struct word_line *line)

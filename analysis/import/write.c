@@ -135,6 +135,22 @@ static void write_overrides(struct draft *d, const struct cluster *c, const stru
     }
 }
 
+static void write_shared_machines(struct draft *d, const struct cluster *c)
+{
+    draft_line(d, c->together, "these run together", "  machines:");
+    for (uint32_t machine = 1; machine <= c->machine_count; machine++) {
+        struct builder b;
+        FILE *out = builder_open(&b, c->input.arena);
+        for (uint32_t i = 0, count = 0; i < c->nodes.count + c->watchers.count; i++)
+            if (c->machines[i] == machine)
+                fprintf(out, "%s%c%u", count++ > 0 ? ", " : "", i < c->nodes.count ? 'n' : 's',
+                        1 + (i < c->nodes.count ? i : i - c->nodes.count));
+        const char *processes = builder_close(&b);
+        if (*processes != '\0')
+            draft_line(d, NULL, NULL, "    m%u: [%s]", machine, processes);
+    }
+}
+
 static void write_cluster(struct draft *d, const struct cluster *c,
                           const struct scenario_parts *parts, const struct machines *m)
 {
@@ -152,9 +168,7 @@ static void write_cluster(struct draft *d, const struct cluster *c,
     for (uint32_t i = 0; ping != NULL && i < ping->region_count; i++)
         draft_line(d, NULL, NULL, "    %s: [%s]", ping->regions[i].name, ping->regions[i].nodes);
     if (c->together != NULL)
-        draft_line(d, c->together, "these run together", "  machines:");
-    for (uint32_t i = 1; c->together != NULL && i <= c->nodes.count && i <= c->watchers.count; i++)
-        draft_line(d, NULL, NULL, "    m%u: [n%u, s%u]", i, i, i);
+        write_shared_machines(d, c);
     write_priorities(d, c);
     write_overrides(d, c, m);
 }

@@ -431,6 +431,12 @@ static const struct json_key {
     {NULL, "recovery[].placeholders[].name", "text that a person replaces in the commands: <HOST>"},
     {NULL, "recovery[].placeholders[].means", "what to fill in"},
     {NULL, "recovery[].tried_with", "the programs with which the steps have worked; or null"},
+    {NULL, "recovery[].fits", "false: no drill had such a cluster, so the steps have no commands"},
+    {NULL, "recovery[].untried_version", "the cluster's version if no drill had it; or null"},
+    {NULL, "recovery[].depends_on[].name", "a setting on which the steps depend"},
+    {NULL, "recovery[].depends_on[].matters", "why they depend on it; or null"},
+    {NULL, "recovery[].depends_on[].tried", "whether a drill had this setting"},
+    {NULL, "recovery[].depends_on[].set", "whether the input has it"},
     {NULL, "recovery[].source", "the makers' text about it; or null"},
 
     {"survive", "crash", "null if the cluster stays down after the loss of the leader's machine"},

@@ -3,7 +3,7 @@ import http.client
 import json
 from collections.abc import Callable
 
-from core import ACTIONS, HOST, Cluster, ask, free_ports, idle_request
+from core import ACTIONS, HOST, Cluster, ask, free_ports, host_at, idle_request
 
 # `stale`: a request to the other survivor failed, on a connection from before its restart.
 RAFT_STAGES = {"candidate": r"entering candidate state",
@@ -39,7 +39,8 @@ class Consul(Cluster):
 
     def leader(self) -> str | None:
         named = {ask(ports["http"], "GET", "/v1/status/leader") for ports in self.ports.values()}
-        return next((server for server, ports in self.ports.items() if named == {f"{HOST}:{ports['server']}"}), None)
+        return next((server for server, ports in self.ports.items()
+                     if named == {f"{host_at(ports['server'])}:{ports['server']}"}), None)
 
     def try_write(self, server: str) -> bool:
         return ask(self.ports[server]["http"], "PUT", "/v1/kv/trial", 1) is True

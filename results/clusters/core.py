@@ -31,6 +31,7 @@ ACTIONS = ("kill", "stop", "freeze")
 CUT = "cut"  # one more action, for clusters that have a network
 ENDED = "(ended)"  # stands in the log after the last line of a process
 HOST = "127.0.0.1"
+HOSTS: dict[int, str] = {}  # the ports whose servers listen at another address
 now = time.monotonic
 real_time = False  # whether priority is real-time priority, with which busy servers can stall the machine
 
@@ -68,9 +69,13 @@ def isolate() -> None:
         fcntl.ioctl(handle, set_flags, struct.pack("16sH22x", b"lo", up))
 
 
+def host_at(port: int) -> str:
+    return HOSTS.get(port, HOST)
+
+
 def ask(port: int, method: str, path: str, body: object = None, token: str = "", timeout: float = 2) -> Any:
     """A server's answer to an HTTP request, both in JSON. None if it fails."""
-    connection = http.client.HTTPConnection(HOST, port, timeout=timeout)
+    connection = http.client.HTTPConnection(host_at(port), port, timeout=timeout)
     try:
         connection.request(method, path, None if body is None else json.dumps(body),
                            {"Authorization": "Bearer " + token} if token else {})

@@ -6,7 +6,7 @@ import ssl
 import subprocess
 from collections.abc import Callable
 
-from core import ACTIONS, HOST, Cluster, free_ports, idle_request
+from core import ACTIONS, HOST, Cluster, free_ports, host_at, idle_request
 
 
 class KubeScheduler(Cluster):
@@ -45,7 +45,7 @@ class KubeScheduler(Cluster):
     def start_api(self) -> None:
         since, key = len(self.log.lines), self.path("accounts.key")
         self.launch("api", [
-            "kube-apiserver", "--etcd-servers", ",".join(f"http://{HOST}:{port}" for port in self.stores),
+            "kube-apiserver", "--etcd-servers", ",".join(f"http://{host_at(port)}:{port}" for port in self.stores),
             "--cert-dir", self.folder, "--secure-port", str(self.port),
             "--bind-address", HOST, "--advertise-address", HOST, "--endpoint-reconciler-type", "none",
             "--service-account-key-file", key, "--service-account-signing-key-file", key,

@@ -4,7 +4,7 @@ import os
 from collections.abc import Callable
 from typing import Any
 
-from core import ACTIONS, HOST, Cluster
+from core import ACTIONS, Cluster, host_at
 
 
 class MongoDB(Cluster):
@@ -22,14 +22,15 @@ class MongoDB(Cluster):
     def prepare(self) -> None:
         self.driver = importlib.import_module("pymongo")  # `make` works without it
         self.ports = dict(zip(self.servers, self.choose_ports(3)))
-        self.clients = {server: self.driver.MongoClient(HOST, port, directConnection=True, serverSelectionTimeoutMS=1000,
+        self.clients = {server: self.driver.MongoClient(host_at(port), port, directConnection=True, serverSelectionTimeoutMS=1000,
                                                         socketTimeoutMS=1000 * self.timeout)
                         for server, port in self.ports.items()}
         self.initiated = False
 
     def start(self, server: str) -> None:
         os.makedirs(self.path(server), exist_ok=True)
-        self.launch(server, ["mongod", "--replSet", "trial", "--bind_ip", HOST, "--port", str(self.ports[server]),
+        self.launch(server, ["mongod", "--replSet", "trial", "--bind_ip", host_at(self.ports[server]),
+                             "--port", str(self.ports[server]),
                              "--dbpath", self.path(server), "--nounixsocket", "--oplogSize", "50",
                              "--wiredTigerCacheSizeGB", "0.25", "--setParameter", "diagnosticDataCollectionEnabled=false"])
 
@@ -40,7 +41,7 @@ class MongoDB(Cluster):
             return {}
 
     def leader(self) -> str | None:
-        hosts = {server: f"{HOST}:{port}" for server, port in self.ports.items()}
+        hosts = {server: f"{host_at(port)}:{port}" for server, port in self.ports.items()}
         self.initiated = self.initiated or bool(self.command("n1", "replSetInitiate", {
             "_id": "trial", "settings": {"electionTimeoutMillis": 2500},
             "members": [{"_id": number, "host": hosts[server], **self.members.get(server, {})}

@@ -5,7 +5,7 @@ import json
 import os
 import shutil
 
-from core import HOST, Cluster, family, free_ports
+from core import HOST, Cluster, family, free_ports, host_at
 
 
 def postgresql_programs() -> str:
@@ -46,11 +46,11 @@ class Patroni(Cluster):
 
     def configuration(self, server, programs):
         """Patroni reads YAML, and JSON is YAML."""
-        api, database = (f"{HOST}:{ports[server]}" for ports in (self.apis, self.databases))
+        api, database = (f"{host_at(ports[server])}:{ports[server]}" for ports in (self.apis, self.databases))
         return {
             "scope": "group", "name": server,
             "restapi": {"listen": api, "connect_address": api},
-            "etcd3": {"hosts": [f"{HOST}:{port}" for port in self.stores]},
+            "etcd3": {"hosts": [f"{host_at(port)}:{port}" for port in self.stores]},
             "bootstrap": {
                 "dcs": {"ttl": 30, "loop_wait": 10, "retry_timeout": 10,
                         "postgresql": {"use_pg_rewind": True, "use_slots": True}},
@@ -99,7 +99,7 @@ class Patroni(Cluster):
         super().close()
 
     def ask(self, server, page):
-        connection = http.client.HTTPConnection(HOST, self.apis[server], timeout=3)
+        connection = http.client.HTTPConnection(host_at(self.apis[server]), self.apis[server], timeout=3)
         try:
             connection.request("GET", page)
             return json.load(connection.getresponse())

@@ -3,7 +3,7 @@ import re
 import shutil
 import socket
 
-from core import HOST, Cluster
+from core import HOST, Cluster, host_at
 
 # Debian's redis-server is a link to this program. Its package would also start a service.
 PROGRAM = shutil.which("redis-server") or "/usr/bin/redis-check-rdb"
@@ -41,7 +41,7 @@ sentinel parallel-syncs group 1
         self.launch(server, command, executable=PROGRAM)
 
     def ask(self, server, command):
-        with socket.create_connection((HOST, self.ports[server]), 2) as connection:
+        with socket.create_connection((host_at(self.ports[server]), self.ports[server]), 2) as connection:
             connection.sendall(command.encode() + b"\r\nPING\r\n")
             answer = b""
             while not answer.endswith(b"+PONG\r\n"):  # the answer to PING follows the one that we want

@@ -5,7 +5,7 @@ from collections.abc import Callable
 from typing import Any
 
 from consul import RAFT_STAGES
-from core import ACTIONS, HOST, Cluster, ask, free_ports, idle_request
+from core import ACTIONS, HOST, Cluster, ask, free_ports, host_at, idle_request
 
 
 class Vault(Cluster):
@@ -56,7 +56,7 @@ storage "raft" {{
     def leader(self) -> str | None:
         named = {self.call(server, "GET", "sys/leader").get("leader_address") for server in self.servers}
         for server, port in self.ports.items():
-            if named == {f"http://{HOST}:{port}"} and (raft := self.call(server, "GET", "sys/storage/raft/configuration")):
+            if named == {f"http://{host_at(port)}:{port}"} and (raft := self.call(server, "GET", "sys/storage/raft/configuration")):
                 return server if sum(member["voter"] for member in raft["data"]["config"]["servers"]) == 3 else None
         self.unseal()
         return None

@@ -3,7 +3,7 @@ import os
 import re
 import socket
 
-from core import HOST, Cluster
+from core import HOST, Cluster, host_at
 
 LIBRARIES = ["zookeeper.jar", "slf4j-log4j12.jar", "log4j-1.2.jar"]
 
@@ -50,7 +50,7 @@ admin.enableServer=false
                              "org.apache.zookeeper.server.quorum.QuorumPeerMain", self.path(server + ".cfg")])
 
     def mode(self, server):
-        with socket.create_connection((HOST, self.clients[server]), 2) as connection:
+        with socket.create_connection((host_at(self.clients[server]), self.clients[server]), 2) as connection:
             connection.sendall(b"srvr")
             answer = b""
             while data := connection.recv(4096):

@@ -14,10 +14,9 @@ from core import Cluster, now
 
 HERE = os.path.dirname(os.path.abspath(__file__))
 CONCLAVE = os.path.abspath(os.environ.get("CONCLAVE") or os.path.join(HERE, "../../build/conclave"))
-KEYS = [f"key{number}" for number in range(50)]  # what a drill writes before the failure
-LATE_KEYS = [f"late{number}" for number in range(25)]  # what only an old leader gets
 NO_DATA = "no data was written"
 PATIENCE = 120.0  # seconds
+OWN_NETWORK = "10.7.0.0/24"  # exists only in the namespace of a drill
 Found = TypeVar("Found")
 
 
@@ -55,6 +54,14 @@ def others(cluster: Cluster, *servers: str) -> list[str]:
     return [server for server in cluster.servers if server not in servers]
 
 
+def own_address(number: int, *ports: int) -> str:
+    """Gives these ports to the machine with this number, and returns its address."""
+    subprocess.run(f"ip route replace local {OWN_NETWORK} dev lo table local".split(), check=True)
+    address = OWN_NETWORK.replace("0/24", str(number))
+    core.HOSTS.update(dict.fromkeys(ports, address))
+    return address
+
+
 def bring_up(cluster: Cluster) -> None:
     cluster.prepare()
     for server in cluster.servers:
@@ -70,6 +77,7 @@ class Trial:
     machine: list[str] = field(default_factory=list)  # the words that run a command on one of the cluster's machines
     ran: set[str] = field(default_factory=set)  # Conclave's commands, with their placeholders
     seen: set[str] = field(default_factory=set)  # messages that Conclave quotes
+    settings: set[str] = field(default_factory=set)  # those of `depends_on` that Conclave has found in the files
     data: str = NO_DATA  # what has remained
     has_begun: bool = False  # whether the cluster was healthy, and Conclave has answered
 
@@ -89,10 +97,9 @@ class Trial:
         require(status == 0, f"`{command}` failed: {output.strip()[-300:]}")
         return output
 
-    def hint(self, command: str) -> str:
+    def hint(self, command: str, **values: object) -> str:
         """Runs a command that the system's file names outside of the steps, for example in a note of `import`."""
-        self.ran.add(command)
-        return self.do(command)
+        return Step(self, "", [command], [f"<{name}>" for name in values]).run(**values)
 
     def add_script(self, name: str, command: list[str]) -> None:
         """The scripts of Kafka and ZooKeeper only start a class, and Maven Central has only the classes."""
@@ -107,20 +114,16 @@ class Trial:
         return json.loads(done.stdout)
 
     def procedure(self, after: str, *settings: str) -> "Procedure":
-        """The steps for an emergency. The settings make a scenario in which `review` meets it."""
-        scenario = self.cluster.write("review.yaml", f"duration: 1m\nsystem: {self.system}\ncluster: {{nodes: 3}}\n")
-        answer = self.review(scenario, *(f"--set={setting}" for setting in settings))
+        """The steps for an emergency, from a review of the cluster's own files. With the settings, `review` meets it."""
+        answer = self.review(*self.cluster.files(), "--budget=1h", *(f"--set={setting}" for setting in settings))
         entries = [entry for entry in answer["recovery"] if entry["after"] == after]
         if not entries:
-            raise OSError(f"conclave review has no steps for {after}")
+            raise OSError(f"conclave review has no steps for {after}; mistakes: {answer['mistakes']}")
+        if not entries[0]["fits"]:
+            raise OSError(f"conclave review has only words for this cluster; change `depends_on` of {after}")
+        self.settings = {setting["name"] for setting in entries[0]["depends_on"] if setting["set"]}
         self.has_begun = True
         return Procedure(self, entries[0])
-
-    def keeps(self, found: Iterable[str], keys: list[str], place: str = "") -> None:
-        count = len(set(keys) & set(found))
-        before = "" if self.data == NO_DATA else self.data + "; "
-        self.data = f"{before}{count} of {len(keys)} {place}".strip()
-        require(count == len(keys), "data is missing: " + self.data)
 
 
 class Step:

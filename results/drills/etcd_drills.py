@@ -1,25 +1,66 @@
 """etcd, by itself and as the store of other systems."""
 from base64 import b64decode, b64encode
+from typing import Any
 
 import etcd
-from core import HOST, ask
-from drill import KEYS, Procedure, Trial, bring_up, drill, eventually, kill, others, require, stop
+from core import ask, host_at
+from drill import Procedure, Trial, bring_up, drill, eventually, kill, others, own_address, require, stop
+from ledger import Ledger
 
 
-class Etcd(etcd.Etcd):
+class Etcd(Ledger, etcd.Etcd):
+    layout = "own addresses"
+    has_wal_dir = True
+    token = "first"
+    prefix = ""  # of the directories that the members use now
+
+    def prepare(self) -> None:
+        super().prepare()
+        for number, server in enumerate(self.servers, 11):
+            port = int(self.peers[server].rsplit(":", 1)[1])
+            self.peers[server] = f"http://{own_address(number, port, self.clients[server])}:{port}"
+        self.configure()
+
+    def data_dir(self, server: str) -> str:
+        return self.path(f"{self.prefix}data-{server}")
+
+    def wal_dir(self, server: str) -> str:
+        return self.path(f"{self.prefix}wal-{server}") if self.has_wal_dir else self.data_dir(server) + "/member/wal"
+
+    def configure(self) -> None:
+        for server in self.servers:
+            self.write(server + ".yml", f"""name: {server}
+data-dir: {self.data_dir(server)}
+listen-client-urls: {self.url(server)}
+advertise-client-urls: {self.url(server)}
+listen-peer-urls: {self.peers[server]}
+initial-advertise-peer-urls: {self.peers[server]}
+initial-cluster: {self.members()}
+initial-cluster-token: {self.token}
+heartbeat-interval: 100
+pre-vote: true
+""" + f"wal-dir: {self.wal_dir(server)}\n" * self.has_wal_dir)
+
+    def files(self) -> list[str]:
+        return [self.path(server + ".yml") for server in self.servers]
+
+    def start(self, server: str, data: str | None = None) -> None:
+        self.launch(server, ["etcd", "--config-file", server + ".yml"])
+
     def url(self, server: str) -> str:
-        return f"http://{HOST}:{self.clients[server]}"
+        return f"http://{host_at(self.clients[server])}:{self.clients[server]}"
 
-    def put(self, server: str, key: str) -> bool:
-        return ask(self.clients[server], "POST", "/v3/kv/put", {"key": b64encode(key.encode()).decode()}) is not None
+    def store_value(self, server: str, key: str, value: str | None) -> bool:
+        pair = {name: b64encode(text.encode()).decode() for name, text in (("key", key), ("value", value)) if text}
+        return ask(self.clients[server], "POST", "/v3/kv/" + ("put" if value else "deleterange"), pair) is not None
 
-    def fill(self) -> None:
-        for key in KEYS:
-            eventually(lambda: self.put("n1", key), "etcd takes a write")
+    def pairs(self, server: str) -> list[Any]:
+        """With their revisions, which show a write that was applied twice."""
+        request = {"key": "AA==", "range_end": "AA==", "serializable": True}
+        return (ask(self.clients[server], "POST", "/v3/kv/range", request) or {}).get("kvs", [])
 
-    def keys(self, server: str) -> list[str]:
-        answer = ask(self.clients[server], "POST", "/v3/kv/range", {"key": "AA==", "range_end": "AA==", "keys_only": True})
-        return [b64decode(pair["key"]).decode() for pair in (answer or {}).get("kvs", [])]
+    def content(self, server: str) -> dict[str, str]:
+        return {b64decode(pair["key"]).decode(): b64decode(pair["value"]).decode() for pair in self.pairs(server)}
 
     def lose_quorum(self) -> str:
         """Kills the leader and a follower. Returns the survivor."""
@@ -27,18 +68,27 @@ class Etcd(etcd.Etcd):
         kill(self, *others(self, survivor))
         return survivor
 
-    def restore(self, procedure: Procedure) -> None:
-        step = procedure.step("Restore the same file")
+    def start_in_new_directories(self) -> None:
+        self.prefix = "new-"
+        self.configure()
         for server in self.servers:
-            step.run(FILE="snapshot.db", NEW_DIR=self.path("new-" + server), NAME=server, PEER_URL=self.peers[server],
-                     MEMBERS=self.members())
-        step = procedure.step("start all members")
+            self.start(server)
+
+    def restore(self, procedure: Procedure, pairs: list[Any]) -> None:
+        """`pairs` are those of the survivor."""
+        step, self.prefix = procedure.step("Restore the same file"), "new-"
         for server in self.servers:
-            self.start(server, self.path("new-" + server))
+            step.run(FILE="snapshot.db", NEW_DIR=self.data_dir(server), NEW_WAL_DIR=self.wal_dir(server), NAME=server,
+                     PEER_URL=self.peers[server], MEMBERS=self.members())
+        step = procedure.step("and also `wal-dir`")
+        self.start_in_new_directories()
         step.until(lambda output: all(url in output for url in self.peers.values()), "all are members", URL=self.url("n1"))
         self.wait_until_calm()
-        eventually(lambda: self.put("n1", "afterwards"), "etcd takes a write")
-        require(all("afterwards" in self.keys(server) for server in self.servers), "the members are separate clusters")
+        require(pairs and all(self.pairs(server) == pairs for server in self.servers), "keys or their revisions have changed")
+
+
+class OneDirectory(Etcd):
+    has_wal_dir = False
 
 
 def new_store() -> Etcd:
@@ -51,12 +101,18 @@ def new_store() -> Etcd:
 @drill("etcd", "lost_quorum", "two of three members are lost", Etcd)
 def lost_quorum(trial: Trial, cluster: Etcd) -> None:
     procedure = trial.procedure("lost_quorum")
-    cluster.fill()
+    cluster.write_history("n1", cluster.servers)
     survivor = cluster.lose_quorum()
     procedure.sign.shows("etcdserver: no leader", URL=cluster.url(survivor))
     require(not cluster.put(survivor, "refused"), "the survivor takes writes")
+    pairs = eventually(lambda: cluster.pairs(survivor), "the survivor shows its keys")
     procedure.step("Save what is left").run(URL=cluster.url(survivor), FILE="snapshot.db")
     procedure.step("stop all members")
     stop(cluster, survivor)
-    cluster.restore(procedure)
-    trial.keeps(cluster.keys("n3"), KEYS, "keys")
+    cluster.restore(procedure, pairs)
+    cluster.verify(trial, "n1", cluster.servers)
+
+
+@drill("etcd", "lost_quorum", "two of three members are lost", OneDirectory)
+def without_wal_dir(trial: Trial, cluster: Etcd) -> None:
+    lost_quorum(trial, cluster)

@@ -1,32 +1,65 @@
 """Consul, Nomad and Vault, which share their Raft library and so their steps."""
 import json
 import re
+from base64 import b64decode
 
 import consul
 import vault
-from core import HOST, Cluster, ask, free_ports
-from drill import KEYS, Procedure, Trial, drill, eventually, kill, others, require, stop
+from core import HOST, HOSTS, Cluster, ask, free_ports, host_at
+from drill import Procedure, Trial, drill, eventually, kill, others, own_address, require, stop
+from ledger import Ledger
 
 
-class Consul(consul.Consul):
+def address_at(port: int) -> str:
+    return f"{host_at(port)}:{port}"
+
+
+class OwnAddresses(Cluster):
+    """Moves each server's configuration from the loopback address to an address of its own."""
+    layout = "own addresses"
+
+    def ports_of(self, server: str) -> list[int]:
+        raise NotImplementedError
+
+    def write(self, name: str, text: str) -> str:
+        hosts = {server: own_address(number, *self.ports_of(server)) for number, server in enumerate(self.servers, 1)}
+        host = hosts[name.split(".")[0]]
+        text = re.sub(rf"{HOST}:(\d+)", lambda found: f"{HOSTS.get(int(found[1]), host)}:{found[1]}", text)
+        return super().write(name, text.replace(HOST, host))
+
+
+class Consul(Ledger, OwnAddresses, consul.Consul):
+    def ports_of(self, server: str) -> list[int]:
+        return list(self.ports[server].values())
+
+    def write(self, name: str, text: str) -> str:
+        return super().write(name, json.dumps({**json.loads(text), "client_addr": HOST}, indent=1))
+
     def node_id(self, server: str) -> str:
         return self.name_in_log(server)
 
     def variables(self, server: str) -> dict[str, str]:
-        return {"CONSUL_HTTP_ADDR": f"{HOST}:{self.ports[server]['http']}"}
+        return {"CONSUL_HTTP_ADDR": address_at(self.ports[server]["http"])}
 
     def raft_address(self, server: str) -> str:
-        return f"{HOST}:{self.ports[server]['server']}"
+        return address_at(self.ports[server]["server"])
 
-    def put(self, server: str, key: str) -> bool:
-        return ask(self.ports[server]["http"], "PUT", "/v1/kv/" + key, 1) is True
+    def files(self) -> list[str]:
+        return [server + ".json" for server in self.servers]
 
-    def keys(self, server: str) -> list[str]:
-        return ask(self.ports[server]["http"], "GET", "/v1/kv/?keys") or []
+    def store_value(self, server: str, key: str, value: str | None) -> bool:
+        return ask(self.ports[server]["http"], "PUT" if value else "DELETE", "/v1/kv/" + key, value) is True
+
+    def content(self, server: str) -> dict[str, str]:
+        pairs = ask(self.ports[server]["http"], "GET", "/v1/kv/?recurse") or []
+        return {pair["Key"]: json.loads(b64decode(pair["Value"])) for pair in pairs}
 
 
-class Nomad(Cluster):
+class Nomad(Ledger, OwnAddresses):
     rest = 4.0
+
+    def ports_of(self, server: str) -> list[int]:
+        return list(self.ports[server].values())
 
     def node_id(self, server: str) -> str:
         with open(self.path(server, "server/node-id"), encoding="utf8") as file:
@@ -53,34 +86,48 @@ class Nomad(Cluster):
         return next((server for server in self.servers if named == {self.raft_address(server)}), None)
 
     def variables(self, server: str) -> dict[str, str]:
-        return {"NOMAD_ADDR": f"http://{HOST}:{self.ports[server]['http']}"}
+        return {"NOMAD_ADDR": f"http://{address_at(self.ports[server]['http'])}"}
 
     def raft_address(self, server: str) -> str:
-        return f"{HOST}:{self.ports[server]['rpc']}"
+        return address_at(self.ports[server]["rpc"])
 
-    def put(self, server: str, key: str) -> bool:
-        return ask(self.ports[server]["http"], "PUT", "/v1/var/" + key, {"Items": {"a": "1"}}) is not None
+    def files(self) -> list[str]:
+        return [server + ".json" for server in self.servers]
 
-    def keys(self, server: str) -> list[str]:
-        return [key for key in KEYS if ask(self.ports[server]["http"], "GET", "/v1/var/" + key)]
+    def store_value(self, server: str, key: str, value: str | None) -> bool:
+        body = {"Items": {"value": value}} if value else None
+        return ask(self.ports[server]["http"], "PUT" if value else "DELETE", "/v1/var/" + key, body) is not None
+
+    def content(self, server: str) -> dict[str, str]:
+        port = self.ports[server]["http"]
+        return {entry["Path"]: (ask(port, "GET", "/v1/var/" + entry["Path"]) or {}).get("Items", {}).get("value")
+                for entry in ask(port, "GET", "/v1/vars") or []}
 
 
-class Vault(vault.Vault):
+class Vault(Ledger, OwnAddresses, vault.Vault):
+    def ports_of(self, server: str) -> list[int]:
+        return [self.ports[server]]
+
     def node_id(self, server: str) -> str:
         return server
 
     def variables(self, server: str) -> dict[str, str]:
-        return {"VAULT_ADDR": f"http://{HOST}:{self.ports[server]}", "VAULT_TOKEN": self.token}
+        return {"VAULT_ADDR": f"http://{address_at(self.ports[server])}", "VAULT_TOKEN": self.token}
 
     def raft_address(self, server: str) -> str:
         with open(self.path(server + ".hcl"), encoding="utf8") as file:
             return re.findall('cluster_address = "(.*)"', file.read())[0]
 
-    def put(self, server: str, key: str) -> bool:
-        return ask(self.ports[server], "PUT", "/v1/cubbyhole/" + key, {"a": 1}, self.token) is not None
+    def files(self) -> list[str]:
+        return [server + ".hcl" for server in self.servers]
 
-    def keys(self, server: str) -> list[str]:
-        return [key for key in KEYS if self.call(server, "GET", "cubbyhole/" + key)]
+    def store_value(self, server: str, key: str, value: str | None) -> bool:
+        body = {"value": value} if value else None
+        return ask(self.ports[server], "PUT" if value else "DELETE", "/v1/cubbyhole/" + key, body, self.token) is not None
+
+    def content(self, server: str) -> dict[str, str]:
+        return {key: self.call(server, "GET", "cubbyhole/" + key).get("data", {}).get("value")
+                for key in self.call(server, "LIST", "cubbyhole/").get("data", {}).get("keys", [])}
 
     def start_and_unseal(self, server: str) -> None:
         self.start(server)
@@ -93,8 +140,7 @@ Server = Consul | Nomad | Vault
 def fill(cluster: Server) -> str:
     """Returns the leader."""
     leader = cluster.wait_until_calm()
-    for key in KEYS:
-        eventually(lambda: cluster.put(leader, key), "the leader takes a write")
+    cluster.write_history(leader, [leader])
     return cluster.wait_until_calm()
 
 
@@ -117,8 +163,7 @@ def recover(trial: Trial, cluster: Server, procedure: Procedure, survivor: str) 
     (cluster.start_and_unseal if isinstance(cluster, Vault) else cluster.start)(survivor)
     step.quotes("leader")
     step.until(lambda output: re.findall(r" (leader|follower) +true", output) == ["leader"], "one server, which leads")
-    eventually(lambda: cluster.put(survivor, "afterwards"), "the survivor takes a write")
-    trial.keeps(cluster.keys(survivor), KEYS, "keys")
+    cluster.verify(trial, survivor, [survivor])
 
 
 @drill("consul", "lost_quorum", "two of three servers are lost", Consul)

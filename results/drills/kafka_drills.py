@@ -9,11 +9,15 @@ JMX_PORT = 9999
 
 class Kafka(kafka.Kafka):
     profiles = ("kafka_newest",)
+    layout = "own addresses"
     nice_at_start = 0
 
     def launch_java(self, machine: str, profile: str, *words: str) -> None:
         jmx = (f"-Dcom.sun.management.jmxremote.{option}" for option in (f"port={JMX_PORT}", "authenticate=false", "ssl=false"))
         super().launch_java(machine, profile, *jmx, "-Djava.rmi.server.hostname=" + self.addresses[machine], *words)
+
+    def files(self) -> list[str]:
+        return [server + ".properties" for server in self.servers]
 
     def address(self, server: str) -> str:
         return f"{self.addresses[server]}:{kafka.PORT}"
@@ -51,4 +55,5 @@ def lost_quorum(trial: Trial, cluster: Kafka) -> None:
     status = procedure.sign.run(CONTROLLER=cluster.address(survivor))
     step.quotes("LeaderId")
     require("LeaderId" in status and committed(status) >= before > 0, "the log has lost committed records")
-    trial.data = "the high watermark did not fall"
+    eventually(lambda: committed(procedure.sign.run(CONTROLLER=cluster.address(survivor))) > committed(status), "a new record")
+    trial.data = "the high watermark did not fall; a new record"

@@ -1,10 +1,18 @@
 """keepalived. It keeps no data."""
 import re
 
+import keepalived
 from drill import Step, Trial, drill, eventually, kill, require
-from keepalived import ADDRESS, Keepalived
+from keepalived import ADDRESS
 
 VALUES = {"INTERFACE": "eth0", "ADDRESS": ADDRESS, "PREFIX": 24}
+
+
+class Keepalived(keepalived.Keepalived):
+    layout = "own addresses"
+
+    def files(self) -> list[str]:
+        return [server + ".conf" for server in self.servers]
 
 
 def run_on(trial: Trial, server: str, step: Step) -> str:

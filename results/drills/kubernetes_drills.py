@@ -2,17 +2,21 @@
 import json
 import re
 import signal
+import subprocess
 import time
 
 import core
 import kube_scheduler
-from drill import KEYS, Trial, drill, eventually, kill, others, require, stop
+from drill import Trial, drill, eventually, kill, others, require, stop
 from etcd_drills import new_store
+from ledger import Ledger
 
 LEASE = {"LEASE": "kube-scheduler", "NAMESPACE": "kube-system"}
+CONFIG_MAPS = "/api/v1/namespaces/default/configmaps"
 
 
-class Kubernetes(kube_scheduler.KubeScheduler):
+class Kubernetes(Ledger, kube_scheduler.KubeScheduler):
+    layout = "own addresses for etcd"
     timeout = 180.0
     shutdown = 5.0
 
@@ -24,16 +28,35 @@ class Kubernetes(kube_scheduler.KubeScheduler):
         super().close()
         self.store.close()
 
+    def files(self) -> list[str]:
+        return [self.write("scheduler.sh", "kube-scheduler --leader-elect=true\n"), *self.store.files(), "--nodes=3"]
+
+    def kubectl(self, *words: str, text: str = "") -> str | None:
+        done = subprocess.run(["kubectl", "--kubeconfig", self.path("kubeconfig"), "--cache-dir", self.path("cache"), *words],
+                              input=text, capture_output=True, text=True, check=False)
+        return None if done.returncode else done.stdout
+
+    def store_value(self, server: str, key: str, value: str | None) -> bool:
+        """The data is in ConfigMaps, and no scheduler has a part in it."""
+        if value is None:
+            return self.kubectl("delete", "--raw", f"{CONFIG_MAPS}/{key}") is not None
+        text = json.dumps({"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": key}, "data": {"value": value}})
+        words = ("replace", "--raw", f"{CONFIG_MAPS}/{key}") if self.acknowledged.get(key) else ("create", "--raw", CONFIG_MAPS)
+        return self.kubectl(*words, "-f", "-", text=text) is not None
+
+    def content(self, server: str) -> dict[str, str]:
+        items = json.loads(self.kubectl("get", "--raw", CONFIG_MAPS) or "{}").get("items", [])
+        return {item["metadata"]["name"]: item["data"]["value"] for item in items}
+
 
 def fill(trial: Trial, cluster: Kubernetes) -> None:
     trial.variables["KUBECONFIG"] = cluster.path("kubeconfig")
-    items = [{"apiVersion": "v1", "kind": "ConfigMap", "metadata": {"name": key}} for key in KEYS]
-    trial.do("kubectl create -f " + cluster.write("data.json", json.dumps({"apiVersion": "v1", "kind": "List", "items": items})))
+    cluster.write_history("api", ["api"])
 
 
 def check(trial: Trial, cluster: Kubernetes) -> None:
     cluster.wait_until_calm()
-    trial.keeps(trial.do("kubectl get configmaps -o jsonpath='{.items[*].metadata.name}'").split(), KEYS, "objects")
+    cluster.verify(trial, "api", ["api"])
 
 
 @drill("kubernetes", "no_store", "two of three members of etcd are lost", Kubernetes)
@@ -45,11 +68,12 @@ def no_store(trial: Trial, cluster: Kubernetes) -> None:
     require(procedure.sign.attempt(**LEASE)[0] != 0, "the lease can be read")
     require(not cluster.log.wait_for(cluster.stages["leader"], since, set(cluster.servers), 0), "a replica took over")
     procedure.step("highest raft index").run(URL=store.url(survivor))
+    pairs = store.pairs(survivor)
     procedure.step("Save its data").run(URL=store.url(survivor), FILE="snapshot.db")
     procedure.step("Stop all API servers")
     stop(cluster, "api")
     stop(store, survivor)
-    store.restore(procedure)
+    store.restore(procedure, pairs)
     procedure.step("Start the API servers")
     cluster.start_api()
     kill(cluster, *cluster.servers)

@@ -1,27 +1,48 @@
 """MongoDB."""
+import json
 import shutil
 
 import mongodb
-from core import HOST, free_ports
-from drill import KEYS, Procedure, Trial, drill, eventually, kill, others, require, stop
+from core import free_ports, host_at
+from drill import Procedure, Trial, drill, eventually, kill, others, own_address, require, stop
+from ledger import Ledger
 
 UNREACHABLE = "(not reachable/healthy)"
 
 
-class MongoDB(mongodb.MongoDB):
+class MongoDB(Ledger, mongodb.MongoDB):
+    layout = "own addresses"
     shutdown = 30.0
 
+    def choose_ports(self, count: int) -> list[int]:
+        ports = free_ports(count)
+        for number, port in enumerate(ports, 1):
+            own_address(number, port)
+        return ports
+
     def host(self, server: str) -> str:
-        return f"{HOST}:{self.ports[server]}"
+        return f"{host_at(self.ports[server])}:{self.ports[server]}"
 
     def fill(self) -> str:
         """Returns the primary."""
         primary = self.wait_until_calm()
-        self.clients[primary].drill.keys.insert_many({"_id": key} for key in KEYS)
+        self.write_history(primary, [primary])
         return self.wait_until_calm()
 
-    def keys(self, server: str) -> list[str]:
-        return [document["_id"] for document in self.clients[server].drill.keys.find()]
+    def files(self) -> list[str]:
+        configuration = self.command("n1", "replSetGetConfig")["config"]
+        return [self.write("conf.json", json.dumps(configuration, indent=1, default=str))]
+
+    def store_value(self, server: str, key: str, value: str | None) -> bool:
+        safely = {"writeConcern": {"w": "majority", "wtimeout": 3000}}
+        answer = (self.command(server, "update", "keys", "drill", **safely,
+                               updates=[{"q": {"_id": key}, "u": {"value": value}, "upsert": True}]) if value
+                  else self.command(server, "delete", "keys", "drill", **safely, deletes=[{"q": {"_id": key}, "limit": 1}]))
+        return "n" in answer and not {"writeConcernError", "writeErrors"} & set(answer)
+
+    def content(self, server: str) -> dict[str, str]:
+        found = self.command(server, "find", "keys", "drill", batchSize=1000).get("cursor", {}).get("firstBatch", [])
+        return {document["_id"]: document["value"] for document in found}
 
     def back_up(self, procedure: Procedure, server: str) -> None:
         procedure.step("stop it, copy its `dbPath`, and start it again")
@@ -35,8 +56,7 @@ class MongoDB(mongodb.MongoDB):
         return answer.get("n") == 1 and "writeConcernError" not in answer
 
     def check(self, trial: Trial, primary: str) -> None:
-        eventually(lambda: self.commits(primary), "the survivor takes majority writes")
-        trial.keeps(self.keys(primary), KEYS, "documents")
+        self.verify(trial, primary, [primary])
 
 
 class WithArbiter(MongoDB):
@@ -75,6 +95,7 @@ def arbiter_lost(trial: Trial, cluster: MongoDB) -> None:
     step = procedure.step("If the set had an arbiter")
     step.quotes(refusal)
     cluster.ports["new"] = free_ports(1)[0]
+    own_address(4, cluster.ports["new"])
     cluster.start("new")
     require(cluster.log.wait_for("Waiting for connections", 0, {"new"}, cluster.timeout), "the new arbiter does not start")
     step.run(**values, ARBITER=cluster.host("new"))
@@ -102,7 +123,7 @@ def secondary_away(trial: Trial, cluster: MongoDB) -> None:
 
 @drill("mongodb", "no_candidate", "the only member with a priority is lost", WithOneCandidate)
 def no_candidate(trial: Trial, cluster: MongoDB) -> None:
-    procedure = trial.procedure("no_candidate", "cluster.priorities={n2: 0, n3: 0}")
+    procedure = trial.procedure("no_candidate")
     kill(cluster, cluster.fill())
     procedure.sign.until(lambda output: output.count("SECONDARY") == 2 and "PRIMARY" not in output, "nobody is primary",
                          MEMBER=cluster.host("n2"))

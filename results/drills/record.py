@@ -13,13 +13,17 @@ def read(file: str = RECORD) -> Any:
         return json.load(text)
 
 
+def configuration(entry: dict[str, Any]) -> str:
+    return ", ".join(filter(None, [entry.get("layout"), *(f"`{name}`" for name in entry.get("settings", []))])) or "–"
+
+
 def table(record: dict[str, Any], of_rollouts: bool) -> str:
-    rows = [f"| {name.split('/')[0]} | {entry['case']} | {entry['version']} | "
+    rows = [f"| {name.split('/')[0]} | {entry['case']} | {configuration(entry)} | {entry['version']} | "
             f"{'**failed**' if entry['first_failure'] else 'passed'} | "
             f"{'**failed**' if entry['failure'] else 'passed'} | {entry['data']} |\n"
             for name, entry in sorted(record.items()) if (entry["after"] == "rollout") == of_rollouts]
-    return (f"| system | {'change' if of_rollouts else 'failure'} | program | first try | latest try | data that remained |\n"
-            "| --- | --- | --- | --- | --- | --- |\n" + "".join(rows))
+    return (f"| system | {'change' if of_rollouts else 'failure'} | configuration | program | first try | latest try | "
+            "data afterwards |\n" + "| --- " * 7 + "|\n" + "".join(rows))
 
 
 def with_tables(page: str, record: dict[str, Any]) -> str:

@@ -1,35 +1,75 @@
 """Redis Sentinel."""
+import os
 import re
-from contextlib import AbstractContextManager
+import shutil
 
 import drivers
-from core import HOST, free_ports
-from drill import KEYS, LATE_KEYS, Step, Trial, drill, eventually, kill, others, require
+from core import free_ports, host_at
+from drill import Procedure, Step, Trial, drill, eventually, kill, own_address, require
+from ledger import Ledger
+
+ADVICE = "min-replicas-to-write 1\nmin-replicas-max-lag 3\n"  # of `review`, for a down-after-milliseconds of 5000
+NEEDS_BOTH = "min-replicas-to-write=2"  # with this, `review` meets a master that lacks replicas
 
 
-class Redis(drivers.RedisSentinel):
+class Redis(Ledger, drivers.RedisSentinel):
+    """Three machines, each with a server and a sentinel."""
+    layout = "own addresses, a folder for each server"
+    quorum = 2
+    replica_priority = 100
+
     def __init__(self) -> None:
         super().__init__({})
 
-    def choose_ports(self, count: int) -> list[int]:
-        return list(range(26376, 26376 + count))  # s1 gets the usual port of a sentinel
-
     def prepare(self) -> None:
-        super().prepare()
+        self.ports = dict(zip(self.servers + self.sentinels, free_ports(6)))
+        self.master = "n1"
         self.filter = self.open_filter()
+        for number, (server, sentinel) in enumerate(zip(self.servers, self.sentinels), 1):
+            own_address(number, self.ports[server], self.ports[sentinel])
+            self.configure(server, f"appendonly yes\n{ADVICE}" + (server != "n1") * self.replica_lines("n1"))
+            self.configure(sentinel, f"""sentinel monitor group {self.address("n1")} {self.quorum}
+sentinel down-after-milliseconds group 5000
+sentinel failover-timeout group 60000
+""")
+            self.launch(sentinel, ["redis-server", sentinel + ".conf", "--sentinel"])
+
+    def replica_lines(self, master: str) -> str:
+        return f"replicaof {self.address(master)}\nreplica-priority {self.replica_priority}\n"
+
+    def configure(self, name: str, lines: str) -> None:
+        """On a machine with several addresses, the others would see any of them without `bind-source-addr`."""
+        os.mkdir(self.path(name))
+        host = host_at(self.ports[name])
+        self.write(name + ".conf", f"port {self.ports[name]}\nbind {host}\nbind-source-addr {host}\nprotected-mode no\n"
+                                   f"dir {self.path(name)}\n{lines}")
+
+    def files(self) -> list[str]:
+        return [name + ".conf" for name in self.servers + self.sentinels]
+
+    def start(self, server: str) -> None:
+        self.launch(server, ["redis-server", server + ".conf", "--repl-diskless-sync-delay", "0"])
+
+    def address(self, server: str) -> str:
+        return f"{host_at(self.ports[server])} {self.ports[server]}"
 
     def url(self, server: str) -> str:
-        return f"redis://{HOST}:{self.ports[server]}"
+        return "redis://" + self.address(server).replace(" ", ":")
 
-    def fill(self, keys: list[str]) -> None:
-        require(self.ask("n1", "MSET " + " ".join(f"{key} 1" for key in keys)).startswith("+OK"), "the master takes no writes")
+    def store_value(self, server: str, key: str, value: str | None) -> bool:
+        return self.ask(server, f"SET {key} {value}" if value else f"DEL {key}").startswith(("+OK", ":"))
 
-    def fill_all(self) -> None:
-        self.fill(KEYS)
-        eventually(lambda: all(KEYS[0] in self.keys(server) for server in self.servers), "the replicas have the keys")
+    def content(self, server: str) -> dict[str, str]:
+        def texts(command: str) -> list[str]:
+            return re.findall(r"\$\d+\r\n(.*)\r\n", self.ask(server, command))
+        try:
+            keys = texts("KEYS *")
+            return dict(zip(keys, texts("MGET " + " ".join(keys))))
+        except OSError:  # it starts, or loads its data
+            return {}
 
-    def keys(self, server: str) -> list[str]:
-        return self.ask(server, "KEYS *").split()
+    def fill(self) -> None:
+        self.write_history("n1", self.servers)
 
     def named_by(self, sentinel: str) -> str | None:
         answer = self.ask(sentinel, "SENTINEL get-master-addr-by-name group").split()
@@ -38,22 +78,16 @@ class Redis(drivers.RedisSentinel):
     def successor(self, sentinel: str) -> str:
         return eventually(lambda: [server for server in ("n2", "n3") if self.named_by(sentinel) == server], "a new master")[0]
 
-    def check(self, trial: Trial, master: str) -> None:
-        require(self.try_write(master), "the new master takes no writes")
-        replica = others(self, "n1", master)[0]
-        eventually(lambda: "trial" in self.keys(replica), "the other replica follows")
-        trial.keeps(self.keys(replica), KEYS, "keys")
-
     def check_copy(self, trial: Trial) -> None:
         self.ports["copy"] = free_ports(1)[0]
-        self.master = "copy"
+        self.configure("copy", "")
+        shutil.copy(self.path("copy.rdb"), self.path("copy", "dump.rdb"))
         self.start("copy")
-        require(self.log.wait_for("Ready to accept", 0, {"copy"}, self.timeout), "Redis does not load the copy")
-        trial.keeps(self.keys("copy"), LATE_KEYS, "late keys in the copy")
+        self.verify_copy(trial)
 
-    def cut_master(self) -> AbstractContextManager[None]:
-        self.fill_all()
-        return self.cut("n1")
+
+class WithoutCandidates(Redis):
+    replica_priority = 0
 
 
 def answers_ok(step: Step, **values: object) -> None:
@@ -62,25 +96,50 @@ def answers_ok(step: Step, **values: object) -> None:
     require(output.split() == ["OK"] * len(step.commands), f"Redis answers: {output}")
 
 
-@drill("redis_sentinel", "lost_quorum", "the master and two of three sentinels are lost", Redis)
+def lift_limit(trial: Trial, cluster: Redis, procedure: Procedure, master: str) -> None:
+    """The master is alone. It takes writes without a replica, and then gets a new one."""
+    step = procedure.step("lift that limit")
+    step.quotes("NOREPLICAS")
+    eventually(lambda: "NOREPLICAS" in cluster.ask(master, "DEL nothing"), "the master refuses writes")
+    answers_ok(step, SERVER=cluster.url(master))
+    cluster.verify(trial, master, [master])
+    cluster.ports["n4"] = free_ports(1)[0]
+    own_address(4, cluster.ports["n4"])
+    cluster.configure("n4", ADVICE + cluster.replica_lines(master))
+    cluster.start("n4")
+    cluster.wait_for_content(["n4"], cluster.expected())
+    answers_ok(procedure.step("set it again"), SERVER=cluster.url(master), REPLICAS=1)
+    cluster.verify(trial, master, [master, "n4"])
+
+
+@drill("redis_sentinel", "lost_quorum", "two of three machines are lost, with the master", Redis)
 def lost_quorum(trial: Trial, cluster: Redis) -> None:
-    procedure, since = trial.procedure("lost_quorum", "redis_sentinel.sentinels=2"), len(cluster.log.lines)
+    procedure, since = trial.procedure("lost_quorum"), len(cluster.log.lines)
     values = {"SENTINEL": cluster.url("s3"), "MASTER_NAME": "group"}
-    cluster.fill_all()
-    kill(cluster, "n1", "s1", "s2")
+    cluster.fill()
+    kill(cluster, "n1", "s1", "n2", "s2")
     procedure.sign.logged("+sdown master", ["s3"], since)
     procedure.sign.shows("NOQUORUM", **values)
     require(cluster.named_by("s3") == "n1", "the sentinel has switched the master")
     procedure.step("repeat the command").until(lambda output: output.strip() == "OK", "the sentinel accepts", **values)
-    cluster.check(trial, cluster.successor("s3"))
+    procedure.step("names the new master").until(lambda output: output.split() == cluster.address("n3").split(),
+                                                 "the survivor is the master", **values)
+    lift_limit(trial, cluster, procedure, "n3")
 
 
-@drill("redis_sentinel", "no_candidate", "the master is lost, and both replicas have the priority 0", Redis)
+@drill("redis_sentinel", "no_candidate", "both replicas are lost", Redis)
+def no_replica(trial: Trial, cluster: Redis) -> None:
+    procedure = trial.procedure("no_candidate", NEEDS_BOTH)
+    cluster.fill()
+    kill(cluster, "n2", "n3")
+    procedure.sign.quotes("NOREPLICAS")
+    lift_limit(trial, cluster, procedure, "n1")
+
+
+@drill("redis_sentinel", "no_candidate", "the master is lost, and both replicas have the priority 0", WithoutCandidates)
 def no_candidate(trial: Trial, cluster: Redis) -> None:
-    procedure, since = trial.procedure("no_candidate", "cluster.nodes=2"), len(cluster.log.lines)
-    cluster.fill_all()
-    for server in ("n2", "n3"):
-        cluster.ask(server, "CONFIG SET replica-priority 0")
+    procedure, since = trial.procedure("no_candidate", NEEDS_BOTH), len(cluster.log.lines)
+    cluster.fill()
     eventually(lambda: all(cluster.ask(sentinel, "SENTINEL replicas group").count("slave-priority\r\n$1\r\n0") == 2
                            for sentinel in cluster.sentinels), "the sentinels know the priorities")
     kill(cluster, "n1")
@@ -88,15 +147,15 @@ def no_candidate(trial: Trial, cluster: Redis) -> None:
     step = procedure.step("write its RDB file")
     best, other = sorted(("n2", "n3"), key=lambda server: -int(
         re.findall(r"(?s)^OK.*master_repl_offset:(\d+)", step.run(SERVER=cluster.url(server)))[0]))
-    values = {"HOST": HOST, "PORT": cluster.ports[best], "MASTER_NAME": "group", "QUORUM": 2}
+    values = {"HOST": host_at(cluster.ports[best]), "PORT": cluster.ports[best], "MASTER_NAME": "group", "QUORUM": 2}
     answers_ok(procedure.step("Promote the best"), SERVER=cluster.url(best))
     answers_ok(procedure.step("follow it"), SERVER=cluster.url(other), **values)
     step = procedure.step("point each sentinel")
     for sentinel in cluster.sentinels:
         answers_ok(step, SENTINEL=cluster.url(sentinel), **values)
-    cluster.check(trial, best)
     eventually(lambda: all(cluster.named_by(sentinel) == best and "OK 3 usable" in cluster.ask(sentinel, "SENTINEL CKQUORUM group")
                            for sentinel in cluster.sentinels), "all sentinels watch the new master")
+    cluster.verify(trial, best, [best, other])
 
 
 def newest_view(cluster: Redis, step: Step) -> dict[str, str] | None:
@@ -109,8 +168,9 @@ def newest_view(cluster: Redis, step: Step) -> dict[str, str] | None:
 @drill("redis_sentinel", "two_leaders", "the master is cut off, and takes writes", Redis)
 def two_leaders(trial: Trial, cluster: Redis) -> None:
     procedure = trial.procedure("two_leaders")
-    with cluster.cut_master():
-        cluster.fill(LATE_KEYS)
+    cluster.fill()
+    with cluster.cut("n1"):
+        cluster.write_late("n1")
         master = cluster.successor("s1")
         for server in ("n1", master):
             require(procedure.sign.run(SERVER=cluster.url(server)).split()[0] == "master", f"{server} is no master")
@@ -119,19 +179,19 @@ def two_leaders(trial: Trial, cluster: Redis) -> None:
         procedure.step("save its data").run(SERVER=cluster.url("n1"), FILE="copy.rdb")
         procedure.step("Repair the network")
     require(str(cluster.ports[cluster.wait_until_calm()]) == newest["port"], "another master has stayed")
-    cluster.check(trial, master)
+    cluster.verify(trial, master, cluster.servers)
     cluster.check_copy(trial)
 
 
 @drill("redis_sentinel", "lost_writes", "the master takes writes that no replica gets", Redis)
 def lost_writes(trial: Trial, cluster: Redis) -> None:
     procedure, since = trial.procedure("lost_writes"), len(cluster.log.lines)
-    with cluster.cut_master():
-        cluster.fill(LATE_KEYS)
+    cluster.fill()
+    with cluster.cut("n1"):
+        cluster.write_late("n1")
         procedure.sign.logged("+switch-master", cluster.sentinels, since)
         procedure.step("Save the old master's data").run(SERVER=cluster.url("n1"), FILE="copy.rdb")
         procedure.step("repair the network")
-    cluster.check(trial, cluster.wait_until_calm())
-    require(LATE_KEYS[0] not in cluster.keys("n1"), "no write was lost")
+    cluster.verify(trial, cluster.wait_until_calm(), cluster.servers)
     procedure.step("Load the copy")
     cluster.check_copy(trial)

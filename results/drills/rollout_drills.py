@@ -10,16 +10,17 @@ import hashicorp_drills
 import kafka_drills
 import kubernetes_drills
 import zookeeper_clients
-import zookeeper_drills
 from change import Change
-from core import HOST, Cluster, ask
-from drill import KEYS, Trial, drill, eventually, require
+from core import Cluster, ask, host_at
+from drill import Trial, drill, eventually, require
 from etcd_drills import Etcd
 from hashicorp_drills import Consul, Nomad, Vault
-from keepalived import Keepalived
+from java import JAVA, jars
+from keepalived_drills import Keepalived
 from mongodb_drills import MongoDB
 from patroni_drills import Patroni
 from redis_drills import Redis, answers_ok
+from zookeeper_drills import ZooKeeper
 
 
 def files(cluster: Cluster, ending: str) -> list[str]:
@@ -31,36 +32,18 @@ def last_logged(cluster: Cluster, server: str, pattern: str) -> str | None:
     return found[-1] if found else None
 
 
-class EtcdWithFiles(Etcd):
-    def prepare(self) -> None:
-        super().prepare()
-        for server in self.servers:
-            self.write(server + ".yml", f"""name: {server}
-data-dir: {self.path(server)}
-listen-client-urls: {self.url(server)}
-advertise-client-urls: {self.url(server)}
-listen-peer-urls: {self.peers[server]}
-initial-advertise-peer-urls: {self.peers[server]}
-initial-cluster: {self.members()}
-heartbeat-interval: 100
-""")
-
-    def start(self, server: str, data: str | None = None) -> None:
-        self.launch(server, ["etcd", "--config-file", server + ".yml"])
-
-
-@drill("etcd", "rollout", "`election-timeout` in YAML; restarts", EtcdWithFiles)
-def etcd_rollout(trial: Trial, cluster: EtcdWithFiles) -> None:
+@drill("etcd", "rollout", "`election-timeout` in YAML; restarts", Etcd)
+def etcd_rollout(trial: Trial, cluster: Etcd) -> None:
     change = Change(trial, "election-timeout", *files(cluster, ".yml"), "--ride-out=3s")
     trial.variables["ETCDCTL_ENDPOINTS"] = cluster.url("n1")
     require(trial.hint("etcdctl member list").count("started") == 3, "the list lacks members")
-    cluster.fill()
+    cluster.write_history("n1", cluster.servers)
     change.edit()
     change.says("restart one server at a time")
     change.restart_each(lambda server: cluster.put(server, "meanwhile"), wait=lambda _: change.wait_for().until(
         lambda output: output.count(" is healthy") == 3, "all are healthy"))
     change.has_effect(lambda server: last_logged(cluster, server, r'"election-timeout":"([\d.]+)s"'), f"{int(change.value) / 1000:g}")
-    trial.keeps(cluster.keys("n1"), KEYS, "keys")
+    cluster.verify(trial, "n1", cluster.servers)
 
 
 def roll_out_multiplier(trial: Trial, cluster: Consul | Nomad) -> Change:
@@ -76,7 +59,7 @@ def roll_out_multiplier(trial: Trial, cluster: Consul | Nomad) -> Change:
 
     change.restart_each(lambda server: cluster.put(server, "meanwhile"),
                         wait=lambda server: eventually(lambda: is_healthy(server), "all are healthy"))
-    trial.keeps(cluster.keys("n1"), KEYS, "keys")
+    cluster.verify(trial, "n1", cluster.servers)
     return change
 
 
@@ -107,29 +90,21 @@ def vault_rollout(trial: Trial, cluster: Vault) -> None:
 
     change.restart_each(lambda server: cluster.put(server, "meanwhile"), cluster.start_and_unseal, wait)
     change.has_effect(lambda server: last_logged(cluster, server, r"LeaderLeaseTimeout:(\d+)"), int(change.value) * 500_000_000)
-    trial.keeps(cluster.keys(cluster.wait_until_calm()), KEYS, "keys")
-
-
-class ZooKeeper(zookeeper_drills.ZooKeeper):
-    def choose_ports(self, count: int) -> list[int]:
-        return list(range(2181, 2181 + count))  # zkCli.sh looks at the first one
-
-    def works(self, server: str) -> bool:
-        with suppress(OSError):
-            return self.try_write(server)
-        return False
+    cluster.verify(trial, leader := cluster.wait_until_calm(), [leader])
 
 
 @drill("zookeeper", "rollout", "`syncLimit` in zoo.cfg; restarts", ZooKeeper)
 def zookeeper_rollout(trial: Trial, cluster: ZooKeeper) -> None:
     change = Change(trial, "syncLimit", *files(cluster, ".cfg"), "--ride-out=15s")
-    zookeeper_drills.fill(trial, cluster)
-    require(trial.hint("zkCli.sh config").count(":participant") == 3, "the list lacks servers")
+    cluster.write_history("n1", cluster.servers)
+    trial.add_script("zkCli.sh", [*JAVA, "-cp", jars("zookeeper"), "org.apache.zookeeper.ZooKeeperMain"])
+    require(trial.hint("zkCli.sh -server <HOST>:<PORT> config", **cluster.address("n1")).count(":participant") == 3, "the list lacks servers")
     change.edit()
     change.says("restart one server at a time, the leader last")
-    change.restart_each(cluster.works)
-    change.has_effect(lambda server: trial.do(f"printf conf | nc {HOST} {cluster.clients[server]} | sed -n s/^syncLimit=//p").strip())
-    trial.keeps(zookeeper_drills.keys(trial, cluster, "n1"), KEYS, "nodes")
+    change.restart_each(lambda server: cluster.put(server, "meanwhile"))
+    change.has_effect(lambda server: trial.do(
+        "printf conf | nc {HOST} {PORT} | sed -n s/^syncLimit=//p".format(**cluster.address(server))).strip())
+    cluster.verify(trial, "n1", cluster.servers)
 
 
 @drill("kafka", "rollout", "`controller.quorum.fetch.timeout.ms` in server.properties; restarts", kafka_drills.Kafka)
@@ -205,21 +180,21 @@ def keepalived_rollout(trial: Trial, cluster: Keepalived) -> None:
 
 
 class RedisWithHighQuorum(Redis):
-    def __init__(self) -> None:
-        super().__init__()
-        self.settings = {"quorum": 3}
+    quorum = 3
 
 
 def set_on_sentinels(trial: Trial, cluster: Redis, setting: str, *options: str) -> None:
     change = Change(trial, setting, *(sentinel + ".conf" for sentinel in cluster.sentinels), *options)
-    cluster.fill_all()
-    require("slaves=2" in trial.hint("redis-cli -p 26379 INFO sentinel"), "the sentinel does not count the replicas")
+    cluster.fill()
     for sentinel in cluster.sentinels:
-        answers_ok(change.commands(), SENTINEL_PORT=cluster.ports[sentinel], MASTER_NAME="group")
-        require(cluster.try_write("n1"), "the master takes no writes")
+        values = {"SENTINEL_HOST": host_at(cluster.ports[sentinel]), "SENTINEL_PORT": cluster.ports[sentinel]}
+        require("slaves=2" in trial.hint("redis-cli -h <SENTINEL_HOST> -p <SENTINEL_PORT> INFO sentinel", **values),
+                "the sentinel does not count the replicas")
+        answers_ok(change.commands(), **values)
+        require(cluster.put("n1", "meanwhile"), "the master takes no writes")
     change.has_effect(lambda sentinel: re.findall(setting + r"\r\n\$\d+\r\n(\d+)", cluster.ask(sentinel, "SENTINEL MASTER group"))[0],
                       members=cluster.sentinels)
-    trial.keeps(cluster.keys(cluster.wait_until_calm()), KEYS, "keys")
+    cluster.verify(trial, leader := cluster.wait_until_calm(), [leader])
 
 
 @drill("redis_sentinel", "rollout", "`down-after-milliseconds` by a command", Redis)
@@ -241,7 +216,7 @@ def edit_config(trial: Trial, cluster: Patroni, setting: str) -> str:
     require(f"{setting}: true" in trial.hint("patronictl show-config"), "the configuration lacks the setting")
     time.sleep(2 * cluster.dynamic["loop_wait"])
     require(cluster.wait_until_calm() == primary, "the leader has changed")
-    cluster.check(trial, "n1")
+    cluster.check(trial)
     return primary
 
 
@@ -259,15 +234,10 @@ def synchronous_rollout(trial: Trial, cluster: Patroni) -> None:
     eventually(lambda: "sync" in (cluster.sql(primary, "SELECT sync_state FROM pg_stat_replication") or []), "a synchronous standby")
 
 
-class MongoDBAtUsualPort(MongoDB):
-    def choose_ports(self, count: int) -> list[int]:
-        return list(range(27017, 27017 + count))
-
-
-@drill("mongodb", "rollout", "`electionTimeoutMillis` by commands", MongoDBAtUsualPort)
+@drill("mongodb", "rollout", "`electionTimeoutMillis` by commands", MongoDB)
 def mongodb_rollout(trial: Trial, cluster: MongoDB) -> None:
     primary = cluster.fill()
-    file = cluster.write("conf.js", trial.hint("mongosh --eval 'rs.conf()'"))
+    file = cluster.write("conf.js", trial.hint("mongosh <MEMBER> --eval 'rs.conf()'", MEMBER=cluster.host(primary)))
     change = Change(trial, "electionTimeoutMillis", file, "--ride-out=5s")
     change.run_in_mongosh(cluster.host(primary))
     change.has_effect(lambda server: cluster.command(server, "replSetGetConfig")["config"]["settings"]["electionTimeoutMillis"])

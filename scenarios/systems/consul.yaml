@@ -121,10 +121,18 @@ placeholders:
   COPY: a directory that does not exist yet
   NODE_ID: its `node_id`, or else the text of the file `node-id` there
   ADDRESS: its IP address and `ports.server`, such as 10.0.0.1:8300
+recovery_settings:
+  node_id: {does: the file `node-id` does not exist}
+  raft_protocol: {default: 3, does: the list of peers has another form}
+  read_replica: {if: [read_replica=true, non_voting_server=true], does: such a server must not vote}
+  operator:
+    if: ["global.*", server.replicas, "@workload"]
+    does: Kubernetes starts the servers that you stop, and gives them new addresses
 recovery:
   - after: lost_quorum
     recognise:
       say: All writes and this command keep failing with `No cluster leader`.
+      words: All writes keep failing with `No cluster leader`.
       run: [consul operator raft list-peers]
     do:
       - Bring servers back with their data and addresses, or repair the network, until a majority is connected.
@@ -133,11 +141,15 @@ recovery:
         run: [cp -a <DATA_DIR> <COPY>]
       - warning: this step can lose acknowledged writes, and commit unfinished ones.
         say: Give all survivors the same list of peers. This list is for one survivor; add an entry for each other one.
+        words: Give all survivors the same file `raft/peers.json` in their data directory. It lists the ID and the address of each
+          survivor.
         run:
           - 'echo ''[{"id": "<NODE_ID>", "address": "<ADDRESS>", "non_voter": false}]'' > <DATA_DIR>/raft/peers.json'
-      - say: Start the survivors. Check that this list has all of them, and one `leader`.
+      - say: Start the survivors. Check that the list of peers has all of them, and one `leader`.
         run: [consul operator raft list-peers]
     tried_with: Consul 1.7.3
+    tried_versions: {consul: "1.7"}
+    depends_on: {tried: [node_id], untried: [raft_protocol, read_replica, operator]}
     source: Consul's manual, "Outage Recovery"
 
 import:

@@ -112,9 +112,21 @@ placeholders:
   URL: the client URL of a member that runs
   FILE: the file for the snapshot
   NEW_DIR: a data directory that does not exist yet
+  NEW_WAL_DIR: a directory for the log that does not exist yet; without `wal-dir`, it must be `member/wal` in the new data directory
   NAME: this member's name
   PEER_URL: this member's peer URL
   MEMBERS: the names and peer URLs of all members, as in `initial-cluster`
+recovery_settings:
+  wal-dir: {if: ["wal-dir=%*", "wal-dir=.*", "*.wal-dir"], does: a member that keeps its old log replays it over the restored data}
+  discovery:
+    if: ["discovery=%*", "discovery-srv=%*", "discovery-endpoints=%*"]
+    does: the restore needs the list of members, which your files lack
+  force-new-cluster: {default: false, does: a restored member removes all others when it starts}
+  containers:
+    if: ["@image", "*etcd.local.*", replicaCount]
+    does: a member whose container lacks the new directories starts without data
+  operator: {if: kind=EtcdCluster, does: "it starts the members that you stop, and undoes your changes"}
+  k3s: {if: [cluster-init, "etcd-arg.*"], does: it has a restore of its own for its etcd}
 recovery:
   - after: lost_quorum
     recognise:
@@ -123,22 +135,28 @@ recovery:
     do:
       - Bring members back with their data, or repair the network, until a majority is connected. This loses nothing. Go on only
         if the majority is lost for good.
-      - say: Save what is left before you stop anything; this needs no quorum. Take the survivor with the highest raft index in
-          the table above. Use an older backup only if no member has its data.
+      - say: Save what is left in a snapshot before you stop anything; this needs no quorum. Take the survivor with the highest
+          raft index in its status. Use an older backup only if no member has its data.
         run: [etcdctl --endpoints=<URL> snapshot save <FILE>]
       - Make sure that the lost members stay off. Stop the clients (under Kubernetes, the API servers), then stop all members.
-        Keep their data directories.
+        Keep their data and their logs.
       - warning: this step loses all writes that the snapshot lacks.
         say: Restore the same file on each member. Without the name and the URLs, each member becomes a cluster of its own that
-          accepts writes, and no error appears. The last two flags make clients drop their caches; leave them out if your release
-          refuses them. etcd 3.4 has this command in `etcdctl`.
+          accepts writes, and no error appears. The last two flags make clients drop their caches.
+        words: Restore the same file on each member, with its name, its peer URL and the list of all members. Without these, each
+          member becomes a cluster of its own that accepts writes, and no error appears. Restore into a new data directory and,
+          with `wal-dir`, into a new directory for the log. Raise the revision if your release can; else restart all clients that
+          have caches.
         run:
-          - etcdutl snapshot restore <FILE> --data-dir <NEW_DIR> --name <NAME> --initial-advertise-peer-urls <PEER_URL>
-            --initial-cluster <MEMBERS> --bump-revision 1000000000 --mark-compacted
-      - say: Give the new directory to etcd's user, set `data-dir` to it, and start all members. Start the clients only when this
-          list has all members.
+          - etcdutl snapshot restore <FILE> --data-dir <NEW_DIR> --wal-dir <NEW_WAL_DIR> --name <NAME>
+            --initial-advertise-peer-urls <PEER_URL> --initial-cluster <MEMBERS> --bump-revision 1000000000 --mark-compacted
+      - warning: a member with its old `wal-dir` applies old writes again, and no error appears.
+        say: Give the new directories to etcd's user. Set `data-dir` to the new one, and also `wal-dir` if the member has it. Then
+          start all members. Start the clients only when the list of members has all of them.
         run: [etcdctl --endpoints=<URL> member list]
     tried_with: etcd 3.7.5
+    tried_versions: {etcd: "3.7"}
+    depends_on: {tried: [wal-dir], untried: [discovery, force-new-cluster, containers, operator, k3s]}
     source: etcd's manual, "Disaster recovery"; Kubernetes's manual, "Operating etcd clusters for Kubernetes"
 
 import:

@@ -93,21 +93,29 @@ advice:
 source: QuorumConfig, KRaftConfigs and KafkaRaftClient of Kafka 3.8 to 4.1; KIP-996; KIP-1166; KAFKA-15489; KAFKA-18345; docs/ops.html
 
 placeholders: {CONTROLLER: "the host and port of a controller that runs, such as 10.0.0.1:9093"}
+recovery_settings:
+  secure listener:
+    if: ["*security.protocol.map=*CONTROLLER:S*", "*SECURITY_PROTOCOL_MAP=*CONTROLLER:S*"]
+    does: without its options for TLS or SASL, the command also fails on a healthy cluster
+  operator: {if: [kind=Kafka, kind=KafkaNodePool], does: it closes the controllers' port to other programs}
 recovery:
   - after: lost_quorum
     recognise:
       say: "This command keeps failing, and the metric `current-state` of `kafka.server:type=raft-metrics` is `leader` on no
-        controller. Do not trust `current-leader`: it can still name the dead leader. Before Kafka 3.7, only brokers answer the
-        command (`--bootstrap-server`)."
+        controller. Do not trust `current-leader`: it can still name the dead leader."
+      words: "The metric `current-state` of `kafka.server:type=raft-metrics` is `leader` on no controller. Do not trust
+        `current-leader`: it can still name the dead leader."
       run: [kafka-metadata-quorum.sh --bootstrap-controller <CONTROLLER> describe --status]
     do:
       - Bring controllers back with their metadata directories, or repair the network, until a majority is connected. This loses
-        nothing. The command above then names a `LeaderId`.
+        nothing. The status of the quorum then names a `LeaderId`.
       - Before you try anything else, copy the metadata directory of each controller that is left.
       - warning: empty controllers can elect a leader that lacks committed metadata.
         say: Do not format a controller while the majority is away. The manual has no procedure for a majority that is lost for
           good.
     tried_with: Kafka 4.4.0
+    tried_versions: {kafka: "4.4"}
+    depends_on: {untried: [secure listener, operator]}
     source: Kafka's manual, "KRaft" and "Replace KRaft Controller Disk"
   - after: two_leaders
     recognise: Two controllers report `ActiveControllerCount` 1; the one with the lower `current-epoch` in

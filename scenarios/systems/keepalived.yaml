@@ -117,6 +117,10 @@ placeholders:
   INTERFACE: the `interface` of the instance
   ADDRESS: the virtual address
   PREFIX: the length of its prefix, such as 24
+recovery_settings:
+  use_vmac: {if: ["*.use_vmac", "*.use_ipvlan"], does: the address is on an interface that keepalived creates}
+  dev: {if: "*.virtual_ipaddress.dev", does: the address can be on another interface than that of the instance}
+  net_namespace: {does: the address is in another network namespace}
 recovery:
   - after: no_candidate
     recognise:
@@ -127,6 +131,8 @@ recovery:
       - Repair the service, script or interface that the log names on one machine; keepalived then takes the address by itself.
       - If a master with a dead service keeps the address and a backup is healthy, stop keepalived on that master.
     tried_with: keepalived 2.2.7
+    tried_versions: {keepalived: "2.2"}
+    depends_on: {untried: [use_vmac, dev, net_namespace]}
     source: keepalived.conf(5), vrrp_script; vrrp.c of keepalived
   - after: two_leaders
     recognise:
@@ -140,6 +146,8 @@ recovery:
       - say: If clients still reach the wrong machine, announce an IPv4 address from the master, with the `arping` of iputils.
         run: [arping -U -c 3 -I <INTERFACE> <ADDRESS>]
     tried_with: keepalived 2.2.7
+    tried_versions: {keepalived: "2.2"}
+    depends_on: {untried: [use_vmac, dev, net_namespace]}
     source: keepalived.conf(5), on gratuitous ARP after two masters; vrrp.c of keepalived
 
 import:

@@ -107,34 +107,56 @@ placeholders:
   URL: the client URL of a member of etcd that runs
   FILE: the file for the snapshot
   NEW_DIR: a data directory that does not exist yet
+  NEW_WAL_DIR: a directory for the log that does not exist yet; without `wal-dir`, it must be `member/wal` in the new data directory
   NAME: this member's name
   PEER_URL: this member's peer URL
   MEMBERS: the names and peer URLs of all members, as in `initial-cluster`
+recovery_settings:
+  wal-dir: {if: ["wal-dir=%*", "wal-dir=.*", "*.wal-dir"], does: a member that keeps its old log replays it over the restored data}
+  discovery:
+    if: ["discovery=%*", "discovery-srv=%*", "discovery-endpoints=%*"]
+    does: the restore needs the list of members, which your files lack
+  force-new-cluster: {default: false, does: a restored member removes all others when it starts}
+  containers:
+    if: ["@image=*etcd*", "*etcd.local.*"]
+    does: a member of etcd whose container lacks the new directories starts without data
+  k3s: {if: [cluster-init, "etcd-arg.*"], does: it has a restore of its own for its etcd}
+  resource-lock:
+    if: ["*resource-lock=*endpoints*", "*resource-lock=*configmaps*", "*resourceLock=*endpoints*", "*resourceLock=*configmaps*"]
+    does: the lock is another object than a lease
 recovery:
   - after: no_store
     recognise:
       say: The holder logs `failed to renew lease`, in newer versions with a capital F. No replica takes over, and this command fails.
+      words: The holder logs that it failed to renew its lease. No replica takes over, and you cannot read the lease.
       run: [kubectl get lease <LEASE> -n <NAMESPACE> --request-timeout=10s]
     do:
       - Bring the API server and a majority of etcd back, or repair the network; a replica then takes the lease by itself. Go on
         only if etcd's majority is lost for good.
       - say: Find the surviving member of etcd with the highest raft index.
         run: [etcdctl --endpoints=<URL> endpoint status -w table]
-      - say: Save its data before you stop anything; this needs no quorum. Use an older backup only if no member has its data.
+      - say: Save its data in a snapshot before you stop anything; this needs no quorum. Use an older backup only if no member has
+          its data.
         run: [etcdctl --endpoints=<URL> snapshot save <FILE>]
-      - Make sure that the lost members stay off. Stop all API servers, then all members. Keep their data directories.
+      - Make sure that the lost members stay off. Stop all API servers, then all members. Keep their data and their logs.
       - warning: this step loses all changes that the snapshot lacks.
         say: Restore the same file on each member. Without the name and the URLs, each member becomes a cluster of its own that
-          accepts writes, and no error appears. The last two flags make clients drop their caches; leave them out if your release
-          refuses them. etcd 3.4 has this command in `etcdctl`.
+          accepts writes, and no error appears. The last two flags make clients drop their caches.
+        words: Restore the same file on each member, with its name, its peer URL and the list of all members. Without these, each
+          member becomes a cluster of its own that accepts writes, and no error appears. Restore into a new data directory and,
+          with `wal-dir`, into a new directory for the log. Raise the revision if your release can; else restart all clients that
+          have caches.
         run:
-          - etcdutl snapshot restore <FILE> --data-dir <NEW_DIR> --name <NAME> --initial-advertise-peer-urls <PEER_URL>
-            --initial-cluster <MEMBERS> --bump-revision 1000000000 --mark-compacted
-      - say: Give the new directory to etcd's user, set `data-dir` to it, and start all members. Check that this list has all of
-          them.
+          - etcdutl snapshot restore <FILE> --data-dir <NEW_DIR> --wal-dir <NEW_WAL_DIR> --name <NAME>
+            --initial-advertise-peer-urls <PEER_URL> --initial-cluster <MEMBERS> --bump-revision 1000000000 --mark-compacted
+      - warning: a member with its old `wal-dir` applies old writes again, and no error appears.
+        say: Give the new directories to etcd's user. Set `data-dir` to the new one, and also `wal-dir` if the member has it. Then
+          start all members. Check that the list of members has all of them.
         run: [etcdctl --endpoints=<URL> member list]
       - Start the API servers, and restart the controllers.
     tried_with: kube-scheduler 1.34.3, etcd 3.7.5
+    tried_versions: {kubernetes: "1.34", etcd: "3.7"}
+    depends_on: {tried: [wal-dir], untried: [discovery, force-new-cluster, containers, k3s, resource-lock]}
     source: Kubernetes's manual, "Operating etcd clusters for Kubernetes"; etcd's manual, "Disaster recovery"; client-go,
       tools/leaderelection
   - after: no_candidate
@@ -144,6 +166,8 @@ recovery:
     do: Start a replica on a healthy node; it takes the lease after one lease duration. Do not delete the lease, because a holder
       that still runs would work beside the new one.
     tried_with: kube-scheduler 1.34.3, etcd 3.7.5
+    tried_versions: {kubernetes: "1.34"}
+    depends_on: {untried: [resource-lock]}
     source: client-go, tools/leaderelection
   - after: two_leaders
     recognise:
@@ -154,6 +178,8 @@ recovery:
         fence it.
       - Check what both replicas changed in that time.
     tried_with: kube-scheduler 1.34.3, etcd 3.7.5
+    tried_versions: {kubernetes: "1.34"}
+    depends_on: {untried: [resource-lock]}
     source: client-go, tools/leaderelection
 
 import:
@@ -184,6 +210,7 @@ import:
   notes:
     "@image & !@image=*kube-scheduler* & !@image=*kube-controller-manager* & !@program=kube-* & !@image=*fluxcd/*":
       this program can have other defaults; its `--help` or its Lease shows them, and `--set NAME=VALUE` corrects them
+  version: ["@tag"]
   store: [etcd]
   elsewhere_if: ["@image & !@image=*kube-scheduler* & !@image=*kube-controller-manager* & !@program=kube-* & !@image=*fluxcd/*"]
   outage: 3 * leader-elect-lease-duration

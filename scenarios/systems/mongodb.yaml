@@ -115,6 +115,13 @@ placeholders:
   MISSING: the missing member, as `host` in the configuration names it
   SURVIVORS: all survivors, as `host` in the configuration names them, with commas and without spaces
   ARBITER: the host and port of the new arbiter
+recovery_settings:
+  arbiterOnly: {default: false, does: an arbiter changes the default write concern}
+  hidden: {default: false, does: a hidden or delayed member cannot lead}
+  configsvr: {if: [configsvr=true, "*clusterRole=configsvr"], does: config servers can have no arbiter}
+  operator:
+    if: [kind=PerconaServerMongoDB, kind=MongoDBCommunity, crVersion]
+    does: it undoes your changes of the configuration
 recovery:
   - after: lost_quorum
     recognise:
@@ -129,6 +136,7 @@ recovery:
           - mongosh <MEMBER> --eval 'c = rs.conf(); m = c.members.find(m => m.host == "<MISSING>"); m.votes = 0; m.priority = 0;
             rs.reconfig(c)'
       - say: When that member is back, give it its vote and its old priority (here 1) again. `rs.reconfig` refuses this.
+        words: When that member is back, give it its vote again, and in a second change its old priority.
         run:
           - mongosh <MEMBER> --eval 'c = rs.conf(); i = c.members.findIndex(m => m.host == "<MISSING>"); c.members[i].votes = 1;
             c.members[i].priority = 1; rs.reconfigForPSASet(i, c)'
@@ -149,6 +157,8 @@ recovery:
       - After such a refusal, choose a default write concern with `setDefaultRWConcern` once the set is healthy. The error asks for
         it, but it needs a primary.
     tried_with: MongoDB 8.3.7
+    tried_versions: {mongodb: "8.3"}
+    depends_on: {tried: [arbiterOnly], untried: [hidden, configsvr, operator]}
     source: MongoDB's manual, "Reconfigure Self-Managed Replica Set for Unavailable Members" and "Mitigate Performance Issues
       with PSA Replica Set"
   - after: no_candidate
@@ -166,6 +176,8 @@ recovery:
           - "mongosh <MEMBER> --eval 'c = rs.conf(); me = db.hello().me; c.members.find(m => m.host == me).priority = 1;
             rs.reconfig(c, {force: true})'"
     tried_with: MongoDB 8.3.7
+    tried_versions: {mongodb: "8.3"}
+    depends_on: {untried: [hidden, operator]}
     source: MongoDB's manual, "Replica Set Elections" and "Reconfigure Self-Managed Replica Set for Unavailable Members"
   - after: two_leaders
     recognise: Two members report `isWritablePrimary`. The one with the lower `term` in its status is the old primary.
@@ -192,6 +204,7 @@ import:
   tools: ["@program=mongos", "@program=mongosh", "@program=mongo"]
   sections: [settings, "*replicaSet.settings"]
   shared: ["settings.*"]
+  version: ["@tag"]
   mentions: [priority, votes, rs.remove]
   elections: ["spec.replsets.%.*", "spec.sharding.*ReplSet.*", "replsets.%.*"]
   named_by: [_id, replSet, replication.replSetName, MONGODB_REPLICA_SET_NAME, metadata.name]
@@ -203,13 +216,13 @@ import:
   last_if: ["*replsets.%.arbiter.enabled=true", spec.arbiters=1, MONGODB_REPLICA_SET_MODE=arbiter]
   without: {"members.#.votes": 0}
   count: [spec.replsets.%.size, spec.sharding.configsvrReplSet.size, spec.members, replsets.%.size]
-  show: better, import the output of `mongosh --eval 'rs.conf()'`
+  show: better, import the output of `mongosh <MEMBER> --eval 'rs.conf()'`
   numbers: whole
   refused: {members.*.stateStr: "this is the output of rs.status(); import the output of rs.conf()"}
   notes:
-    "replSet & !members.*": votes, priorities and timeouts are not in this file; `mongosh --eval 'rs.conf()'` prints them
-    "replication.replSetName & !members.*": votes, priorities and timeouts are not in this file; `mongosh --eval 'rs.conf()'` prints them
-    MONGODB_REPLICA_SET_MODE: this image sets priorities; `mongosh --eval 'rs.conf()'` prints them
+    "replSet & !members.*": votes, priorities and timeouts are not in this file; `mongosh <MEMBER> --eval 'rs.conf()'` prints them
+    "replication.replSetName & !members.*": votes, priorities and timeouts are not in this file; `mongosh <MEMBER> --eval 'rs.conf()'` prints them
+    MONGODB_REPLICA_SET_MODE: this image sets priorities; `mongosh <MEMBER> --eval 'rs.conf()'` prints them
     "*replsets.%.hidden.enabled=true": hidden members vote, too, but the scenario does not count them; add `--nodes N`
   writes: 250ms
   elsewhere_if: ["replSet & !members.*", "replication.replSetName & !members.*", MONGODB_REPLICA_SET_MODE]

@@ -108,10 +108,18 @@ placeholders:
   COPY: a directory that does not exist yet
   NODE_ID: the text of the file `server/node-id` there
   ADDRESS: its IP address and `ports.rpc`, such as 10.0.0.1:4647
+recovery_settings:
+  server.data_dir: {does: the data of Raft is in that directory instead}
+  raft_protocol: {default: 3, does: the list of peers has another form}
+  non_voting_server: {default: false, does: such a server must not vote}
+  operator:
+    if: ["@workload"]
+    does: Kubernetes starts the servers that you stop, and gives them new addresses
 recovery:
   - after: lost_quorum
     recognise:
       say: New jobs and this command keep failing with `No cluster leader`.
+      words: New jobs keep failing with `No cluster leader`.
       run: [nomad operator raft list-peers]
     do:
       - Bring servers back with their data and addresses, or repair the network, until a majority is connected.
@@ -120,11 +128,15 @@ recovery:
         run: [cp -a <DATA_DIR> <COPY>]
       - warning: this step can lose acknowledged writes, and commit unfinished ones.
         say: Give all survivors the same list of peers. This list is for one survivor; add an entry for each other one.
+        words: Give all survivors the same file `server/raft/peers.json` in their data directory. It lists the ID and the address
+          of each survivor.
         run:
           - 'echo ''[{"id": "<NODE_ID>", "address": "<ADDRESS>", "non_voter": false}]'' > <DATA_DIR>/server/raft/peers.json'
-      - say: Start the survivors. Check that this list has all of them, and one `leader`.
+      - say: Start the survivors. Check that the list of peers has all of them, and one `leader`.
         run: [nomad operator raft list-peers]
     tried_with: Nomad 1.11.3
+    tried_versions: {nomad: "1.11"}
+    depends_on: {untried: [server.data_dir, raft_protocol, non_voting_server, operator]}
     source: Nomad's manual, "Recover from an outage"
 
 import:

@@ -129,8 +129,31 @@ placeholders:
   FILE: a new file
   DATA_DIR: that member's `data_dir`
   COPY: a directory that does not exist yet
+  BIN_DIR: the folder of PostgreSQL's programs, as in `bin_dir`; on Debian, /usr/lib/postgresql/VERSION/bin
   TIMELINE: the number in the column TL
   LSN: the decimal number in the column LSN
+recovery_settings:
+  failsafe_mode: {default: false, does: the primary goes on without its store}
+  synchronous_mode: {if: ["*synchronous_mode=true", "*synchronous_mode=on"], default: false, does: only the synchronous standby may lead}
+  synchronous_mode_strict: {default: false, does: a promoted replica without a standby acknowledges no writes}
+  quorum commit: {if: "*synchronous_mode=quorum", does: other rules decide which replica may lead}
+  nofailover: {default: false, does: this replica does not lead}
+  failover_priority: {if: "*failover_priority=0", does: a replica with the priority 0 does not lead}
+  pause: {if: [pause=true, "*dcs.pause=true"], does: Patroni promotes nobody by itself}
+  waldir: {if: ["*.waldir", "*.xlogdir"], does: the data directory has only a link to the WAL}
+  bin_dir: {does: PostgreSQL's programs are not on the PATH}
+  wal-dir: {does: a server of etcd that keeps its old log is not empty}
+  citus: {if: ["citus.*", "PATRONI_CITUS_*"], does: each group has a leader of its own}
+  standby_cluster:
+    if: ["*standby_cluster.*", "spec.standby.* & !spec.standby.enabled=false"]
+    does: the leader follows another cluster
+  another store:
+    if: ["etcd.*", "PATRONI_ETCD_*", "zookeeper.*", "exhibitor.*", "*ZOOKEEPER_HOSTS", "consul.*", "PATRONI_CONSUL_*", "kubernetes.*",
+      "PATRONI_KUBERNETES_*", "raft.*", "PATRONI_RAFT_*"]
+    does: the drills had only `etcd3`
+  operator:
+    if: [kind=postgresql, kind=PostgresCluster, kind=PerconaPGCluster, postgresVersion, "@workload"]
+    does: Kubernetes starts the members that you stop
 recovery:
   - after: no_store
     recognise: Patroni logs `Error communicating with DCS`. The primary then logs `DCS is not accessible` and becomes read-only,
@@ -143,16 +166,22 @@ recovery:
           needs no quorum.
         run: [etcdctl --endpoints=<URL> snapshot save <FILE>]
       - warning: an empty store lacks the keys of all other programs that used the old one.
-        say: Stop the store's remaining servers. Create an empty store at the same addresses, but with a new
-          `initial-cluster-token`. With the old token, Patroni takes the store for a stale copy, logs `StaleEtcdNode`, and does
-          not use it.
-      - say: Patroni fills the new store by itself. Stop no member until this list has all members and a `Leader`.
+        say: Stop the store's remaining servers. Create an empty store at the same addresses, with a new `data-dir`, a new
+          `wal-dir` if it has one, and a new `initial-cluster-token`. With the old token, Patroni takes the store for a stale copy,
+          logs `StaleEtcdNode`, and does not use it.
+        words: Stop the store's remaining servers. Create an empty store at the same addresses. Give etcd a new `data-dir`, a new
+          `wal-dir` if it has one, and a new `initial-cluster-token`. Do not do this to a store that other programs need.
+      - say: Patroni fills the new store by itself. Stop no member until its list has all members and a `Leader`.
         run: [patronictl -c <PATRONI_YML> list]
     tried_with: Patroni 4.1.5, etcd 3.7.5
+    tried_versions: {patroni: "4.1", etcd: "3.7"}
+    depends_on:
+      tried: [failsafe_mode, synchronous_mode, wal-dir]
+      untried: [another store, pause, citus, standby_cluster, operator]
     source: Patroni's manual, "FAQ" and "DCS Failsafe Mode"
   - after: no_candidate
     recognise:
-      say: The list has no `Leader`, and replicas log `i am not the healthiest node`, or with the tag `nofailover`,
+      say: Patroni's list has no `Leader`, and replicas log `i am not the healthiest node`, or with the tag `nofailover`,
         `I am not allowed to promote`. Or, with `synchronous_mode_strict`, it has no synchronous standby, and commits hang.
       run: [patronictl -c <PATRONI_YML> list]
     do:
@@ -168,38 +197,49 @@ recovery:
         say: If there is still no leader, promote that replica.
         run: [patronictl -c <PATRONI_YML> failover <CLUSTER> --candidate <MEMBER> --force]
     tried_with: Patroni 4.1.5, etcd 3.7.5
+    tried_versions: {patroni: "4.1"}
+    depends_on:
+      tried: [failsafe_mode, synchronous_mode, nofailover]
+      untried: [synchronous_mode_strict, quorum commit, failover_priority, pause, citus, standby_cluster, operator]
     source: Patroni's manual, "Replication modes" and "Patroni REST API", Failover
   - after: two_leaders
     recognise:
       say: PostgreSQL answers `f` on two members.
+      words: On two members, PostgreSQL is not in recovery.
       run: ["psql <DATABASE> -Atc 'SELECT pg_is_in_recovery()'"]
     do:
       - say: Find the one that is the `Leader`.
         run: [patronictl -c <PATRONI_YML> list]
       - Before you repair the network, stop Patroni and PostgreSQL on the other one, or switch its machine off. Keep Patroni from
         starting there.
-      - say: Copy that member's data directory. If its WAL or tablespaces are elsewhere, copy them, too.
-        run: [cp -a <DATA_DIR> <COPY>]
+      - say: Copy that member's data directory. Follow its links, or the copy shares its WAL with the original.
+        run: [cp -aL <DATA_DIR> <COPY>]
       - warning: Patroni can run `pg_rewind` by itself, which erases the commits that only this member has.
         say: Only then repair the network, and start Patroni there.
     tried_with: Patroni 4.1.5, etcd 3.7.5
+    tried_versions: {patroni: "4.1"}
+    depends_on: {tried: [failsafe_mode, synchronous_mode, waldir], untried: [pause, citus, standby_cluster, operator]}
     source: Patroni's manual, "Watchdog support" and "Replication modes"
   - after: lost_writes
     recognise:
-      say: Any failover can lose writes. The last line of the history shows where the old primary's timeline ended.
+      say: Any failover can lose writes. The last line of Patroni's history shows where the old primary's timeline ended.
       run: [patronictl -c <PATRONI_YML> history]
     do:
       - Before you repair the network, stop Patroni on the old primary. If its machine is off, keep Patroni from starting with it.
         A Patroni that reaches the cluster again can run `pg_rewind` by itself within seconds.
-      - say: Copy the old primary's data directory. If its WAL or tablespaces are elsewhere, copy them, too.
-        run: [cp -a <DATA_DIR> <COPY>]
+      - say: Copy the old primary's data directory. Follow its links, or the copy shares its WAL with the original.
+        run: [cp -aL <DATA_DIR> <COPY>]
       - say: List the lost commits. An error about an invalid record only marks the end of the WAL.
+        words: List the lost commits in the copy's WAL, from the end of its timeline on.
         run:
-          - pg_waldump -p <COPY>/pg_wal -t <TIMELINE> -s $(printf '%X/%X' $((<LSN> >> 32)) $((<LSN> & 0xFFFFFFFF))) | grep COMMIT
+          - <BIN_DIR>/pg_waldump -p <COPY>/pg_wal -t <TIMELINE> -s $(printf '%X/%X' $((<LSN> >> 32)) $((<LSN> & 0xFFFFFFFF)))
+            | grep COMMIT
       - warning: "`pg_rewind` or a new copy of the leader now erases the lost commits on this member."
         say: Only then repair the network, and start Patroni there.
       - Start the copy without Patroni, where it can reach neither the cluster nor its WAL archive. Move the missing rows by hand.
     tried_with: Patroni 4.1.5, etcd 3.7.5
+    tried_versions: {patroni: "4.1"}
+    depends_on: {tried: [failsafe_mode, synchronous_mode, waldir, bin_dir], untried: [citus, standby_cluster, operator]}
     source: Patroni's manual, "Replication modes" and "patronictl"
 
 import:

@@ -57,7 +57,7 @@ remedies:
     for: [stays_down, outage]
     cost: fewer sentinels suffice to call the master down
     how: on every sentinel, with --askpass if it has a password
-    paste: redis-cli -p <SENTINEL_PORT> SENTINEL SET <MASTER_NAME> quorum {services / 2 + 1}
+    paste: redis-cli -h <SENTINEL_HOST> -p <SENTINEL_PORT> SENTINEL SET <MASTER_NAME> quorum {services / 2 + 1}
     source: Redis's manual, "High availability with Redis Sentinel"
   - set: {min-replicas-to-write: 1}
     if: min-replicas-to-write < 1
@@ -92,7 +92,7 @@ tunable: [down-after-milliseconds]
 change:
   where: on every sentinel, with --askpass if it has a password; the sentinel writes its file itself
   run_in: shell
-  begin: redis-cli -p <SENTINEL_PORT> SENTINEL SET <MASTER_NAME>
+  begin: redis-cli -h <SENTINEL_HOST> -p <SENTINEL_PORT> SENTINEL SET <MASTER_NAME>
   one_line: true
   fills: {SENTINEL_PORT: port, MASTER_NAME: "@election"}
   each: "{name} {value}"
@@ -116,16 +116,35 @@ source: sentinel.c, config.c and sentinel.conf of Redis 2.8 to 7.4; redis.io, "H
 placeholders:
   SENTINEL: the URL of a sentinel, such as redis://10.0.0.1:26379; with a password, add `--askpass`
   SERVER: the URL of a Redis server, such as redis://10.0.0.1:6379; with a password, add `--askpass`
+  SENTINEL_HOST: an address in the sentinel's `bind`, or 127.0.0.1 if it has none
   SENTINEL_PORT: the sentinel's port, usually 26379
   MASTER_NAME: the name behind `sentinel monitor`
   HOST: the IP address of the new master
   PORT: its port
   QUORUM: the quorum in `sentinel.conf`
   FILE: a new file
+  REPLICAS: the value of `min-replicas-to-write` before the failure
+recovery_settings:
+  min-replicas-to-write:
+    default: 0
+    if: ["min-replicas-to-write & !min-replicas-to-write=0", "min-slaves-to-write & !min-slaves-to-write=0"]
+    does: a master with too few replicas refuses writes
+  appendonly: {default: "no", does: a server with it loads no RDB file}
+  bind: {does: the servers and sentinels answer only at these addresses}
+  replica-priority: {if: [replica-priority=0, slave-priority=0], does: a sentinel never promotes a replica with the priority 0}
+  rename-command: {if: [rename-command, sentinel.rename-command], does: the commands can have other names or none}
+  tls-port: {default: 0, does: the URLs and the ports differ}
+  announce-ip:
+    if: [replica-announce-ip, slave-announce-ip, replica-announce-port, slave-announce-port, sentinel.announce-hostnames=yes]
+    does: the sentinels know the servers by other addresses than their own
+  operator:
+    if: [kind=RedisFailover, sentinel.enabled, replica.replicaCount]
+    does: the operator or the chart's scripts choose a master by themselves
 recovery:
   - after: lost_quorum
     recognise:
       say: The sentinels log `+sdown master` but no `+switch-master`, and answer `NOQUORUM`.
+      words: The sentinels log `+sdown master` but no `+switch-master`, and too few of them are connected.
       run: [redis-cli -u <SENTINEL> SENTINEL CKQUORUM <MASTER_NAME>]
     do:
       - Bring sentinels back, or repair the network, until both `quorum` and a majority are connected. Go on only if the master is
@@ -134,14 +153,27 @@ recovery:
       - warning: this step loses the writes that the replica lacks, and during a partition it makes a second master.
         say: Let one sentinel promote a replica. It asks no other sentinel, and answers `OK`. It answers `NOGOODSLAVE` while its
           data about the replicas is too old, so repeat the command for some seconds.
+        words: Let one sentinel force a failover, for which it asks no other sentinel.
         run: [redis-cli -u <SENTINEL> SENTINEL FAILOVER <MASTER_NAME>]
+      - say: Ask that sentinel until it names the new master.
+        run: [redis-cli -u <SENTINEL> SENTINEL GET-MASTER-ADDR-BY-NAME <MASTER_NAME>]
+      - warning: until you set the limit again, a failover or a partition can lose more writes.
+        say: If the master refuses writes with `NOREPLICAS`, it has fewer replicas than `min-replicas-to-write`. Attach a replica, or
+          lift that limit on the master for the time being.
+        run: [redis-cli -u <SERVER> CONFIG SET min-replicas-to-write 0]
+      - say: If you have lifted the limit, set it again as soon as the master has its replicas.
+        run: [redis-cli -u <SERVER> CONFIG SET min-replicas-to-write <REPLICAS>]
     tried_with: Redis 8.8.0
+    tried_versions: {redis_sentinel: "8.8"}
+    depends_on:
+      tried: [min-replicas-to-write, bind]
+      untried: [replica-priority, rename-command, tls-port, announce-ip, operator]
     source: Redis's manual, "High availability with Redis Sentinel"
   - after: no_candidate
     recognise: A sentinel logs `-failover-abort-no-good-slave`, or the master refuses writes with `NOREPLICAS`.
     do:
       - Bring a replica back, or the master with its data. Never start the master without its data, because it then empties its
-        replicas. Go on only if the master is surely off for good.
+        replicas. If the master runs, only the last two steps apply. Else go on only if it is surely off for good.
       - say: Let each replica write its RDB file, and copy that file. Copy the master's files, too, if you can reach its disk. The
           best replica has the highest `master_repl_offset`.
         run: [redis-cli -u <SERVER> SAVE, redis-cli -u <SERVER> INFO replication]
@@ -155,11 +187,22 @@ recovery:
         run:
           - redis-cli -u <SENTINEL> SENTINEL REMOVE <MASTER_NAME>
           - redis-cli -u <SENTINEL> SENTINEL MONITOR <MASTER_NAME> <HOST> <PORT> <QUORUM>
+      - warning: until you set the limit again, a failover or a partition can lose more writes.
+        say: If the master refuses writes with `NOREPLICAS`, it has fewer replicas than `min-replicas-to-write`. Attach a replica, or
+          lift that limit on the master for the time being.
+        run: [redis-cli -u <SERVER> CONFIG SET min-replicas-to-write 0]
+      - say: If you have lifted the limit, set it again as soon as the master has its replicas.
+        run: [redis-cli -u <SERVER> CONFIG SET min-replicas-to-write <REPLICAS>]
     tried_with: Redis 8.8.0
+    tried_versions: {redis_sentinel: "8.8"}
+    depends_on:
+      tried: [min-replicas-to-write, bind, replica-priority]
+      untried: [rename-command, tls-port, announce-ip, operator]
     source: Redis's manual, "High availability with Redis Sentinel" and "Redis replication"
   - after: two_leaders
     recognise:
       say: Two servers answer `master`.
+      words: Two servers say that they are the master.
       run: [redis-cli -u <SERVER> ROLE]
     do:
       - say: Ask each sentinel, and ask again while one has the flag `failover_in_progress`. The one with the highest
@@ -170,6 +213,8 @@ recovery:
       - warning: the sentinels then make that server a replica, which discards all writes that only it has.
         say: Repair the network.
     tried_with: Redis 8.8.0
+    tried_versions: {redis_sentinel: "8.8"}
+    depends_on: {tried: [min-replicas-to-write, bind, appendonly], untried: [rename-command, tls-port, operator]}
     source: Redis's manual, "High availability with Redis Sentinel", Consistency under partitions
   - after: lost_writes
     recognise: Any `+switch-master` in a sentinel's log can mean lost writes.
@@ -179,8 +224,10 @@ recovery:
         run: [redis-cli -u <SERVER> --rdb <FILE>]
       - warning: the old master then discards the writes that only it has.
         say: Only then repair the network, or start the old master.
-      - Load the copy into a separate Redis, and move the missing keys by hand.
+      - Load the copy into a separate Redis without `appendonly`, and move the missing keys by hand.
     tried_with: Redis 8.8.0
+    tried_versions: {redis_sentinel: "8.8"}
+    depends_on: {tried: [min-replicas-to-write, bind, appendonly], untried: [rename-command, tls-port, operator]}
     source: Redis's manual, "High availability with Redis Sentinel"; replication.c of Redis
 
 import:
@@ -207,7 +254,7 @@ import:
   voter_count: [spec.sentinel.replicas, replica.replicaCount]
   at_least: quorum
   nodes_are: Redis servers
-  show: "`redis-cli -p 26379 INFO sentinel` counts the replicas"
+  show: "`redis-cli -h <SENTINEL_HOST> -p <SENTINEL_PORT> INFO sentinel` counts the replicas"
   numbers: leading
   unknown: refused
   defaults:
@@ -226,6 +273,8 @@ import:
   below_nodes: {min-replicas-to-write: "there are fewer replicas than this, so the real master can never accept a write"}
   addresses: [bind, replicaof, slaveof, sentinel.monitor]
   own_port: [port]
+  machine_at: [bind]
+  version: ["@tag"]
   must_fit:
     - {different: [sentinel.myid], kind: identity, provided: these are the files of different sentinels}
     - {equal: [masterauth, sentinel.auth-pass], say: the password of the Redis servers, kind: auth, unless: [masteruser, sentinel.auth-user]}

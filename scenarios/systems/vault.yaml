@@ -123,6 +123,16 @@ placeholders:
   COPY: a directory that does not exist yet
   NODE_ID: its `node_id`, or else the text of the file `node-id` there
   ADDRESS: the host and port of its `cluster_addr`, such as 10.0.0.1:8201
+recovery_settings:
+  node_id: {does: the file `node-id` does not exist}
+  VAULT_RAFT_PATH: {does: the data is in that directory instead}
+  ha_storage: {if: "ha_storage.*", does: the data is in another storage than Raft's}
+  seal: {if: "seal.*", does: the servers unseal themselves}
+  retry_join_as_non_voter: {default: false, does: such a server must not vote}
+  OpenBao: {if: ["@image=*openbao*", "@program=bao"], does: its program has another name}
+  operator:
+    if: [kind=Vault, "*server.ha.*", "@workload"]
+    does: Kubernetes starts the servers that you stop, and gives them new addresses
 recovery:
   - after: lost_quorum
     recognise:
@@ -137,11 +147,15 @@ recovery:
         run: [cp -a <DATA_DIR> <COPY>]
       - warning: this step can lose acknowledged writes, and commit unfinished ones.
         say: Give all survivors the same list of peers. This list is for one survivor; add an entry for each other one.
+        words: Give all survivors the same file `raft/peers.json` in their data directory. It lists the ID and the address of each
+          survivor.
         run:
           - 'echo ''[{"id": "<NODE_ID>", "address": "<ADDRESS>", "non_voter": false}]'' > <DATA_DIR>/raft/peers.json'
-      - say: Start and unseal the survivors. Check that this list has all of them, and one `leader`.
+      - say: Start and unseal the survivors. Check that the list of peers has all of them, and one `leader`.
         run: [vault operator raft list-peers]
     tried_with: Vault 2.0.1
+    tried_versions: {vault: "2.0"}
+    depends_on: {tried: [node_id], untried: [VAULT_RAFT_PATH, ha_storage, seal, retry_join_as_non_voter, OpenBao, operator]}
     source: Vault's manual, "Integrated Storage", Outage Recovery
 
 import:

@@ -97,10 +97,21 @@ metrics:
   setup: Set metricsProvider.className=org.apache.zookeeper.metrics.prometheus.PrometheusMetricsProvider, and scrape port 7000.
 
 placeholders: {HOST: a server that runs, PORT: its `clientPort`}
+recovery_settings:
+  dataLogDir: {does: the newest writes are outside of `dataDir`}
+  dynamicConfigFile:
+    if: [dynamicConfigFile, reconfigEnabled=true, ZOO_RECONFIG_ENABLED=yes]
+    does: a new server needs the list of servers of today
+  groups: {if: ["group.#", "weight.#", oraclePath], does: the quorum is no plain majority}
+  secureClientPort: {if: "secureClientPort & !clientPort", does: the servers answer only over TLS}
+  operator:
+    if: [kind=ZookeeperCluster, kind=Kafka, replicaCount, "@workload"]
+    does: Kubernetes can start several empty servers at once, which can elect an empty leader
 recovery:
   - after: lost_quorum
     recognise:
       say: Every server that runs keeps answering `This ZooKeeper instance is not currently serving requests`.
+      words: Every server that runs keeps saying that it is not currently serving requests.
       run: [printf srvr | nc <HOST> <PORT>]
     do:
       - "Bring servers back with their data, or repair the network, until a majority is connected. This loses nothing. Never start
@@ -108,14 +119,17 @@ recovery:
       - Keep the surviving servers running, and copy their `dataDir` and `dataLogDir`. A snapshot file alone is not enough, because
         the newest writes are only in the transaction log.
       - warning: this step loses the writes that only the lost servers had, and these servers must stay off.
-        say: "Replace lost servers by empty ones with the same address and `myid`. Start only as many as the survivors need for a
-          majority: one, in an ensemble of three."
+        say: "Replace lost servers by empty ones with the same address and `myid`. Their `dataLogDir` must be empty, too. Start
+          only as many as the survivors need for a majority: one, in an ensemble of three."
       - say: "Wait until each new server shows `Mode: follower`. Only then start the next one."
+        words: Wait until each new server is a follower. Only then start the next one.
         run: [printf srvr | nc <HOST> <PORT>]
       - warning: this step loses all writes after the backup.
         say: Only if no server has data, restore a backup as the "Snapshot and Restore Guide" describes. Conclave has not tried
           this step.
     tried_with: ZooKeeper 3.10.0
+    tried_versions: {zookeeper: "3.10"}
+    depends_on: {tried: [dataLogDir], untried: [dynamicConfigFile, groups, secureClientPort, operator]}
     source: ZooKeeper's manual, "Snapshot and Restore Guide" and "Data File Management"
 
 import:
@@ -132,8 +146,9 @@ import:
   members: {"server.#": address, "server.$*": address, ZOO_SERVERS: name=address, ZOOKEEPER_SERVERS: name=address}
   without: {"server.#": "*:observer*", ZOO_SERVERS: "*:observer*", ZOOKEEPER_SERVERS: "*:observer*"}
   count: [spec.zookeeper.replicas, spec.replicas, replicaCount]
+  version: ["@tag & !@image=*cp-zookeeper & !@image=*kubernetes-zookeeper"]
   own_name: [ZOO_MY_ID, ZOO_SERVER_ID, ZOOKEEPER_SERVER_ID]
-  show: "`zkCli.sh config` lists them"
+  show: "`zkCli.sh -server <HOST>:<PORT> config` lists them"
   numbers: whole
   notes:
     replicaCount: the chart can have defaults of its own; import the output of `helm template`

@@ -137,7 +137,7 @@ answers stalls not_checked
 printf '%s\n' 'port 5000' 'sentinel monitor cache a 6379 3' 'sentinel down-after-milliseconds cache 5000' >sentinel.conf
 printf '%s\n' 'replicaof a 6379' 'port 6379' >redis.conf
 review 0 sentinel.conf redis.conf --nodes 3 --json
-is 'changes[0].steps[0].commands[0]' 'redis-cli -p 5000 SENTINEL SET cache quorum 2'
+is 'changes[0].steps[0].commands[0]' 'redis-cli -h <SENTINEL_HOST> -p 5000 SENTINEL SET cache quorum 2'
 is 'changes[1].steps[0].edits[0].file' redis.conf
 is 'changes[1].steps[0].edits[0].action' add
 printf '%s\n' 'kind: postgresql' 'spec:' '  numberOfInstances: 2' '  patroni: {failsafe_mode: false}' >zalando.yaml

@@ -36,6 +36,11 @@ def steps(entry: Any) -> list[Any]:
     return [step if isinstance(step, dict) else {"say": step} for step in found]
 
 
+def with_commands() -> Iterator[tuple[str, Any]]:
+    return ((system, entry) for system, file in FILES.items() for entry in file["recovery"]
+            if any("run" in step for step in steps(entry)))
+
+
 def passed(system: str, after: str | None = None) -> list[Any]:
     return [drill for name, drill in RECORD.items()
             if name.startswith(system + "/") and after in (None, drill["after"]) and not drill["failure"]]
@@ -88,6 +93,29 @@ class Systems(unittest.TestCase):
             for entry in file["recovery"]:
                 versions = {drill["version"] for drill in passed(system, entry["after"])}
                 self.assertEqual(versions or {None}, {entry.get("tried_with")}, f"{system}, {entry['after']}")
+
+    def test_have_commands_only_for_the_versions_of_their_drills(self) -> None:
+        for system, entry in with_commands():
+            place, tried = f"{system}, {entry['after']}", entry["tried_versions"]
+            programs = [re.findall(r"(\S+) (\d+\.\d+)", drill["version"]) for drill in passed(system, entry["after"])]
+            self.assertEqual(set(tried[system].split()), {found[0][1] for found in programs}, place)
+            if entry["after"] == "no_store":
+                self.assertEqual(set(tried["etcd"].split()), {dict(found)["etcd"] for found in programs}, place)
+
+    def test_call_a_setting_tried_only_if_a_drill_had_it(self) -> None:
+        for system, entry in with_commands():
+            had = {name for drill in passed(system, entry["after"]) for name in drill.get("settings", [])}
+            self.assertEqual(set(entry["depends_on"].get("tried", [])), had, f"{system}, {entry['after']}")
+
+    def test_explain_each_setting_on_which_steps_depend(self) -> None:
+        for system, file in FILES.items():
+            used = {name for entry in file["recovery"] for name in texts(entry.get("depends_on", []))}
+            self.assertEqual(used, {name for name, rule in file.get("recovery_settings", {}).items() if rule["does"]}, system)
+
+    def test_have_words_that_need_no_command(self) -> None:
+        for system, entry in with_commands():
+            for step in steps(entry):
+                self.assertNotRegex(step.get("words", step["say"]), "(?i)th(is|e) command|this list|above\\b(?! 0)|flags", system)
 
     def test_explain_each_placeholder(self) -> None:
         for system, file in FILES.items():

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "analysis/advice/review/procedure_fit.h"
 #include "analysis/advice/survive/answer.h"
 #include "analysis/base/builder.h"
 #include "scenarios/language/systems/translation.h"
@@ -37,6 +38,7 @@ struct recovery {
     unsigned step_count;
     const struct yaml *placeholders; /* of the whole system */
     const char *tried_with, *source; /* or NULL */
+    struct procedure_fit fit;
 };
 
 static const struct yaml nothing = {.kind = YAML_MAP};
@@ -93,25 +95,27 @@ static const char *text_of(const struct yaml *map, const char *key, const char *
     return value != NULL ? value->text : otherwise;
 }
 
-static struct step step_of(const struct yaml *value)
+static struct step step_of(const struct yaml *value, bool with_commands)
 {
     if (value->kind != YAML_MAP)
         return (struct step){value->text, NULL, &nothing};
-    return (struct step){text_of(value, "say", ""), text_of(value, "warning", NULL),
-                         part_of(value, "run")};
+    const char *say = text_of(value, "say", ""), *warning = text_of(value, "warning", NULL);
+    return with_commands ? (struct step){say, warning, part_of(value, "run")}
+                         : (struct step){text_of(value, "words", say), warning, &nothing};
 }
 
-static void read_entry(struct arena *arena, const struct yaml *entry, struct recovery *into)
+static void read_entry(const struct review *review, const struct yaml *entry, struct recovery *into)
 {
     const struct yaml *action = part_of(entry, "do");
     const bool is_list = action->kind == YAML_LIST;
     const unsigned count = 1 + (is_list ? action->count : 1);
-    struct step *steps = arena_array(arena, count, sizeof *steps);
+    struct step *steps = arena_array(review->arena, count, sizeof *steps);
     if (steps == NULL)
         return;
-    steps[0] = step_of(part_of(entry, "recognise"));
+    into->fit = procedure_fit_of(review, entry);
+    steps[0] = step_of(part_of(entry, "recognise"), into->fit.fits);
     for (unsigned i = 1; i < count; i++)
-        steps[i] = step_of(is_list ? action->entries[i - 1].value : action);
+        steps[i] = step_of(is_list ? action->entries[i - 1].value : action, into->fit.fits);
     into->steps = steps;
     into->step_count = count;
     into->tried_with = text_of(entry, "tried_with", NULL);
@@ -123,13 +127,13 @@ static struct recovery recovery_of(const struct review *review, enum emergency e
     const struct translation *system = scenario_translation(review->scenario);
     const struct yaml *file = system != NULL ? system->system->file : &nothing;
     const struct yaml *list = part_of(file, "recovery");
-    struct recovery r = {.placeholders = part_of(file, "placeholders")};
+    struct recovery r = {.placeholders = part_of(file, "placeholders"), .fit.fits = true};
     struct builder b;
     write_failures(builder_open(&b, review->arena), review, emergency);
     r.failures = builder_close(&b);
     for (uint32_t i = 0; i < list->count; i++)
         if (strcmp(text_of(list->entries[i].value, "after", ""), emergencies[emergency].after) == 0)
-            read_entry(review->arena, list->entries[i].value, &r);
+            read_entry(review, list->entries[i].value, &r);
     return r;
 }
 
@@ -174,13 +178,67 @@ static struct sheet_step for_page(struct arena *arena, const struct recovery *r,
     return made;
 }
 
-static void put_procedure(const struct sheet *p, const struct recovery *r)
+/* ` (ash.yml:4)`; "" without an item. */
+static const char *place_of(const struct review *review, const struct item *item)
+{
+    return item == NULL
+               ? ""
+               : builder_format(review->arena, " (%s:%u)",
+                                input_short_name(&review->cluster->input, item->file), item->line);
+}
+
+static void put_misfits(const struct sheet *p, const struct review *review,
+                        const struct procedure_fit *fit)
+{
+    struct builder b;
+    FILE *out = builder_open(&b, p->arena);
+    fputs("These steps have no commands, because no drill has tried them on a cluster like yours.",
+          out);
+    if (fit->untried_version != NULL)
+        fprintf(out, " You have %s%s, whose commands can differ.", fit->untried_version,
+                place_of(review, fit->version_item));
+    for (uint32_t i = 0; i < fit->setting_count; i++) {
+        const struct dependency *d = &fit->settings[i];
+        if (d->is_set && !d->is_tried)
+            fprintf(out, " You have `%s`%s%s%s.", d->name, place_of(review, d->item),
+                    d->matters != NULL ? ": " : "", or_empty(d->matters));
+    }
+    fputs(" Take the commands from the source below, and rehearse them.", out);
+    sheet_put_marked(p, SHEET_HARM, builder_close(&b));
+}
+
+/* The input can lack a setting that the real cluster has, so the page names all of them. */
+static void put_dependencies(const struct sheet *p, const struct procedure_fit *fit)
+{
+    struct builder b;
+    FILE *out = builder_open(&b, p->arena);
+    for (uint32_t i = 0; i < fit->setting_count; i++) {
+        const struct dependency *d = &fit->settings[i];
+        if (i > 0 && d->is_tried == d[-1].is_tried)
+            fputs(", ", out);
+        else
+            fprintf(out, "%s%s", i > 0 ? ". " : "",
+                    d->is_tried ? "The drills had " : "Do not rely on the steps if you have ");
+        fprintf(out, "`%s`", d->name);
+    }
+    fputc('.', out);
+    const char *text = builder_close(&b);
+    if (fit->setting_count > 0)
+        sheet_put_marked(p, SHEET_NOTE, text);
+}
+
+static void put_procedure(const struct sheet *p, const struct review *review,
+                          const struct recovery *r)
 {
     struct sheet_step *steps = arena_array(p->arena, r->step_count, sizeof *steps);
     if (steps == NULL)
         return;
     for (unsigned i = 0; i < r->step_count; i++)
         steps[i] = for_page(p->arena, r, i);
+    if (r->fit.fits)
+        put_dependencies(p, &r->fit);
+    else
+        put_misfits(p, review, &r->fit);
     sheet_put_led(p, "Recognise it:", steps[0].text);
     if (*steps[0].code != '\0')
         sheet_put_code(p, steps[0].code);
@@ -188,7 +246,8 @@ static void put_procedure(const struct sheet *p, const struct recovery *r)
         sheet_put_marked(p, SHEET_NOTE, steps[0].note);
     sheet_put_steps(p, "What to do, in this order:", steps + 1, r->step_count - 1);
     if (r->tried_with != NULL)
-        sheet_put(p, SHEET_NOTE, "Tried with %s. Source: %s.", r->tried_with, r->source);
+        sheet_put(p, SHEET_NOTE, "Tried %s %s. Source: %s.",
+                  r->fit.fits ? "with" : "only on other clusters, with", r->tried_with, r->source);
     else
         sheet_put(p, SHEET_NOTE, "Conclave has not tried these steps. Source: %s.", r->source);
 }
@@ -215,7 +274,7 @@ void recovery_put(const struct sheet *sheet, const struct review *review)
             sheet_put(sheet, SHEET_PARAGRAPH,
                       "Conclave knows no procedure of the makers for this.");
         else
-            put_procedure(sheet, &r);
+            put_procedure(sheet, review, &r);
         sheet_put_html(sheet, "</div>\n");
     }
 }
@@ -254,6 +313,23 @@ static void json_step(struct json *j, const struct step *step, bool is_sign)
     json_end(j, '}');
 }
 
+static void json_fit(struct json *j, const struct procedure_fit *fit)
+{
+    json_bool(j, "fits", fit->fits);
+    json_text(j, "untried_version", fit->untried_version);
+    json_begin(j, "depends_on", '[');
+    for (uint32_t i = 0; i < fit->setting_count; i++) {
+        const struct dependency *d = &fit->settings[i];
+        json_begin(j, NULL, '{');
+        json_text(j, "name", d->name);
+        json_text(j, "matters", d->matters);
+        json_bool(j, "tried", d->is_tried);
+        json_bool(j, "set", d->is_set);
+        json_end(j, '}');
+    }
+    json_end(j, ']');
+}
+
 static void json_procedure(struct json *j, struct arena *arena, const struct recovery *r)
 {
     json_text(j, "recognise", as_one_text(arena, r, 0, 1));
@@ -278,6 +354,7 @@ static void json_procedure(struct json *j, struct arena *arena, const struct rec
     }
     json_end(j, ']');
     json_text(j, "tried_with", r->tried_with);
+    json_fit(j, &r->fit);
     json_text(j, "source", r->source);
 }
 

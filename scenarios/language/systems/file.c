@@ -23,9 +23,7 @@ bool system_exists(const char *name, size_t length)
 
 /* ---- Versions -------------------------------------------------------------------------------- */
 
-/* Compares `3.10` with `3.9` by their numbers. A version that only has more numbers is equal, so
- * 3.4.20 is 3.4. */
-static int compare_versions(const char *a, const char *b)
+int system_compare_versions(const char *a, const char *b)
 {
     for (;;) {
         char *a_end, *b_end;
@@ -41,7 +39,7 @@ static int compare_versions(const char *a, const char *b)
 
 bool system_is_older_than(const struct system *system, const char *version)
 {
-    return compare_versions(system->version, version) < 0;
+    return system_compare_versions(system->version, version) < 0;
 }
 
 /* 3.5 means the newest release of 3.5, so it has reached the key 3.5.30. But it has not reached
@@ -50,7 +48,7 @@ static bool holds_from(const char *key, const char *version)
 {
     const bool needs_patch = strchr(key, '+') != NULL;
     const bool has_patch = strchr(version, '.') != strrchr(version, '.');
-    return compare_versions(key, version) <= 0 && (has_patch || !needs_patch);
+    return system_compare_versions(key, version) <= 0 && (has_patch || !needs_patch);
 }
 
 const struct yaml *system_value_of(const struct system *system, const struct yaml *value)
@@ -84,9 +82,9 @@ static bool choose_version(struct reader *r, const struct yaml *at, const char *
                  "`%s` has no version `%.40s`", system->name, wanted);
         return false;
     }
-    if (count > 0 && compare_versions(wanted, oldest) < 0) {
+    if (count > 0 && system_compare_versions(wanted, oldest) < 0) {
         system->version = oldest;
-    } else if (count > 0 && compare_versions(wanted, system->version) <= 0) {
+    } else if (count > 0 && system_compare_versions(wanted, system->version) <= 0) {
         system->version = wanted;
         return true;
     }

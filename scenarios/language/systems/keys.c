@@ -169,6 +169,10 @@ const struct system_key system_import_keys[] = {
     {"together_if", SHAPE_TEXTS,
      "conditions under which each watcher, such as a sentinel, shares a machine with a server",
      NULL},
+    {"machine_at", SHAPE_TEXTS,
+     "paths of the addresses that a server or a watcher binds. The same address is the same "
+     "machine",
+     NULL},
     {"priorities", SHAPE_TEXT, "the path of a member's priority, beside its address", NULL},
     {"own_priority", SHAPE_TEXT, "the path of a member's priority, in its own file", NULL},
     {"priority_if", SHAPE_VALUES, "conditions, each with the priority of a member that states none",
@@ -335,6 +339,7 @@ static const struct system_key change_keys[] = {
 static const struct system_key sign_keys[] = {
     {"say", SHAPE_TEXT, "what the person sees", NULL},
     {"run", SHAPE_TEXTS, "the commands that show it", NULL},
+    {"words", SHAPE_TEXT, "replaces `say` if the commands are left out", NULL},
     {0},
 };
 
@@ -342,7 +347,25 @@ static const struct system_key step_keys[] = {
     {"say", SHAPE_TEXT, "what to achieve", NULL},
     {"run", SHAPE_TEXTS, "commands for a shell, in which <NAME> is one of the `placeholders`",
      NULL},
+    {"words", SHAPE_TEXT, "replaces `say` if the commands are left out", NULL},
     {"warning", SHAPE_TEXT, "what the step can lose or break", NULL},
+    {0},
+};
+
+static const struct system_key dependency_keys[] = {
+    {"tried", SHAPE_TEXTS, "those with which the steps have worked", NULL},
+    {"untried", SHAPE_TEXTS,
+     "the others. If the user has one of them, `review` leaves the commands out", NULL},
+    {0},
+};
+
+static const struct system_key recovery_setting_keys[] = {
+    {"does", SHAPE_TEXT, "why the setting matters for the steps", NULL},
+    {"default", SHAPE_TEXT, "the value that counts as not set", NULL},
+    {"if", SHAPE_IF,
+     "conditions, as in `import`, that show the setting in the files of the system or its store. "
+     "Without them, its name shows it",
+     NULL},
     {0},
 };
 
@@ -354,6 +377,12 @@ static const struct system_key recovery_keys[] = {
      "with the harmless steps, then save what is left, and warn before a step that loses data",
      step_keys},
     {"tried_with", SHAPE_TEXT, "the programs and versions with which the steps have worked", NULL},
+    {"tried_versions", SHAPE_MEANINGS,
+     "the same for the system and its store, as data: {etcd: 3.6 3.7}. For another version, "
+     "`review` leaves the commands out",
+     NULL},
+    {"depends_on", SHAPE_KEYS, "names of the `recovery_settings` on which the steps depend",
+     dependency_keys},
     {"source", SHAPE_TEXT, "where the makers say so", NULL},
     {0},
 };
@@ -466,6 +495,8 @@ const struct system_key system_file_keys[] = {
      change_keys},
     {"recovery", SHAPE_ENTRIES, "failures that do not heal without a person. `review` shows them",
      recovery_keys},
+    {"recovery_settings", SHAPE_SETTINGS,
+     "settings of the real system on which steps of `recovery` depend", recovery_setting_keys},
     {"placeholders", SHAPE_MEANINGS,
      "what a person fills into the commands of `change` and `recovery`: {HOST: the address of the "
      "survivor}",

@@ -36,6 +36,9 @@ bool system_keep(struct reader *r, const char *name);
  * false after a diagnostic. */
 bool system_has_shape(struct reader *r, const struct yaml *file);
 
+/* Compares `3.10` with `3.9` by their numbers. A version that only has more numbers is equal, so
+ * 3.4.20 is 3.4. A blank ends a version. */
+int system_compare_versions(const char *a, const char *b);
 /* Whether the scenario's version is older than `version`. 3.4.20 counts as 3.4. */
 bool system_is_older_than(const struct system *system, const char *version);
 
