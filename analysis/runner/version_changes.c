@@ -102,6 +102,13 @@ const struct advice_change advice_changes[] = {
     {"0.5.0", "why, shrink",
      "they name one cure, from the same search as `tune`. A stale write long after a handover "
      "counts as two_writers"},
+    {"0.6.0", "review",
+     "replace the pages of 0.5.0 if you keep them for emergencies. Their steps for etcd apply "
+     "writes twice on a member with wal-dir, and those for Redis leave a master that refuses "
+     "writes with min-replicas-to-write"},
+    {"0.6.0", "logs",
+     "in a file with CRLF or trailing blanks, earlier versions missed the headings of `tail`, and "
+     "merged several members into one"},
     {NULL, NULL, NULL},
 };
 
