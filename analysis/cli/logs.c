@@ -3,7 +3,7 @@
 
 #include "analysis/cli/requests.h"
 #include "analysis/logs/command.h"
-#include "analysis/logs/stamp.h"
+#include "analysis/logs/read/stamp.h"
 
 static const struct cli_option option_config
     = {"--config", VALUE_LIST, FILE_READ, "FILE",

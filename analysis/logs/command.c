@@ -9,11 +9,11 @@
 #include "analysis/base/output.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
-#include "analysis/logs/database.h"
-#include "analysis/logs/folder.h"
-#include "analysis/logs/narrate.h"
-#include "analysis/logs/page.h"
-#include "analysis/logs/scenario.h"
+#include "analysis/logs/read/folder.h"
+#include "analysis/logs/tell/database.h"
+#include "analysis/logs/tell/narrate.h"
+#include "analysis/logs/tell/page.h"
+#include "analysis/logs/tell/scenario.h"
 
 struct work {
     const struct logs_request *request;
@@ -101,7 +101,7 @@ static void tell_doubts(struct work *w, bool has_story)
     struct story *s = &w->story;
     for (unsigned i = 0; i < DOUBT_COUNT; i++) {
         const struct log_doubt *d = &w->log.doubts[i];
-        const bool knows_members = !has_story || (s->logs > 1 && !s->writers_unknown);
+        const bool knows_members = !has_story || (s->log->logs > 1 && !s->log->writers_unknown);
         if (d->count == 0 || (i == DOUBT_MEMBER && knows_members))
             continue;
         /* Only the first lines of a file can show a missing heading. */
@@ -111,7 +111,7 @@ static void tell_doubts(struct work *w, bool has_story)
         const char *text = builder_format(&w->arena, "%s:%u%s: %s", w->log.files[d->file].name,
                                           d->line, more, doubt_texts[i]);
         if (has_story)
-            story_note(s, "%s.", text);
+            log_note(s->log, "%s.", text);
         else
             (void) cli_fail(EXIT_USAGE, "%s", text);
     }
@@ -135,13 +135,14 @@ static bool read_story(struct work *w)
     if (!has_story)
         return false;
     char begin[STAMP_TEXT_MAX];
-    if ((s->lacks & STAMP_NO_YEAR) != 0 && r->year == 0)
-        story_note(s, "Lines have no year. Conclave assumes %.4s; change it with --year.",
-                   stamp_write(begin, s->begin));
-    if ((s->lacks & STAMP_NO_ZONE) != 0 && r->zone == NULL)
-        story_note(s, "Lines have no time zone. Conclave assumes UTC; change it with --time-zone.");
+    if ((s->log->lacks & STAMP_NO_YEAR) != 0 && r->year == 0)
+        log_note(s->log, "Lines have no year. Conclave assumes %.4s; change it with --year.",
+                 stamp_write(begin, s->log->begin));
+    if ((s->log->lacks & STAMP_NO_ZONE) != 0 && r->zone == NULL)
+        log_note(s->log,
+                 "Lines have no time zone. Conclave assumes UTC; change it with --time-zone.");
     if (r->nodes > 0 && r->output == NULL)
-        story_note(s, "--nodes counts only for the scenario of -o FILE.");
+        log_note(s->log, "--nodes counts only for the scenario of -o FILE.");
     return !w->arena.failed;
 }
 
@@ -165,8 +166,8 @@ static bool check_outputs(struct work *w)
 {
     const struct logs_request *r = w->request;
     const struct story *s = &w->story;
-    const bool carries_mistake = s->diagnosis.mistakes.count > 0 && story_system_name(s) != NULL;
-    if (!s->is_excerpt
+    const bool carries_mistake = s->diagnosis.mistakes.count > 0 && log_system_name(s->log) != NULL;
+    if (!s->log->is_excerpt
         || (r->database == NULL && (r->output == NULL || (wants_scenario(r) && carries_mistake))))
         return true;
     return failure_set_user(&w->failure,

@@ -13,7 +13,7 @@
 
 #include "analysis/base/interrupt.h"
 #include "analysis/base/progress.h"
-#include "analysis/logs/patterns.h"
+#include "analysis/logs/read/patterns.h"
 #include "scenarios/language/text/limits.h"
 
 #define DESCRIPTORS 4 /* of a child: input, output, error, answers */

@@ -8,7 +8,7 @@
 #include "analysis/base/failure.h"
 #include "analysis/program/bytes.h"
 
-struct span; /* of analysis/logs/patterns.h */
+struct span; /* of analysis/logs/read/patterns.h */
 
 struct child {
     pid_t process, guard;                              /* 0: none */

@@ -4,8 +4,8 @@
 
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
-#include "analysis/logs/patterns.h"
-#include "analysis/logs/record.h"
+#include "analysis/logs/read/patterns.h"
+#include "analysis/logs/read/record.h"
 #include "scenarios/language/systems/keys.h"
 
 /* ---- The lists ------------------------------------------------------------------------------- */

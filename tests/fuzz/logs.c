@@ -2,8 +2,8 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "analysis/logs/narrate.h"
-#include "analysis/logs/page.h"
+#include "analysis/logs/tell/narrate.h"
+#include "analysis/logs/tell/page.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size);
 

@@ -79,6 +79,12 @@ report "includes a folder that is not above its own in the layers of analysis" <
         done
         above+="${layer// /|}|"
     done)
+report "a step of logs includes a later step" < <(
+    later='members|story|tell'
+    for step in read members story; do
+        includes "analysis/logs/($later)/[^>\"]*" -r --include='*.[ch]' "analysis/logs/$step"
+        later=${later#*|}
+    done)
 report "the libraries include nothing of analysis" < <(
     includes 'analysis/[^>"]*' -r --include='*.[ch]' sim algorithms scenarios)
 report "an include names its path from the top folder" < <(includes '[^>"]*\.\./[^>"]*' "${files[@]}")

@@ -1,0 +1,98 @@
+/* Tells which member an error concerns. */
+#include <string.h>
+
+#include "analysis/logs/read/log.h"
+
+#define ADDRESSES_MAX 256u
+
+struct addresses {
+    struct address {
+        const char *text;
+        name_id member;
+    } list[ADDRESSES_MAX];
+    unsigned count;
+};
+
+static void add_address(struct addresses *a, const char *text, name_id member)
+{
+    if (member != 0 && text != NULL && a->count < ADDRESSES_MAX)
+        a->list[a->count++] = (struct address){text, member};
+}
+
+static size_t host_length(const char *address)
+{
+    const char *colon = strrchr(address, ':');
+    const bool has_port = colon != NULL && colon[1 + strspn(colon + 1, "0123456789")] == '\0';
+    return has_port ? (size_t) (colon - address) : strlen(address);
+}
+
+static bool have_one_host(const char *a, const char *b)
+{
+    return host_length(a) == host_length(b) && strncmp(a, b, host_length(a)) == 0;
+}
+
+/* An address with another port is not that of the member. A bare host is, unless members share it.
+ */
+static name_id member_at(const struct addresses *a, const char *text)
+{
+    const bool is_host = text[host_length(text)] == '\0';
+    name_id found = 0;
+    bool is_shared = false;
+    for (const struct address *at = a->list; at < a->list + a->count; at++) {
+        if (strcmp(at->text, text) == 0)
+            return at->member;
+        if (is_host && have_one_host(at->text, text)) {
+            is_shared |= found != 0 && found != at->member;
+            found = at->member;
+        }
+    }
+    return is_shared ? 0 : found;
+}
+
+/* Only numeric addresses of several members show that a caller is none of them. */
+static bool is_stranger(const struct addresses *a, const char *host)
+{
+    name_id known = 0;
+    bool several = false;
+    for (const struct address *at = a->list; at < a->list + a->count; at++) {
+        if (have_one_host(at->text, host))
+            return false;
+        if (strchr(at->text, '.') != NULL && at->text[strspn(at->text, "0123456789.:")] == '\0') {
+            several |= known != 0 && known != at->member;
+            known = at->member;
+        }
+    }
+    return several;
+}
+
+/* A sentinel writes one line when it loses another one, and one when that returns. */
+static bool is_open(const struct log_events *log, const struct log_remark *m)
+{
+    const struct log_event *latest = NULL;
+    for (const struct log_event *e = log->list; e < log->list + log->count; e++)
+        if ((e->kind == LINE_VOTER_DOWN || e->kind == LINE_VOTER_UP) && e->who == m->who
+            && e->parts[PART_VALUE] != 0 && strcmp(log->names[e->parts[PART_VALUE]], m->peer) == 0
+            && (latest == NULL || e->at >= latest->at))
+            latest = e;
+    return latest != NULL && latest->kind == LINE_VOTER_DOWN && latest->at <= m->last + MICROSECOND;
+}
+
+void remarks_find_members(struct log_events *log, const name_id *members)
+{
+    struct addresses a = {0};
+    for (uint32_t name = 1; name <= log->name_count; name++)
+        add_address(&a, log->names[name], members[name]);
+    for (const struct log_event *e = log->list; e < log->list + log->count; e++)
+        if (e->kind == LINE_MEMBER || e->kind == LINE_ID)
+            add_address(&a, log->names[e->parts[PART_VALUE]],
+                        e->kind == LINE_ID ? e->who : e->peer);
+    for (struct log_remark *m = log->remarks.list; m < log->remarks.list + log->remarks.count;
+         m++) {
+        if (m->peer[0] == '\0')
+            continue;
+        m->target = member_at(&a, m->peer);
+        m->is_open = log->system->observer != NULL && is_open(log, m);
+        if (m->concern == CONCERN_CALLER && is_stranger(&a, m->peer))
+            m->concern = CONCERN_CLIENTS;
+    }
+}

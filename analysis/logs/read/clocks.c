@@ -1,0 +1,41 @@
+#include "analysis/logs/read/clocks.h"
+
+#include <stdlib.h>
+
+#define ONE_MINUTE (60 * SECOND)
+#define ONE_HOUR (3600 * SECOND)
+#define QUARTER (900 * SECOND)
+#define NEIGHBOURS (30 * SECOND)
+
+/* The difference in minutes, if zones can differ by it; or 0. */
+static int zone_minutes(sim_ns difference)
+{
+    if (llabs(difference) > 15 * ONE_HOUR)
+        return 0;
+    const sim_ns rounded
+        = (difference + 16 * ONE_HOUR + QUARTER / 2) / QUARTER * QUARTER - 16 * ONE_HOUR;
+    return llabs(difference - rounded) <= NEIGHBOURS ? (int) (rounded / ONE_MINUTE) : 0;
+}
+
+struct clock_reading clock_read(struct log_clock *clock, const struct calendar *c, sim_ns at,
+                                uint8_t lacks)
+{
+    const bool lacks_zone = (lacks & STAMP_NO_ZONE) != 0, known = clock->last != 0;
+    struct clock_reading r = {.at = at, .is_near_change = lacks_zone && c->is_near_change};
+    if (lacks_zone && c->repeats_after != 0 && known && at < clock->last - JUMP_BACK
+        && at + c->repeats_after >= clock->last - JUMP_BACK) {
+        r.at += c->named_zone ? c->repeats_after : 0;
+        r.steps_back = !c->named_zone && clock->lacked_zone;
+    }
+    r.is_repeated = lacks_zone && c->repeats_after != 0 && c->named_zone;
+
+    /* A jump to a line with a zone, and the same jump back, cannot be a silence. */
+    if (known && lacks_zone != clock->lacked_zone) {
+        const int minutes = zone_minutes(lacks_zone ? r.at - clock->last : clock->last - r.at);
+        r.minutes_ahead = minutes == clock->minutes_ahead ? minutes : 0;
+        clock->minutes_ahead = (int16_t) minutes;
+    }
+    clock->last = r.at;
+    clock->lacked_zone = lacks_zone;
+    return r;
+}

@@ -1,0 +1,434 @@
+#include "analysis/logs/read/events.h"
+
+#include <ctype.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "analysis/base/array.h"
+#include "scenarios/language/text/characters.h"
+
+#define NAME_LENGTH_MAX 200u
+#define YEAR_LINES 100u
+#define SAMPLED_LINES 128u /* of so many lines, one tells whether the clocks will go back soon */
+#define SIGN_LINES 40u     /* so many lines of each file tell the system of an excerpt */
+#define FOLD_GAP (15 * SECOND) /* after a longer silence, an equal line is news */
+
+static void exceed(struct log_events *e, enum limit limit)
+{
+    char text[LIMIT_TEXT_MAX];
+    failure_set_user(e->failure, "%s:%u: %s; give the logs of a shorter time",
+                     e->files[e->file_count - 1].name, e->line, limit_write(text, limit));
+}
+
+name_id events_name(struct log_events *e, struct span text)
+{
+    if (text.length == 0)
+        return 0;
+    char name[NAME_LENGTH_MAX + 1];
+    const size_t length = text.length < NAME_LENGTH_MAX ? text.length : NAME_LENGTH_MAX;
+    uint16_t slot = 0;
+    for (size_t i = 0; i < length; i++) {
+        const char c = text.text[text.length - length + i];
+        name[i] = log_name_character(c);
+        if (c == ' ' && isdigit((unsigned char) text.text[text.length - 1]))
+            name[i] = ':'; /* Sentinel writes a space between host and port */
+        slot = (uint16_t) ((slot + (unsigned) name[i]) * 40503u);
+    }
+    name[length] = '\0';
+    for (; e->name_table[slot] != 0; slot++)
+        if (strcmp(e->names[e->name_table[slot]], name) == 0)
+            return e->name_table[slot];
+    if (e->name_count == LOG_NAMES_MAX)
+        exceed(e, LIMIT_LOG_NAMES);
+    else if ((e->names[e->name_count + 1] = arena_text(e->arena, name, length)) == NULL)
+        failure_set(e->failure, "out of memory");
+    else
+        e->name_table[slot] = (name_id) ++e->name_count;
+    return e->name_table[slot];
+}
+
+/* ---- Files and stretches --------------------------------------------------------------------- */
+
+/* Rotated files have the same label: a.log, a.log.2.gz, a.log-20261225, a-2026-12-25.log. */
+static name_id label_of_path(struct log_events *e, const char *path)
+{
+    static const char *const endings[]
+        = {".log", ".txt", ".json", ".ndjson", ".csv", ".tsv", ".out", ".gz", "-previous"};
+    const char *base = strrchr(path, '/') != NULL ? strrchr(path, '/') + 1 : path, *end = base;
+    for (bool ends = false; *end != '\0' && !ends;) {
+        end++;
+        for (size_t i = 0; i < sizeof endings / sizeof *endings; i++)
+            ends |= strncmp(end, endings[i], strlen(endings[i])) == 0;
+        ends |= strncmp(end, "-20", 3) == 0 && strspn(end, "0123456789-") >= 9;
+        ends |= *end == '.' && isalpha((unsigned char) end[-1]) && isdigit((unsigned char) end[1])
+                && strstr(end, ".log") == NULL;
+    }
+    return events_name(e, (struct span){path, (size_t) (end - path)});
+}
+
+void events_begin_file(struct log_events *e, const char *path)
+{
+    const size_t length = strlen(path);
+    char *name = arena_text(e->arena, path, length);
+    if (name == NULL) {
+        failure_set(e->failure, "out of memory");
+        return;
+    }
+    for (size_t i = 0; i < length;) {
+        const unsigned char *at = (const unsigned char *) name + i;
+        const size_t size = utf8_length(at, length - i);
+        if (size == 0 || *at < ' ' || is_control_character(at, length - i))
+            name[i++] = '?';
+        else
+            i += size;
+    }
+    e->files[e->file_count++] = (struct log_file){.name = name, .end = TIME_NONE};
+    e->line = e->waiting_count = 0;
+    e->file_warned = false;
+    e->lines_before_file = e->lines;
+    e->recent = TIME_NONE;
+    events_begin_section(e, path);
+}
+
+void events_begin_section(struct log_events *e, const char *path)
+{
+    e->file_label = label_of_path(e, path);
+    e->reads_every_time = true;
+}
+
+void events_doubt(struct log_events *e, enum log_doubt_kind kind, uint32_t line)
+{
+    if (e->doubts[kind].count++ == 0)
+        e->doubts[kind] = (struct log_doubt){1, e->file_count - 1, line};
+}
+
+/* Operators mix the lines of klog, which have no year, with their own. */
+void events_find_year(struct log_events *e, const char *text, size_t length, char line_end)
+{
+    const char *end = text + length, *newline;
+    for (unsigned i = 0; e->calendar.year == 0 && i < YEAR_LINES; i++, text = newline + 1) {
+        char line[256];
+        if ((newline = memchr(text, line_end, (size_t) (end - text))) == NULL)
+            return;
+        (void) snprintf(line, sizeof line, "%.*s", (int) (newline - text), text);
+        const struct stamp stamp = stamp_find(line, 1);
+        uint8_t lacks;
+        if (stamp.year != 0 && stamp.has_zone) {
+            (void) calendar_instant(&e->calendar, stamp, (struct stamp){0}, &lacks);
+            return;
+        }
+    }
+}
+
+static uint32_t find_stretch(struct log_events *e, name_id label, struct log_event *event)
+{
+    const sim_ns at = event->at;
+    uint32_t *number = &e->stretch_of_label[label];
+    struct log_stretch *s = &e->stretches[*number];
+    const uint32_t previous = s->file == e->file_count - 1 ? *number : 0;
+    if (previous != 0 && at != TIME_NONE && s->last != 0) {
+        e->files[s->file].steps_forward += at > s->last;
+        e->files[s->file].steps_back += at < s->last;
+    }
+    if (previous == 0 || (at != TIME_NONE && at < s->last - JUMP_BACK)) {
+        if (e->stretch_count == LOG_NAMES_MAX) {
+            exceed(e, LIMIT_LOG_JUMPS);
+            return *number;
+        }
+        *number = ++e->stretch_count;
+        s = &e->stretches[*number];
+        *s = (struct log_stretch){.file = e->file_count - 1, .label = label, .previous = previous};
+        /* A banner without times belongs to the log that follows it. */
+        for (uint32_t i = e->count;
+             i-- > 0 && e->list[i].at == TIME_NONE && e->list[i].stretch == previous;)
+            e->list[i].stretch = *number;
+    }
+    if (at != TIME_NONE) {
+        s->first = s->first == 0 ? at : s->first;
+        /* etcd 3.4 mixes whole seconds with exact times. The order of its lines must stay. */
+        if ((event->lacks & STAMP_WHOLE_SECONDS) != 0 && s->last / SECOND == at / SECOND)
+            event->at = s->last;
+        /* Events of one time are sorted by their lines, which descend in a reversed file. */
+        s->ties = event->at == s->last && (e->line < s->line || s->ties > 0) ? s->ties + 1 : 0;
+        s->line = e->line;
+        s->last = event->at;
+        event->at += s->ties;
+    } else if (e->patterns->list[event->pattern].kind == LINE_SETTING && s->last != 0) {
+        event->at = s->last; /* the value does not count for the member's earlier lines */
+    }
+    return *number;
+}
+
+/* ---- Events ---------------------------------------------------------------------------------- */
+
+/* Whether the event repeats an earlier one, and needs no room of its own. */
+static bool fold(struct log_events *e, const struct log_event *event)
+{
+    struct log_stretch *s = &e->stretches[event->stretch];
+    if (event->kind == LINE_FOLLOWS && s->leader != event->parts[PART_PEER]) {
+        s->leader = event->parts[PART_PEER];
+        s->changed_at = e->count;
+    }
+    if (!event_has(event, TRAIT_TIMELESS | TRAIT_REPEATS)) {
+        s->changed_at = e->count;
+        return false;
+    }
+    uint32_t slot = event->stretch * 577u + event->pattern;
+    /* A setting can return to an earlier value, so its values share a slot. */
+    for (unsigned i = 0; i < (event->kind == LINE_SETTING ? PART_VALUE : PART_TERM); i++)
+        slot = (slot * 61u + event->parts[i]) % LOG_FOLDS;
+    struct log_fold *f = &e->folds[slot];
+    struct log_event *old = f->event != 0 ? &e->list[f->event - 1] : NULL;
+    const bool repeats = old != NULL && old->pattern == event->pattern
+                         && old->stretch == event->stretch && old->number == event->number
+                         && memcmp(old->parts, event->parts, sizeof old->parts) == 0
+                         && (event_has(event, TRAIT_TIMELESS)
+                             || (f->event > s->changed_at && event->at - old->at <= FOLD_GAP));
+    if (repeats && f->is_repetition) {
+        const uint16_t before = old->repeats;
+        *old = *event;
+        old->repeats = (uint16_t) (before + (before < UINT16_MAX));
+        return true;
+    }
+    *f = (struct log_fold){e->count + 1, repeats};
+    return false;
+}
+
+static void add_event(struct log_events *e, const struct log_event *event)
+{
+    if (e->count == limit_infos[LIMIT_LOG_EVENTS].most)
+        exceed(e, LIMIT_LOG_EVENTS);
+    if (!e->failure->set && !fold(e, event) && !ARRAY_APPEND(NULL, e->list, e->count, *event))
+        failure_set(e->failure, "out of memory");
+}
+
+static int64_t number_of(const struct span parts[PART_COUNT])
+{
+    if (parts[PART_LENGTH].length > 0)
+        return stamp_length(parts[PART_LENGTH].text, parts[PART_LENGTH].length);
+    const bool hex = parts[PART_HEX_TERM].length > 0;
+    const struct span *term = &parts[hex ? PART_HEX_TERM : PART_TERM];
+    char digits[16] = "";
+    if (term->length == 0 || term->length >= sizeof digits)
+        return NO_TERM;
+    memcpy(digits, term->text, term->length);
+    return llabs(strtoll(digits, NULL, hex ? 16 : 10));
+}
+
+static void add_port(struct span parts[PART_COUNT], char address[NAME_LENGTH_MAX + 1])
+{
+    const struct span host = parts[PART_PEER], port = parts[PART_PORT];
+    if (port.length == 0)
+        return;
+    (void) snprintf(address, NAME_LENGTH_MAX + 1, "%.*s:%.*s", (int) host.length, host.text,
+                    (int) port.length, port.text);
+    parts[PART_PEER] = (struct span){address, strlen(address)};
+}
+
+static name_id label_of(struct log_events *e, const struct wrapped *line)
+{
+    const struct span label = line->label;
+    if (label.length == 0 || (label.length >= 9 && memcmp(label.text, "localhost", 9) == 0))
+        return e->file_label;
+    /* In Swarm's SERVICE.SLOT.TASK@NODE, the task changes with each restart. */
+    const char *node = memchr(label.text, '@', label.length), *task = NULL;
+    unsigned dots = 0;
+    for (const char *at = label.text; node != NULL && at < node; at++)
+        if (*at == '.' && ++dots >= 2)
+            task = at;
+    if (task == NULL)
+        return events_name(e, label);
+    char name[NAME_LENGTH_MAX + 1];
+    (void) snprintf(name, sizeof name, "%.*s%.*s", (int) (task - label.text), label.text,
+                    (int) (label.text + label.length - node), node);
+    return events_name(e, (struct span){name, strlen(name)});
+}
+
+/* Lines that are no events must not change the year, so they get a copy of the calendar. */
+static sim_ns time_of(struct log_events *e, const struct log_line *line, bool is_event,
+                      uint8_t *lacks)
+{
+    struct calendar copy = e->calendar, *c = is_event ? &e->calendar : &copy;
+    const struct stamp own = wrapper_own_stamp(&line->wrapped);
+    const sim_ns at = calendar_instant(c, own, line->wrapped.stamp, lacks);
+    if (at == TIME_NONE)
+        return at;
+    const uint32_t file = e->file_count - 1;
+    struct log_clock *clock = &e->clocks[label_of(e, &line->wrapped)];
+    if (clock->file != file)
+        *clock = (struct log_clock){.file = file};
+    const struct clock_reading r = clock_read(clock, c, at, *lacks);
+    e->reads_every_time = r.is_near_change;
+    if (r.steps_back)
+        failure_set_user(e->failure,
+                         "%s:%u: the time goes back, as it does when summer time ends; give "
+                         "--time-zone with a name like Europe/Berlin, or UTC if no clock changed",
+                         e->files[file].name, e->line);
+    if (r.minutes_ahead != 0 && e->two_zones.minutes == 0)
+        e->two_zones = (struct log_zones){file, e->line, r.minutes_ahead};
+    if (is_event && r.is_repeated)
+        events_doubt(e, DOUBT_HOUR, e->line);
+    if (is_event && line->may_be_split && own.month == 0)
+        events_doubt(e, DOUBT_SPLIT, e->line);
+    return r.at;
+}
+
+static void continue_waiting(struct log_events *e, const struct wrapped *line)
+{
+    const name_id label = label_of(e, line);
+    unsigned kept = 0;
+    for (unsigned i = 0; i < e->waiting_count; i++) {
+        const struct log_event *event = &e->waiting[i];
+        if (e->stretches[event->stretch].label != label) {
+            if (llabs((int64_t) e->line - event->line) < 100)
+                e->waiting[kept++] = *event;
+        } else if (patterns_continue(e->patterns, event->pattern, line->message)) {
+            e->line_matched = true;
+            add_event(e, event);
+        }
+    }
+    e->waiting_count = kept;
+}
+
+/* ---- Remarks --------------------------------------------------------------------------------- */
+
+static void add_remark(struct log_events *e, const struct log_line *line, struct remarked_line *m)
+{
+    m->text = line->wrapped.message;
+    m->file = e->file_count - 1;
+    m->line = e->line;
+    m->label = label_of(e, &line->wrapped);
+    m->is_event = e->line_is_event;
+    m->stretch = m->at != TIME_NONE ? e->stretch_of_label[m->label] : 0;
+    /* Remarks do not change a stretch, but one of them can begin it. */
+    const struct log_stretch *s = &e->stretches[m->stretch];
+    if (m->at != TIME_NONE
+        && (m->stretch == 0 || s->file != m->file || m->at < s->last - JUMP_BACK))
+        m->stretch = find_stretch(e, m->label, &(struct log_event){.at = m->at});
+    if (!e->failure->set && !remarks_add(&e->remarks, e->patterns, m))
+        failure_set(e->failure, "out of memory");
+}
+
+/* Fills in the first error of these patterns that the line has. */
+static bool find_error(struct log_events *e, struct span text, const uint16_t *found,
+                       unsigned count, struct remarked_line *m)
+{
+    for (unsigned i = 0; i < count && !e->line_is_ignored; i++) {
+        size_t offset = 0;
+        if (e->patterns->list[found[i]].kind == LINE_ERROR
+            && patterns_match(e->patterns, found[i], text, &offset, m->parts)) {
+            m->pattern = found[i];
+            return true;
+        }
+    }
+    return false;
+}
+
+static void count_unmatched(struct log_events *e, sim_ns at)
+{
+    struct log_warnings *w = &e->unmatched;
+    if (w->count++ == 0
+        || (!e->file_warned && at != TIME_NONE && (w->at == TIME_NONE || at < w->at)))
+        *w = (struct log_warnings){w->count, e->file_count - 1, e->line, at};
+    e->file_warned = true;
+}
+
+/* ---- Lines ----------------------------------------------------------------------------------- */
+
+/* `event` keeps what all events of the line share. False: the line must be ignored. */
+static bool apply(struct log_events *e, const struct log_line *line, struct log_event *event)
+{
+    const struct pattern *pattern = &e->patterns->list[event->pattern];
+    const struct span text = line->wrapped.message;
+    struct span parts[PART_COUNT];
+    size_t offset = 0;
+    while (patterns_match(e->patterns, event->pattern, text, &offset, parts)) {
+        e->line_matched = true;
+        /* If JSON is cut off inside a match, "term 1" may be the rest of "term 12". */
+        e->line_is_ignored |= pattern->kind == LINE_IGNORE;
+        if (pattern->kind == LINE_IGNORE
+            || (*text.text == '{' && offset == text.length && text.text[offset - 1] != '}'))
+            return false;
+        if (event->stretch == 0) {
+            event->at = time_of(e, line, true, &event->lacks);
+            event->stretch = find_stretch(e, label_of(e, &line->wrapped), event);
+        }
+        event->kind = (uint8_t) pattern->kind;
+        event->number = number_of(parts);
+        char address[NAME_LENGTH_MAX + 1];
+        add_port(parts, address);
+        for (unsigned i = 0; i < PART_TERM; i++)
+            event->parts[i] = events_name(e, parts[i]);
+        e->line_is_event |= !event_has(event, TRAIT_TIMELESS);
+        if (event->at == TIME_NONE && !event_has(event, TRAIT_TIMELESS)) {
+            e->lines_without_time += event_has(event, TRAIT_ELECTION);
+            struct remarked_line untimed = {.at = TIME_NONE, .pattern = event->pattern};
+            memcpy(untimed.parts, parts, sizeof parts);
+            if (!pattern->two_lines)
+                add_remark(e, line, &untimed);
+            return false;
+        }
+        if (!pattern->two_lines)
+            add_event(e, event);
+        else if (e->waiting_count < LOG_WAITING_MAX)
+            e->waiting[e->waiting_count++] = *event;
+        if (pattern->kind != LINE_MEMBER)
+            break;
+    }
+    return true;
+}
+
+static void match_line(struct log_events *e, struct log_line *line, const uint16_t *found,
+                       unsigned count)
+{
+    const struct span whole = line->wrapped.message;
+    struct log_event event = {.at = TIME_NONE, .line = e->line};
+    struct remarked_line remark = {.pattern = NO_PATTERN};
+    wrapper_strip(&line->wrapped);
+    e->line_matched = e->line_is_event = e->line_is_ignored = false;
+    if (e->waiting_count > 0)
+        continue_waiting(e, &line->wrapped);
+    for (unsigned i = 0; i < count; i++) {
+        event.pattern = found[i];
+        if (e->patterns->list[found[i]].kind != LINE_ERROR && !apply(e, line, &event))
+            break;
+    }
+    const bool errs = find_error(e, line->wrapped.message, found, count, &remark);
+    const bool warns = !e->line_is_ignored && level_warns(&e->level, whole);
+    if (event.stretch == 0
+        && (line->may_be_last || errs || warns || e->reads_every_time
+            || e->lines % SAMPLED_LINES == 0))
+        event.at = time_of(e, line, false, &event.lacks);
+    if (line->may_be_last && event.at != TIME_NONE) {
+        e->files[e->file_count - 1].end = event.at;
+        e->files[e->file_count - 1].end_lacks = event.lacks;
+    }
+    if (warns && !errs && !e->line_matched)
+        count_unmatched(e, event.at);
+    if (event.at != TIME_NONE)
+        e->recent = event.at;
+    remark.at = e->recent;
+    remark.continues = !warns && (errs && wrapper_own_stamp(&line->wrapped).month == 0);
+    if (errs || (warns && !e->line_is_event))
+        add_remark(e, line, &remark);
+    if (warns)
+        remarks_keep_heading(&e->remarks, line->wrapped.message, e->line_is_event);
+}
+
+void events_add_line(struct log_events *e, struct log_line *line)
+{
+    const struct span text = line->wrapped.message;
+    e->line = line->number;
+    e->lines++;
+    if (text.length > 12 && memcmp(text.text + text.length - 11, " blob data]", 11) == 0)
+        events_doubt(e, DOUBT_BLOB, e->line);
+    uint16_t found[PATTERNS_PER_LINE_MAX];
+    const unsigned count = patterns_select(e->patterns, text, found);
+    if (e->failure->set)
+        return;
+    if (e->lines - e->lines_before_file <= SIGN_LINES)
+        remarks_count_signs(&e->remarks, e->patterns, text);
+    if (count > 0 || e->waiting_count > 0 || line->may_be_last || e->reads_every_time
+        || e->lines % SAMPLED_LINES == 0 || level_warns(&e->level, text))
+        match_line(e, line, found, count);
+}

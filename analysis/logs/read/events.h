@@ -1,0 +1,167 @@
+/* What remains of logs after reading them: the events of the few lines that matter. No text of a
+ * line is kept, except for names and the values of settings. */
+#ifndef CONCLAVE_LOGS_EVENTS_H
+#define CONCLAVE_LOGS_EVENTS_H
+
+#include "analysis/logs/read/clocks.h"
+#include "analysis/logs/read/doubts.h"
+#include "analysis/logs/read/level.h"
+#include "analysis/logs/read/remarks.h"
+#include "analysis/logs/read/wrapper.h"
+
+#define NO_TERM INT64_C(-1)
+
+/* The number of a text in `names`. 0 means none. */
+typedef uint16_t name_id;
+
+struct log_event {
+    sim_ns at;      /* TIME_NONE is possible with TRAIT_TIMELESS */
+    int64_t number; /* the term or NO_TERM; of LINE_SLOW_DISK and LINE_LATE the length */
+    uint32_t line, stretch;
+    uint16_t pattern;
+    name_id parts[PART_TERM];
+    name_id who, peer; /* members_find() sets them to numbers of members */
+    uint8_t kind, lacks;
+    uint16_t repeats; /* earlier equal lines that it replaced, up to UINT16_MAX */
+};
+
+/* The lines of one file that have the same label, as long as their time does not jump back. */
+struct log_stretch {
+    uint32_t file;
+    name_id label;     /* of the wrapper, or else the file's path without its endings */
+    uint32_t previous; /* the stretch before the jump; 0: none */
+    sim_ns first, last;
+    uint32_t changed_at; /* the number of events after its last one that is no repetition */
+    name_id leader;      /* the last one that it followed */
+    uint32_t line, ties; /* of its last event; the nanoseconds that this event was moved by */
+};
+
+struct log_file {
+    const char *name;                   /* without control characters */
+    sim_ns end;                         /* of its last line, or TIME_NONE */
+    uint8_t end_lacks;                  /* what the stamp of that line lacks */
+    uint32_t steps_forward, steps_back; /* of the time, from one event to the next */
+    const struct log_file *original;    /* NULL, unless this file is a copy, and was not read */
+    bool damaged;                       /* its compressed data ends too early, or is wrong */
+};
+
+/* The lines of the level warning or worse that match no pattern. Healthy logs have some, too. */
+struct log_warnings {
+    uint64_t count;
+    uint32_t file, line; /* of the first; of the first ones of several files, the earliest */
+    sim_ns at;           /* of that line, or TIME_NONE */
+};
+
+/* A line as each form of input yields it. */
+struct log_line {
+    struct wrapped wrapped; /* its message can still have prefixes */
+    uint32_t number;
+    bool is_record;    /* of an export */
+    bool may_be_split; /* a platform can have moved parts of the line into other fields */
+    bool may_be_last;  /* in its file */
+};
+
+struct log_member {
+    const char *name;
+    sim_ns first, last; /* of the events in its own log; 0: there are none */
+    bool is_candidate;  /* false for a sentinel */
+    bool is_listed;     /* a list of the members has it */
+};
+
+#define NAMED_MEMBERS_MAX 8u
+
+/* Logs that run at the same time, and claim the same id. */
+struct shared_id {
+    name_id id; /* a number in `names`; 0: there are no such logs */
+    struct id_holder {
+        name_id label, member;
+        uint32_t file, line;
+    } list[NAMED_MEMBERS_MAX];
+    unsigned count;
+};
+
+#define LOG_NOTES_MAX 24u
+#define LOG_FOLDS 4096u
+#define LOG_WAITING_MAX 8u
+
+struct log_events {
+    struct arena *arena;
+    struct patterns *patterns;
+    struct calendar calendar;
+    struct failure *failure;
+
+    struct log_event *list; /* owned */
+    uint32_t count;
+    struct log_file *files;
+    uint32_t file_count;
+    struct log_stretch stretches[LOG_NAMES_MAX + 1]; /* from 1 */
+    const char *names[LOG_NAMES_MAX + 1];            /* from 1; only harmless characters */
+    uint32_t stretch_count, name_count;
+    uint64_t lines, long_lines, lines_without_time;
+    struct log_warnings unmatched;
+    struct log_remarks remarks;
+    struct log_doubt doubts[DOUBT_COUNT];
+    struct log_zones {
+        uint32_t file, line;
+        int minutes; /* not 0: lines without a zone are so far ahead of their neighbours */
+    } two_zones;
+
+    /* log_prepare() sets these. Later steps only add notes. */
+    const struct log_system *system;
+    struct wording wording;
+    const char *group; /* the lease, instance or master; or NULL */
+    /* The events with TRAIT_TIMELESS, and the others. Both are in the order of time. */
+    const struct log_event *facts, *events, *events_end;
+    sim_ns begin, end;
+    uint8_t lacks;              /* what the stamps of the events lack */
+    struct log_member *members; /* from 1 */
+    uint32_t member_count, candidates, logs, listed;
+    bool writers_unknown; /* some events have no writer */
+    /* No line with a time is about an election. If no line has a time, `begin` and `end` are 0. If
+     * none shows the system, its name is NULL. */
+    bool is_excerpt;
+    const char *fitting; /* the systems that an excerpt fits equally well; or NULL */
+    struct shared_id shared_id;
+    /* The longest slow sync of another system in the same logs. Its `number` is 0 without one. */
+    struct log_event store_stall;
+    const char *store;                /* the name of that system */
+    const char *notes[LOG_NOTES_MAX]; /* what is missing, and what Conclave assumed */
+    unsigned note_count;
+
+    /* The state of reading. */
+    name_id name_table[1u << 16], file_label;
+    uint32_t stretch_of_label[LOG_NAMES_MAX + 1], line;
+    struct log_fold {
+        uint32_t event; /* from 1 */
+        bool is_repetition;
+    } folds[LOG_FOLDS];
+    struct log_event waiting[LOG_WAITING_MAX]; /* for their second line */
+    unsigned waiting_count;
+    struct level_memory level;
+    bool line_matched, line_is_event, line_is_ignored, file_warned, reads_every_time;
+    uint64_t lines_before_file;
+    sim_ns recent; /* the last time that was read in this file; or TIME_NONE */
+    struct log_clock clocks[LOG_NAMES_MAX + 1]; /* for each label */
+};
+
+/* Reads plain or gzip files in any form of forms.h; "-" is standard input. Set the first four
+ * fields of zeroed memory before. False: e->failure says why. In any case, the caller frees
+ * e->list and e->remarks.list. */
+bool events_read(struct log_events *e, const char *const *paths, unsigned count, bool progress);
+
+/* The steps of events_read(). Check e->failure. */
+void events_begin_file(struct log_events *e, const char *path);
+void events_find_year(struct log_events *e, const char *text, size_t length, char line_end);
+void events_begin_section(struct log_events *e, const char *path); /* a file within the file */
+void events_add_line(struct log_events *e, struct log_line *line);
+void events_doubt(struct log_events *e, enum log_doubt_kind kind, uint32_t line);
+
+/* The number of a name, which is added if it is new. 0 for an empty one, and after a failure. */
+name_id events_name(struct log_events *e, struct span text);
+
+static inline bool event_has(const struct log_event *event, unsigned trait)
+{
+    return (line_kinds[event->kind].traits & trait) != 0;
+}
+
+#endif

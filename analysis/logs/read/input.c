@@ -1,0 +1,257 @@
+/* Reads files in pieces, and cuts them into lines. */
+#include <errno.h>
+#include <fcntl.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <time.h>
+#include <unistd.h>
+#include <zlib.h>
+
+#include "analysis/base/array.h"
+#include "analysis/base/progress.h"
+#include "analysis/logs/read/copies.h"
+#include "analysis/logs/read/forms.h"
+
+#define BUFFER_SIZE ((size_t) 4 * LOG_LINE_MAX)
+#define BAR_WIDTH 30
+
+struct input {
+    struct log_events *events;
+    struct forms *forms;
+    char *buffer;
+    size_t filled;
+    bool in_line; /* the buffer begins with the rest of a long line */
+    char line_end;
+    bool shows_progress;
+    struct progress progress;
+    double bytes_done, bytes; /* of the finished files, and of all */
+};
+
+static void show_progress(struct input *in, gzFile file)
+{
+    const double now = seconds_now(), done = in->bytes_done + (double) gzoffset(file);
+    if (!in->shows_progress || now - in->progress.begun < 0.5 || now - in->progress.shown < 0.2)
+        return;
+    in->progress.shown = now;
+    if (done > 0 && done <= in->bytes)
+        fprintf(stderr, "\r[%-*.*s] %.0f of %.0f MB", BAR_WIDTH,
+                (int) (BAR_WIDTH * done / in->bytes), "##############################", done / 1e6,
+                in->bytes / 1e6);
+    else
+        fprintf(stderr, "\r%.0f MB read\033[K", (double) gztell(file) / 1e6);
+}
+
+/* The length of the mark of the byte order that begins the text; or 0. */
+static size_t mark_length(const char *text, size_t length)
+{
+    if (length >= 3 && memcmp(text, "\xef\xbb\xbf", 3) == 0)
+        return 3;
+    const bool is_utf16
+        = length >= 2 && (memcmp(text, "\xff\xfe", 2) == 0 || memcmp(text, "\xfe\xff", 2) == 0);
+    return is_utf16 ? 2 : 0;
+}
+
+/* No form of a log gives a meaning to blanks at the end of a line, or to a mark of the byte order,
+ * which `cat` and `tail` move into the middle of a file. Tabs stay, because they separate cells. */
+static void add_piece(struct input *in, char *text, size_t length, bool ends_line, bool may_be_last)
+{
+    const size_t mark = in->in_line ? 0 : mark_length(text, length);
+    text += mark;
+    length -= mark;
+    while (ends_line && length > 0 && (text[length - 1] == '\r' || text[length - 1] == ' '))
+        length--;
+    text[length] = '\0';
+    forms_add(in->forms, &(struct piece){text, length, !in->in_line, ends_line, may_be_last});
+    in->in_line = !ends_line;
+}
+
+/* Zeros come from a crash of the machine, from rotation by truncating, and from UTF-16. */
+static size_t remove_zeros(char *bytes, size_t count)
+{
+    if (memchr(bytes, '\0', count) == NULL)
+        return count;
+    size_t kept = 0;
+    for (size_t i = 0; i < count; i++)
+        if (bytes[i] != '\0')
+            bytes[kept++] = bytes[i];
+    return kept;
+}
+
+static size_t count_bytes(const char *at, const char *end, char byte)
+{
+    size_t count = 0;
+    for (; (at = memchr(at, byte, (size_t) (end - at))) != NULL; at++)
+        count++;
+    return count;
+}
+
+/* Removes the mark of the byte order, and finds out how lines end. */
+static void begin_text(struct input *in)
+{
+    const size_t mark = mark_length(in->buffer, in->filled);
+    in->filled -= mark;
+    if (mark > 0)
+        memmove(in->buffer, in->buffer + mark, in->filled);
+    const char *end = in->buffer + in->filled;
+    const size_t returns = count_bytes(in->buffer, end, '\r');
+    in->line_end = returns > 0 && count_bytes(in->buffer, end - 1, '\n') == 0 ? '\r' : '\n';
+    events_find_year(in->events, in->buffer, in->filled, in->line_end);
+}
+
+static void take_lines(struct input *in)
+{
+    char *at = in->buffer, *end = at + in->filled, *newline;
+    while ((newline = memchr(at, in->line_end, (size_t) (end - at))) != NULL) {
+        add_piece(in, at, (size_t) (newline - at), true, end - newline < 1000);
+        at = newline + 1;
+    }
+    if ((size_t) (end - at) > LOG_LINE_MAX) {
+        add_piece(in, at, (size_t) (end - at), false, true);
+        at = end;
+    }
+    in->filled = (size_t) (end - at);
+    memmove(in->buffer, at, in->filled);
+}
+
+/* The command that turns such a file into text; or NULL. */
+static const char *unpacker(const char *bytes, size_t count)
+{
+    static const struct {
+        size_t offset, length;
+        const char *magic, *command;
+    } formats[] = {{0, 5, "\3757zXZ", "xzcat"},
+                   {0, 4, "\x28\xb5\x2f\xfd", "zstdcat"},
+                   {4, 6, "1AY&SY", "bzcat"},
+                   {0, 4, "PK\3\4", "unzip"},
+                   {257, 8, "ustar  \0", "tar -x -f"},
+                   {257, 6, "ustar\0", "tar -x -f"},
+                   {0, 8, "LPKSHHRH", "journalctl --file"}};
+    for (size_t i = 0; i < sizeof formats / sizeof *formats; i++)
+        if (count >= formats[i].offset + formats[i].length
+            && memcmp(bytes + formats[i].offset, formats[i].magic, formats[i].length) == 0)
+            return formats[i].command;
+    return NULL;
+}
+
+/* The order of lines with equal times matters, and so does the line after an exception. */
+static void check_order(const struct log_file *file, struct failure *failure)
+{
+    if (file->steps_back > 4 * (uint64_t) file->steps_forward + 2)
+        failure_set_user(failure,
+                         "%s: begins with its oldest line, but later goes back in time; give each "
+                         "part as a file",
+                         file->name);
+}
+
+static void read_stream(struct input *in, gzFile stream, struct log_file *file)
+{
+    struct failure *failure = in->events->failure;
+    in->filled = 0;
+    in->in_line = false;
+    for (bool first = true; !failure->set; first = false) {
+        char *room = in->buffer + in->filled;
+        const int count = gzread(stream, room, (unsigned) (BUFFER_SIZE - in->filled));
+        if (count <= 0)
+            break;
+        const char *command = first ? unpacker(room, (size_t) count) : NULL;
+        if (command != NULL)
+            failure_set_user(failure, "%s: is no text file; unpack it with `%s`", file->name,
+                             command);
+        in->filled += remove_zeros(room, (size_t) count);
+        if (first)
+            begin_text(in);
+        take_lines(in);
+        check_order(file, failure);
+        show_progress(in, stream);
+    }
+    int error;
+    (void) gzerror(stream, &error);
+    if (error == Z_ERRNO || error == Z_MEM_ERROR)
+        failure_set(failure, "%s: %s", file->name,
+                    error == Z_ERRNO ? strerror(errno) : "out of memory");
+    file->damaged = error != Z_OK;
+    if ((in->filled > 0 || in->in_line) && !file->damaged)
+        add_piece(in, in->buffer, in->filled, true, true);
+    forms_end_file(in->forms);
+    check_order(file, failure);
+}
+
+static bool read_file(struct input *in, const char *path)
+{
+    struct log_events *e = in->events;
+    const bool piped = strcmp(path, "-") == 0;
+    events_begin_file(e, piped ? "stdin" : path);
+    if (e->failure->set)
+        return false;
+    struct log_file *file = &e->files[e->file_count - 1];
+    const int descriptor = piped ? dup(STDIN_FILENO) : open(path, O_RDONLY | O_CLOEXEC);
+    if (descriptor < 0)
+        return failure_set_user(e->failure, "%s: %s", file->name, strerror(errno));
+    struct stat status = {0};
+    (void) fstat(descriptor, &status);
+    gzFile stream = gzdopen(descriptor, "rb");
+    if (stream == NULL) {
+        (void) close(descriptor);
+        return failure_set(e->failure, "out of memory");
+    }
+    (void) gzbuffer(stream, LOG_LINE_MAX);
+    const time_t now = time(NULL);
+    const bool dated = S_ISREG(status.st_mode) && status.st_mtime > 1 && status.st_mtime < now;
+    e->calendar.written = (dated ? status.st_mtime : now) * SECOND;
+    read_stream(in, stream, file);
+    in->bytes_done += (double) status.st_size;
+    (void) gzclose(stream);
+    return !e->failure->set;
+}
+
+static bool add_copy(struct log_events *e, const char *path, const struct log_file *original)
+{
+    events_begin_file(e, path);
+    if (e->failure->set)
+        return false;
+    e->files[e->file_count - 1].original = original;
+    return true;
+}
+
+static bool read_files(struct input *in, const char *const *paths, unsigned count)
+{
+    struct log_events *e = in->events;
+    const unsigned *originals = copies_find(paths, count, e->arena);
+    uint32_t *file_of = arena_array(e->arena, count, sizeof *file_of);
+    if (originals == NULL || file_of == NULL)
+        return failure_set(e->failure, "out of memory");
+    for (unsigned i = 0; i < count; i++) {
+        struct stat status;
+        if (originals[i] == i && stat(paths[i], &status) == 0)
+            in->bytes += (double) status.st_size;
+    }
+    for (unsigned i = 0; i < count; i++) {
+        file_of[i] = e->file_count;
+        if (originals[i] == i && !read_file(in, paths[i]))
+            return false;
+    }
+    for (unsigned i = 0; i < count; i++)
+        if (strcmp(paths[i], paths[originals[i]]) != 0
+            && !add_copy(e, paths[i], &e->files[file_of[originals[i]]]))
+            return false;
+    return true;
+}
+
+bool events_read(struct log_events *e, const char *const *paths, unsigned count, bool progress)
+{
+    struct input in = {.events = e,
+                       .buffer = arena_take(e->arena, BUFFER_SIZE + 1),
+                       .shows_progress = progress,
+                       .progress = {.begun = seconds_now()}};
+    e->files = arena_array(e->arena, count, sizeof *e->files);
+    /* Loops add the count to the list, which C forbids for NULL even with 0. */
+    if (in.buffer == NULL || e->files == NULL
+        || !array_make_room(NULL, &e->list, e->count, sizeof *e->list)
+        || !array_make_room(NULL, &e->remarks.list, e->remarks.count, sizeof *e->remarks.list)
+        || (in.forms = forms_create(e)) == NULL)
+        return failure_set(e->failure, "out of memory");
+    const bool good = read_files(&in, paths, count);
+    forms_destroy(in.forms);
+    progress_end(&in.progress);
+    return good && (!e->patterns->out_of_memory || failure_set(e->failure, "out of memory"));
+}

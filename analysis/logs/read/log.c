@@ -1,0 +1,159 @@
+#include "analysis/logs/read/log.h"
+
+#include <stdarg.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "analysis/base/builder.h"
+#include "analysis/base/phrase.h"
+
+void log_note(struct log_events *log, const char *format, ...)
+{
+    va_list list;
+    va_start(list, format);
+    const char *text = builder_format_list(log->arena, format, list);
+    va_end(list);
+    if (log->note_count < LOG_NOTES_MAX)
+        log->notes[log->note_count++] = text;
+}
+
+const char *log_warnings(const struct log_events *log)
+{
+    const struct log_warnings *w = &log->unmatched;
+    if (w->count == 0)
+        return "";
+    return builder_format(
+        log->arena, "Conclave does not know %s, %s %s:%u; healthy logs have warnings, too.",
+        phrase_counted(w->count, "warning").text, plural(w->count, "at", "the first at"),
+        log->files[w->file].name, w->line);
+}
+
+const struct log_event *log_seek(const struct log_events *log, sim_ns at)
+{
+    const struct log_event *low = log->events, *high = log->events_end;
+    while (low < high) {
+        const struct log_event *middle = low + (high - low) / 2;
+        if (middle->at < at)
+            low = middle + 1;
+        else
+            high = middle;
+    }
+    return low;
+}
+
+const char *log_file_name(const struct log_events *log, const struct log_event *event)
+{
+    return log->files[log->stretches[event->stretch].file].name;
+}
+
+bool log_is_untimed_event(const struct log_events *log, const struct log_remark *m)
+{
+    const struct pattern *p = m->pattern != NO_PATTERN ? &log->patterns->list[m->pattern] : NULL;
+    return p != NULL && p->kind != LINE_ERROR && p->kind != LINE_RUNS
+           && (p->systems & log_system_bit(log)) != 0;
+}
+
+sim_ns log_file_end(const struct log_events *log, const struct log_event *event)
+{
+    const struct log_file *file = &log->files[log->stretches[event->stretch].file];
+    return file->end > event->at && file->end <= log->end ? file->end : event->at;
+}
+
+const struct pattern *log_error(const struct log_events *log, const struct log_remark *m)
+{
+    const struct patterns *all = log->patterns;
+    if (m->pattern == NO_PATTERN || m->concern == CONCERN_CLIENTS)
+        return NULL;
+    const struct pattern *p = &all->list[m->pattern];
+    const bool is_ours = p->systems == 0 || (p->systems & log_system_bit(log)) != 0;
+    const bool matters = !log->system->any_program || m->concern == CONCERN_MEMBERS;
+    return p->kind == LINE_ERROR && is_ours && matters ? p : NULL;
+}
+
+/* ---- The order ------------------------------------------------------------------------------- */
+
+static int by_time(const void *left, const void *right)
+{
+    const struct log_event *a = left, *b = right;
+    if (event_has(a, TRAIT_TIMELESS) != event_has(b, TRAIT_TIMELESS))
+        return event_has(a, TRAIT_TIMELESS) ? -1 : 1;
+    if (a->at != b->at)
+        return a->at < b->at ? -1 : 1;
+    if (a->who != b->who)
+        return a->who - b->who;
+    if (a->stretch != b->stretch)
+        return a->stretch < b->stretch ? -1 : 1;
+    if (a->line != b->line)
+        return a->line < b->line ? -1 : 1;
+    return a->pattern != b->pattern ? a->pattern - b->pattern : a->peer - b->peer;
+}
+
+/* Rotated files can overlap. */
+static bool is_copy(const struct log_event *list, uint32_t count, const struct log_event *e)
+{
+    for (uint32_t i = count; i-- > 0 && count - i < 64 && list[i].at == e->at;)
+        if (list[i].who == e->who && list[i].pattern == e->pattern && list[i].number == e->number
+            && memcmp(list[i].parts, e->parts, sizeof e->parts) == 0)
+            return true;
+    return false;
+}
+
+static void order_events(struct log_events *log)
+{
+    uint32_t kept = 0;
+    if (log->count > 0)
+        qsort(log->list, log->count, sizeof *log->list, by_time);
+    log->facts = log->events = log->list;
+    for (uint32_t i = 0; i < log->count; i++) {
+        const struct log_event e = log->list[i];
+        if (is_copy(log->list, kept, &e))
+            continue;
+        log->list[kept++] = e;
+        log->events += event_has(&e, TRAIT_TIMELESS);
+        log->lacks |= e.lacks;
+        const struct log_file *file = &log->files[log->stretches[e.stretch].file];
+        if (file->end > log->end && file->end_lacks == e.lacks)
+            log->end = file->end;
+        log->end = e.at > log->end ? e.at : log->end;
+    }
+    log->count = kept;
+    log->events_end = log->list + kept;
+    log->is_excerpt |= log->events == log->events_end;
+    if (log->events < log->events_end)
+        log->begin = log->events->at;
+}
+
+/* An excerpt lasts from its first to its last error or event. False: it has neither. */
+static bool measure_excerpt(struct log_events *log)
+{
+    const struct log_remarks *all = &log->remarks;
+    bool shows = false;
+    for (const struct log_event *e = log->events; e < log->events_end; e++)
+        shows |= e->kind != LINE_RUNS && e->kind != LINE_STARTS;
+    for (const struct log_remark *m = all->list; m < all->list + all->count; m++) {
+        const struct pattern *error = log_error(log, m);
+        const bool is_known = log->system->system.name != NULL;
+        if (!log_is_untimed_event(log, m) && !(is_known && m->is_fatal)
+            && (error == NULL || (!is_known && error->mistake == MISTAKE_UNREACHABLE)))
+            continue;
+        shows = true;
+        if (m->first != TIME_NONE && (log->begin == 0 || m->first < log->begin))
+            log->begin = m->first;
+        if (m->last > log->end)
+            log->end = m->last;
+    }
+    if (log->begin == 0)
+        log->end = 0;
+    return shows || log_refuse_empty(log);
+}
+
+bool log_prepare(struct log_events *log, const char *group)
+{
+    if (!subject_choose(log, group))
+        return false;
+    shared_id_find(log);
+    if (!members_find(log))
+        return false;
+    order_events(log);
+    return !log->is_excerpt || measure_excerpt(log);
+}

@@ -1,0 +1,145 @@
+/* Finds what the logs show about trouble beside its cause: who was away, and where to look. */
+#include "analysis/logs/story/story.h"
+
+#define NEAR (10 * SECOND)
+#define REPEATS_FOR (2 * SECOND)
+
+static bool is_connection(const struct pattern *error)
+{
+    return error->mistake == MISTAKE_NAME || error->mistake == MISTAKE_UNREACHABLE;
+}
+
+/* Of the writer that failed to reach another member last. */
+static void find_away(struct story *s, sim_ns from)
+{
+    const struct log_remarks *all = &s->log->remarks;
+    const struct log_remark *latest = NULL;
+    for (unsigned pass = 0; pass < 2; pass++)
+        for (const struct log_remark *m = all->list; m < all->list + all->count; m++) {
+            const struct pattern *error = log_error(s->log, m);
+            if (error == NULL || !is_connection(error) || m->concern != CONCERN_MEMBERS
+                || m->target == 0 || m->target == m->who || (m->last < from && !s->log->is_excerpt))
+                continue;
+            if (pass == 0 && (latest == NULL || m->last > latest->last))
+                latest = m;
+            else if (pass == 1 && latest != NULL && m->who == latest->who)
+                error_group_add(&s->diagnosis.away, m);
+        }
+}
+
+static bool is_older(const struct log_remarks *all, const struct log_remark *m, sim_ns than)
+{
+    for (const struct log_remark *n = all->list; n < all->list + all->count; n++)
+        if (n->pattern == NO_PATTERN && n->shape == m->shape && n->first < than)
+            return true;
+    return false;
+}
+
+/* The most frequent warning is often noise. This one is new, and goes on to the end. */
+static void find_warning(struct story *s, const struct period *p)
+{
+    const struct log_remarks *all = &s->log->remarks;
+    const struct log_remark **best = &s->diagnosis.warning;
+    for (const struct log_remark *m = all->list; m < all->list + all->count; m++)
+        if (m->pattern == NO_PATTERN && m->first != TIME_NONE && m->first + NEAR >= p->from
+            && m->first <= p->from + s->system->patience && m->last >= m->first + REPEATS_FOR
+            && m->last + 2 * m->gap + NEAR >= p->to && (*best == NULL || m->first < (*best)->first)
+            && !is_older(all, m, p->from - NEAR))
+            *best = m;
+}
+
+/* A program that loses its lease exits by design. */
+static void find_exit(struct story *s, const struct presence *members)
+{
+    const struct log_remarks *all = &s->log->remarks;
+    for (const struct log_remark *m = all->list; m < all->list + all->count; m++) {
+        const struct presence *p = &members[m->who];
+        if (m->pattern == NO_PATTERN && m->is_fatal && !s->system->any_program
+            && s->diagnosis.exit == NULL && (p->latest == NULL || p->latest->at <= m->last + NEAR))
+            s->diagnosis.exit = m;
+    }
+}
+
+/* Errors after which their writer took part again are over, unless it had to restart for that. */
+static void find_asides(struct story *s, const struct presence *members, bool names_are_told)
+{
+    struct diagnosis *d = &s->diagnosis;
+    const struct log_remarks *all = &s->log->remarks;
+    for (const struct log_remark *m = all->list; m < all->list + all->count; m++) {
+        const struct pattern *error = log_error(s->log, m);
+        if (error == NULL || (presence_joins_after(&members[m->who], m->last) && !m->is_fatal)
+            || (is_connection(error) && (m->target != 0 || names_are_told))
+            || (error->mistake == MISTAKE_UNREACHABLE && !s->log->is_excerpt))
+            continue;
+        unsigned i = 0;
+        while (i < d->aside_count && d->asides[i].first->pattern != m->pattern)
+            i++;
+        if (i < ASIDES_MAX) {
+            d->aside_count += i == d->aside_count;
+            error_group_add(&d->asides[i], m);
+        }
+    }
+}
+
+/* How long the observer's doubt stayed its own; 0 if a failover began. */
+static sim_ns doubt_length(const struct story *s, const struct log_event *doubt)
+{
+    for (const struct log_event *e = doubt + 1; e < s->log->events_end; e++) {
+        if (e->kind == LINE_LEAVES || e->kind == LINE_ANNOUNCES || e->kind == LINE_LEADS
+            || e->kind == LINE_FORGETS)
+            return 0;
+        if (e->who == doubt->who && e->kind == LINE_FOLLOWS)
+            return e->at - doubt->at;
+    }
+    return s->log->end - doubt->at;
+}
+
+static void find_lone_doubt(struct story *s)
+{
+    enum { DOUBTS_SEARCHED = 100 };
+    struct diagnosis *d = &s->diagnosis;
+    unsigned searched = 0;
+    for (const struct log_event *e = s->log->events_end;
+         e > s->log->events && searched < DOUBTS_SEARCHED;) {
+        if ((--e)->kind != LINE_TIMES_OUT || !log_pattern(s->log, e)->by_observer)
+            continue;
+        searched++;
+        const sim_ns length = doubt_length(s, e);
+        if (length >= NEAR && length >= d->lone_doubt_length) {
+            d->lone_doubt = e;
+            d->lone_doubt_length = length;
+        }
+    }
+}
+
+static void find_obstacle(struct story *s, const struct period *p)
+{
+    for (const struct log_event *e = log_seek(s->log, p->from); e < s->log->events_end; e++)
+        if (e->kind == LINE_BLOCKED && log_pattern(s->log, e)->hint != NULL
+            && log_pattern(s->log, e)->refusal != log_pattern(s->log, p->refusal)->refusal)
+            s->diagnosis.obstacle = e;
+}
+
+void hints_find(struct story *s, const struct presence *members, const struct period *unexplained)
+{
+    struct diagnosis *d = &s->diagnosis;
+    const struct period *last = s->period_count > 0 ? &s->periods[s->period_count - 1] : NULL;
+    const struct log_event *refusal = last != NULL ? last->refusal : NULL;
+    if (refusal == NULL)
+        find_lone_doubt(s);
+    if (d->trouble != TROUBLE_NONE)
+        return;
+    if (refusal != NULL)
+        find_obstacle(s, last);
+    if (s->leaderless || s->log->is_excerpt)
+        find_away(s, last != NULL ? last->from : s->log->begin);
+    for (name_id m = 1; m <= s->log->member_count && s->leaderless; m++)
+        if (members[m].start != NULL && members[m].start == members[m].latest
+            && members[m].start->at + NEAR < s->log->end)
+            member_list_add(&d->idle, m);
+    if (unexplained != NULL && (refusal == NULL || log_pattern(s->log, refusal)->hint == NULL))
+        find_warning(s, unexplained);
+    find_exit(s, members);
+    find_asides(s, members,
+                refusal != NULL && log_pattern(s->log, refusal)->refusal == REFUSAL_NAME);
+}

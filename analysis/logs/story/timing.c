@@ -1,0 +1,297 @@
+/* Finds out how long the members wait. Settings come from the logs, then from the configuration.
+ * Without both, the times between lines suggest a timeout, which only estimates use. */
+#include <stdlib.h>
+#include <string.h>
+
+#include "analysis/base/array.h"
+#include "analysis/base/builder.h"
+#include "analysis/import/cluster.h"
+#include "analysis/logs/story/story.h"
+#include "scenarios/language/systems/formula.h"
+
+#define SETTINGS_MAX 64u
+#define NUMBER_MAX 10000
+#define LINES_SEARCHED 500
+#define LINE_DELAY (100 * MILLISECOND) /* a process notices a closed connection so late */
+
+struct settings {
+    const struct story *story;
+    struct known {
+        const char *name;
+        const struct yaml *spec;
+        struct formula_value value;
+        bool is_default;
+        const char *configured;          /* or NULL */
+        const struct log_event **logged; /* in the order of time */
+        uint32_t logged_count;
+    } list[SETTINGS_MAX];
+    uint32_t count;
+    struct known *first; /* that a formula read */
+    bool guessed;        /* a formula read a default */
+};
+
+static struct formula_value parse(const struct yaml *spec, const char *text)
+{
+    const struct yaml *unit = yaml_find(spec, "unit", NULL);
+    char *rest;
+    const double number = strtod(text, &rest);
+    if (rest == text || !(number >= 0 && number < 1e9))
+        return (struct formula_value){FORMULA_WORD, .text = text};
+    if (unit == NULL)
+        return (struct formula_value){FORMULA_NUMBER, (int64_t) number, NULL};
+    const double scale = (double) (strcmp(unit->text, "ms") == 0 ? MILLISECOND : SECOND);
+    return (struct formula_value){
+        FORMULA_TIME, *rest != '\0' ? stamp_length(text, strlen(text)) : (sim_ns) (number * scale),
+        NULL};
+}
+
+static void collect_lines(const struct story *s, struct known *k)
+{
+    for (const struct log_event *e = s->log->facts; e < s->log->events; e++)
+        if (e->kind == LINE_SETTING && strcmp(log_pattern(s->log, e)->setting, k->name) == 0)
+            (void) ARRAY_APPEND(s->log->arena, k->logged, k->logged_count, e); /* the arena tells */
+}
+
+static void collect(struct settings *all, const struct cluster *cluster)
+{
+    const struct story *s = all->story;
+    const struct system *system = &s->system->system;
+    const struct yaml *specs = yaml_find(system->file, "settings", NULL);
+    for (uint32_t i = 0; specs != NULL && i < specs->count && all->count < SETTINGS_MAX; i++) {
+        struct known k = {specs->entries[i].key->text, .spec = specs->entries[i].value};
+        const struct yaml *usual = yaml_find(k.spec, "default", NULL);
+        const char *given = NULL, *text = story_setting(s, k.name);
+        if (cluster != NULL && i < cluster->setting_count
+            && (cluster->given[i].value != NULL || !cluster->settings_elsewhere))
+            given = given_value(cluster, &cluster->given[i]);
+        if (given != NULL)
+            k.configured = builder_format(s->log->arena, "%s", given);
+        if (text == NULL)
+            text = k.configured;
+        k.is_default = text == NULL;
+        if (k.is_default && usual != NULL && (usual = system_value_of(system, usual)) != NULL)
+            text = usual->text;
+        if (text == NULL)
+            continue;
+        k.value = parse(k.spec, text);
+        collect_lines(s, &k);
+        all->list[all->count++] = k;
+    }
+}
+
+static bool find(void *context, const char *name, size_t length, struct formula_value *value)
+{
+    struct settings *all = context;
+    for (struct known *k = all->list; k < all->list + all->count; k++)
+        if (strlen(k->name) == length && memcmp(k->name, name, length) == 0) {
+            all->first = all->first != NULL ? all->first : k;
+            all->guessed |= k->is_default;
+            *value = k->value;
+            return true;
+        }
+    return false;
+}
+
+/* At most a week. A formula that is absent or wrong gives `otherwise`. */
+static int64_t evaluate(struct settings *all, const char *formula, int64_t otherwise)
+{
+    const char *why = NULL;
+    if (formula == NULL)
+        return otherwise;
+    const struct formula_value value
+        = formula_value_of(formula, &(struct formula_names){find, all}, &why);
+    if (why != NULL || value.kind == FORMULA_WORD || value.number > HOUR * 24 * 7)
+        return otherwise;
+    return value.number > 0 ? value.number : 0;
+}
+
+/* The largest value of the first setting at which the formula, less some halves of the interval, is
+ * at most `time`. It is at least one step. */
+static int64_t solve(struct settings *all, const char *formula, int halves, sim_ns time)
+{
+    struct formula_value *value = &all->first->value;
+    const int64_t before = value->number, step = value->kind == FORMULA_TIME ? MILLISECOND : 1;
+    int64_t low = 1, high = value->kind == FORMULA_TIME ? 24 * HOUR / step : NUMBER_MAX;
+    while (low < high) {
+        const int64_t middle = high - (high - low) / 2;
+        value->number = middle * step;
+        const sim_ns interval = evaluate(all, all->story->system->interval, 0);
+        if (evaluate(all, formula, INT64_MAX) - halves * interval / 2 <= time)
+            low = middle;
+        else
+            high = middle - 1;
+    }
+    value->number = before;
+    return low * step;
+}
+
+/* The shortest and the longest times until a follower gave up. 0: no change shows one. */
+struct waits {
+    sim_ns after_sign, after_end, longest_after_end;
+    double sum;
+    uint32_t count; /* of the waits after the end of a process */
+    bool measured;  /* `after_sign` is a whole wait, not only a limit */
+};
+
+static void add_wait(struct waits *w, const struct story *s, const struct leadership *c)
+{
+    const struct leadership *old = story_before(s, c);
+    const struct log_event *timeout = outage_timeout(s, c), *closing = outage_closing(s, c);
+    if (old == NULL || c->predecessor == 0 || !outage_has_waited(s, c))
+        return;
+    const sim_ns blur = (s->log->lacks & STAMP_WHOLE_SECONDS) != 0 ? SECOND : LINE_DELAY;
+    /* The first timeout can be that of a follower that never heard this leader. */
+    const sim_ns until
+        = c->vacant != TIME_NONE && c->vacant > timeout->at ? c->vacant : timeout->at;
+    const sim_ns sign = outage_last_sign(s, old, timeout->at);
+    if (sign != TIME_NONE && (w->after_sign == 0 || until - sign + blur < w->after_sign))
+        w->after_sign = until - sign + blur;
+    if (closing == NULL || timeout->kind != LINE_TIMES_OUT)
+        return;
+    const sim_ns wait = timeout->at - closing->at;
+    if (w->after_end == 0 || wait + blur < w->after_end)
+        w->after_end = wait + blur;
+    if (closing->kind == LINE_CLOSED && wait - blur > w->longest_after_end)
+        w->longest_after_end = wait - blur;
+    w->sum += (double) wait;
+    w->count++;
+}
+
+static bool has_other_switch(const struct story *s, const struct log_event *e)
+{
+    const struct log_event *n = log_seek(s->log, e->at - s->system->patience);
+    for (n = e - n > LINES_SEARCHED ? e - LINES_SEARCHED : n; n < e; n++)
+        if (n->pattern == e->pattern && n->who == e->who && n->peer == e->peer)
+            return true;
+    return false;
+}
+
+/* An observer that switches to a new leader watches all followers anew, and the old leader among
+ * them. So it waits for a whole timeout before it misses one. */
+static void add_new_watches(struct waits *w, const struct story *s)
+{
+    const sim_ns blur = (s->log->lacks & STAMP_WHOLE_SECONDS) != 0 ? SECOND : LINE_DELAY;
+    for (const struct log_event *e = s->log->events; e + 1 < s->log->events_end; e++) {
+        if (e->kind != LINE_LEAVES || e[1].kind != LINE_ANNOUNCES || e[1].line != e->line)
+            continue;
+        const struct log_event *n = e;
+        while (n + 1 < s->log->events_end && n - e < LINES_SEARCHED
+               && (n->kind != LINE_MISSES || n->stretch != e->stretch || n->peer != e->peer))
+            n++;
+        const sim_ns wait = n->at - e->at + blur;
+        /* In a file of several observers, the two lines can have different writers. */
+        if (n->kind != LINE_MISSES || n->stretch != e->stretch || n->peer != e->peer
+            || has_other_switch(s, e) || (w->after_sign > 0 && wait >= w->after_sign))
+            continue;
+        w->after_sign = wait;
+        w->measured = true;
+    }
+}
+
+static void limit_setting(struct timing *t, struct settings *all)
+{
+    const struct story *s = all->story;
+    const struct log_system *system = s->system;
+    struct waits w = {0};
+    t->least = t->most = 0;
+    t->origin = TIMING_DEFAULT;
+    if (system->timeout_min == NULL || system->timeout_max == NULL)
+        return;
+    for (uint32_t i = 0; i <= s->leadership_count; i++)
+        add_wait(&w, s, i < s->leadership_count ? &s->leaderships[i] : &s->ending);
+    add_new_watches(&w, s);
+    if (w.after_sign > 0)
+        t->most = solve(all, system->timeout_min, 0, w.after_sign);
+    const int64_t most = w.after_end > 0 ? solve(all, system->timeout_min, 2, w.after_end) : 0;
+    if (most > 0 && (t->most == 0 || most < t->most))
+        t->most = most;
+    if (w.longest_after_end > 0)
+        t->least = solve(all, system->timeout_max, 0, w.longest_after_end);
+    if (t->least > t->most) /* the settings changed, or a line misleads */
+        t->least = t->most = 0;
+    if (t->most == 0 || (t->least <= t->value && t->value <= t->most))
+        return;
+    const int64_t fit = w.count > 0  ? solve(all, system->timeout, 1, (sim_ns) (w.sum / w.count))
+                        : w.measured ? t->most
+                                     : solve(all, system->timeout, 0, w.after_sign);
+    t->value = fit < t->least ? t->least : fit > t->most ? t->most : fit;
+    t->origin = TIMING_FITTED;
+    all->first->value.number = t->value;
+}
+
+/* ---- The timeouts at some time --------------------------------------------------------------- */
+
+/* The member's value at that time; NULL if it is not known. */
+static const char *value_at(const struct story *s, const struct known *k, name_id member, sim_ns at)
+{
+    uint32_t after = 0;
+    for (uint32_t high = k->logged_count; after < high;) {
+        const uint32_t middle = after + (high - after) / 2;
+        if (k->logged[middle]->at <= at)
+            after = middle + 1;
+        else
+            high = middle;
+    }
+    for (uint32_t i = after; i-- > 0 && after - i <= LINES_SEARCHED;)
+        if (k->logged[i]->who == member)
+            return s->log->names[k->logged[i]->parts[PART_VALUE]];
+    /* People change a timeout after an incident, and then the configuration has the new one. */
+    for (uint32_t i = after; i < k->logged_count && i - after < LINES_SEARCHED; i++)
+        if (k->logged[i]->who == member)
+            return NULL;
+    return k->configured;
+}
+
+static sim_ns evaluate_known(struct settings *all, const char *formula, sim_ns otherwise)
+{
+    all->guessed = false;
+    const sim_ns value = evaluate(all, formula, otherwise);
+    return all->guessed ? otherwise : value;
+}
+
+struct timeouts timing_at(const struct story *s, name_id member, name_id leader, sim_ns at)
+{
+    struct settings all = *s->timing.settings;
+    for (struct known *k = all.list; k < all.list + all.count; k++) {
+        const char *own = value_at(s, k, member, at), *other = value_at(s, k, leader, at);
+        k->is_default = own == NULL
+                        || (other != NULL && other != k->configured
+                            && parse(k->spec, other).number != parse(k->spec, own).number);
+        if (own != NULL)
+            k->value = parse(k->spec, own);
+    }
+    const struct log_system *system = s->system;
+    const sim_ns shortest = evaluate_known(&all, system->timeout_min, 0);
+    const sim_ns interval = evaluate_known(&all, system->interval, shortest);
+    struct timeouts t = {.least = shortest > interval ? shortest - interval : 0};
+    t.most = evaluate_known(&all, system->timeout_max, TIME_NONE);
+    t.guessed = evaluate_known(&all, system->timeout, 0) == 0;
+    t.usual = evaluate(&all, system->timeout, 0);
+    t.interval = evaluate(&all, system->interval, 0);
+    t.lease = evaluate(&all, system->lease_timeout, 0);
+    return t;
+}
+
+/* ---- The whole story ------------------------------------------------------------------------- */
+
+bool timing_find(struct story *s)
+{
+    const struct log_system *system = s->system;
+    struct timing *t = &s->timing;
+    struct settings *all = t->settings = arena_take(s->log->arena, sizeof *all);
+    if (all == NULL)
+        return false;
+    all->story = s;
+    collect(all, s->config);
+    (void) evaluate(all, system->timeout, 0);
+    if (all->first != NULL) {
+        t->setting = all->first->name;
+        t->is_time = all->first->value.kind == FORMULA_TIME;
+        t->value = t->least = t->most = all->first->value.number;
+        if (all->guessed)
+            limit_setting(t, all);
+    }
+    t->timeout = evaluate(all, system->timeout, 0);
+    t->fenced = evaluate(all, system->fence, 0) > 0;
+    return true;
+}

@@ -1,0 +1,155 @@
+#include "analysis/logs/tell/database.h"
+
+#include <limits.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "analysis/base/builder.h"
+#include "analysis/logs/tell/narrate.h"
+#include "analysis/store/rows.h"
+#include "sim/metrics.h"
+
+static void put_text(struct row *row, const char *text)
+{
+    if (text != NULL)
+        row_copied_text(row, text);
+    else
+        row_null(row);
+}
+
+static void put_number(struct row *row, bool known, int64_t number)
+{
+    if (known)
+        row_integer(row, number);
+    else
+        row_null(row);
+}
+
+static void put_time(struct row *row, const struct story *s, sim_ns at)
+{
+    put_number(row, at != TIME_NONE, at != TIME_NONE ? at - s->log->begin : 0);
+}
+
+/* Ends a row whose other columns the logs cannot tell. */
+static bool end_row(struct row *row)
+{
+    while (!row->bad && row->next < row->end)
+        row_null(row);
+    return row_end(row);
+}
+
+static bool write_run(struct rows *rows, const struct story *s)
+{
+    char begin[STAMP_TEXT_MAX];
+    struct builder b;
+    narrate_story(builder_open(&b, s->log->arena), s, true, INT_MAX);
+    const char *text = builder_close(&b);
+    const char *parameters
+        = builder_format(s->log->arena, "{\"begin\":\"%s\"}", stamp_write(begin, s->log->begin));
+    if (s->log->arena->failed)
+        return false;
+    struct row row = row_begin(rows, TABLE_RUN);
+    put_text(&row, narrate_scope(s).text);
+    put_text(&row, "");
+    put_text(&row, s->system->system.name);
+    put_text(&row, s->system->system.algorithm->name);
+    row_null(&row); /* seed */
+    put_number(&row, !s->partial, s->log->candidates);
+    put_time(&row, s, s->log->end);
+    put_text(&row, parameters);
+    put_text(&row, text);
+    put_text(&row, CONCLAVE_VERSION);
+    for (int i = 0; i < 3; i++) /* events, messages, trace hash */
+        row_null(&row);
+    put_text(&row, OUTCOME_OBSERVED);
+    if (!end_row(&row))
+        return false;
+    row = row_begin(rows, TABLE_ORIGIN);
+    put_text(&row, "");
+    put_text(&row, "{}");
+    put_text(&row, "{}");
+    return end_row(&row);
+}
+
+static bool write_election(struct rows *rows, const struct story *s, const struct leadership *c,
+                           uint32_t number)
+{
+    struct row row = row_begin(rows, TABLE_ELECTION);
+    row_integer(&row, number);
+    put_text(&row, log_causes[c->cause].trigger);
+    put_text(&row, "won");
+    put_text(&row, c->predecessor != 0 ? s->members[c->predecessor].name : NULL);
+    put_text(&row, s->members[c->member].name);
+    put_number(&row, c->term != NO_TERM, c->term);
+    put_time(&row, s, c->vacant_late ? TIME_NONE : c->vacant);
+    put_time(&row, s, c->started);
+    put_time(&row, s, c->at);
+    return end_row(&row);
+}
+
+static bool write_outage(struct rows *rows, const struct story *s, const struct leadership *c,
+                         uint32_t number)
+{
+    struct row row = row_begin(rows, TABLE_OUTAGE);
+    row_integer(&row, number);
+    put_text(&row, c->cause != LOG_CAUSE_UNKNOWN ? log_causes[c->cause].name : NULL);
+    put_time(&row, s, c->vacant_late ? TIME_NONE : c->vacant);
+    put_time(&row, s, c->at);
+    return end_row(&row);
+}
+
+static bool write_leadership(struct rows *rows, const struct story *s, const struct leadership *c)
+{
+    static const char *const reasons[LOG_CAUSE_COUNT]
+        = {[LOG_CAUSE_TRANSFER] = "transfer",  [LOG_CAUSE_STOP] = "stop",
+           [LOG_CAUSE_CRASH] = "crash",        [LOG_CAUSE_LEASE] = "lease_expired",
+           [LOG_CAUSE_QUORUM] = "lost_quorum", [LOG_CAUSE_OUTBID] = "higher_term"};
+    const bool last = c + 1 == s->leaderships + s->leadership_count;
+    struct row row = row_begin(rows, TABLE_LEADERSHIP);
+    put_text(&row, s->members[c->member].name);
+    put_number(&row, c->term != NO_TERM, c->term);
+    put_time(&row, s, c->at);
+    put_time(&row, s, story_end_of(s, c));
+    put_text(&row, !last           ? (c[1].predecessor != 0 ? reasons[c[1].cause] : NULL)
+                   : s->leaderless ? reasons[s->ending.cause]
+                                   : "run_ended");
+    return end_row(&row);
+}
+
+static bool write_metrics(struct rows *rows, const struct story *s)
+{
+    bool good = true;
+    for (uint32_t i = 0; good && i < metric_count(); i++) {
+        const char *name = metric_infos[i].name;
+        struct row row = row_begin(rows, TABLE_METRIC);
+        row_fixed_text(&row, name);
+        if (!s->partial && strcmp(name, "elections") == 0)
+            row_real_number(&row, story_changes(s));
+        else if (!s->partial && strcmp(name, "elections_per_hour") == 0
+                 && s->log->end > s->log->begin)
+            row_real_number(&row, story_changes(s) * (double) HOUR
+                                      / (double) (s->log->end - s->log->begin));
+        good = end_row(&row);
+    }
+    return good;
+}
+
+static bool write_rows(struct rows *rows, const void *story)
+{
+    const struct story *s = story;
+    uint32_t elections = 0, outages = 0;
+    bool good = write_run(rows, s) && write_metrics(rows, s);
+    for (const struct leadership *c = s->leaderships;
+         good && c < s->leaderships + s->leadership_count; c++) {
+        const bool change = story_is_change(s, c);
+        const bool elected = (change || c->exact) && !story_is_restart(s, c);
+        good = write_leadership(rows, s, c) && (!elected || write_election(rows, s, c, ++elections))
+               && (!change || write_outage(rows, s, c, ++outages));
+    }
+    return good;
+}
+
+bool story_store(const struct story *s, struct store *store)
+{
+    return store_write_observed(store, write_rows, s, s->log->failure);
+}

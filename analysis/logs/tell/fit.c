@@ -1,0 +1,257 @@
+#include "analysis/logs/tell/fit.h"
+
+#include "analysis/base/builder.h"
+#include "analysis/base/phrase.h"
+#include "analysis/base/shell.h"
+#include "analysis/runner/batch.h"
+#include "scenarios/language/text/wording.h"
+
+#define EVENTS_PER_SEED UINT64_C(200000) /* no further run begins after so many for all seeds */
+#define RUN_EVENTS UINT64_C(100000000)   /* a few seconds */
+#define CHANGES_SHARE 5                  /* a run may differ by one of so many changes */
+#define LENGTH_FACTOR 2.5                /* and its harms may be so much shorter */
+
+struct comparison {
+    const struct story *story;
+    sim_ns zero, from;
+    struct fit_runs *trial;
+};
+
+/* As in the story, a master that restarts with its old epoch is no change. */
+static uint32_t count_restarts(const struct run_result *r, sim_ns from, sim_ns until)
+{
+    uint32_t restarts = 0;
+    const struct election_row *highest = NULL;
+    for (const struct election_row *e = r->elections; e < r->elections + r->election_count; e++) {
+        if (e->outcome != ELECTION_WON || e->decided >= until)
+            continue;
+        if (highest != NULL && e->term <= highest->term)
+            restarts += e->decided >= from;
+        else
+            highest = e;
+    }
+    return restarts;
+}
+
+/* The start of a run is no part of the comparison. Nor is the end of a trouble in which the logs
+ * end: the successor of a lost leader, or the last of two leaders. */
+static uint32_t count_changes(const struct comparison *w, const struct run_record *record)
+{
+    const struct story *s = w->story;
+    const sim_ns end = s->ending.noticed != TIME_NONE                 ? s->ending.noticed
+                       : s->harms.of[HARM_TWO_WRITERS].unfinished > 0 ? s->log->end - SECOND
+                                                                      : TIME_NONE;
+    const sim_ns until = end != TIME_NONE ? end - w->zero : record->result.ended_at + 1;
+    if (until <= w->from)
+        return 0;
+    const uint64_t changes = harms_of(record, w->from).of[HARM_LEADER_CHANGES].count
+                             - harms_of(record, until).of[HARM_LEADER_CHANGES].count;
+    return (uint32_t) changes
+           - (s->system->observer != NULL ? count_restarts(&record->result, w->from, until) : 0);
+}
+
+/* A run can have longer outages, because the logs do not show stalls without an election. */
+static enum fit_verdict compare(const struct story *s, const struct harms *run, uint32_t distance,
+                                bool ends_in_outage)
+{
+    if (s->diagnosis.stays_leaderless && !ends_in_outage)
+        return FIT_ENDING;
+    if (LENGTH_FACTOR * run->of[HARM_TWO_WRITERS].seconds < s->harms.of[HARM_TWO_WRITERS].seconds)
+        return FIT_TWO_LEADERS;
+    if (distance > story_changes(s) / CHANGES_SHARE)
+        return FIT_CHANGES;
+    if (harms_have(&s->harms, HARM_OUTAGE)
+        && LENGTH_FACTOR * harms_time_down(run) + 1 < (double) s->total.min / 1e9)
+        return FIT_OUTAGE;
+    return FIT_SAME;
+}
+
+static bool add_run(void *context, const struct run_record *record)
+{
+    const struct comparison *w = context;
+    struct fit_runs *t = w->trial;
+    if (!run_record_is_complete(record))
+        return false;
+    const uint32_t changes = count_changes(w, record), logged = story_changes(w->story);
+    const uint32_t distance = changes > logged ? changes - logged : logged - changes;
+    const struct harms harms = harms_of(record, 0);
+    const enum fit_verdict verdict
+        = compare(w->story, &harms, distance, harms_end_in_outage(record));
+    t->least = t->seeds++ == 0 || changes < t->least ? changes : t->least;
+    t->most = changes > t->most ? changes : t->most;
+    t->distance += distance;
+    t->same += verdict == FIT_SAME;
+    t->misses[verdict] += verdict != FIT_SAME;
+    return true;
+}
+
+bool fit_measure(struct fit_runs *trial, const struct story *s, const struct scenario *scenario,
+                 sim_ns zero, sim_ns from, uint32_t seeds)
+{
+    struct batch batch = {scenario,
+                          {1, seeds},
+                          .events_max = RUN_EVENTS,
+                          .budget = seeds * EVENTS_PER_SEED,
+                          .without_hash = true};
+    *trial = (struct fit_runs){0};
+    const bool good
+        = batch_run(&batch, add_run, &(struct comparison){s, zero, from, trial}, s->log->failure);
+    trial->events = batch.events;
+    return good;
+}
+
+bool fit_is_nearer(const struct fit_runs *a, const struct fit_runs *b)
+{
+    if (a->same * b->seeds != b->same * a->seeds)
+        return a->same * b->seeds > b->same * a->seeds;
+    return a->distance * b->seeds < b->distance * a->seeds;
+}
+
+/* Split votes happen in runs, too. No fault of the scenario stands for the other reasons. */
+const struct log_event *fit_foreign_refusal(const struct story *s)
+{
+    for (const struct period *p = s->periods; p < s->periods + s->period_count; p++) {
+        if (p->refusal == NULL)
+            continue;
+        const enum log_refusal reason = log_pattern(s->log, p->refusal)->refusal;
+        if (p->open
+            || (reason != REFUSAL_NONE && reason != REFUSAL_VOTES && reason != REFUSAL_MAJORITY
+                && p->to - p->from > s->system->patience))
+            return p->refusal;
+    }
+    return NULL;
+}
+
+bool fit_matters(const struct story *s)
+{
+    return harms_worst(&s->harms) != HARM_COUNT && fit_foreign_refusal(s) == NULL
+           && s->diagnosis.mistakes.count == 0;
+}
+
+enum fit_verdict fit_verdict(const struct story *s, const struct fit *fit)
+{
+    const struct fit_runs *t = &fit->runs;
+    if (s->diagnosis.mistakes.count > 0)
+        return FIT_MISTAKE;
+    if (fit_foreign_refusal(s) != NULL)
+        return FIT_REFUSAL;
+    if (t->seeds == 0)
+        return FIT_UNTRIED;
+    if (2 * t->same >= t->seeds)
+        return FIT_SAME;
+    enum fit_verdict usual = FIT_ENDING;
+    for (enum fit_verdict v = usual; v < FIT_VERDICT_COUNT; v++)
+        usual = t->misses[v] > t->misses[usual] ? v : usual;
+    return usual;
+}
+
+/* ---- Words ----------------------------------------------------------------------------------- */
+
+const char *fit_describe(const struct story *s, const struct fit *fit)
+{
+    static const char *const differences[FIT_VERDICT_COUNT]
+        = {[FIT_MISTAKE] = "no simulation has this mistake",
+           [FIT_ENDING] = "the logs end without a leader, and most runs do not",
+           [FIT_REFUSAL] = "it lacks the reason why the failover failed",
+           [FIT_TWO_LEADERS] = "most runs lack the time with two leaders",
+           [FIT_CHANGES] = "most runs have another number of changes",
+           [FIT_OUTAGE] = "most runs have much less time without a leader"};
+    const enum fit_verdict verdict = fit_verdict(s, fit);
+    const struct fit_runs *t = &fit->runs;
+    struct builder b;
+    FILE *out = builder_open(&b, s->log->arena);
+    if (verdict == FIT_UNTRIED)
+        fputs("Conclave cannot tell whether a scenario reproduces the incident: it could not "
+              "simulate these logs in a short time.",
+              out);
+    else if (verdict != FIT_SAME)
+        wording_print(
+            out, &s->log->wording, "The scenario does not reproduce the incident: %s.",
+            wording_text((char[WORDING_TEXT_MAX]){0}, &s->log->wording, differences[verdict]));
+    else if (harms_worst(&s->harms) == HARM_COUNT && !s->leaderless)
+        fputs("The logs show no incident that a scenario could reproduce.", out);
+    else
+        fprintf(out, "The scenario reproduces the incident in %u of %s.", t->same,
+                phrase_counted(t->seeds, "run").text);
+    if (t->seeds > 0
+        && (verdict == FIT_CHANGES || (verdict != FIT_MISTAKE && story_changes(s) + t->most > 0))) {
+        fprintf(out, " The logs show %s; the simulation gives %u",
+                phrase_counted(story_changes(s), "change").text, t->least);
+        if (t->most > t->least)
+            fprintf(out, " to %u", t->most);
+        fprintf(out, " (%s).", phrase_counted(t->seeds, "seed").text);
+    }
+    return builder_close(&b);
+}
+
+const char *fit_describe_guesses(const struct story *s, const struct fit *fit)
+{
+#define READING_WORDS(id, words) words,
+    static const char *const words[] = {READINGS(READING_WORDS)};
+#undef READING_WORDS
+    struct builder b;
+    FILE *out = builder_open(&b, s->log->arena);
+    const char *before = "It assumes ";
+    unsigned count = 0;
+    for (unsigned r = 0; r < READING_COUNT; r++) {
+        if (fit->readings[r] == 0)
+            continue;
+        fputs(count++ == 0 ? before : "; ", out);
+        wording_put(out, &s->log->wording, words[r]);
+        fprintf(out, " (%s)", phrase_counted(fit->readings[r], "time").text);
+    }
+    if (fit->no_pre_vote)
+        fprintf(out, "%sthat pre-vote is off, because a lone member raised its term",
+                count++ == 0 ? before : "; ");
+    if (fit->fitted != NULL)
+        fprintf(out, "%s%s %s, which fits the timing of the logs", count++ == 0 ? before : "; ",
+                s->timing.setting, fit->fitted);
+    else if (fit->defaults)
+        fprintf(out, "%sthe default timeouts", count++ == 0 ? before : "; ");
+    fputs(count > 0 ? "." : "", out);
+    if (fit->guessed > 0)
+        fprintf(out,
+                "%sThe length of %s is an estimate from the election itself. So a good fit proves "
+                "nothing about it, and longer timeouts may not be enough.",
+                count > 0 ? " " : "", phrase_counted(fit->guessed, "stall").text);
+    return builder_close(&b);
+}
+
+void fit_print(FILE *out, const struct story *s, const struct fit *fit, const char *path)
+{
+    const char *guesses = fit_describe_guesses(s, fit);
+    const enum fit_verdict verdict = fit_verdict(s, fit);
+    fprintf(out, "\n%s\n", fit_describe(s, fit));
+    if (*guesses != '\0' && verdict != FIT_MISTAKE)
+        fprintf(out, "%s%s\n", guesses,
+                fit->guessed > 0 ? " `conclave probe` measures real stalls." : "");
+    if (fit->left_out > 0)
+        fprintf(out, "The scenario has no fault for %s; see its comments.\n",
+                phrase_counted(fit->left_out, "change").text);
+    if (fit->defaults || fit->fitted != NULL)
+        fputs("The logs do not show the timeouts; give --config.\n", out);
+    if (verdict == FIT_SAME || verdict == FIT_UNTRIED)
+        fputs("Look for better settings: conclave tune", out);
+    else if (verdict == FIT_MISTAKE)
+        fputs("Correct the mistake first. Until then, `tune` advises no timeouts for", out);
+    else
+        fputs("Advice from this scenario may not fit the incident. Add what is missing to", out);
+    shell_put_word(out, path);
+    fputc('\n', out);
+}
+
+void fit_json(struct json *j, const struct story *s, const struct fit *fit)
+{
+#define FIT_VERDICT_KEY(id, key) key,
+    static const char *const verdicts[] = {FIT_VERDICTS(FIT_VERDICT_KEY)};
+#undef FIT_VERDICT_KEY
+    const struct fit_runs *t = &fit->runs;
+    json_begin(j, "fit", '{');
+    json_text(j, "verdict", verdicts[fit_verdict(s, fit)]);
+    json_number(j, "seeds", t->seeds);
+    json_real(j, "changes_min", t->seeds > 0, t->least);
+    json_real(j, "changes_max", t->seeds > 0, t->most);
+    json_number(j, "lower_bounds", fit->guessed);
+    json_number(j, "left_out", fit->left_out);
+    json_end(j, '}');
+}
