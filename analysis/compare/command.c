@@ -38,15 +38,14 @@ static bool read_table(struct comparison *c, const char *name, struct table *t,
 {
     const struct metric_info *metric = &metric_infos[metric_find(name, strlen(name))];
     const bool read = table_read(c->database, metric, &c->groups, t, failure);
-    const bool of_outages
-        = strncmp(name, "downtime.", 9) == 0 || strncmp(name, "write_outage.", 13) == 0;
-    for (size_t i = 0; read && of_outages && c->harms != NULL && i < t->count; i++) {
+    const bool of_writes = strncmp(name, "write_outage.", 13) == 0;
+    for (size_t i = 0; read && of_writes && c->harms != NULL && i < t->count; i++) {
+        /* Earlier versions did not store that a write outage was open. It begins a little before
+         * or after the outage of the leader. */
         const double remaining = overview_remaining(&c->harms[i]);
-        /* A short outage at the end hardly changes the figures. A write outage begins a little
-         * before or after the outage of the leader. */
-        if (remaining > c->harms[i].of[HARM_OUTAGE].longest
+        if (!t->rows[i].worst.open && remaining > c->harms[i].of[HARM_OUTAGE].longest
             && 2 * t->rows[i].worst.value > remaining)
-            t->rows[i].remaining = remaining;
+            table_leave_open(&t->rows[i]);
     }
     return read;
 }

@@ -107,12 +107,14 @@ static void put_figure(struct printing *p, const struct table *t, size_t index)
     fputs(" & $", p->out);
     if (row->count == 0)
         fputs("\\mbox{--}", p->out);
+    else if (row->at_least)
+        fprintf(p->out, "\\geq %s", caption_number(row->estimate, unit).text);
     else if (t->kind == ESTIMATE_MEAN)
         put_with_margin(p->out, row->estimate,
                         fmax(row->high - row->estimate, row->estimate - row->low), unit);
     else
         fputs(caption_number(row->estimate, unit).text, p->out);
-    if (row->count > 0 && t->kind == ESTIMATE_QUANTILE)
+    if (row->count > 0 && t->kind == ESTIMATE_QUANTILE && !row->at_least && row->high > 0)
         fprintf(p->out, "\\ [%s, %s]",
                 isfinite(row->low) ? caption_number(row->low, unit).text : "?",
                 isfinite(row->high) ? caption_number(row->high, unit).text : "?");

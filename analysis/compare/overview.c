@@ -18,18 +18,20 @@ double overview_remaining(const struct harms *harms)
 
 static struct phrase mean_of(const struct table *t, size_t row)
 {
-    return t->rows[row].count == 0 ? phrase_format("-")
-                                   : phrase_metric(t->metric->unit, t->rows[row].estimate);
+    return t->rows[row].count == 0
+               ? phrase_format("-")
+               : figure_text(t->metric->unit, t->rows[row].estimate, t->rows[row].at_least);
 }
 
 static struct phrase longest_of(const struct harms *harms)
 {
     const struct harm *outage = &harms->of[HARM_OUTAGE];
+    const double remaining = overview_remaining(harms);
     if (flaws_stay_down(harms))
         return phrase_format("stays down");
-    if (outage->remaining > outage->longest)
-        return phrase_format("did not end");
-    return outage->longest > 0 ? phrase_seconds(outage->longest) : phrase_format("-");
+    if (remaining == 0 && outage->longest == 0)
+        return phrase_format("-");
+    return figure_text(UNIT_SECONDS, fmax(outage->longest, remaining), remaining > 0);
 }
 
 static double down_of(const struct overview *o, size_t row)

@@ -4,10 +4,14 @@
 
 #include "analysis/compare/sample.h"
 
+double quantile_spread(size_t count, double share)
+{
+    return NORMAL_95 * sqrt((double) count * share * (1 - share));
+}
+
 struct quantile quantile_95(const double *sorted, size_t count, double share)
 {
-    const double z = 1.959963984540054, n = (double) count;
-    const double spread = z * sqrt(n * share * (1 - share));
+    const double n = (double) count, spread = quantile_spread(count, share);
     const double low = ceil(n * share - spread), high = ceil(n * share + spread);
     struct quantile q = {.value = sample_quantile(sorted, count, share),
                          .low = -(double) INFINITY,

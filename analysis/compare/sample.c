@@ -14,7 +14,7 @@ double sample_mean(const double *values, size_t count)
  * (Abramowitz and Stegun 26.7.5), good to a few thousandths from 3 degrees on. */
 double student_t_95(size_t degrees)
 {
-    const double z = 1.959963984540054, n = (double) degrees;
+    const double z = NORMAL_95, n = (double) degrees;
     if (degrees <= 1)
         return 12.706204736432095;
     if (degrees == 2)

@@ -4,6 +4,9 @@
 
 #include <stddef.h>
 
+#define NORMAL_95                                                                                  \
+    1.959963984540054 /* 95 % of a normal distribution lie within so many deviations */
+
 /* The mean of `count` values; 0 for none. */
 double sample_mean(const double *values, size_t count);
 /* Half the width of the 95 % confidence interval of the mean, by Student's t. Infinite for fewer

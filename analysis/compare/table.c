@@ -32,13 +32,13 @@ bool metric_named(const char *name, size_t length, uint32_t *metric, struct fail
 /* Adds a run's value to its row, or the value of an election. False: out of memory. */
 static bool take(struct table_row *row, const struct stored_value *from, bool of_election)
 {
-    const struct run_value value = {from->value, (uint64_t) from->seed, from->run};
+    const struct run_value value = {from->value, (uint64_t) from->seed, from->run, from->open};
     row->runs += !of_election;
     if (isnan(from->value)) {
-        row->censored += of_election;
         row->without += !of_election;
         return true;
     }
+    row->censored += of_election && from->open;
     return of_election ? ARRAY_APPEND(NULL, row->samples, row->sample_count, value)
                        : ARRAY_APPEND(NULL, row->values, row->count, value);
 }
@@ -57,14 +57,6 @@ static bool take_all(struct table *t, struct selection *values, const struct sto
 
 /* ---- Figures --------------------------------------------------------------------------------- */
 
-static int by_value(const void *a, const void *b)
-{
-    const struct run_value *x = a, *y = b;
-    if (x->value != y->value)
-        return x->value < y->value ? -1 : 1;
-    return (x->run > y->run) - (x->run < y->run);
-}
-
 static int by_seed(const void *a, const void *b)
 {
     const struct run_value *x = a, *y = b;
@@ -73,32 +65,17 @@ static int by_seed(const void *a, const void *b)
     return (x->run > y->run) - (x->run < y->run);
 }
 
-static double *plain_values(const struct run_value *values, size_t count)
+/* Of equal values, the one of the first run. Any open value may yet become the worst one. */
+static struct run_value worst_of(const struct metric_info *metric, const struct ranking *r)
 {
-    double *plain = calloc(count + 1, sizeof *plain);
-    for (size_t i = 0; plain != NULL && i < count; i++)
-        plain[i] = values[i].value;
-    return plain;
-}
-
-static void find_worst(const struct table *t, struct table_row *row)
-{
-    const struct run_value *from = row->sample_count > 0 ? row->samples : row->values;
-    size_t count = row->sample_count > 0 ? row->sample_count : row->count;
-    row->worst = from[0];
-    for (size_t i = 1; i < count; i++)
-        if (t->metric->less_is_better ? from[i].value > row->worst.value
-                                      : from[i].value < row->worst.value)
-            row->worst = from[i];
-}
-
-static void find_mean(enum metric_unit unit, const struct table_row *row, const double *plain,
-                      double *mean, double *low, double *high)
-{
-    double margin = sample_mean_margin(plain, row->count);
-    *mean = sample_mean(plain, row->count);
-    *low = figure_clip(unit, *mean - margin);
-    *high = figure_clip(unit, *mean + margin);
+    struct run_value worst = r->sorted[0];
+    bool open = false;
+    for (size_t i = 0; metric->less_is_better && i < r->count; i++) {
+        worst = r->sorted[i].value > worst.value ? r->sorted[i] : worst;
+        open |= r->sorted[i].open;
+    }
+    worst.open |= open;
+    return worst;
 }
 
 /* "…p90": 0.90 */
@@ -108,63 +85,79 @@ static double share_of(const char *name)
     return dot == NULL || dot[1] != 'p' ? 0.5 : strtod(dot + 2, NULL) / 100;
 }
 
-double figure_clip(enum metric_unit unit, double value)
+struct phrase figure_text(enum metric_unit unit, double value, bool at_least)
 {
-    if (!isfinite(value))
-        return value;
-    return value < 0 ? 0 : unit == UNIT_RATIO && value > 1 ? 1 : value;
+    return phrase_format("%s%s", at_least ? "≥ " : "", phrase_metric(unit, value).text);
 }
 
 struct phrase figure_interval(enum metric_unit unit, double low, double high)
 {
-    return phrase_format("%s .. %s", isfinite(low) ? phrase_metric(unit, low).text : "?",
-                         isfinite(high) ? phrase_metric(unit, high).text : "?");
+    const bool has_low = isfinite(low) && low > 0, has_high = isfinite(high) && high > 0;
+    if (!has_high)
+        return has_low ? phrase_format("%s or more", phrase_metric(unit, low).text)
+                       : (struct phrase){""};
+    if (!isfinite(low))
+        return phrase_format("up to %s", phrase_metric(unit, high).text);
+    return phrase_format("%s .. %s", phrase_metric(unit, low).text, phrase_metric(unit, high).text);
+}
+
+struct phrase figure_with_interval(enum metric_unit unit, struct quantile q)
+{
+    const struct phrase figure = figure_text(unit, q.value, q.at_least);
+    const struct phrase interval = figure_interval(unit, q.low, q.high);
+    const bool repeats_figure = q.at_least && !isfinite(q.high);
+    if (repeats_figure || *interval.text == '\0')
+        return figure;
+    return phrase_format("%s (%s)", figure.text, interval.text);
+}
+
+static struct quantile estimate_of(const struct table *t, const struct table_row *row,
+                                   const struct ranking *ranking)
+{
+    if (t->kind == ESTIMATE_QUANTILE)
+        return estimate_quantile(ranking, share_of(t->metric->name));
+    if (t->kind == ESTIMATE_MAX)
+        return (struct quantile){row->worst.value, row->worst.value, (double) INFINITY,
+                                 row->worst.open};
+    struct quantile mean = estimate_mean(t->metric->unit, row->values, row->count);
+    if (row->censored > 0) { /* earlier versions did not mark the values of such runs */
+        mean.at_least = true;
+        mean.high = (double) INFINITY;
+    }
+    return mean;
 }
 
 static bool compute(const struct table *t, struct table_row *row)
 {
+    struct ranking ranking;
     if (row->count == 0)
         return true;
     qsort(row->values, row->count, sizeof *row->values, by_seed);
-    double *plain = plain_values(row->values, row->count);
-    if (row->sample_count > 0)
-        qsort(row->samples, row->sample_count, sizeof *row->samples, by_value);
-    struct run_value *ranked = NULL;
-    size_t count = row->sample_count;
-    if (count == 0) { /* there are no closed elections, so use the values of the runs */
+    const bool sampled = row->sample_count > 0;
+    if (!ranking_make(&ranking, sampled ? row->samples : row->values,
+                      sampled ? row->sample_count : row->count))
+        return false;
+    row->p50 = estimate_quantile(&ranking, 0.5);
+    row->p99 = estimate_quantile(&ranking, 0.99);
+    row->worst = worst_of(t->metric, &ranking);
+    const struct quantile estimate = estimate_of(t, row, &ranking);
+    row->estimate = estimate.value;
+    row->low = estimate.low;
+    row->high = estimate.high;
+    row->at_least = estimate.at_least;
+    for (size_t i = 0; i < row->count; i++)
+        row->above_zero += row->values[i].value > 0;
+    row->above_zero_share = share_wilson_95(row->above_zero, row->count);
+    if (sampled)
+        memcpy(row->samples, ranking.sorted, row->sample_count * sizeof *row->samples);
+    free(ranking.sorted);
+    return true;
+}
 
-        count = row->count;
-        ranked = calloc(count, sizeof *ranked);
-        if (ranked != NULL) {
-            memcpy(ranked, row->values, count * sizeof *ranked);
-            qsort(ranked, count, sizeof *ranked, by_value);
-        }
-    }
-    double *sorted = plain_values(ranked != NULL ? ranked : row->samples,
-                                  ranked != NULL || row->sample_count > 0 ? count : 0);
-    bool good = plain != NULL && sorted != NULL && (ranked != NULL || row->sample_count > 0);
-    if (good) {
-        row->p50 = quantile_95(sorted, count, 0.5);
-        row->p99 = quantile_95(sorted, count, 0.99);
-        find_worst(t, row);
-        find_mean(t->metric->unit, row, plain, &row->estimate, &row->low, &row->high);
-        struct quantile q = quantile_95(sorted, count, share_of(t->metric->name));
-        if (t->kind == ESTIMATE_QUANTILE) {
-            row->estimate = q.value;
-            row->low = q.low;
-            row->high = q.high;
-        } else if (t->kind == ESTIMATE_MAX) {
-            row->estimate = row->low = row->worst.value;
-            row->high = (double) INFINITY;
-        }
-        for (size_t i = 0; i < row->count; i++)
-            row->above_zero += row->values[i].value > 0;
-        row->above_zero_share = share_wilson_95(row->above_zero, row->count);
-    }
-    free(ranked);
-    free(sorted);
-    free(plain);
-    return good;
+void table_leave_open(struct table_row *row)
+{
+    row->at_least = row->p50.at_least = row->p99.at_least = row->worst.open = true;
+    row->high = row->p50.high = row->p99.high = (double) INFINITY;
 }
 
 static enum estimate_kind kind_of(const char *name)
@@ -254,6 +247,16 @@ bool table_rows_equal(const struct table *t, size_t a, size_t b)
            || (lies_within(x, &t->rows[b]) && lies_within(y, &t->rows[a]));
 }
 
+bool table_row_is_better(const struct table *t, size_t a, size_t b)
+{
+    const struct table_row *x = &t->rows[a], *y = &t->rows[b];
+    if (x->count == 0 || y->count == 0 || table_rows_equal(t, a, b))
+        return false;
+    if (!t->metric->less_is_better)
+        return x->estimate > y->estimate && !y->at_least;
+    return (x->at_least ? x->high : x->estimate) < y->estimate;
+}
+
 const struct table_row *table_find(const struct table *t, const char *variant)
 {
     for (size_t i = 0; variant != NULL && i < t->count; i++)
@@ -272,8 +275,10 @@ struct difference table_difference(const struct table_row *row, const struct tab
     for (size_t i = 0; i < row->count; i++) {
         while (k < base->count && base->values[k].seed < row->values[i].seed)
             k++;
-        if (k < base->count && base->values[k].seed == row->values[i].seed)
-            differences[pairs++] = row->values[i].value - base->values[k].value;
+        if (k == base->count || base->values[k].seed != row->values[i].seed)
+            continue;
+        differences[pairs++] = row->values[i].value - base->values[k].value;
+        d.open |= row->values[i].open || base->values[k].open;
     }
     d.known = pairs >= 2;
     d.mean = sample_mean(differences, pairs);

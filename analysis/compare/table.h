@@ -5,8 +5,8 @@
 #define CONCLAVE_COMPARE_TABLE_H
 
 #include "analysis/base/phrase.h"
+#include "analysis/compare/estimate.h"
 #include "analysis/compare/groups.h"
-#include "analysis/compare/quantile.h"
 #include "analysis/compare/share.h"
 #include "analysis/store/query.h"
 #include "sim/metrics.h"
@@ -26,24 +26,18 @@ enum estimate_kind {
     ESTIMATE_MAX       /* maximum over all elections; no interval */
 };
 
-struct run_value {
-    double value;
-    uint64_t seed;
-    int64_t run; /* its id */
-};
-
 struct table_row {            /* the figures of one group of runs */
     const char *variant;      /* the group's name, borrowed; or NULL */
     struct run_value *values; /* one for each run that has a value, by seed; owned */
     size_t count;
-    struct run_value *samples; /* one for each election, ascending by value; owned */
+    struct run_value *samples; /* one for each election, open ones too, ascending; owned */
     size_t sample_count;
     uint64_t runs;     /* number of runs */
     uint64_t without;  /* number of runs without a value */
     uint64_t censored; /* number of elections that had not ended when their run ended */
-    double remaining;  /* set by the caller: outages lasted so long to the end of a run; or 0 */
 
     double estimate, low, high; /* `low` and `high` are infinite if unknown */
+    bool at_least;              /* open values could make the estimate larger */
     struct quantile p50, p99;   /* over the samples, or over the runs if there are no samples */
     struct run_value worst;
     uint64_t above_zero; /* runs with a value above 0 */
@@ -61,6 +55,7 @@ struct table {
 
 struct difference {
     bool known;
+    bool open; /* it counts open values only up to the end of their runs */
     double mean, margin;
 };
 
@@ -79,19 +74,24 @@ void table_free(struct table *table);
 /* False if the runs are of an earlier version, which did not have the metric. */
 bool table_is_stored(const struct table *table);
 
-/* Moves the end of an interval into the range of possible values: at least 0, and at most 1 for a
- * share.
- */
-double figure_clip(enum metric_unit unit, double value);
-
-/* "170 ms .. 201 ms"; an unknown end is "?". */
+/* "183 ms", or "≥ 40 s". */
+struct phrase figure_text(enum metric_unit unit, double value, bool at_least);
+/* "170 ms .. 201 ms", "170 ms or more", "up to 201 ms"; or "" if the interval says nothing. */
 struct phrase figure_interval(enum metric_unit unit, double low, double high);
+/* "183 ms (170 ms .. 201 ms)" */
+struct phrase figure_with_interval(enum metric_unit unit, struct quantile figure);
+
+/* Declares all figures of the row to be lower bounds. */
+void table_leave_open(struct table_row *row);
 
 /* The estimate of a row. A variant without values, such as outages, has had none: 0. */
 double table_estimate(const struct table_row *row);
 /* Whether the runs show no difference between two rows that matters: each estimate lies within the
  * other's 95 % interval, or they differ by at most 5 %. */
 bool table_rows_equal(const struct table *table, size_t a, size_t b);
+/* Whether both rows have figures that differ so, and `a` has the better one. A lower bound is never
+ * better. */
+bool table_row_is_better(const struct table *table, size_t a, size_t b);
 
 /* The row of a variant, or NULL. */
 const struct table_row *table_find(const struct table *table, const char *variant);

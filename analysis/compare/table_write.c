@@ -22,16 +22,9 @@ static const char *estimate_word(const struct table *t)
     return dot == NULL ? "mean" : dot + 1;
 }
 
-/* "183 ms (170 ms .. 201 ms)" */
-static struct phrase with_interval(enum metric_unit unit, double value, double low, double high)
-{
-    return phrase_format("%s (%s)", phrase_metric(unit, value).text,
-                         figure_interval(unit, low, high).text);
-}
-
 static struct phrase change_of(enum metric_unit unit, struct difference d)
 {
-    const char *doubt = fabs(d.mean) > d.margin ? "" : " (not significant)";
+    const char *doubt = d.open ? " (so far)" : fabs(d.mean) > d.margin ? "" : " (not significant)";
     if (unit == UNIT_RATIO) /* "7 %" could mean 7 % of the old value: say percentage points */
         return phrase_format("%.3g ± %.3g points%s", 100 * d.mean, 100 * d.margin, doubt);
     return phrase_format("%s ± %s%s", phrase_metric(unit, d.mean).text,
@@ -45,10 +38,10 @@ enum column { RUNS, NONE, OPEN, ESTIMATE, P50, P99, WORST, ABOVE_ZERO, CHANGE, C
 
 static struct phrase heading_of(const struct table *t, unsigned column)
 {
-    static const char *const fixed[COLUMNS]
-        = {"runs", "no data", "open", "", "p50", "p99, 95 %", "worst", "above 0", "change"};
+    static const char *const fixed[COLUMNS] = {
+        "runs", "no data", "open", "", "p50", "p99 (95 % interval)", "worst", "above 0", "change"};
     if (column == ESTIMATE)
-        return phrase_format("%s, 95 %%", estimate_word(t));
+        return phrase_format("%s (95 %% interval)", estimate_word(t));
     if (column == CHANGE && t->kind != ESTIMATE_MEAN) /* not the difference of the quantiles */
         return phrase_format("mean change of each run's %s", estimate_word(t));
     return phrase_format("%s", fixed[column]);
@@ -65,17 +58,13 @@ static void fill(const struct table *t, const struct table_row *row, const struc
         cells[ESTIMATE] = phrase_format("no data");
         return;
     }
-    cells[ESTIMATE] = with_interval(unit, row->estimate, row->low, row->high);
-    cells[P50] = phrase_metric(unit, row->p50.value);
-    cells[P99] = with_interval(unit, row->p99.value, row->p99.low, row->p99.high);
-    cells[WORST] = phrase_format("%s (seed %" PRIu64 ")",
-                                 phrase_metric(unit, row->worst.value).text, row->worst.seed);
-    if (row->remaining > 0) { /* an outage without an end has no length */
-        cells[ESTIMATE] = phrase_format("at least %s", phrase_metric(unit, row->estimate).text);
-        cells[P50] = phrase_format("at least %s", phrase_metric(unit, row->p50.value).text);
-        cells[P99] = phrase_format("at least %s", phrase_metric(unit, row->p99.value).text);
-        cells[WORST] = phrase_format("did not end");
-    }
+    cells[ESTIMATE] = figure_with_interval(
+        unit, (struct quantile){row->estimate, row->low, row->high, row->at_least});
+    cells[P50] = figure_text(unit, row->p50.value, row->p50.at_least);
+    cells[P99] = figure_with_interval(unit, row->p99);
+    cells[WORST]
+        = phrase_format("%s (seed %" PRIu64 ")",
+                        figure_text(unit, row->worst.value, row->worst.open).text, row->worst.seed);
     if (!t->of_elections && t->metric->less_is_better)
         cells[ABOVE_ZERO]
             = phrase_format("in %" PRIu64 " %s (%.1f .. %.1f %%)", row->above_zero,
@@ -142,7 +131,7 @@ struct number {
     double value;
 };
 
-#define NUMBERS_MAX 24
+#define NUMBERS_MAX 25
 
 static unsigned numbers_of(const struct table *t, const struct table_row *row,
                            const struct table_row *base, struct number *into)
@@ -173,6 +162,10 @@ static unsigned numbers_of(const struct table *t, const struct table_row *row,
         {"above_zero_high", any, row->above_zero_share.high},
         {"change", d.known, d.mean},
         {"change_margin", d.known, d.margin},
+        {"at_least", any, row->at_least},
+        {"p50_at_least", any, row->p50.at_least},
+        {"p99_at_least", any, row->p99.at_least},
+        {"worst_at_least", any, row->worst.open},
     };
     const unsigned count = sizeof all / sizeof *all;
     _Static_assert(sizeof all / sizeof *all <= NUMBERS_MAX, "room for all numbers");

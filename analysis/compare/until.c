@@ -5,8 +5,6 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
-#include "analysis/compare/quantile.h"
-#include "analysis/compare/sample.h"
 #include "analysis/compare/table.h"
 #include "scenarios/language/text/units.h"
 
@@ -65,89 +63,128 @@ void until_close(struct until *u)
 
 /* ---- Samples --------------------------------------------------------------------------------- */
 
-static void add(struct until *u, struct until_samples *s, double value)
+struct adding {
+    struct until *until;
+    struct until_samples *samples;
+    const struct run_result *result;
+};
+
+static void add(const struct adding *a, double value, bool open)
 {
-    u->out_of_memory |= !ARRAY_APPEND(NULL, s->values, s->count, value);
+    const struct run_value new = {value, a->result->seed, (int64_t) a->result->seed, open};
+    a->until->out_of_memory |= !ARRAY_APPEND(NULL, a->samples->values, a->samples->count, new);
 }
 
-/* Computes the metric's time of one election. False: the election has no such time. */
-static bool time_of(const struct until *u, const struct election_row *row, double *time)
+/* `to` is TIME_NONE if the run ended first. */
+static void add_time(const struct adding *a, sim_ns from, sim_ns to)
 {
-    const char *name = u->metric->name;
-    sim_ns from = strncmp(name, "election_time.", 14) == 0 ? row->started : row->vacant;
-    sim_ns to = strncmp(name, "detection_time.", 15) == 0 ? row->started : row->decided;
-    if (from == TIME_NONE || to == TIME_NONE || to < from
-        || (row->outcome == ELECTION_FAILED && to == row->decided))
-        return false;
-    *time = (double) (to - from) / 1e9;
-    return true;
+    const sim_ns end = to == TIME_NONE ? a->result->ended_at : to;
+    if (from != TIME_NONE && end >= from)
+        add(a, (double) (end - from) / 1e9, to == TIME_NONE);
+}
+
+static bool is_about(const struct adding *a, const char *prefix)
+{
+    return strncmp(a->until->metric->name, prefix, strlen(prefix)) == 0;
+}
+
+static void add_elections(const struct adding *a)
+{
+    const struct run_result *r = a->result;
+    const bool from_candidacy = is_about(a, "election_time.");
+    for (const struct election_row *e = r->elections; e < r->elections + r->election_count; e++)
+        if (is_about(a, "detection_time."))
+            add_time(a, e->vacant, e->started);
+        else if (e->outcome != ELECTION_FAILED)
+            add_time(a, from_candidacy ? e->started : e->vacant, e->decided);
+    if (!from_candidacy)
+        add_time(a, r->vacant_since, TIME_NONE);
+}
+
+static void add_outages(const struct adding *a)
+{
+    for (uint32_t i = 1; i < a->result->outage_count; i++) {
+        const struct outage_row *o = &a->result->outages[i];
+        add_time(a, o->begin, o->open ? TIME_NONE : o->end);
+    }
+}
+
+static void add_write_outages(const struct adding *a)
+{
+    const struct client_view *v = a->result->clients;
+    for (uint32_t i = 0; i < v->outage_count; i++) {
+        const bool open = v->outage_is_open && i + 1 == v->outage_count;
+        add_time(a, v->outages[i].begin, open ? TIME_NONE : v->outages[i].end);
+    }
 }
 
 void until_add(struct until *u, unsigned variant, const struct run_record *record)
 {
-    struct until_samples *s = &u->variants[variant];
+    const struct adding a = {u, &u->variants[variant], &record->result};
     const struct metric_value *m = &record->result.metrics[u->metric - metric_infos];
-    double time;
-    if (!u->of_elections) {
-        if (m->defined)
-            add(u, s, m->lo);
+    if (!m->defined)
         return;
-    }
-    for (uint32_t i = 0; i < record->result.election_count; i++)
-        if (time_of(u, &record->result.elections[i], &time))
-            add(u, s, time);
+    /* An open value would leave a mean without an upper end for good, so it counts as it is. */
+    if (!u->of_elections)
+        add(&a, m->lo, false);
+    else if (is_about(&a, "downtime."))
+        add_outages(&a);
+    else if (is_about(&a, "write_outage."))
+        add_write_outages(&a);
+    else
+        add_elections(&a);
+    a.samples->open |= m->unbounded || m->hi > m->lo;
 }
 
 /* ---- Figures --------------------------------------------------------------------------------- */
 
-static int by_value(const void *a, const void *b)
+static struct quantile figure_of(struct until *u, const struct until_samples *s)
 {
-    double x = *(const double *) a, y = *(const double *) b;
-    return (x > y) - (x < y);
-}
-
-static struct quantile figure_of(const struct until *u, const struct until_samples *s)
-{
-    const double endless = (double) INFINITY;
+    struct quantile q = {.low = -(double) INFINITY, .high = (double) INFINITY};
+    struct ranking ranking;
     if (s->count == 0)
-        return (struct quantile){0, -endless, endless};
-    if (u->of_elections) {
-        double share = strtod(strrchr(u->metric->name, '.') + 2, NULL) / 100;
-        return quantile_95(s->values, s->count, share);
+        return q;
+    if (!u->of_elections) {
+        q = estimate_mean(u->metric->unit, s->values, s->count);
+        q.at_least = s->open;
+    } else if (ranking_make(&ranking, s->values, s->count)) {
+        q = estimate_quantile(&ranking, strtod(strrchr(u->metric->name, '.') + 2, NULL) / 100);
+        free(ranking.sorted);
+    } else {
+        u->out_of_memory = true;
     }
-    double mean = sample_mean(s->values, s->count);
-    double margin = sample_mean_margin(s->values, s->count);
-    return (struct quantile){mean, mean - margin, mean + margin};
+    return q;
 }
 
+/* More runs do not help a figure of 0, because every share of it is 0. Nor do they give an upper
+ * end to outages that do not end. */
 static bool is_tight(const struct until *u, struct quantile q)
 {
-    return isfinite(q.low) && isfinite(q.high)
-           && (q.high - q.low) / 2 <= u->tightness * fabs(q.value);
+    if (!isfinite(q.low))
+        return false;
+    if (q.value == 0 && !u->of_elections)
+        return true;
+    if (q.at_least && !isfinite(q.high))
+        return q.value - q.low <= u->tightness * q.value;
+    return (q.high - q.low) / 2 <= u->tightness * q.value;
 }
 
 bool until_reached(struct until *u)
 {
     bool reached = true;
-    for (unsigned i = 0; i < u->variant_count; i++) {
-        struct until_samples *s = &u->variants[i];
-        if (u->of_elections && s->count > 0)
-            qsort(s->values, s->count, sizeof *s->values, by_value);
-        reached = reached && is_tight(u, figure_of(u, s));
-    }
+    for (unsigned i = 0; reached && i < u->variant_count; i++)
+        reached = is_tight(u, figure_of(u, &u->variants[i]));
     return reached;
 }
 
-void until_tell(const struct until *u, char *const *names, FILE *out)
+void until_tell(struct until *u, char *const *names, FILE *out)
 {
     for (unsigned i = 0; i < u->variant_count; i++) {
-        struct quantile q = figure_of(u, &u->variants[i]);
-        const enum metric_unit unit = u->metric->unit;
+        const struct quantile q = figure_of(u, &u->variants[i]);
         const size_t count = u->variants[i].count;
-        fprintf(out, "  %s %s (%s) of %zu %s%s%s%s: %s\n", u->metric->name,
-                phrase_metric(unit, q.value).text,
-                figure_interval(unit, figure_clip(unit, q.low), figure_clip(unit, q.high)).text,
-                count, u->of_elections ? "election" : "run", plural(count, "", "s"),
+        fprintf(out, "  %s %s of %zu %s%s%s%s: %s\n", u->metric->name,
+                count == 0 ? "-" : figure_with_interval(u->metric->unit, q).text, count,
+                u->of_elections ? "election" : "run", plural(count, "", "s"),
                 *names[i] == '\0' ? "" : ", ", names[i],
                 is_tight(u, q) ? "narrow enough" : "not narrow enough yet");
     }

@@ -6,12 +6,13 @@
 
 #include "analysis/base/failure.h"
 #include "analysis/base/json.h"
+#include "analysis/compare/estimate.h"
 #include "analysis/runner/run_one.h"
 
 struct until_samples {
-    double
-        *values; /* one for each election if the metric is a quantile, else for each run; owned */
+    struct run_value *values; /* of each election for a quantile, else of each run; owned */
     size_t count;
+    bool open; /* the value of a run was only a lower bound */
 };
 
 struct until {
@@ -32,7 +33,7 @@ void until_add(struct until *until, unsigned variant, const struct run_record *r
 /* Whether the 95 % interval of every variant is narrow enough. */
 bool until_reached(struct until *until);
 /* Prints a line for each variant: the figure, its interval, and whether that is narrow enough. */
-void until_tell(const struct until *until, char *const *names, FILE *out);
+void until_tell(struct until *until, char *const *names, FILE *out);
 /* Writes the same as the JSON member `until`. An unknown bound is null. */
 
 void until_write_json(struct until *until, char *const *names, struct json *j);

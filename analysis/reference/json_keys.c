@@ -168,6 +168,10 @@ static const struct json_key {
     {NULL, "[].variants[].worst_seed", "its seed"},
     {NULL, "[].variants[].change", "with --baseline: difference to the baseline"},
     {NULL, "[].variants[].change_margin", "half the width of the 95 % interval of that difference"},
+    {NULL, "[].variants[].at_least", "1 if open times could make `estimate` larger, else 0"},
+    {NULL, "[].variants[].p50_at_least", "the same for `p50`"},
+    {NULL, "[].variants[].p99_at_least", "the same for `p99`"},
+    {NULL, "[].variants[].worst_at_least", "the same for `worst`"},
 
     {"compare --against OLD", "passed", "whether no figure got worse"},
     {NULL, "verdict", "the answer in one sentence"},

@@ -48,7 +48,7 @@ static const char *note_of(struct arena *arena, const struct column_tables *tabl
 {
     const struct table *t = &tables->of[figure];
     const struct table_row *row = &t->rows[index];
-    const bool bounded = isfinite(row->low) || isfinite(row->high);
+    const bool bounded = *figure_interval(t->metric->unit, row->low, row->high).text != '\0';
     const bool open = t->of_elections && row->censored > 0;
     const bool two = columns_flattery(tables, figure, index) == FLATTERY_TWO_WRITERS;
     const struct harms *h = &tables->harms[index];
@@ -80,11 +80,8 @@ static void add_figure(struct grid *g, const struct column_tables *tables, size_
                   .note = flattery == FLATTERY_TWO_WRITERS ? "(with two writers)" : NULL);
         return;
     }
-    /* The mean of a run counts an open outage up to the end of that run. */
-    const bool at_least
-        = t->kind == ESTIMATE_MEAN && columns[figure].part == PART_DOWNTIME && row->censored > 0;
     GRID_CELL(g,
-              .text = builder_format(g->arena, "%s%s", at_least ? "≥ " : "",
+              .text = builder_format(g->arena, "%s%s", row->at_least ? "≥ " : "",
                                      phrase_metric(t->metric->unit, row->estimate).text),
               .order = builder_format(g->arena, "%.12g", row->estimate), .bold = true,
               .mark = mark_of(tables, figure, index),

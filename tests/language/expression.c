@@ -292,3 +292,14 @@ Test(expression, an_expression_knows_the_units_of_its_metrics)
     cr_expect_not(expression_has_unit(e, UNIT_SECONDS));
     expression_free(e);
 }
+
+Test(expression, not_treats_a_missing_value_as_its_plain_opposite_does)
+{
+    struct metric_value *metrics = zero_metrics();
+    *metric(metrics, "downtime.max") = (struct metric_value){0};
+    cr_expect_eq(truth_of("not (downtime.max > 5s)", metrics), TRUTH_TRUE);
+    cr_expect_eq(truth_of("not not (downtime.max <= 5s)", metrics), TRUTH_TRUE);
+    cr_expect_eq(truth_of("not (downtime.max > 5s or elections > 0)", metrics), TRUTH_TRUE);
+    cr_expect_eq(truth_of("not (downtime.max > 5s or elections == 0)", metrics), TRUTH_FALSE);
+    cr_expect_not(shows("not (downtime.max > 5s)", metrics));
+}

@@ -75,10 +75,10 @@ grep -q '<details open><summary>Details: <b>bully' "$work/writers.html" || fail 
 front=$("$conclave" plot "$work/writers.db" --kind trade-off --x availability --y availability --csv - | cut -d, -f8,10 | paste -sd ' ')
 [ "$front" = 'best,label 1,"raft" 0,"bully"' ] || fail "two writers are on the Pareto front: $front"
 
-# An outage that lasts to the end of its run has no length.
+# An outage that lasts to the end of its run has only a lower bound.
 "$conclave" sweep - --seeds 1..3 --quiet --db "$work/down.db" <<< '{duration: 60s, cluster: {nodes: 3}, algorithm: raft, faults: [{at: 23s, crash: [n1, n2, n3]}]}' 2> "$work/log"
 "$conclave" report "$work/down.db" -o "$work/down.html"
-[ "$(grep -o 'data-label="downtime, [^/]*did not end' "$work/down.html" | wc -l)" = 2 ] || fail "an open outage has a length in the table"
+[ "$(grep -o 'data-label="downtime, [^/]*<b>≥ 37 s' "$work/down.html" | wc -l)" = 2 ] || fail "an open outage is no bound in the table"
 if grep -E '(longest|median|worst value|up to|all runs:) 37 s' "$work/down.html"; then fail "an open outage has a length"; fi
 
 # The worst run is that with the longest outage. Each variant is shown with its seed.

@@ -6,23 +6,33 @@
 struct selection select_values(struct database *d, const char *metric, struct stored_value *row,
                                struct failure *failure)
 {
-    selected_columns columns
-        = {INTO(&row->run, "run_id"), INTO(&row->seed, "seed"), INTO(&row->value, "value")};
+    selected_columns columns = {INTO(&row->run, "run_id"), INTO(&row->seed, "seed"),
+                                INTO(&row->value, "value"), INTO(&row->open, "0")};
     return selection_open(
         d, columns, ALL_RUNS, failure,
         "run CROSS JOIN metric ON run.id = run_id WHERE metric.name = %Q ORDER BY run.id", metric);
 }
 
+/* The leader is lost at the end of the run, and no election has the row for that time. */
+#define OR_VACANCY(unless)                                                                         \
+    " UNION ALL SELECT run_id, begin_ns, NULL FROM outage o CROSS JOIN run ON id = run_id"         \
+    " WHERE number > 0 AND end_ns = duration_ns AND NOT EXISTS (SELECT 1 FROM election e"          \
+    " WHERE e.run_id = o.run_id AND (" unless "))"
+
+/* Each query has the columns run_id, since and till. A time that has not ended has no `till`. */
 static const struct sampled {
-    const char *prefix, *table, *value, *condition;
+    const char *prefix, *times;
 } sampled[] = {
-    {"election_time.", "election", "(decided_ns - started_ns) / 1e9",
-     "election.outcome <> 'failed'"},
-    {"detection_time.", "election", "(started_ns - vacant_ns) / 1e9", "started_ns >= vacant_ns"},
-    {"downtime.", "outage", "CASE WHEN end_ns < duration_ns THEN (end_ns - begin_ns) / 1e9 END",
-     "number > 0"},
-    {"failover_time.", "election", "(decided_ns - vacant_ns) / 1e9",
-     "vacant_ns IS NOT NULL AND election.outcome <> 'failed'"},
+    {"election_time.", "SELECT run_id, started_ns AS since, decided_ns AS till FROM election"
+                       " WHERE outcome <> 'failed'"},
+    {"detection_time.",
+     "SELECT run_id, vacant_ns AS since, started_ns AS till FROM election"
+     " WHERE started_ns >= vacant_ns" OR_VACANCY("outcome = 'open' OR started_ns >= begin_ns")},
+    {"downtime.", "SELECT run_id, begin_ns AS since, nullif(end_ns, duration_ns) AS till"
+                  " FROM outage CROSS JOIN run ON id = run_id WHERE number > 0"},
+    {"failover_time.", "SELECT run_id, vacant_ns AS since, decided_ns AS till FROM election"
+                       " WHERE vacant_ns IS NOT NULL AND outcome <> 'failed'" OR_VACANCY(
+                           "outcome = 'open' AND vacant_ns IS NOT NULL")},
 };
 
 bool select_samples(struct database *d, const char *metric, struct stored_value *row,
@@ -32,11 +42,11 @@ bool select_samples(struct database *d, const char *metric, struct stored_value 
         const struct sampled *s = &sampled[i];
         if (strncmp(metric, s->prefix, strlen(s->prefix)) != 0)
             continue;
-        selected_columns columns
-            = {INTO(&row->run, "run_id"), INTO(&row->seed, "seed"), INTO(&row->value, s->value)};
+        selected_columns columns = {INTO(&row->run, "run_id"), INTO(&row->seed, "seed"),
+                                    INTO(&row->value, "(ifnull(till, duration_ns) - since) / 1e9"),
+                                    INTO(&row->open, "till IS NULL")};
         *samples = selection_open(d, columns, ALL_RUNS, failure,
-                                  "run JOIN %s ON run.id = run_id WHERE %s ORDER BY run.id",
-                                  s->table, s->condition);
+                                  "(%s) CROSS JOIN run ON id = run_id ORDER BY run_id", s->times);
         return true;
     }
     return false;

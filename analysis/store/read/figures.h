@@ -7,12 +7,13 @@
 struct stored_value {
     int64_t run, seed;
     double value;
+    bool open; /* the run ended first, so the value is only a lower bound */
 };
 /* A row for each run that has the metric, by run. */
 struct selection select_values(struct database *d, const char *metric, struct stored_value *row,
                                struct failure *failure);
-/* The single times behind a metric such as `downtime.p99`, by run; NAN for one that had not ended.
- * False: the metric has no such times, and *samples was not opened. */
+/* The single times behind a metric such as `downtime.p99`, by run. False: the metric has no such
+ * times, and *samples was not opened. */
 bool select_samples(struct database *d, const char *metric, struct stored_value *row,
                     struct selection *samples, struct failure *failure);
 /* For each run, the time in which an old leader only believed that it led. */

@@ -125,9 +125,10 @@ static enum truth decide(const struct term *t, const struct metric_value *metric
 {
     if (term_compares(t))
         return compare(t, metrics, nothing);
-    enum truth a = decide(t->left, metrics, nothing);
+    /* Without a value, `not (x > 1)` is whatever `x <= 1` is. */
     if (t->kind == TERM_NOT)
-        return opposite(a);
+        return opposite(decide(t->left, metrics, opposite(nothing)));
+    enum truth a = decide(t->left, metrics, nothing);
     enum truth b = decide(t->right, metrics, nothing);
     enum truth decisive = t->kind == TERM_AND ? TRUTH_FALSE : TRUTH_TRUE;
     if (a == decisive || b == decisive)
