@@ -88,6 +88,45 @@ struct outage_row {
     bool open; /* the run ended first: `end` is the run's end */
 };
 
+/* X(NAME, word in the database): why a fault missed. */
+#define FAULT_MISSES(X)                                                                            \
+    X(NONE, "")                       /* it hit */                                                 \
+    X(NO_LEADER_YET, "no_leader_yet") /* it needs a leader, and no node had led so far */          \
+    X(NO_LEADER, "no_leader")         /* it needs a leader, and came between two leaders */        \
+    X(NOBODY, "nobody")               /* another selector matched no node */                       \
+    X(DOWN, "down")                   /* it needs a process, and all its nodes were down */        \
+    X(NO_LINK, "no_link")             /* it had the same nodes on both sides */                    \
+    X(LEADS, "leads")                 /* it needs a follower, and selected the leader */           \
+    X(IGNORED, "ignored")             /* the algorithm did not react to it */                      \
+    X(TOO_LATE, "too_late")           /* it never began, so it has no fault_row */
+#define MISS_ENUM(name, word) MISS_##name,
+enum fault_miss { FAULT_MISSES(MISS_ENUM) };
+#undef MISS_ENUM
+extern const char *const fault_miss_names[]; /* NULL at the end */
+
+/* The place in the scenario that a fault comes from. */
+enum entry_list { ENTRY_FAULTS, ENTRY_CHAOS, ENTRY_HICCUPS, ENTRY_STEPS };
+extern const char *const entry_list_names[]; /* their keys; NULL at the end */
+struct fault_entry {
+    enum entry_list list;
+    uint32_t index; /* in the list, from 0 */
+};
+struct scenario;
+/* The entry of a fault_row with this `spec`. */
+struct fault_entry fault_entry_of(const struct scenario *s, uint32_t spec);
+
+#define FAULT_KIND_ANY UINT32_MAX /* of `chaos` as a whole */
+
+/* An entry that missed at least once, or that never began. */
+struct miss_row {
+    struct fault_entry entry;
+    uint32_t kind;          /* index into fault_kinds[], or FAULT_KIND_ANY */
+    bool timed;             /* the fault has `at` */
+    enum fault_miss reason; /* of its first miss */
+    sim_ns at;              /* of its first miss; TIME_NONE if it never began and has no set time */
+    uint32_t missed, hit;   /* occurrences; a timed fault that never began has missed once */
+};
+
 struct fault_row {
     uint32_t kind;                       /* index into fault_kinds[] */
     uint32_t spec;                       /* index into scenario faults; fault_count + i for chaos */
@@ -97,6 +136,7 @@ struct fault_row {
      * their rows, so it can exceed the row's index: see result_fault(). */
     uint32_t occurrence;
     bool harmless; /* during the run: a hiccup that has caused nothing so far */
+    enum fault_miss miss;
 };
 
 struct traffic_row { /* one for each message kind of the algorithm, in its order */
@@ -123,6 +163,12 @@ struct metric_value {
     bool unbounded; /* hi is infinite */
     double lo, hi;  /* base units: seconds, 1, per hour */
 };
+
+/* Whether the value is only a lower bound, because the run ended first. */
+static inline bool metric_is_open(const struct metric_value *value)
+{
+    return value->defined && (value->unbounded || value->lo < value->hi);
+}
 
 enum world_status {
     WORLD_RUNNING,
@@ -214,10 +260,23 @@ struct run_result {
     const struct stale_write_row *stale_writes; /* in the order of their first writes */
     uint32_t stale_write_count;
     bool lacks_hash; /* the world has the option `without_hash` */
+    const struct miss_row *misses; /* in the order of the entries */
+    uint32_t miss_count;
 };
 
 /* The row of the fault that record.fault names. NULL for 0, and for a hiccup without a row. */
 const struct fault_row *result_fault(const struct run_result *r, uint32_t fault);
+
+/* The value of the metric missed_faults. */
+uint64_t result_missed_faults(const struct run_result *r);
+/* Whether a fault with `at` hit nobody, or never began. */
+bool result_missed_timed_fault(const struct run_result *r);
+
+/* Whether the cluster never had a usable leader. */
+static inline bool result_never_led(const struct run_result *r)
+{
+    return r->outage_count > 0 && r->outages[0].open;
+}
 
 #ifdef __cplusplus
 }

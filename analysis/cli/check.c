@@ -2,7 +2,7 @@
 #include "analysis/runner/check.h"
 #include "analysis/cli/requests.h"
 
-static const struct cli_option option_strict
+static const struct cli_option option_strict_warnings
     = {"--strict", VALUE_FLAG, FILE_NONE, NULL, "exit with status 1 if there are warnings, for CI"};
 
 static enum exit_status run(struct cli *cli)
@@ -11,7 +11,7 @@ static enum exit_status run(struct cli *cli)
         .load = cli_load_request(cli),
         .json = cli_given(cli, &option_json),
         .quiet = cli_given(cli, &option_quiet),
-        .strict = cli_given(cli, &option_strict),
+        .strict = cli_given(cli, &option_strict_warnings),
     };
     return check_variants(&request);
 }
@@ -39,6 +39,6 @@ const struct command check_command = {
       "and the nearest valid name.",
     .example = "conclave check my-cluster.yaml",
     .options = OPTIONS(TAKES(option_set), TAKES(option_json), TAKES(option_quiet),
-                       TAKES(option_strict), TAKES_PLUGINS),
+                       TAKES(option_strict_warnings), TAKES_PLUGINS),
     .run = run,
 };

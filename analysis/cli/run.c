@@ -30,6 +30,7 @@ static enum exit_status run(struct cli *cli)
         .trace = cli_text(cli, &option_trace),
         .json = cli_given(cli, &option_json),
         .all = cli_given(cli, &option_all),
+        .strict = cli_given(cli, &option_strict),
         .quiet = cli_given(cli, &option_quiet),
     };
     return run_scenario(&request);
@@ -45,11 +46,14 @@ const struct command run_command = {
     .details = "SCENARIO is a file, - for standard input, or the name of a shipped scenario.\n"
                "The summary has the main metrics, and those that the expectations name. --all adds "
                "the other metrics and a table of the elections.\n"
+               "--strict also fails a run in which a fault hit nobody, that never had a leader, or "
+               "that ended during an outage.\n"
                "--db adds the run to a database. The database may already hold other runs.",
     .example = "conclave run quickstart --seed 7 --set raft.pre_vote=true --db results.db",
-    .options = OPTIONS(TAKES(option_seed), TAKES(option_set), TAKES(option_variant),
-                       TAKES(option_db), TAKES(option_max_events), TAKES(option_max_memory),
-                       TAKES(option_json), TAKES(option_quiet), TAKES(option_all),
-                       TAKES(option_junit), TAKES(option_trace), TAKES_PLUGINS),
+    .options
+    = OPTIONS(TAKES(option_seed), TAKES(option_set), TAKES(option_variant), TAKES(option_db),
+              TAKES(option_max_events), TAKES(option_max_memory), TAKES(option_json),
+              TAKES(option_quiet), TAKES(option_all), TAKES(option_junit), TAKES(option_strict),
+              TAKES(option_trace), TAKES_PLUGINS),
     .run = run,
 };

@@ -27,6 +27,8 @@
     X(json, "--json", VALUE_FLAG, FILE_PRINTED, NULL, "print the result as JSON")                  \
     X(quiet, "--quiet", VALUE_FLAG, FILE_NONE, NULL, "print only problems")                        \
     X(all, "--all", VALUE_FLAG, FILE_NONE, NULL, "print all details")                              \
+    X(strict, "--strict", VALUE_FLAG, FILE_NONE, NULL,                                             \
+      "exit with status 1 also if something was not tested, or cannot be told")                    \
     X(junit, "--junit", VALUE_TEXT, FILE_WRITTEN, "FILE",                                          \
       "write JUnit XML, with a test case for each expectation")                                    \
     X(trace, "--trace", VALUE_TEXT, FILE_WRITTEN, "FILE",                                          \

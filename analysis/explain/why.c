@@ -8,6 +8,7 @@
 #include "analysis/base/phrase.h"
 #include "analysis/base/phrase_node.h"
 #include "analysis/base/text.h"
+#include "analysis/base/untested.h"
 #include "analysis/explain/explain.h"
 #include "analysis/explain/headline.h"
 #include "analysis/explain/printed.h"
@@ -246,8 +247,11 @@ static void print_calm(const struct run_record *record)
         return;
     }
     text_printf("After the start, the run had no election and no outage");
-    if (record->result.fault_count > 0)
-        text_printf(", despite %s", phrase_counted(record->result.fault_count, "fault").text);
+    uint32_t hits = 0;
+    for (uint32_t i = 0; i < record->result.fault_count; i++)
+        hits += record->result.faults[i].miss == MISS_NONE;
+    if (hits > 0)
+        text_printf(", despite %s", phrase_counted(hits, "fault").text);
     text_printf(".\n\n");
 }
 
@@ -478,6 +482,17 @@ static bool tell_all(const struct why_request *request, const struct subject *su
     return tell_cure(request, record, NULL, &(struct prevention){0}, failure);
 }
 
+static void print_untested(const struct run_record *record)
+{
+    const bool has_misses = untested_print_misses(text_out(), record);
+    const bool is_cut_short = !run_record_is_complete(record);
+    if (is_cut_short)
+        text_printf("A limit ended the run early, at %s.\n",
+                    phrase_instant(record->result.ended_at).text);
+    if (has_misses || is_cut_short)
+        text_line("");
+}
+
 static bool tell(const struct why_request *request, const struct subject *subject,
                  struct failure *failure)
 {
@@ -485,11 +500,14 @@ static bool tell(const struct why_request *request, const struct subject *subjec
     const bool is_plain = !request->json && request->election == NULL && request->outage == NULL
                           && request->violation == NULL;
     advise_of_mistakes(text_err(), subject->scenario);
-    const bool good
+    bool good
         = run_once(subject->scenario, subject->seed, subject->events_max, NULL, &record, failure)
-          && run_find_outlook(&record, failure)
-          && (is_plain ? tell_all(request, subject, &record, failure)
-                       : tell_run(request, subject, &record, failure));
+          && run_find_outlook(&record, failure);
+    if (good && !request->json)
+        print_untested(&record);
+    good = good
+           && (is_plain ? tell_all(request, subject, &record, failure)
+                        : tell_run(request, subject, &record, failure));
     run_record_free(&record);
     return good;
 }

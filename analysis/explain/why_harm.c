@@ -2,6 +2,7 @@
 
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
+#include "analysis/base/untested.h"
 #include "analysis/harm/words.h"
 
 void why_harm_print(const struct run_record *record, enum harm_kind harm)
@@ -68,5 +69,7 @@ void why_harm_print_story(const struct run_record *record, const struct story *s
 void why_harm_json(const struct run_record *record, struct json *j)
 {
     const struct harms harms = harms_of(record, 0);
+    const struct untested untested = untested_of(record);
     harms_write_json(j, &harms);
+    untested_put(j, &untested);
 }

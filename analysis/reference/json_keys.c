@@ -16,6 +16,17 @@
     {NULL, "harms[].remaining", "seconds from an incident to the end, if it lasted; or null"}, \
     {NULL, "harms[].by_design", "whether the system accepts this harm"}, \
     {NULL, "harms[].restless_runs", "of stays_down: runs with a storm, which still serve; else 0"}
+/* `at` is "", or the path of the object that has the key "untested", with its dot. */
+#define UNTESTED_KEYS(at) \
+    {NULL, at "untested.runs", "number of runs that are counted in any of the next four keys"}, \
+    {NULL, at "untested.missed", "runs in which a whole entry of `faults` or `steps` never hit"}, \
+    {NULL, at "untested.open", "runs that ended during an outage or a write outage"}, \
+    {NULL, at "untested.ended_early", "runs that a limit or a broken rule stopped"}, \
+    {NULL, at "untested.never_led", "runs that never had a usable leader"}, \
+    {NULL, at "untested.faults[].entry", "an entry that never hit, such as faults.0 or chaos"}, \
+    {NULL, at "untested.faults[].kind", "kind of its faults, or null"}, \
+    {NULL, at "untested.faults[].reason", "as in the table conclave_miss of a database"}, \
+    {NULL, at "untested.faults[].runs", "number of runs in which it never hit for this reason"}
 #define FINDING_KEYS \
     {NULL, "findings[].finding", "what is wrong, in words; what is not normal comes first"}, \
     {NULL, "findings[].kind", "timeout, calm, scenario, failure, warning or checklist"}, \
@@ -56,6 +67,7 @@ static const struct json_key {
     {NULL, "trace_hash", "16 hexadecimal digits; equal hashes mean equal runs"},
     {NULL, "passed", "whether all expectations passed"},
     HARM_KEYS,
+    UNTESTED_KEYS(""),
     {NULL, "elections[].number", "from 1"},
     {NULL, "elections[].trigger", "what began the election: see `conclave describe summary`"},
     {NULL, "elections[].outcome", "won, failed, or open if the run ended first"},
@@ -80,10 +92,12 @@ static const struct json_key {
     {NULL, "outages[].cause", "why the cluster had no usable leader"},
     {NULL, "outages[].begin_ns", "when the cluster lost its usable leader"},
     {NULL, "outages[].end_ns", "when the cluster had a usable leader again, or the run's end"},
+    {NULL, "outages[].open", "whether the run ended before the outage"},
     {NULL, "faults[].kind", "see `conclave list faults`"},
     {NULL, "faults[].target", "nodes that the fault hit"},
     {NULL, "faults[].begin_ns", "begin of the fault"},
     {NULL, "faults[].end_ns", "end of the fault; equal to begin_ns if the fault has no length"},
+    {NULL, "faults[].hit", "false if the fault missed"},
     {NULL, "ended_processes[].node", "a node whose process ended by itself"},
     {NULL, "ended_processes[].at_ns", "when"},
     {NULL, "ended_processes[].why", "the reason that the algorithm gave"},
@@ -190,6 +204,7 @@ static const struct json_key {
     {NULL, "variants[].figures[].reason", "the rule that decided instead of the test, or null"},
 
     {"why", "election", "number of the election"},
+    UNTESTED_KEYS(""),
     {NULL, "trigger", "as `run` shows it"},
     {NULL, "cause", "root cause: see `conclave describe causes`"},
     {NULL, "role", "first leader, successor of a lost leader, or challenger of a healthy one"},

@@ -6,6 +6,7 @@
 #include "analysis/base/output.h"
 #include "analysis/base/progress.h"
 #include "analysis/base/text.h"
+#include "analysis/base/untested.h"
 #include "analysis/runner/advise.h"
 #include "analysis/runner/load.h"
 #include "analysis/runner/repeat.h"
@@ -57,6 +58,23 @@ static bool tell(const struct run_request *request, const struct run_record *rec
     return whole;
 }
 
+/* The summary, or the list of failures, has named the misses and an early end. */
+static enum exit_status judge_strictly(const struct run_request *request,
+                                       const struct run_record *record)
+{
+    const struct untested untested = untested_of(record);
+    if (!untested_any(&untested))
+        return EXIT_WELL;
+    struct arena arena = {0};
+    const unsigned topics = request->json ? UNTESTED_ALL : UNTESTED_NEVER_LED | UNTESTED_OPEN;
+    const char *words = untested_words(&arena, &untested, topics);
+    (void) fflush(text_out());
+    fprintf(text_err(), "%s%s--strict: the run fails, because it left something untested.\n", words,
+            *words == '\0' ? "" : "\n");
+    arena_free(&arena);
+    return EXIT_FAILED;
+}
+
 /* The database is written last, because all other steps can fail and must leave nothing behind. */
 static bool write_all(const struct run_request *request, const struct run_record *record,
                       struct output *trace, int64_t *id, struct failure *failure)
@@ -87,7 +105,9 @@ static enum exit_status finish(const struct run_request *request, struct run_rec
         return cli_fail_with(&failure);
     if (!tell(request, record, endings, id))
         return cli_fail(EXIT_MACHINE, "out of memory");
-    return run_record_failed(record) ? EXIT_FAILED : EXIT_WELL;
+    if (run_record_failed(record))
+        return EXIT_FAILED;
+    return request->strict ? judge_strictly(request, record) : EXIT_WELL;
 }
 
 /* Shows the progress if standard error is a terminal. */

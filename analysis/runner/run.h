@@ -9,6 +9,7 @@ struct run_request {
     uint64_t events_max, memory_max;
     const char *db, *junit, *trace; /* files to write, or NULL */
     bool json, quiet, all, colour;
+    bool strict; /* EXIT_FAILED also if the run left something untested */
 };
 
 /* EXIT_FAILED: see run_record_failed(). */

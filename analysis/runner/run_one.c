@@ -119,6 +119,7 @@ void worker_free(struct worker *w)
 #define RESULT_ARRAYS(X)                                                                           \
     X(elections, election_count)                                                                   \
     X(leaderships, leadership_count)                                                               \
+    X(misses, miss_count)                                                                          \
     X(faults, fault_count)                                                                         \
     X(traffic, traffic_count)                                                                      \
     X(violations, violation_count)                                                                 \

@@ -218,8 +218,9 @@ static bool copy_rows(const struct conversion *c, enum table_id id, const char *
                       const char *more)
 {
     const char *run = schema_tables[id].columns[0].name;
-    char *columns = schema_columns_sql(id),
-         *select = earlier_select_sql(id, c->version, &c->names, more);
+    const unsigned count = schema_base_column_count(id);
+    char *columns = schema_columns_sql(id, count, &c->names),
+         *select = earlier_select_sql(id, count, c->version, &c->names, more);
     char *sql = NULL;
     if (columns != NULL && select != NULL)
         sql = sqlite3_mprintf("INSERT OR FAIL INTO " NEW_TABLE " (%s%s) %s"
@@ -290,7 +291,7 @@ static bool replace_tables(const struct conversion *c)
     return good && execute(c, "schema", schema_finish_sql(0, &c->names));
 }
 
-/* The versions after the compact one differ only in whole tables, so no row has to move. */
+/* The versions after the compact one have the tables in today's form, so no row has to move. */
 static bool add_tables(const struct conversion *c)
 {
     bool good = execute(c, "schema", sqlite3_mprintf("DROP TRIGGER IF EXISTS run_delete"));
@@ -300,19 +301,105 @@ static bool add_tables(const struct conversion *c)
     return good && execute(c, "schema", schema_finish_sql(c->version, &c->names));
 }
 
+static bool check_uses(const struct conversion *c, const struct list *uses)
+{
+    bool good = true;
+    for (int i = 0; good && i < uses->count; i++)
+        good = check(c, compile(c, text_at(uses, i)), subject_at(uses, i));
+    return good;
+}
+
 static bool rebuild(const struct conversion *c)
 {
-    struct list uses = {0}, attached = {0};
+    struct list attached = {0};
     bool good
         = (c->version == STORE_VERSION_COMPACT ? check_compact_version(c) : check_first_version(c))
-          && read_uses(c, &uses) && read_attached(c, &attached) && replace_tables(c);
+          && read_attached(c, &attached) && replace_tables(c);
     for (int i = 0; good && i < attached.count; i++)
         good = define(c, subject_at(&attached, i), text_at(&attached, i));
-    for (int i = 0; good && i < uses.count; i++)
-        good = check(c, compile(c, text_at(&uses, i)), subject_at(&uses, i));
-    sqlite3_free_table(uses.cells);
     sqlite3_free_table(attached.cells);
     return good;
+}
+
+/* ---- The columns that are appended ----------------------------------------------------------- */
+
+static bool all_compile(const struct conversion *c, const struct list *uses)
+{
+    for (int i = 0; i < uses->count; i++)
+        if (compile(c, text_at(uses, i)) != SQLITE_OK)
+            return false;
+    return true;
+}
+
+/* A natural join compares all columns of equal names, so a new one could change its rows. */
+static bool is_joined_naturally(const struct conversion *c, const char *table, bool *found)
+{
+    struct list joins = {0};
+    const bool good = read_list(c, &joins,
+                                sqlite3_mprintf("SELECT name, sql FROM (%s) WHERE sql LIKE"
+                                                " '%%natural%%join%%' AND sql LIKE '%%%q%%'",
+                                                c->additions, table));
+    *found = joins.count > 0;
+    sqlite3_free_table(joins.cells);
+    return good;
+}
+
+static bool append(const struct conversion *c, const char *table, const char *prefix,
+                   const struct schema_column *column)
+{
+    return execute(c, "schema",
+                   sqlite3_mprintf("ALTER TABLE %s ADD COLUMN %s%s %s", table, prefix, column->name,
+                                   column_type_names[column->type]));
+}
+
+/* The column gets its usual name, unless the user has a column of this name, or the name would make
+ * one of the user's views or triggers ambiguous. */
+static bool add_column(struct conversion *c, enum table_id id, unsigned place,
+                       const struct list *uses)
+{
+    const struct schema_column *column = &schema_tables[id].columns[place];
+    const char *table = c->names.table[id];
+    bool is_taken = false, is_joined = false;
+    if (!names_find_column(c->db, table, "", column->name, &is_taken))
+        return check(c, sqlite3_errcode(c->db), "schema");
+    if (!refuse_any(c, sqlite3_mprintf("SELECT 'column `%q.' || name || '`', 'the new schema needs"
+                                       " this name' FROM pragma_table_xinfo(%Q, 'main')"
+                                       " WHERE lower(name) = '" NAMES_PREFIX "%q'",
+                                       table, table, column->name))
+        || !is_joined_naturally(c, table, &is_joined))
+        return false;
+    if (!is_taken && !is_joined) {
+        if (!execute(c, "schema", sqlite3_mprintf("SAVEPOINT usual_name"))
+            || !append(c, table, "", column))
+            return false;
+        if (all_compile(c, uses))
+            return execute(c, "schema", sqlite3_mprintf("RELEASE usual_name"));
+        if (!execute(c, "schema", sqlite3_mprintf("ROLLBACK TO usual_name; RELEASE usual_name")))
+            return false;
+    }
+    c->names.prefixed_columns[id] |= 1u << place;
+    return append(c, table, NAMES_PREFIX, column);
+}
+
+static bool add_columns(struct conversion *c, const struct list *uses)
+{
+    bool good = true;
+    for (unsigned id = 0; id < TABLE_COUNT; id++)
+        for (unsigned i = schema_base_column_count(id); good && i < schema_tables[id].column_count;
+             i++)
+            good = schema_tables[id].columns[i].since <= c->version || add_column(c, id, i, uses);
+    return good;
+}
+
+static void note_other_columns(const struct conversion *c, enum table_id id)
+{
+    const struct schema_table *table = &schema_tables[id];
+    for (unsigned i = 0; i < table->column_count; i++)
+        if (table->columns[i].since > c->version && *names_column_prefix(&c->names, id, i) != '\0')
+            fprintf(stderr,
+                    "note: %s keeps your own columns and views as they are, so Conclave's column "
+                    "`%s.%s` is called `" NAMES_PREFIX "%s` there\n",
+                    c->path, table->name, table->columns[i].name, table->columns[i].name);
 }
 
 static void note_other_names(const struct conversion *c)
@@ -323,6 +410,8 @@ static void note_other_names(const struct conversion *c)
             fprintf(stderr,
                     "note: %s keeps your own `%s`, so Conclave's table is called `%s` there\n",
                     c->path, schema_tables[i].name, c->names.table[i]);
+    for (unsigned i = 0; i < TABLE_COUNT; i++)
+        note_other_columns(c, i);
 }
 
 bool convert_file(struct sqlite3 *db, int version, const char *path, struct failure *failure)
@@ -333,8 +422,11 @@ bool convert_file(struct sqlite3 *db, int version, const char *path, struct fail
     c.additions = earlier_additions_sql(version, &c.names);
     if (c.additions == NULL)
         return failure_set(failure, "out of memory");
-    const bool good
-        = check_names(&c) && (version > STORE_VERSION_COMPACT ? add_tables(&c) : rebuild(&c));
+    struct list uses = {0};
+    const bool good = check_names(&c) && read_uses(&c, &uses)
+                      && (version > STORE_VERSION_COMPACT ? add_tables(&c) : rebuild(&c))
+                      && add_columns(&c, &uses) && check_uses(&c, &uses);
+    sqlite3_free_table(uses.cells);
     if (good)
         note_other_names(&c);
     sqlite3_free(c.additions);

@@ -43,7 +43,8 @@ static char *ordered_sql(const struct source *source, enum table_id table)
     const char *order = earlier_is_table(table, source->version) ? "1, _rowid_" : "1";
     if (table == TABLE_METRIC && source->version == 1 && metrics_are_sorted(source->db))
         order = "_rowid_";
-    char *select = earlier_select_sql(table, source->version, &source->names, "");
+    char *select = earlier_select_sql(table, schema_tables[table].column_count, source->version,
+                                      &source->names, "");
     char *sql = select == NULL ? NULL : sqlite3_mprintf("%s ORDER BY %s", select, order);
     sqlite3_free(select);
     return sql;

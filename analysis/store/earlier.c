@@ -88,14 +88,15 @@ const char *earlier_metric_name(const char *name)
 /* One SELECT for each new name, so that a condition on the name can use the old index. */
 static void write_old_metrics(sqlite3_str *sql)
 {
-    sqlite3_str_appendall(sql, "SELECT run_id, name, value FROM main.metric WHERE name NOT IN (''");
+    sqlite3_str_appendall(
+        sql, "SELECT run_id, name, value, NULL AS at_least FROM main.metric WHERE name NOT IN (''");
     for (unsigned i = 0; i < RENAMED_COUNT; i++)
         sqlite3_str_appendf(sql, ", %Q", renamed_metrics[i].before);
     sqlite3_str_appendall(sql, ")");
     for (unsigned i = 0; i < RENAMED_COUNT; i++)
-        sqlite3_str_appendf(sql,
-                            " UNION ALL SELECT run_id, %Q, value FROM main.metric WHERE name = %Q",
-                            renamed_metrics[i].now, renamed_metrics[i].before);
+        sqlite3_str_appendf(
+            sql, " UNION ALL SELECT run_id, %Q, value, NULL FROM main.metric WHERE name = %Q",
+            renamed_metrics[i].now, renamed_metrics[i].before);
 }
 
 /* The present name of a metric, from its old name in the column `name`. */
@@ -108,18 +109,18 @@ static void write_new_name(sqlite3_str *sql)
     sqlite3_str_appendall(sql, " ELSE name END");
 }
 
-static void write_select(sqlite3_str *sql, enum table_id id, int version, const struct names *names,
-                         const char *more)
+static void write_select(sqlite3_str *sql, enum table_id id, unsigned count, int version,
+                         const struct names *names, const char *more)
 {
     const struct schema_table *table = &schema_tables[id];
     const bool existed = table->since <= version;
-    for (unsigned i = 0; i < table->column_count; i++) {
+    for (unsigned i = 0; i < count; i++) {
         const struct schema_column *column = &table->columns[i];
         sqlite3_str_appendall(sql, i == 0 ? "SELECT " : ", ");
         if (id == TABLE_METRIC && version == 1 && strcmp(column->name, "name") == 0)
             write_new_name(sql);
         else if (existed && column->since <= version)
-            sqlite3_str_appendall(sql, column->name);
+            sqlite3_str_appendf(sql, "%s%s", names_column_prefix(names, id, i), column->name);
         else if (i == 0)
             sqlite3_str_appendall(sql, "id");
         else
@@ -132,10 +133,11 @@ static void write_select(sqlite3_str *sql, enum table_id id, int version, const 
         sqlite3_str_appendf(sql, " FROM (SELECT id FROM main.run WHERE %d)", id == TABLE_ORIGIN);
 }
 
-char *earlier_select_sql(enum table_id id, int version, const struct names *names, const char *more)
+char *earlier_select_sql(enum table_id id, unsigned count, int version, const struct names *names,
+                         const char *more)
 {
     sqlite3_str *sql = sqlite3_str_new(NULL);
-    write_select(sql, id, version, names, more);
+    write_select(sql, id, count, version, names, more);
     return sqlite3_str_finish(sql);
 }
 
@@ -147,7 +149,7 @@ char *earlier_views_sql(int version, const struct names *names)
         if (i == TABLE_METRIC && version == 1)
             write_old_metrics(sql);
         else
-            write_select(sql, i, version, names, "");
+            write_select(sql, i, schema_tables[i].column_count, version, names, "");
         sqlite3_str_appendall(sql, ";");
     }
     return sqlite3_str_finish(sql);

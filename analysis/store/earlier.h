@@ -1,7 +1,8 @@
 /* What the files of earlier releases contain, and how to read them as today's tables.
  *
  * Version 1 (Conclave 0.1.0) had ordinary tables without keys. In version 2 (0.2.0), the public
- * tables were views over compact tables. Version 3 (0.3.0) lacked only the table `harm`. */
+ * tables were views over compact tables. Version 3 (0.3.0) had today's form. Later
+ * versions only added tables and columns. */
 #ifndef CONCLAVE_STORE_EARLIER_H
 #define CONCLAVE_STORE_EARLIER_H
 
@@ -27,9 +28,9 @@ const char *earlier_metric_name(const char *name);
 
 /* These functions return SQL; free it with sqlite3_free(). NULL: memory is out. */
 
-/* Selects today's columns from a file of any version. `more` is empty, or names further columns,
- * each after a comma. WHERE or ORDER BY may follow. */
-char *earlier_select_sql(enum table_id id, int version, const struct names *names,
+/* Selects the first `count` of today's columns from a file of any version. `more` is empty, or
+ * names further columns, each after a comma. WHERE or ORDER BY may follow. */
+char *earlier_select_sql(enum table_id id, unsigned count, int version, const struct names *names,
                          const char *more);
 /* Gives a connection today's tables, as temporary views. The file does not change. */
 char *earlier_views_sql(int version, const struct names *names);

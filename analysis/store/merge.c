@@ -171,7 +171,11 @@ static char *left_out_sql(int version, const struct names *names)
         if (schema_tables[i].since > version)
             continue;
         sqlite3_str_appendf(sql, columns, names->table[i], names->table[i]);
-        sqlite3_str_appendf(sql, "%u", earlier_column_count(i, version));
+        sqlite3_str_appendall(sql, "0 AND name NOT IN (''");
+        for (unsigned k = 0; k < earlier_column_count(i, version); k++)
+            sqlite3_str_appendf(sql, ", '%s%s'", names_column_prefix(names, i, k),
+                                schema_tables[i].columns[k].name);
+        sqlite3_str_appendall(sql, ")");
     }
     for (unsigned i = 0; version == STORE_VERSION_COMPACT && i < COMPACT_TABLE_COUNT; i++) {
         sqlite3_str_appendf(sql, columns, compact_tables[i].name, compact_tables[i].name);

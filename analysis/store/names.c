@@ -9,6 +9,7 @@ void names_usual(struct names *names)
 {
     names->is_parameter_view_taken = false;
     for (unsigned i = 0; i < TABLE_COUNT; i++) {
+        names->prefixed_columns[i] = 0;
         sqlite3_snprintf(NAME_SIZE, names->table[i], "%s", schema_tables[i].name);
         sqlite3_snprintf(NAME_SIZE, names->index[i], "%s_run", schema_tables[i].name);
     }
@@ -40,6 +41,40 @@ static bool choose(char name[NAME_SIZE], sqlite3 *db, bool is_made)
     return true;
 }
 
+bool names_find_column(struct sqlite3 *db, const char *table, const char *prefix, const char *name,
+                       bool *found)
+{
+    static const char sql[]
+        = "SELECT 1 FROM pragma_table_xinfo(?1, 'main') WHERE lower(name) = ?2 || ?3";
+    sqlite3_stmt *statement;
+    if (sqlite3_prepare_v2(db, sql, -1, &statement, NULL) != SQLITE_OK)
+        return false;
+    (void) sqlite3_bind_text(statement, 1, table, -1, SQLITE_STATIC);
+    (void) sqlite3_bind_text(statement, 2, prefix, -1, SQLITE_STATIC);
+    (void) sqlite3_bind_text(statement, 3, name, -1, SQLITE_STATIC);
+    *found = sqlite3_step(statement) == SQLITE_ROW;
+    return sqlite3_finalize(statement) == SQLITE_OK;
+}
+
+static bool read_columns(struct names *names, sqlite3 *db, enum table_id id, int version)
+{
+    const struct schema_table *table = &schema_tables[id];
+    for (unsigned i = schema_base_column_count(id); i < table->column_count; i++) {
+        bool found = false;
+        if (table->columns[i].since <= version
+            && !names_find_column(db, names->table[id], NAMES_PREFIX, table->columns[i].name,
+                                  &found))
+            return false;
+        names->prefixed_columns[id] |= (unsigned) found << i;
+    }
+    return true;
+}
+
+const char *names_column_prefix(const struct names *names, enum table_id id, unsigned column)
+{
+    return (names->prefixed_columns[id] >> column & 1) != 0 ? NAMES_PREFIX : "";
+}
+
 bool names_read(struct names *names, struct sqlite3 *db, int version)
 {
     names_usual(names);
@@ -48,6 +83,8 @@ bool names_read(struct names *names, struct sqlite3 *db, int version)
         if (since >= NAMES_YIELD_SINCE
             && !(choose(names->table[i], db, since <= version)
                  && choose(names->index[i], db, since <= version)))
+            return false;
+        if (!read_columns(names, db, i, version))
             return false;
     }
     return find(db, PARAMETER_VIEW, &names->is_parameter_view_taken);

@@ -5,6 +5,7 @@
 #include "analysis/base/fault_target.h"
 #include "analysis/base/nonvoters.h"
 #include "analysis/store/stored_harms.h"
+#include "analysis/store/stored_untested.h"
 #include "scenarios/language/read/describe.h"
 #include "sim/metrics.h"
 #include "sim/observe/properties.h"
@@ -50,6 +51,7 @@ static bool write_elections(struct rows *rows, const struct run_record *record)
         row_integer(&row, e->rounds);
         row_integer(&row, e->candidates);
         row_integer(&row, (int64_t) e->messages);
+        row_nulls_to_end(&row);
         written = row_end(&row);
     }
     return written;
@@ -66,6 +68,7 @@ static bool write_leaderships(struct rows *rows, const struct run_record *record
         time(&row, l->begin);
         time(&row, l->end);
         row_fixed_text(&row, leadership_end_names[l->end_reason]);
+        row_nulls_to_end(&row);
         written = row_end(&row);
     }
     return written;
@@ -97,6 +100,9 @@ static bool write_faults(struct rows *rows, const struct run_record *record)
         row.bad |= !write_target(&row, record, f);
         time(&row, f->begin);
         time(&row, f->end);
+        row_integer(&row, i + 1);
+        row_copied_text(&row, untested_entry_name(fault_entry_of(record->scenario, f->spec)).text);
+        row_integer(&row, f->miss == MISS_NONE);
         written = row_end(&row);
     }
     return written;
@@ -143,6 +149,8 @@ static bool write_outages(struct rows *rows, const struct run_record *record)
         row_fixed_text(&row, outage_cause_names[o->cause]);
         time(&row, o->begin);
         time(&row, o->end);
+        row_null(&row);
+        row_integer(&row, o->open);
         written = row_end(&row);
     }
     return written;
@@ -181,6 +189,8 @@ static bool write_expectations(struct rows *rows, const struct run_record *recor
             row_null(&row);
         else
             row_integer(&row, e->truth == TRUTH_TRUE);
+        const struct expression *expression = record->scenario->expectations[i].expression;
+        row_integer(&row, expression_undefined(expression, record->result.metrics) == NULL);
         written = row_end(&row);
     }
     return written;
@@ -199,6 +209,7 @@ static bool write_metrics(struct rows *rows, const struct run_record *record)
             row_real_number(&row, value->lo);
         else
             row_null(&row);
+        row_integer(&row, metric_is_open(value));
         written = row_end(&row);
     }
     return written;
@@ -210,5 +221,6 @@ bool result_rows_write(struct rows *rows, const struct run_record *record)
            && write_faults(rows, record) && write_nonvoters(rows, record)
            && write_traffic(rows, record) && write_outages(rows, record)
            && write_violations(rows, record) && write_expectations(rows, record)
-           && write_metrics(rows, record) && stored_harms_write(rows, record);
+           && write_metrics(rows, record) && stored_harms_write(rows, record)
+           && stored_untested_write(rows, record);
 }

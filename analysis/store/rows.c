@@ -49,7 +49,8 @@ bool rows_open(struct rows *rows, struct sqlite3 *db)
     rows->db = db;
     for (unsigned i = 0; good && i < TABLE_COUNT; i++) {
         const struct schema_table *table = &schema_tables[i];
-        char *columns = schema_columns_sql(i); /* by name, because the user may have added some */
+        /* By name, because the user may have added columns. */
+        char *columns = schema_columns_sql(i, table->column_count, &names);
         char *target = columns == NULL ? NULL : sqlite3_mprintf("%s (%s)", names.table[i], columns);
         good = target != NULL
                && bulk_open(&rows->tables[i], db, table->name, target, table->column_count);
@@ -116,6 +117,12 @@ void row_real_number(struct row *row, double value)
 void row_null(struct row *row)
 {
     add_value(row, (struct bulk_value){.type = BULK_NULL});
+}
+
+void row_nulls_to_end(struct row *row)
+{
+    while (!row->bad && row->next < row->end)
+        row_null(row);
 }
 
 void row_fixed_text(struct row *row, const char *text)

@@ -70,6 +70,10 @@ static const struct schema_column election_columns[] = {
     {"rounds", COLUMN_INTEGER, .about = "number of terms with a candidate"},
     {"candidates", COLUMN_INTEGER, .about = "number of nodes that became candidates"},
     {"messages", COLUMN_INTEGER, .about = "messages that the algorithm sent for the election"},
+    {"fault", COLUMN_INTEGER, .about = "`number` of the fault behind the election, or NULL",
+     .since = 5},
+    {"cause", COLUMN_TEXT, .about = "root cause, if the run was stored with `sweep --causes`",
+     .since = 5},
 };
 
 static const struct schema_column leadership_columns[] = {
@@ -79,6 +83,8 @@ static const struct schema_column leadership_columns[] = {
     {"begin_ns", COLUMN_INTEGER, .about = "when the node became leader"},
     {"end_ns", COLUMN_INTEGER, .about = "when the node stopped leading"},
     {"end_reason", COLUMN_TEXT, .about = "why the node stopped leading"},
+    {"election", COLUMN_INTEGER, .about = "`number` of the election that the node won, or NULL",
+     .since = 5},
 };
 
 static const struct schema_column fault_columns[] = {
@@ -89,6 +95,10 @@ static const struct schema_column fault_columns[] = {
     {"begin_ns", COLUMN_INTEGER, .about = "begin of the fault"},
     {"end_ns", COLUMN_INTEGER,
      .about = "end of the fault; equal to begin_ns if the fault has no length"},
+    {"number", COLUMN_INTEGER, .about = "from 1, in the order of time", .since = 5},
+    {"entry", COLUMN_TEXT, .about = "its place in the scenario: faults.0, hiccups.1, chaos, …",
+     .since = 5},
+    {"hit", COLUMN_INTEGER, .about = "1, or 0 if the fault missed", .since = 5},
 };
 
 static const struct schema_column traffic_columns[] = {
@@ -109,6 +119,9 @@ static const struct schema_column outage_columns[] = {
     {"cause", COLUMN_TEXT, .about = "what began the outage"},
     {"begin_ns", COLUMN_INTEGER, .about = "when the cluster lost its usable leader"},
     {"end_ns", COLUMN_INTEGER, .about = "when the cluster had one again, or the end of the run"},
+    {"fault", COLUMN_INTEGER, .about = "`number` of the fault behind the outage, or NULL",
+     .since = 5},
+    {"open", COLUMN_INTEGER, .about = "1 if the run ended before the outage, or 0", .since = 5},
 };
 
 static const struct schema_column violation_columns[] = {
@@ -126,6 +139,7 @@ static const struct schema_column expectation_columns[] = {
     {"text", COLUMN_TEXT, .about = "the expectation as written", .required = true},
     {"value", COLUMN_REAL, .about = "left side of its comparison, or NULL"},
     {"passed", COLUMN_INTEGER, .about = "1, 0, or NULL if the end of the run left it undecided"},
+    {"measured", COLUMN_INTEGER, .about = "1, or 0 if one of its metrics had no value", .since = 5},
 };
 
 static const struct schema_column metric_columns[] = {
@@ -133,6 +147,7 @@ static const struct schema_column metric_columns[] = {
     {"name", COLUMN_TEXT, .about = "see `conclave list metrics`", .required = true},
     {"value", COLUMN_REAL,
      .about = "in the base unit: s, 1 or 1/h; NULL if there was nothing to measure"},
+    {"at_least", COLUMN_INTEGER, .about = "1 if the value is only a lower bound, or 0", .since = 5},
 };
 
 static const struct schema_column nonvoter_columns[] = {
@@ -159,6 +174,19 @@ static const struct schema_column harm_columns[] = {
               "late stale writes: their counts as JSON; else NULL"},
 };
 
+static const struct schema_column miss_columns[] = {
+    RUN_ID,
+    {"entry", COLUMN_TEXT, .about = "as in `fault`", .required = true},
+    {"kind", COLUMN_TEXT, .about = "kind of its faults; NULL for chaos"},
+    {"timed", COLUMN_INTEGER, .about = "1 if the fault has `at`, or 0"},
+    {"reason", COLUMN_TEXT,
+     .about = "of the first miss: no_leader_yet, no_leader, nobody, down, no_link, leads, ignored "
+              "or too_late"},
+    {"at_ns", COLUMN_INTEGER, .about = "time of the first miss, or NULL"},
+    {"missed", COLUMN_INTEGER, .about = "number of its faults that missed"},
+    {"hit", COLUMN_INTEGER, .about = "number of its faults that hit"},
+};
+
 #define COLUMNS(columns) columns, sizeof(columns) / sizeof *(columns)
 const struct schema_table schema_tables[TABLE_COUNT] = {
     [TABLE_RUN] = {"run", "a row for each run", COLUMNS(run_columns), .since = 1, .key = "id"},
@@ -183,7 +211,17 @@ const struct schema_table schema_tables[TABLE_COUNT] = {
                         COLUMNS(nonvoter_columns), .since = 3},
     [TABLE_HARM] = {"harm", "a row for each kind of harm in a run that 0.4.0 or later simulated",
                     COLUMNS(harm_columns), .since = 4},
+    [TABLE_MISS] = {"conclave_miss", "a row for each entry of faults that missed, or never began",
+                    COLUMNS(miss_columns), .since = 5},
 };
+
+unsigned schema_base_column_count(enum table_id id)
+{
+    unsigned count = 0;
+    for (unsigned i = 0; i < schema_tables[id].column_count; i++)
+        count += schema_tables[id].columns[i].since < STORE_VERSION_APPENDS;
+    return count;
+}
 
 /* ---- Its SQL --------------------------------------------------------------------------------- */
 
@@ -220,7 +258,8 @@ static void write_origin(sqlite3_str *sql, const char *name)
 }
 
 /* WITHOUT ROWID would be smaller, but SQL that was written for version 1 may use `rowid`. */
-static void write_table(sqlite3_str *sql, enum table_id id, const char *name, const char *more)
+static void write_table(sqlite3_str *sql, enum table_id id, const char *name, unsigned count,
+                        const char *more)
 {
     const struct schema_table *table = &schema_tables[id];
     if (id == TABLE_ORIGIN) {
@@ -228,7 +267,7 @@ static void write_table(sqlite3_str *sql, enum table_id id, const char *name, co
         return;
     }
     sqlite3_str_appendf(sql, "CREATE TABLE %s (", name);
-    for (unsigned i = 0; i < table->column_count; i++) {
+    for (unsigned i = 0; i < count; i++) {
         const struct schema_column *column = &table->columns[i];
         sqlite3_str_appendf(sql, "%s%s %s%s", i == 0 ? "" : ", ", column->name,
                             column_type_names[column->type], column->required ? " NOT NULL" : "");
@@ -275,15 +314,16 @@ char *schema_sql(void)
     sqlite3_str *sql = sqlite3_str_new(NULL);
     write_private(sql, 0);
     for (unsigned i = 0; i < TABLE_COUNT; i++)
-        write_table(sql, i, names.table[i], "");
+        write_table(sql, i, names.table[i], schema_tables[i].column_count, "");
     return finish(sql, 0, &names);
 }
 
-char *schema_columns_sql(enum table_id id)
+char *schema_columns_sql(enum table_id id, unsigned count, const struct names *names)
 {
     sqlite3_str *sql = sqlite3_str_new(NULL);
-    for (unsigned i = 0; i < schema_tables[id].column_count; i++)
-        sqlite3_str_appendf(sql, "%s%s", i == 0 ? "" : ", ", schema_tables[id].columns[i].name);
+    for (unsigned i = 0; i < count; i++)
+        sqlite3_str_appendf(sql, "%s%s%s", i == 0 ? "" : ", ", names_column_prefix(names, id, i),
+                            schema_tables[id].columns[i].name);
     return sqlite3_str_finish(sql);
 }
 
@@ -297,7 +337,7 @@ char *schema_private_sql(int version)
 char *schema_table_sql(enum table_id id, const char *name, const char *more)
 {
     sqlite3_str *sql = sqlite3_str_new(NULL);
-    write_table(sql, id, name, more);
+    write_table(sql, id, name, schema_base_column_count(id), more);
     return sqlite3_str_finish(sql);
 }
 

@@ -15,9 +15,13 @@
 
 #include <stdbool.h>
 
-#define STORE_VERSION 4                 /* PRAGMA user_version */
+#define STORE_VERSION 5                 /* PRAGMA user_version */
 #define STORE_VERSION_OLDEST 1          /* the first version that this program reads */
 #define STORE_APPLICATION_ID 0x436e636c /* PRAGMA application_id: "Cncl" */
+
+/* A conversion appends the columns of this version and later ones to the tables that it finds. So
+ * they can stand behind a user's columns, and can have another name: see names.h. */
+#define STORE_VERSION_APPENDS 5
 
 enum column_type { COLUMN_INTEGER, COLUMN_REAL, COLUMN_TEXT };
 extern const char *const column_type_names[]; /* in SQL */
@@ -46,6 +50,7 @@ enum table_id {
     TABLE_METRIC,
     TABLE_NONVOTER,
     TABLE_HARM,
+    TABLE_MISS,
     TABLE_COUNT
 };
 
@@ -58,21 +63,24 @@ struct schema_table {
 };
 extern const struct schema_table schema_tables[TABLE_COUNT];
 
+/* The number of a table's columns that a conversion does not append. */
+unsigned schema_base_column_count(enum table_id id);
+
 struct names; /* names.h */
 
 /* These functions return SQL; free it with sqlite3_free(). NULL: memory is out. */
 
 /* Makes everything in an empty database. */
 char *schema_sql(void);
-/* The names of a table's columns, with commas between them. */
-char *schema_columns_sql(enum table_id id);
+/* The names of a table's first columns, with commas between them. */
+char *schema_columns_sql(enum table_id id, unsigned count, const struct names *names);
 
 /* The three parts of schema_sql(), for a conversion. */
 
 /* Makes the private tables that a database of this version lacks; 0: all. */
 char *schema_private_sql(int version);
-/* Makes a public table under any name. `more` is empty, or defines further columns, each after a
- * comma. */
+/* Makes a public table under any name, without the columns that a conversion appends. `more` is
+ * empty, or defines further columns, each after a comma. */
 char *schema_table_sql(enum table_id id, const char *name, const char *more);
 /* Makes the indexes of the tables that came after this version (0: all), and the trigger that
  * deletes a run's rows. Sets the file's version. */

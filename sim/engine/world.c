@@ -510,6 +510,7 @@ const struct run_result *world_finish(struct world *w)
                              .member_event_count = w->member_rows.count,
                              .traffic = w->traffic,
                              .traffic_count = w->algorithm->message_count};
+    r->misses = misses_finish(w, &r->miss_count);
     r->elections = elections_rows(w->elections, &r->election_count);
     r->vacant_since = elections_vacant_since(w->elections);
     r->leaderships = elections_leaderships(w->elections, &r->leadership_count);

@@ -166,6 +166,7 @@ struct world {
     sim_ns faults_end;     /* see world_faults_end() */
     uint32_t faults_begun; /* hiccups too; so there can be fewer `fault_rows` */
     struct hiccup_ledger hiccups;
+    struct miss_row *misses;     /* see misses.c */
     uint32_t own_observer_count; /* the first of `observers` are those of sim/ */
 
     struct membership membership;
@@ -305,6 +306,7 @@ static inline void *world_state(struct world *w, node_id id)
  */
 #include "sim/base/released_names.h"
 #include "sim/engine/audit.h"
+#include "sim/faults/schedule/misses.h"
 #include "sim/faults/schedule/schedule.h"
 #include "sim/faults/schedule/settle.h"
 #include "sim/machine/disk.h"

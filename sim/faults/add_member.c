@@ -33,4 +33,5 @@ const struct fault_kind add_member_fault = {
     .since = "0.3.0",
     .begin = begin,
     .effects = FAULT_ADDS,
+    .noun = "addition of a member",
 };

@@ -24,4 +24,5 @@ const struct fault_kind clock_drift_fault = {
     .duration = FAULT_INSTANT,
     .aliases = aliases,
     .begin = begin,
+    .noun = "clock drift",
 };

@@ -25,4 +25,5 @@ const struct fault_kind clock_jump_fault = {
     .aliases = aliases,
     .in_chaos = true,
     .begin = begin,
+    .noun = "clock jump",
 };

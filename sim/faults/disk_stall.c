@@ -32,4 +32,5 @@ const struct fault_kind disk_stall_fault = {
     .begin = begin,
     .end = end,
     .effects = FAULT_STALLS,
+    .noun = "disk stall",
 };

@@ -28,4 +28,5 @@ const struct fault_kind duplicate_fault = {
     .in_chaos = true,
     .begin = begin,
     .end = end,
+    .noun = "duplication",
 };

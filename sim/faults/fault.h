@@ -6,6 +6,7 @@
 #include "sim/cluster/select.h"
 #include "sim/distribution.h"
 #include "sim/members.h"
+#include "sim/result.h"
 
 struct world;
 
@@ -121,6 +122,7 @@ struct fault_kind {
      * others do instead, as in "`lease` does not hand over leadership". NULL: every algorithm feels
      * it. */
     const char *technique, *unanswered;
+    const char *noun; /* as in "the isolation at 5 s"; NULL: the name is a noun */
 };
 
 extern const struct fault_kind *const fault_kinds[]; /* sim/faults/registry.c; NULL at the end */
@@ -214,6 +216,19 @@ void requests_make(struct world *w, enum member_change change, node_id node);
 /* Adds a node to the targets that the fault's row in the database names. NODE_NONE separates
  * groups. Only kinds whose targets are not simply those of their selectors need it. */
 void schedule_name_target(struct world *w, node_id node);
+
+/* ---- misses.c */
+
+/* Says that the fault which begins now does nothing. The first reason counts. The schedule itself
+ * notices selectors without nodes, and targets that are down. */
+void schedule_miss(struct world *w, enum fault_miss reason);
+/* The reason for a fault that needs a leader and finds none. */
+enum fault_miss schedule_without_leader(const struct world *w);
+/* The reason why a selector has no nodes now. */
+enum fault_miss schedule_why_nobody(const struct world *w, const struct selector *selector);
+/* Calls process_admin(), and returns whether the node reacted: whether its state changed, or it did
+ * anything that has a record. */
+bool schedule_command(struct world *w, node_id node, enum admin_command command, node_id target);
 
 /* ---- select.c */
 

@@ -1,5 +1,6 @@
 /* Forget leader: an operator tells a node that the leader it follows is gone. */
 #include "sim/faults/fault.h"
+#include "sim/world.h"
 
 static const struct field fields[] = {
     FAULT_TARGET("forget_leader", "the nodes that forget their leader"),
@@ -7,8 +8,21 @@ static const struct field fields[] = {
 
 static void begin(struct world *w, struct fault_instance *fault)
 {
-    FOR_EACH_TARGET (id, fault)
-        process_admin(w, id, ADMIN_FORGET_LEADER, NODE_NONE);
+    const node_id leader = select_leader(w);
+    bool obeyed = false, has_follower = false, has_process = false;
+    FOR_EACH_TARGET (id, fault) {
+        has_follower |= id != leader;
+        has_process |= world_is_running(w, id);
+        obeyed |= schedule_command(w, id, ADMIN_FORGET_LEADER, NODE_NONE);
+    }
+    if (obeyed)
+        return;
+    if (leader == NODE_NONE)
+        schedule_miss(w, schedule_without_leader(w));
+    else if (!has_process)
+        schedule_miss(w, MISS_DOWN);
+    else
+        schedule_miss(w, has_follower ? MISS_IGNORED : MISS_LEADS);
 }
 
 const struct fault_kind forget_leader_fault = {
@@ -19,4 +33,5 @@ const struct fault_kind forget_leader_fault = {
     .field_count = sizeof fields / sizeof *fields,
     .duration = FAULT_INSTANT,
     .begin = begin,
+    .noun = "command `forget_leader`",
 };

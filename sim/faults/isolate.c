@@ -70,4 +70,5 @@ const struct fault_kind isolate_fault = {
     .begin = begin,
     .end = end,
     .effects = FAULT_CUTS,
+    .noun = "isolation",
 };

@@ -47,18 +47,26 @@ static void name_members(struct world *w, const struct node_set *set, bool first
 static void begin_listed(struct world *w, struct fault_instance *fault)
 {
     const struct groups *g = &fault->arguments->groups;
+    enum fault_miss miss = MISS_NO_LINK;
+    bool divides = false;
     clear(&fault->target); /* gathers everyone who is in a group */
     for (uint32_t i = 0; i < g->count; i++) {
         clear(&fault->from);
         select_nodes(w, &g->listed[i], fault->stream, &fault->from);
         complement(w, &fault->from, &fault->to);
         name_members(w, &fault->from, i == 0);
+        if (node_set_next(&fault->from, 0) == NODE_NONE)
+            miss = schedule_why_nobody(w, &g->listed[i]);
+        else if (node_set_next(&fault->to, 0) != NODE_NONE)
+            divides = true;
         connectivity_begin_cut(w, fault->number, &fault->from, &fault->to);
         for (uint32_t word = 0; word < fault->from.word_count; word++)
             fault->target.words[word] |= fault->from.words[word];
     }
     complement(w, &fault->target, &fault->from);
     connectivity_begin_cut(w, fault->number, &fault->from, &fault->target);
+    if (!divides)
+        schedule_miss(w, miss);
 }
 
 static void begin_two(struct world *w, struct fault_instance *fault)
@@ -179,6 +187,8 @@ static void begin(struct world *w, struct fault_instance *fault)
     case GROUPS_BRIDGE:
         if (named && of < members)
             begin_bridge(w, fault, of);
+        else
+            schedule_miss(w, schedule_why_nobody(w, &g->of));
         return;
     case GROUPS_RING:
         begin_ring(w, fault);

@@ -24,4 +24,5 @@ const struct fault_kind promote_member_fault = {
     .since = "0.3.0",
     .begin = begin,
     .effects = FAULT_PROMOTES,
+    .noun = "promotion of a member",
 };

@@ -24,4 +24,5 @@ const struct fault_kind remove_member_fault = {
     .since = "0.3.0",
     .begin = begin,
     .effects = FAULT_REMOVES,
+    .noun = "removal of a member",
 };

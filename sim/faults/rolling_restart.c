@@ -37,4 +37,5 @@ const struct fault_kind rolling_restart_fault = {
     .begin = begin,
     .end = end,
     .effects = FAULT_SHUTS_DOWN,
+    .noun = "rolling restart",
 };

@@ -32,4 +32,5 @@ const struct fault_kind slow_fault = {
     .in_chaos = true,
     .begin = begin,
     .end = end,
+    .noun = "slowdown",
 };

@@ -10,13 +10,17 @@ static const char *const aliases[] = {"stepdown", "move_leader", NULL};
 static void begin(struct world *w, struct fault_instance *fault)
 {
     node_id leader = select_leader(w);
-    if (leader == NODE_NONE)
+    if (leader == NODE_NONE) {
+        schedule_miss(w, schedule_without_leader(w));
         return;
+    }
     for (node_id id = 0; id < world_node_count(w); id++)
         if (node_set_has(&fault->target, id) && id != leader) {
-            process_admin(w, leader, ADMIN_TRANSFER, id);
+            if (!schedule_command(w, leader, ADMIN_TRANSFER, id))
+                schedule_miss(w, MISS_IGNORED);
             return;
         }
+    schedule_miss(w, node_set_has(&fault->target, leader) ? MISS_LEADS : MISS_NOBODY);
 }
 
 const struct fault_kind transfer_fault = {

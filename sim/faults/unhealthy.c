@@ -1,5 +1,6 @@
 /* Unhealthy: the program that serves a node's clients fails, while the node's process runs on. */
 #include "sim/faults/fault.h"
+#include "sim/world.h"
 
 static const struct field fields[] = {
     FAULT_TARGET("unhealthy", "the nodes whose local health check fails"),
@@ -9,6 +10,8 @@ static const char *const aliases[] = {"track_script", "script_fails", "service_d
 
 static void begin(struct world *w, struct fault_instance *fault)
 {
+    if (world_scenario(w)->algorithm->health_rule == NULL)
+        schedule_miss(w, MISS_IGNORED);
     FOR_EACH_TARGET (id, fault)
         health_fail(w, id, +1);
 }
@@ -32,4 +35,5 @@ const struct fault_kind unhealthy_fault = {
     .begin = begin,
     .end = end,
     .effects = FAULT_SICKENS,
+    .noun = "failed health check",
 };

@@ -245,6 +245,11 @@
       "Counts hiccups that caused no election and no outage of a second or more. They and their "  \
       "outages are not listed or stored. Their time counts in availability, lost_time, "           \
       "downtime.max and write_outage.max, but not in the means and percentiles. Without "          \
-      "`hiccups` there is no value.")
+      "`hiccups` there is no value.")                                                              \
+    X(MISSED_FAULTS, "missed_faults", UNIT_COUNT, true, "faults that hit nobody",                  \
+      "Counts faults that selected no node or no link, found their nodes down already, or were "   \
+      "ignored by the algorithm, and faults with `at` that the run did not reach. A `restart` "    \
+      "with nobody down is no miss. Hiccups, recurring faults and `chaos` miss now and then by "   \
+      "nature, and count too.")
 
 #endif

@@ -528,5 +528,6 @@ void metrics_compute(struct collector *c, const struct run_result *r)
     set_between_regions(c, r);
     set_lost_time(c, r);
     set_hiccups(c, r);
+    set(c, METRIC_MISSED_FAULTS, (double) result_missed_faults(r));
     leave_undecided(c, r);
 }

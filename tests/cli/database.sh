@@ -13,7 +13,7 @@ from() { # RELEASE SQL [FILE]
 store() { "$conclave" run quickstart --db x.db >out 2>err; }
 convert() {
     store || fail "no conversion"
-    gives 'PRAGMA user_version; PRAGMA integrity_check; PRAGMA foreign_key_check' $'4\nok'
+    gives 'PRAGMA user_version; PRAGMA integrity_check; PRAGMA foreign_key_check' $'5\nok'
 }
 details=(origin election leadership fault traffic outage violation expectation metric)
 
@@ -49,7 +49,8 @@ done
 everything() {
     sqlite3 -header "$1" 'SELECT * FROM run WHERE id <= 12'
     for table in "${details[@]}"; do
-        sqlite3 -header "$1" "SELECT * FROM $table WHERE run_id <= 12 ORDER BY run_id$([ "$table" != metric ] || echo , name)"
+        sqlite3 -header "$1" "SELECT * FROM $table WHERE run_id <= 12 ORDER BY run_id$([ "$table" != metric ] || echo , name)" |
+            cut -d '|' -f "1-$(sqlite3 "$released/0.2.0/sweep.db" "SELECT count(*) FROM pragma_table_info('$table')")"
     done
 }
 from 0.2.0 '' sweep.db
@@ -86,6 +87,30 @@ gives 'SELECT hex(mark), took = decided_ns - started_ns FROM election WHERE rowi
 gives 'SELECT min(rowid) FROM fault; SELECT max(run) FROM seen' $'2\n10'
 sql 'UPDATE election SET mark = 1' 2>err && fail "a constraint is lost"
 
+# A new column yields to the user's column of its name, and to a view that it would change. Old runs do not tell.
+for release in 0.1.0 0.3.0 0.5.0; do
+    from $release "ALTER TABLE fault ADD COLUMN Hit; UPDATE fault SET hit = 'mine';
+        CREATE VIEW after_faults AS SELECT number FROM election JOIN fault USING (run_id);
+        CREATE VIEW judged AS SELECT * FROM expectation NATURAL JOIN (SELECT 7 AS measured)"
+    last=$(sql 'SELECT max(id) FROM run')
+    own="SELECT kind, hit FROM fault WHERE run_id <= $last; SELECT count(*) FROM judged WHERE run_id <= $last"
+    before=$(sql "$own")
+    convert
+    says '`fault.hit` is called `conclave_hit`' conclave_number conclave_measured
+    gives "$own" "$before"
+    gives "SELECT DISTINCT run_id > $last, hit, conclave_hit, entry IS NULL FROM fault ORDER BY 1" $'0|mine||1\n1||1|0'
+    gives 'SELECT count(*) > 0 FROM after_faults' 1
+    store || fail "the second run does not find the columns"
+    gives "SELECT count(*) FROM fault WHERE conclave_hit" 6
+done
+from 0.5.0 'ALTER TABLE metric ADD COLUMN at_least; UPDATE metric SET at_least = 7' sweep.db
+convert
+sql 'DELETE FROM run WHERE id < (SELECT max(id) FROM run); UPDATE metric SET at_least = 7'
+"$conclave" merge usual.db x.db >out 2>err
+says 'its column "metric.at_least"'
+omits conclave_at_least
+[ "$(sqlite3 usual.db 'SELECT DISTINCT at_least FROM metric')" = 0 ] || fail "merge has taken the user's column for ours"
+
 # A new run does not inherit what a deleted run of 0.1.0 left behind.
 from 0.1.0 "UPDATE traffic SET message = 'left'; DELETE FROM run WHERE id = 9"
 convert
@@ -112,6 +137,7 @@ obstacle 0.1.0 'table election: a run has two rows' 'INSERT INTO election SELECT
 obstacle 0.1.0 'view slow' "CREATE VIEW slow AS SELECT * FROM metric WHERE name = 'downtime.max'"
 obstacle 0.1.0 'trigger save' 'CREATE TABLE saved AS SELECT * FROM run;
     CREATE TRIGGER save BEFORE DELETE ON run BEGIN INSERT INTO saved SELECT * FROM run WHERE id = OLD.id; END'
+obstacle 0.5.0 'column outage.conclave_open' 'ALTER TABLE outage ADD COLUMN conclave_open'
 obstacle 0.2.0 'column run_row.note' 'ALTER TABLE run_row ADD COLUMN note'
 obstacle 0.2.0 'column metric_row.note' 'ALTER TABLE metric_row ADD COLUMN note'
 obstacle 0.2.0 'index seeds' 'CREATE INDEX seeds ON run_row (seed)'

@@ -14,6 +14,8 @@ printed() {
 }
 
 printed run quickstart --set network.loss=1%
+printed run quickstart --set faults.0.at=1ms
+printed why quickstart --set faults.0.at=1ms
 # Two plug-ins: one makes a forbidden call, which breaks a promise, and one ends its own process.
 for start in 'node_set_timer(self, BEAT, -1)' 'node_exit(self)'; do
     ${CC:-cc} -std=c17 -shared -fPIC -I"$root" -I"$(dirname "$conclave")/generated/headers" -DWRONG='(void) 0' -DSTART="$start" \

@@ -8,6 +8,7 @@
 #include "analysis/base/junit.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/phrase_node.h"
+#include "analysis/base/untested.h"
 #include "analysis/harm/words.h"
 #include "analysis/runner/summary/summary.h"
 #include "sim/observe/properties.h"
@@ -70,6 +71,7 @@ static void add_outages(struct json *j, const struct run_record *record)
         json_text(j, "cause", outage_cause_names[o->cause]);
         time_member(j, "begin_ns", o->begin);
         time_member(j, "end_ns", o->end);
+        json_bool(j, "open", o->open);
         json_end(j, '}');
     }
     json_end(j, ']');
@@ -88,6 +90,7 @@ static void add_faults(struct json *j, const struct run_record *record)
         fputc('"', j->out);
         time_member(j, "begin_ns", f->begin);
         time_member(j, "end_ns", f->end);
+        json_bool(j, "hit", f->miss == MISS_NONE);
         json_end(j, '}');
     }
     json_end(j, ']');
@@ -191,6 +194,8 @@ void summary_print_json(const struct run_record *record, const struct endings *e
     json_bool(&j, "passed", !run_record_failed(record));
     const struct harms harms = harms_of(record, 0);
     harms_write_json(&j, &harms);
+    const struct untested untested = untested_of(record);
+    untested_put(&j, &untested);
     add_faults(&j, record);
     add_endings(&j, record, endings);
     add_elections(&j, record);

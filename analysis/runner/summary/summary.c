@@ -7,6 +7,7 @@
 #include "analysis/base/phrase.h"
 #include "analysis/base/phrase_node.h"
 #include "analysis/base/text.h"
+#include "analysis/base/untested.h"
 #include "analysis/harm/words.h"
 #include "analysis/runner/repeat.h"
 #include "analysis/runner/summary/happenings.h"
@@ -47,6 +48,7 @@ static void print_header(const struct run_record *record, struct palette p, FILE
     const struct scenario *s = record->scenario;
     const struct run_result *r = &record->result;
     fputs(p.strong, out);
+    (void) untested_print_misses(out, record);
     headline_print(record, out);
     fprintf(out, "%s\n\n%s%s%s%s\n", p.plain, s->title, *s->variant == '\0' ? "" : " [", s->variant,
             *s->variant == '\0' ? "" : "]");
@@ -155,7 +157,7 @@ static bool applies(const struct run_record *record, uint32_t metric)
         return record->scenario->workload.interval > 0;
     if (strcmp(name, "hiccup_elections") == 0)
         return record->scenario->hiccup_count > 0;
-    if (strcmp(name, "liveness_checks") == 0)
+    if (strcmp(name, "liveness_checks") == 0 || strcmp(name, "missed_faults") == 0)
         return value->lo > 0;
     return value->defined;
 }
@@ -195,11 +197,17 @@ static void print_main_metrics(const struct run_record *record, FILE *out)
 {
     static const char *const always[]
         = {"elections", "downtime.max", "availability", "client_availability", NULL};
-    static const char *const above_zero[] = {"needless_elections", "effective_split_brain_time",
-                                             "stale_writes",       "lost_writes",
-                                             "safety_violations",  "double_grants",
-                                             "stale_lock_writes",  "hiccup_elections",
-                                             "harmless_hiccups",   NULL};
+    static const char *const above_zero[] = {"needless_elections",
+                                             "effective_split_brain_time",
+                                             "stale_writes",
+                                             "lost_writes",
+                                             "safety_violations",
+                                             "double_grants",
+                                             "stale_lock_writes",
+                                             "hiccup_elections",
+                                             "harmless_hiccups",
+                                             "missed_faults",
+                                             NULL};
     fputs("\nMetrics (--all shows all of them, and the elections)\n", out);
     for (uint32_t i = 0; i < metric_count(); i++) {
         const char *name = metric_infos[i].name;
@@ -338,6 +346,7 @@ bool summary_print_brief(const struct run_record *record, const struct endings *
 void summary_print_failures(const struct run_record *record, FILE *out)
 {
     struct palette p = palette(false);
+    (void) untested_print_misses(out, record);
     if (record->result.status != WORLD_ENDED)
         fprintf(out, "ended early: %s\n", world_status_names[record->result.status]);
     print_violations(record, p, out);

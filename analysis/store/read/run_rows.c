@@ -13,6 +13,16 @@ static const char *const queries[] = {
     [RUN_ROWS_OUTAGES] = ("SELECT run_id, begin_ns, end_ns FROM outage"
                           " WHERE number > 0 AND end_ns >= begin_ns ORDER BY run_id"),
     [RUN_ROWS_HARMS] = "SELECT * FROM harm ORDER BY run_id",
+    [RUN_ROWS_MISSES] = "SELECT * FROM conclave_miss ORDER BY run_id",
+    /* Before 0.6.0, an outage that ends with its run counts as open. 0.1.0 had no outages. */
+    [RUN_ROWS_ENDS]
+    = ("SELECT id, outcome <> 'observed' AND start.open IS NOT NULL,"
+       " CASE WHEN EXISTS (SELECT 1 FROM outage WHERE run_id = id AND number > 0"
+       " AND ifnull(open, end_ns >= duration_ns)) THEN 1 WHEN start.open IS NOT NULL THEN"
+       " (SELECT at_least FROM metric WHERE run_id = id AND name = 'write_outage.max') END,"
+       " outcome NOT IN ('completed', 'observed'), coalesce(start.open,"
+       " start.end_ns >= duration_ns, id NOT IN (SELECT run_id FROM leadership))"
+       " FROM run LEFT JOIN outage AS start ON start.run_id = id AND start.number = 0 ORDER BY id"),
 };
 
 /* Version 0.1.0 had no startup_time. */
@@ -31,7 +41,7 @@ static bool start(struct run_rows *rows, struct database *d, const char *sql,
 bool run_rows_open(struct run_rows *rows, struct database *d, enum run_rows_kind kind,
                    const char *metric, struct failure *failure)
 {
-    char sql[256];
+    char sql[768];
     sqlite3_snprintf(sizeof sql, sql, queries[kind],
                      metric == NULL ? NULL : database_usual_metric(d, metric));
     if (!start(rows, d, sql, failure))

@@ -10,7 +10,9 @@ enum run_rows_kind {
     RUN_ROWS_FAULTS,
     RUN_ROWS_FAILED,
     RUN_ROWS_OUTAGES,
-    RUN_ROWS_HARMS
+    RUN_ROWS_HARMS,
+    RUN_ROWS_MISSES,
+    RUN_ROWS_ENDS /* for stored_untested.c */
 };
 
 /* The columns of each kind. Column 0 is the id of the run. */

@@ -4,12 +4,10 @@
 
 #include "algorithms/techniques.h"
 #include "scenarios/language/advice/look.h"
-#include "scenarios/language/expression/expression.h"
 #include "scenarios/language/read/renamed.h"
 #include "scenarios/language/systems/translation.h"
 #include "sim/guest.h"
 #include "sim/members.h"
-#include "sim/metrics.h"
 
 /* ---- What a scenario says -------------------------------------------------------------------- */
 
@@ -375,32 +373,6 @@ static void look_at_needs(struct look *l)
     }
 }
 
-#define METRICS_LOOKED_AT 256
-
-/* An expectation about a metric without a value passes: a forgotten workload looks like success. */
-static void look_at_unmeasured(struct look *l)
-{
-    static const char *const of_clients[] = {"client_availability", "write_outage", "lost_writes"};
-    struct metric_value values[METRICS_LOOKED_AT];
-    const struct yaml *expect = yaml_find(l->root, "expect", NULL);
-    sim_assert(metric_count() <= METRICS_LOOKED_AT);
-    for (uint32_t m = 0; m < metric_count(); m++) {
-        values[m] = (struct metric_value){.defined = true};
-        for (unsigned i = 0; i < sizeof of_clients / sizeof *of_clients; i++)
-            if (strncmp(metric_infos[m].name, of_clients[i], strlen(of_clients[i])) == 0)
-                values[m].defined = has_workload(l->scenario);
-    }
-    for (uint32_t i = 0; i < l->scenario->expectation_count && expect != NULL; i++) {
-        const char *metric = expression_undefined(l->scenario->expectations[i].expression, values);
-        const struct yaml *at = i < expect->count ? expect->entries[i].value : expect;
-        if (metric != NULL)
-            tell_idle(l, at, "`%s` has no value without a `workload`, so this always passes",
-                      metric);
-        else
-            is_used(l, at);
-    }
-}
-
 static void look_at_homeless(struct look *l)
 {
     const struct scenario *s = l->scenario;
@@ -504,6 +476,8 @@ static void look_at_old_names(struct look *l)
       "has the higher priority")                                                                   \
     X(unchecked_health, look_at_health_faults, FAULTS,                                             \
       "the fault `unhealthy` causes a failover only if the members run a local health check")      \
+    X(idle_faults, look_at_idle_faults, FAULTS,                                                    \
+      "a fault can do nothing, because of its time, its amount or the nodes that it selects")      \
     X(idle_restarts, look_at_restarts, FAULTS,                                                     \
       "a `restart` has no effect on a node that no earlier fault has stopped")                     \
     X(idle_stalls, look_at_stalls, FAULTS,                                                         \
@@ -518,7 +492,8 @@ static void look_at_old_names(struct look *l)
     X(idle_options, look_at_switches, CLUSTER,                                                     \
       "the options of a technique have no effect while the technique is switched off")             \
     X(unmeasured, look_at_unmeasured, FILE,                                                        \
-      "an expectation about the writes of clients always passes without a `workload`")             \
+      "an expectation tests nothing if the scenario cannot have its metric, as one about the "     \
+      "writes of clients without a `workload`")                                                    \
     X(idle_keys, look_at_needs, FILE,                                                              \
       "keys of `cluster`, `chaos`, `workload` and `network`, and `heal`, have no effect while "    \
       "the part that they configure is off")

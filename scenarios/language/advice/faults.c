@@ -2,7 +2,7 @@
 #include "scenarios/language/advice/look.h"
 #include "sim/faults/fault.h"
 
-static const struct yaml *entry_of(const struct look *l, uint32_t fault)
+const struct yaml *entry_of(const struct look *l, uint32_t fault)
 {
     const struct yaml *faults = yaml_find(l->root, "faults", NULL);
     return faults != NULL && fault < faults->count ? faults->entries[fault].value : NULL;
@@ -57,9 +57,6 @@ static bool stops_before(const struct scenario *s, const struct fault_spec *stop
            && (start->recurring || stop->recurring || stop->at.min <= start->at.max)
            && may_meet(s, &stop->arguments.target, &start->arguments.target);
 }
-
-/* Comparing all pairs takes long, so a longer list gets no advice. */
-#define FAULTS_LOOKED_AT 500u
 
 /* Whether the only effect of the fault is that it starts nodes. */
 static bool only_starts(const struct fault_spec *f)

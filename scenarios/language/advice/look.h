@@ -56,6 +56,14 @@ bool names_node(const struct scenario *s, const struct selector *selector, node_
 bool technique_works(const struct look *l, const char *name, char *setting, size_t size,
                      const char **why);
 
+/* Comparing all pairs takes long, so a longer list gets no advice. */
+#define FAULTS_LOOKED_AT 500u
+/* Where the document has this entry of `faults`, or NULL. */
+const struct yaml *entry_of(const struct look *l, uint32_t fault);
+
+/* Each of these is in the file of its name. */
+void look_at_idle_faults(struct look *l);
+void look_at_unmeasured(struct look *l);
 /* These are in faults.c. */
 void look_at_answers(struct look *l);
 void look_at_restarts(struct look *l);

@@ -25,6 +25,8 @@ static const struct fault_spec *spec_at(const struct world *w, uint32_t spec)
 bool schedule_create(struct world *w)
 {
     uint32_t specs = spec_count(w), chaos = w->scenario->chaos.faults;
+    if (!misses_create(w))
+        return false;
     if (specs == 0)
         return true;
     w->occurrences = memory_zeroed(&w->memory, specs * sizeof *w->occurrences);
@@ -41,6 +43,7 @@ bool schedule_create(struct world *w)
 void schedule_destroy(struct world *w)
 {
     uint32_t chaos = w->scenario->chaos.faults;
+    misses_destroy(w);
     memory_release(&w->memory, w->occurrences, spec_count(w) * sizeof *w->occurrences);
     memory_release(&w->memory, w->chaos, chaos * sizeof *w->chaos);
     memory_release(&w->memory, w->chaos_items,
@@ -138,6 +141,7 @@ void schedule_reset(struct world *w)
         w->occurrences[spec] = 0;
         schedule_next(w, spec, 0);
     }
+    misses_reset(w);
     w->faults_begun = 0;
     w->faults_end = 0;
     w->hiccups = (struct hiccup_ledger){0};
@@ -353,8 +357,11 @@ static sim_ns begin_occurrence(struct world *w, uint32_t spec, struct rng *strea
         take_node(w, &instance, *of_series);
     note(w, RECORD_FAULT_BEGAN, f);
     w->fault = row + 1;
-    if (!omitted)
+    if (!omitted) {
+        schedule_miss(w, misses_of_selection(w, kind, &instance));
         kind->begin(w, &instance);
+    }
+    misses_count(w, schedule_row(w, row));
     w->fault = 0;
     sim_ns end = sim_add(w->now, lasting);
     if (lasts && end != SIM_FOREVER) {

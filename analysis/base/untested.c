@@ -1,0 +1,248 @@
+#include "analysis/base/untested.h"
+
+#include <ctype.h>
+#include <inttypes.h>
+#include <string.h>
+
+#include "analysis/base/builder.h"
+
+/* ---- The facts ------------------------------------------------------------------------------- */
+
+static bool misses_by_nature(struct fault_entry entry)
+{
+    return entry.list == ENTRY_CHAOS || entry.list == ENTRY_HICCUPS;
+}
+
+static bool is_same(const struct missed_entry *a, const struct missed_entry *b)
+{
+    const bool same_entry = a->entry.list == b->entry.list && a->entry.index == b->entry.index;
+    return same_entry && a->kind == b->kind && a->timed == b->timed
+           && (a->reason == b->reason || misses_by_nature(a->entry));
+}
+
+static void add_entry(struct untested *u, const struct missed_entry *more)
+{
+    for (struct missed_entry *e = u->entries; e < u->entries + u->entry_count; e++) {
+        if (!is_same(e, more))
+            continue;
+        e->runs += more->runs;
+        e->earliest = more->earliest < e->earliest ? more->earliest : e->earliest;
+        e->latest = more->latest > e->latest ? more->latest : e->latest;
+        return;
+    }
+    if (u->entry_count < UNTESTED_ENTRIES_MAX)
+        u->entries[u->entry_count++] = *more;
+    else if (!misses_by_nature(more->entry))
+        u->has_more_entries = true;
+}
+
+struct untested untested_begin(struct run_end end)
+{
+    return (struct untested){.runs = 1,
+                             .runs_told = end.told,
+                             .open = end.open,
+                             .ended_early = end.early,
+                             .never_led = end.never_led,
+                             .incomplete = end.open || end.early || end.never_led};
+}
+
+void untested_note(struct untested *one, const struct miss_row *row)
+{
+    sim_assert(one->runs == 1);
+    if (row->hit > 0)
+        return;
+    if (!misses_by_nature(row->entry))
+        one->missed = one->incomplete = 1;
+    add_entry(one, &(struct missed_entry){row->entry, row->kind, row->timed, row->reason, row->at,
+                                          row->at, .runs = 1});
+}
+
+struct untested untested_of(const struct run_record *record)
+{
+    const struct run_result *r = &record->result;
+    const bool is_down = r->outage_count > 1 && r->outages[r->outage_count - 1].open;
+    const bool takes_no_writes = r->clients != NULL && r->clients->outage_is_open;
+    struct untested one = untested_begin((struct run_end){.told = true,
+                                                          .open = is_down || takes_no_writes,
+                                                          .early = r->status != WORLD_ENDED,
+                                                          .never_led = result_never_led(r)});
+    for (uint32_t i = 0; i < r->miss_count; i++)
+        untested_note(&one, &r->misses[i]);
+    return one;
+}
+
+void untested_add(struct untested *sum, const struct untested *more)
+{
+    sum->runs += more->runs;
+    sum->runs_told += more->runs_told;
+    sum->missed += more->missed;
+    sum->open += more->open;
+    sum->ended_early += more->ended_early;
+    sum->never_led += more->never_led;
+    sum->incomplete += more->incomplete;
+    sum->has_more_entries |= more->has_more_entries;
+    for (uint32_t i = 0; i < more->entry_count; i++)
+        add_entry(sum, &more->entries[i]);
+}
+
+static bool is_mentioned(const struct untested *u, const struct missed_entry *e)
+{
+    return !misses_by_nature(e->entry) || e->runs == u->runs_told;
+}
+
+bool untested_has_misses(const struct untested *u)
+{
+    for (uint32_t i = 0; i < u->entry_count; i++)
+        if (is_mentioned(u, &u->entries[i]))
+            return true;
+    return u->missed > 0;
+}
+
+bool untested_any(const struct untested *u)
+{
+    return u->incomplete > 0 || untested_has_misses(u);
+}
+
+/* ---- The words ------------------------------------------------------------------------------- */
+
+static const struct {
+    const char *what, *because, *advice; /* without advice: the fault should come later */
+} reasons[] = {
+    [MISS_NO_LEADER_YET] = {"hit nobody", "no leader existed yet", NULL},
+    [MISS_NO_LEADER] = {"hit nobody", "no node was the leader at that time", NULL},
+    [MISS_NOBODY] = {"hit nobody", "no node matched its selector", "Select other nodes."},
+    [MISS_DOWN] = {"hit nobody", "its nodes were down already", "Select a node that runs."},
+    [MISS_NO_LINK] = {"hit nobody", "it selected no link between two nodes",
+                      "Put different nodes on its two sides."},
+    [MISS_LEADS] = {"did nothing", "it selected the leader itself", "Select a follower."},
+    [MISS_IGNORED] = {"did nothing", "the algorithm ignored it",
+                      "Remove it, or use an algorithm and settings that obey it."},
+    [MISS_TOO_LATE]
+    = {"did not happen", "the run ended first", "Let it begin sooner, or make the run longer."},
+};
+
+struct phrase untested_entry_name(struct fault_entry entry)
+{
+    if (entry.list == ENTRY_CHAOS)
+        return phrase_format("%s", entry_list_names[entry.list]);
+    return phrase_format("%s.%" PRIu32, entry_list_names[entry.list], entry.index);
+}
+
+static void write_subject(FILE *out, const struct missed_entry *e)
+{
+    if (e->kind == FAULT_KIND_ANY) {
+        fprintf(out, "The faults of `%s`", untested_entry_name(e->entry).text);
+        return;
+    }
+    const struct fault_kind *kind = fault_kinds[e->kind];
+    fprintf(out, "The %s%s ", e->timed ? "" : "recurring ",
+            kind->noun != NULL ? kind->noun : kind->name);
+    if (!e->timed || e->earliest == TIME_NONE)
+        fprintf(out, "of `%s`", untested_entry_name(e->entry).text);
+    else if (strcmp(phrase_time(e->earliest).text, phrase_time(e->latest).text) == 0)
+        fprintf(out, "at %s", phrase_time(e->earliest).text);
+    else
+        fprintf(out, "at %s to %s", phrase_time(e->earliest).text, phrase_time(e->latest).text);
+}
+
+static void write_share(FILE *out, uint64_t some, uint64_t all)
+{
+    if (all > 1)
+        fprintf(out, " in %s of %s runs", phrase_count(some).text, phrase_count(all).text);
+}
+
+/* The names of the kinds that end or freeze a process are verbs, and the leader is their object. */
+static void write_later(FILE *out, const struct missed_entry *e)
+{
+    if (!e->timed) {
+        fputs("Make the run longer, or select other nodes.", out);
+        return;
+    }
+    const struct fault_kind *kind = fault_kinds[e->kind];
+    const bool is_verb = (kind->effects & (FAULT_CRASHES | FAULT_SHUTS_DOWN | FAULT_PAUSES)) != 0
+                         && kind->noun == NULL;
+    const char *verb = is_verb ? kind->name : "begin";
+    fprintf(out, "%c%s it later, or wait for a leader.", toupper((unsigned char) *verb), verb + 1);
+}
+
+static void write_miss(FILE *out, const struct untested *u, const struct missed_entry *e)
+{
+    write_subject(out, e);
+    fprintf(out, " %s", reasons[e->reason].what);
+    write_share(out, e->runs, u->runs_told);
+    fprintf(out, ", because %s. ", reasons[e->reason].because);
+    if (reasons[e->reason].advice != NULL)
+        fputs(reasons[e->reason].advice, out);
+    else
+        write_later(out, e);
+    fputc('\n', out);
+}
+
+static void write_misses(FILE *out, const struct untested *u)
+{
+    for (uint32_t i = 0; i < u->entry_count; i++)
+        if (is_mentioned(u, &u->entries[i]))
+            write_miss(out, u, &u->entries[i]);
+    if (u->has_more_entries)
+        fputs("More faults missed; the table `conclave_miss` of a database lists them all.\n", out);
+}
+
+static void write_fact(FILE *out, const struct untested *u, uint64_t runs, const char *fact,
+                       const char *rest)
+{
+    if (runs == 0)
+        return;
+    fputs(fact, out);
+    write_share(out, runs, u->runs);
+    fprintf(out, "%s\n", rest);
+}
+
+const char *untested_words(struct arena *arena, const struct untested *u, unsigned topics)
+{
+    struct builder b;
+    FILE *out = builder_open(&b, arena);
+    if ((topics & UNTESTED_MISSES) != 0)
+        write_misses(out, u);
+    if ((topics & UNTESTED_NEVER_LED) != 0)
+        write_fact(out, u, u->never_led, "The cluster never had a usable leader",
+                   ", so no failover was tested. Check the timeouts, or increase `duration`.");
+    if ((topics & UNTESTED_ENDED_EARLY) != 0)
+        write_fact(out, u, u->ended_early, "The simulation ended early",
+                   ", so the rest of the scenario was not tested. If a limit ended it, raise "
+                   "--max-events or --max-memory.");
+    if ((topics & UNTESTED_OPEN) != 0)
+        write_fact(out, u, u->open, "An outage lasted to the end",
+                   ", so its length is only a lower bound. Increase `duration`, or set `settle`.");
+    const char *lines = builder_close(&b);
+    return *lines == '\0' ? lines : builder_format(arena, "%.*s", (int) strlen(lines) - 1, lines);
+}
+
+bool untested_print_misses(FILE *out, const struct run_record *record)
+{
+    const struct untested one = untested_of(record);
+    write_misses(out, &one);
+    return untested_has_misses(&one);
+}
+
+void untested_put(struct json *j, const struct untested *u)
+{
+    json_begin(j, "untested", '{');
+    json_unsigned(j, "runs", u->incomplete);
+    json_unsigned(j, "missed", u->missed);
+    json_unsigned(j, "open", u->open);
+    json_unsigned(j, "ended_early", u->ended_early);
+    json_unsigned(j, "never_led", u->never_led);
+    json_begin(j, "faults", '[');
+    for (const struct missed_entry *e = u->entries; e < u->entries + u->entry_count; e++) {
+        if (!is_mentioned(u, e))
+            continue;
+        json_begin(j, NULL, '{');
+        json_text(j, "entry", untested_entry_name(e->entry).text);
+        json_text(j, "kind", e->kind == FAULT_KIND_ANY ? NULL : fault_kinds[e->kind]->name);
+        json_text(j, "reason", fault_miss_names[e->reason]);
+        json_unsigned(j, "runs", e->runs);
+        json_end(j, '}');
+    }
+    json_end(j, ']');
+    json_end(j, '}');
+}

@@ -1,0 +1,100 @@
+#include "analysis/store/stored_untested.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+/* The places of the columns in schema_tables[], and in the query of RUN_ROWS_ENDS. */
+enum { ENTRY = 1, KIND, TIMED, REASON, AT, MISSED, HIT };
+enum { TOLD = 1, OPEN, EARLY, NEVER_LED };
+
+bool stored_untested_write(struct rows *rows, const struct run_record *record)
+{
+    bool written = true;
+    for (uint32_t i = 0; written && i < record->result.miss_count; i++) {
+        const struct miss_row *m = &record->result.misses[i];
+        struct row row = row_begin(rows, TABLE_MISS);
+        row_copied_text(&row, untested_entry_name(m->entry).text);
+        if (m->kind == FAULT_KIND_ANY)
+            row_null(&row);
+        else
+            row_fixed_text(&row, fault_kinds[m->kind]->name);
+        row_integer(&row, m->timed);
+        row_fixed_text(&row, fault_miss_names[m->reason]);
+        if (m->at == TIME_NONE)
+            row_null(&row);
+        else
+            row_integer(&row, m->at);
+        row_integer(&row, m->missed);
+        row_integer(&row, m->hit);
+        written = row_end(&row);
+    }
+    return written;
+}
+
+bool stored_untested_open(struct stored_untested *reader, struct database *d,
+                          struct failure *failure)
+{
+    *reader = (struct stored_untested){0};
+    return run_rows_open(&reader->ends, d, RUN_ROWS_ENDS, NULL, failure)
+           && run_rows_open(&reader->misses, d, RUN_ROWS_MISSES, NULL, failure);
+}
+
+/* The place of the text, up to its first dot, among the names. Users can edit a database, so the
+ * text may be none of them. */
+static bool find_name(const char *text, const char *const *names, uint32_t *place)
+{
+    const size_t length = text == NULL ? 0 : strcspn(text, ".");
+    for (*place = 0; text != NULL && names[*place] != NULL; ++*place)
+        if (strlen(names[*place]) == length && memcmp(names[*place], text, length) == 0)
+            return true;
+    return false;
+}
+
+static uint32_t kind_named(const char *name)
+{
+    for (uint32_t i = 0; name != NULL && fault_kinds[i] != NULL; i++)
+        if (strcmp(fault_kinds[i]->name, name) == 0)
+            return i;
+    return FAULT_KIND_ANY;
+}
+
+static void note_row(struct untested *one, const struct database_row *row)
+{
+    const char *entry = row_text(row, ENTRY);
+    uint32_t list, reason;
+    if (!find_name(entry, entry_list_names, &list)
+        || !find_name(row_text(row, REASON), fault_miss_names, &reason) || reason == MISS_NONE)
+        return;
+    const char *dot = strchr(entry, '.');
+    const uint32_t kind = kind_named(row_text(row, KIND));
+    const struct miss_row m
+        = {.entry = {list, dot == NULL ? 0 : (uint32_t) strtoul(dot + 1, NULL, 10)},
+           .kind = kind,
+           .timed = kind != FAULT_KIND_ANY && row_number(row, TIMED) != 0,
+           .reason = reason,
+           .at = row_is_null(row, AT) ? TIME_NONE : row_number(row, AT),
+           .missed = (uint32_t) row_number(row, MISSED),
+           .hit = (uint32_t) row_number(row, HIT)};
+    untested_note(one, &m);
+}
+
+struct untested stored_untested_next(struct stored_untested *reader, int64_t run)
+{
+    const struct database_row *row = run_rows_next(&reader->ends, run);
+    if (row == NULL)
+        return (struct untested){0};
+    struct untested one
+        = untested_begin((struct run_end){.told = row_number(row, TOLD) != 0,
+                                          .open = row_number(row, OPEN) != 0,
+                                          .early = row_number(row, EARLY) != 0,
+                                          .never_led = row_number(row, NEVER_LED) != 0});
+    while ((row = run_rows_next(&reader->misses, run)) != NULL)
+        note_row(&one, row);
+    return one;
+}
+
+bool stored_untested_close(struct stored_untested *reader, struct failure *failure)
+{
+    const bool good = run_rows_close(&reader->ends, failure);
+    return run_rows_close(&reader->misses, failure) && good;
+}

@@ -1,0 +1,24 @@
+/* What stored runs did not test: the rows of `conclave_miss`, and how each run ended. */
+#ifndef CONCLAVE_STORE_STORED_UNTESTED_H
+#define CONCLAVE_STORE_STORED_UNTESTED_H
+
+#include "analysis/base/untested.h"
+#include "analysis/store/read/run_rows.h"
+#include "analysis/store/rows.h"
+
+/* False: as in rows.h. */
+bool stored_untested_write(struct rows *rows, const struct run_record *record);
+
+struct stored_untested {
+    struct run_rows ends, misses;
+};
+
+/* Reads a database of any version. False with *failure; close the reader in any case. */
+bool stored_untested_open(struct stored_untested *reader, struct database *d,
+                          struct failure *failure);
+/* One run. Ask for the runs by ascending id. All zero if there is no such run. */
+struct untested stored_untested_next(struct stored_untested *reader, int64_t run);
+/* False with *failure if reading has failed. Zeroed memory is fine. */
+bool stored_untested_close(struct stored_untested *reader, struct failure *failure);
+
+#endif

@@ -1,0 +1,130 @@
+/* Advice about faults that can do nothing, whatever happens in a run. What depends on the run, such
+ * as a crash of the leader before the first election, is for sim/faults/schedule/misses.c. */
+#include "scenarios/language/advice/look.h"
+
+/* Each of these functions returns the reason why a fault does nothing, or NULL. */
+
+static const char *idle_by_time(const struct scenario *s, const struct fault_spec *f)
+{
+    const bool is_undone = fault_kinds[f->kind]->duration == FAULT_LASTING;
+    if (f->gaps != NULL && f->at.min > s->duration)
+        return "misses many runs: on average, `every` is longer than `duration`";
+    if (f->gaps == NULL && f->at.min > s->duration)
+        return "never begins: its time is after `duration`";
+    if (f->gaps == NULL && f->at.max > s->duration)
+        return "misses some runs: its time can be after `duration`";
+    if (f->gaps == NULL && f->at.min == s->duration && s->settle == 0)
+        return "can show nothing: the run ends when it begins";
+    if (f->gaps == NULL && f->at.min == s->duration && is_undone && s->heal == HEAL_ALL)
+        return "has no effect: `settle` ends it when it begins";
+    if (f->has_for && f->lasting.max == 0 && is_undone)
+        return "has no effect: `for` is 0s";
+    return NULL;
+}
+
+/* A rate of 0 can lift the network's own rate, or that of another fault. */
+static bool may_lift_a_rate(const struct scenario *s, const struct fault_spec *f)
+{
+    const bool loses = (fault_kinds[f->kind]->effects & FAULT_LOSES) != 0;
+    const struct link_conditions *usual = &s->network;
+    if (s->link_count > 0 || s->chaos.faults > 0 || s->hiccup_count > 0)
+        return true;
+    for (uint32_t i = 0; i < s->fault_count; i++)
+        if (s->faults[i].kind == f->kind && s->faults[i].arguments.rate > 0)
+            return true;
+    return loses ? usual->loss > 0 || usual->has_burst : usual->duplicate > 0;
+}
+
+static const char *idle_by_amount(const struct scenario *s, const struct fault_spec *f)
+{
+    const struct fault_kind *kind = fault_kinds[f->kind];
+    for (const struct field *p = kind->fields; p < kind->fields + kind->field_count; p++) {
+        if (p->type == FIELD_RATE && f->arguments.rate == 0 && !may_lift_a_rate(s, f))
+            return "has no effect: its rate is 0";
+        if (p->type == FIELD_FACTOR && kind->duration == FAULT_LASTING
+            && f->arguments.factor == 1000)
+            return "has no effect: its factor is 1";
+        if (p->type == FIELD_SIGNED && f->arguments.by == 0)
+            return "has no effect: `by` is 0s";
+    }
+    return NULL;
+}
+
+static const char *idle_item(const struct scenario *s, const struct selector_item *item)
+{
+    const bool is_store = item->kind == SELECTOR_STORE || item->kind == SELECTOR_STORE_LEADER;
+    if (is_store && s->services == 0)
+        return "hits nobody: the algorithm has no store";
+    if (item->kind == SELECTOR_SPARE && s->spares == 0 && !s->members_change)
+        return "hits nobody: the cluster has no `spares`";
+    if (item->kind == SELECTOR_LEARNER && !s->members_change)
+        return "hits nobody: the cluster has no learner";
+    return NULL;
+}
+
+static const char *idle_selector(const struct scenario *s, const struct selector *selector)
+{
+    const char *reason = NULL;
+    for (uint32_t i = 0; i < selector->count; i++)
+        if ((reason = idle_item(s, &selector->items[i])) == NULL)
+            break;
+    return reason;
+}
+
+static bool is_only(const struct selector *selector, enum selector_kind kind)
+{
+    return selector->count == 1 && selector->items[0].kind == kind;
+}
+
+static bool are_one_node(const struct selector *a, const struct selector *b)
+{
+    if (is_only(a, SELECTOR_NODE) && is_only(b, SELECTOR_NODE))
+        return a->items[0].index == b->items[0].index;
+    return is_only(a, SELECTOR_LEADER) && is_only(b, SELECTOR_LEADER);
+}
+
+static bool lists_all_nodes(const struct scenario *s, const struct selector *group)
+{
+    for (uint32_t i = 0; i < group->count; i++)
+        if (group->items[i].kind >= SELECTOR_LEADER)
+            return false;
+    for (node_id id = 0; id < s->nodes + s->services; id++)
+        if (!names_node(s, group, id))
+            return false;
+    return true;
+}
+
+static const char *idle_by_nodes(const struct scenario *s, const struct fault_spec *f)
+{
+    const struct fault_arguments *a = &f->arguments;
+    const uint32_t effects = fault_kinds[f->kind]->effects;
+    const struct selector *const selectors[] = {&a->target, &a->from, &a->to};
+    for (unsigned i = 0; i < sizeof selectors / sizeof(const struct selector *); i++)
+        if (idle_selector(s, selectors[i]) != NULL)
+            return idle_selector(s, selectors[i]);
+    if (are_one_node(&a->from, &a->to) || are_one_node(&a->between.ends[0], &a->between.ends[1]))
+        return "has no effect: both ends are the same node";
+    if (a->groups.count == 1 && lists_all_nodes(s, &a->groups.listed[0]))
+        return "has no effect: all nodes are in one group";
+    if ((effects & FAULT_HANDS_OVER) != 0 && is_only(&a->target, SELECTOR_LEADER))
+        return "has no effect: it names the next leader, so write `follower` or a node";
+    if (effects == FAULT_CRASHES && is_only(&a->target, SELECTOR_CRASHED)
+        && s->transport != TRANSPORT_TCP && !s->algorithm->machine_keeps_office)
+        return "hits nobody: `crashed` selects nodes that are down already";
+    return NULL;
+}
+
+void look_at_idle_faults(struct look *l)
+{
+    const struct scenario *s = l->scenario;
+    for (uint32_t i = 0; i < s->fault_count && i < FAULTS_LOOKED_AT; i++) {
+        const struct fault_spec *f = &s->faults[i];
+        const char *reason = idle_by_time(s, f);
+        reason = reason != NULL ? reason : idle_by_amount(s, f);
+        reason = reason != NULL ? reason : idle_by_nodes(s, f);
+        if (reason != NULL)
+            tell_idle(l, entry_of(l, i), "this `%s` %s", fault_kinds[f->kind]->name, reason);
+        else
+            is_used(l, entry_of(l, i));
+    }
+}

@@ -1,0 +1,94 @@
+/* Advice about expectations whose metric the scenario cannot have. Such an expectation passes, so a
+ * forgotten workload looks like success. */
+#include <string.h>
+
+#include "scenarios/language/advice/look.h"
+#include "scenarios/language/expression/expression.h"
+#include "sim/metrics.h"
+
+#define METRICS_LOOKED_AT 256
+
+static bool has_workload(const struct scenario *s)
+{
+    return s->workload.interval > 0;
+}
+
+static bool has_lock(const struct scenario *s)
+{
+    return has_workload(s) && s->workload.kind == WORKLOAD_LOCK;
+}
+
+static bool replicates(const struct scenario *s)
+{
+    return s->algorithm->on_operation != NULL;
+}
+
+static bool settles(const struct scenario *s)
+{
+    return s->settle > 0;
+}
+
+static bool has_regions(const struct scenario *s)
+{
+    return s->region_count >= 2;
+}
+
+static bool has_hiccups(const struct scenario *s)
+{
+    return s->hiccup_count > 0;
+}
+
+#define PREFIXES_MAX 4
+#define PASSES ", so this always passes"
+
+static const struct need {
+    const char *prefixes[PREFIXES_MAX]; /* of the names of metrics */
+    bool (*is_met)(const struct scenario *s);
+    const char *otherwise;
+} needs[] = {
+    {{"client_availability", "write_outage", "lost_writes"},
+     has_workload,
+     "has no value without a `workload`" PASSES},
+    {{"stale_writes"}, has_workload, "is always 0 without a `workload`, so it tests nothing"},
+    {{"lost_writes"},
+     replicates,
+     "has no value with an algorithm that replicates no writes" PASSES},
+    {{"lock_grants", "double_grant", "stale_lock_writes", "fenced_lock_writes"},
+     has_lock,
+     "has no value without a `workload` of `kind: lock`" PASSES},
+    {{"recovery_time"}, settles, "has no value without `settle`" PASSES},
+    {{"messages_between_regions", "wide_area_"},
+     has_regions,
+     "has no value without two or more `cluster.regions`" PASSES},
+    {{"harmless_hiccups"}, has_hiccups, "has no value without `hiccups`" PASSES},
+};
+
+/* The first need of the metric that the scenario does not meet, or NULL. */
+static const struct need *unmet_need(const struct scenario *s, const char *metric)
+{
+    for (const struct need *n = needs; n < needs + sizeof needs / sizeof *needs; n++)
+        for (unsigned i = 0; i < PREFIXES_MAX && n->prefixes[i] != NULL; i++)
+            if (strncmp(metric, n->prefixes[i], strlen(n->prefixes[i])) == 0 && !n->is_met(s))
+                return n;
+    return NULL;
+}
+
+void look_at_unmeasured(struct look *l)
+{
+    const struct scenario *s = l->scenario;
+    const struct yaml *expect = yaml_find(l->root, "expect", NULL);
+    struct metric_value values[METRICS_LOOKED_AT];
+    if (expect == NULL)
+        return;
+    sim_assert(metric_count() <= METRICS_LOOKED_AT);
+    for (uint32_t m = 0; m < metric_count(); m++)
+        values[m] = (struct metric_value){.defined = unmet_need(s, metric_infos[m].name) == NULL};
+    for (uint32_t i = 0; i < s->expectation_count; i++) {
+        const char *metric = expression_undefined(s->expectations[i].expression, values);
+        const struct yaml *at = i < expect->count ? expect->entries[i].value : expect;
+        if (metric != NULL)
+            tell_idle(l, at, "`%s` %s", metric, unmet_need(s, metric)->otherwise);
+        else
+            is_used(l, at);
+    }
+}

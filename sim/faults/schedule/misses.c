@@ -1,0 +1,219 @@
+#include "sim/faults/schedule/misses.h"
+
+#include "sim/engine/world_state.h"
+#include "sim/faults/schedule/chaos.h"
+
+#define MISS_NAME(id, name) name,
+const char *const fault_miss_names[] = {FAULT_MISSES(MISS_NAME) NULL};
+const char *const entry_list_names[] = {[ENTRY_FAULTS] = "faults",
+                                        [ENTRY_CHAOS] = "chaos",
+                                        [ENTRY_HICCUPS] = "hiccups",
+                                        [ENTRY_STEPS] = "steps",
+                                        NULL};
+
+struct fault_entry fault_entry_of(const struct scenario *s, uint32_t spec)
+{
+    const struct hiccup_source *hiccup = scenario_hiccup(s, spec);
+    if (hiccup != NULL)
+        return (struct fault_entry){ENTRY_HICCUPS, hiccup->entry};
+    if (spec >= s->fault_count)
+        return (struct fault_entry){ENTRY_CHAOS, 0};
+    return (struct fault_entry){ENTRY_FAULTS, spec};
+}
+
+/* ---- Why one occurrence missed --------------------------------------------------------------- */
+
+static bool is_empty(const struct node_set *set)
+{
+    return node_set_next(set, 0) == NODE_NONE;
+}
+
+enum fault_miss schedule_without_leader(const struct world *w)
+{
+    return w->led_count == 0 ? MISS_NO_LEADER_YET : MISS_NO_LEADER;
+}
+
+enum fault_miss schedule_why_nobody(const struct world *w, const struct selector *selector)
+{
+    for (uint32_t i = 0; i < selector->count; i++)
+        if (selector->items[i].kind == SELECTOR_LEADER && select_leader(w) == NODE_NONE)
+            return schedule_without_leader(w);
+    return MISS_NOBODY;
+}
+
+static enum fault_miss miss_of_links(const struct world *w, const struct fault_instance *fault)
+{
+    const struct fault_arguments *a = fault->arguments;
+    const bool is_pair = a->between.ends[0].count > 0;
+    if (is_empty(&fault->from))
+        return schedule_why_nobody(w, is_pair ? &a->between.ends[0] : &a->from);
+    if (is_empty(&fault->to))
+        return schedule_why_nobody(w, is_pair ? &a->between.ends[1] : &a->to);
+    const node_id first = node_set_next(&fault->from, 0);
+    for (node_id id = 0; id < w->total; id++)
+        if (id != first && (node_set_has(&fault->from, id) || node_set_has(&fault->to, id)))
+            return MISS_NONE;
+    return MISS_NO_LINK;
+}
+
+/* The machine of a killed process can still crash, and its peers or clients can notice that. */
+static bool is_down(const struct world *w, const struct fault_kind *kind, node_id id)
+{
+    const struct node *n = &w->nodes[id];
+    const bool machine_answers = n->office_kept || (w->connections != NULL && !n->machine_gone);
+    return !n->running && !(machine_answers && (kind->effects & FAULT_CRASHES) != 0);
+}
+
+static bool finds_no_process(const struct world *w, const struct fault_kind *kind,
+                             const struct fault_instance *fault)
+{
+    const bool needs_process
+        = (kind->effects & (FAULT_CRASHES | FAULT_SHUTS_DOWN | FAULT_PAUSES)) != 0
+          && (kind->effects & FAULT_STARTS) == 0;
+    if (!needs_process)
+        return false;
+    FOR_EACH_TARGET (id, fault)
+        if (!is_down(w, kind, id))
+            return false;
+    return true;
+}
+
+enum fault_miss misses_of_selection(const struct world *w, const struct fault_kind *kind,
+                                    const struct fault_instance *fault)
+{
+    const struct fault_arguments *a = fault->arguments;
+    if (kind->effects == FAULT_STARTS)
+        return MISS_NONE; /* all nodes run afterwards, as the scenario wants */
+    if (kind->value_is_map || a->from.count + a->to.count + a->between.ends[0].count > 0)
+        return miss_of_links(w, fault);
+    if (a->target.count == 0 && kind->fields[0].type != FIELD_NODES)
+        return MISS_NONE; /* the fault selects no nodes */
+    if (is_empty(&fault->target))
+        return schedule_why_nobody(w, &a->target);
+    return finds_no_process(w, kind, fault) ? MISS_DOWN : MISS_NONE;
+}
+
+void schedule_miss(struct world *w, enum fault_miss reason)
+{
+    sim_assert(w->fault != 0);
+    struct fault_row *row = schedule_row(w, w->fault - 1);
+    if (row->miss == MISS_NONE)
+        row->miss = reason;
+}
+
+/* FNV-1a. Only equality counts, so addresses in the state do no harm. */
+static uint64_t state_digest(struct world *w, node_id node)
+{
+    const unsigned char *state = world_state(w, node);
+    uint64_t digest = UINT64_C(0xcbf29ce484222325);
+    for (size_t i = 0; i < w->state_size; i++)
+        digest = (digest ^ state[i]) * UINT64_C(0x100000001b3);
+    return digest;
+}
+
+/* Watching the node needs no declaration, so it also works for plug-ins and for every option. */
+bool schedule_command(struct world *w, node_id node, enum admin_command command, node_id target)
+{
+    const uint64_t digest = state_digest(w, node), with_command = w->records + 1;
+    process_admin(w, node, command, target);
+    return w->records > with_command || state_digest(w, node) != digest;
+}
+
+/* ---- The counts of the entries --------------------------------------------------------------- */
+
+/* Each written fault has a row. One row for all of `chaos` follows, and then one for each entry of
+ * `hiccups`. */
+static uint32_t row_of(const struct scenario *s, uint32_t spec)
+{
+    const struct hiccup_source *hiccup = scenario_hiccup(s, spec);
+    if (hiccup != NULL)
+        return s->fault_count + 1 + hiccup->entry;
+    return spec < s->fault_count ? spec : s->fault_count;
+}
+
+static uint32_t row_count(const struct scenario *s)
+{
+    const uint32_t hiccups = s->hiccup_count > 0 ? s->hiccups[s->hiccup_count - 1].entry + 1 : 0;
+    return s->fault_count + 1 + hiccups;
+}
+
+bool misses_create(struct world *w)
+{
+    w->misses = memory_zeroed(&w->memory, row_count(w->scenario) * sizeof *w->misses);
+    return w->misses != NULL;
+}
+
+void misses_destroy(struct world *w)
+{
+    memory_release(&w->memory, w->misses, row_count(w->scenario) * sizeof *w->misses);
+}
+
+/* An entry is too late until its first occurrence begins. */
+static void expect(struct world *w, uint32_t spec, const struct fault_spec *f)
+{
+    const bool timed = f != NULL && !f->recurring;
+    w->misses[row_of(w->scenario, spec)]
+        = (struct miss_row){.entry = fault_entry_of(w->scenario, spec),
+                            .kind = f != NULL ? f->kind : FAULT_KIND_ANY,
+                            .timed = timed,
+                            .reason = MISS_TOO_LATE,
+                            .at = timed && f->at.min == f->at.max ? f->at.min : TIME_NONE};
+}
+
+void misses_reset(struct world *w)
+{
+    const struct scenario *s = w->scenario;
+    memset(w->misses, 0, row_count(s) * sizeof *w->misses);
+    for (uint32_t i = 0; i < s->fault_count; i++)
+        expect(w, i, &s->faults[i]);
+    if (chaos_count(s, w->seed) > 0)
+        expect(w, s->fault_count, NULL);
+    for (uint32_t i = 0; i < s->hiccup_count; i++) {
+        const struct hiccup_source *h = &s->hiccups[i];
+        if (h->recording == NULL || h->recording->count > 0)
+            expect(w, s->fault_count + s->chaos.faults + i, &h->fault);
+    }
+}
+
+void misses_count(struct world *w, const struct fault_row *row)
+{
+    struct miss_row *m = &w->misses[row_of(w->scenario, row->spec)];
+    if (m->reason == MISS_TOO_LATE)
+        m->reason = MISS_NONE;
+    if (row->miss == MISS_NONE) {
+        m->hit++;
+    } else if (m->missed++ == 0) {
+        m->reason = row->miss;
+        m->at = row->begin;
+    }
+}
+
+const struct miss_row *misses_finish(struct world *w, uint32_t *count)
+{
+    *count = 0;
+    for (uint32_t i = 0; i < row_count(w->scenario); i++) {
+        struct miss_row m = w->misses[i];
+        m.missed += m.reason == MISS_TOO_LATE && m.timed;
+        if (m.reason != MISS_NONE)
+            w->misses[(*count)++] = m;
+    }
+    return w->misses;
+}
+
+/* ---- Questions about a result ---------------------------------------------------------------- */
+
+uint64_t result_missed_faults(const struct run_result *r)
+{
+    uint64_t count = 0;
+    for (uint32_t i = 0; i < r->miss_count; i++)
+        count += r->misses[i].missed;
+    return count;
+}
+
+bool result_missed_timed_fault(const struct run_result *r)
+{
+    for (uint32_t i = 0; i < r->miss_count; i++)
+        if (r->misses[i].timed && r->misses[i].hit == 0)
+            return true;
+    return false;
+}

@@ -1,0 +1,22 @@
+/* Notices the faults that hit nobody, and counts them for each entry of the scenario. */
+#ifndef CONCLAVE_SIM_MISSES_H
+#define CONCLAVE_SIM_MISSES_H
+
+#include "sim/faults/fault.h"
+#include "sim/result.h"
+
+/* False when memory is out. */
+bool misses_create(struct world *w);
+void misses_reset(struct world *w);
+void misses_destroy(struct world *w);
+
+/* Why a fault with these nodes cannot hit anybody, or MISS_NONE. Call it before the kind's
+ * begin(), which may find a reason of its own. */
+enum fault_miss misses_of_selection(const struct world *w, const struct fault_kind *kind,
+                                    const struct fault_instance *fault);
+/* Counts an occurrence that has begun. */
+void misses_count(struct world *w, const struct fault_row *row);
+/* The run has ended. Returns the rows for run_result.misses. */
+const struct miss_row *misses_finish(struct world *w, uint32_t *count);
+
+#endif
