@@ -82,6 +82,7 @@ uint32_t node_region(const struct node *n, node_id id)
 
 uint32_t node_load(const struct node *n)
 {
+    n->world->load_was_read = true;
     return node_faults(n)->load;
 }
 

@@ -167,6 +167,7 @@ struct world {
     uint32_t faults_begun; /* hiccups too; so there can be fewer `fault_rows` */
     struct hiccup_ledger hiccups;
     struct miss_row *misses;     /* see misses.c */
+    bool load_was_read;          /* by any node in this run */
     uint32_t own_observer_count; /* the first of `observers` are those of sim/ */
 
     struct membership membership;

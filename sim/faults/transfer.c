@@ -7,6 +7,15 @@ static const struct field fields[] = {
 
 static const char *const aliases[] = {"stepdown", "move_leader", NULL};
 
+/* `transfer: n1` often only prepares a test. If n1 leads already, that is no miss. */
+static bool names_nodes(const struct selector *target)
+{
+    for (uint32_t i = 0; i < target->count; i++)
+        if (target->items[i].kind >= SELECTOR_LEADER)
+            return false;
+    return true;
+}
+
 static void begin(struct world *w, struct fault_instance *fault)
 {
     node_id leader = select_leader(w);
@@ -20,7 +29,10 @@ static void begin(struct world *w, struct fault_instance *fault)
                 schedule_miss(w, MISS_IGNORED);
             return;
         }
-    schedule_miss(w, node_set_has(&fault->target, leader) ? MISS_LEADS : MISS_NOBODY);
+    if (!node_set_has(&fault->target, leader))
+        schedule_miss(w, MISS_NOBODY);
+    else if (!names_nodes(&fault->arguments->target))
+        schedule_miss(w, MISS_LEADS);
 }
 
 const struct fault_kind transfer_fault = {

@@ -71,6 +71,34 @@ Test(advice, an_expectation_about_clients_needs_a_workload)
     expect_no_advice(HEAD "workload: {interval: 100ms}\nexpect: [write_outage.p99 < 2s]\n");
 }
 
+Test(advice, an_expectation_needs_a_scenario_that_can_have_its_metric)
+{
+    expect_advice(HEAD "expect: [stale_writes == 0]\n", "is always 0 without a `workload`");
+    expect_advice(HEAD "workload: {interval: 1s}\nexpect: [double_grants == 0]\n", "`kind: lock`");
+    expect_advice(HEAD "expect: [wide_area_messages_per_second < 1]\n", "`cluster.regions`");
+    expect_advice(HEAD "expect: [harmless_hiccups > 1]\n", "without `hiccups`");
+    expect_advice(HEAD "expect: [recovery_time < 1s]\n", "without `settle`");
+    expect_no_advice(HEAD "faults: [{at: 1s, for: 1s, crash: n1}]\nexpect: [recovery_time < 1s]\n");
+}
+
+Test(advice, a_fault_that_can_do_nothing_gets_a_warning)
+{
+#define FAULT(text) HEAD "faults: [{" text "}]\n"
+    expect_advice(FAULT("every: 40s, for: 1s, crash: n1"), "this `crash` never begins");
+    expect_advice(FAULT("at: 30s, crash: n1"), "the run ends when it begins");
+    expect_no_advice(FAULT("at: 30s, crash: n1") "settle: 5s\n");
+    expect_advice(FAULT("at: 2s, for: 0s, isolate: n1"), "`for` is 0s");
+    expect_no_advice(FAULT("at: 2s, for: 0s, crash: n1"));
+    expect_advice(FAULT("at: 2s, loss: 0%"), "its rate is 0");
+    expect_no_advice(FAULT("at: 2s, loss: 0%") "network: {loss: 1%}\n");
+    expect_advice(FAULT("at: 2s, slow: n1, by: 1x"), "its factor is 1");
+    expect_advice(FAULT("at: 2s, add_member: spare"), "has no `spares`");
+    expect_advice(FAULT("at: 2s, promote_member: learner"), "no fault adds a learner");
+    expect_advice(FAULT("at: 2s, block: {from: n1, to: n1}"), "both ends are the same node");
+    expect_advice(FAULT("at: 2s, partition: [[n1, n2, n3, n4, n5]]"), "all nodes are in one group");
+    expect_advice(FAULT("at: 2s, transfer: leader"), "write `follower` or a node");
+}
+
 Test(advice, the_advice_of_a_vendor_depends_on_the_network)
 {
 #define ETCD "duration: 30s\ncluster: {nodes: 5}\nsystem: etcd\n"

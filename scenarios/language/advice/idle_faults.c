@@ -10,9 +10,9 @@ static const char *idle_by_time(const struct scenario *s, const struct fault_spe
     if (f->gaps != NULL && f->at.min > s->duration)
         return "misses many runs: on average, `every` is longer than `duration`";
     if (f->gaps == NULL && f->at.min > s->duration)
-        return "never begins: its time is after `duration`";
+        return "never begins: `every` is longer than `duration`";
     if (f->gaps == NULL && f->at.max > s->duration)
-        return "misses some runs: its time can be after `duration`";
+        return "misses some runs: `every` can be longer than `duration`";
     if (f->gaps == NULL && f->at.min == s->duration && s->settle == 0)
         return "can show nothing: the run ends when it begins";
     if (f->gaps == NULL && f->at.min == s->duration && is_undone && s->heal == HEAL_ALL)
@@ -50,15 +50,20 @@ static const char *idle_by_amount(const struct scenario *s, const struct fault_s
     return NULL;
 }
 
+static bool may_happen(const struct scenario *s, enum fault_effect effect)
+{
+    for (uint32_t i = 0; i < s->fault_count; i++)
+        if ((fault_kinds[s->faults[i].kind]->effects & effect) != 0)
+            return true;
+    return s->chaos.faults > 0 && s->members_change;
+}
+
 static const char *idle_item(const struct scenario *s, const struct selector_item *item)
 {
-    const bool is_store = item->kind == SELECTOR_STORE || item->kind == SELECTOR_STORE_LEADER;
-    if (is_store && s->services == 0)
-        return "hits nobody: the algorithm has no store";
-    if (item->kind == SELECTOR_SPARE && s->spares == 0 && !s->members_change)
+    if (item->kind == SELECTOR_SPARE && s->spares == 0 && !may_happen(s, FAULT_REMOVES))
         return "hits nobody: the cluster has no `spares`";
-    if (item->kind == SELECTOR_LEARNER && !s->members_change)
-        return "hits nobody: the cluster has no learner";
+    if (item->kind == SELECTOR_LEARNER && !may_happen(s, FAULT_ADDS))
+        return "hits nobody: no fault adds a learner";
     return NULL;
 }
 

@@ -23,9 +23,12 @@ static bool replicates(const struct scenario *s)
     return s->algorithm->on_operation != NULL;
 }
 
-static bool settles(const struct scenario *s)
+static bool heals(const struct scenario *s)
 {
-    return s->settle > 0;
+    for (uint32_t i = 0; i < s->fault_count; i++)
+        if (s->faults[i].has_for)
+            return true;
+    return s->settle > 0 || s->chaos.faults > 0;
 }
 
 static bool has_regions(const struct scenario *s)
@@ -56,7 +59,7 @@ static const struct need {
     {{"lock_grants", "double_grant", "stale_lock_writes", "fenced_lock_writes"},
      has_lock,
      "has no value without a `workload` of `kind: lock`" PASSES},
-    {{"recovery_time"}, settles, "has no value without `settle`" PASSES},
+    {{"recovery_time"}, heals, "has no value without `settle` or a fault with `for`" PASSES},
     {{"messages_between_regions", "wide_area_"},
      has_regions,
      "has no value without two or more `cluster.regions`" PASSES},

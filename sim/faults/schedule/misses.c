@@ -3,6 +3,8 @@
 #include "sim/engine/world_state.h"
 #include "sim/faults/schedule/chaos.h"
 
+extern const struct fault_kind load_fault;
+
 #define MISS_NAME(id, name) name,
 const char *const fault_miss_names[] = {FAULT_MISSES(MISS_NAME) NULL};
 const char *const entry_list_names[] = {[ENTRY_FAULTS] = "faults",
@@ -163,6 +165,7 @@ static void expect(struct world *w, uint32_t spec, const struct fault_spec *f)
 void misses_reset(struct world *w)
 {
     const struct scenario *s = w->scenario;
+    w->load_was_read = false;
     memset(w->misses, 0, row_count(s) * sizeof *w->misses);
     for (uint32_t i = 0; i < s->fault_count; i++)
         expect(w, i, &s->faults[i]);
@@ -188,8 +191,23 @@ void misses_count(struct world *w, const struct fault_row *row)
     }
 }
 
+/* Only the end of a run shows that no node has ever asked for its load. */
+static void miss_unread_loads(struct world *w)
+{
+    struct fault_row *rows = w->fault_rows.items;
+    for (uint32_t i = 0; i < w->fault_rows.count; i++) {
+        if (fault_kinds[rows[i].kind] != &load_fault || rows[i].miss != MISS_NONE)
+            continue;
+        rows[i].miss = MISS_IGNORED;
+        w->misses[row_of(w->scenario, rows[i].spec)].hit--;
+        misses_count(w, &rows[i]);
+    }
+}
+
 const struct miss_row *misses_finish(struct world *w, uint32_t *count)
 {
+    if (!w->load_was_read)
+        miss_unread_loads(w);
     *count = 0;
     for (uint32_t i = 0; i < row_count(w->scenario); i++) {
         struct miss_row m = w->misses[i];
