@@ -44,7 +44,9 @@ const char *review_headline(const struct review *r, const struct review_input *i
         fputs("cannot tell", out);
     else if (input->warning_count > 0)
         fprintf(out, "read the %s about the settings",
-                plural(input->warning_count, "warning", "warnings"));
+                review_input_notes_warn(input)
+                    ? "notes"
+                    : plural(input->warning_count, "warning", "warnings"));
     else
         fprintf(out, "nothing to change%s",
                 r->checklist.answers[CHECK_SPLIT_BRAIN] == ANSWER_NO

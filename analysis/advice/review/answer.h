@@ -12,7 +12,10 @@ struct reviews {
     struct review_input input;
 };
 
-#define REVIEW_PREMISE "This review takes for granted that the members reach and trust each other."
+#define REVIEW_PREMISE                                                                             \
+    "This review takes for granted that the members reach and trust each other. If the cluster "   \
+    "is "                                                                                          \
+    "in trouble now, first ask `conclave logs`."
 
 /* "nothing to change", "2 changes, and 1 option"; without a capital and a full stop. */
 const char *review_headline(const struct review *r, const struct review_input *input);

@@ -167,6 +167,11 @@ enum exit_status review_input_read(struct review_input *input, const struct impo
                : status;
 }
 
+bool review_input_notes_warn(const struct review_input *input)
+{
+    return input->warning_count > input->warnings.count + input->warnings.omitted;
+}
+
 void review_input_close(struct review_input *input)
 {
     diagnostics_clear(&input->warnings);

@@ -28,6 +28,8 @@ struct review_input {
  * go to standard error. Call review_input_close() in any case. */
 enum exit_status review_input_read(struct review_input *input, const struct import_request *import,
                                    const struct plan_request *plan, struct arena *arena);
+/* Whether some of the warnings are printed as notes of `import`, at the lines of the files. */
+bool review_input_notes_warn(const struct review_input *input);
 void review_input_close(struct review_input *input);
 
 #endif

@@ -58,7 +58,7 @@ static void put_diagnostics(const struct sheet *p, const struct diagnostics *all
 
 static void put_remarks(const struct sheet *p, const struct review_input *input)
 {
-    const bool notes_warn = input->warning_count > input->warnings.count + input->warnings.omitted;
+    const bool notes_warn = review_input_notes_warn(input);
     put_diagnostics(p, &input->warnings, SHEET_NOTE, false);
     put_diagnostics(p, &input->imported.notes, notes_warn ? SHEET_HARM : SHEET_NOTE, true);
 }
