@@ -240,8 +240,11 @@ void election_note_idle_files(struct cluster *c)
                       || fit_reads_file(c, file);
         for (const struct seat *seat = c->election->seats; seat != NULL && !counts;
              seat = seat->next)
-            for (uint32_t k = 0; k < seat->process.count; k++)
-                counts |= seat->process.items[k]->file == file;
+            for (uint32_t k = 0; k < seat->process.count; k++) {
+                const struct item *item = seat->process.items[k];
+                counts |= item->file == file
+                          || (item->variable != NULL && item->variable->file == file);
+            }
         if (!counts && (c->store == NULL || c->store->seats->process.file != file))
             cluster_note(c, &(struct item){.file = file}, "%s says nothing about this election",
                          file->shown);

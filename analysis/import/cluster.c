@@ -98,6 +98,7 @@ static bool read_all(struct cluster *c)
     if (!input_read(&c->input, c->request.files, c->request.file_count) || !election_choose(c)
         || !cluster_check_fit(c))
         return false;
+    cluster_note_questions(c);
     election_note_idle_files(c);
     if (!seats_check(c) || !cluster_find_members(c) || !cluster_read_settings(c)
         || !cluster_find_layout(c))

@@ -77,6 +77,8 @@ struct cluster {
     uint32_t config_count;
     struct misfit *misfits; /* mistakes.h puts them into words */
     uint32_t misfit_count;
+    struct misfit *questions; /* mistakes, unless something outside the input prevents them */
+    uint32_t question_count;
     uint32_t stray_count; /* members whose mistake is another name for the cluster */
 
     struct cluster_request request;

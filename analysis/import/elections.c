@@ -107,7 +107,7 @@ static void add_seat(struct search *s, const struct profile *profile, const stru
     seat->listed = list_read(c, profile, "members", &seat->process);
     const struct item *name = profile_finds(profile, "named_by", &seat->process, NULL);
     const bool decides = name != NULL && (*part == '\0' || name->part != NULL);
-    const char *key = decides ? name->value : part;
+    const char *key = decides ? item_meaning(&c->arena, profile, name) : part;
     key = is_placeholder(key) && *part == '\0' ? "" : key;
     struct election **at = &s->first;
     while (*at != NULL

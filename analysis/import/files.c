@@ -306,16 +306,25 @@ static void read_file(struct input *input, struct import_file *file)
         input->environment = own.process;
 }
 
+/* A file comes after those that can define its variables. */
+#define LAST_PASS 2u
+static unsigned pass_of(const struct import_file *file)
+{
+    if (strcmp(file->shown, ".env") == 0)
+        return 0;
+    return is_ansible_template(file) ? LAST_PASS : 1;
+}
+
 bool input_read(struct input *input, const char *const *paths, unsigned count)
 {
     struct file_list list = {0};
     if (!open_all(input, paths, count, &list))
         return false;
     input->files = arena_array(input->arena, list.count + 1, sizeof(struct import_file *));
-    for (unsigned pass = 0; pass < 2; pass++) /* .env comes first, because the others use it */
+    for (unsigned pass = 0; pass <= LAST_PASS; pass++)
         for (unsigned i = 0; i < list.count && input->files != NULL && input_good(input); i++) {
             struct import_file *file = list.files[i];
-            if ((strcmp(file->shown, ".env") == 0) != (pass == 0))
+            if (pass_of(file) != pass)
                 continue;
             input->files[input->file_count++] = file;
             read_file(input, file);

@@ -2,9 +2,9 @@
 
 #include <stdlib.h>
 #include <string.h>
-#include <strings.h>
 
 #include "analysis/base/array.h"
+#include "analysis/import/addresses.h"
 
 #define CLAIMS_MAX 64u /* of one rule; the rest is not compared */
 
@@ -17,6 +17,7 @@ struct fitting {
     const struct yaml *forms;
     struct claim claims[CLAIMS_MAX];
     uint32_t count;
+    bool with_doubts; /* claims with a doubt count, too */
 };
 
 static const struct yaml *part_of(const struct fitting *f, const char *key)
@@ -52,23 +53,43 @@ static bool is_list(const struct fitting *f, const struct item *item)
     return profile_lists(&f->c->profile, "members", item);
 }
 
-/* The item that sets the rule's setting. NULL if none does, or if the process has two values. */
-static const struct item *setting_of(const struct fitting *f, const struct process *p)
+/* `${NAME}` or `$NAME`, and nothing else. */
+static bool is_one_variable(const struct item *item)
 {
+    const size_t length = strspn(item->value, "${}_0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZ");
+    return *item->value == '$' && item->value[length] == '\0' && item_doubt(item) == NULL;
+}
+
+static bool is_same_setting(const struct profile *profile, const struct item *a,
+                            const struct item *b)
+{
+    const bool a_is_variable = a->kind == ITEM_VARIABLE && item_is(profile, b->path, a);
+    const bool b_is_variable = b->kind == ITEM_VARIABLE && item_is(profile, a->path, b);
+    return strcmp(a->path, b->path) == 0 || a_is_variable || b_is_variable;
+}
+
+/* The item that sets the rule's setting; NULL if none does. *is_clear becomes false if the process
+ * has two values for it, or one that need not count. */
+static const struct item *setting_of(const struct fitting *f, const struct process *p,
+                                     bool *is_clear)
+{
+    const struct profile *profile = &f->c->profile;
+    const bool variables_win = strcmp(profile_text(profile, "twice"), "variable") == 0;
     const struct item *found = NULL;
+    *is_clear = true;
     for (uint32_t k = 0; k < f->forms->count; k++) {
-        const struct item *last = process_has(&f->c->profile, f->forms->entries[k].value->text, p);
-        found = found != NULL ? found : last;
-        for (uint32_t i = 0; last != NULL && i < p->count; i++) {
+        const struct item *last = process_has(profile, f->forms->entries[k].value->text, p);
+        if (last == NULL)
+            continue;
+        if (found == NULL || (variables_win && last->kind == ITEM_VARIABLE)) {
+            found = last;
+            *is_clear = true;
+        }
+        for (uint32_t i = 0; i < p->count; i++) {
             const struct item *item = p->items[i];
-            const bool same_setting
-                = strcmp(item->path, last->path) == 0
-                  || (item->kind == ITEM_VARIABLE && item_is(&f->c->profile, last->path, item))
-                  || (last->kind == ITEM_VARIABLE && item_is(&f->c->profile, item->path, last));
-            if (same_setting
-                && (!is_certain(item)
-                    || (strcmp(item->value, found->value) != 0 && !is_list(f, item))))
-                return NULL;
+            if (is_same_setting(profile, item, last))
+                *is_clear &= (is_certain(item) || is_one_variable(item))
+                             && (is_list(f, item) || strcmp(item->value, found->value) == 0);
         }
     }
     return found;
@@ -88,25 +109,63 @@ static void add_claim(struct fitting *f, struct claim claim)
         f->claims[f->count++] = claim;
 }
 
-static void add_seat(struct fitting *f, const struct seat *seat)
+static bool has_whole_configuration(const struct cluster *c, const struct seat *seat)
+{
+    const struct item *sign = profile_finds(&c->profile, "whole_if", &seat->process, NULL);
+    if (sign == NULL || sign->kind == ITEM_VARIABLE || sign->kind == ITEM_FLAG)
+        return false;
+    return seat_unread(seat) == NULL && sign->file->flows == NULL;
+}
+
+static void add_default(struct fitting *f, const struct seat *seat)
 {
     const struct profile *profile = &f->c->profile;
-    const struct process *p = &seat->process;
     const struct yaml *defaults = part_of(f, "default");
-    if (!is_server(f->c, seat) || process_meets(profile, part_of(f, "unless"), p) != NULL)
+    for (uint32_t i = 0; defaults != NULL && i < defaults->count; i++) {
+        const struct yaml_entry *e = &defaults->entries[i];
+        const struct item *sign = process_has(profile, e->key->text, &seat->process);
+        if (sign == NULL)
+            continue;
+        const bool is_whole = has_whole_configuration(f->c, seat);
+        add_claim(f, (struct claim){seat, sign, or_empty(e->value->text), .is_default = true,
+                                    .doubt = is_whole ? DOUBT_NONE : DOUBT_ABSENT});
+        return;
+    }
+}
+
+static void add_value(struct fitting *f, const struct seat *seat, const struct item *item)
+{
+    struct claim claim = {seat, item, item_meaning(&f->c->arena, &f->c->profile, item), false,
+                          .doubt = is_one_variable(item) ? DOUBT_VARIABLE : DOUBT_NONE};
+    if (claim.doubt == DOUBT_VARIABLE && f->rule.test != FIT_EQUAL)
+        return;
+    if (claim.doubt == DOUBT_VARIABLE) { /* with and without braces */
+        const char *name = item->value + strspn(item->value, "${");
+        claim.value = text_copy(&f->c->arena, name, strcspn(name, "}"));
+    } else if (part_of(f, "as_address") != NULL) {
+        const struct member address = address_of(f->c, item->value);
+        if (is_wildcard(address.host) || is_loopback(address.host))
+            return;
+        claim.value = or_empty(arena_format(&f->c->arena, "%s %lu", address.host, address.port));
+        claim.doubt = is_numeric_host(address.host) ? DOUBT_NONE : DOUBT_HOST_NAME;
+    }
+    add_claim(f, claim);
+}
+
+static void add_seat(struct fitting *f, const struct seat *seat)
+{
+    const struct process *p = &seat->process;
+    if (!is_server(f->c, seat) || process_meets(&f->c->profile, part_of(f, "unless"), p) != NULL)
         return;
     /* A file that is not among the input can replace any value. */
     if (seat_unread(seat) != NULL && f->rule.test == FIT_LOCAL_IF)
         return;
-    const struct item *item = setting_of(f, p);
-    if (item != NULL)
-        add_claim(f, (struct claim){seat, item, item->value, false});
-    for (uint32_t i = 0; item == NULL && defaults != NULL && i < defaults->count; i++) {
-        item = process_has(profile, defaults->entries[i].key->text, p);
-        if (item != NULL)
-            add_claim(f,
-                      (struct claim){seat, item, or_empty(defaults->entries[i].value->text), true});
-    }
+    bool is_clear;
+    const struct item *item = setting_of(f, p, &is_clear);
+    if (item == NULL)
+        add_default(f, seat);
+    else if (is_clear)
+        add_value(f, seat, item);
 }
 
 static void add_files(struct fitting *f, const char *name)
@@ -121,7 +180,7 @@ static void add_files(struct fitting *f, const char *name)
         if (item == NULL)
             continue;
         *item = (struct item){.path = name, .name = name, .value = value, .file = file, .line = 1};
-        add_claim(f, (struct claim){NULL, item, value, false});
+        add_claim(f, (struct claim){.item = item, .value = value});
     }
 }
 
@@ -185,91 +244,22 @@ static void add_strays(struct fitting *f)
 
 /* ---- Addresses ------------------------------------------------------------------------------- */
 
-static bool is_loopback(const char *host)
+static bool counts(const struct fitting *f, const struct claim *claim)
 {
-    return path_matches("127.#.#.#", host) || strcasecmp(host, "localhost") == 0
-           || strcmp(host, "::1") == 0;
-}
-
-/* Only a number surely means another machine: /etc/hosts can lead a name back to this one. */
-static bool is_remote(const struct member *m, unsigned long port)
-{
-    return *m->host != '\0' && !is_loopback(m->host) && !is_one_of(m->host, "0.0.0.0 ::")
-           && (is_numeric_host(m->host) || (m->port != 0 && m->port == port));
-}
-
-/* The addresses in a value such as `10.0.0.1,127.0.0.1`, `127.0.0.1 -::1` or `10.0.0.1 6379 2`. */
-static struct member_list addresses_in(struct cluster *c, const struct item *item)
-{
-    struct member_list list = {0};
-    for (const char *at = item->value; *at != '\0'; at += strspn(at, ", ")) {
-        const size_t length = strcspn(at, ", ");
-        const char *text = text_copy(&c->arena, at + (*at == '-'), length - (*at == '-'));
-        struct listed entry = {address_of(c, text), text, true, NULL};
-        entry.member.item = item;
-        if (!path_matches("#", text))
-            (void) list_add(c, &list, &entry);
-        at += length;
-    }
-    return list;
-}
-
-struct machines_seen {
-    const char *host; /* the first remote one */
-    bool several;
-};
-
-static void see_machines(struct machines_seen *seen, struct member_list list)
-{
-    for (const struct listed *e = list.first; e != NULL; e = e->next) {
-        /* Two names with one port are two machines. */
-        const struct listed *other = e != list.first ? list.first : e->next;
-        if (!is_remote(&e->member, other != NULL ? other->member.port : 0))
-            continue;
-        seen->several |= seen->host != NULL && !is_same_host(seen->host, e->member.host)
-                         && is_numeric_host(seen->host) == is_numeric_host(e->member.host);
-        seen->host = seen->host != NULL ? seen->host : e->member.host;
-    }
-}
-
-/* The files show it by two addresses, or by one address and two members with the same port. */
-static bool has_several_machines(struct cluster *c)
-{
-    struct machines_seen seen = {0};
-    const struct item *ports[CLAIMS_MAX];
-    unsigned count = 0;
-    bool same_port = false;
-    for (const struct seat *seat = c->election->seats; seat != NULL; seat = seat->next) {
-        const struct process *p = &seat->process;
-        if (seat->role == SEAT_MERGED || seat->role == SEAT_OFF)
-            continue;
-        see_machines(&seen, seat->listed);
-        see_machines(&seen, list_read(c, &c->profile, "joins", p));
-        for (uint32_t i = 0; i < p->count; i++)
-            if (profile_lists(&c->profile, "addresses", p->items[i]))
-                see_machines(&seen, addresses_in(c, p->items[i]));
-        const struct item *port = profile_finds(&c->profile, "own_port", p, NULL);
-        if (port == NULL || !is_certain(port) || count == CLAIMS_MAX)
-            continue;
-        for (unsigned i = 0; i < count; i++)
-            same_port |= strcmp(ports[i]->file->name, port->file->name) != 0
-                         && strcmp(ports[i]->value, port->value) == 0;
-        ports[count++] = port;
-    }
-    return seen.several || (seen.host != NULL && same_port);
+    return f->with_doubts || claim->doubt == DOUBT_NONE;
 }
 
 /* In a list of members, one loopback address is too many. A member's own setting can have one
  * beside another address. Returns the item at fault, or NULL. */
 static const struct item *loopback_of(const struct fitting *f, const struct claim *claim)
 {
-    if (is_list(f, claim->item)) {
+    if (!claim->is_default && is_list(f, claim->item)) {
         for (const struct listed *e = claim->seat->listed.first; e != NULL; e = e->next)
             if (is_loopback(e->member.host) && is_certain(e->member.item))
                 return e->member.item;
         return NULL;
     }
-    const struct member_list own = addresses_in(f->c, claim->item);
+    const struct member_list own = addresses_in(f->c, claim->item, claim->value);
     for (const struct listed *e = own.first; e != NULL; e = e->next)
         if (!is_loopback(e->member.host))
             return NULL;
@@ -282,7 +272,7 @@ static void find_local(struct fitting *f, struct misfit *m)
         struct claim claim = f->claims[i];
         if (m->test == FIT_NOT_LOOPBACK && claim.seat != NULL)
             claim.item = loopback_of(f, &claim);
-        if (claim.item != NULL)
+        if (claim.item != NULL && counts(f, &claim))
             (void) ARRAY_APPEND(&f->c->arena, m->claims, m->count, claim);
     }
     if (m->count > 0 && !has_several_machines(f->c))
@@ -357,30 +347,21 @@ static bool has_ids(const struct member_list *list)
     return list->count > 0 && list->unclear == NULL;
 }
 
-/* Members can know each other under several addresses, unless the rule says otherwise. */
-static bool has_all_voters(const struct fitting *f, const struct member_list *list,
-                           const struct member_list *of)
+/* The name of a variable can be compared only with the name of another one. */
+static bool are_comparable(const struct fitting *f, const struct claim *a, const struct claim *b)
 {
-    for (const struct listed *e = of->first; e != NULL; e = e->next) {
-        const struct listed *same = list_find(list, e);
-        if (e->votes && same == NULL)
-            return false;
-        if (same != NULL && part_of(f, "with_addresses") != NULL
-            && (strcasecmp(same->member.host, e->member.host) != 0
-                || same->member.port != e->member.port))
-            return false;
-    }
-    return true;
+    return counts(f, a) && counts(f, b)
+           && (a->doubt == DOUBT_VARIABLE) == (b->doubt == DOUBT_VARIABLE);
 }
 
 static bool conflict(const struct fitting *f, const struct claim *a, const struct claim *b)
 {
-    if (a == b || !are_peers(f, a, b))
+    if (a == b || !are_comparable(f, a, b) || !are_peers(f, a, b))
         return false;
-    if (a->seat != NULL && is_list(f, a->item)) {
+    if (a->seat != NULL && !a->is_default && is_list(f, a->item)) {
         const struct member_list *left = &a->seat->listed, *right = &b->seat->listed;
         return has_ids(left) && has_ids(right)
-               && !(has_all_voters(f, left, right) && has_all_voters(f, right, left));
+               && lists_contradict(left, right, part_of(f, "with_addresses") != NULL);
     }
     const struct yaml *length = part_of(f, "length");
     const size_t most = length != NULL ? strtoul(length->text, NULL, 10) : IMPORT_BYTES_MAX;
@@ -421,7 +402,9 @@ static bool read_rule(struct fitting *f)
     while (kind != NULL && m->kind < MISTAKE_KIND_COUNT
            && strcmp(mistake_kinds[m->kind].key, kind->text) != 0)
         m->kind++;
-    if (f->forms != NULL && kind != NULL && m->kind < MISTAKE_KIND_COUNT)
+    if (f->forms != NULL && f->forms->count > 0)
+        m->form = f->forms->entries[0].value->text;
+    if (m->form != NULL && kind != NULL && m->kind < MISTAKE_KIND_COUNT)
         return true;
     complain(&f->c->reader, kind != NULL && f->forms != NULL ? kind : m->rule,
              "`conclave describe system_import` explains `must_fit`", "%s",
@@ -432,12 +415,22 @@ static bool read_rule(struct fitting *f)
     return false;
 }
 
+static struct misfit find_misfit(struct fitting *f, bool with_doubts)
+{
+    struct misfit m = f->rule;
+    f->with_doubts = with_doubts;
+    if (m.test == FIT_EQUAL || m.test == FIT_DIFFERENT)
+        find_conflict(f, &m);
+    else
+        find_local(f, &m);
+    return m;
+}
+
 static void apply_rule(struct cluster *c, const struct yaml *rule)
 {
     struct fitting f = {.c = c, .rule.rule = rule};
     if (!read_rule(&f))
         return;
-    struct misfit m = f.rule;
     for (const struct seat *seat = c->election->seats; seat != NULL; seat = seat->next)
         add_seat(&f, seat);
     const uint32_t seated = f.count;
@@ -448,14 +441,16 @@ static void apply_rule(struct cluster *c, const struct yaml *rule)
     const uint32_t own = f.count;
     if (names_cluster(&f) && c->request.name == NULL && own > 0)
         add_strays(&f);
-    if (m.test == FIT_EQUAL || m.test == FIT_DIFFERENT)
-        find_conflict(&f, &m);
-    else
-        find_local(&f, &m);
-    if (m.count > 0 && f.count > own && m.count > own)
+    const struct misfit m = find_misfit(&f, false);
+    if (m.count > own && f.count > own)
         c->stray_count = m.count - own;
-    if (m.count > 0)
+    if (m.count > 0) {
         (void) ARRAY_APPEND(&c->arena, c->misfits, c->misfit_count, m);
+        return;
+    }
+    const struct misfit question = find_misfit(&f, true);
+    if (question.count > 0)
+        (void) ARRAY_APPEND(&c->arena, c->questions, c->question_count, question);
 }
 
 bool cluster_check_fit(struct cluster *c)

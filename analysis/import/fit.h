@@ -16,12 +16,21 @@
 enum fit_test { FIT_TESTS(FIT_TEST_ENUM) FIT_TEST_COUNT };
 #undef FIT_TEST_ENUM
 
+/* Why a value need not be the one that counts. Then a broken rule is a question, and no mistake. */
+enum claim_doubt {
+    DOUBT_NONE,
+    DOUBT_ABSENT,   /* the input lacks the setting, but need not be all of the configuration */
+    DOUBT_VARIABLE, /* the value is a variable that the input does not define */
+    DOUBT_HOST_NAME /* another name can mean the same machine */
+};
+
 /* What one member sets. */
 struct claim {
     const struct seat *seat; /* NULL: a file that has only the value, such as myid */
     const struct item *item;
-    const char *value;
-    bool is_default; /* the item only shows that the default counts */
+    const char *value; /* as the system reads it */
+    bool is_default;   /* the item only shows that the default counts */
+    enum claim_doubt doubt;
 };
 
 /* A rule that the files break. */
@@ -29,11 +38,12 @@ struct misfit {
     const struct yaml *rule;
     enum fit_test test;
     enum mistake_kind kind;
+    const char *form;     /* the first one of the rule's setting */
     struct claim *claims; /* the odd one first, and then those that it does not fit */
     uint32_t count;
 };
 
-/* Fills in c->misfits and c->stray_count. It needs only the chosen election. */
+/* Fills in c->misfits, c->questions and c->stray_count. It needs only the chosen election. */
 bool cluster_check_fit(struct cluster *c);
 /* Whether a rule compares the file as a whole, or blames one of its lines. */
 bool fit_reads_file(const struct cluster *c, const struct import_file *file);

@@ -211,6 +211,36 @@ static const struct item *defined_in(const struct process *p, const char *name, 
     return NULL;
 }
 
+/* without_tags() has made `$__ttl___` of `{{ ttl }}`. Ansible takes the value from a YAML file such
+ * as defaults/main.yml. NULL if no file has it, or if two files differ. */
+static const struct item *defined_for_template(const struct text *text, const char *name,
+                                               size_t length)
+{
+    const size_t before = strspn(name, "_");
+    if (!is_ansible_template(text->file) || before == 0 || before >= length)
+        return NULL;
+    while (name[length - 1] == '_')
+        length--;
+    const char *path = text_copy(text->input->arena, name + before, length - before);
+    const struct item *found = NULL;
+    for (const struct process *p = text->input->first; p != NULL; p = p->next) {
+        const bool has_variables = p->kind == PROCESS_FILE && path_matches("*.y*ml", p->name);
+        const struct item *item
+            = has_variables && input_spend(text, p->count) ? process_item(p, path) : NULL;
+        if (item == NULL)
+            continue;
+        if (found != NULL && strcmp(found->value, item->value) != 0)
+            return NULL;
+        found = item;
+    }
+    return found;
+}
+
+bool is_ansible_template(const struct import_file *file)
+{
+    return path_matches("*.j2", file->name);
+}
+
 /* The value of the reference at *at, which then moves behind it. NULL if it has no known value. */
 static const char *take_reference(const struct text *text, const char **at, struct item *into)
 {
@@ -230,6 +260,10 @@ static const char *take_reference(const struct text *text, const char **at, stru
         return NULL;
     const struct item *item = defined_in(text->process, name, length);
     item = item != NULL ? item : defined_in(text->input->environment, name, length);
+    if (item == NULL) {
+        item = defined_for_template(text, name, length);
+        into->fallback |= item != NULL; /* the inventory can set the variable, too */
+    }
     if (item == NULL && standard == NULL)
         return NULL;
     *at = end + (close != '\0');

@@ -213,6 +213,7 @@ void item_use(const struct item *item);
 /* Replaces $NAME, ${NAME}, $(NAME) and ${NAME:-default} as far as the input defines them. Records
  * in `item` where the result comes from. */
 const char *expand(const struct text *text, const char *value, struct item *item);
+bool is_ansible_template(const struct import_file *file);
 #define ANY_NUMBER "${}" /* a placeholder that can stand for any number of members */
 #define BLOCK_MARK "$$_" /* begins the placeholder for a tag that begins or ends a block */
 /* Whether the value is to be filled in by a tool: `${X}`, `%X%`, `<x>`, `__X__`, `@X@`. */

@@ -77,7 +77,6 @@ bool cluster_find_layout(struct cluster *c)
 {
     find_store(c);
     check_addresses(c);
-    if (c->watchers.count > 0)
-        cluster_find_neighbours(c);
+    cluster_find_neighbours(c);
     return input_good(&c->input);
 }

@@ -4,6 +4,7 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/import/fit.h"
+#include "sim/assert.h"
 
 #define NEW_CLUSTER "these members shall form one new cluster"
 
@@ -59,13 +60,12 @@ static void write_members(FILE *out, const struct mistake_words *members, uint32
 
 static const char *setting_name(struct cluster *c, const struct misfit *m)
 {
-    const struct yaml *forms = yaml_find(m->rule, "different", NULL);
     if (rule_text(m, "say") != NULL)
         return rule_text(m, "say");
-    return builder_format(&c->arena, "`%s`",
-                          m->claims->is_default && forms != NULL
-                              ? forms->entries[0].value->text
-                              : clean_name(m->claims->item->name));
+    const struct claim *set = m->claims, *end = m->claims + m->count;
+    while (set < end && set->is_default)
+        set++;
+    return builder_format(&c->arena, "`%s`", set < end ? clean_name(set->item->name) : m->form);
 }
 
 static const char *clause_of(struct cluster *c, const struct misfit *m,
@@ -77,7 +77,8 @@ static const char *clause_of(struct cluster *c, const struct misfit *m,
     if (provided != NULL || rule_text(m, "if_new") != NULL)
         fprintf(out, "if %s, ", provided != NULL ? provided : NEW_CLUSTER);
     if (m->test == FIT_EQUAL) {
-        fprintf(out, "%s must be the same for all, but %s differs from ", name, members->list[0]);
+        fprintf(out, "%s must be the same for all, but %s %s ", name, members->list[0],
+                m->claims->is_default ? "does not set it, unlike" : "differs from");
         write_members(out, members, 1);
     } else if (m->test == FIT_DIFFERENT) {
         fprintf(out, "each member needs its own %s, but ", name);
@@ -85,33 +86,63 @@ static const char *clause_of(struct cluster *c, const struct misfit *m,
         fputs(m->claims->is_default ? " have its default" : " have the same", out);
     } else {
         write_members(out, members, 0);
-        fprintf(out, " %s %s%s, but the members are on several machines",
+        fprintf(out, " %s %s%s%s, but the members are on several machines",
                 members->count > 1 ? "have" : "has",
-                m->test == FIT_LOCAL_IF ? "" : "a loopback address in ", name);
+                m->test == FIT_LOCAL_IF ? "" : "a loopback address in ", name,
+                m->claims->is_default ? " (its default)" : "");
     }
     return builder_close(&b);
+}
+
+/* False: memory is out. */
+static bool describe(struct cluster *c, const struct misfit *m, enum place_form form,
+                     struct mistake *into)
+{
+    const char **members = arena_array(&c->arena, m->count, sizeof *members);
+    const char **places = arena_array(&c->arena, m->count, sizeof *places);
+    if (members == NULL || places == NULL)
+        return false;
+    for (uint32_t i = 0; i < m->count; i++) {
+        const struct item *item = m->claims[i].item;
+        members[i] = label_of(c, m, &m->claims[i]);
+        places[i] = builder_format(&c->arena, "%s:%u",
+                                   form == PLACES_SHORT ? input_short_name(&c->input, item->file)
+                                                        : item->file->name,
+                                   item->line);
+    }
+    *into = (struct mistake){m->kind, "", {members, m->count}, {places, m->count}, NULL};
+    into->says = clause_of(c, m, &into->members);
+    return true;
 }
 
 struct mistakes cluster_mistakes(struct cluster *c, enum place_form form)
 {
     struct mistake *list = arena_array(&c->arena, c->misfit_count + 1, sizeof *list);
     uint32_t count = 0;
-    for (; list != NULL && count < c->misfit_count; count++) {
-        const struct misfit *m = &c->misfits[count];
-        const char **members = arena_array(&c->arena, m->count, sizeof *members);
-        const char **places = arena_array(&c->arena, m->count, sizeof *places);
-        if (members == NULL || places == NULL)
-            break;
-        for (uint32_t i = 0; i < m->count; i++) {
-            const struct item *item = m->claims[i].item;
-            members[i] = label_of(c, m, &m->claims[i]);
-            places[i] = builder_format(
-                &c->arena, "%s:%u",
-                form == PLACES_SHORT ? input_short_name(&c->input, item->file) : item->file->name,
-                item->line);
-        }
-        list[count] = (struct mistake){m->kind, "", {members, m->count}, {places, m->count}, NULL};
-        list[count].says = clause_of(c, m, &list[count].members);
-    }
+    while (list != NULL && count < c->misfit_count
+           && describe(c, &c->misfits[count], form, &list[count]))
+        count++;
     return (struct mistakes){list, count};
+}
+
+void cluster_note_questions(struct cluster *c)
+{
+    /* Each has the words before and after the name of the setting. */
+    static const char *const questions[][2] = {
+        [DOUBT_ABSENT] = {"does another file, a flag or a variable set ", ""},
+        [DOUBT_VARIABLE] = {"do the variables for ", " have the same value"},
+        [DOUBT_HOST_NAME] = {"do the names in ", " mean the same machine"},
+    };
+    for (uint32_t i = 0; i < c->question_count; i++) {
+        const struct misfit *m = &c->questions[i];
+        const struct claim *unsure = m->claims;
+        while (unsure->doubt == DOUBT_NONE && unsure + 1 < m->claims + m->count)
+            unsure++;
+        sim_assert(unsure->doubt != DOUBT_NONE);
+        struct mistake mistake;
+        if (describe(c, m, PLACES_AS_GIVEN, &mistake))
+            cluster_note(c, unsure->item, "%s%s%s? Otherwise this is a mistake: %s",
+                         questions[unsure->doubt][0], setting_name(c, m),
+                         questions[unsure->doubt][1], mistake.says);
+    }
 }

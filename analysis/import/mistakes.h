@@ -15,5 +15,7 @@ enum place_form {
  * except the names of members. The cluster's arena owns the result, and records a lack of memory.
  */
 struct mistakes cluster_mistakes(struct cluster *c, enum place_form form);
+/* Adds a note for each mistake that something outside the input can prevent. */
+void cluster_note_questions(struct cluster *c);
 
 #endif

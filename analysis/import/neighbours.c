@@ -1,8 +1,8 @@
-/* Finds the machines that watchers, such as sentinels, share with servers or with each other. */
+/* Finds the processes that share a machine: members, and watchers such as sentinels. */
 #include <string.h>
 
 #include "analysis/base/array.h"
-#include "analysis/import/election.h"
+#include "analysis/import/addresses.h"
 
 /* A process whose files show its address. */
 struct resident {
@@ -135,11 +135,41 @@ static void share_by_address(struct cluster *c)
         pair_the_rest(c);
 }
 
+/* Loopback addresses show a trial on one machine, which stands for a cluster on several. */
+static void share_listed_addresses(struct cluster *c)
+{
+    uint32_t loopbacks = 0;
+    for (uint32_t i = 0; i < c->nodes.count; i++) {
+        const struct member *m = &c->members[i];
+        loopbacks += is_loopback(m->host);
+        if (is_loopback(m->host) || is_wildcard(m->host))
+            continue;
+        uint32_t first = 0;
+        while (!is_same_host(c->members[first].host, m->host))
+            first++;
+        if (first == i)
+            continue;
+        if (c->machines[first] == 0)
+            c->machines[first] = ++c->machine_count;
+        c->machines[i] = c->machines[first];
+        c->together = m->item;
+    }
+    if (loopbacks > 1 && loopbacks == c->nodes.count)
+        cluster_note(c, c->members->item,
+                     "all members have loopback addresses, so this cluster does not survive the "
+                     "loss of its machine. Conclave takes it for a trial, and gives each member a "
+                     "machine of its own");
+}
+
 void cluster_find_neighbours(struct cluster *c)
 {
     c->machines = arena_array(&c->arena, c->nodes.count + c->watchers.count, sizeof *c->machines);
     if (c->machines == NULL)
         return;
+    if (c->watchers.count == 0) {
+        share_listed_addresses(c);
+        return;
+    }
     c->together = find_pairs(c);
     if (c->together != NULL)
         pair_the_rest(c);

@@ -157,6 +157,28 @@ const struct item *profile_finds(const struct profile *profile, const char *key,
     return NULL;
 }
 
+const char *item_meaning(struct arena *arena, const struct profile *profile,
+                         const struct item *item)
+{
+    const struct yaml *rules = profile_key(profile, "spelling");
+    const char *rule = "";
+    for (uint32_t i = 0; i < rules->count; i++)
+        if (item_is(profile, rules->entries[i].key->text, item))
+            rule = or_empty(rules->entries[i].value->text);
+    char *copy = *rule != '\0' ? arena_text(arena, item->value, strlen(item->value)) : NULL;
+    if (copy == NULL)
+        return item->value;
+    const bool any_case = strcmp(rule, "any case") == 0, is_path = strcmp(rule, "path") == 0;
+    char *to = copy;
+    for (const char *at = item->value; *at != '\0'; at++) {
+        const bool joins_nothing = to == copy || at[1] == '/' || at[1] == '\0';
+        if (!(is_path && *at == '/' && joins_nothing))
+            *to++ = any_case ? (char) tolower((unsigned char) *at) : *at;
+    }
+    *to = '\0';
+    return copy;
+}
+
 unsigned evidence_for(const struct profile *profile, const struct process *process)
 {
     const struct yaml *hints = profile_key(profile, "hints");

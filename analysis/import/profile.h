@@ -38,6 +38,10 @@ const struct item *process_meets(const struct profile *profile, const struct yam
 const struct item *profile_finds(const struct profile *profile, const char *key,
                                  const struct process *process, const struct yaml **value);
 
+/* The item's value as the system reads it: see the key `spelling`. */
+const char *item_meaning(struct arena *arena, const struct profile *profile,
+                         const struct item *item);
+
 /* The sum of these says how sure it is that a process belongs to the system. Each hint adds 1. */
 enum { EVIDENCE_HINTS = 15, EVIDENCE_IMAGE = 16, EVIDENCE_KEY = 32, EVIDENCE_PROGRAM = 64 };
 unsigned evidence_for(const struct profile *profile, const struct process *process);

@@ -82,8 +82,9 @@ static bool is_tool(const struct election *e, const struct seat *seat)
     return false;
 }
 
-/* Only its image speaks for it, while the servers with this image have settings. Servers that
- * watchers watch need none. */
+/* Example: a container has the image of ZooKeeper, but runs a backup script, and has none of the
+ * settings that the servers with this image have. The rule does not apply to Redis, whose servers
+ * often have no settings. */
 static bool starts_another_program(const struct election *e, const struct seat *seat)
 {
     const struct item *program = process_item(&seat->process, "@program");
@@ -162,6 +163,28 @@ static void merge(struct cluster *c, const struct election *e, struct seat *into
     from->role = SEAT_MERGED;
 }
 
+/* `patroni.env` beside `patroni.yml` */
+static bool are_named_alike(const struct process *a, const struct process *b)
+{
+    const char *ending = strrchr(base_name(a->name), '.');
+    return a->file != b->file && ending != NULL
+           && strncmp(a->name, b->name, (size_t) (ending + 1 - a->name)) == 0;
+}
+
+/* The variables beside a member's file belong to that member, even if they give it another name. */
+static void merge_variables(struct cluster *c, const struct election *e)
+{
+    if (strcmp(profile_text(e->profile, "twice"), "variable") != 0)
+        return;
+    for (struct seat *seat = e->seats; seat != NULL; seat = seat->next) {
+        const bool has_only_variables = is_loose(seat) && !has_file(&seat->process);
+        for (struct seat *o = e->seats; has_only_variables && o != NULL; o = o->next)
+            if (is_loose(o) && has_file(&o->process)
+                && are_named_alike(&seat->process, &o->process))
+                merge(c, e, seat, o);
+    }
+}
+
 /* A file without a rival counts for all members, like a second file in consul.d. */
 static void merge_fragments(struct cluster *c, const struct election *e)
 {
@@ -214,6 +237,7 @@ void seats_settle(struct cluster *c, struct election *e)
     for (struct seat *seat = e->seats; seat != NULL; seat = seat->next)
         find_role(e, seat);
     drop_useless(e);
+    merge_variables(c, e);
     merge_fragments(c, e);
     merge_with_processes(c, e);
 }

@@ -2,6 +2,7 @@
  * sentinel.conf. */
 #include <ctype.h>
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "analysis/import/items.h"
@@ -14,10 +15,35 @@ struct word_line {
     unsigned number;
 };
 
-/* Splits the next line into words, without their quotes. `comments` are the letters that begin a
- * comment. Returns false at the end, or if there is no memory. */
+struct syntax {
+    const char *comments; /* the letters that begin a comment */
+    bool has_escapes;     /* within quotes */
+};
+static const struct syntax of_keepalived = {"#!", false}, of_redis = {"", true};
+
+/* The letter at *at within these quotes, as Redis reads it. *at moves behind it. An escape for a
+ * control character stays as it is, because values can get into messages. */
+static char take_letter(char **at, int quote)
+{
+    const char *c = (*at)++;
+    if (*c != '\\' || c[1] == '\0')
+        return *c;
+    if (quote == '"' && c[1] == 'x' && isxdigit((unsigned char) c[2])
+        && isxdigit((unsigned char) c[3])) {
+        const long code = strtol((const char[]){c[2], c[3], '\0'}, NULL, 16);
+        if (code < ' ' || code == 0x7f)
+            return *c;
+        *at += 3;
+        return (char) code;
+    }
+    const bool is_escape = quote == '"' ? strchr("nrtba", c[1]) == NULL : c[1] == '\'';
+    return is_escape ? *(*at)++ : *c;
+}
+
+/* Splits the next line into words, without their quotes. Returns false at the end, or if there is
+ * no memory. */
 static bool take_words(const struct text *text, const char **next, unsigned *number,
-                       const char *comments, struct word_line *line)
+                       const struct syntax *syntax, struct word_line *line)
 {
     const char *end = text->text + text->length, *at = *next;
     if (at == end)
@@ -29,15 +55,15 @@ static bool take_words(const struct text *text, const char **next, unsigned *num
     *next = stop + (stop < end);
     for (char *c = copy; c != NULL && line->count < WORDS_MAX;) {
         c += strspn(c, " \t\r");
-        if (*c == '\0' || strchr(comments, *c) != NULL)
+        if (*c == '\0' || strchr(syntax->comments, *c) != NULL)
             break;
         const int quote = *c == '"' || *c == '\'' ? *c : '\0';
         c += quote != '\0';
-        line->words[line->count++] = c;
+        char *to = line->words[line->count++] = c;
         while (*c != '\0' && (quote != '\0' ? *c != quote : strchr(" \t\r", *c) == NULL))
-            c++;
-        if (*c != '\0')
-            *c++ = '\0';
+            *to++ = quote != '\0' && syntax->has_escapes ? take_letter(&c, quote) : *c++;
+        c += *c != '\0';
+        *to = '\0';
     }
     return copy != NULL;
 }
@@ -205,7 +231,7 @@ static void read_for_host(const struct text *text, const char *host)
     unsigned number = text->line;
     struct word_line line;
     (void) input_spend(text, 4 * text->length);
-    while (input_good(text->input) && take_words(text, &next, &number, "#!", &line))
+    while (input_good(text->input) && take_words(text, &next, &number, &of_keepalived, &line))
         read_block_line(&blocks, &line);
     if (blocks.depth > 0)
         (void) refuse(text, number - 1, "give the whole file", "the file ends inside a block");
@@ -220,7 +246,7 @@ void read_keepalived(const struct text *text)
     const char *hosts[HOSTS_MAX] = {""}, *next = spaced.text;
     unsigned count = 0, number = text->line;
     struct word_line line;
-    while (count < HOSTS_MAX && take_words(&spaced, &next, &number, "#!", &line)) {
+    while (count < HOSTS_MAX && take_words(&spaced, &next, &number, &of_keepalived, &line)) {
         if (line.count == 0 || *line.words[0] != '@')
             continue;
         unsigned known = 0;
@@ -278,7 +304,7 @@ void read_sentinel(const struct text *text)
     const char *next = text->text;
     unsigned number = text->line;
     struct word_line line;
-    while (take_words(text, &next, &number, "", &line)) {
+    while (take_words(text, &next, &number, &of_redis, &line)) {
         if (line.count < 2 || *line.words[0] == '#')
             continue;
         to_small(line.words[0]);

@@ -183,12 +183,13 @@ import:
   minor: [cleanup_dead_servers, min_quorum, server_stabilization_time, last_contact_threshold]
   outage: 4s * raft_multiplier
   addresses: [advertise_addr, advertise, bind_addr, bind]
+  spelling: {datacenter: any case, dc: any case}
   must_fit:
     - {different: [node_id, node-id], kind: identity}
     - {different: [node_name, node], kind: identity}
     - {equal: [datacenter], kind: identity, if_new: true}
     - {equal: [bootstrap_expect, bootstrap-expect], kind: membership, if_new: true, unless: [bootstrap_expect=0, bootstrap-expect=0]}
-    - {equal: [encrypt], kind: auth, if_new: true}
+    - {equal: [encrypt], default: {node_name: "", node: ""}, kind: auth, if_new: true}
     - {not_loopback: [advertise_addr, advertise], kind: address}
     - {not_loopback: [bind_addr, bind], kind: address}
   left_out:

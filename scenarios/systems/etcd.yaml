@@ -199,11 +199,13 @@ import:
   implies:
     - {if: {"3.4": max-learners, "3.6": ""}, set: {max-learners: 1}, because: etcd has this setting only from 3.6 on}
   addresses: [initial-advertise-peer-urls, listen-peer-urls, advertise-client-urls]
+  whole_if: ["initial-advertise-peer-urls & name"] # etcd ignores flags and variables beside a file
   must_fit:
     - {different: [name], kind: identity, if_new: true}
     - {equal: [initial-cluster], with_addresses: true, kind: membership, if_new: true, unless: initial-cluster-state=existing}
-    - {equal: [initial-cluster-token], kind: identity, if_new: true, unless: initial-cluster-state=existing}
-    - {not_loopback: [listen-peer-urls], kind: address}
+    - {equal: [initial-cluster-token], default: {"initial-cluster & !@image": etcd-cluster}, kind: identity, if_new: true,
+      unless: initial-cluster-state=existing}
+    - {not_loopback: [listen-peer-urls], default: {"initial-advertise-peer-urls & !@image": "http://localhost:2380"}, kind: address}
     - {not_loopback: [initial-advertise-peer-urls], kind: address, if_new: true}
     - {not_loopback: [initial-cluster], kind: address, if_new: true}
   left_out:

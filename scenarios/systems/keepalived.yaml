@@ -202,6 +202,10 @@ import:
       among: ["vrrp_instance.*.virtual_ipaddress"]
       unless: ["*version=3", "*.virtual_ipaddress=*:*", global_defs.vrrp_strict, "*.strict_mode", "!*.auth_type & vrrp_instance.*"]
       kind: auth
+    - equal: ["vrrp_instance.*.authentication.auth_type"]
+      among: ["vrrp_instance.*.virtual_ipaddress"]
+      unless: ["*version=3", "*.virtual_ipaddress=*:*", global_defs.vrrp_strict, "*.strict_mode"]
+      kind: auth
     - {equal: ["vrrp_instance.*.virtual_router_id"], among: ["vrrp_instance.*.virtual_ipaddress"], kind: identity, if_new: true}
   left_out:
     reverse: {if: tracked.reverse=true, does: "the script changes the priority in the other direction"}

@@ -170,7 +170,7 @@ import:
     - {equal: [region], kind: identity, if_new: true}
     - {equal: [server.bootstrap_expect, bootstrap-expect], kind: membership, if_new: true,
       unless: [server.bootstrap_expect=0, bootstrap-expect=0]}
-    - {equal: [server.encrypt], kind: auth, if_new: true}
+    - {equal: [server.encrypt], default: {name: ""}, kind: auth, if_new: true}
     - {not_loopback: [advertise.serf], kind: address}
     - {not_loopback: [advertise.rpc], kind: address}
   left_out:

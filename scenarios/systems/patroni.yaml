@@ -276,9 +276,13 @@ import:
   implies:
     - {if: "*synchronous_mode=quorum", set: {synchronous_mode: true}, because: the model has one synchronous replica}
   addresses: [restapi.connect_address, PATRONI_RESTAPI_CONNECT_ADDRESS, postgresql.connect_address, PATRONI_POSTGRESQL_CONNECT_ADDRESS]
+  twice: variable
+  spelling: {namespace: path, PATRONI_NAMESPACE: path}
   must_fit:
     - {different: [name, PATRONI_NAME], kind: identity}
     - {equal: [scope, PATRONI_SCOPE], kind: identity, if_new: true}
+    - {equal: [namespace, PATRONI_NAMESPACE], default: {"scope & !@image": service}, kind: identity, if_new: true,
+      unless: ["kubernetes.*", "PATRONI_KUBERNETES_*"]}
     - {equal: ["etcd*.password", "PATRONI_ETCD*_PASSWORD"], among: ["etcd*.username", "PATRONI_ETCD*_USERNAME"],
       say: the password for the store, kind: auth}
     - equal: [postgresql.authentication.replication.password, PATRONI_REPLICATION_PASSWORD]

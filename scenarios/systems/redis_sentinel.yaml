@@ -234,7 +234,7 @@ import:
   programs: [redis-server, redis-sentinel, valkey-server, valkey-sentinel]
   images: [redis, redis-sentinel, valkey, valkey-sentinel]
   known_by: [sentinel.monitor, REDIS_SENTINEL_QUORUM, REDIS_SENTINEL_DOWN_AFTER_MILLISECONDS, SENTINEL_DOWN_AFTER, SENTINEL_QUORUM,
-    sentinel.downAfterMilliseconds, replicaof, slaveof, min-replicas-to-write, kind=RedisFailover]
+    sentinel.downAfterMilliseconds, replicaof, slaveof, min-replicas-to-write, kind=RedisFailover, "sentinel.config.* & replicas"]
   hints: [appendonly, port, dir]
   tools: ["@program=redis-cli"]
   variables: [REDIS_SENTINEL_, VALKEY_SENTINEL_, SENTINEL_]
@@ -249,9 +249,9 @@ import:
   off: {sentinel.enabled: false}
   members: {sentinel.known-replica: address port, sentinel.known-slave: address port}
   lists: others
-  count: [spec.redis.replicas, replica.replicaCount]
+  count: [spec.redis.replicas, replica.replicaCount, replicas]
   counts: {sentinels: sentinel.known-sentinel}
-  voter_count: [spec.sentinel.replicas, replica.replicaCount]
+  voter_count: [spec.sentinel.replicas, replica.replicaCount, replicas]
   at_least: quorum
   nodes_are: Redis servers
   show: "`redis-cli -h <SENTINEL_HOST> -p <SENTINEL_PORT> INFO sentinel` counts the replicas"
@@ -263,11 +263,13 @@ import:
     "@image=*library/redis": usual
     "@image=*valkey/valkey": usual
     "@image=*bitnami*/*": usual
-  notes: {kind=RedisFailover: the operator has defaults of its own; import the sentinel.conf of a running pod}
-  elsewhere_if: [kind=RedisFailover]
+  notes:
+    kind=RedisFailover: the operator has defaults of its own; import the sentinel.conf of a running pod
+    replicas: the chart can have defaults of its own; import the output of `helm template`
+  elsewhere_if: [kind=RedisFailover, replicas]
   minor: [parallel-syncs, min-replicas-max-lag]
   outage: 2 * down-after-milliseconds
-  together_if: [sentinel.enabled=true]
+  together_if: [sentinel.enabled=true, "replicas & sentinel.config.*"]
   implies:
     - {if: [min-replicas-max-lag=0, min-slaves-max-lag=0], set: {min-replicas-to-write: 0}, because: a lag of 0 switches the check off}
   below_nodes: {min-replicas-to-write: "there are fewer replicas than this, so the real master can never accept a write"}
@@ -275,10 +277,19 @@ import:
   own_port: [port]
   machine_at: [bind]
   version: ["@tag"]
+  whole_if: ["port & !include & !@image"]
   must_fit:
     - {different: [sentinel.myid], kind: identity, provided: these are the files of different sentinels}
-    - {equal: [masterauth, sentinel.auth-pass], say: the password of the Redis servers, kind: auth, unless: [masteruser, sentinel.auth-user]}
+    - {equal: [sentinel.monitor], as_address: true, say: the master's address, kind: membership,
+      provided: these files are from the same moment}
+    - equal: [masterauth, sentinel.auth-pass]
+      default: {"requirepass & !sentinel.* & !sentinel & !@image": ""}
+      unless: [masteruser, sentinel.auth-user]
+      say: the password with which members log in to the master (`masterauth`, `auth-pass`)
+      kind: auth
+    - {equal: [REDIS_PASSWORD, VALKEY_PASSWORD], say: the password of the Redis servers, kind: auth, unless: "@image=*-sentinel"}
     - equal: ["requirepass & !sentinel.* & !sentinel & !@image", sentinel.auth-pass]
+      default: {"sentinel.monitor & !@image": ""}
       unless: [user, aclfile, sentinel.auth-user]
       say: the password of the Redis servers
       kind: auth

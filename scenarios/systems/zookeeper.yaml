@@ -167,6 +167,7 @@ import:
   elsewhere_if: [replicaCount, kind=ZookeeperCluster]
   minor: [fastleader.minNotificationInterval, fastleader.maxNotificationInterval, leaderConnectDelayDuringRetryMs]
   outage: 2 * syncLimit * tickTime
+  whole_if: ["@image=zookeeper"]
   must_fit:
     - different: [ZOO_MY_ID, ZOO_SERVER_ID, ZOOKEEPER_SERVER_ID]
       file: myid

@@ -9,6 +9,13 @@
 
 #define THREE "a=http://10.0.0.1:2380,b=http://10.0.0.2:2380,c=http://10.0.0.3:2380"
 #define ETCD(name, list, more) "name: " name "\ninitial-cluster: " list "\n" more
+#define WHOLE_ETCD(name, more)                                                                     \
+    ETCD(name, THREE, "initial-advertise-peer-urls: http://" name ":2380\n" more)
+#define LISTENS "listen-peer-urls: http://0.0.0.0:2380\n"
+#define VAULT(name)                                                                                \
+    "cluster_addr = \"https://127.0.0.1:8201\"\napi_addr = \"https://" name ":8200\"\n"            \
+    "storage \"raft\" {\n node_id = \"" name "\"\n}\n"
+#define REPLICA(more) "port 6379\nreplicaof 10.0.0.1 6379\n" more "\n"
 #define CONSUL(name, more) "server = true\nnode_name = \"" name "\"\n" more "\n"
 #define NOMAD(region, expect)                                                                      \
     "region = \"" region "\"\nserver {\n  enabled = true\n  bootstrap_expect = " expect "\n}\n"
@@ -90,6 +97,30 @@ static const struct files broken[] = {
     {{"services:\n" ZOO_SERVICE("a", ", ZOO_MY_ID: 2") ZOO_SERVICE("b", ", ZOO_MY_ID: 2")},
      "identity"},
     {{KAFKA("1", "1@a:9093,2@b:9093"), KAFKA("1", "1@a:9093,2@b:9093")}, "identity"},
+    {{KAFKA("1", "1@a:9093,2@b:9093"), KAFKA("2", "1@a:9094,2@b:9093")}, "membership"},
+    {{ZOO("server.1=a", "server.2=b", "server.3=c"), ZOO("server.1=c", "server.2=b", "server.3=a")},
+     "membership"},
+    {{ZOO("server.1=a", "server.2=b", "server.3=c"),
+      ZOO("server.1=a", "server.2=b", "server.3=c:2888:3889\n#")},
+     "membership"},
+    {{ETCD("a", THREE, ""),
+      ETCD("b", "a=http://10.0.0.1:2380,b=http://10.0.0.2:2380,c=https://10.0.0.3:2380", "")},
+     "membership"},
+    {{WHOLE_ETCD("a", "")},
+     "address, says: \"a has a loopback address in `listen-peer-urls` (its default)"},
+    {{WHOLE_ETCD("a", LISTENS), WHOLE_ETCD("b", LISTENS "initial-cluster-token: SECRET")},
+     "identity, " IF_NEW "`initial-cluster-token` must be the same for all, but a does not set it"},
+    {{VAULT("a"), VAULT("b")}, "address"},
+    {{PATRONI("s", "a", "u", "SECRET") "namespace: /db/",
+      PATRONI("s", "b", "u", "SECRET") "namespace: /service/"},
+     "identity"},
+    {{SENTINEL("10.0.0.1", ""), SENTINEL("10.0.0.4", "")}, "membership"},
+    {{SENTINEL("10.0.0.1", ""), REPLICA("requirepass SECRET\nmasterauth SECRET")}, "auth"},
+    {{SENTINEL("10.0.0.1", "sentinel auth-pass m SECRET"), REPLICA("requirepass SECRET")}, "auth"},
+    {{VRRP("51", "10.0.0.9", "SECRET"),
+      "vrrp_instance VI {\n virtual_router_id 51\n authentication {\n auth_type AH\n"
+      " auth_pass SECRET\n }\n virtual_ipaddress {\n 10.0.0.9\n }\n}\n"},
+     "auth, says: \"`auth_type`"},
 };
 
 Test(mistakes, files_that_do_not_fit_are_blamed_without_their_secrets)
@@ -139,6 +170,20 @@ static const struct files healthy[] = {
      "other addresses for the same ids"},
     {{"services:\n" ZOO_SERVICE("a", "") ZOO_SERVICE("b", ", ZOO_MY_ID: 2")}, "one default id"},
     {{KAFKA("1", "1@localhost:9093"), KAFKA("1", "1@localhost:9093")}, "two single servers"},
+    {{WHOLE_ETCD("a", LISTENS), WHOLE_ETCD("b", LISTENS "initial-cluster-token: etcd-cluster")},
+     "a default that is written out"},
+    {{CONSUL("a", "datacenter = \"DC1\""), CONSUL("b", "datacenter = \"dc1\""),
+      CONSUL("c", "datacenter = \"dc1\"")},
+     "capitals in a datacenter"},
+    {{PATRONI("s", "a", "u", "one") "namespace: /db/",
+      PATRONI("s", "b", "u", "one") "namespace: db"},
+     "slashes around a namespace"},
+    {{SENTINEL("10.0.0.1", "sentinel auth-pass m a\\b\"c"),
+      REPLICA("requirepass \"a\\\\b\\\"c\"\nmasterauth \"\\x61\\\\b\\\"c\"")},
+     "escapes in quotes"},
+    {{ZOO("server.1=a", "server.2=b", "server.3=0.0.0.0:2999:3999\n#"),
+      ZOO("server.1=a", "server.2=b", "server.3=0.0.0.0")},
+     "the ports of a wildcard"},
 };
 
 Test(mistakes, what_can_be_right_gets_no_blame)
@@ -147,6 +192,39 @@ Test(mistakes, what_can_be_right_gets_no_blame)
         struct imported i = import_all(f, (struct import_request){0});
         cr_assert(i.good, "%s: %s", f->blame, i.messages);
         cr_expect_null(strstr(i.scenario, "mistakes"), "%s: %s", f->blame, i.scenario);
+        imported_free(&i);
+    }
+}
+
+#define REDIS_SERVICE(name, password)                                                              \
+    "  " name ": {image: bitnami/redis, environment: [\"REDIS_PASSWORD=" password "\"]}\n"
+
+static const struct files doubtful[] = {
+    {{CONSUL("a", ""), CONSUL("b", "encrypt = \"SECRET\"")},
+     "one:2: note: does another file, a flag or a variable set `encrypt`? Otherwise this is a "
+     "mistake"},
+    {{ETCD("a", THREE, "initial-cluster-token: SECRET"), ETCD("b", THREE, "")},
+     "set `initial-cluster-token`?"},
+    {{"ETCD_NAME=a\nETCD_INITIAL_ADVERTISE_PEER_URLS=http://10.0.0.1:2380\n"
+      "ETCD_INITIAL_CLUSTER=" THREE},
+     "set `listen-peer-urls`?"},
+    {{SENTINEL("10.0.0.1", "sentinel auth-pass m SECRET"),
+      REPLICA("requirepass SECRET\ninclude /etc/redis/secrets.conf")},
+     "(`masterauth`, `auth-pass`)?"},
+    {{SENTINEL("db1", ""), SENTINEL("db2", "")}, "mean the same machine?"},
+    {{"services:\n" REDIS_SERVICE("a", "${ONE}")
+          REDIS_SERVICE("b", "${TWO}") "  s: {image: bitnami/redis-sentinel}\n"},
+     "have the same value?"},
+};
+
+Test(mistakes, what_something_outside_the_input_can_put_right_is_a_question)
+{
+    for (const struct files *f = doubtful; f < doubtful + COUNT(doubtful); f++) {
+        struct imported i = import_all(f, (struct import_request){0});
+        cr_assert(i.good, "%s: %s", f->blame, i.messages);
+        expect_notes(&i, f->blame);
+        cr_expect_null(strstr(i.scenario, "mistakes"), "%s: %s", f->blame, i.scenario);
+        cr_expect_null(strstr(i.messages, "SECRET"), "%s", i.messages);
         imported_free(&i);
     }
 }
@@ -233,4 +311,42 @@ Test(misread, what_an_operator_does_not_state_is_assumed)
     expect_notes(&zalando, "the store is the Kubernetes API", "accepts no writes");
     imported_free(&pravega);
     imported_free(&zalando);
+}
+
+Test(misread, members_with_one_address_share_a_machine)
+{
+#define AT(host) "server.1=" host ":2888:3888\nserver.2=" host ":2889:3889\n"
+#define LIMITS "tickTime=2000\ninitLimit=5\nsyncLimit=2\n"
+    struct imported shared = import_plain(LIMITS AT("10.0.0.1") "server.3=10.0.0.2:2888:3888\n");
+    struct imported trial = import_plain(LIMITS AT("localhost") "server.3=localhost:2890:3890\n");
+    struct imported wild = import_plain(LIMITS AT("0.0.0.0") "server.3=10.0.0.2:2888:3888\n");
+    expect_lines(&shared, "    m1: [n1, n2]\n");
+    expect_notes(&trial, "all members have loopback addresses");
+    cr_expect_null(strstr(trial.scenario, "machines:"));
+    cr_expect_null(strstr(wild.scenario, "machines:"));
+    imported_free(&shared);
+    imported_free(&trial);
+    imported_free(&wild);
+}
+
+Test(misread, ansible_fills_a_template_with_the_defaults_of_its_role)
+{
+    const char *paths[] = {scratch_file("etcd.env.j2", "ETCD_ELECTION_TIMEOUT={{ etcd_timeout }}\n"
+                                                       "ETCD_INITIAL_CLUSTER=" THREE "\n"),
+                           scratch_file("main.yml", "etcd_timeout: \"5000\"\n")};
+    struct imported i = import_files(paths[0], paths[1]);
+    expect_lines(&i, "election-timeout: 5000", "unless the variable is set");
+    cr_expect_null(strstr(i.messages, "says nothing"), "%s", i.messages);
+    imported_free(&i);
+    for (size_t k = 0; k < COUNT(paths); k++)
+        scratch_remove(paths[k]);
+}
+
+Test(misread, each_pod_of_the_chart_redis_ha_has_a_server_and_a_sentinel)
+{
+    struct imported i = import_plain("replicas: 3\nredis: {config: {min-replicas-to-write: 1}}\n"
+                                     "sentinel: {config: {down-after-milliseconds: 10000}}\n");
+    expect_lines(&i, "nodes: 3", "m3: [n3, s3]", "down-after-milliseconds: 10000",
+                 "min-replicas-to-write: 1");
+    imported_free(&i);
 }

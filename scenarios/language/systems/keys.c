@@ -46,7 +46,13 @@ static const struct system_key fit_keys[] = {
     {"unless", SHAPE_IF, "conditions under which the rule does not count for a member", NULL},
     {"among", SHAPE_TEXTS, "compares only members that have the same value at one of these paths",
      NULL},
-    {"default", SHAPE_VALUES, "conditions, each with the value of a member that sets none", NULL},
+    {"default", SHAPE_VALUES,
+     "conditions, each with the value of a member that sets none. Without `whole_if`, such a "
+     "value leads to a question instead of a mistake",
+     NULL},
+    {"as_address", SHAPE_TEXT,
+     "`true`: compares only the host and the port. Different names of hosts lead to a question",
+     NULL},
     {"file", SHAPE_TEXT, "the name of files that contain only this value, such as myid", NULL},
     {"length", SHAPE_TEXT, "the system uses only so many letters of the value", NULL},
     {"with_addresses", SHAPE_TEXT, "`true`: in a list of members, the addresses must be equal, too",
@@ -125,8 +131,17 @@ const struct system_key system_import_keys[] = {
      "`refused`: the system does not start if a name is misspelt. Other systems ignore the line",
      NULL},
     {"twice", SHAPE_VALUE,
-     "`refused`: the system does not start if a flag and a variable set the same thing. It can "
-     "depend on the version",
+     "`refused`: the system does not start if a flag and a variable set the same thing. "
+     "`variable`: "
+     "a variable replaces the value in the file. It can depend on the version",
+     NULL},
+    {"spelling", SHAPE_VALUES,
+     "paths, each with the rule by which the system reads its value: `any case`, or `path` if "
+     "slashes at the ends and double slashes do not count",
+     NULL},
+    {"whole_if", SHAPE_TEXTS,
+     "conditions under which a member's file or container has its whole configuration. Then a "
+     "setting that it lacks has its default",
      NULL},
     {"members", SHAPE_VALUES,
      "the paths that list the members, each with the form of an entry: `address`, "
