@@ -351,4 +351,5 @@ const struct algorithm health_check_algorithm = {
     .view = view,
     .needs = needs_nobody,
     .timing = timing,
+    .view_lacks = VIEW_VOTE | VIEW_LOG,
 };

@@ -381,4 +381,5 @@ const struct algorithm kafka_controller_algorithm = {
     .store_term = zookeeper_store_term,
     .natural_guard = guard_by_fencing, /* ZooKeeper and the brokers check the controller epoch */
     .timing = zookeeper_timing,
+    .view_lacks = VIEW_VOTE | VIEW_LOG,
 };

@@ -313,4 +313,6 @@ const struct algorithm manual_failover_algorithm = {
     .view = view,
     .needs = needs_nobody,
     .timing = timing,
+    .obeys = OBEYS_TRANSFER,
+    .view_lacks = VIEW_VOTE | VIEW_LOG,
 };

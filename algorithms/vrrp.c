@@ -489,4 +489,5 @@ const struct algorithm vrrp_algorithm = {
     .view = view,
     .needs = needs_nobody,
     .health_rule = health_rule,
+    .view_lacks = VIEW_VOTE | VIEW_LOG,
 };

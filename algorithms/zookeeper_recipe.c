@@ -298,4 +298,5 @@ const struct algorithm zookeeper_recipe_algorithm = {
     .store_term = zookeeper_store_term,
     .serves_without_store = true,
     .timing = zookeeper_timing,
+    .view_lacks = VIEW_VOTE | VIEW_LOG,
 };

@@ -58,6 +58,21 @@ uint32_t node_load(const struct node *n);
  * health_rule(); for others, the check always passes. */
 bool node_is_healthy(const struct node *n);
 
+/* False with `campaigns: manual`. Then the node begins no election when it starts or when a timeout
+ * passes, but waits for on_campaign(). A message may still draw it into an election. Only for
+ * algorithms that declare OBEYS_MANUAL_CAMPAIGNS. */
+bool node_may_campaign(const struct node *n);
+
+/* What `cluster.initial` gives to a member, as if its disk had it. */
+struct initial_state {
+    uint64_t term;
+    const uint32_t *log; /* the term of each entry, from index 1 on; none of them is committed */
+    uint32_t log_length;
+};
+/* For on_start(). All zero if the scenario gives none, if the node has a durable state of its own,
+ * or after a wipe. Only for algorithms that declare OBEYS_INITIAL_TERM or OBEYS_INITIAL_LOG. */
+struct initial_state node_initial_state(const struct node *n);
+
 /* The time on this node's monotonic clock, in nanoseconds. It never goes back, but may run too fast
  * or too slow. Measure all waiting times with it. Do not compare the clocks of different nodes. */
 sim_ns node_monotonic(const struct node *n);
@@ -215,6 +230,23 @@ enum admin_command {
     ADMIN_FORGET_LEADER /* follow nobody for now, as etcd's ForgetLeader */
 };
 
+/* What a scenario can ask of an algorithm. Conclave refuses a scenario that depends on more than
+ * the algorithm declares. */
+enum obedience {
+    OBEYS_TRANSFER = 1u << 0,         /* on_admin() acts on ADMIN_TRANSFER */
+    OBEYS_FORGET_LEADER = 1u << 1,    /* … on ADMIN_FORGET_LEADER */
+    OBEYS_CAMPAIGN = 1u << 2,         /* it has on_campaign() */
+    OBEYS_MANUAL_CAMPAIGNS = 1u << 3, /* it asks node_may_campaign() */
+    OBEYS_INITIAL_TERM = 1u << 4,     /* it begins with the term of node_initial_state() */
+    OBEYS_INITIAL_LOG = 1u << 5       /* … and with its log */
+};
+
+/* Scenarios call a message by its name in the paper. An algorithm that has another name for the
+ * message says so: {"RequestVoteResponse", "MsgVoteResp"}. */
+struct message_alias {
+    const char *alias, *name;
+};
+
 /* What a run can promise; sim/observe/properties.c has name, meaning and source of each. */
 enum property {
     ELECTION_SAFETY = 1u << 0,
@@ -263,6 +295,9 @@ struct node_view {
     uint64_t commit_index, commit_term; /* the last entry known to be committed, and its term */
     sim_ns lease_until;                 /* own monotonic clock; 0: holds no lease */
 };
+
+/* The parts of a view that not every algorithm has. */
+enum view_field { VIEW_TERM = 1u << 0, VIEW_VOTE = 1u << 1, VIEW_LOG = 1u << 2 };
 
 /* What a leader must reach to lead. A leader reaches a node while that node runs, is not paused,
  * and no fault cuts the messages in either direction. The leader reaches itself. */
@@ -473,6 +508,15 @@ struct algorithm {
     /* A pause of a leader has just ended, and no client has reached the leader yet. For code that
      * looks at its clock before each write. NULL: timers tell of the time that has passed. */
     void (*on_resume)(void *state, struct node *self);
+
+    uint32_t obeys;      /* set of enum obedience */
+    uint32_t view_lacks; /* set of enum view_field: conditions of steps cannot ask for these */
+    /* The fault `campaign`, on a member that does not lead: it begins an election now, as if its
+     * timeout had passed. Only with OBEYS_CAMPAIGN. */
+    void (*on_campaign)(void *state, struct node *self);
+    const struct message_alias *aliases; /* `alias` NULL at the end; NULL: none */
+    /* Its messages are packets of whole servers, so no fault can pick a kind of them. */
+    bool sends_bytes;
 };
 
 extern const struct algorithm *const algorithms[]; /* algorithms/registry.c; NULL at the end */

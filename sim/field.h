@@ -28,8 +28,9 @@ enum field_type {
     FIELD_ALGORITHM,    /* struct guest_option: a word of `choices`, or another algorithm */
     FIELD_DISTRIBUTION, /* struct distribution (sim/distribution.h) */
     FIELD_NODES,        /* struct selector (sim/cluster/select.h): whom a fault hits */
-    FIELD_GROUPS, /* struct groups (sim/cluster/select.h): how a partition divides the nodes */
-    FIELD_PAIR    /* struct selector_pair (sim/cluster/select.h): the two ends of links */
+    FIELD_GROUPS,  /* struct groups (sim/cluster/select.h): how a partition divides the nodes */
+    FIELD_PAIR,    /* struct selector_pair (sim/cluster/select.h): the two ends of links */
+    FIELD_MESSAGES /* struct message_names (sim/faults/fault.h): kinds of message */
 };
 
 /* The size of a value of this type, in bytes; 0 if `type` is no field type. */

@@ -184,6 +184,8 @@ bool world_disks_are_instant(const struct world *w);
 bool world_connected(const struct world *w, node_id from, node_id to);
 /* Whether a fault makes messages from one node to the other wait. */
 bool world_holds(const struct world *w, node_id from, node_id to);
+/* Whether a fault with `only` loses or holds some kinds of message now. */
+bool world_filters_messages(const struct world *w);
 /* The number of members that run, are not paused, and can exchange messages with `node` in both
  * directions; `node` itself counts. The time grows with the number of members while a cut exists.
  */

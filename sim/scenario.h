@@ -128,6 +128,8 @@ struct chaos {
  * it is for ever. */
 enum heal { HEAL_ALL, HEAL_CORE };
 
+enum campaigns { CAMPAIGNS_AUTOMATIC, CAMPAIGNS_MANUAL };
+
 struct region {
     const char *name;
     const node_id *nodes; /* sorted */
@@ -232,6 +234,9 @@ struct scenario {
 
     /* TCP waits so much longer before each repetition. Only experiments set this. */
     uint32_t tcp_later_percent;
+
+    uint32_t campaigns;                  /* enum campaigns */
+    const struct initial_state *initial; /* by member; NULL: all begin with nothing */
 };
 
 /* The number of members at the beginning: `cluster.nodes`. */

@@ -167,14 +167,15 @@ static void campaign_or_wait(struct bully *b, struct node *self)
 {
     sim_assert(b->phase != BULLY_COORDINATOR);
     sim_ns wait = patience_held_back(&b->patience, self);
-    if (wait == 0) {
+    if (wait == 0 && node_may_campaign(self)) {
         bully_start_election(b, self, CAMPAIGN_TIMEOUT);
         return;
     }
     bully_become_follower(b, self, STEP_DOWN_HIGHER_TERM);
     b->leader = NODE_NONE;
     node_follow(self, b->term, NODE_NONE);
-    node_set_timer(self, TIMER_DETECTION, wait);
+    if (wait > 0)
+        node_set_timer(self, TIMER_DETECTION, wait);
 }
 
 static void on_election_timer(struct bully *b, struct node *self)
@@ -226,7 +227,8 @@ static void bully_on_start(void *state, struct node *self, const void *config, c
     struct bully *b = state;
     b->config = config;
     b->leader = NODE_NONE;
-    b->durable = (struct bully_durable){.counter = 0, .supported = NODE_NONE};
+    b->durable
+        = (struct bully_durable){.counter = node_initial_state(self).term, .supported = NODE_NONE};
     bool restarted = durable != NULL;
     if (restarted)
         b->durable = *(const struct bully_durable *) durable;
@@ -239,7 +241,7 @@ static void bully_on_start(void *state, struct node *self, const void *config, c
     enum campaign_reason why = restarted ? CAMPAIGN_TAKEOVER : CAMPAIGN_TIMEOUT;
     if (b->config->rules == BULLY_RULES_PAPER)
         bully_paper_start(b, self, why);
-    else if (restarted && !b->config->takeover)
+    else if ((restarted && !b->config->takeover) || !node_may_campaign(self))
         bully_wait_for_coordinator(b, self);
     else /* a node that recovers holds an election (Garcia-Molina 1982) */
         bully_start_election(b, self, why);
@@ -337,6 +339,15 @@ static void bully_on_admin(void *state, struct node *self, enum admin_command co
         return;
     }
     sim_unreachable();
+}
+
+static void bully_on_campaign(void *state, struct node *self)
+{
+    struct bully *b = state;
+    if (b->config->rules == BULLY_RULES_PAPER)
+        bully_paper_campaign(b, self);
+    else
+        bully_start_election(b, self, CAMPAIGN_TIMEOUT);
 }
 
 static struct node_view bully_view(const void *state)
@@ -472,4 +483,7 @@ const struct algorithm bully_algorithm = {
     .view = bully_view,
     .needs = bully_needs,
     .timing = timing,
+    .obeys = OBEYS_CAMPAIGN | OBEYS_MANUAL_CAMPAIGNS | OBEYS_INITIAL_TERM,
+    .view_lacks = VIEW_LOG,
+    .on_campaign = bully_on_campaign,
 };

@@ -123,6 +123,7 @@ bool bully_accepts(struct bully *b, struct node *self, node_id from);
 void bully_paper_start(struct bully *b, struct node *self, enum campaign_reason why);
 void bully_paper_message(struct bully *b, struct node *self, const struct message *message);
 void bully_paper_timer(struct bully *b, struct node *self, unsigned timer);
+void bully_paper_campaign(struct bully *b, struct node *self);
 void bully_paper_stop(struct bully *b, struct node *self);
 struct node_view bully_paper_view(const struct bully *b);
 

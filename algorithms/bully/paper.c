@@ -272,6 +272,10 @@ static void check_others(struct bully *b, struct node *self)
 static void elect_or_wait(struct bully *b, struct node *self)
 {
     sim_assert(!leads(b));
+    if (!node_may_campaign(self)) {
+        rest(b, self);
+        return;
+    }
     sim_ns wait = patience_held_back(&b->patience, self);
     if (wait == 0) {
         elect(b, self, CAMPAIGN_TIMEOUT);
@@ -437,7 +441,15 @@ void bully_paper_start(struct bully *b, struct node *self, enum campaign_reason 
 {
     b->paper = (struct bully_paper){
         .coordinator = NODE_NONE, .halted_by = NODE_NONE, .called = NODE_NONE};
-    elect(b, self, why); /* "Recovery" */
+    if (node_may_campaign(self))
+        elect(b, self, why); /* "Recovery" */
+    else
+        node_follow(self, b->term, NODE_NONE);
+}
+
+void bully_paper_campaign(struct bully *b, struct node *self)
+{
+    elect(b, self, CAMPAIGN_TIMEOUT);
 }
 
 static void on_return(struct bully *b, struct node *self, const struct message *message)

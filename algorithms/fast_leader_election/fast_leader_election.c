@@ -483,4 +483,5 @@ const struct algorithm fast_leader_election_algorithm = {
     .on_disconnect = on_disconnect,
     .natural_guard = guard_by_quorum,
     .timing = timing,
+    .view_lacks = VIEW_VOTE,
 };

@@ -486,6 +486,12 @@ static void on_admin(void *state, struct node *self, enum admin_command command,
         obey(h, self, command, target);
 }
 
+static void on_campaign(void *state, struct node *self)
+{
+    (void) use_usual_timeouts(state);
+    raft_on_campaign(state, self);
+}
+
 static void on_operation(void *state, struct node *self, uint64_t operation)
 {
     if (((const struct hashicorp_raft *) state)->draining)
@@ -529,12 +535,6 @@ static sim_ns liveness_bound(const void *config, unsigned nodes)
     return sim_add(sim_times(patience(config, nodes), 1 + c->restart_multiplier),
                    sim_times(round, 20));
 }
-
-static const struct timing_advice timing[] = {
-    {.rule = TIMING_ROUND_TRIP, .time.option = "election_timeout"},
-    {.rule = TIMING_ROUND_TRIP, .time.option = "leader_lease_timeout"},
-    {.rule = TIMING_END},
-};
 
 static const struct timer_words timer_words[] = {
     {.timer = "election",
@@ -588,7 +588,11 @@ const struct algorithm hashicorp_raft_algorithm = {
     .on_disconnect = on_disconnect,
     .view = view,
     .natural_guard = guard_by_quorum,
-    .timing = timing,
+    .timing = hashicorp_timing,
     .members = &hashicorp_member_rules,
     .refuses_clients = true,
+    .obeys = OBEYS_TRANSFER | OBEYS_CAMPAIGN | OBEYS_MANUAL_CAMPAIGNS | OBEYS_INITIAL_TERM
+             | OBEYS_INITIAL_LOG,
+    .on_campaign = on_campaign,
+    .aliases = raft_aliases,
 };

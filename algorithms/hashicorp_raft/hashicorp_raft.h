@@ -51,6 +51,7 @@ struct hashicorp_peer {
 
 struct hashicorp_peer *hashicorp_peers(const struct raft *r);
 
+extern const struct timing_advice hashicorp_timing[];    /* options.c */
 extern const struct member_rules hashicorp_member_rules; /* autopilot.c */
 
 #endif

@@ -96,3 +96,9 @@ const char *hashicorp_check(const void *config, unsigned nodes, const char **opt
         return "must be at most heartbeat_timeout";
     return NULL;
 }
+
+const struct timing_advice hashicorp_timing[] = {
+    {.rule = TIMING_ROUND_TRIP, .time.option = "election_timeout"},
+    {.rule = TIMING_ROUND_TRIP, .time.option = "leader_lease_timeout"},
+    {.rule = TIMING_END},
+};

@@ -587,4 +587,6 @@ const struct algorithm hierarchical_algorithm = {
     .needs = needs,
     .natural_guard = guard_by_quorum,
     .timing = timing,
+    .obeys = OBEYS_TRANSFER | OBEYS_FORGET_LEADER,
+    .view_lacks = VIEW_LOG,
 };

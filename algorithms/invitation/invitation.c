@@ -595,4 +595,5 @@ const struct algorithm invitation_algorithm = {
     .view = view,
     .needs = invitation_needs,
     .timing = timing,
+    .view_lacks = VIEW_LOG,
 };

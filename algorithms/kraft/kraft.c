@@ -529,4 +529,5 @@ const struct algorithm kraft_algorithm = {
     .view = view,
     .natural_guard = guard_by_quorum,
     .timing = timing,
+    .obeys = OBEYS_TRANSFER,
 };

@@ -1,54 +1,14 @@
 /* One candidate: leaderelection.go of client-go 0.34, function by function. An attempt there makes
  * up to three synchronous requests; here it is a chain of steps, one for each answer. */
 #include "algorithms/lease/elector.h"
+#include "algorithms/lease/knowledge.h"
 #include "algorithms/lease/store.h"
 
-/* ---- What a candidate knows ---------------------------------------------------------------- */
-
-/* IsLeader(): the last observed record names this process, which may not act as leader yet. */
-static bool is_holder(const struct elector *e)
+/* With `campaigns: manual`, a candidate still reads the lease, so that it knows the leader and the
+ * end of the lease. */
+static bool may_write(const struct elector *e, const struct node *self)
 {
-    return e->has_observed && e->observed.holder == e->self
-           && e->observed.incarnation == e->incarnation;
-}
-
-/* isLeaseValid(): for the holder's duration, counted on this node's monotonic clock from the moment
- * when this node saw the record change. At the exact end the lease is no longer valid. */
-static bool is_lease_valid(const struct elector *e, sim_ns now)
-{
-    if (!e->has_observed)
-        return false;
-    return sim_add(e->observed_time, sim_times(SECOND, e->observed.duration_seconds)) > now;
-}
-
-static node_id leader_seen(const struct elector *e)
-{
-    /* This node cannot follow its own earlier process. */
-    if (!e->has_observed || e->observed.holder == e->self)
-        return NODE_NONE;
-    return e->observed.holder;
-}
-
-/* The first Create has 0 transitions, but terms begin at 1. */
-static uint64_t term_of(const struct lease_record *record)
-{
-    return record->transitions + 1;
-}
-
-/* Has asked for the lease, but does not lead yet. */
-static bool is_candidate(const struct elector *e)
-{
-    return e->phase == ELECTOR_ACQUIRING && e->step != STEP_NONE && e->step != STEP_GET;
-}
-
-/* The term in which it leads, or has led last, or is candidate; or else the observed term. */
-static uint64_t present_term(const struct elector *e)
-{
-    if (e->phase != ELECTOR_ACQUIRING)
-        return e->term;
-    if (is_candidate(e))
-        return term_of(&e->proposed);
-    return e->has_observed ? term_of(&e->observed) : 0;
+    return e->phase != ELECTOR_ACQUIRING || e->is_asked || node_may_campaign(self);
 }
 
 /* setObservedRecord() */
@@ -212,6 +172,7 @@ static void renewed(struct elector *e, struct node *self)
 static void end_try(struct elector *e, struct node *self, bool success)
 {
     cancel_request(e, self);
+    e->is_asked = false;
     if (e->phase == ELECTOR_ACQUIRING) {
         if (success)
             lead(e, self);
@@ -247,7 +208,7 @@ static void begin_try(struct elector *e, struct node *self)
 {
     sim_assert(e->step == STEP_NONE);
     e->try_started = node_monotonic(self);
-    if (is_holder(e) && is_lease_valid(e, e->try_started)) {
+    if (is_holder(e) && is_lease_valid(e, e->try_started) && may_write(e, self)) {
         propose_renewal(e, self, &e->observed);
         send_update(e, self, STEP_FAST_UPDATE);
         campaign(e, self);
@@ -287,7 +248,8 @@ static void try_update(struct elector *e, struct node *self, const struct lease_
     sim_assert(e->phase != ELECTOR_RELEASING);
     observe(e, self, record);
     bool holder = is_holder(e);
-    if (record->holder != NODE_NONE && is_lease_valid(e, e->try_started) && !holder) {
+    bool is_taken = record->holder != NODE_NONE && is_lease_valid(e, e->try_started) && !holder;
+    if (is_taken || !may_write(e, self)) {
         end_try(e, self, false);
         return;
     }
@@ -494,7 +456,7 @@ void elector_on_response(struct elector *e, struct node *self,
         on_release_response(e, self, step, response);
     else if (response->status == LEASE_OK)
         on_success(e, self, step, response);
-    else if (step == STEP_GET && response->status == LEASE_NOT_FOUND)
+    else if (step == STEP_GET && response->status == LEASE_NOT_FOUND && may_write(e, self))
         create_lease(e, self);
     else
         on_error(e, self, step);
@@ -564,6 +526,22 @@ void elector_start(struct elector *e, struct node *self, const struct lease_conf
     sim_assert(!node_is_service(self));
     e->config = config;
     begin_process(e, self);
+    begin_try(e, self);
+}
+
+void elector_campaign(struct elector *e, struct node *self)
+{
+    sim_assert(e->phase != ELECTOR_RENEWING);
+    if (e->phase == ELECTOR_RELEASING || is_candidate(e))
+        return;
+    if (e->phase == ELECTOR_LOST) {
+        begin_process(e, self);
+        node_follow(self, 0, NODE_NONE);
+    }
+    cancel_request(e, self);
+    node_clear_timer(self, TIMER_RETRY);
+    e->redirects = 0;
+    e->is_asked = true;
     begin_try(e, self);
 }
 

@@ -31,6 +31,7 @@ struct elector {
     bool was_idle;         /* for load_aware: was idle at some time since it became leader */
     bool yields;           /* gives the lease back because it is busy, and stays a candidate */
     bool works_on;         /* acts as leader until the release has ended */
+    bool is_asked;         /* the fault `campaign` began the present attempt */
 
     struct lease_record observed; /* observedRecord */
     sim_ns observed_time;
@@ -48,6 +49,8 @@ void elector_start(struct elector *e, struct node *self, const struct lease_conf
 void elector_on_response(struct elector *e, struct node *self,
                          const struct lease_response *response);
 void elector_on_timer(struct elector *e, struct node *self, enum lease_timer timer);
+/* Makes one attempt to acquire the lease now. It succeeds only if the lease is free. */
+void elector_campaign(struct elector *e, struct node *self);
 /* Cancels Run()'s context: the process ends, after a release if one is configured. */
 void elector_stop(struct elector *e, struct node *self);
 

@@ -201,6 +201,13 @@ static void lease_on_admin(void *state, struct node *self, enum admin_command co
     sim_unreachable();
 }
 
+static void lease_on_campaign(void *state, struct node *self)
+{
+    struct lease_node *n = state;
+    sim_assert(!n->is_store);
+    elector_campaign(&n->elector, self);
+}
+
 static struct node_view lease_view(const void *state)
 {
     const struct lease_node *n = state;
@@ -400,4 +407,7 @@ const struct algorithm lease_algorithm = {
     .needs = needs_store,
     .store_term = lease_store_term,
     .timing = timing,
+    .obeys = OBEYS_CAMPAIGN | OBEYS_MANUAL_CAMPAIGNS,
+    .view_lacks = VIEW_VOTE | VIEW_LOG,
+    .on_campaign = lease_on_campaign,
 };

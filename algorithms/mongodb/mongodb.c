@@ -522,4 +522,5 @@ const struct algorithm mongodb_algorithm = {
     .refuses_clients = true,
     .instead_of_priority_0 = "here, all priorities are one lower than in rs.conf, so write -1 for "
                              "a member that must never lead",
+    .obeys = OBEYS_TRANSFER,
 };

@@ -405,4 +405,6 @@ const struct algorithm patroni_algorithm = {
     .natural_guard = natural_guard,
     .serves_without_store = true,
     .timing = timing,
+    .obeys = OBEYS_TRANSFER,
+    .view_lacks = VIEW_VOTE,
 };

@@ -307,4 +307,8 @@ const struct algorithm raft_algorithm = {
     .natural_guard = guard_by_quorum,
     .timing = timing,
     .members = &raft_member_rules,
+    .obeys = OBEYS_TRANSFER | OBEYS_FORGET_LEADER | OBEYS_CAMPAIGN | OBEYS_MANUAL_CAMPAIGNS
+             | OBEYS_INITIAL_TERM | OBEYS_INITIAL_LOG,
+    .on_campaign = raft_on_campaign,
+    .aliases = raft_aliases,
 };

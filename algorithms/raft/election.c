@@ -144,7 +144,21 @@ void raft_on_election_timeout(struct raft *r, struct node *self)
         raft_reset_election_timer(r, self);
         return;
     }
-    if (!raft_may_campaign(r, self))
+    if (!node_may_campaign(
+            self)) { /* a follower gives its leader up; a candidate goes on waiting */
+        if (r->role == ROLE_FOLLOWER)
+            raft_follow(r, self, NODE_NONE);
+        raft_reset_election_timer(r, self);
+    } else if (raft_may_campaign(r, self)) {
+        raft_on_campaign(r, self);
+    }
+}
+
+void raft_on_campaign(void *state, struct node *self)
+{
+    struct raft *r = state;
+    sim_assert(r->role != ROLE_LEADER);
+    if (r->members_change && !raft_members_may_campaign(r))
         return;
     if (r->config->pre_vote == PRE_VOTE_FALSE)
         raft_start_election(r, self, CAMPAIGN_TIMEOUT);

@@ -137,3 +137,10 @@ const struct message_kind raft_messages[RAFT_MEMBER_MESSAGE_END] = {
     = MESSAGE("InstallMembers", struct snapshot_members, snapshot_members_fields, false),
     [GOSSIP_PROBE] = MESSAGE("GossipProbe", struct gossip_probe, probe_fields, false),
 };
+
+/* If the members can change, these messages do the work of those in the paper. */
+const struct message_alias raft_aliases[] = {
+    {"AppendEntries", "AppendMembers"},
+    {"InstallSnapshot", "InstallMembers"},
+    {NULL, NULL},
+};

@@ -229,6 +229,16 @@ void raft_on_message(void *state, struct node *self, const struct message *m)
 
 /* ---- Start, timers, operators ---------------------------------------------------------------- */
 
+static void take_initial_state(struct raft *r, struct node *self)
+{
+    const struct initial_state initial = node_initial_state(self);
+    r->durable.term = initial.term;
+    for (uint32_t i = 0; i < initial.log_length; i++) {
+        const bool has_room = raft_log_append(&r->durable.log, self, initial.log[i], 1);
+        sim_assert(has_room);
+    }
+}
+
 void raft_on_start(void *state, struct node *self, const void *config, const void *durable)
 {
     struct raft *r = state;
@@ -249,6 +259,8 @@ void raft_on_start(void *state, struct node *self, const void *config, const voi
          * promise, so it behaves as if it had promised right now (thesis 6.4.1). */
         if (r->config->leader_lease)
             r->heard_at = node_monotonic(self);
+    } else if (node_initial_state(self).term > 0) {
+        take_initial_state(r, self);
     } else if (node_monotonic(self) == 0 /* later, it is a wiped node, which has lost its log */
                && raft_log_begin(&r->durable.log, &r->config->initial_log, r->self)) {
         r->durable.term = 1;

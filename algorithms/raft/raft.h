@@ -124,6 +124,7 @@ struct stream {    /* opens a connection, and answers that it is open; see tick_
 };
 
 extern const struct message_kind raft_messages[]; /* these, and then those of members.h */
+extern const struct message_alias raft_aliases[];
 
 /* ---- State ----------------------------------------------------------------------------------- */
 
@@ -256,6 +257,8 @@ void raft_reset_election_timer(struct raft *r, struct node *self);
 /* A sign of life arrived: the wait begins again. With etcd's rules, it stays as long as it was. */
 void raft_restart_election_timer(struct raft *r, struct node *self);
 void raft_on_election_timeout(struct raft *r, struct node *self);
+/* Begins a pre-vote or an election now, if this server has a vote. */
+void raft_on_campaign(void *state, struct node *self);
 /* Whether this server leads, or has heard from the leader within the minimum election timeout. */
 bool raft_hears_leader(const struct raft *r, const struct node *self);
 void raft_start_election(struct raft *r, struct node *self, enum campaign_reason why);

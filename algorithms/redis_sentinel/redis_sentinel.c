@@ -363,4 +363,6 @@ const struct algorithm redis_sentinel_algorithm = {
     .refuses_clients = true,
     .tells_of_changes = true,
     .timing = timing,
+    .obeys = OBEYS_TRANSFER,
+    .view_lacks = VIEW_VOTE,
 };

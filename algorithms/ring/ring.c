@@ -222,15 +222,15 @@ static void campaign_or_wait(struct ring *r, struct node *self, enum campaign_re
 {
     sim_assert(r->phase != PHASE_COORDINATOR);
     sim_ns wait = patience_held_back(&r->patience, self);
-    if (wait == 0) {
+    if (wait == 0 && (why == CAMPAIGN_TRANSFER || node_may_campaign(self))) {
         start_election(r, self, why);
         return;
     }
     r->phase = PHASE_FOLLOWER;
     r->leader = NODE_NONE;
     node_follow(self, r->term, NODE_NONE);
-    sim_assert(wait > 0); /* a wait has an end */
-    node_set_timer(self, TIMER_DETECTION, wait);
+    if (wait > 0)
+        node_set_timer(self, TIMER_DETECTION, wait);
 }
 
 /* Whether this candidate ranks higher than all that this node has passed on in the present
@@ -392,14 +392,15 @@ static void ring_on_start(void *state, struct node *self, const void *config, co
     r->circle.answer_timeout = ring_answer_timeout(r->config);
     r->circle.attempts = r->config->attempts;
     r->leader = r->best = NODE_NONE;
-    r->durable = (struct ring_durable){.counter = 0, .whose = NODE_NONE};
+    r->durable
+        = (struct ring_durable){.counter = node_initial_state(self).term, .whose = NODE_NONE};
     if (durable != NULL)
         r->durable = *(const struct ring_durable *) durable;
     else
         node_persist(self, &r->durable); /* from now on it knows that it has run before */
     r->term = r->durable.counter;
     patience_begin(&r->patience, &r->config->patience, r->config->heartbeat_interval, r->room);
-    if (durable == NULL) {
+    if (durable == NULL && node_may_campaign(self)) {
         start_election(r, self, CAMPAIGN_TIMEOUT);
         return;
     }
@@ -484,6 +485,11 @@ static void ring_on_admin(void *state, struct node *self, enum admin_command com
     sim_unreachable();
 }
 
+static void ring_on_campaign(void *state, struct node *self)
+{
+    start_election(state, self, CAMPAIGN_TIMEOUT);
+}
+
 static struct node_view ring_view(const void *state)
 {
     const struct ring *r = state;
@@ -530,12 +536,6 @@ static const char *const timers[] = {"hop of Election", "hop of Elected", "hop o
 _Static_assert(sizeof timers / sizeof *timers == TIMER_ELECTION + 1, "each timer has a name");
 _Static_assert(sizeof messages / sizeof *messages == RESIGNATION + 1, "each message has a row");
 _Static_assert(sizeof(struct ring_durable) % 8 == 0, "durable states lie side by side");
-
-static const struct timing_advice timing[] = {
-    {.rule = TIMING_ONE_WAY, .time.option = "message_delay"},
-    {.rule = TIMING_INTERVAL, .time.option = "heartbeat_interval"},
-    {.rule = TIMING_END},
-};
 
 static const struct timer_words timer_words[] = {
     {.timer = "detection", .detects = true},
@@ -593,5 +593,8 @@ const struct algorithm ring_algorithm = {
     .on_admin = ring_on_admin,
     .view = ring_view,
     .needs = needs_nobody,
-    .timing = timing,
+    .timing = ring_timing,
+    .obeys = OBEYS_CAMPAIGN | OBEYS_MANUAL_CAMPAIGNS | OBEYS_INITIAL_TERM,
+    .view_lacks = VIEW_VOTE | VIEW_LOG,
+    .on_campaign = ring_on_campaign,
 };

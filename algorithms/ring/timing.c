@@ -116,3 +116,9 @@ sim_ns ring_liveness_bound(const void *config, unsigned nodes)
     sim_ns once = sim_add(silence, sim_times(ring_election_timeout(c, nodes), 2));
     return sim_add(sim_times(once, 3), patience_delay(&c->patience, silence, 0));
 }
+
+const struct timing_advice ring_timing[] = {
+    {.rule = TIMING_ONE_WAY, .time.option = "message_delay"},
+    {.rule = TIMING_INTERVAL, .time.option = "heartbeat_interval"},
+    {.rule = TIMING_END},
+};

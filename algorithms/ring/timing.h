@@ -29,4 +29,6 @@ sim_ns ring_detection_timeout(const void *config, unsigned nodes);
 /* Longest time of an election: a candidate's ELECTION goes round once, then its ELECTED. */
 sim_ns ring_election_timeout(const struct ring_config *c, unsigned nodes);
 
+extern const struct timing_advice ring_timing[];
+
 #endif

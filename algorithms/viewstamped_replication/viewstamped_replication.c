@@ -525,4 +525,6 @@ const struct algorithm viewstamped_replication_algorithm = {
     .needs = vr_needs,
     .natural_guard = natural_guard,
     .timing = timing,
+    .obeys = OBEYS_TRANSFER,
+    .view_lacks = VIEW_LOG,
 };

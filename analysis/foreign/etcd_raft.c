@@ -449,4 +449,5 @@ const struct algorithm etcd_raft_algorithm = {
     .view = view,
     .natural_guard = guard_by_quorum,
     .members = &members,
+    .obeys = OBEYS_TRANSFER,
 };

@@ -539,4 +539,5 @@ const struct algorithm libraft_algorithm = {
     .view = view,
     .natural_guard = guard_by_quorum,
     .timing = timing,
+    .obeys = OBEYS_TRANSFER,
 };

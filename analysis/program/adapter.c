@@ -373,4 +373,5 @@ void adapter_complete(struct hello *h)
     a->on_disconnect = h->has_store || h->asks[ASKS_DISCONNECT] ? on_disconnect : NULL;
     a->on_admin = h->asks[ASKS_STOP] ? on_admin : NULL;
     a->on_end = h->asks[ASKS_END] ? on_end : NULL;
+    a->sends_bytes = h->is_server;
 }

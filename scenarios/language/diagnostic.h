@@ -28,6 +28,9 @@ struct diagnostics {
     unsigned count;   /* number of items */
     unsigned omitted; /* number of diagnostics beyond DIAGNOSTICS_MAX */
     bool out_of_memory;
+    /* From 1: the first item that says that the algorithm cannot do what the scenario asks for;
+     * 0: there is none. */
+    unsigned unfit;
 };
 
 /* Adds a diagnostic. The format is that of printf(). `line_text` need not end with a NUL.

@@ -5,6 +5,7 @@
 
 #include "sim/cluster/select.h"
 #include "sim/distribution.h"
+#include "sim/faults/fault.h"
 #include "sim/guest.h"
 #include "sim/time.h"
 
@@ -40,6 +41,8 @@ size_t field_size(enum field_type type)
         return sizeof(struct groups);
     case FIELD_PAIR:
         return sizeof(struct selector_pair);
+    case FIELD_MESSAGES:
+        return sizeof(struct message_names);
     }
     return 0; /* the table of a plug-in can contain any number */
 }

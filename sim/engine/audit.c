@@ -95,6 +95,8 @@ static void audit_pools(const struct world *w)
                    + length_of(w, &node_disk(&w->nodes[id])->stalled);
     for (uint32_t i = 0; i < w->cuts.count; i++)
         waiting += length_of(w, &cuts[i].held);
+    for (uint32_t i = 0; i < w->filters.count; i++)
+        waiting += length_of(w, &((const struct filter *) w->filters.items)[i].held);
     waiting += connections_waiting(w);
     sim_assert(count_in_use(&w->waiting) == waiting);
     sim_assert(count_in_use(&w->operations) <= w->operation_number);

@@ -45,6 +45,19 @@ bool node_is_healthy(const struct node *n)
     return node_faults(n)->ailments == 0;
 }
 
+bool node_may_campaign(const struct node *n)
+{
+    return n->world->scenario->campaigns != CAMPAIGNS_MANUAL;
+}
+
+struct initial_state node_initial_state(const struct node *n)
+{
+    const struct initial_state *initial = n->world->scenario->initial;
+    if (initial == NULL || n->has_durable || n->was_wiped || node_is_service(n))
+        return (struct initial_state){0};
+    return initial[n->id];
+}
+
 bool node_is_service(const struct node *n)
 {
     return n->id >= n->world->node_count;

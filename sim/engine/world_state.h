@@ -54,6 +54,7 @@ struct node {
     bool must_ask : 1;     /* after each callback: the node may not tell when view() changes */
     bool machine_gone : 1; /* and not only its process: nobody closes or refuses connections */
     bool office_kept : 1;  /* by its machine, since its process was killed */
+    bool was_wiped : 1;
 };
 
 struct timer {
@@ -173,6 +174,8 @@ struct world {
     struct membership membership;
     struct array member_rows;
     struct requests requests;
+
+    struct array filters; /* of faults with `only` */
 };
 
 /* ---- What the modules ask of records.c and world.c ---------------------------------------------
@@ -315,6 +318,7 @@ static inline void *world_state(struct world *w, node_id id)
 #include "sim/network/conditions.h"
 #include "sim/network/connections.h"
 #include "sim/network/connectivity.h"
+#include "sim/network/filters.h"
 #include "sim/network/link_table.h"
 #include "sim/network/network.h"
 #include "sim/workload/lock.h"

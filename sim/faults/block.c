@@ -4,18 +4,21 @@
 static const struct field fields[] = {
     FAULT_FROM,
     FAULT_TO,
+    FAULT_ONLY,
 };
 
 static const char *const aliases[] = {"clog", "cut", NULL};
 
 static void begin(struct world *w, struct fault_instance *fault)
 {
-    connectivity_begin_cut(w, fault->number, &fault->from, &fault->to);
+    if (!filters_begin(w, fault, FAULT_CUTS))
+        connectivity_begin_cut(w, fault->number, &fault->from, &fault->to);
 }
 
 static void end(struct world *w, struct fault_instance *fault)
 {
-    connectivity_end_cut(w, fault->number);
+    if (!filters_end(w, fault))
+        connectivity_end_cut(w, fault->number);
 }
 
 const struct fault_kind block_fault = {

@@ -10,6 +10,12 @@
 
 struct world;
 
+/* The value of `only`: names of messages, their aliases, or words for groups of them. */
+struct message_names {
+    const char *const *names;
+    uint32_t count; /* 0: all messages */
+};
+
 /* The arguments of all kinds of faults. A kind's `fields` name those that the kind has, and their
  * defaults. */
 struct fault_arguments {
@@ -27,6 +33,7 @@ struct fault_arguments {
     sim_ns
         pause_between; /* of FAULT_ONE_BY_ONE: from the end of one node's occurrence to the next */
     uint32_t number;
+    struct message_names only;
 };
 
 enum fault_direction { DIRECTION_BOTH, DIRECTION_IN, DIRECTION_OUT };
@@ -46,6 +53,14 @@ struct fault_instance {
     FIELD_NAMED(kind_, struct fault_arguments, target, FIELD_NODES, NULL, about_, NULL)
 #define FAULT_FROM FIELD(struct fault_arguments, from, FIELD_NODES, NULL, "the senders", NULL)
 #define FAULT_TO FIELD(struct fault_arguments, to, FIELD_NODES, NULL, "the receivers", NULL)
+
+/* The field of a kind that can spare all but some kinds of message: see filters_begin(). */
+#define FAULT_ONLY                                                                                 \
+    FIELD(                                                                                         \
+        struct fault_arguments, only, FIELD_MESSAGES, "",                                          \
+        "only these kinds of message: names as in `conclave describe ALGORITHM`, `election` for "  \
+        "all that belong to elections, or `heartbeats` for all others",                            \
+        NULL)
 
 /* Fields of a network condition that can apply to some links only. A scenario gives none of them
  * for the whole network, or `of`, or `between`, or `from` and `to`. */
@@ -123,6 +138,7 @@ struct fault_kind {
      * it. */
     const char *technique, *unanswered;
     const char *noun; /* as in "the isolation at 5 s"; NULL: the name is a noun */
+    uint32_t needs; /* set of enum obedience: what an algorithm must declare to obey the fault */
 };
 
 extern const struct fault_kind *const fault_kinds[]; /* sim/faults/registry.c; NULL at the end */
@@ -161,6 +177,11 @@ void process_jump_clock(struct world *w, node_id node, sim_ns by);
 void process_set_drift(struct world *w, node_id node, int64_t drift_ppb);
 /* Gives the algorithm on this node a command. `target` may be NODE_NONE. */
 void process_admin(struct world *w, node_id node, enum admin_command command, node_id target);
+/* Asks a member to begin an election. The algorithm must have on_campaign(). False: the
+ * node leads, is paused, or does not run. */
+bool process_campaign(struct world *w, node_id node);
+/* The detail of the RECORD_ADMIN that it makes. on_admin() never gets this command. */
+enum { ADMIN_CAMPAIGN = ADMIN_FORGET_LEADER + 1 };
 /* Sets the load that node_load() returns: 0 is idle, 1000 is full. */
 void process_set_load(struct world *w, node_id node, uint32_t thousandths);
 
@@ -175,6 +196,17 @@ void connectivity_end_cut(struct world *w, uint32_t occurrence);
 void connectivity_begin_hold(struct world *w, uint32_t occurrence, const struct node_set *from,
                              const struct node_set *to);
 void connectivity_end_hold(struct world *w, uint32_t occurrence);
+
+/* ---- filters.c */
+
+/* For a fault with `only`, in place of a cut, a hold or a condition: the fault's effect hits only
+ * these messages on its links. The nodes still count as connected. Returns false, and does nothing,
+ * if the fault has no `only`. */
+bool filters_begin(struct world *w, const struct fault_instance *fault, enum fault_effect effect);
+/* Undoes that, and delivers the messages that waited. False if the fault has no `only`. */
+bool filters_end(struct world *w, const struct fault_instance *fault);
+/* Whether a name in `only` means this kind of message. */
+bool message_is_named(const struct algorithm *a, uint32_t kind, const char *name);
 
 /* ---- conditions.c */
 

@@ -34,4 +34,5 @@ const struct fault_kind forget_leader_fault = {
     .duration = FAULT_INSTANT,
     .begin = begin,
     .noun = "command `forget_leader`",
+    .needs = OBEYS_FORGET_LEADER,
 };

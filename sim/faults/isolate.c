@@ -14,6 +14,7 @@ static const struct field fields[] = {
     FIELD_WORDS(struct fault_arguments, direction, FIELD_CHOICE, "both", directions,
                 "the messages that are lost: those to the nodes (in), from them (out), or both",
                 NULL),
+    FAULT_ONLY,
 };
 
 static const char *const aliases[] = {"disconnect", NULL};
@@ -43,6 +44,8 @@ static void cut_machine(struct world *w, struct fault_instance *fault, node_id f
 
 static void begin(struct world *w, struct fault_instance *fault)
 {
+    if (filters_begin(w, fault, FAULT_CUTS))
+        return;
     if (world_scenario(w)->host_count > 0) {
         FOR_EACH_TARGET (id, fault)
             cut_machine(w, fault, id);
@@ -55,7 +58,8 @@ static void begin(struct world *w, struct fault_instance *fault)
 
 static void end(struct world *w, struct fault_instance *fault)
 {
-    connectivity_end_cut(w, fault->number);
+    if (!filters_end(w, fault))
+        connectivity_end_cut(w, fault->number);
 }
 
 const struct fault_kind isolate_fault = {

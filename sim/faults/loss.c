@@ -5,19 +5,23 @@ static const struct field fields[] = {
     FIELD_NAMED("loss", struct fault_arguments, rate, FIELD_RATE, NULL,
                 "chance that a message is lost", NULL),
     FAULT_LINKS,
+    FAULT_ONLY,
 };
 
 static const char *const aliases[] = {"drop", "packet_loss", NULL};
 
 static void begin(struct world *w, struct fault_instance *fault)
 {
+    if (filters_begin(w, fault, FAULT_LOSES))
+        return;
     conditions_set_loss(w, fault->number, fault->arguments->rate);
     conditions_limit(w, fault);
 }
 
 static void end(struct world *w, struct fault_instance *fault)
 {
-    conditions_clear(w, fault->number);
+    if (!filters_end(w, fault))
+        conditions_clear(w, fault->number);
 }
 
 const struct fault_kind loss_fault = {

@@ -26,7 +26,8 @@
     X(unhealthy)                                                                                   \
     X(add_member)                                                                                  \
     X(promote_member)                                                                              \
-    X(remove_member)
+    X(remove_member)                                                                               \
+    X(campaign)
 
 #define DECLARE(name) extern const struct fault_kind name##_fault;
 FAULTS(DECLARE)

@@ -47,4 +47,5 @@ const struct fault_kind transfer_fault = {
     .effects = FAULT_HANDS_OVER,
     .technique = "leadership_transfer",
     .unanswered = "does not hand over leadership",
+    .needs = OBEYS_TRANSFER,
 };

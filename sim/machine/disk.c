@@ -40,6 +40,7 @@ void disk_wipe(struct world *w, struct node *n)
 {
     sim_assert(w->current == NODE_NONE);
     n->has_durable = false;
+    n->was_wiped = true;
     copy_annex(w, &n->kept_annex, 0);
 }
 

@@ -317,24 +317,43 @@ void process_grace_over(struct world *w, uint32_t node)
         end_shutdown(w, n);
 }
 
+/* `command` is one of enum admin_command, or ADMIN_CAMPAIGN. */
+static void give_command(struct world *w, struct node *n, uint32_t command, node_id target)
+{
+    uint64_t cause = w->cause;
+    struct record r = {
+        .kind = RECORD_ADMIN, .node = n->id, .peer = target, .detail = command, .fault = w->fault};
+    w->cause = world_record(w, &r);
+    void *state = world_may_enter(w) ? world_enter(w, n) : NULL;
+    if (state == NULL)
+        return;
+    if (command == ADMIN_CAMPAIGN)
+        w->algorithm->on_campaign(state, n);
+    else
+        w->algorithm->on_admin(state, n, (enum admin_command) command, target);
+    world_end_callback(w, n, state);
+    w->cause = cause;
+}
+
 void process_admin(struct world *w, node_id node, enum admin_command command, node_id target)
 {
     sim_assert(command <= ADMIN_FORGET_LEADER);
     sim_assert(command != ADMIN_TRANSFER || schedule_has_effect(w, FAULT_HANDS_OVER));
     sim_assert(target == NODE_NONE || target < w->total);
     struct node *n = node_at(w, node);
-    if (!n->is_awake || w->algorithm->on_admin == NULL)
-        return;
-    uint64_t cause = w->cause;
-    struct record r = {
-        .kind = RECORD_ADMIN, .node = node, .peer = target, .detail = command, .fault = w->fault};
-    w->cause = world_record(w, &r);
-    void *state = world_may_enter(w) ? world_enter(w, n) : NULL;
-    if (state == NULL)
-        return;
-    w->algorithm->on_admin(state, n, command, target);
-    world_end_callback(w, n, state);
-    w->cause = cause;
+    if (n->is_awake && w->algorithm->on_admin != NULL)
+        give_command(w, n, command, target);
+}
+
+bool process_campaign(struct world *w, node_id node)
+{
+    sim_assert(w->algorithm->on_campaign != NULL);
+    struct node *n = node_at(w, node);
+    sim_assert(is_member(w, n));
+    if (!n->is_awake || n->leads)
+        return false;
+    give_command(w, n, ADMIN_CAMPAIGN, NODE_NONE);
+    return true;
 }
 
 void process_pause(struct world *w, node_id node, int change)

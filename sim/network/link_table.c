@@ -117,7 +117,7 @@ void link_table_reset(struct world *w)
         memset(w->last_delivery, 0, link_count * sizeof(sim_ns));
     if (w->link_cuts != NULL)
         memset(w->link_cuts, 0, link_count * sizeof *w->link_cuts);
-    w->cuts.count = w->slows.count = 0;
+    w->cuts.count = w->slows.count = w->filters.count = 0;
     w->cut_count = w->hold_count = w->ended_cut_count = w->ended_slow_count = 0;
     w->ended_condition_count = 0;
     for (unsigned which = 0; which < CONDITION_COUNT; which++)
@@ -135,4 +135,5 @@ void link_table_destroy(struct world *w)
     memory_release(&w->memory, w->burst_bad, link_count);
     memory_release(&w->memory, w->last_delivery, link_count * sizeof(sim_ns));
     memory_release(&w->memory, w->link_cuts, link_count * sizeof *w->link_cuts);
+    memory_release(&w->memory, w->filters.items, w->filters.capacity * sizeof(struct filter));
 }

@@ -177,9 +177,19 @@ static void route(struct world *w, struct node *n, node_id to, unsigned kind, co
     }
 }
 
+static void hold_or_route(struct world *w, struct node *n, node_id to, unsigned kind,
+                          const void *body, uint64_t sent)
+{
+    struct cut *held_by = connectivity_hold(w, n->id, to);
+    if (held_by != NULL)
+        hold(w, n, to, kind, body, sent, held_by);
+    else
+        route(w, n, to, kind, body, sent);
+}
+
 void network_faults_changed(struct world *w)
 {
-    uint32_t conditions = 0;
+    uint32_t conditions = w->filters.count;
     sim_assert(w->cut_count + w->hold_count <= w->cuts.count);
     for (unsigned which = 0; which < CONDITION_COUNT; which++)
         conditions += w->conditions[which].count;
@@ -229,7 +239,6 @@ static APART void send_with_care(struct world *w, struct node *n, node_id to, un
                        .fault = slowing_fault(w, n->id, to),
                        .body = body};
     uint64_t cause = w->cause, sent = world_record(w, &r);
-    struct cut *held_by;
     w->cause = sent;
     if (to == n->id)
         deliver_at(w, n, to, kind, body, sent, w->now);
@@ -237,10 +246,8 @@ static APART void send_with_care(struct world *w, struct node *n, node_id to, un
         connections_send(w, n, to, kind, body, sent);
     else if (!world_connected(w, n->id, to))
         lose(w, n, to, kind, body, LOSS_CUT, cutting_fault(w, n->id, to));
-    else if ((held_by = connectivity_hold(w, n->id, to)) != NULL)
-        hold(w, n, to, kind, body, sent, held_by);
-    else
-        route(w, n, to, kind, body, sent);
+    else if (w->filters.count == 0 || !filters_catch(w, n, to, kind, body, sent))
+        hold_or_route(w, n, to, kind, body, sent);
     w->cause = cause;
 }
 

@@ -37,6 +37,10 @@ bool liveness_check(struct liveness *l, struct following *f, const struct world 
     const struct algorithm *a = s->algorithm;
     if (a->liveness_bound == NULL)
         return false;
+    /* No algorithm promises a leader if nobody may campaign, or if some of its messages never
+     * arrive. */
+    if (s->campaigns == CAMPAIGNS_MANUAL || world_filters_messages(w))
+        return false;
     sim_assert(settled_at <= at);
     sim_ns bound = a->liveness_bound(s->config, s->nodes);
     sim_ns pending = world_pending_until(w); /* messages of a slow node can be on their way for

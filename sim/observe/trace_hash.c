@@ -91,6 +91,7 @@ static void add_field(struct reading *r, const struct field *f)
     case FIELD_NODES:
     case FIELD_GROUPS:
     case FIELD_PAIR:
+    case FIELD_MESSAGES:
         break;
     }
     sim_unreachable(); /* options only: a message has none of these */

@@ -87,6 +87,18 @@ uint32_t node_load(const struct node *n)
 }
 
 /* The bench has no faults. */
+bool node_may_campaign(const struct node *n)
+{
+    (void) n;
+    return true;
+}
+
+struct initial_state node_initial_state(const struct node *n)
+{
+    (void) n;
+    return (struct initial_state){0};
+}
+
 bool node_is_healthy(const struct node *n)
 {
     (void) n;

@@ -205,6 +205,7 @@ void bench_read_option(const struct field *field, const char *text, void *config
     case FIELD_NODES:
     case FIELD_GROUPS:
     case FIELD_PAIR:
+    case FIELD_MESSAGES:
         refuse(field, text);
     }
 }

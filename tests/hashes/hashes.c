@@ -150,7 +150,7 @@ static void hash_fault(const struct algorithm *a, const struct fault_kind *f, FI
 {
     char yaml[600], name[200];
     const bool changes = (f->effects & FAULT_CHANGES_MEMBERS) != 0;
-    if (changes && a->members == NULL)
+    if ((changes && a->members == NULL) || (f->needs & OBEYS_CAMPAIGN & ~a->obeys) != 0)
         return;
     (void) snprintf(yaml, sizeof yaml,
                     "duration: 40s\nsettle: 10s\nseed: 7\ncluster: {nodes: %s}\n"

@@ -22,7 +22,8 @@ struct drawn {
 /* Changes of the members have a swarm of their own. */
 static bool is_for_all(uint32_t kind)
 {
-    return (fault_kinds[kind]->effects & FAULT_CHANGES_MEMBERS) == 0;
+    return (fault_kinds[kind]->effects & FAULT_CHANGES_MEMBERS) == 0
+           && (fault_kinds[kind]->needs & OBEYS_CAMPAIGN) == 0;
 }
 
 static void list_kinds(char *text, size_t size)

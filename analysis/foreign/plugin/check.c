@@ -80,7 +80,7 @@ static char *check_names(const struct algorithm *a)
 static bool fits_option(enum field_type type)
 {
     return field_size(type) > 0 && type != FIELD_NODES && type != FIELD_GROUPS && type != FIELD_PAIR
-           && type != FIELD_ALGORITHM;
+           && type != FIELD_ALGORITHM && type != FIELD_MESSAGES;
 }
 
 static bool fits_message(enum field_type type)
@@ -156,7 +156,10 @@ static char *check_callbacks(const struct algorithm *a)
                   {a->on_start != NULL, "on_start"},
                   {a->on_message != NULL, "on_message"},
                   {a->on_timer != NULL, "on_timer"},
-                  {a->view != NULL, "view"}};
+                  {a->view != NULL, "view"},
+                  {a->on_campaign != NULL || (a->obeys & OBEYS_CAMPAIGN) == 0, "on_campaign"},
+                  {a->on_admin != NULL || (a->obeys & (OBEYS_TRANSFER | OBEYS_FORGET_LEADER)) == 0,
+                   "on_admin"}};
     for (size_t i = 0; i < sizeof needed / sizeof *needed; i++)
         if (!needed[i].given)
             return say("it has no %s()", needed[i].name);
@@ -200,6 +203,19 @@ static char *check_timing(const struct algorithm *a)
     return NULL;
 }
 
+static char *check_aliases(const struct algorithm *a)
+{
+    for (const struct message_alias *m = a->aliases; m != NULL && m->alias != NULL; m++) {
+        uint32_t kind = 0;
+        while (m->name != NULL && kind < a->message_count
+               && strcmp(a->messages[kind].name, m->name) != 0)
+            kind++;
+        if (m->name == NULL || kind == a->message_count)
+            return say("the alias `%s` names none of its messages", m->alias);
+    }
+    return NULL;
+}
+
 char *plugin_check_table(const struct algorithm *a)
 {
     if (a->name == NULL)
@@ -215,6 +231,8 @@ char *plugin_check_table(const struct algorithm *a)
         wrong = check_option(a, i);
     for (uint32_t i = 0; wrong == NULL && i < a->message_count; i++)
         wrong = check_message(a, i);
+    if (wrong == NULL)
+        wrong = check_aliases(a);
     return wrong != NULL ? wrong : check_timing(a);
 }
 

@@ -150,6 +150,10 @@ bool plugin_load(const char *path, struct failure *failure)
          a++) {
         /* Callbacks that are newer than the plug-in stay NULL. */
         memcpy(&origin.algorithm, *a, plugin->algorithm_size);
+        /* A plug-in from before `obeys` has always got these commands. */
+        if (plugin->algorithm_size <= offsetof(struct algorithm, obeys))
+            origin.algorithm.obeys
+                = origin.algorithm.on_admin != NULL ? OBEYS_TRANSFER | OBEYS_FORGET_LEADER : 0;
         good = plugin_add(&origin, failure);
     }
     free(file.bytes);

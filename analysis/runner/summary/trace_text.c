@@ -14,7 +14,7 @@ static const char *const campaign_words[] = {"timeout", "transfer", "takeover"};
 static const char *const step_down_words[]
     = {"higher_term", "lost_quorum", "lease_expired", "transfer", "stop"};
 static const char *const crash_words[] = {"crash", "wipe", "stop", "kill"};
-static const char *const admin_words[] = {"transfer", "stop", "forget_leader"};
+static const char *const admin_words[] = {"transfer", "stop", "forget_leader", "campaign"};
 static const char *const operation_words[] = {"accepted", "rejected", "failed", "no leader"};
 static const char *const lock_words[]
     = {"granted", "held",  "not known",    "no leader",     "failed",

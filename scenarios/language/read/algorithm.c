@@ -64,6 +64,7 @@ void begin_algorithm(struct reader *r)
     unsigned errors = error_count(r);
     read_options(r, s->algorithm->options, s->algorithm->option_count, section, config,
                  s->algorithm->name);
+    turn_on_required(r, section, config);
     s->config = config;
     if (error_count(r) != errors || r->arena->failed || !check_config(r, config, section, ""))
         return;

@@ -104,6 +104,13 @@ static void put_pair(struct writer *w, const struct selector_pair *pair,
     put(w, "]");
 }
 
+static void put_messages(struct writer *w, const struct message_names *only)
+{
+    for (uint32_t i = 0; i < only->count; i++)
+        put(w, "%s%s", i == 0 ? "[" : ", ", only->names[i]);
+    put(w, "%s", only->count > 0 ? "]" : "");
+}
+
 static void put_distribution(struct writer *w, const struct distribution *d)
 {
     char a[UNIT_TEXT_MAX];
@@ -220,6 +227,9 @@ void field_write(char *text, size_t size, const struct field *field, const void 
     case FIELD_GROUPS:
         put_groups(w, value, scenario);
         return;
+    case FIELD_MESSAGES:
+        put_messages(w, value);
+        return;
     case FIELD_PAIR:
         put_pair(w, value, scenario);
         return;
@@ -247,6 +257,7 @@ void field_write_type(char *text, size_t size, const struct field *field)
         [FIELD_DISTRIBUTION] = "duration or distribution",
         [FIELD_NODES] = "nodes",
         [FIELD_GROUPS] = "groups of nodes",
+        [FIELD_MESSAGES] = "kinds of message",
         [FIELD_PAIR] = "list of two: nodes or regions",
     };
     struct writer w = {text, size, 0};

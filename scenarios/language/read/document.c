@@ -355,7 +355,12 @@ static bool fill(struct reader *r, const struct document *d, const struct making
     if (!finish_node_settings(r) || !finish_configs(r) || !good || r->arena->failed)
         return false;
     bool wrong = r->diagnostics->count + r->diagnostics->omitted != r->errors_before;
-    return wrong || (finish_guest(r) && finish_members(r) && finish_guard(r));
+    if (wrong)
+        return true;
+    if (!finish_guest(r) || !finish_members(r) || !finish_guard(r))
+        return false;
+    finish_demands(r);
+    return true;
 }
 
 /* Keeps what is needed to make the scenario again for another seed. */

@@ -268,6 +268,7 @@ void read_fault(struct reader *r, const struct yaml *entry, struct fault_spec *i
     const struct fault_kind *kind = fault_kinds[into->kind];
     read_arguments(r, entry, named, kind, &into->arguments);
     check_links(r, entry, kind);
+    need_obedience(r, named->key, kind->needs & OBEYS_CAMPAIGN);
     if (times_read)
         check_times(r, entry, kind, into);
 }
@@ -333,7 +334,7 @@ void read_chaos_kinds(struct reader *r, const struct yaml *value, void *base)
         if (!need_scalar(r, item, "the name of a fault"))
             continue;
         if (find_fault_kind(item->text, &kinds[count]))
-            count++;
+            need_obedience(r, item, fault_kinds[kinds[count++]]->needs & OBEYS_CAMPAIGN);
         else
             complain_unknown_kind(r, item);
     }

@@ -129,6 +129,9 @@ static void write_type(FILE *out, const struct field *field)
     case FIELD_GROUPS:
         fputs("\"type\": [\"string\", \"array\", \"object\"]", out);
         return;
+    case FIELD_MESSAGES:
+        fputs("\"type\": [\"string\", \"array\"]", out);
+        return;
     case FIELD_PAIR:
         fputs("\"type\": \"array\", \"minItems\": 2, \"maxItems\": 2", out);
         return;

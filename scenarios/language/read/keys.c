@@ -10,6 +10,7 @@ const char *const acknowledged_by_words[] = {"auto", "majority", "leader", NULL}
 static const char *const workload_words[] = {"operations", "lock", NULL};
 static const char *const new_leader_words[] = {"waits", "grants", NULL};
 static const char *const heal_words[] = {"all", "core", NULL};
+static const char *const campaigns_words[] = {"automatic", "manual", NULL};
 const char *const order_words[] = {"any", "fifo", NULL};
 const char *const transport_words[] = {"datagram", "tcp", NULL};
 
@@ -92,6 +93,9 @@ static const struct key cluster_array[] = {
          "priority of each node, for algorithms that use priorities: {n1: 2}; default 0"),
     READ("weights", read_weights, "", "mapping of nodes to counts", MAP_SCHEMA,
          "number of votes of each member, for weighted quorums: {n1: 3}; default 1"),
+    READ("initial", read_initial, "", "mapping of members to states", MAP_SCHEMA,
+         "the term and the log with which members begin: {all: {term: 2}, n1: {log: [1, 1, 2]}}. A "
+         "log lists the term of each entry. The default term is the highest one in any log"),
     READ(
         "overrides", read_overrides, "", "mapping of nodes to options", MAP_SCHEMA,
         "settings of single nodes: options of the algorithm, `disk`, `clock`, and `latency`, "
@@ -327,6 +331,13 @@ static const struct key scenario_array[] = {
         "\"type\": \"string\"",
         "instead of `algorithm`: a system with its own rules, defaults and names of settings, such "
         "as `etcd: {election-timeout: 1000}`. `conclave list systems` shows all systems"),
+    READ("requires", read_requires, "", "list of words", LIST_SCHEMA,
+         "what any algorithm needs for this scenario: promises such as `vote_once`, `store`, or "
+         "options such as `pre_vote`, which Conclave then turns on. A suite skips the scenario for "
+         "an algorithm that lacks one"),
+    CHOICE_IN(campaigns, "campaigns", campaigns_words, "automatic",
+              "manual: no member begins an election when it starts or when a timeout passes; the "
+              "fault `campaign` makes it. Promises of liveness are not checked then"),
     INSIDE("cluster", cluster_keys, 0, "the nodes"),
     INSIDE("network", network_keys, (uint32_t) offsetof(struct scenario, network),
            "latency, loss and duplication of messages"),

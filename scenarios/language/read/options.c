@@ -237,6 +237,8 @@ static bool read_type(struct reader *r, const struct field *field, const struct 
         return read_selector(r, value, into);
     case FIELD_GROUPS:
         return read_groups(r, value, into);
+    case FIELD_MESSAGES:
+        return read_only(r, value, into);
     case FIELD_PAIR:
         return read_pair(r, field->name, value, read_selector, into);
     }

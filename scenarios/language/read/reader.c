@@ -28,6 +28,20 @@ void complain(struct reader *r, const struct yaml *at, const char *suggestion, c
                     invisible != NULL ? invisible : suggestion, "%s", message);
 }
 
+void complain_unfit(struct reader *r, const struct yaml *at, const char *suggestion,
+                    const char *format, ...)
+{
+    char message[512];
+    va_list arguments;
+    va_start(arguments, format);
+    vsnprintf(message, sizeof message, format, arguments);
+    va_end(arguments);
+    const unsigned before = r->diagnostics->count;
+    complain(r, at, suggestion, "%s", message);
+    if (r->diagnostics->unfit == 0 && r->diagnostics->count > before)
+        r->diagnostics->unfit = r->diagnostics->count;
+}
+
 void names_add(struct names *names, const char *name)
 {
     if (names->count < NAMES_MAX)

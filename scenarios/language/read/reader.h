@@ -30,11 +30,17 @@ struct reader {
     const struct yaml *written; /* `root` before a system's settings became options */
     struct provenance provenance;
     const struct kept_system *kept_systems; /* files that need no reading; see system_keep() */
+    struct written_only *only_values;       /* for finish_demands(); the last one comes first */
 };
 
 /* Adds a diagnostic that points at a value. */
 void complain(struct reader *r, const struct yaml *at, const char *suggestion, const char *format,
               ...) __attribute__((format(printf, 4, 5)));
+
+/* The same for a scenario that asks for more than its algorithm can do, although another algorithm
+ * could. A suite skips such a scenario. */
+void complain_unfit(struct reader *r, const struct yaml *at, const char *suggestion,
+                    const char *format, ...) __attribute__((format(printf, 4, 5)));
 
 /* Names that a suggestion can choose from. Names that do not fit are left out. */
 #define NAMES_MAX 128
@@ -162,6 +168,17 @@ read_function read_faults, read_chaos_faults, read_chaos_kinds, read_chaos_for, 
 /* Reads an entry like those of `faults:`. */
 void read_fault(struct reader *r, const struct yaml *entry, struct fault_spec *into);
 bool find_fault_kind(const char *name, uint32_t *index);
+/* demands.c: what a scenario asks of its algorithm */
+read_function read_requires;
+/* Complains unless the algorithm declares `needs`, a set of enum obedience. */
+void need_obedience(struct reader *r, const struct yaml *at, uint32_t needs);
+bool read_only(struct reader *r, const struct yaml *value, struct message_names *into);
+/* Turns on the options that `requires` names, and that `section` does not set. */
+void turn_on_required(struct reader *r, const struct yaml *section, void *config);
+/* Checks what needs the final algorithm and the whole scenario. */
+void finish_demands(struct reader *r);
+/* initial.c */
+read_function read_initial;
 /* hiccups.c */
 read_function read_hiccups;
 

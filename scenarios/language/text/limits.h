@@ -43,6 +43,8 @@
     X(DRAWS, "draws", 1000, "`draw` can have at most", "keys")                                     \
     X(WEIGHT, "weight", 1000, "the weight of a value in `draw` can be at most", "")                \
     X(VARIANTS, "variants", 1000, "a scenario can have at most", "variants")                       \
+    X(INITIAL_STATES, "initial states", 100, "`cluster.initial` can have at most", "keys")         \
+    X(INITIAL_LOG, "initial log", 20, "a log in `cluster.initial` can have at most", "entries")    \
     X(EXPECTATIONS, "expectations", 1000, "a scenario can have at most", "expectations")           \
     X(TERMS, "expression", 1000, "an expression can have at most", "parts")                        \
     X(PARENTHESES, "parentheses", 64, "the parts of an expression can be nested at most", "deep")  \

@@ -94,6 +94,7 @@ static void draw_field(const struct scenario *s, const struct field *f, struct r
     case FIELD_COUNTS:
     case FIELD_ALGORITHM:
     case FIELD_PAIR:
+    case FIELD_MESSAGES:
         return;
     }
 }

@@ -44,6 +44,8 @@ static void live_through(struct running *r, const char *algorithm, const struct 
 {
     if ((kind->effects & FAULT_CHANGES_MEMBERS) != 0 && strncmp(algorithm, "libraft", 7) == 0)
         return; /* its members are fixed */
+    if ((kind->needs & OBEYS_CAMPAIGN) != 0 && strncmp(algorithm, "libraft", 7) == 0)
+        return; /* the library has no such call */
     char yaml[600];
     (void) snprintf(yaml, sizeof yaml,
                     "duration: 60s\nsettle: 15s\ncluster: {nodes: 5}\nalgorithm: %s\n"

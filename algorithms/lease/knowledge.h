@@ -1,0 +1,53 @@
+/* What a candidate concludes from the records that it has seen. Only elector.c includes this. */
+#ifndef CONCLAVE_ALGORITHMS_LEASE_KNOWLEDGE_H
+#define CONCLAVE_ALGORITHMS_LEASE_KNOWLEDGE_H
+
+#include "algorithms/lease/elector.h"
+
+/* IsLeader(): the last observed record names this process, which may not act as leader yet. */
+static inline bool is_holder(const struct elector *e)
+{
+    return e->has_observed && e->observed.holder == e->self
+           && e->observed.incarnation == e->incarnation;
+}
+
+/* isLeaseValid(): for the holder's duration, counted on this node's monotonic clock from the moment
+ * when this node saw the record change. At the exact end the lease is no longer valid. */
+static inline bool is_lease_valid(const struct elector *e, sim_ns now)
+{
+    if (!e->has_observed)
+        return false;
+    return sim_add(e->observed_time, sim_times(SECOND, e->observed.duration_seconds)) > now;
+}
+
+static inline node_id leader_seen(const struct elector *e)
+{
+    /* This node cannot follow its own earlier process. */
+    if (!e->has_observed || e->observed.holder == e->self)
+        return NODE_NONE;
+    return e->observed.holder;
+}
+
+/* The first Create has 0 transitions, but terms begin at 1. */
+static inline uint64_t term_of(const struct lease_record *record)
+{
+    return record->transitions + 1;
+}
+
+/* Has asked for the lease, but does not lead yet. */
+static inline bool is_candidate(const struct elector *e)
+{
+    return e->phase == ELECTOR_ACQUIRING && e->step != STEP_NONE && e->step != STEP_GET;
+}
+
+/* The term in which it leads, or has led last, or is candidate; or else the observed term. */
+static inline uint64_t present_term(const struct elector *e)
+{
+    if (e->phase != ELECTOR_ACQUIRING)
+        return e->term;
+    if (is_candidate(e))
+        return term_of(&e->proposed);
+    return e->has_observed ? term_of(&e->observed) : 0;
+}
+
+#endif

@@ -1,0 +1,224 @@
+/* What a scenario asks of its algorithm: to obey commands, to have certain messages, and all that
+ * `requires` names. A scenario that the algorithm cannot follow would test nothing, so it is
+ * refused. */
+#include <string.h>
+
+#include "scenarios/language/read/catalog.h"
+#include "scenarios/language/read/reader.h"
+#include "sim/observe/properties.h"
+
+/* ---- Commands -------------------------------------------------------------------------------- */
+
+static const struct {
+    uint32_t bit;
+    const char *does;
+    const char *declaration; /* in the first line of a program */
+} obediences[] = {
+    {OBEYS_TRANSFER, "hand its leadership over", "`transfer` in `events`"},
+    {OBEYS_FORGET_LEADER, "forget its leader", "`forget_leader` in `events`"},
+    {OBEYS_CAMPAIGN, "campaign on command", "`campaign` in `events`"},
+    {OBEYS_MANUAL_CAMPAIGNS, "wait for a command to campaign", "`campaign` in `events`"},
+    {OBEYS_INITIAL_TERM, "begin with a given term", "`term` in `initial`"},
+    {OBEYS_INITIAL_LOG, "begin with a given log", "`log` in `initial`"},
+};
+
+static const char *who_obeys(struct reader *r, uint32_t bit, const char *declaration)
+{
+    const char *text = "these can:";
+    for (const struct algorithm *const *a = catalog(); *a != NULL && text != NULL; a++)
+        if (((*a)->obeys & bit) != 0)
+            text = arena_format(r->arena, "%s %s,", text, (*a)->name);
+    return text == NULL ? NULL
+                        : arena_format(r->arena, "%s and a program with %s", text, declaration);
+}
+
+void need_obedience(struct reader *r, const struct yaml *at, uint32_t needs)
+{
+    const struct algorithm *a = r->scenario->algorithm;
+    for (size_t i = 0; a != NULL && i < sizeof obediences / sizeof *obediences; i++)
+        if ((needs & ~a->obeys & obediences[i].bit) != 0)
+            complain_unfit(r, at, who_obeys(r, obediences[i].bit, obediences[i].declaration),
+                           "`%s` cannot %s", a->name, obediences[i].does);
+}
+
+/* ---- `only` ---------------------------------------------------------------------------------- */
+
+/* A guest or a change of the members adds kinds of message, so the names are checked last. */
+struct written_only {
+    const struct yaml *name;
+    struct written_only *next;
+};
+
+bool read_only(struct reader *r, const struct yaml *value, struct message_names *into)
+{
+    const bool is_list = value->kind == YAML_LIST && value->count > 0;
+    const uint32_t count = is_list ? value->count : 1;
+    const char **names = arena_array(r->arena, count, sizeof *names);
+    struct written_only *written = arena_array(r->arena, count, sizeof *written);
+    if (names == NULL || written == NULL)
+        return false;
+    for (uint32_t i = 0; i < count; i++) {
+        const struct yaml *name = is_list ? value->entries[i].value : value;
+        if (!need_scalar(r, name, "a kind of message, or a list like [RequestVote, heartbeats]"))
+            return false;
+        names[i] = name->text;
+        written[i] = (struct written_only){name, r->only_values};
+        r->only_values = &written[i];
+    }
+    *into = (struct message_names){names, count};
+    return true;
+}
+
+static bool has_message(const struct algorithm *a, const char *name)
+{
+    for (uint32_t kind = 0; kind < a->message_count; kind++)
+        if (message_is_named(a, kind, name))
+            return true;
+    return false;
+}
+
+static void check_message(struct reader *r, const struct yaml *name)
+{
+    const struct algorithm *a = r->scenario->algorithm;
+    if (has_message(a, name->text))
+        return;
+    struct names names = {{"election", "heartbeats"}, 2};
+    const char *own = "";
+    for (uint32_t kind = 0; kind < a->message_count && own != NULL; kind++) {
+        names_add(&names, a->messages[kind].name);
+        own = arena_format(r->arena, "%s%s %s", own, kind == 0 ? "it has" : ",",
+                           a->messages[kind].name);
+    }
+    bool is_known = false;
+    for (const struct algorithm *const *other = catalog(); *other != NULL; other++)
+        is_known = is_known || has_message(*other, name->text);
+    if (own == NULL)
+        return;
+    if (is_known) {
+        complain_unfit(
+            r, name,
+            arena_format(r->arena, "%s%sa program with another name for it lists that in `aliases`",
+                         own, *own == '\0' ? "" : "; "),
+            "`%s` has no message `%.80s`", a->name, name->text);
+        return;
+    }
+    const char *nearest = did_you_mean(r, name->text, name->length, &names);
+    complain(r, name, nearest != NULL || *own == '\0' ? nearest : own,
+             "`%s` has no message `%.80s`", a->name, name->text);
+}
+
+static void check_only(struct reader *r)
+{
+    const struct scenario *s = r->scenario;
+    if (r->only_values == NULL)
+        return;
+    if (s->algorithm->sends_bytes)
+        complain_unfit(r, r->only_values->name, NULL,
+                       "`only` needs kinds of message, but the servers of `%s` send plain bytes",
+                       s->algorithm->name);
+    else if (s->transport == TRANSPORT_TCP)
+        complain_unfit(r, r->only_values->name, "write `network: {transport: datagram}`",
+                       "`only` is not possible with TCP: a connection delivers all its messages "
+                       "in order, or none");
+    else
+        for (const struct written_only *w = r->only_values; w != NULL; w = w->next)
+            check_message(r, w->name);
+}
+
+/* ---- `requires` ------------------------------------------------------------------------------ */
+
+/* The option of this name if `true` turns it on; else NULL. */
+static const struct field *switch_of(const struct algorithm *a, const char *name)
+{
+    const struct field *f = catalog_option(a, name, strlen(name));
+    for (uint32_t i = 0; f != NULL && f->type == FIELD_CHOICE && f->choices[i] != NULL; i++)
+        if (strcmp(f->choices[i], "true") == 0)
+            return f;
+    return f != NULL && f->type == FIELD_BOOL ? f : NULL;
+}
+
+void turn_on_required(struct reader *r, const struct yaml *section, void *config)
+{
+    const struct yaml *list = yaml_find(r->root, "requires", NULL);
+    for (uint32_t i = 0; list != NULL && list->kind == YAML_LIST && i < list->count; i++) {
+        const struct yaml *word = list->entries[i].value;
+        const struct field *f
+            = word->kind == YAML_SCALAR ? switch_of(r->scenario->algorithm, word->text) : NULL;
+        if (f == NULL || yaml_find(section, f->name, NULL) != NULL)
+            continue;
+        const struct yaml *on
+            = default_value(r, &(struct field){.name = f->name, .default_text = "true"});
+        if (on != NULL)
+            (void) read_field(r, f, on, config);
+    }
+}
+
+static bool is_off(const struct field *f, const void *config)
+{
+    const void *value = (const char *) config + f->offset;
+    if (f->type == FIELD_BOOL)
+        return !*(const bool *) value;
+    return strcmp(f->choices[*(const uint32_t *) value], "false") == 0;
+}
+
+static void require_option(struct reader *r, const struct yaml *word)
+{
+    const struct algorithm *a = r->scenario->algorithm;
+    const struct field *f = switch_of(a, word->text);
+    if (f != NULL) {
+        if (is_off(f, r->scenario->config))
+            complain_unfit(r, word, NULL, "`%s.%s` is off", a->name, f->name);
+        return;
+    }
+    for (const struct algorithm *const *other = catalog(); *other != NULL; other++)
+        if (switch_of(*other, word->text) != NULL) {
+            complain_unfit(r, word, NULL, "`%s` has no option `%s`", a->name, word->text);
+            return;
+        }
+    struct names names = {{"store"}, 1};
+    for (const struct property_info *p = property_infos; p->name != NULL; p++)
+        names_add(&names, p->name);
+    for (uint32_t i = 0; i < a->option_count; i++)
+        if (switch_of(a, a->options[i].name) != NULL)
+            names_add(&names, a->options[i].name);
+    complain(r, word, did_you_mean(r, word->text, word->length, &names),
+             "expected a promise, `store`, or an option that `true` turns on, not `%.80s`",
+             word->text);
+}
+
+static void require(struct reader *r, const struct yaml *word)
+{
+    const struct scenario *s = r->scenario;
+    const struct algorithm *a = s->algorithm;
+    const struct property_info *p = property_infos;
+    while (p->name != NULL && strcmp(p->name, word->text) != 0)
+        p++;
+    if (p->name != NULL) {
+        const uint32_t promises
+            = a->promises_with != NULL ? a->promises_with(s->config, s->nodes) : a->promises;
+        if ((properties_promised(promises) & p->bit) == 0)
+            complain_unfit(r, word, NULL, "`%s` does not promise %s", a->name, p->name);
+    } else if (strcmp(word->text, "store") != 0) {
+        require_option(r, word);
+    } else if (a->needs == NULL || a->needs(s->config, s->nodes).what != NEEDS_STORE) {
+        complain_unfit(r, word, NULL, "the leader of `%s` needs no store", a->name);
+    }
+}
+
+void read_requires(struct reader *r, const struct yaml *value, void *base)
+{
+    (void) base;
+    if (!need_kind(r, value, YAML_LIST, "a list like [vote_once, pre_vote]"))
+        return;
+    for (uint32_t i = 0; i < value->count; i++)
+        if (need_scalar(r, value->entries[i].value, "a promise, `store`, or an option")
+            && r->nodes_known && r->services_known)
+            require(r, value->entries[i].value);
+}
+
+void finish_demands(struct reader *r)
+{
+    if (r->scenario->campaigns == CAMPAIGNS_MANUAL)
+        need_obedience(r, yaml_find(r->root, "campaigns", NULL), OBEYS_MANUAL_CAMPAIGNS);
+    check_only(r);
+}

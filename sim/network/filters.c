@@ -1,0 +1,119 @@
+/* Faults with `only`. A filter acts when a message is sent, as a cut or a hold does. */
+#include <string.h>
+
+#include "sim/engine/world_state.h"
+
+static bool same(const char *a, const char *b)
+{
+    const size_t length = strlen(a);
+    return strlen(b) == length && memcmp(a, b, length) == 0;
+}
+
+bool message_is_named(const struct algorithm *a, uint32_t kind, const char *name)
+{
+    sim_assert(kind < a->message_count);
+    const struct message_kind *m = &a->messages[kind];
+    for (const struct message_alias *other = a->aliases; other != NULL && other->alias != NULL;
+         other++)
+        if (same(other->alias, name) && same(other->name, m->name))
+            return true;
+    return same(name, m->name) || same(name, m->for_election ? "election" : "heartbeats");
+}
+
+bool filters_begin(struct world *w, const struct fault_instance *fault, enum fault_effect effect)
+{
+    const struct message_names *only = &fault->arguments->only;
+    if (only->count == 0)
+        return false;
+    sim_assert(schedule_has_effect(w, effect));
+    sim_assert(w->connections == NULL); /* the language refuses `only` with TCP */
+    struct filter *f = world_append(w, &w->filters, sizeof *f);
+    if (f == NULL)
+        return true;
+    *f = (struct filter){.arguments = fault->arguments,
+                         .occurrence = fault->number,
+                         .slot = fault->slot,
+                         .effect = effect,
+                         .luck = *fault->stream,
+                         .held = EMPTY_QUEUE};
+    sim_assert(w->algorithm->message_count <= sizeof f->kinds);
+    for (uint32_t kind = 0; kind < w->algorithm->message_count; kind++)
+        for (uint32_t i = 0; i < only->count; i++)
+            f->kinds[kind] |= message_is_named(w->algorithm, kind, only->names[i]);
+    network_faults_changed(w);
+    return true;
+}
+
+bool filters_end(struct world *w, const struct fault_instance *fault)
+{
+    struct filter *filters = w->filters.items;
+    uint32_t kept = 0;
+    for (uint32_t i = 0; i < w->filters.count; i++) {
+        if (filters[i].occurrence != fault->number) {
+            filters[kept++] = filters[i];
+            continue;
+        }
+        for (struct waiting message; queue_take(w, &filters[i].held, &message);)
+            world_push(w, w->now, EVENT_DELIVER, message.slot);
+    }
+    w->filters.count = kept;
+    network_faults_changed(w);
+    return fault->arguments->only.count > 0;
+}
+
+bool world_filters_messages(const struct world *w)
+{
+    return w->filters.count > 0;
+}
+
+static bool has(const struct world *w, const struct filter *f, enum fault_set which, node_id node)
+{
+    const struct node_set set = schedule_set(w, f->slot, which);
+    return node_set_has(&set, node);
+}
+
+/* Isolated nodes on the same machine need no network to reach each other. */
+static bool covers_link_of_target(const struct world *w, const struct filter *f, node_id from,
+                                  node_id to)
+{
+    const bool leaves = has(w, f, SET_TARGET, from), enters = has(w, f, SET_TARGET, to);
+    if (f->effect == FAULT_CUTS && leaves && enters && scenario_same_host(w->scenario, from, to))
+        return false;
+    return (leaves && f->arguments->direction != DIRECTION_IN)
+           || (enters && f->arguments->direction != DIRECTION_OUT);
+}
+
+static bool covers(const struct world *w, const struct filter *f, node_id from, node_id to)
+{
+    const struct fault_arguments *a = f->arguments;
+    const bool forward = has(w, f, SET_FROM, from) && has(w, f, SET_TO, to);
+    if (a->target.count > 0)
+        return covers_link_of_target(w, f, from, to);
+    if (a->between.ends[0].count > 0)
+        return forward || (has(w, f, SET_FROM, to) && has(w, f, SET_TO, from));
+    return forward || a->from.count == 0;
+}
+
+bool filters_catch(struct world *w, const struct node *n, node_id to, unsigned kind,
+                   const void *body, uint64_t sent)
+{
+    struct filter *filters = w->filters.items, *holds = NULL;
+    for (struct filter *f = filters; f < filters + w->filters.count; f++) {
+        if (!f->kinds[kind] || !covers(w, f, n->id, to))
+            continue;
+        if (f->effect == FAULT_HOLDS) {
+            holds = holds == NULL ? f : holds;
+        } else if (f->effect == FAULT_CUTS || rng_chance(&f->luck, f->arguments->rate)) {
+            w->traffic[kind].lost++;
+            network_note(w, RECORD_LOST, n, to, kind, body,
+                         f->effect == FAULT_CUTS ? LOSS_CUT : LOSS_CHANCE, f->occurrence + 1);
+            return true;
+        }
+    }
+    const uint32_t slot = holds == NULL ? NO_SLOT : network_wrap(w, n, to, kind, body, sent);
+    if (slot != NO_SLOT) {
+        queue_add(w, &holds->held, EVENT_DELIVER, slot);
+        network_note(w, RECORD_HELD, n, to, kind, body, 0, holds->occurrence + 1);
+    }
+    return holds != NULL;
+}
