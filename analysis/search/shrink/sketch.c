@@ -202,7 +202,7 @@ static bool map_list(struct sketch *s, const struct node_list *from, const node_
 
 static bool is_between_nodes(const struct fault_kind *kind)
 {
-    return kind->field_count == 2
+    return kind->field_count >= 2
            && kind->fields[0].offset == offsetof(struct fault_arguments, from)
            && kind->fields[1].offset == offsetof(struct fault_arguments, to);
 }
