@@ -300,7 +300,7 @@ struct node_view {
 enum view_field { VIEW_TERM = 1u << 0, VIEW_VOTE = 1u << 1, VIEW_LOG = 1u << 2 };
 
 /* What a leader must reach to lead. A leader reaches a node while that node runs, is not paused,
- * and no fault cuts the messages in either direction. The leader reaches itself. */
+ * and messages pass in both directions: see world_passes(). The leader reaches itself. */
 enum leader_need {
     NEEDS_MAJORITY, /* more than half of the members */
     NEEDS_COUNT,    /* `count` members */

@@ -60,6 +60,8 @@ sim_ns distribution_draw(const struct distribution *d, struct rng *r);
 
 /* A duration that at most one draw in a million exceeds. */
 sim_ns distribution_upper(const struct distribution *d);
+/* A duration that at most one draw in a thousand falls below. */
+sim_ns distribution_lower(const struct distribution *d);
 
 #ifdef __cplusplus
 }

@@ -186,9 +186,15 @@ bool world_connected(const struct world *w, node_id from, node_id to);
 bool world_holds(const struct world *w, node_id from, node_id to);
 /* Whether a fault with `only` loses or holds some kinds of message now. */
 bool world_filters_messages(const struct world *w);
+/* Whether messages get from one node to the other, however the scenario describes the link: it is
+ * not cut, not held, does not lose everything, and is not too late for the receiver's longest
+ * timeout. Partial loss does not matter. All questions below about reaching a node use this. */
+bool world_passes(const struct world *w, node_id from, node_id to);
+/* The same in both directions. */
+bool world_passes_both_ways(const struct world *w, node_id a, node_id b);
 /* The number of members that run, are not paused, and can exchange messages with `node` in both
- * directions; `node` itself counts. The time grows with the number of members while a cut exists.
- */
+ * directions; `node` itself counts. The time grows with the number of members while some link
+ * passes nothing. */
 uint32_t world_reach(const struct world *w, node_id node);
 /* Whether these members are a majority of the voters. */
 bool world_reaches_majority(const struct world *w, node_id node);
@@ -232,6 +238,10 @@ sim_ns world_true_time(const struct world *w, node_id node, sim_ns local);
 /* Of the records SENT, only messages of a node to itself. There are few of them, while an observer
  * of all records SENT makes a run slower. */
 #define INTEREST_SENT_TO_SELF (UINT64_C(1) << RECORD_KIND_COUNT)
+/* Records CONNECTIVITY with the flags CONNECTIVITY_OF_SILENCE: world_passes() may have changed
+ * without a cut. They are no part of the trace, and repeat the number of the record before. */
+#define INTEREST_SILENCE (UINT64_C(2) << RECORD_KIND_COUNT)
+#define CONNECTIVITY_OF_SILENCE 1u
 
 /* Functions that the world calls during a run. They must not change the world. */
 struct observer {

@@ -60,6 +60,9 @@ struct leadership_row {
     uint64_t term;
     sim_ns begin, end;
     enum leadership_end end_reason;
+    /* The number of the election that the node won. A leader that goes on under a new term, or
+     * returns to its old one, keeps its election. */
+    uint32_t election;
 };
 
 /* Why the cluster had no usable leader. The first words are those of enum election_trigger. */
@@ -221,6 +224,12 @@ struct harmless_hiccups {
     sim_ns outage_max, write_outage_max;
 };
 
+/* Promises of the algorithm that do not hold in a run, because the run broke their assumptions. */
+struct voided_promises {
+    uint32_t promises;    /* set of enum property */
+    uint32_t assumptions; /* set of enum assumption */
+};
+
 struct run_result {
     uint64_t seed;
     enum world_status status;
@@ -262,6 +271,7 @@ struct run_result {
     bool lacks_hash; /* the world has the option `without_hash` */
     const struct miss_row *misses; /* in the order of the entries */
     uint32_t miss_count;
+    struct voided_promises voided;
 };
 
 /* The row of the fault that record.fault names. NULL for 0, and for a hiccup without a row. */

@@ -247,6 +247,8 @@ static inline uint32_t scenario_first_members(const struct scenario *s)
 
 /* The enum operation_guard that the algorithm has by its design, with the cluster's options. */
 uint32_t scenario_natural_guard(const struct scenario *s);
+/* Whether the scenario has a workload that names no guard, and so lacks the natural one. */
+bool scenario_leaves_guard_out(const struct scenario *s);
 /* The words of `workload.guard`, by enum operation_guard; NULL at the end. */
 extern const char *const operation_guard_names[];
 

@@ -122,27 +122,36 @@ static uint64_t design_of(const struct scenario *s)
     return mix(mix(hash, s->services), tolerated_failures(s)) | 1;
 }
 
+static bool voids_promises(const struct scenario *s)
+{
+    uint32_t effects = 0;
+    for (uint32_t i = 0; i < s->fault_count; i++)
+        effects |= fault_kinds[s->faults[i].kind]->effects;
+    return (effects & FAULT_ERASES) != 0
+           && (s->algorithm->assumptions & ASSUMES_DURABLE_STORAGE) != 0;
+}
+
 struct traits traits_of(const struct scenario *s)
 {
     const struct algorithm *a = s->algorithm;
     const bool writes = s->workload.interval > 0, fenced = s->workload.guard == GUARD_FENCING;
-    return (struct traits){
-        .nodes = scenario_first_members(s),
-        .tolerates = tolerated_failures(s),
-        .duration = seconds(scenario_end(s)),
-        .patience = a->patience == NULL ? 0 : seconds(a->patience(s->config, s->nodes)),
-        .handover = seconds(times_handover(s)),
-        .interval = seconds(s->workload.interval),
-        .asynchronous = !workload_asks_majority(&s->workload),
-        .needs_nobody = needs_of(s).what == NEEDS_NOBODY,
-        .fenced = fenced,
-        .change_cost = seconds(s->leader_change_cost),
-        .store_away = store_away(s),
-        .design = design_of(s),
-        .writes = writes,
-        .replicates = a->on_operation != NULL,
-        .guard_left_out = writes && !s->workload.guard_written && s->workload.guard == GUARD_NONE
-                          && scenario_natural_guard(s) != GUARD_NONE};
+    return (struct traits){.nodes = scenario_first_members(s),
+                           .tolerates = tolerated_failures(s),
+                           .duration = seconds(scenario_end(s)),
+                           .patience
+                           = a->patience == NULL ? 0 : seconds(a->patience(s->config, s->nodes)),
+                           .handover = seconds(times_handover(s)),
+                           .interval = seconds(s->workload.interval),
+                           .asynchronous = !workload_asks_majority(&s->workload),
+                           .needs_nobody = needs_of(s).what == NEEDS_NOBODY,
+                           .fenced = fenced,
+                           .change_cost = seconds(s->leader_change_cost),
+                           .store_away = store_away(s),
+                           .design = design_of(s),
+                           .writes = writes,
+                           .replicates = a->on_operation != NULL,
+                           .guard_left_out = scenario_leaves_guard_out(s),
+                           .voids_promises = voids_promises(s)};
 }
 
 /* ---- Findings -------------------------------------------------------------------------------- */

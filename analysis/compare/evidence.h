@@ -50,6 +50,7 @@ struct traits {
     bool replicates;    /* the algorithm has a log, so that lost writes can be counted */
     /* The workload has no guard only because the scenario names none: the algorithm has one. */
     bool guard_left_out;
+    bool voids_promises; /* a fault erases a disk, and the algorithm assumes durable storage */
 };
 
 /* Equal numbers mean equal parts of two scenarios; see conditions.h. */

@@ -10,6 +10,8 @@
 #include "analysis/harm/words.h"
 
 #define NAMES_MAX 4u  /* in one list */
+#define VOID_PROMISES                                                                              \
+    "A wiped disk voids the algorithm's promises, so none counts as broken after it."
 #define OTHERS_MAX 3u /* further variants whose flaws are told */
 
 struct telling {
@@ -349,16 +351,19 @@ static void say_all_remaining_flaws(const struct telling *t)
     for (unsigned kind = 0; kind <= HARM_COUNT; kind++)
         for (const struct contender *c = all; told < OTHERS_MAX && c < end; c++)
             told += harms_worst(&c->harms) == kind && say_remaining_flaws(t, c);
-    bool unguarded = false;
+    bool unguarded = false, voided = false;
     for (const struct contender *c = all; c < end; c++) {
         harmful += (flaws(t, c) & ~*told_of(t, c) & (FLAW(HARM_OUTAGE) - 1)) != 0;
         unguarded |= c->traits.guard_left_out && fails(t, c, STEP_WRITES);
+        voided |= c->traits.voids_promises;
     }
     if (harmful > 0)
         SAY(t, " %zu more broke a promise, did not settle, had two writers or lost writes.",
             harmful);
     if (unguarded)
         SAY(t, " An old leader can write, because `workload.guard` is not set.");
+    if (voided)
+        SAY(t, " " VOID_PROMISES);
 }
 
 /* The best variant of the next size above `nodes`; or NULL. */
@@ -435,6 +440,8 @@ static void say_only_variant(const struct telling *t)
         say_outages(t, left != 0 ? "It" : "The cluster");
     if (c->traits.guard_left_out && fails(t, c, STEP_WRITES))
         SAY(t, "An old leader can write, because `workload.guard` is not set. ");
+    if (c->traits.voids_promises)
+        SAY(t, VOID_PROMISES " ");
     SAY(t, "To learn what is better, add `--vary` or `variants:`.");
 }
 

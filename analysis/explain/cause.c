@@ -441,11 +441,18 @@ static void follow_term(const struct past *p, struct explanation *e)
     }
 }
 
+static bool is_silence(const struct record *r)
+{
+    return r->kind == RECORD_CONNECTIVITY && r->flags == CONNECTIVITY_OF_SILENCE;
+}
+
 /* `lost` is the event that ended the leadership. Find the fault behind it. */
 static void blame_loss(const struct past *p, struct explanation *e)
 {
     const struct election_row *row = e->election;
     e->fault = e->lost == NULL ? NO_FAULT : fault_behind(p->history, e->lost);
+    if (row->trigger == TRIGGER_PARTITION && e->fault != NO_FAULT && is_silence(e->lost))
+        e->cause = cause_of_cut(p->result, e->fault);
     if (e->fault != NO_FAULT || row->trigger != TRIGGER_PARTITION)
         return;
     if (e->lost != NULL && e->lost->kind == RECORD_STEPPED_DOWN) {

@@ -100,6 +100,8 @@ struct explanation explain_election(const struct history *h, const struct scenar
 
 /* The root cause that describes what a fault does. */
 enum root_cause cause_of_fault(const struct run_result *result, uint32_t fault);
+/* The same for a fault that has cut the leader off, perhaps by loss or delay. */
+enum root_cause cause_of_cut(const struct run_result *result, uint32_t fault);
 
 /* The leadership of the election's previous leader, or NULL. */
 const struct leadership_row *leadership_before(const struct run_result *result,

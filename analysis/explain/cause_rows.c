@@ -52,6 +52,13 @@ enum root_cause cause_of_fault(const struct run_result *result, uint32_t fault)
     return ROOT_FAULT;
 }
 
+/* A slow node declares no effect. */
+enum root_cause cause_of_cut(const struct run_result *result, uint32_t fault)
+{
+    const enum root_cause cause = cause_of_fault(result, fault);
+    return cause == ROOT_FAULT && fault != NO_FAULT ? ROOT_DELAY : cause;
+}
+
 uint32_t elections_of_start(const struct run_result *result)
 {
     uint32_t count = result->election_count > 0;

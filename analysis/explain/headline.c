@@ -92,12 +92,32 @@ bool headline_one_way(FILE *out, const struct run_record *record, uint32_t fault
     return true;
 }
 
+/* How the fault cut the leader off when it began at `lost_at`; the nodes that the leader needs
+ * follow. NULL: it did not. */
+static const char *cut_words(const struct run_result *result, enum root_cause cause, uint32_t fault,
+                             sim_ns lost_at)
+{
+    if (fault == NO_FAULT || result->faults[fault].begin != lost_at
+        || cause != cause_of_cut(result, fault))
+        return NULL;
+    if (cause == ROOT_PARTITION)
+        return "the network cut the leader off from ";
+    if (cause == ROOT_LOSS)
+        return "total loss cut the leader off from ";
+    if (cause != ROOT_DELAY)
+        return NULL;
+    return fault_does(result, fault, FAULT_HOLDS)
+               ? "the network held messages back, which cut the leader off from "
+               : "a delay beyond the timeout cut the leader off from ";
+}
+
 void headline_cause(FILE *out, const struct run_record *record, enum root_cause cause,
                     uint32_t fault, sim_ns lost_at, const char *otherwise)
 {
     const struct run_result *result = &record->result;
     const struct wording *wording = &record->scenario->wording;
     const enum leader_need need = needs_of(record->scenario).what;
+    const char *cut = cut_words(result, cause, fault, lost_at);
     for (size_t i = 0; i < sizeof deeds / sizeof *deeds; i++) {
         bool several = false;
         const char *subject = cause == deeds[i].cause && fault_does(result, fault, deeds[i].effect)
@@ -114,9 +134,8 @@ void headline_cause(FILE *out, const struct run_record *record, enum root_cause 
     if (cause == ROOT_TRANSFER && fault_does(result, fault, FAULT_SHUTS_DOWN)
         && hit_leader(result, fault)) {
         wording_put(out, wording, "the leader was shut down, and handed over its leadership");
-    } else if (cause == ROOT_PARTITION && fault_does(result, fault, FAULT_CUTS)
-               && result->faults[fault].begin == lost_at) {
-        wording_put(out, wording, "the network cut the leader off from ");
+    } else if (cut != NULL) {
+        wording_put(out, wording, cut);
         wording_put(out, wording, need == NEEDS_NOBODY ? "other nodes" : leader_need_texts[need]);
     } else if (cause == ROOT_PARTITION && isolated_by(result, fault) != NODE_NONE) {
         fprintf(out, "the network cut off %s",

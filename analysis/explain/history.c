@@ -72,8 +72,10 @@ static void on_end(void *context, const struct world *w, sim_ns at)
 
 struct observer history_observer(struct history *h)
 {
-    return (struct observer){
-        .context = h, .interest = WANTED, .on_record = on_record, .on_end = on_end};
+    return (struct observer){.context = h,
+                             .interest = WANTED | INTEREST_SILENCE,
+                             .on_record = on_record,
+                             .on_end = on_end};
 }
 
 void history_reset(struct history *h)

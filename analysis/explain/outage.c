@@ -241,8 +241,10 @@ static bool explain_leader(struct search *s, const struct outage *outage)
     if (!look(s, outage->begin, outage->begin))
         return false;
     const uint32_t fault = outage_first_fault(&s->history, outage);
-    put_exact_cause(s, cause_of_fault(result, fault), causes[result->outages[outage->number].cause],
-                    fault, outage->begin);
+    const enum outage_cause cause = result->outages[outage->number].cause;
+    put_exact_cause(
+        s, cause == OUTAGE_PARTITION ? cause_of_cut(result, fault) : cause_of_fault(result, fault),
+        causes[cause], fault, outage->begin);
     put_words(s, outage->open ? " No node won an election before the run ended."
                               : " There was no election: the leader became usable again.");
     return true;

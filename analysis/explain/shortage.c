@@ -20,7 +20,7 @@ static uint32_t most_together(const struct world *w, node_id first, node_id end)
     for (node_id a = first; a < end; a++) {
         uint32_t count = 0;
         for (node_id b = first; b < end && is_awake(w, a); b++)
-            count += is_awake(w, b) && world_connected(w, a, b) && world_connected(w, b, a);
+            count += is_awake(w, b) && world_passes_both_ways(w, a, b);
         most = count > most ? count : most;
     }
     return most;
@@ -28,7 +28,7 @@ static uint32_t most_together(const struct world *w, node_id first, node_id end)
 
 static bool reaches(const struct world *w, node_id a, node_id b)
 {
-    return is_awake(w, a) && is_awake(w, b) && world_connected(w, a, b) && world_connected(w, b, a);
+    return is_awake(w, a) && is_awake(w, b) && world_passes_both_ways(w, a, b);
 }
 
 /* False if enough voters of this set have the data and reach each other. */

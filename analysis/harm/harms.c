@@ -212,7 +212,10 @@ static void find_lost_writes(struct harm *h, const struct run_record *record, si
         if (row->at >= from)
             add_incident(h, row->at, (double) row->count * seconds(load->interval), false);
     }
-    h->by_design = h->runs > 0 && !workload_asks_majority(load);
+    const bool design_waits = scenario_leaves_guard_out(record->scenario)
+                              && scenario_natural_guard(record->scenario) == GUARD_QUORUM
+                              && load->acknowledged_by == ACKNOWLEDGED_BY_AUTO;
+    h->by_design = h->runs > 0 && !workload_asks_majority(load) && !design_waits;
 }
 
 /* They are counted as in the metric `elections`. */

@@ -112,6 +112,7 @@ static const struct json_key {
     {NULL, "violations[].node", "node that broke the promise"},
     {NULL, "violations[].other_node", "second node of the conflict, or null"},
     {NULL, "violations[].detail", "what happened"},
+    {NULL, "void_promises[]", "promise that does not hold, because the run broke its assumption"},
     {NULL, "metrics.METRIC",
      "value of each metric, in its base unit; null if there was nothing to measure"},
     {NULL, "expectations[].text", "the expectation"},

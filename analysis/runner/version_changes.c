@@ -44,6 +44,21 @@
     "the workload of a `system` that names no guard now has the system's own guard and "           \
     "`acknowledged_by`; `workload.guard: none` is the old rule"
 
+#define SILENT_LINKS                                                                               \
+    "a link that loses everything, is held, or is delayed beyond the receiver's longest timeout "  \
+    "now counts as cut. A leader behind such links is not usable, and an election against it has " \
+    "the trigger `partition`"
+#define SILENT_GUARD                                                                               \
+    "for an algorithm without a log, the guard `quorum` no longer accepts a write over links "     \
+    "that lose everything, are held, or are delayed beyond the timeout. The trace hashes of such " \
+    "runs change"
+#define TIMES_CHANGED(version, name, what)                                                         \
+    {version, name ".mean", NULL, what, NULL}, {version, name ".p50", NULL, what, NULL},           \
+        {version, name ".p90", NULL, what, NULL}, {version, name ".p99", NULL, what, NULL},        \
+    {                                                                                              \
+        version, name ".max", NULL, what, NULL                                                     \
+    }
+
 const struct advice_change advice_changes[] = {
     {"0.3.0", "tune",
      "the timeouts that version 0.2.0 recommended were too short: it assumed machines that never "
@@ -312,6 +327,26 @@ const struct version_change version_changes[] = {
      "meaning, also in stored runs: 65536 or more writes in a scenario of 0.3.0, and fewer than "
      "65536 bytes in a scenario of 0.4.0 that has neither key. Add the unit there",
      NULL},
+    {"0.6.0", NULL, EVERY_ALGORITHM, SILENT_LINKS, NULL},
+    TIMES_CHANGED("0.6.0", "downtime", SILENT_LINKS),
+    TIMES_CHANGED("0.6.0", "election_time", SILENT_LINKS),
+    TIMES_CHANGED("0.6.0", "detection_time", SILENT_LINKS),
+    TIMES_CHANGED("0.6.0", "failover_time", SILENT_LINKS),
+    {"0.6.0", "availability", NULL, SILENT_LINKS, NULL},
+    {"0.6.0", "startup_time", NULL, SILENT_LINKS, NULL},
+    {"0.6.0", "agreement_time", NULL, SILENT_LINKS, NULL},
+    {"0.6.0", "recovery_time", NULL, SILENT_LINKS, NULL},
+    {"0.6.0", "lost_time", NULL, SILENT_LINKS, NULL},
+    {"0.6.0", "needless_elections", NULL, SILENT_LINKS, NULL},
+    {"0.6.0", "needless_candidacies", NULL, SILENT_LINKS, NULL},
+    {"0.6.0", "split_votes", NULL, SILENT_LINKS, NULL},
+    {"0.6.0", "messages_per_election", NULL, SILENT_LINKS, NULL},
+    {"0.6.0", "effective_split_brain_time", NULL, SILENT_LINKS, NULL},
+    TIMES_CHANGED("0.6.0", "write_outage", SILENT_GUARD),
+    {"0.6.0", "client_availability", NULL, SILENT_GUARD, NULL},
+    {"0.6.0", "stale_writes", NULL, SILENT_GUARD, NULL},
+    {"0.6.0", "lost_writes", NULL,
+     "writes are also counted if a leader lacks them whose term has begun anew after a wipe", NULL},
     {0},
 };
 

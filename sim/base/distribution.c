@@ -252,3 +252,39 @@ sim_ns distribution_upper(const struct distribution *d)
     sim_assert(distribution_check(d) == NULL);
     return held(upper(d));
 }
+
+/* The quantile 10^-3, or less. It lies 3.0902 standard deviations below the mean of a normal
+ * distribution, and 10^-3 is 2^-9.9658. */
+static sim_ns lower(const struct distribution *d)
+{
+    const int64_t z = INT64_C(13272447000), halvings = INT64_C(42802718000);
+    const int64_t one_over_e = INT64_C(1580030168);
+    switch ((enum distribution_kind) d->kind) {
+    case DISTRIBUTION_CONSTANT:
+    case DISTRIBUTION_PARETO:
+        return d->a;
+    case DISTRIBUTION_UNIFORM:
+        return d->a + (d->b - d->a) / 1000;
+    case DISTRIBUTION_NORMAL:
+        return fixed_multiply(d->b, z) < d->a ? d->a - fixed_multiply(d->b, z) : 0;
+    case DISTRIBUTION_LOGNORMAL:
+        return fixed_scale(d->a, -fixed_divide(fixed_multiply(d->b, z), LN2));
+    case DISTRIBUTION_EXPONENTIAL:
+        return d->a / 1000;
+    case DISTRIBUTION_WEIBULL:
+        return fixed_scale(d->a, -fixed_divide(halvings, d->b));
+    case DISTRIBUTION_GAMMA: /* less than (e x / (scale shape))^shape lies below x */
+        return fixed_scale(fixed_multiply(d->a, fixed_multiply(d->b, one_over_e)),
+                           -fixed_divide(halvings, d->b));
+    case DISTRIBUTION_EMPIRICAL:
+        return d->table[(d->table_count - 1) / 1000];
+    case DISTRIBUTION_KIND_COUNT:
+        break;
+    }
+    sim_unreachable();
+}
+
+sim_ns distribution_lower(const struct distribution *d)
+{
+    return held(lower(d));
+}

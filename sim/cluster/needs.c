@@ -52,13 +52,12 @@ static bool acts_on_messages(const struct world *w, node_id id)
 
 static bool reaches(const struct world *w, node_id leader, node_id member)
 {
-    return acts_on_messages(w, member) && world_connected(w, leader, member)
-           && world_connected(w, member, leader);
+    return acts_on_messages(w, member) && world_passes_both_ways(w, leader, member);
 }
 
 static bool hears(const struct world *w, node_id leader, node_id member)
 {
-    return w->nodes[member].running && world_connected(w, leader, member);
+    return w->nodes[member].running && world_passes(w, leader, member);
 }
 
 static bool follows(const struct world *w, node_id leader, node_id member)
@@ -169,7 +168,7 @@ static bool is_linked_to_most(const struct world *w, node_id node, node_id first
 {
     uint32_t linked = 0;
     for (node_id id = first; id < end; id++)
-        linked += world_connected(w, node, id) && world_connected(w, id, node);
+        linked += world_passes_both_ways(w, node, id);
     return linked > (end - first) / 2;
 }
 

@@ -2,6 +2,7 @@
 #include "sim/engine/inspect.h"
 
 #include "sim/engine/world_state.h"
+#include "sim/observe/invariants.h"
 #include "sim/words.h"
 
 struct node_view world_view(const struct world *w, node_id node)
@@ -154,4 +155,9 @@ uint64_t world_message_size(const struct world *w)
 uint64_t world_message_room(const struct world *w)
 {
     return w->parcels.capacity;
+}
+
+const struct violation_row *world_violations(const struct world *w, uint32_t *count)
+{
+    return invariants_rows(w->invariants, count);
 }

@@ -11,7 +11,7 @@ static uint64_t cause_of(const struct world *w, uint64_t number)
     return w->cause == UINT64_MAX ? number : w->cause;
 }
 
-/* `interest`: a kind of record, or RECORD_KIND_COUNT for INTEREST_SENT_TO_SELF. */
+/* `interest`: the number of a bit in observer.interest. */
 static void tell_observers(const struct world *w, const struct record *r, unsigned interest)
 {
     unsigned count = w->dispatch_count[interest];
@@ -42,6 +42,20 @@ APART uint64_t world_note(struct world *w, enum record_kind kind, node_id node, 
     sim_assert(kind < RECORD_KIND_COUNT);
     struct record r = {.kind = kind, .node = node, .peer = peer, .detail = detail, .term = term};
     return world_record(w, &r);
+}
+
+void world_tell_of_silence(const struct world *w)
+{
+    const uint64_t last = w->records > 0 ? w->records - 1 : 0;
+    const struct record r = {.at = w->now,
+                             .number = last,
+                             .cause = last,
+                             .kind = RECORD_CONNECTIVITY,
+                             .node = NODE_NONE,
+                             .peer = NODE_NONE,
+                             .flags = CONNECTIVITY_OF_SILENCE,
+                             .fault = w->fault};
+    tell_observers(w, &r, (unsigned) __builtin_ctzll(INTEREST_SILENCE));
 }
 
 /* ---- The most frequent records, which most runs only hash ------------------------------------ */

@@ -32,3 +32,10 @@ sim_ns scenario_disk_upper(const struct scenario *s)
     }
     return upper;
 }
+
+bool scenario_leaves_guard_out(const struct scenario *s)
+{
+    const struct workload *load = &s->workload;
+    const bool is_unguarded = load->interval > 0 && load->guard == GUARD_NONE;
+    return is_unguarded && !load->guard_written && scenario_natural_guard(s) != GUARD_NONE;
+}

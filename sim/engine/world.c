@@ -160,7 +160,10 @@ static APART void handle(struct world *w, enum event_kind kind, uint32_t slot)
         connections_due(w, slot);
         return;
     case EVENT_REQUESTS:
-        requests_due(w);
+        if (slot == SLOT_OF_SILENCE)
+            silence_due(w);
+        else
+            requests_due(w);
         return;
     }
     sim_unreachable();
@@ -271,7 +274,7 @@ static void dispatch_to(struct world *w, struct observer observer)
     sim_assert(w->observer_count < OBSERVERS_MAX);
     sim_assert(observer.on_record != NULL);
     w->observers[w->observer_count++] = observer;
-    for (unsigned kind = 0; kind <= RECORD_KIND_COUNT; kind++)
+    for (unsigned kind = 0; kind < INTEREST_COUNT; kind++)
         if ((observer.interest >> kind) & 1)
             w->dispatch[kind][w->dispatch_count[kind]++] = index;
 }
@@ -516,6 +519,7 @@ const struct run_result *world_finish(struct world *w)
     r->leaderships = elections_leaderships(w->elections, &r->leadership_count);
     r->violations = invariants_rows(w->invariants, &r->violation_count);
     r->liveness_checks = invariants_liveness_checks(w->invariants);
+    r->voided = invariants_voided(w->invariants);
     r->outages = collector_outages(w->collector, &r->outage_count);
     r->overlaps = collector_overlaps(w->collector, &r->overlap_count);
     r->stale_writes = collector_stale_writes(w->collector, &r->stale_write_count);
@@ -592,9 +596,4 @@ void world_destroy(struct world *w)
     node_parts_destroy(w);
     memory_release(&memory, w->traffic, w->algorithm->message_count * sizeof *w->traffic + 1);
     memory_release(&memory, w, sizeof *w);
-}
-
-const struct violation_row *world_violations(const struct world *w, uint32_t *count)
-{
-    return invariants_rows(w->invariants, count);
 }

@@ -12,6 +12,7 @@
 #include "sim/engine/queue.h"
 #include "sim/faults/schedule/hiccups.h"
 #include "sim/machine/node_parts.h"
+#include "sim/network/silence.h"
 #include "sim/world.h"
 
 enum event_kind {
@@ -30,7 +31,7 @@ enum event_kind {
     EVENT_FAULT_NEXT, /* slot: series of faults, whose next node is due */
     EVENT_ARRIVE,     /* slot: message of a connection that a fault has held */
     EVENT_CONNECTION, /* slot: end of a connection, see connections.c */
-    EVENT_REQUESTS    /* for changes of the members */
+    EVENT_REQUESTS    /* for changes of the members; or see SLOT_OF_SILENCE */
 };
 _Static_assert(EVENT_REQUESTS < 16, "see struct event");
 
@@ -71,6 +72,8 @@ struct array { /* growable, through memory_reserve() */
 };
 
 #define OBSERVERS_MAX 16
+/* The kinds of records, INTEREST_SENT_TO_SELF and INTEREST_SILENCE. */
+#define INTEREST_COUNT (RECORD_KIND_COUNT + 2)
 
 struct world {
     struct sim_memory memory;
@@ -129,6 +132,7 @@ struct world {
     uint32_t cut_count, hold_count, ended_cut_count; /* of `cuts`, which has them all */
     uint32_t ended_slow_count, ended_condition_count;
     struct array conditions[CONDITION_COUNT];
+    struct silence silence;
 
     struct fault_spec *chaos; /* drawn at reset */
     struct array faults, fault_rows, fault_targets, fault_set_words;
@@ -150,8 +154,8 @@ struct world {
 
     struct observer observers[OBSERVERS_MAX];
     uint32_t observer_count;
-    uint8_t dispatch[RECORD_KIND_COUNT + 1][OBSERVERS_MAX]; /* the last: INTEREST_SENT_TO_SELF */
-    uint8_t dispatch_count[RECORD_KIND_COUNT + 1];
+    uint8_t dispatch[INTEREST_COUNT][OBSERVERS_MAX];
+    uint8_t dispatch_count[INTEREST_COUNT];
     struct trace_hash *trace_hash; /* NULL with the option `without_hash` */
     struct elections *elections;
     struct invariants *invariants;
@@ -195,6 +199,9 @@ uint64_t world_note_timer(struct world *w, node_id node, uint32_t timer);
 uint64_t world_note_sent(struct world *w, const struct parcel *parcel);
 uint64_t world_note_delivered(struct world *w, const struct parcel *parcel);
 uint64_t world_note_synced(struct world *w, node_id node, bool lied);
+/* Tells the observers with INTEREST_SILENCE that links may have changed. The trace stays as it is.
+ */
+void world_tell_of_silence(const struct world *w);
 /* Whether an observer reads records of this kind. What only observers need is not looked up
  * otherwise. */
 static inline bool world_is_observed(const struct world *w, enum record_kind kind)

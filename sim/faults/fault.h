@@ -103,7 +103,8 @@ enum fault_effect {
     FAULT_SICKENS = 1 << 10,   /* local health checks fail */
     FAULT_ADDS = 1 << 11,      /* the leader is asked to add members */
     FAULT_PROMOTES = 1 << 12,  /* … to give learners a vote */
-    FAULT_REMOVES = 1 << 13    /* … to remove members */
+    FAULT_REMOVES = 1 << 13,   /* … to remove members */
+    FAULT_ERASES = 1 << 14     /* disks lose what was durable */
 };
 #define FAULT_CHANGES_MEMBERS (FAULT_ADDS | FAULT_PROMOTES | FAULT_REMOVES)
 

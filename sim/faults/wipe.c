@@ -22,5 +22,5 @@ const struct fault_kind wipe_fault = {
     .duration = FAULT_INSTANT,
     .aliases = aliases,
     .begin = begin,
-    .effects = FAULT_CRASHES | FAULT_STARTS,
+    .effects = FAULT_CRASHES | FAULT_STARTS | FAULT_ERASES,
 };

@@ -19,6 +19,7 @@ static void add_condition(struct world *w, enum condition which, struct active_c
 void conditions_set_loss(struct world *w, uint32_t occurrence, uint64_t rate)
 {
     sim_assert(schedule_has_effect(w, FAULT_LOSES));
+    silence_note_loss(w, rate);
     add_condition(w, CONDITION_LOSS,
                   (struct active_condition){.occurrence = occurrence, .rate = rate});
 }
@@ -34,6 +35,7 @@ void conditions_set_latency(struct world *w, uint32_t occurrence,
 {
     sim_assert(latency != NULL);
     sim_assert(schedule_has_effect(w, FAULT_DELAYS));
+    silence_note_latency(w, latency);
     add_condition(w, CONDITION_LATENCY,
                   (struct active_condition){.occurrence = occurrence, .latency = latency});
 }
@@ -120,6 +122,7 @@ void conditions_clear(struct world *w, uint32_t occurrence)
     }
     if (++w->ended_condition_count > total / 2)
         drop_ended_conditions(w);
+    silence_note_change(w);
     network_faults_changed(w);
 }
 
@@ -188,6 +191,7 @@ void conditions_slow(struct world *w, uint32_t occurrence, node_id node, uint32_
         return;
     *added = (struct active_slow){occurrence, node, thousandths};
     faults->slow = times(faults->slow, thousandths);
+    silence_note_slowness(w, faults->slow);
     network_faults_changed(w);
 }
 
@@ -211,5 +215,6 @@ void conditions_unslow(struct world *w, uint32_t occurrence, node_id node)
     node_faults(&w->nodes[node])->slow_is_old = true;
     if (++w->ended_slow_count > w->slows.count / 2)
         drop_ended(w);
+    silence_note_change(w);
     network_faults_changed(w);
 }

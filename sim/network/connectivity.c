@@ -72,18 +72,30 @@ bool world_connected(const struct world *w, node_id from, node_id to)
     return first_cover(w, from, to, false) == NULL;
 }
 
+bool world_passes(const struct world *w, node_id from, node_id to)
+{
+    const bool may_be_silent = w->silence.is_possible && from != to;
+    return world_connected(w, from, to) && !(may_be_silent && silence_covers(w, from, to));
+}
+
+bool world_passes_both_ways(const struct world *w, node_id a, node_id b)
+{
+    if (w->cut_count == 0 && !w->silence.is_possible)
+        return true;
+    return world_passes(w, a, b) && world_passes(w, b, a);
+}
+
 static uint32_t count_connected(const struct world *w, node_id node)
 {
-    sim_assert(w->link_cuts != NULL);
     uint32_t count = 0;
     for (node_id other = 0; other < w->node_count; other++)
-        count += words_have(w->awake, other) && world_connected(w, node, other)
-                 && world_connected(w, other, node);
+        count += words_have(w->awake, other) && world_passes_both_ways(w, node, other);
     sim_assert(count <= w->running_count);
     return count;
 }
 
-/* The same for a large cluster, which has no table of links. It checks 64 nodes at a time. */
+/* The same for cuts in a large cluster, which has no table of links. It checks 64 nodes at a time.
+ */
 static uint32_t count_uncovered(const struct world *w, node_id node)
 {
     const struct cut *cuts = w->cuts.items;
@@ -111,6 +123,8 @@ uint32_t world_reach(const struct world *w, node_id node)
     const struct node *n = &w->nodes[node];
     if (!n->is_awake)
         return 0;
+    if (w->silence.is_possible)
+        return count_connected(w, node);
     if (w->cut_count == 0)
         return w->running_count;
     return w->link_cuts != NULL ? count_connected(w, node) : count_uncovered(w, node);
@@ -228,6 +242,7 @@ void connectivity_begin_hold(struct world *w, uint32_t occurrence, const struct 
 {
     sim_assert(schedule_has_effect(w, FAULT_HOLDS));
     add(w, occurrence, from, to, true);
+    silence_note_change(w);
 }
 
 /* Delivers the messages that waited, in the order in which they were sent. */
@@ -244,4 +259,5 @@ void connectivity_end_hold(struct world *w, uint32_t occurrence)
                 message.kind, message.slot);
     }
     remove_all(w, occurrence);
+    silence_note_change(w);
 }

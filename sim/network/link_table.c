@@ -82,6 +82,7 @@ bool link_table_create(struct world *w)
     link_classes_close(&classes);
     if (!filled)
         return false;
+    silence_open(w);
     size_t link_count = (size_t) w->total * w->total;
     bool burst = any_burst(w);
     if ((burst || w->scenario->fifo) && w->total > LINK_STATE_NODES_MAX)
@@ -124,6 +125,7 @@ void link_table_reset(struct world *w)
         w->conditions[which].count = 0;
     w->has_plain_links = has_plain_links(w);
     network_faults_changed(w);
+    silence_reset(w);
 }
 
 void link_table_destroy(struct world *w)

@@ -10,4 +10,14 @@ bool link_table_create(struct world *w);
 void link_table_reset(struct world *w);
 void link_table_destroy(struct world *w);
 
+/* The rules for messages from one node to the other, without faults. */
+static inline const struct link_conditions *link_table_at(const struct world *w, node_id from,
+                                                          node_id to)
+{
+    if (w->class_count == 1)
+        return w->links;
+    sim_assert(w->link_class[from] < w->class_count);
+    return &w->links[(size_t) w->link_class[from] * w->class_count + w->link_class[to]];
+}
+
 #endif

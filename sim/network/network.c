@@ -9,14 +9,6 @@
 #include "sim/base/apart.h"
 #include "sim/engine/world_state.h"
 
-static struct link_conditions *link_at(const struct world *w, node_id from, node_id to)
-{
-    if (w->class_count == 1)
-        return w->links;
-    sim_assert(w->link_class[from] < w->class_count);
-    return &w->links[(size_t) w->link_class[from] * w->class_count + w->link_class[to]];
-}
-
 void network_note(struct world *w, enum record_kind kind, const struct node *n, node_id to,
                   unsigned message, const void *body, uint32_t flags, uint32_t fault)
 {
@@ -157,7 +149,7 @@ struct rng network_luck(struct world *w, struct node *n, node_id to)
 static void route(struct world *w, struct node *n, node_id to, unsigned kind, const void *body,
                   uint64_t sent)
 {
-    const struct link_conditions *link = link_at(w, n->id, to);
+    const struct link_conditions *link = link_table_at(w, n->id, to);
     size_t index = (size_t) n->id * w->total + to;
     struct rng stream = network_luck(w, n, to);
     sim_ns takes = draw_latency(w, n, to, link, &stream);
@@ -212,7 +204,7 @@ struct packet network_packet(struct world *w, struct node *n, node_id to, struct
     if (!world_connected(w, n->id, to))
         return (struct packet){
             .lost = true, .why = LOSS_CUT, .fault = connectivity_fault(w, n->id, to)};
-    const struct link_conditions *link = link_at(w, n->id, to);
+    const struct link_conditions *link = link_table_at(w, n->id, to);
     const struct active_condition *loss = conditions_on_link(w, CONDITION_LOSS, n->id, to);
     sim_ns takes = draw_latency(w, n, to, link, stream);
     if (is_lost(w, link, loss, (size_t) n->id * w->total + to, stream))
@@ -257,7 +249,7 @@ enum { IS_LOST = -1, IS_UNUSUAL = -2 }; /* instead of a latency */
 static APART sim_ns draw(const struct world *w, const struct parcel *parcel)
 {
     const struct node *n = &w->nodes[parcel->from];
-    const struct link_conditions *link = link_at(w, n->id, parcel->to);
+    const struct link_conditions *link = link_table_at(w, n->id, parcel->to);
     uint64_t ordinal = ordinal_of(n, parcel->to, (uint16_t) (n->send_ordinal - 1));
     sim_assert(!link->has_burst);
     sim_assert(n->last_send_at == w->now);
@@ -337,7 +329,7 @@ static inline void send_plainly(struct world *w, struct node *n, node_id to, uns
     sim_assert(w->parcels.free != NO_SLOT);
     uint32_t slot = pool_take(&w->memory, &w->parcels);
     const struct parcel *parcel = fill(w, slot, n, to, kind, body, w->records);
-    send_parcel(w, parcel, slot, link_at(w, n->id, to), next_ordinal(w, n, to));
+    send_parcel(w, parcel, slot, link_table_at(w, n->id, to), next_ordinal(w, n, to));
 }
 
 /* All parcels are on their way: takes one more, and perhaps memory. */

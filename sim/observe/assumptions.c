@@ -7,6 +7,7 @@
 /* Bounds of liveness are many times what they are made of: clocks that are off by so little keep
  * within them. */
 #define TRIFLING_DRIFT (SECOND / 100)
+#define OF_LIVENESS ((uint32_t) (EVENTUAL_LEADER | EVENTUAL_AGREEMENT | HIGHEST_LEADS))
 
 void assumptions_open(struct assumptions *a, const struct scenario *scenario)
 {
@@ -125,18 +126,36 @@ static uint32_t excuses(uint32_t property)
     }
 }
 
-bool assumptions_promise(const struct assumptions *a, uint32_t property)
+/* The assumptions of this promise that the run has broken. */
+static uint32_t broken_for(const struct assumptions *a, uint32_t property)
 {
     sim_assert(__builtin_popcount(property) == 1);
-    bool liveness = property == EVENTUAL_LEADER || property == EVENTUAL_AGREEMENT
-                    || property == HIGHEST_LEADS;
-    uint32_t broken = liveness ? a->broken_since_settle : a->broken;
-    uint32_t made = a->scenario->algorithm->assumptions;
+    bool liveness = (property & OF_LIVENESS) != 0;
+    uint32_t broken = (liveness ? a->broken_since_settle : a->broken) & excuses(property);
     /* Nodes that remember what others, or their store, have forgotten may follow none of them. */
     bool forgotten = a->store_lost
                      || ((property == EVENTUAL_AGREEMENT || a->scenario->members_change)
                          && (a->broken & ASSUMES_DURABLE_STORAGE));
-    if (liveness && forgotten && (made & ASSUMES_DURABLE_STORAGE) != 0)
-        return false;
-    return (a->promises & property) != 0 && (broken & made & excuses(property)) == 0;
+    if (liveness && forgotten)
+        broken |= ASSUMES_DURABLE_STORAGE;
+    return broken & a->scenario->algorithm->assumptions;
+}
+
+bool assumptions_promise(const struct assumptions *a, uint32_t property)
+{
+    return (a->promises & property) != 0 && broken_for(a, property) == 0;
+}
+
+struct voided_promises assumptions_voided(const struct assumptions *a, bool settled)
+{
+    struct voided_promises voided = {0};
+    uint32_t asked = a->promises & ~(settled ? 0 : OF_LIVENESS);
+    if (a->scenario->workload.kind != WORKLOAD_LOCK)
+        asked &= ~(uint32_t) LOCK_TOKEN_INCREASES;
+    for (; asked != 0; asked &= asked - 1) {
+        const uint32_t property = asked & -asked, broken = broken_for(a, property);
+        voided.promises |= broken != 0 ? property : 0;
+        voided.assumptions |= broken;
+    }
+    return voided;
 }

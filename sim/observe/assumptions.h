@@ -32,5 +32,7 @@ void assumptions_settle(struct assumptions *a, const struct world *w);
 /* Whether the algorithm still promises this property after everything that has happened in the
  * run. */
 bool assumptions_promise(const struct assumptions *a, uint32_t property);
+/* The promises that no longer hold. Those of liveness count only in a run that has `settled`. */
+struct voided_promises assumptions_voided(const struct assumptions *a, bool settled);
 
 #endif

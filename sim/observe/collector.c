@@ -134,8 +134,7 @@ static bool all_follow(const struct collector *c, const struct world *w, node_id
     sim_assert(leader < c->scenario->nodes);
     for (node_id id = 0; id < c->scenario->nodes; id++)
         if (world_is_running(w, id) && !world_is_paused(w, id) && world_view(w, id).leader != leader
-            && membership_has(w, id) && world_connected(w, leader, id)
-            && world_connected(w, id, leader))
+            && membership_has(w, id) && world_passes_both_ways(w, leader, id))
             return false;
     return true;
 }
@@ -456,15 +455,16 @@ void collector_destroy(struct collector *c)
 
 struct observer collector_observer(struct collector *c)
 {
-    return (struct observer){
-        .context = c,
-        .interest = INTEREST(CAMPAIGNED) | INTEREST(LED) | INTEREST(FOLLOWED)
-                    | INTEREST(STEPPED_DOWN) | INTEREST(STARTED) | INTEREST(CRASHED)
-                    | INTEREST(PAUSED) | INTEREST(RESUMED) | INTEREST(CONNECTIVITY)
-                    | INTEREST(OPERATION) | INTEREST(HELD) | INTEREST(CLOCK_JUMPED)
-                    | INTEREST(FAULT_ENDED) | INTEREST(SETTLED) | INTEREST(LOCK) | INTEREST(MEMBER),
-        .on_record = on_record,
-        .on_end = on_end};
+    return (struct observer){.context = c,
+                             .interest = INTEREST(CAMPAIGNED) | INTEREST(LED) | INTEREST(FOLLOWED)
+                                         | INTEREST(STEPPED_DOWN) | INTEREST(STARTED)
+                                         | INTEREST(CRASHED) | INTEREST(PAUSED) | INTEREST(RESUMED)
+                                         | INTEREST(CONNECTIVITY) | INTEREST(OPERATION)
+                                         | INTEREST(HELD) | INTEREST(CLOCK_JUMPED)
+                                         | INTEREST(FAULT_ENDED) | INTEREST(SETTLED)
+                                         | INTEREST(LOCK) | INTEREST(MEMBER) | INTEREST_SILENCE,
+                             .on_record = on_record,
+                             .on_end = on_end};
 }
 
 bool collector_out_of_memory(const struct collector *c)

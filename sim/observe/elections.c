@@ -21,6 +21,7 @@ struct elections {
     struct candidacies candidacies;
     struct newest_leader leader;
     struct leaderships leaderships;
+    bool knows_electable, is_electable; /* see is_electable() */
 };
 
 /* ---- Opening and closing an election --------------------------------------------------------- */
@@ -130,6 +131,7 @@ static void note_agreement(struct elections *e, const struct world *w, sim_ns at
 /* After each record that can cut the newest leader off, or connect it again. */
 static void look_at_leader(struct elections *e, const struct world *w, const struct record *r)
 {
+    e->knows_electable = false;
     if (e->leader.node == NODE_NONE)
         return;
     bool has_majority = newest_leader_look(&e->leader, w);
@@ -151,16 +153,25 @@ static void freeze_messages(struct elections *e, const struct world *w, sim_ns n
 
 /* ---- Records that concern candidates --------------------------------------------------------- */
 
+/* Whether any member could lead. That may take a look at every link, so the answer is kept until
+ * nodes or links change. */
+static bool is_electable(struct elections *e, const struct world *w)
+{
+    if (e->knows_electable)
+        return e->is_electable;
+    e->knows_electable = true;
+    e->is_electable = false;
+    for (node_id id = 0; id < e->scenario->nodes && !e->is_electable; id++)
+        e->is_electable
+            = e->leader.needs_nobody ? world_reaches_majority(w, id) : world_can_lead(w, id);
+    return e->is_electable;
+}
+
 /* This candidate cannot win, but other members could hold an election. */
-static bool is_hopeless(const struct elections *e, const struct world *w, node_id node)
+static bool is_hopeless(struct elections *e, const struct world *w, node_id node)
 {
     sim_assert(node < e->scenario->nodes);
-    if (world_could_win(w, node))
-        return false;
-    for (node_id id = 0; id < e->scenario->nodes; id++)
-        if (e->leader.needs_nobody ? world_reaches_majority(w, id) : world_can_lead(w, id))
-            return true;
-    return false;
+    return !world_could_win(w, node) && is_electable(e, w);
 }
 
 static void on_pre_campaign(struct elections *e, const struct record *r)
@@ -222,7 +233,7 @@ static void renumber(struct elections *e, const struct world *w, const struct re
     sim_assert(r->node == e->leader.node);
     election_rows_at(&e->rows, e->leader.election)->term = r->term;
     candidacies_end(&e->candidacies, r->node);
-    leaderships_begin(&e->leaderships, r);
+    leaderships_begin(&e->leaderships, r, e->leader.election);
     look_at_leader(e, w, r);
     if (e->rows.open && e->candidacies.open_count == 0 && !e->leader.lost)
         election_rows_fail(&e->rows);
@@ -253,7 +264,7 @@ static void on_led(struct elections *e, const struct world *w, const struct reco
         return;
     }
     if (world_returns_to_term(w, r->node, r->term)) { /* an old leader wins no election */
-        leaderships_begin(&e->leaderships, r);
+        leaderships_begin(&e->leaderships, r, leaderships_last_election(&e->leaderships, r->node));
         return;
     }
     if (!open_election_of_winner(e, r))
@@ -266,7 +277,7 @@ static void on_led(struct elections *e, const struct world *w, const struct reco
     newest_leader_replace(&e->leader, r->node, e->rows.count);
     newest_leader_count_voters(&e->leader, w);
     candidacies_end(&e->candidacies, r->node);
-    leaderships_begin(&e->leaderships, r);
+    leaderships_begin(&e->leaderships, r, e->leader.election);
     count_first_followers(e, w, r);
     look_at_leader(e, w, r);
 }
@@ -422,6 +433,7 @@ struct elections *elections_create(const struct sim_memory *memory, const struct
 
 void elections_reset(struct elections *e)
 {
+    e->knows_electable = false;
     election_rows_reset(&e->rows);
     candidacies_reset(&e->candidacies);
     newest_leader_reset(&e->leader);
@@ -444,11 +456,11 @@ void elections_destroy(struct elections *e)
 struct observer elections_observer(struct elections *e)
 {
     return (struct observer){.context = e,
-                             .interest = INTEREST(PRE_CAMPAIGNED) | INTEREST(CAMPAIGNED)
-                                         | INTEREST(LED) | INTEREST(FOLLOWED)
-                                         | INTEREST(STEPPED_DOWN) | INTEREST(STARTED)
-                                         | INTEREST(CRASHED) | INTEREST(PAUSED) | INTEREST(RESUMED)
-                                         | INTEREST(CONNECTIVITY) | INTEREST(MEMBER),
+                             .interest
+                             = INTEREST(PRE_CAMPAIGNED) | INTEREST(CAMPAIGNED) | INTEREST(LED)
+                               | INTEREST(FOLLOWED) | INTEREST(STEPPED_DOWN) | INTEREST(STARTED)
+                               | INTEREST(CRASHED) | INTEREST(PAUSED) | INTEREST(RESUMED)
+                               | INTEREST(CONNECTIVITY) | INTEREST(MEMBER) | INTEREST_SILENCE,
                              .on_record = on_record,
                              .on_end = on_end};
 }

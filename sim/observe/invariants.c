@@ -135,7 +135,7 @@ static void check_writes(struct invariants *i, const struct world *w, node_id no
      * may have fetched other entries in the same callback. */
     if (now->last_index - last->index > 1)
         before = (struct log_position){now->last_index - 1, now->term};
-    if (now->term > i->writes.newest.term)
+    if (writes_is_later(&i->writes, now->term))
         i->writes.leader = node;
     if (writes_lead(&i->writes, now->term, before) > 0)
         report_lost_writes(i, world_now(w), node, now->term);
@@ -308,8 +308,10 @@ static void on_crash(struct invariants *i, const struct world *w, const struct r
     struct watched_member *m = &i->members[r->node];
     leases_forget(&i->leases, r->node);
     m->lease_until = 0;
-    if (r->detail == CRASH_WIPE)
+    if (r->detail == CRASH_WIPE) {
         assumptions_break(&i->assumptions, ASSUMES_DURABLE_STORAGE, false);
+        writes_forget_terms(&i->writes);
+    }
     m->term = voters_crash(&i->voters, w, r->node); /* later ones that the disk had not reported
                                                      * yet */
     m->unsettled = false;
@@ -328,8 +330,10 @@ static void on_start(struct invariants *i, const struct world *w, const struct r
 {
     sim_assert(world_is_running(w, r->node));
     struct watched_member *m = &i->members[r->node];
-    if (m->lied_to || (m->has_disk && !world_has_durable(w, r->node)))
+    if (m->lied_to || (m->has_disk && !world_has_durable(w, r->node))) {
         assumptions_note_loss(&i->assumptions, r->node);
+        writes_forget_terms(&i->writes);
+    }
     m->leader = NODE_NONE;
     m->has_disk = world_has_durable(w, r->node);
     m->lied_to = false;
@@ -552,6 +556,11 @@ const struct violation_row *invariants_rows(const struct invariants *i, uint32_t
 uint32_t invariants_liveness_checks(const struct invariants *i)
 {
     return i->liveness_checks;
+}
+
+struct voided_promises invariants_voided(const struct invariants *i)
+{
+    return assumptions_voided(&i->assumptions, i->settled_at != TIME_NONE);
 }
 
 const struct write_loss_row *invariants_write_losses(const struct invariants *i, uint32_t *count)

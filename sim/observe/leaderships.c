@@ -22,7 +22,16 @@ void leaderships_end(struct leaderships *l, node_id node, sim_ns at, enum leader
     l->open[node] = NO_ROW;
 }
 
-void leaderships_begin(struct leaderships *l, const struct record *r)
+uint32_t leaderships_last_election(const struct leaderships *l, node_id node)
+{
+    const struct leadership_row *rows = l->rows;
+    for (uint32_t i = l->count; i-- > 0;)
+        if (rows[i].node == node)
+            return rows[i].election;
+    return 0;
+}
+
+void leaderships_begin(struct leaderships *l, const struct record *r, uint32_t election)
 {
     sim_assert(r->kind == RECORD_LED);
     leaderships_end(l, r->node, r->at, LEADERSHIP_HIGHER_TERM);
@@ -37,7 +46,8 @@ void leaderships_begin(struct leaderships *l, const struct record *r)
                                    .term = r->term,
                                    .begin = r->at,
                                    .end = r->at,
-                                   .end_reason = LEADERSHIP_RUN_ENDED};
+                                   .end_reason = LEADERSHIP_RUN_ENDED,
+                                   .election = election};
     l->open[r->node] = l->count++;
 }
 

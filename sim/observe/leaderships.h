@@ -20,9 +20,11 @@ bool leaderships_open(struct leaderships *l, const struct sim_memory *memory, ui
 void leaderships_reset(struct leaderships *l);
 void leaderships_close(struct leaderships *l);
 
-/* Begins the leadership that this record announces. A leadership of the member that is still open
- * ends. */
-void leaderships_begin(struct leaderships *l, const struct record *r);
+/* Begins the leadership that this record announces, and that rests on this election. A leadership
+ * of the member that is still open ends. */
+void leaderships_begin(struct leaderships *l, const struct record *r, uint32_t election);
+/* The election of the member's latest leadership; 0 if it has never led. */
+uint32_t leaderships_last_election(const struct leaderships *l, node_id node);
 /* Does nothing if the member does not lead. */
 void leaderships_end(struct leaderships *l, node_id node, sim_ns at, enum leadership_end why);
 bool leaderships_has(const struct leaderships *l, node_id node);

@@ -76,6 +76,16 @@ void log_chain_forget(struct log_chain *c, uint64_t term)
     sim_assert(c->count == 0 || ((const struct link *) c->links)->term > term);
 }
 
+void log_chain_drop(struct log_chain *c, uint64_t term)
+{
+    struct link *links = c->links;
+    uint32_t after = links_up_to(c, c->count, term);
+    if (after == 0 || links[after - 1].term != term)
+        return;
+    memmove(links + after - 1, links + after, (c->count - after) * sizeof *links);
+    c->count--;
+}
+
 bool log_chain_go_back(const struct log_chain *c, uint64_t term, struct log_position *last)
 {
     const struct link *links = c->links;

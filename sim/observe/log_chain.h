@@ -32,6 +32,8 @@ void log_chain_close(struct log_chain *c);
 void log_chain_note(struct log_chain *c, uint64_t term, struct log_position before);
 /* Forgets what is before the entries of this term and of all earlier terms. */
 void log_chain_forget(struct log_chain *c, uint64_t term);
+/* The same for this term alone. */
+void log_chain_drop(struct log_chain *c, uint64_t term);
 /* Goes back along the log that ends at *last, to its last entry whose term is at most `term`.
  * False: the chain does not know this entry. Then last->index is the highest index that the entry
  * can have, and last->term is a later term. */

@@ -7,10 +7,18 @@
 
 /* Sentences that several definitions need. */
 #define ACTS "A node acts as leader while it runs, is not paused, and believes that it leads. "
+#define CUT                                                                                        \
+    "A link also counts as cut while it loses everything or is held. If its delay exceeds the "    \
+    "receiver's longest timeout, it counts as cut for one round trip; and for as long as the "     \
+    "delay "                                                                                       \
+    "lasts, if the workload's clients give up sooner. Partial loss, a shorter delay and a "        \
+    "stalled "                                                                                     \
+    "disk leave a leader usable: client_availability and write_outage show what they cost. "
 #define USABLE                                                                                     \
     "A leader is usable while it acts and reaches what it needs to lead. `conclave describe "      \
     "ALGORITHM` says what that is: a majority of the voters, a shared store, or nobody. To reach " \
-    "a node, messages must pass in both directions. A leader that serves its clients without "     \
+    "a node, messages must pass in both directions. " CUT                                          \
+    "A leader that serves its clients without "                                                    \
     "its store, as Patroni's primary does, is usable until it steps down or is isolated. "
 #define VACANCY                                                                                    \
     "The leader is lost when it crashes, stops, is paused, gives up, or is cut off from what it "  \
@@ -62,7 +70,8 @@
     "Counts operations that were acknowledged to a client but are missing from the log of a "      \
     "later leader. workload.acknowledged_by says when an operation is acknowledged: with "         \
     "`leader`, before other nodes have it. A leader's log is compared when the leader adds its "   \
-    "first own entry. Without a workload, and for an algorithm without a log, there is no value."
+    "first own entry, also if its term has begun anew after a wipe. Without a workload, and for "  \
+    "an algorithm without a log, there is no value."
 
 /* X(identifier, name, unit, less is better, about, definition). */
 #define TIMES(X, id, name, about, definition)                                                      \

@@ -80,8 +80,7 @@ bool newest_leader_is_agreed(const struct newest_leader *l, const struct world *
     sim_assert(l->node != NODE_NONE);
     for (node_id id = 0; id < l->members; id++)
         if (l->followed[id] != l->election && membership_has(w, id) && world_is_running(w, id)
-            && !world_is_paused(w, id) && world_connected(w, l->node, id)
-            && world_connected(w, id, l->node))
+            && !world_is_paused(w, id) && world_passes_both_ways(w, l->node, id))
             return false;
     return true;
 }
@@ -104,7 +103,7 @@ static bool is_cut_off(const struct newest_leader *l, const struct world *w)
 {
     uint32_t connected = 0;
     for (node_id id = 0; id < l->members; id++)
-        connected += world_connected(w, l->node, id) && world_connected(w, id, l->node);
+        connected += world_passes_both_ways(w, l->node, id);
     sim_assert(connected > 0); /* itself */
     return connected < membership_majority(w);
 }

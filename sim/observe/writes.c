@@ -19,7 +19,7 @@ void writes_reset(struct writes *w)
     w->newest = (struct log_position){0};
     w->lost = w->noted = 0;
     w->loss_count = 0;
-    w->knows_the_log = w->out_of_memory = false;
+    w->knows_the_log = w->out_of_memory = w->may_begin_anew = w->has_loss_row = false;
 }
 
 void writes_close(struct writes *w)
@@ -104,19 +104,32 @@ bool writes_acknowledge(struct writes *w, struct log_position entry)
     return true;
 }
 
+void writes_forget_terms(struct writes *w)
+{
+    w->may_begin_anew = true;
+}
+
+bool writes_is_later(const struct writes *w, uint64_t term)
+{
+    return term > w->newest.term || w->may_begin_anew;
+}
+
 uint64_t writes_lead(struct writes *w, uint64_t term, struct log_position before)
 {
-    if (term <= w->newest.term)
+    if (!writes_is_later(w, term))
         return 0;
+    const bool is_anew = term <= w->newest.term;
+    log_chain_drop(&w->chain, term); /* the term may have had a leader before it began anew */
     log_chain_note(&w->chain, term, before);
     /* A log with entries of the newest leader has all that this leader's log had before them. */
     struct log_position end = before;
-    bool goes_on = log_chain_go_back(&w->chain, w->newest.term, &end) && end.term == w->newest.term;
+    bool goes_on = !is_anew && log_chain_go_back(&w->chain, w->newest.term, &end)
+                   && end.term == w->newest.term;
     uint64_t lost = 0;
     struct run *runs = w->runs;
     end = before;
     for (uint32_t i = w->count; i-- > 0 && !(goes_on && runs[i].term < w->newest.term);) {
-        if (runs[i].term >= term)
+        if (runs[i].term >= term && !is_anew)
             continue; /* its own, acknowledged already */
         uint64_t held = held_to(w, runs[i].term, &end);
         if (held >= runs[i].last)
@@ -131,6 +144,7 @@ uint64_t writes_lead(struct writes *w, uint64_t term, struct log_position before
     }
     sim_assert(w->count == 0 || runs[0].first > 0);
     w->newest = (struct log_position){before.index + 1, term};
+    w->may_begin_anew = w->has_loss_row = false;
     w->lost += lost;
     return lost;
 }
@@ -139,7 +153,7 @@ void writes_note_losses(struct writes *w, sim_ns at)
 {
     struct write_loss_row *rows = w->losses;
     sim_assert(w->lost > w->noted);
-    if (w->loss_count == 0 || rows[w->loss_count - 1].term != w->newest.term) {
+    if (!w->has_loss_row) {
         if (!memory_reserve(w->memory, &w->losses, &w->loss_capacity, sizeof *rows,
                             w->loss_count + 1)) {
             w->out_of_memory = true;
@@ -147,6 +161,7 @@ void writes_note_losses(struct writes *w, sim_ns at)
         }
         rows = w->losses;
         rows[w->loss_count++] = (struct write_loss_row){at, w->leader, w->newest.term, 0};
+        w->has_loss_row = true;
     }
     rows[w->loss_count - 1].count += w->lost - w->noted;
     w->noted = w->lost;

@@ -21,6 +21,8 @@ struct writes {
     uint32_t loss_capacity, loss_count;
     bool knows_the_log; /* the algorithm says which entry holds a write */
     bool out_of_memory;
+    bool may_begin_anew; /* a node has lost its disk since `newest` */
+    bool has_loss_row;   /* the last of `losses` is that of the newest leader */
 };
 
 void writes_open(struct writes *w, const struct sim_memory *memory);
@@ -30,6 +32,11 @@ void writes_close(struct writes *w);
 /* A client was told that its write is done; `entry` holds it. False: a later leader lacks it
  * already. */
 bool writes_acknowledge(struct writes *w, struct log_position entry);
+/* A node has lost its disk, and with it the terms that it knew. */
+void writes_forget_terms(struct writes *w);
+/* Whether a leader of `term` that has its first own entry now comes after the newest leader. Terms
+ * say so, unless nodes have forgotten them. */
+bool writes_is_later(const struct writes *w, uint64_t term);
 /* The leader of `term` has its first own entry, behind a log that ended at `before`. If only the
  * index is known, before.term is `term`. Returns how many acknowledged writes this log lacks. */
 uint64_t writes_lead(struct writes *w, uint64_t term, struct log_position before);

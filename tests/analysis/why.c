@@ -337,7 +337,7 @@ Test(why, slowness_explains_elections_after_its_end)
 
 Test(why, a_leader_without_answers_is_explained_by_the_fault_that_held_them_back)
 {
-    expect_cause_of_needless(LEASE "faults: [{at: 60s, for: 15s, slow: s1, by: 5000x}]\n",
+    expect_cause_of_needless(LEASE "faults: [{at: 60s, for: 15s, slow: s1, by: 2500x}]\n",
                              ROOT_DELAY);
 }
 
@@ -438,7 +438,7 @@ Test(why, the_node_that_deposed_a_leader_is_named_with_its_reason)
                 deposed, 4);
     static const char *const expired[]
         = {"became leader", "became a candidate", "stepped down because it could not renew"};
-    expect_told(LEASE "faults: [{at: 60s, for: 15s, slow: s1, by: 5000x}]\n", expired, 3);
+    expect_told(LEASE "faults: [{at: 60s, for: 15s, slow: s1, by: 2500x}]\n", expired, 3);
 }
 
 Test(why, a_message_that_waited_for_a_slow_disk_says_so)

@@ -11,7 +11,7 @@ Test(triggers, a_loss_that_healed_long_ago_does_not_explain_why_a_leader_gives_u
         &r,
         "duration: 10m\ncluster: {nodes: 5}\nalgorithm: raft\n"
         "raft: {check_quorum: true, pre_vote: true}\n"
-        "faults: [{at: 20s, for: 50ms, pause: leader}, {at: 400s, for: 300ms, loss: 100%}]\n",
+        "faults: [{at: 20s, for: 50ms, pause: leader}, {at: 400s, for: 300ms, loss: 99%}]\n",
         NULL, 0);
     const struct run_result *result = running_run(&r, 1);
     cr_assert_eq(result->election_count, 2);

@@ -355,3 +355,24 @@ Test(distribution, each_of_a_few_whole_numbers_is_equally_likely)
         chi_square += (count[i] - expected) * (count[i] - expected) / expected;
     cr_assert_lt(chi_square, 43.82, "%f", chi_square); /* 1 in 1 000, 19 degrees of freedom */
 }
+
+Test(distribution, about_one_draw_in_a_thousand_or_fewer_is_below_the_lower_bound)
+{
+    for (uint32_t kind = DISTRIBUTION_UNIFORM; kind < DISTRIBUTION_EMPIRICAL; kind++) {
+        const bool has_durations = kind <= DISTRIBUTION_NORMAL;
+        const struct distribution d = {
+            .kind = kind,
+            .a = 40 * SECOND,
+            .b = !has_durations ? 2 * FIXED_ONE : (kind == DISTRIBUTION_NORMAL ? 5 : 80) * SECOND};
+        const sim_ns lower = distribution_lower(&d);
+        struct rng r = rng_stream(15, RNG_LINK, kind, 0);
+        unsigned below = 0, near = 0;
+        for (int i = 0; i < 20000; i++) {
+            const sim_ns drawn = distribution_draw(&d, &r);
+            below += drawn < lower;
+            near += drawn < 3 * lower;
+        }
+        cr_expect_lt(below, 40, "%s", distribution_infos[kind].name);
+        cr_expect_gt(near, 20, "%s", distribution_infos[kind].name);
+    }
+}

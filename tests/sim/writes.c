@@ -78,3 +78,21 @@ Test(writes, answers_may_come_in_any_order)
     cr_expect_eq(lead(2, 5, 1), 3);
     writes_close(&w);
 }
+
+Test(writes, a_leader_whose_term_has_begun_anew_lacks_the_writes_of_the_old_terms)
+{
+    writes_open(&w, &heap_memory);
+    lead(1, 0, 0);
+    acknowledge(1, 2, 5);
+    lead(3, 5, 1);
+    acknowledge(3, 7, 9);
+    cr_expect_eq(lead(2, 0, 0), 0, "without a wipe, this is an old leader whose votes came late");
+    writes_forget_terms(&w);
+    cr_expect_eq(lead(1, 0, 0), 7);
+    acknowledge(1, 2, 4);
+    cr_expect_eq(lead(2, 4, 1), 0);
+    acknowledge(2, 6, 7);
+    cr_expect_eq(lead(3, 6, 2), 1, "the new term 3 has nothing to do with the old one");
+    cr_expect_eq(lead(4, 7, 3), 0);
+    writes_close(&w);
+}

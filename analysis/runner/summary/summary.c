@@ -10,6 +10,7 @@
 #include "analysis/base/untested.h"
 #include "analysis/harm/words.h"
 #include "analysis/runner/repeat.h"
+#include "analysis/runner/summary/caveats.h"
 #include "analysis/runner/summary/happenings.h"
 #include "analysis/runner/summary/headline.h"
 #include "analysis/runner/summary/own_words.h"
@@ -319,6 +320,7 @@ static bool print(const struct run_record *record, const struct endings *endings
     print_header(record, p, out);
     happenings_print(&arena, record, endings, brief, out);
     print_two_leaders(record, p, out);
+    caveats_print(record, out);
     if (brief) {
         print_main_metrics(record, out);
     } else {

@@ -362,6 +362,7 @@ static sim_ns begin_occurrence(struct world *w, uint32_t spec, struct rng *strea
         kind->begin(w, &instance);
     }
     misses_count(w, schedule_row(w, row));
+    silence_review(w);
     w->fault = 0;
     sim_ns end = sim_add(w->now, lasting);
     if (lasts && end != SIM_FOREVER) {
@@ -457,6 +458,7 @@ void schedule_end(struct world *w, uint32_t fault)
     sim_assert(fault_kinds[f->kind]->end != NULL);
     w->fault = f->occurrence + 1;
     fault_kinds[f->kind]->end(w, &instance);
+    silence_review(w);
     w->fault = 0;
     set_active(w, fault, false);
 }

@@ -1,0 +1,53 @@
+/* Links that carry nothing although no fault cuts them. Such a link is silent:
+ * - It loses every message, or a fault holds its messages.
+ * - Its delay is longer than the receiver's patience. The link is silent from the begin of this
+ *   delay until a question and its answer can have passed. If clients give up sooner than that, it
+ *   is silent for as long as the delay lasts.
+ *
+ * Observers take a silent link for a cut one: see world_passes(). The network itself never asks
+ * this module. */
+#ifndef CONCLAVE_SIM_SILENCE_H
+#define CONCLAVE_SIM_SILENCE_H
+
+#include "sim/world.h"
+
+/* The worst that any link may have. Most runs never come near silence, and look at no link. */
+struct worst_link {
+    sim_ns latency; /* see distribution_lower() */
+    bool loses_all;
+};
+
+struct silence {
+    struct worst_link of_table, of_faults;
+    uint32_t slowness;        /* of the slowest node, in thousandths */
+    sim_ns shortest_patience; /* of all nodes */
+    sim_ns due;               /* of the next event that silence_due() handles; or SIM_FOREVER */
+    bool is_possible;         /* false: no link is silent */
+    bool has_changed;         /* since the last silence_review() */
+};
+
+/* The slot of an EVENT_REQUESTS that is for silence_due(). The queue has no room for one more kind.
+ */
+#define SLOT_OF_SILENCE 1u
+
+/* Reads the table of links, which must be complete. */
+void silence_open(struct world *w);
+/* A run starts without faults. */
+void silence_reset(struct world *w);
+
+/* A fault sets this rate of loss or this latency on some links, or makes a node so slow. */
+void silence_note_loss(struct world *w, uint64_t rate);
+void silence_note_latency(struct world *w, const struct distribution *latency);
+void silence_note_slowness(struct world *w, uint32_t thousandths);
+/* A fault begins a hold, or ends a hold or one of the conditions above. */
+void silence_note_change(struct world *w);
+
+/* Call this when a fault has begun or ended. Tells the observers if links may have changed. */
+void silence_review(struct world *w);
+/* The first delayed answers can arrive on some link. */
+void silence_due(struct world *w);
+
+/* Whether messages from one node to another one meet silence. Ask only while it is possible. */
+bool silence_covers(const struct world *w, node_id from, node_id to);
+
+#endif

@@ -1,0 +1,55 @@
+"""What the tests of this folder share: the algorithms of a program, runs of drawn scenarios, and the command line."""
+import argparse
+import json
+import subprocess
+from dataclasses import dataclass
+from pathlib import Path
+from typing import Any
+
+Json = dict[str, Any]
+
+
+@dataclass(frozen=True)
+class Algorithm:
+    name: str
+    failover: float  # seconds after a crash, with the default options; it sets the scale of all times
+    needs_quorum: bool
+
+
+@dataclass(frozen=True)
+class Program:
+    path: str
+
+    def ask(self, *arguments: str, scenario: Json | None = None) -> Json:
+        """A scenario goes to standard input. JSON is YAML, too."""
+        done = subprocess.run([self.path, *arguments, "--json"], input=json.dumps(scenario), text=True,
+                              capture_output=True, check=False)
+        if done.returncode not in (0, 1):
+            raise SystemExit(f"conclave {' '.join(arguments)}: {done.stderr}{json.dumps(scenario)}")
+        answer: Json = json.loads(done.stdout)
+        return answer
+
+    def run(self, scenario: Json) -> Json:
+        return self.ask("run", "-", scenario=scenario)
+
+    def algorithms(self) -> list[Algorithm]:
+        return [Algorithm(a["name"], max(a.get("failover_s") or 1, 0.3),
+                          self.ask("describe", a["name"])["natural_guard"] == "quorum")
+                for a in self.ask("list", "algorithms")["algorithms"] if "origin" in a]  # others are not built in
+
+
+def time(seconds: float) -> str:
+    return f"{round(seconds * 1000)}ms"
+
+
+def seed_range(text: str) -> range:
+    first, last = text.split("..")
+    return range(int(first), int(last) + 1)
+
+
+def command_line(about: str | None) -> tuple[Program, range]:
+    parser = argparse.ArgumentParser(description=about)
+    parser.add_argument("program", help="any release of conclave")
+    parser.add_argument("seeds", type=seed_range, help="FIRST..LAST; consecutive seeds take one algorithm after the other")
+    asked = parser.parse_args()
+    return Program(str(Path(asked.program).resolve())), asked.seeds
