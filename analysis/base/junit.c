@@ -1,8 +1,8 @@
 #include "analysis/base/junit.h"
 
-#include <inttypes.h>
 #include <string.h>
 
+#include "analysis/base/array.h"
 #include "analysis/base/json.h"
 
 /* Jenkins takes everything before the last dot of a class name for a package, and GitHub's
@@ -16,15 +16,16 @@ static void put_class(FILE *out, const char *name)
     xml_escape(out, name);
 }
 
-void junit_begin(FILE *out, const char *suite, uint64_t tests, uint64_t failures, double seconds)
+void junit_add(struct junit *tests, struct junit_case c)
 {
-    fputs("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n  <testsuite name=\"", out);
-    xml_escape(out, suite);
-    fprintf(out, "\" tests=\"%" PRIu64 "\" failures=\"%" PRIu64 "\" time=\"%.6f\">\n", tests,
-            failures, seconds);
+    if (c.failure == NULL && tests->strict)
+        c.failure = c.skipped;
+    if (c.failure != NULL)
+        c.skipped = NULL;
+    (void) ARRAY_APPEND(tests->arena, tests->cases, tests->count, c);
 }
 
-void junit_add(FILE *out, const struct junit_case *c)
+static void put_case(FILE *out, const struct junit_case *c)
 {
     fputs("    <testcase classname=\"", out);
     put_class(out, c->classname);
@@ -44,13 +45,28 @@ void junit_add(FILE *out, const struct junit_case *c)
     fputs(">\n      <failure message=\"", out);
     xml_escape(out, c->failure);
     fputs("\">", out);
-    xml_escape(out, c->detail);
-    fputs("\nrepeat it with: ", out);
-    xml_escape(out, c->command);
+    xml_escape(out, c->detail != NULL ? c->detail : c->failure);
+    if (c->command != NULL) {
+        fputs("\nrepeat it with: ", out);
+        xml_escape(out, c->command);
+    }
     fputs("</failure>\n    </testcase>\n", out);
 }
 
-void junit_end(FILE *out)
+void junit_write(const struct junit *tests, const char *suite, FILE *out)
 {
+    size_t failures = 0, skipped = 0;
+    double seconds = 0;
+    for (size_t i = 0; i < tests->count; i++) {
+        failures += tests->cases[i].failure != NULL;
+        skipped += tests->cases[i].skipped != NULL;
+        seconds += tests->cases[i].seconds;
+    }
+    fputs("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n  <testsuite name=\"", out);
+    xml_escape(out, suite);
+    fprintf(out, "\" tests=\"%zu\" failures=\"%zu\" time=\"%.6f\" skipped=\"%zu\">\n", tests->count,
+            failures, seconds, skipped);
+    for (size_t i = 0; i < tests->count; i++)
+        put_case(out, &tests->cases[i]);
     fputs("  </testsuite>\n</testsuites>\n", out);
 }

@@ -1,23 +1,32 @@
-/* Writes test results in JUnit's XML format, for continuous integration. */
+/* Collects test results, and writes them in JUnit's XML format for continuous integration. */
 #ifndef CONCLAVE_BASE_JUNIT_H
 #define CONCLAVE_BASE_JUNIT_H
 
-#include <stdint.h>
+#include <stdbool.h>
 #include <stdio.h>
 
-struct junit_case {
+#include "scenarios/language/text/arena.h"
+
+/* The test case for what the runs left untested. It exists only if they did. */
+#define JUNIT_UNTESTED "everything was tested"
+
+struct junit_case { /* its texts are borrowed */
     const char *classname, *name;
-    const char *failure; /* a short message; NULL: the test passed */
-    const char *skipped; /* why the test has no result; or NULL */
-    const char *detail;  /* more about the failure */
-    const char *command; /* repeats the failure */
+    const char *failure; /* a short message; or NULL */
+    const char *skipped; /* without a failure: why the test has no result; NULL: it passed */
+    const char *detail;  /* more about the failure; or NULL */
+    const char *command; /* repeats the failure; or NULL */
     double seconds;      /* run time */
 };
 
-/* Call junit_begin() once, junit_add() for each test, and junit_end() once. `seconds` is the run
- * time of all tests. */
-void junit_begin(FILE *out, const char *suite, uint64_t tests, uint64_t failures, double seconds);
-void junit_add(FILE *out, const struct junit_case *c);
-void junit_end(FILE *out);
+struct junit {
+    struct arena *arena; /* if it fails, cases are missing */
+    bool strict;         /* a test without a result fails */
+    struct junit_case *cases;
+    size_t count;
+};
+
+void junit_add(struct junit *tests, struct junit_case c);
+void junit_write(const struct junit *tests, const char *suite, FILE *out);
 
 #endif

@@ -9,6 +9,7 @@ struct expectation_outcome {
     enum truth truth;
     bool has_value;
     double value; /* of the left side of the comparison */
+    bool measured; /* see expression_is_measured() */
 };
 
 /* What becomes of the cluster if nobody helps it after the run; see runner/waiting.h. */

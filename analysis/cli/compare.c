@@ -52,6 +52,7 @@ static enum exit_status run_against(const struct cli *cli, bool markdown)
         .metrics = cli_get(cli, &option_metric)->texts,
         .metric_count = cli_get(cli, &option_metric)->count,
         .tolerance = REGRESSION_TOLERANCE,
+        .strict = cli_given(cli, &option_strict),
     };
     if (cli_given(cli, &option_baseline) || cli_given(cli, &option_prefer))
         return cli_fail(EXIT_USAGE, "--against compares each variant with its old runs, so it "
@@ -73,8 +74,9 @@ static enum exit_status run(struct cli *cli)
                    EXIT_USAGE,
                    "with --against, --format takes text or markdown; scripts can use --json")
                                         : run_against(cli, form == TABLE_AS_MARKDOWN);
-    if (cli_given(cli, &option_tolerance) || cli_given(cli, &option_junit))
-        return cli_fail(EXIT_USAGE, "--tolerance and --junit need --against OLD.db");
+    if (cli_given(cli, &option_tolerance) || cli_given(cli, &option_junit)
+        || cli_given(cli, &option_strict))
+        return cli_fail(EXIT_USAGE, "--tolerance, --junit and --strict need --against OLD.db");
     const struct compare_request request = {
         .db = cli->arguments[0],
         .form = form,
@@ -117,7 +119,10 @@ const struct command compare_command = {
       "With --against, it compares each variant with the one of the same name in an older "
       "database. The exit status is 1 if a figure got worse by more than --tolerance and by more "
       "than chance. Without --metric, the figures are those of safety, outages and elections. A "
-      "variant always fails if it now breaks a promise, ends early or elects no leader. A variant "
+      "variant always fails if it now breaks a promise, ends early or elects no leader; and if "
+      "more runs than chance explains miss a fault, fail an expectation, end in an outage or have "
+      "a harm such as two writers. With --strict, the status is also 1 if the answer is `Cannot "
+      "tell`. A variant "
       "that only the old database has is an error.",
     .example
     = "conclave compare storm.db --baseline plain --metric elections --metric availability",
@@ -125,7 +130,7 @@ const struct command compare_command = {
     = OPTIONS(TAKES(option_variant), TAKES(option_json), TAKES(option_junit), TAKES(option_metric),
               TAKES_AS(option_format, "FORMAT", "text, markdown, csv or latex; default text"),
               TAKES(option_baseline), TAKES(option_against), TAKES(option_tolerance),
-              TAKES(option_prefer)),
+              TAKES(option_prefer), TAKES(option_strict)),
     .many_variants = true,
     .run = run,
 };

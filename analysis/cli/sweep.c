@@ -35,6 +35,7 @@ static enum exit_status run(struct cli *cli)
         .causes = cli_given(cli, &option_causes),
         .json = cli_given(cli, &option_json),
         .quiet = cli_given(cli, &option_quiet),
+        .strict = cli_given(cli, &option_strict),
     };
     return sweep_run(&request);
 }
@@ -72,7 +73,7 @@ const struct command sweep_command = {
               TAKES(option_jobs), TAKES(option_shard), TAKES(option_resume), TAKES(option_replace),
               TAKES(option_fail_fast), TAKES(option_max_events), TAKES(option_max_memory),
               TAKES(option_json), TAKES(option_quiet), TAKES(option_junit), TAKES(option_until),
-              TAKES(option_causes), TAKES_PLUGINS),
+              TAKES(option_causes), TAKES(option_strict), TAKES_PLUGINS),
     .many_variants = true,
     .run = run,
 };

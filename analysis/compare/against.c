@@ -30,7 +30,7 @@ static bool print(const struct regression *r, const struct against_outputs *to, 
                   struct failure *failure)
 {
     if (to->json)
-        regression_write_json(r, stdout);
+        regression_write_json(r, arena, stdout);
     else
         regression_write_text(r, to->markdown, arena, to->markdown ? stdout : text_out());
     return arena_check(arena, failure);
@@ -45,9 +45,9 @@ enum exit_status compare_against(const struct regression_request *request,
     const bool good = regression_read(&r, request, &failure)
                       && (to->junit == NULL || write_junit(&r, to->junit, &arena, &failure))
                       && print(&r, to, &arena, &failure);
-    const enum exit_status status = !good                       ? cli_fail_with(&failure)
-                                    : r.shifts[SHIFT_WORSE] > 0 ? EXIT_FAILED
-                                                                : EXIT_WELL;
+    const enum exit_status status = !good                    ? cli_fail_with(&failure)
+                                    : !regression_passed(&r) ? EXIT_FAILED
+                                                             : EXIT_WELL;
     arena_free(&arena);
     regression_close(&r);
     return status;

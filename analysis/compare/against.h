@@ -10,7 +10,7 @@ struct against_outputs {
     bool json, markdown; /* the form on standard output; neither: text */
 };
 
-/* Prints what got better and worse. EXIT_FAILED: something got worse. */
+/* Prints what got better and worse. EXIT_FAILED: see regression_passed(). */
 enum exit_status compare_against(const struct regression_request *request,
                                  const struct against_outputs *to);
 

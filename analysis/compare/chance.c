@@ -9,6 +9,7 @@
 /* Mean and variance in one pass (Welford 1962). */
 struct moments {
     double count, mean, squares;
+    double above, below; /* so many values are above 0, and below it */
     bool fractions; /* not all values are whole numbers */
 };
 
@@ -16,6 +17,8 @@ static void add(struct moments *m, double value)
 {
     const double step = value - m->mean;
     m->count++;
+    m->above += value > 0;
+    m->below += value < 0;
     m->mean += step / m->count;
     m->squares += step * (value - m->mean);
     m->fractions = m->fractions || value != floor(value);
@@ -67,12 +70,18 @@ static double welch(const struct moments *a, const struct moments *b)
     return student_tails(a->mean - b->mean, x + y, spread > 0 ? (x + y) * (x + y) / spread : 1);
 }
 
+static bool are_paired(const struct moments *a, const struct moments *b,
+                       const struct moments *pairs)
+{
+    return 2 * pairs->count > fmax(a->count, b->count);
+}
+
 double chance_of_difference(const struct observations *a, const struct observations *b)
 {
     if (a->count < 2 || b->count < 2)
         return 1;
     const struct moments x = moments_of(a), y = moments_of(b), pairs = moments_of_pairs(a, b);
-    const double chance = 2 * pairs.count > fmax(x.count, y.count)
+    const double chance = are_paired(&x, &y, &pairs)
                               ? student_tails(pairs.mean, variance_of_mean(&pairs), pairs.count - 1)
                               : welch(&x, &y);
     if (x.fractions || y.fractions)
@@ -81,6 +90,40 @@ double chance_of_difference(const struct observations *a, const struct observati
      * coins that all showed heads on one side, and tails on the other. */
     const double all = x.count + y.count;
     return fmax(chance, 2 * pow(x.count / all, x.count) * pow(y.count / all, y.count));
+}
+
+/* The logarithm of the number of ways to choose k of n. */
+static double log_ways(double n, double k)
+{
+    return lgamma(n + 1) - lgamma(k + 1) - lgamma(n - k + 1);
+}
+
+static double sign_tail(double fewer, double all)
+{
+    double sum = 0;
+    for (uint64_t k = 0; k <= (uint64_t) fewer; k++)
+        sum += exp(log_ways(all, (double) k) - all * log(2));
+    return sum;
+}
+
+/* That `less` has so few of all hits, or fewer. */
+static double fisher_tail(const struct moments *less, const struct moments *more)
+{
+    const double hits = less->above + more->above, ways = log_ways(less->count + more->count, hits);
+    double sum = 0;
+    for (uint64_t k = (uint64_t) fmax(hits - more->count, 0); k <= (uint64_t) less->above; k++)
+        sum += exp(log_ways(less->count, (double) k) + log_ways(more->count, hits - (double) k)
+                   - ways);
+    return sum;
+}
+
+double chance_of_shares(const struct observations *a, const struct observations *b)
+{
+    const struct moments x = moments_of(a), y = moments_of(b), pairs = moments_of_pairs(a, b);
+    if (are_paired(&x, &y, &pairs))
+        return fmin(2 * sign_tail(fmin(pairs.above, pairs.below), pairs.above + pairs.below), 1);
+    const bool first_has_less = x.above * y.count < y.above * x.count;
+    return fmin(2 * (first_has_less ? fisher_tail(&x, &y) : fisher_tail(&y, &x)), 1);
 }
 
 double chance_of_sums(double a, double a_events, double b, double b_events)

@@ -26,6 +26,10 @@ struct observations {
  * runs have a partner (Student's t); else it is Welch's test. 1 for fewer than two runs. */
 double chance_of_difference(const struct observations *a, const struct observations *b);
 
+/* The same for the shares of runs whose value is 1 and not 0, by an exact test: the sign test of
+ * the pairs that differ (McNemar 1947), or else Fisher's test. */
+double chance_of_shares(const struct observations *a, const struct observations *b);
+
 /* The same for two single runs, each of which adds up a number of independent events. */
 double chance_of_sums(double a, double a_events, double b, double b_events);
 

@@ -7,6 +7,7 @@
 #include "analysis/base/markdown.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
+#include "analysis/compare/gaps.h"
 #include "analysis/compare/latex.h"
 #include "analysis/compare/overview.h"
 #include "analysis/compare/verdict.h"
@@ -124,12 +125,24 @@ static enum exit_status print_latex(struct comparison *c)
     return good && arena_check(&c->arena, &failure) ? EXIT_WELL : cli_fail_with(&failure);
 }
 
+/* Figures for scripts have no sentence above them. */
+static enum exit_status warn_of_gaps(struct comparison *c)
+{
+    struct failure failure = {0};
+    const char *words;
+    if (!gaps_read(c->database, &c->groups, &c->arena, &words, &failure))
+        return cli_fail_with(&failure);
+    if (*words != '\0')
+        (void) cli_say("%s", words);
+    return EXIT_WELL;
+}
+
 /* The answer in one sentence, above the tables that people read. */
 static enum exit_status print_verdict(struct comparison *c)
 {
     struct failure failure = {0};
     if (c->json != NULL || c->request->form == TABLE_AS_CSV)
-        return EXIT_WELL;
+        return warn_of_gaps(c);
     struct verdict verdict;
     if (!verdict_read(c->database, &c->groups, c->request->prefer, c->request->baseline, &c->arena,
                       &verdict, &failure))

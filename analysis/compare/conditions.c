@@ -39,7 +39,7 @@ static const struct {
     {"observed", PART_NONE},
 };
 
-static bool lies_in(const char *path, const char *pattern)
+bool key_lies_in(const char *path, const char *pattern)
 {
     for (; *pattern != '\0'; pattern++)
         if (*pattern == '*')
@@ -52,7 +52,7 @@ static bool lies_in(const char *path, const char *pattern)
 static enum part part_of(const char *path)
 {
     for (size_t i = 0; i < sizeof parts / sizeof *parts; i++)
-        if (lies_in(path, parts[i].path))
+        if (key_lies_in(path, parts[i].path))
             return parts[i].part;
     return PART_SETUP;
 }
@@ -62,22 +62,27 @@ bool is_condition(const char *key)
     return part_of(key) == PART_CONDITIONS;
 }
 
+uint64_t setting_hash(const char *key, const char *value)
+{
+    const uint64_t hash = evidence_mix(evidence_mix(EVIDENCE_HASH_START, key), value);
+    return (hash ^ hash >> 32) * EVIDENCE_HASH_START; /* or two changes could cancel out */
+}
+
 void fingerprint_add(struct fingerprint *f, const char *key, const char *value)
 {
     const enum part part = part_of(key);
-    uint64_t hash = evidence_mix(evidence_mix(EVIDENCE_HASH_START, key), value);
-    hash = (hash ^ hash >> 32)
-           * EVIDENCE_HASH_START; /* or changes of two settings could cancel out */
+    const uint64_t hash = setting_hash(key, value);
     f->setup += part == PART_SETUP ? hash : 0;
     f->conditions += part == PART_CONDITIONS ? hash : 0;
 }
 
-static void add_tree(struct fingerprint *f, const char *path, const struct yaml *value)
+static void visit_tree(const char *path, const struct yaml *value, setting_visitor *visitor,
+                       void *context)
 {
     if (part_of(path) == PART_NONE)
         return; /* each variant would else walk through all variants */
     if (value->kind == YAML_SCALAR) {
-        fingerprint_add(f, path, value->text);
+        visitor(context, path, value->text);
         return;
     }
     for (uint32_t i = 0; i < value->count; i++) {
@@ -88,15 +93,25 @@ static void add_tree(struct fingerprint *f, const char *path, const struct yaml 
                             key->text);
         else
             (void) snprintf(inner, sizeof inner, "%s.%u", path, i);
-        add_tree(f, inner, value->entries[i].value);
+        visit_tree(inner, value->entries[i].value, visitor, context);
     }
+}
+
+void settings_visit(const struct yaml *map, setting_visitor *visitor, void *context)
+{
+    visit_tree("", map, visitor, context);
+}
+
+static void add_setting(void *context, const char *key, const char *value)
+{
+    fingerprint_add(context, key, value);
 }
 
 struct fingerprint fingerprint_of(const struct scenario *scenario)
 {
     struct fingerprint f = {0};
     if (scenario_tree(scenario) != NULL)
-        add_tree(&f, "", scenario_tree(scenario));
+        settings_visit(scenario_tree(scenario), add_setting, &f);
     return f;
 }
 

@@ -11,6 +11,15 @@ struct fingerprint fingerprint_of(const struct scenario *scenario);
 /* Adds a setting as `--set` writes it, for a scenario that cannot be read completely. */
 void fingerprint_add(struct fingerprint *f, const char *key, const char *value);
 
+/* For other fingerprints: sums of such hashes do not depend on the order of the settings. */
+uint64_t setting_hash(const char *key, const char *value);
+/* Calls the visitor for each single value below a map of settings, with its key as for `--set`. */
+struct yaml;
+typedef void setting_visitor(void *context, const char *key, const char *value);
+void settings_visit(const struct yaml *map, setting_visitor *visitor, void *context);
+/* Whether the key is the pattern, or lies below it. In the pattern, `*` is any one key. */
+bool key_lies_in(const char *path, const char *pattern);
+
 /* Whether the setting, as `--set` names it, is a condition. */
 bool is_condition(const char *key);
 

@@ -9,6 +9,7 @@
 #include "analysis/compare/earlier_harms.h"
 #include "analysis/store/stored_harms.h"
 #include "analysis/store/stored_run.h"
+#include "analysis/store/stored_untested.h"
 #include "scenarios/language/language.h"
 
 /* A database travels without the files of samples that its scenario names. They hardly matter for
@@ -41,8 +42,7 @@ struct gathering {
     struct contenders *into;
     struct failure *failure;
     struct run_rows rows[ROWS_COUNT];
-    struct arena arena;
-    struct group_facts *facts; /* by group */
+    struct stored_untested untested;
     struct source source;
     bool several_algorithms;
     struct document *document; /* of `source`; variants share it */
@@ -98,8 +98,8 @@ static void note_facts(struct gathering *g, const struct scenario *s, const stru
                      && scenario_natural_guard(s) == GUARD_QUORUM;
     for (uint32_t i = 0; i < s->expectation_count; i++)
         if (!s->expectations[i].sometimes) {
-            const char *text = builder_format(&g->arena, "%s", s->expectations[i].text);
-            (void) ARRAY_APPEND(&g->arena, facts->binding, facts->binding_count, text);
+            const char *text = builder_format(&g->into->arena, "%s", s->expectations[i].text);
+            (void) ARRAY_APPEND(&g->into->arena, facts->binding, facts->binding_count, text);
         }
 }
 
@@ -122,16 +122,16 @@ static bool begin_contender(struct gathering *g, const struct grouped_run *first
     struct scenario *s = read ? rebuild(g, first->group, &run, &c->fingerprint, &d) : NULL;
     if (s != NULL) {
         c->traits = traits_of(s);
-        note_facts(g, s, &c->traits, &g->facts[first->group]);
+        note_facts(g, s, &c->traits, &g->into->facts[first->group]);
     }
     if (group->drawn) { /* other seeds have other clusters */
         c->traits.tolerates = TOLERATES_UNKNOWN;
         c->traits.patience = 0;
         if (first->seed != g->groups->runs[0].seed) /* its draw does not compare with the first */
             c->fingerprint.conditions = g->into->all[0].fingerprint.conditions;
-        g->facts[first->group] = (struct group_facts){0};
+        g->into->facts[first->group] = (struct group_facts){0};
     }
-    const bool has_memory = c->runs != NULL && !d.out_of_memory && !g->arena.failed;
+    const bool has_memory = c->runs != NULL && !d.out_of_memory && !g->into->arena.failed;
     scenario_free(s);
     diagnostics_clear(&d);
     stored_run_free(&run);
@@ -155,10 +155,11 @@ static bool says_sometimes(const char *yaml, const char *expectation)
 
 /* The table does not say which expectations need to hold only in one run. Without the scenario's
  * plug-in, only its text is left to ask. */
-static bool is_binding(const struct gathering *g, uint32_t group, const char *expectation)
+bool contenders_is_binding(const struct contenders *c, const struct run_groups *groups,
+                           uint32_t group, const char *expectation)
 {
-    const char *const *texts = g->groups->groups[group].texts;
-    const struct group_facts *facts = &g->facts[group];
+    const char *const *texts = groups->groups[group].texts;
+    const struct group_facts *facts = &c->facts[group];
     for (size_t i = 0; i < facts->binding_count; i++)
         if (strcmp(facts->binding[i], expectation) == 0)
             return true;
@@ -175,7 +176,7 @@ static bool count_failed(struct gathering *g, const struct grouped_run *run, str
         const char *text = row_text(row, RUN_ROWS_TEXT);
         if (text == NULL)
             return false;
-        if (!is_binding(g, run->group, text))
+        if (!contenders_is_binding(g->into, g->groups, run->group, text))
             continue;
         if (failed->text == NULL)
             failed->text = strdup(text);
@@ -240,7 +241,7 @@ static bool add_run(struct gathering *g, const struct grouped_run *run)
     if (c->runs == NULL || !count_failed(g, run, &r))
         return failure_set(g->failure, "out of memory");
     /* Versions without lost_time knew no natural guards: they let a cut-off Raft leader write. */
-    if (isnan(r.of[READING_LOST_TIME]) && g->facts[run->group].guarded)
+    if (isnan(r.of[READING_LOST_TIME]) && g->into->facts[run->group].guarded)
         r.of[READING_TWO_WRITERS] = r.of[READING_STALE_WRITES] = r.of[READING_LOST_WRITES] = 0;
     struct harms harms;
     if (!find_harms(g, run, &r, end, &harms))
@@ -248,6 +249,12 @@ static bool add_run(struct gathering *g, const struct grouped_run *run)
     harms_add(&c->harms, &harms);
     struct scores *scores = &c->runs[c->run_count++];
     *scores = scores_from(&r, &harms, &c->traits);
+    const struct untested untested = stored_untested_next(&g->untested, run->id);
+    untested_add(&c->untested, &untested);
+    scores->run = run->id;
+    scores->of[SCORE_MISSED_ENTRY] = (double) untested.missed;
+    scores->of[SCORE_OPEN] = (double) untested.open;
+    scores->of[SCORE_ENDED_EARLY] = (double) untested.ended_early;
     if (g->into->preferred != NULL) {
         const double value = fmax(next_value(&g->rows[ROWS_PREFERRED], run->id), 0);
         scores->of[SCORE_PREFERRED] = g->into->preferred->less_is_better ? value : -value;
@@ -261,6 +268,7 @@ static bool read_runs(struct gathering *g, const char *prefer)
                 && open_rows(g, ROWS_FAULTS, RUN_ROWS_FAULTS, NULL)
                 && open_rows(g, ROWS_HARMS, RUN_ROWS_HARMS, NULL)
                 && open_rows(g, ROWS_FAILED, RUN_ROWS_FAILED, NULL)
+                && stored_untested_open(&g->untested, g->database, g->failure)
                 && (prefer == NULL || open_rows(g, ROWS_PREFERRED, RUN_ROWS_METRIC, prefer));
     for (unsigned i = 0; good && i < READING_COUNT; i++)
         good = open_rows(g, i, RUN_ROWS_METRIC, reading_metrics[i]);
@@ -268,7 +276,7 @@ static bool read_runs(struct gathering *g, const char *prefer)
         good = add_run(g, &g->groups->runs[i]);
     for (unsigned i = 0; i < ROWS_COUNT; i++)
         good = run_rows_close(&g->rows[i], g->failure) && good;
-    return good;
+    return stored_untested_close(&g->untested, g->failure) && good;
 }
 
 static bool read_preferred(struct gathering *g)
@@ -282,6 +290,7 @@ static bool read_preferred(struct gathering *g)
         c->preferred.value = less ? table_estimate(row) : -table_estimate(row);
         c->preferred.low = less ? row->low : -row->high;
         c->preferred.high = less ? row->high : -row->low;
+        c->preferred.at_least = row->at_least;
     }
     table_free(&table);
     return read;
@@ -306,8 +315,8 @@ bool contenders_read(struct database *database, const struct run_groups *groups,
     into->preferred = prefer == NULL ? NULL : &metric_infos[metric];
     into->all = calloc(room, sizeof *into->all);
     into->failed = calloc(room, sizeof *into->failed);
-    g.facts = arena_array(&g.arena, room, sizeof *g.facts);
-    bool good = into->all != NULL && into->failed != NULL && g.facts != NULL;
+    into->facts = arena_array(&into->arena, room, sizeof *into->facts);
+    bool good = into->all != NULL && into->failed != NULL && into->facts != NULL;
     if (good)
         into->count = groups->count;
     else
@@ -317,7 +326,6 @@ bool contenders_read(struct database *database, const struct run_groups *groups,
         if (into->all[i].runs != NULL)
             qsort(into->all[i].runs, into->all[i].run_count, sizeof(struct scores), by_seed);
     document_free(g.document);
-    arena_free(&g.arena);
     return good;
 }
 
@@ -341,5 +349,6 @@ void contenders_free(struct contenders *c)
     free(c->all);
     free(c->failed);
     arena_free(&c->handicaps.arena);
+    arena_free(&c->arena);
     *c = (struct contenders){0};
 }

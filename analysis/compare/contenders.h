@@ -12,6 +12,8 @@ struct failed_expectation {
     size_t runs;
 };
 
+struct group_facts;
+
 struct contenders {
     struct contender *all;             /* one for each group; they borrow its name */
     struct failed_expectation *failed; /* one for each group */
@@ -20,6 +22,8 @@ struct contenders {
     uint64_t limited;                    /* runs that a limit of events or memory ended */
     struct wording wording;
     struct handicaps handicaps; /* none if all groups have the same algorithm */
+    struct group_facts *facts;  /* one for each group */
+    struct arena arena;
 };
 
 /* `prefer` is the name of a metric, or NULL. False with *failure. Call contenders_free() in any
@@ -27,6 +31,10 @@ struct contenders {
 bool contenders_read(struct database *database, const struct run_groups *groups, const char *prefer,
                      struct contenders *contenders, struct failure *failure);
 void contenders_free(struct contenders *contenders);
+
+/* Whether each run of the group must meet an expectation with this text. */
+bool contenders_is_binding(const struct contenders *contenders, const struct run_groups *groups,
+                           uint32_t group, const char *expectation);
 
 /* What went wrong in the runs of each group, in a database of any version, or from logs. `harms`
  * has a place for each group. False with *failure. */

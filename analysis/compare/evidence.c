@@ -182,23 +182,26 @@ struct scores scores_from(const struct readings *r, const struct harms *harms,
     const bool two_writers = harms_have(harms, HARM_TWO_WRITERS);
     const double stale = !two_writers && t->fenced ? 0 : reading(r, READING_STALE_WRITES);
     const struct harm *lost = &harms->of[HARM_LOST_WRITES];
-    return (struct scores){.seed = r->seed,
-                           .of = {
-                               [SCORE_NO_LEADER] = reading(r, READING_AVAILABILITY) == 0,
-                               [SCORE_MISSED_FAULTS] = missed_share(r),
-                               [SCORE_LONGEST] = reading(r, READING_LONGEST),
-                               [SCORE_BROKEN] = harms_have(harms, HARM_BROKEN_PROMISE),
-                               [SCORE_STAYS_DOWN] = harms_have(harms, HARM_STAYS_DOWN),
-                               [SCORE_FAILED] = (double) r->failed_expectations,
-                               [SCORE_TWO_WRITERS] = harms->of[HARM_TWO_WRITERS].seconds,
-                               [SCORE_STALE_WRITES] = stale + reading(r, READING_STALE_LOCK_WRITES),
-                               [SCORE_LOST_WRITES] = t->interval > 0
-                                                         ? round(lost->seconds / t->interval)
-                                                         : (double) lost->count,
-                               [SCORE_OUTAGES] = harms_time_down(harms),
-                               [SCORE_CHANGES] = (double) harms->of[HARM_LEADER_CHANGES].count,
-                               [SCORE_MESSAGES] = reading(r, READING_MESSAGES),
-                           }};
+    return (struct scores){
+        .seed = r->seed,
+        .of = {
+            [SCORE_NO_LEADER] = reading(r, READING_AVAILABILITY) == 0,
+            [SCORE_MISSED_FAULTS] = missed_share(r),
+            [SCORE_LONGEST] = reading(r, READING_LONGEST),
+            [SCORE_BROKEN] = harms_have(harms, HARM_BROKEN_PROMISE),
+            [SCORE_STAYS_DOWN] = harms_have(harms, HARM_STAYS_DOWN),
+            [SCORE_FAILED] = (double) r->failed_expectations,
+            [SCORE_TWO_WRITERS] = harms->of[HARM_TWO_WRITERS].seconds,
+            [SCORE_STALE_WRITES] = stale + reading(r, READING_STALE_LOCK_WRITES),
+            [SCORE_LOST_WRITES]
+            = t->interval > 0 ? round(lost->seconds / t->interval) : (double) lost->count,
+            [SCORE_OUTAGES] = harms_time_down(harms),
+            [SCORE_CHANGES] = (double) harms->of[HARM_LEADER_CHANGES].count,
+            [SCORE_MESSAGES] = reading(r, READING_MESSAGES),
+            [SCORE_OVERLAP]
+            = fmax(reading(r, READING_TWO_WRITERS), harms->of[HARM_TWO_WRITERS].seconds),
+            [SCORE_DOUBLE_GRANTS] = reading(r, READING_DOUBLE_GRANTS),
+        }};
 }
 
 static struct readings readings_of(const struct run_record *record)

@@ -3,6 +3,7 @@
 #ifndef CONCLAVE_COMPARE_EVIDENCE_H
 #define CONCLAVE_COMPARE_EVIDENCE_H
 
+#include "analysis/base/untested.h"
 #include "analysis/harm/harms.h"
 #include "analysis/runner/run_one.h"
 
@@ -22,12 +23,18 @@ enum score {
     SCORE_CHANGES,   /* of the leader */
     SCORE_MESSAGES,  /* per second */
     SCORE_PREFERRED, /* the metric of --prefer, negated if more is better */
+    SCORE_OVERLAP,   /* SCORE_TWO_WRITERS with the brief overlaps */
+    SCORE_DOUBLE_GRANTS,
+    SCORE_MISSED_ENTRY, /* these three are 1 or 0, as in struct untested; only of stored runs */
+    SCORE_OPEN,
+    SCORE_ENDED_EARLY,
     SCORE_COUNT
 };
 
 struct scores {
     uint64_t seed;
     double of[SCORE_COUNT];
+    int64_t run; /* its id in the database; or 0 */
 };
 
 #define TOLERATES_UNKNOWN UINT32_MAX
@@ -70,10 +77,12 @@ struct contender {
     /* The metric of --prefer over all runs and its 95 % interval, negated if more is better. */
     struct {
         double value, low, high;
+        bool at_least; /* it is only a lower bound */
     } preferred;
-    /* judge() does not need these two. */
+    /* judge() does not need these three. */
     struct harms harms; /* of all runs */
     struct fingerprint fingerprint;
+    struct untested untested;
 };
 
 /* X(NAME, metric): the metrics from which scores are made. */
@@ -89,6 +98,7 @@ struct contender {
     X(STALE_WRITES, "stale_writes")                                                                \
     X(STALE_LOCK_WRITES, "stale_lock_writes")                                                      \
     X(LOST_WRITES, "lost_writes")                                                                  \
+    X(DOUBLE_GRANTS, "double_grants")                                                              \
     X(LOST_TIME, "lost_time") X(ELECTIONS, "elections") X(MESSAGES, "messages_per_second")
 #define READING_ENUM(name, metric) READING_##name,
 enum reading_id { READINGS(READING_ENUM) READING_COUNT };

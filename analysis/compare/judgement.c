@@ -110,6 +110,9 @@ static bool seems_better(const struct contest *c, const struct entry *a, const s
     const double x = a->mean[f], y = b->mean[f];
     const bool sizes_differ = a->contender->traits.nodes != b->contender->traits.nodes;
     const bool only_slower = is_only_faster(b->contender, a->contender);
+    if (f == SCORE_PREFERRED && a->contender->preferred.at_least
+        && a->mean[SCORE_OPEN] > b->mean[SCORE_OPEN])
+        return false;
     if (f == SCORE_PREFERRED)
         return y - x > PREFERRED_TIE * fmax(fabs(x), fabs(y));
     if (f == SCORE_LOST_WRITES && !a->contender->traits.replicates)

@@ -7,8 +7,8 @@
 
 #include "analysis/base/array.h"
 #include "analysis/compare/chance.h"
+#include "analysis/compare/gaps.h"
 #include "analysis/compare/table.h"
-#include "analysis/store/stored_ends.h"
 #include "analysis/store/stored_overlap.h"
 #include "sim/assert.h"
 
@@ -20,7 +20,6 @@ static const char *const usual[] = {"safety_violations",   "effective_split_brai
                                     "client_availability", "write_outage.max",
                                     "elections",           "needless_elections"};
 #define USUAL_COUNT ((unsigned) (sizeof usual / sizeof *usual))
-#define RULE_COUNT 3u /* figures that count whatever metrics the user names */
 
 /* ---- Reading --------------------------------------------------------------------------------- */
 
@@ -34,20 +33,6 @@ static uint32_t variant_of(const void *context, int64_t run)
     const struct side *s = context;
     const uint32_t group = groups_of(&s->regression->groups[s->side], run);
     return group == GROUP_NONE || s->side == SIDE_NEW ? group : s->regression->successors[group];
-}
-
-static void take_end(void *context, struct stored_end end)
-{
-    const struct side *s = context;
-    const uint32_t variant = variant_of(s, end.run);
-    if (variant == GROUP_NONE)
-        return;
-    struct regression_runs *runs = &s->regression->variants[variant].runs[s->side];
-    runs->early += end.early;
-    if (end.early)
-        runs->early_run = end.run;
-    else if (end.duration_ns > runs->duration_ns)
-        runs->duration_ns = end.duration_ns;
 }
 
 /* One metric of one variant in both databases. */
@@ -146,6 +131,14 @@ static double mean_of(const struct table_row *row)
     return row->count == 0 ? (double) NAN : sum / (double) row->count;
 }
 
+static double open_share(const struct table_row *row)
+{
+    size_t open = 0;
+    for (size_t i = 0; i < row->count; i++)
+        open += row->values[i].open;
+    return open == 0 ? 0 : (double) open / (double) row->count;
+}
+
 /* An availability that falls from 99.9 % to 91 % is not within 10 %: the lost share counts. */
 static enum shift shift_of(const struct metric_info *metric, double old, double new,
                            double tolerance)
@@ -164,6 +157,7 @@ static struct regression_figure figure_of(const struct pairing *p)
     struct regression_figure f = {.name = p->metric->name,
                                   .unit = p->metric->unit,
                                   .means = {mean_of(old), mean_of(new)},
+                                  .open = {open_share(old), open_share(new)},
                                   .chance = (double) NAN,
                                   .shift = SHIFT_NOT_COMPARED,
                                   .worst_run = new->worst.run};
@@ -180,22 +174,20 @@ static struct regression_figure figure_of(const struct pairing *p)
     return f;
 }
 
-/* The first figure of a name stays. */
-static void add_figure(struct regression_variant *v, struct regression_figure figure)
+void regression_add(struct regression *r, struct regression_variant *v,
+                    struct regression_figure figure)
 {
     for (unsigned i = 0; i < v->figure_count; i++)
         if (strcmp(v->figures[i].name, figure.name) == 0)
             return;
-    v->figures[v->figure_count++] = figure;
+    (void) ARRAY_APPEND(&r->arena, v->figures, v->figure_count, figure);
 }
 
-static void add_failure(struct regression_variant *v, struct regression_figure figure,
-                        const char *reason)
+void regression_decide(struct regression_figure *f, enum shift shift, const char *reason)
 {
-    figure.shift = SHIFT_WORSE;
-    figure.chance = (double) NAN;
-    figure.reason = reason;
-    add_figure(v, figure);
+    f->shift = shift;
+    f->chance = (double) NAN;
+    f->reason = reason;
 }
 
 static bool judge_metric(const struct pairing *p, struct failure *failure)
@@ -216,67 +208,23 @@ static bool judge_metric(const struct pairing *p, struct failure *failure)
             return failure_set(failure, "out of memory");
     }
     if (named || p->rows[SIDE_OLD]->count > 0)
-        add_figure(p->variant, figure_of(p));
+        regression_add(p->regression, p->variant, figure_of(p));
     return true;
 }
 
-/* ---- Rules that always hold ------------------------------------------------------------------ */
-
+/* One run proves that a promise can break. */
 static bool judge_promises(const struct pairing *p, struct failure *failure)
 {
     (void) failure;
-    if (p->rows[SIDE_NEW]->above_zero > 0 && p->rows[SIDE_OLD]->above_zero == 0)
-        add_failure(p->variant, figure_of(p), "a promise is broken, and was not before");
-    return true;
-}
-
-/* Takes the rows of `availability`, and turns each value into 1 if nobody ever led, else 0. */
-static bool judge_leaderless(const struct pairing *p, struct failure *failure)
-{
-    static const struct metric_info share
-        = {.name = "runs_without_leader", .unit = UNIT_RATIO, .less_is_better = true};
-    struct regression_runs *runs = p->variant->runs;
-    struct pairing shares = *p;
-    (void) failure;
-    shares.metric = &share;
-    for (unsigned side = 0; side < SIDE_COUNT; side++) {
-        struct table_row *row = p->rows[side];
-        runs[side].leaderless = row->count - row->above_zero;
-        for (size_t i = 0; i < row->count; i++)
-            row->values[i].value = row->values[i].value > 0 ? 0 : 1;
+    if (p->rows[SIDE_NEW]->above_zero > 0 && p->rows[SIDE_OLD]->above_zero == 0) {
+        struct regression_figure f = figure_of(p);
+        regression_decide(&f, SHIFT_WORSE, "a promise is broken, and was not before");
+        regression_add(p->regression, p->variant, f);
     }
-    if (runs[SIDE_NEW].leaderless == runs[SIDE_NEW].count
-        && runs[SIDE_OLD].leaderless < runs[SIDE_OLD].count)
-        add_failure(p->variant, figure_of(&shares), "no run elects a leader");
-    else if (runs[SIDE_OLD].leaderless + runs[SIDE_NEW].leaderless > 0)
-        add_figure(p->variant, figure_of(&shares));
     return true;
-}
-
-static double share_of(uint64_t some, const struct regression_runs *runs)
-{
-    return runs->count == 0 ? (double) NAN : (double) some / (double) runs->count;
-}
-
-static void judge_ends(struct regression_variant *v)
-{
-    const struct regression_runs *old = &v->runs[SIDE_OLD], *new = &v->runs[SIDE_NEW];
-    const struct regression_figure f
-        = {.name = "runs_ended_early",
-           .unit = UNIT_RATIO,
-           .means = {share_of(old->early, old), share_of(new->early, new)},
-           .worst_run = new->early_run};
-    if (new->early > 0 && old->early == 0)
-        add_failure(v, f, "runs end early, and did not before");
 }
 
 /* ---- The result ------------------------------------------------------------------------------ */
-
-/* The share of runs that meet no faults, and so look good in most figures. */
-static double idle_share(const struct regression_runs *runs)
-{
-    return share_of(runs->leaderless > runs->early ? runs->leaderless : runs->early, runs);
-}
 
 /* Whether the figure of the old runs may be too high only because of their version. */
 static bool was_corrected(const struct regression *r, const struct regression_variant *v,
@@ -288,28 +236,51 @@ static bool was_corrected(const struct regression *r, const struct regression_va
         overstates[side] = version_overstates_writers(group->texts[GROUP_VERSION]);
     }
     return overstates[SIDE_OLD] && !overstates[SIDE_NEW]
-           && strcmp(metric, "effective_split_brain_time") == 0;
+           && (strcmp(metric, "effective_split_brain_time") == 0
+               || strcmp(metric, "runs_with_two_writers") == 0);
+}
+
+/* Why the figure may only seem better; or NULL. */
+static const char *doubt_of_gain(const struct regression *r, const struct regression_variant *v,
+                                 const struct regression_figure *f)
+{
+    if (v->difference != NULL)
+        return "the trial differs";
+    if (v->is_flattered)
+        return "more runs did not test everything";
+    if (f->open[SIDE_NEW] > 0)
+        return "the new figure is only a lower bound";
+    return was_corrected(r, v, f->name) ? "the versions measure it differently" : NULL;
+}
+
+/* Why it may only seem worse; or NULL. */
+static const char *doubt_of_loss(const struct regression_variant *v,
+                                 const struct regression_figure *f)
+{
+    const struct regression_runs *old = &v->runs[SIDE_OLD];
+    if (old->leaderless == old->count)
+        return "no old run elected a leader";
+    const bool has_recovered = f->open[SIDE_OLD] > 0.5 && f->open[SIDE_NEW] == 0;
+    return has_recovered ? "the old figure is only a lower bound" : NULL;
 }
 
 static void conclude(const struct regression *r, const struct regression_variant *v,
                      struct regression_figure *f)
 {
-    const struct regression_runs *old = &v->runs[SIDE_OLD], *new = &v->runs[SIDE_NEW];
     if (f->reason != NULL || f->shift == SHIFT_SAME)
         return;
     sim_assert(r->tests > 0);
-    if (f->shift == SHIFT_BETTER && idle_share(new) > idle_share(old)) {
-        f->shift = SHIFT_NOT_COMPARED;
-        f->reason = "more runs have no leader or end early";
-    } else if (f->shift == SHIFT_WORSE && old->leaderless == old->count) {
-        f->shift = SHIFT_NOT_COMPARED;
-        f->reason = "no old run elected a leader";
-    } else if (f->chance > CHANCE_ALLOWED / r->tests) {
-        f->shift = f->shift == SHIFT_WORSE ? SHIFT_UNCLEAR : SHIFT_SAME;
-    } else if (f->shift == SHIFT_BETTER && was_corrected(r, v, f->name)) {
-        f->shift = SHIFT_NOT_COMPARED;
-        f->reason = "the versions measure it differently";
+    const bool may_be_chance = f->chance > CHANCE_ALLOWED / r->tests;
+    const bool is_small = f->is_share && !regression_share_grew(f);
+    if (may_be_chance && (f->shift == SHIFT_BETTER || is_small)) {
+        f->shift = SHIFT_SAME;
+        return;
     }
+    f->reason = f->shift == SHIFT_BETTER ? doubt_of_gain(r, v, f) : doubt_of_loss(v, f);
+    if (f->reason != NULL)
+        f->shift = SHIFT_NOT_COMPARED;
+    else if (may_be_chance)
+        f->shift = SHIFT_UNCLEAR;
 }
 
 static void conclude_all(struct regression *r)
@@ -324,26 +295,34 @@ static void conclude_all(struct regression *r)
         }
 }
 
+static bool note_runs(struct regression *r, struct regression_variant *v, struct failure *failure)
+{
+    for (unsigned side = 0; side < SIDE_COUNT; side++)
+        if (v->runs[side].group != GROUP_NONE)
+            v->runs[side].leaderless = contender_runs_with(
+                &r->contenders[side].all[v->runs[side].group], SCORE_NO_LEADER);
+    const struct gap gap
+        = {v->label, r->contenders[SIDE_NEW].all[v->runs[SIDE_NEW].group].untested};
+    v->untested = gaps_words(&r->arena, &gap, 1, UNTESTED_ALL);
+    return regression_compare_trials(r, v, failure);
+}
+
 static bool judge_all(struct regression *r, struct failure *failure)
 {
     const bool named = r->request.metric_count > 0;
     const unsigned count = named ? r->request.metric_count : USUAL_COUNT;
-    for (unsigned side = 0; side < SIDE_COUNT; side++)
-        if (!stored_ends_each(r->databases[side], take_end, &(struct side){r, side}, failure))
-            return false;
-    for (uint32_t i = 0; i < r->variant_count; i++) {
-        struct regression_variant *v = &r->variants[i];
-        v->figures = calloc((size_t) count + RULE_COUNT, sizeof *v->figures);
-        if (v->figures == NULL)
-            return failure_set(failure, "out of memory");
-        judge_ends(v);
-    }
-    bool good = each_variant(r, "client_availability", note_clients, failure)
-                && each_variant(r, "availability", judge_leaderless, failure)
-                && each_variant(r, "safety_violations", judge_promises, failure);
+    bool good = true;
+    for (unsigned side = 0; good && side < SIDE_COUNT; side++)
+        good = contenders_read(r->databases[side], &r->groups[side], NULL, &r->contenders[side],
+                               failure);
+    for (uint32_t i = 0; good && i < r->variant_count; i++)
+        good = note_runs(r, &r->variants[i], failure);
+    good = good && regression_judge_shares(r, failure)
+           && each_variant(r, "client_availability", note_clients, failure)
+           && each_variant(r, "safety_violations", judge_promises, failure);
     for (unsigned i = 0; good && i < count; i++)
         good = each_variant(r, named ? r->request.metrics[i] : usual[i], judge_metric, failure);
-    return good;
+    return good && arena_check(&r->arena, failure);
 }
 
 bool regression_read(struct regression *r, const struct regression_request *request,
@@ -364,14 +343,26 @@ bool regression_read(struct regression *r, const struct regression_request *requ
     return true;
 }
 
+bool regression_is_undecided(const struct regression *r)
+{
+    for (uint32_t i = 0; i < r->variant_count; i++)
+        if (*r->variants[i].untested != '\0')
+            return true;
+    return r->shifts[SHIFT_UNCLEAR] + r->shifts[SHIFT_NOT_COMPARED] > 0;
+}
+
+bool regression_passed(const struct regression *r)
+{
+    return r->shifts[SHIFT_WORSE] == 0 && !(r->request.strict && regression_is_undecided(r));
+}
+
 void regression_close(struct regression *r)
 {
-    for (uint32_t i = 0; i < r->variant_count; i++) {
-        free(r->variants[i].figures);
-    }
+    arena_free(&r->arena);
     free(r->variants);
     free(r->successors);
     for (unsigned side = 0; side < SIDE_COUNT; side++) {
+        contenders_free(&r->contenders[side]);
         groups_free(&r->groups[side]);
         database_close(r->databases[side]);
     }

@@ -1,10 +1,11 @@
 /* Compares the runs of a new database with those of an old one: what got better, and what got
- * worse? regression_match.c finds the pairs of variants, regression.c judges them, and
- * regression_write.c writes the result. */
+ * worse? regression_match.c finds the pairs of variants, regression_trial.c checks that they met
+ * the same trial, regression.c and regression_shares.c judge them, and regression_write.c writes
+ * the result. */
 #ifndef CONCLAVE_COMPARE_REGRESSION_H
 #define CONCLAVE_COMPARE_REGRESSION_H
 
-#include "analysis/compare/groups.h"
+#include "analysis/compare/contenders.h"
 #include "scenarios/language/text/arena.h"
 #include "sim/metrics.h"
 
@@ -18,6 +19,7 @@ struct regression_request {
     const char *const *metrics;
     unsigned metric_count; /* 0: safety, outages and elections */
     double tolerance;      /* a share of the old figure */
+    bool strict;           /* what was not tested, or cannot be told, fails */
 };
 
 enum shift {
@@ -34,6 +36,8 @@ struct regression_figure {
     const char *name;
     enum metric_unit unit;
     double means[SIDE_COUNT]; /* over the runs; NAN: no run has a value */
+    double open[SIDE_COUNT];  /* share of the runs whose value is only a lower bound */
+    bool is_share;            /* of the runs, and no metric */
     double chance;            /* that equal settings differ so much; NAN: not tested */
     enum shift shift;
     const char *reason; /* if a rule decided instead of the test; or NULL */
@@ -43,23 +47,26 @@ struct regression_figure {
 /* A variant's runs in one database. */
 struct regression_runs {
     uint32_t group; /* GROUP_NONE: the old database lacks the variant */
-    uint64_t count, early, leaderless;
-    int64_t early_run;   /* one that ended early */
-    int64_t duration_ns; /* of the longest complete run */
+    uint64_t count, leaderless;
     bool has_clients;
 };
 
 struct regression_variant {
     const char *label; /* scenario and variant, without control characters */
     struct regression_runs runs[SIDE_COUNT];
-    struct regression_figure *figures; /* owned */
+    struct regression_figure *figures;
     unsigned figure_count;
+    const char *untested;   /* by the new runs, in sentences; or "" */
+    const char *difference; /* between the trials, as "`faults` and `workload`"; or NULL */
+    bool is_flattered;      /* more of the new runs than before did not test everything */
 };
 
 struct regression {
     struct regression_request request; /* its texts are borrowed */
     struct database *databases[SIDE_COUNT];
     struct run_groups groups[SIDE_COUNT];
+    struct contenders contenders[SIDE_COUNT];
+    struct arena arena;                  /* for the figures and texts of the variants */
     struct regression_variant *variants; /* one for each group of the new database */
     uint32_t variant_count;
     uint32_t *successors;         /* the variant of each group of the old database */
@@ -73,13 +80,33 @@ bool regression_read(struct regression *r, const struct regression_request *requ
                      struct failure *failure);
 void regression_close(struct regression *r);
 
-/* For regression_read(): makes `variants` and `successors` from the groups. */
+/* Whether a figure is unclear or not compared, or the new runs did not test everything. */
+bool regression_is_undecided(const struct regression *r);
+bool regression_passed(const struct regression *r);
+
+/* ---- For regression_read() ------------------------------------------------------------------- */
+
+/* Makes `variants` and `successors` from the groups. */
 bool regression_match(struct regression *r, struct failure *failure);
+/* Sets the variant's `difference`. */
+bool regression_compare_trials(struct regression *r, struct regression_variant *v,
+                               struct failure *failure);
+/* Adds the shares of runs to the figures of all variants, and sets `is_flattered`. */
+bool regression_judge_shares(struct regression *r, struct failure *failure);
+/* Whether the share grew by more than the usual tolerance. */
+bool regression_share_grew(const struct regression_figure *f);
+/* The first figure of a name stays. */
+void regression_add(struct regression *r, struct regression_variant *v,
+                    struct regression_figure figure);
+/* Lets a rule decide instead of the test. */
+void regression_decide(struct regression_figure *f, enum shift shift, const char *reason);
+
+/* ---- The result ------------------------------------------------------------------------------ */
 
 /* The writers keep their texts in the arena. If it fails, their output is incomplete. */
 void regression_write_text(const struct regression *r, bool markdown, struct arena *arena,
                            FILE *out);
-void regression_write_json(const struct regression *r, FILE *out);
+void regression_write_json(const struct regression *r, struct arena *arena, FILE *out);
 /* A test case for each figure. */
 void regression_write_junit(const struct regression *r, struct arena *arena, FILE *out);
 

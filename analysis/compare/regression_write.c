@@ -4,6 +4,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "analysis/base/array.h"
 #include "analysis/base/builder.h"
 #include "analysis/base/grid.h"
 #include "analysis/base/json.h"
@@ -11,10 +12,10 @@
 #include "analysis/base/markdown.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/shell.h"
+#include "analysis/compare/gaps.h"
 #include "analysis/compare/regression.h"
 
-#define SENTENCE_MAX 256
-#define NOTES_MAX 5
+#define VARIANTS_MAX 3u /* that get a note about their trial */
 #define FEW_RUNS 10u
 
 static const struct {
@@ -30,8 +31,9 @@ static const struct {
 /* ---- Sentences ------------------------------------------------------------------------------- */
 
 struct answer {
-    char sentence[SENTENCE_MAX];
-    const char *notes[NOTES_MAX]; /* limits of the comparison */
+    const char *sentence;
+    struct arena *arena;
+    const char **notes; /* limits of the comparison */
     unsigned note_count;
 };
 
@@ -50,51 +52,91 @@ static bool versions_differ(const struct regression *r, const struct regression_
     return length != strcspn(new, "+") || strncmp(old, new, length) != 0;
 }
 
+static void add_note(struct answer *a, const char *note)
+{
+    if (*note != '\0')
+        (void) ARRAY_APPEND(a->arena, a->notes, a->note_count, note);
+}
+
+static void note_untested(const struct regression *r, struct answer *a)
+{
+    struct gap *gaps = arena_array(a->arena, r->variant_count, sizeof *gaps);
+    if (gaps == NULL)
+        return;
+    for (uint32_t i = 0; i < r->variant_count; i++)
+        gaps[i] = (struct gap){r->contenders[SIDE_NEW].all[i].name,
+                               r->contenders[SIDE_NEW].all[i].untested};
+    add_note(a, gaps_words(a->arena, gaps, r->variant_count, UNTESTED_ALL));
+}
+
+static void note_differences(const struct regression *r, struct answer *a)
+{
+    const char *told[VARIANTS_MAX];
+    unsigned count = 0;
+    for (uint32_t i = 0; i < r->variant_count && count < VARIANTS_MAX; i++) {
+        const char *difference = r->variants[i].difference;
+        uint32_t alike = 0;
+        bool is_new = difference != NULL;
+        for (unsigned k = 0; is_new && k < count; k++)
+            is_new = strcmp(told[k], difference) != 0;
+        if (!is_new)
+            continue;
+        told[count++] = difference;
+        for (const struct regression_variant *v = r->variants; v < r->variants + r->variant_count;
+             v++)
+            alike += v->difference != NULL && strcmp(v->difference, difference) == 0;
+        const char *whose
+            = alike == r->variant_count ? ""
+              : alike == 1 ? builder_format(a->arena, " of %s", r->contenders[SIDE_NEW].all[i].name)
+                           : builder_format(a->arena, " of %u variants", alike);
+        add_note(a, builder_format(a->arena,
+                                   "The old and the new runs%s differ in %s, so no figure counts "
+                                   "as better.",
+                                   whose, difference));
+    }
+}
+
 static void add_notes(const struct regression *r, struct answer *a)
 {
-    bool few = false, versions = false, lengths = false, dead = false;
+    bool few = false, versions = false;
     for (uint32_t i = 0; i < r->variant_count; i++) {
         const struct regression_runs *old = &r->variants[i].runs[SIDE_OLD],
                                      *new = &r->variants[i].runs[SIDE_NEW];
-        dead |= new->leaderless == new->count;
         if (old->group == GROUP_NONE)
             continue;
         few |= old->count < FEW_RUNS || new->count < FEW_RUNS;
         versions |= versions_differ(r, &r->variants[i]);
-        lengths |= old->duration_ns != new->duration_ns;
     }
-    if (dead)
-        a->notes[a->note_count++] = "A variant elects a leader in none of its new runs.";
+    note_untested(r, a);
+    note_differences(r, a);
     if (few)
-        a->notes[a->note_count++]
-            = "There are too few runs to tell most differences from chance; use about 100 seeds.";
+        add_note(
+            a, "There are too few runs to tell most differences from chance; use about 100 seeds.");
     else if (r->shifts[SHIFT_UNCLEAR] > 0)
-        a->notes[a->note_count++]
-            = "There are too few runs to tell some differences from chance; use more seeds.";
+        add_note(a, "There are too few runs to tell some differences from chance; use more seeds.");
     if (versions)
-        a->notes[a->note_count++] = "Different versions of Conclave made the runs, so a corrected "
-                                    "model can cause a difference.";
-    if (lengths)
-        a->notes[a->note_count++]
-            = "The old and the new runs differ in length, which changes counts, sums and shares.";
+        add_note(a, "Different versions of Conclave made the runs, so a corrected model can cause "
+                    "a difference.");
     if (r->variant_count > r->groups[SIDE_OLD].count)
-        a->notes[a->note_count++]
-            = "A variant without old runs fails only if it breaks a promise or ends early.";
+        add_note(a,
+                 "A variant without old runs is worse only if it breaks a promise or ends early.");
 }
 
-static struct answer answer_of(const struct regression *r)
+static struct answer answer_of(const struct regression *r, struct arena *arena)
 {
-    struct answer a = {.note_count = 0};
+    struct answer a = {.arena = arena};
     const unsigned worse = r->shifts[SHIFT_WORSE], unclear = r->shifts[SHIFT_UNCLEAR],
-                   all = compared_count(r);
-    (void) snprintf(a.sentence, sizeof a.sentence,
-                    "%s: of %u %s, %u got worse%s and %u got better (tolerance %g %%).",
-                    worse > 0                 ? "Regression"
-                    : unclear > 0 || all == 0 ? "Cannot tell"
-                                              : "No regression found",
-                    all, plural(all, "figure", "figures"), worse,
-                    unclear > 0 ? phrase_format(", %u may be worse", unclear).text : "",
-                    r->shifts[SHIFT_BETTER], 100 * r->request.tolerance);
+                   left_out = r->shifts[SHIFT_NOT_COMPARED], all = compared_count(r);
+    a.sentence = builder_format(
+        arena, "%s: of %u %s, %u got worse%s and %u got better%s (tolerance %g %%).",
+        worse > 0                                ? "Regression"
+        : regression_is_undecided(r) || all == 0 ? "Cannot tell"
+                                                 : "No regression found",
+        all, plural(all, "figure", "figures"), worse,
+        unclear > 0 ? phrase_format(", %u may be worse", unclear).text : "",
+        r->shifts[SHIFT_BETTER],
+        left_out > 0 ? phrase_format("; %u more cannot be compared", left_out).text : "",
+        100 * r->request.tolerance);
     add_notes(r, &a);
     return a;
 }
@@ -105,7 +147,8 @@ static struct phrase mean_of(const struct regression_figure *f, enum regression_
 {
     if (f->unit == UNIT_COUNT && f->means[side] < 0.01) /* one in 1000 runs is not "0.00" */
         return phrase_format("%.2g", f->means[side]);
-    return isnan(f->means[side]) ? phrase_format("-") : phrase_metric(f->unit, f->means[side]);
+    return isnan(f->means[side]) ? phrase_format("-")
+                                 : figure_text(f->unit, f->means[side], f->open[side] > 0);
 }
 
 static const char *change_of(const struct regression_figure *f, struct arena *arena)
@@ -123,7 +166,7 @@ static const char *change_of(const struct regression_figure *f, struct arena *ar
 /* Of the usual figures, people see only those that changed. */
 static bool is_shown(const struct regression *r, const struct regression_figure *f)
 {
-    return f->shift != SHIFT_SAME || r->request.metric_count > 0;
+    return f->shift != SHIFT_SAME || (r->request.metric_count > 0 && !f->is_share);
 }
 
 /* Ends the line with a variant's label. Returns whether a table must follow. */
@@ -164,10 +207,16 @@ static void write_figures(const struct regression *r, const struct regression_va
 void regression_write_text(const struct regression *r, bool markdown, struct arena *arena,
                            FILE *out)
 {
-    const struct answer a = answer_of(r);
+    const struct answer a = answer_of(r, arena);
     fprintf(out, markdown ? "**%s**\n" : "%s\n", a.sentence);
-    for (unsigned i = 0; i < a.note_count; i++)
-        fprintf(out, markdown ? "\n%s\n" : "%s\n", a.notes[i]);
+    for (unsigned i = 0; i < a.note_count; i++) {
+        fputs(markdown ? "\n" : "", out);
+        if (markdown)
+            markdown_escape(out, a.notes[i]);
+        else
+            fputs(a.notes[i], out);
+        fputc('\n', out);
+    }
     for (uint32_t i = 0; i < r->variant_count; i++) {
         fputs(markdown ? "\n#### " : "\n", out);
         if (markdown)
@@ -193,12 +242,12 @@ static void write_json_figure(struct json *j, const struct regression_figure *f)
     json_end(j, '}');
 }
 
-void regression_write_json(const struct regression *r, FILE *out)
+void regression_write_json(const struct regression *r, struct arena *arena, FILE *out)
 {
-    const struct answer a = answer_of(r);
+    const struct answer a = answer_of(r, arena);
     struct json j = {.out = out};
     json_begin(&j, NULL, '{');
-    json_bool(&j, "passed", r->shifts[SHIFT_WORSE] == 0);
+    json_bool(&j, "passed", regression_passed(r));
     json_text(&j, "verdict", a.sentence);
     json_begin(&j, "notes", '[');
     for (unsigned i = 0; i < a.note_count; i++)
@@ -214,6 +263,8 @@ void regression_write_json(const struct regression *r, FILE *out)
         json_text(&j, "variant", r->groups[SIDE_NEW].groups[i].texts[GROUP_VARIANT]);
         json_unsigned(&j, "old_runs", v->runs[SIDE_OLD].count);
         json_unsigned(&j, "new_runs", v->runs[SIDE_NEW].count);
+        json_text(&j, "difference", v->difference);
+        untested_put(&j, &r->contenders[SIDE_NEW].all[i].untested);
         json_begin(&j, "figures", '[');
         for (unsigned k = 0; k < v->figure_count; k++)
             write_json_figure(&j, &v->figures[k]);
@@ -226,9 +277,10 @@ void regression_write_json(const struct regression *r, FILE *out)
 
 /* ---- JUnit ----------------------------------------------------------------------------------- */
 
-static void write_case(const struct regression *r, const struct regression_variant *v,
-                       const struct regression_figure *f, struct arena *arena, FILE *out)
+static void add_case(const struct regression *r, const struct regression_variant *v,
+                     const struct regression_figure *f, struct junit *tests)
 {
+    struct arena *arena = tests->arena;
     struct builder command;
     FILE *words = builder_open(&command, arena);
     fputs("conclave replay", words);
@@ -238,20 +290,25 @@ static void write_case(const struct regression *r, const struct regression_varia
         = builder_format(arena, "%s: %s was %s, and is %s (%s)", shifts[f->shift].words, f->name,
                          mean_of(f, SIDE_OLD).text, mean_of(f, SIDE_NEW).text, change_of(f, arena));
     const bool undecided = f->shift == SHIFT_UNCLEAR || f->shift == SHIFT_NOT_COMPARED;
-    junit_add(out, &(struct junit_case){.classname = v->label,
-                                        .name = f->name,
-                                        .failure = f->shift == SHIFT_WORSE ? message : NULL,
-                                        .skipped = undecided ? message : NULL,
-                                        .detail = message,
-                                        .command = builder_close(&command)});
+    const char *replay = builder_close(&command);
+    junit_add(tests, (struct junit_case){.classname = v->label,
+                                         .name = f->name,
+                                         .failure = f->shift == SHIFT_WORSE ? message : NULL,
+                                         .skipped = undecided ? message : NULL,
+                                         .command = f->worst_run > 0 ? replay : NULL});
 }
 
 void regression_write_junit(const struct regression *r, struct arena *arena, FILE *out)
 {
-    junit_begin(out, "regressions", compared_count(r) + r->shifts[SHIFT_NOT_COMPARED],
-                r->shifts[SHIFT_WORSE], 0);
-    for (uint32_t i = 0; i < r->variant_count; i++)
-        for (unsigned k = 0; k < r->variants[i].figure_count; k++)
-            write_case(r, &r->variants[i], &r->variants[i].figures[k], arena, out);
-    junit_end(out);
+    struct junit tests = {.arena = arena, .strict = r->request.strict};
+    for (const struct regression_variant *v = r->variants; v < r->variants + r->variant_count;
+         v++) {
+        if (*v->untested != '\0')
+            junit_add(&tests, (struct junit_case){.classname = v->label,
+                                                  .name = JUNIT_UNTESTED,
+                                                  .skipped = v->untested});
+        for (unsigned k = 0; k < v->figure_count; k++)
+            add_case(r, v, &v->figures[k], &tests);
+    }
+    junit_write(&tests, "regressions", out);
 }

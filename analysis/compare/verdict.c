@@ -6,6 +6,7 @@
 #include "analysis/base/builder.h"
 #include "analysis/compare/conditions.h"
 #include "analysis/compare/curve_sentences.h"
+#include "analysis/compare/gaps.h"
 #include "analysis/compare/sentences.h"
 #include "analysis/store/stored_advice.h"
 
@@ -96,17 +97,59 @@ static void add_doubts(const struct run_groups *groups, const struct contenders 
     }
 }
 
+static void refuse(const char *obstacle, struct arena *arena, struct verdict *v)
+{
+    v->headline = "This database has no single answer";
+    v->text = v->rest = builder_format(arena, "%s: %s.", v->headline, obstacle);
+}
+
+/* A variant that a fault has missed looks better than it is. */
+static bool wins_by_missing(const struct contenders *c, const struct judgement *j)
+{
+    if (j->ruling != RULING_WINNER || variation_of(c->all, c->count) != VARIES_SETUP)
+        return false;
+    const double own = contender_mean(&c->all[j->best], SCORE_MISSED_ENTRY);
+    for (size_t i = 0; i < c->count; i++)
+        if (own > contender_mean(&c->all[i], SCORE_MISSED_ENTRY) + JUDGEMENT_TIE)
+            return true;
+    return false;
+}
+
+static void tell_untested(const struct contenders *c, struct arena *arena, struct verdict *v)
+{
+    struct gap *gaps = arena_array(arena, c->count + 1, sizeof *gaps);
+    if (gaps == NULL)
+        return;
+    for (size_t i = 0; i < c->count; i++)
+        gaps[i] = (struct gap){c->all[i].name, c->all[i].untested};
+    const char *words = gaps_words(arena, gaps, c->count, GAPS_FIRST);
+    if (*words == '\0')
+        return;
+    v->untested = words;
+    v->text = builder_format(arena, "%s %s", words, v->text);
+    v->rest = builder_format(arena, "%s%s%s", words, *v->rest == '\0' ? "" : " ", v->rest);
+    if (v->opening != NULL)
+        v->opening = builder_format(arena, "%s %s", words, v->opening);
+    if (v->ruling == VERDICT_CHOOSE && c->all[v->choice].untested.missed > 0)
+        v->ruling = VERDICT_RESERVED;
+}
+
 static void judge_variants(const struct run_groups *groups, const struct contenders *c,
                            const char *baseline, struct arena *arena, struct verdict *v)
 {
     const char *obstacle = find_obstacle(groups, c);
     if (obstacle != NULL) {
-        v->headline = "This database has no single answer";
-        v->text = v->rest = builder_format(arena, "%s: %s.", v->headline, obstacle);
+        refuse(obstacle, arena, v);
         return;
     }
     struct judgement judgement;
-    if (judge_all(c, &judgement)) {
+    if (!judge_all(c, &judgement)) {
+        arena->failed = true;
+    } else if (wins_by_missing(c, &judgement)) {
+        refuse(builder_format(arena, "%s does best, but it met fewer faults than another variant",
+                              c->all[judgement.best].name),
+               arena, v);
+    } else {
         struct builder b;
         const uint32_t today = group_named(groups, baseline);
         const struct headline h = sentences_write(builder_open(&b, arena), arena, c, &judgement,
@@ -122,8 +165,6 @@ static void judge_variants(const struct run_groups *groups, const struct contend
         }
         tell_curves(groups, c, arena, v);
         add_doubts(groups, c, arena, v);
-    } else {
-        arena->failed = true;
     }
     judgement_free(&judgement);
 }
@@ -177,8 +218,11 @@ bool verdict_read(struct database *database, const struct run_groups *groups, co
     for (size_t i = 0; harms != NULL && i < contenders.count; i++)
         harms[i] = contenders.all[i].harms;
     v->harms = harms;
-    if (good && v->text == NULL)
+    if (good && v->text == NULL) {
         judge_variants(groups, &contenders, baseline, arena, v);
+        if (!arena->failed)
+            tell_untested(&contenders, arena, v);
+    }
     if (v->opening == NULL)
         v->opening = v->text;
     contenders_free(&contenders);

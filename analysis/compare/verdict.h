@@ -22,6 +22,8 @@ struct verdict {
     enum verdict_ruling ruling;
     uint32_t choice;      /* a group, or GROUP_NONE */
     const char *text;     /* a few sentences; the first names the worst harm, or is the answer */
+    /* What the runs did not test; or NULL. `text`, `rest` and `opening` begin with it. */
+    const char *untested;
     const char *headline; /* the answer in a few words, without a full stop */
     const char *rest;     /* the whole sentences of the text that the headline does not replace */
     const struct harms *harms; /* of each group */

@@ -181,7 +181,13 @@ const struct topic language_topics[] = {
      "\n"
      "Sometimes a metric has no value, for example because the run had no election. Then a "
      "comparison with it is true for `expect:`, but --for does not find the run. The comparison is "
-     "undecided if the cluster had an outage that is longer than the limit.\n",
+     "undecided if the cluster had an outage that is longer than the limit, if a fault with `at` "
+     "missed, or if the cluster never had a leader. `not (x > 1)` means `x <= 1` here, too. A run "
+     "that ended early leaves a true expectation undecided.\n"
+     "\n"
+     "An expectation that is true only for lack of a value is skipped: it passes, but not with "
+     "--strict. A run without an outage does meet an upper limit for `downtime` or "
+     "`write_outage`.\n",
      print_grammar},
     {"expect", "expressions that must be true in each run, or in at least one run of a sweep",
      "`expect:` is a list of expressions. They are checked at the end of the run. If one of them "
@@ -192,7 +198,8 @@ const struct topic language_topics[] = {
      "    - sometimes: elections > 3      # in at least one run of a sweep\n"
      "\n"
      "Use `sometimes:` to make sure that a sweep reaches the situation that you want to test. In a "
-     "single run, `sometimes:` never fails. `conclave describe expressions` explains "
+     "single run, or in a variant that never shows it, `sometimes:` fails only with --strict. "
+     "`conclave describe expressions` explains "
      "expressions.\n",
      print_expect_keys},
     {"variants", "named overrides in one file, to compare them",

@@ -33,11 +33,14 @@ static bool write_junit(const struct run_request *request, const struct run_reco
 {
     struct arena arena = {0};
     const char *command = repeat_command(&arena, record->scenario, record->result.seed);
+    if (record->result.status == WORLD_EVENT_LIMIT)
+        command = builder_format(&arena, "%s --max-events %" PRIu64, command, request->events_max);
     const bool opened = arena_check(&arena, failure) && output_open(out, request->junit, failure);
     if (opened)
-        summary_print_junit(record, command, out->file);
+        summary_print_junit(record, command, request->strict, &arena, out->file);
+    const bool written = opened && arena_check(&arena, failure);
     arena_free(&arena);
-    return opened && output_flush(out, failure);
+    return written && output_flush(out, failure);
 }
 
 /* False: out of memory. */
@@ -63,12 +66,19 @@ static enum exit_status judge_strictly(const struct run_request *request,
                                        const struct run_record *record)
 {
     const struct untested untested = untested_of(record);
-    if (!untested_any(&untested))
+    bool skips = false;
+    (void) fflush(text_out());
+    for (uint32_t i = 0; i < record->scenario->expectation_count; i++) {
+        const char *reason = summary_skipped_text(record, i);
+        if (reason != NULL)
+            fprintf(text_err(), "`%s`: %s.\n", record->scenario->expectations[i].text, reason);
+        skips |= reason != NULL;
+    }
+    if (!untested_any(&untested) && !skips)
         return EXIT_WELL;
     struct arena arena = {0};
     const unsigned topics = request->json ? UNTESTED_ALL : UNTESTED_NEVER_LED | UNTESTED_OPEN;
     const char *words = untested_words(&arena, &untested, topics);
-    (void) fflush(text_out());
     fprintf(text_err(), "%s%s--strict: the run fails, because it left something untested.\n", words,
             *words == '\0' ? "" : "\n");
     arena_free(&arena);

@@ -214,7 +214,8 @@ static void evaluate(struct run_record *record)
         const struct expression *e = s->expectations[i].expression;
         struct expectation_outcome *outcome = &record->expectations[i];
         *outcome
-            = (struct expectation_outcome){.truth = expression_evaluate(e, record->result.metrics)};
+            = (struct expectation_outcome){.truth = expression_judge(e, &record->result),
+                                           .measured = expression_is_measured(e, &record->result)};
         outcome->has_value = expression_value(e, record->result.metrics, &outcome->value);
     }
 }

@@ -124,6 +124,18 @@ const struct advice_change advice_changes[] = {
     {"0.6.0", "logs",
      "in a file with CRLF or trailing blanks, earlier versions missed the headings of `tail`, and "
      "merged several members into one"},
+    {"0.6.0", "run, sweep",
+     "an expectation no longer passes if the run ended early; nor if its metric has no value, and "
+     "a fault with `at` missed or no leader ever existed. Without a value, `not (x > 1)` now "
+     "passes as `x <= 1` does"},
+    {"0.6.0", "compare, plot, report",
+     "quantiles and maxima left out outages and elections that had not ended, so a cluster that "
+     "stayed down could have the better tail. Intervals of rare events, and of quantiles with "
+     "`draw`, were too narrow"},
+    {"0.6.0", "compare --against",
+     "it also fails if more runs than chance explains miss a fault, fail an expectation, end in an "
+     "outage or have a rare harm. Nothing is better if the faults, the workload, the price or the "
+     "duration differ"},
     {NULL, NULL, NULL},
 };
 

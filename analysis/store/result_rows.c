@@ -189,8 +189,7 @@ static bool write_expectations(struct rows *rows, const struct run_record *recor
             row_null(&row);
         else
             row_integer(&row, e->truth == TRUTH_TRUE);
-        const struct expression *expression = record->scenario->expectations[i].expression;
-        row_integer(&row, expression_undefined(expression, record->result.metrics) == NULL);
+        row_integer(&row, e->measured);
         written = row_end(&row);
     }
     return written;

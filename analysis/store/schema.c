@@ -139,7 +139,8 @@ static const struct schema_column expectation_columns[] = {
     {"text", COLUMN_TEXT, .about = "the expectation as written", .required = true},
     {"value", COLUMN_REAL, .about = "left side of its comparison, or NULL"},
     {"passed", COLUMN_INTEGER, .about = "1, 0, or NULL if the end of the run left it undecided"},
-    {"measured", COLUMN_INTEGER, .about = "1, or 0 if one of its metrics had no value", .since = 5},
+    {"measured", COLUMN_INTEGER,
+     .about = "1, or 0 if its outcome rests on a metric without a value", .since = 5},
 };
 
 static const struct schema_column metric_columns[] = {

@@ -164,7 +164,7 @@ bool simulation_passed(const struct simulation *s)
     const struct scenario *scenario = s->drawn != NULL ? s->drawn : s->scenario;
     for (uint32_t i = 0; i < scenario->expectation_count; i++) {
         const struct expectation *e = &scenario->expectations[i];
-        if (!e->sometimes && expression_evaluate(e->expression, s->result->metrics) != TRUTH_TRUE)
+        if (!e->sometimes && expression_judge(e->expression, s->result) != TRUTH_TRUE)
             return false;
     }
     return true;

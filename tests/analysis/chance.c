@@ -52,3 +52,22 @@ Test(chance, single_runs_differ_only_if_they_have_many_events)
     cr_expect_lt(chance_of_sums(96, 96, 27, 27), 1e-6);
     cr_expect_gt(chance_of_sums(96, 3, 27, 1), 0.2);
 }
+
+Test(chance, shares_of_the_same_seeds_get_the_sign_test)
+{
+    const double none[100] = {0}, eleven[100] = {1, 1, 1, 1, 1, 1, 1, 1, 1, 1, 1};
+    const struct listed x = {none, 1}, y = {eleven, 1};
+    const struct observations a = {listed_at, &x, 100}, b = {listed_at, &y, 100};
+    cr_expect_float_eq(chance_of_shares(&a, &b), 2.0 / 2048, 1e-12);
+    cr_expect_float_eq(chance_of_shares(&b, &b), 1, 1e-12);
+}
+
+/* Fisher's lady sorts 8 cups of tea. She gets 3 of 4 right by luck in 17 of 70 cases. */
+Test(chance, shares_of_other_seeds_get_the_test_of_fisher)
+{
+    const double milk_first[] = {1, 1, 1, 0}, tea_first[] = {1, 0, 0, 0};
+    const struct listed x = {milk_first, 1}, y = {tea_first, 101};
+    const struct observations a = {listed_at, &x, 4}, b = {listed_at, &y, 4};
+    cr_expect_float_eq(chance_of_shares(&a, &b), 2 * 17.0 / 70, 1e-12);
+    cr_expect_float_eq(chance_of_shares(&b, &a), 2 * 17.0 / 70, 1e-12);
+}

@@ -9,9 +9,12 @@
 #define ROW(id, scenario, text, variant, algorithm, seed, parameters)                              \
     "INSERT INTO run VALUES (" #id ",'" scenario "','" variant "','','" algorithm "'," #seed       \
     ",3,60000000000,'" parameters "','" text "','1',1,1,'0','completed');"
-#define METRIC(run, name, value) "INSERT INTO metric VALUES (" #run ",'" name "'," #value ");"
+#define METRIC(run, name, value)                                                                   \
+    "INSERT INTO metric (run_id, name, value) VALUES (" #run ",'" name "'," #value ");"
 #define ELECTION(run, vacant, decided)                                                             \
-    "INSERT INTO election VALUES (" #run ",(SELECT count(*) + 1 FROM election),"                   \
+    "INSERT INTO election (run_id, number, trigger, outcome, previous_leader, winner, term,"       \
+    " vacant_ns, started_ns, decided_ns, recognized_ns, rounds, candidates, messages) VALUES "     \
+    "(" #run ",(SELECT count(*) + 1 FROM election),"                                               \
     "'crash','won','n1','n2',1," #vacant "," #vacant "," #decided ",NULL,1,1,5);"
 
 static struct run_groups read_groups(struct database *d, const char *const *wanted)

@@ -23,7 +23,7 @@ static struct contender *add(const char *name, double outages, double changes)
     struct scores *runs = field.runs[field.count];
     for (unsigned i = 0; i < RUNS; i++)
         runs[i] = (struct scores){
-            i, {[SCORE_OUTAGES] = outages, [SCORE_CHANGES] = changes, [SCORE_MESSAGES] = 40}};
+            i, .of = {[SCORE_OUTAGES] = outages, [SCORE_CHANGES] = changes, [SCORE_MESSAGES] = 40}};
     field.all[field.count] = (struct contender){
         .name = name,
         .traits = {.nodes = 3, .tolerates = 1, .duration = 600, .patience = 1, .change_cost = 1},

@@ -36,24 +36,28 @@ static void print_harms(const struct run_record *record, FILE *out)
 
 static void print_expectations(const struct run_record *record, FILE *out)
 {
-    uint32_t all = 0, failed = 0, undecided = 0;
+    uint32_t all = 0, failed = 0, undecided = 0, skipped = 0;
     for (uint32_t i = 0; i < record->scenario->expectation_count; i++) {
         if (record->scenario->expectations[i].sometimes)
             continue;
         all++;
         failed += record->expectations[i].truth == TRUTH_FALSE;
         undecided += record->expectations[i].truth == TRUTH_UNDECIDED;
+        skipped += !record->expectations[i].measured;
     }
-    const char *result = failed > 0 ? "failed" : undecided > 0 ? "stayed undecided" : "passed";
+    const uint32_t some = failed > 0 ? failed : undecided > 0 ? undecided : skipped;
+    const char *result = failed > 0      ? "failed"
+                         : undecided > 0 ? "stayed undecided"
+                         : skipped > 0   ? "had nothing to measure"
+                                         : "passed";
     if (all == 0 || (failed + undecided == 0 && run_record_failed(record)))
         return; /* the sentence of a failed run must not end with "passed" */
     if (all == 1)
         fprintf(out, "; the expectation %s", result);
-    else if (failed + undecided == 0)
+    else if (some == 0)
         fputs("; all expectations passed", out);
     else
-        fprintf(out, "; %" PRIu32 " of %" PRIu32 " expectations %s",
-                failed > 0 ? failed : undecided, all, result);
+        fprintf(out, "; %" PRIu32 " of %" PRIu32 " expectations %s", some, all, result);
 }
 
 void headline_print(const struct run_record *record, FILE *out)

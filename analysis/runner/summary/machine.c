@@ -1,11 +1,10 @@
-/* The summary of a run as JSON, and as JUnit's XML. */
+/* The summary of a run as JSON. */
 
 #include <inttypes.h>
 
 #include "analysis/base/build.h"
 #include "analysis/base/fault_target.h"
 #include "analysis/base/json.h"
-#include "analysis/base/junit.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/phrase_node.h"
 #include "analysis/base/untested.h"
@@ -166,6 +165,7 @@ static void add_expectations(struct json *j, const struct run_record *record)
         json_bool(j, "sometimes", record->scenario->expectations[i].sometimes);
         json_text(j, "outcome", truths[o->truth]);
         json_real(j, "value", o->has_value, o->value);
+        json_bool(j, "measured", o->measured);
         json_end(j, '}');
     }
     json_end(j, ']');
@@ -208,47 +208,4 @@ void summary_print_json(const struct run_record *record, const struct endings *e
     add_metrics(&j, record);
     add_expectations(&j, record);
     json_end(&j, '}');
-}
-
-/* ---- JUnit ----------------------------------------------------------------------------------- */
-
-/* All test cases share one run, so each gets the same part of its time. CI servers add them up. */
-static void test_case(FILE *out, const struct run_record *record, const char *name,
-                      const char *failure, double value, const char *command)
-{
-    const struct scenario *s = record->scenario;
-    const struct phrase detail = phrase_format("value: %.6g", value);
-    const struct junit_case c = {.classname = *s->variant == '\0' ? s->title : s->variant,
-                                 .name = name,
-                                 .failure = failure,
-                                 .detail = detail.text,
-                                 .command = command,
-                                 .seconds = record->took / (s->expectation_count + 1)};
-    junit_add(out, &c);
-}
-
-static const char *failure_of(const struct run_record *record, uint32_t i)
-{
-    enum truth truth = record->expectations[i].truth;
-    sim_assert(i < record->scenario->expectation_count);
-    if (record->scenario->expectations[i].sometimes || truth == TRUTH_TRUE)
-        return NULL;
-    return truth == TRUTH_FALSE ? "the expectation failed" : summary_undecided_text(record, i);
-}
-
-void summary_print_junit(const struct run_record *record, const char *command, FILE *out)
-{
-    const struct scenario *s = record->scenario;
-    uint32_t failures = 0;
-    uint32_t broken = run_record_broken(record);
-    for (uint32_t i = 0; i < s->expectation_count; i++)
-        failures += failure_of(record, i) != NULL;
-    failures += broken > 0;
-    junit_begin(out, s->title, s->expectation_count + UINT64_C(1), failures, record->took);
-    test_case(out, record, "promises of the algorithm", broken > 0 ? "a promise was broken" : NULL,
-              broken, command);
-    for (uint32_t i = 0; i < s->expectation_count; i++)
-        test_case(out, record, s->expectations[i].text, failure_of(record, i),
-                  record->expectations[i].value, command);
-    junit_end(out);
 }

@@ -37,6 +37,12 @@ const char *summary_undecided_text(const struct run_record *record, uint32_t exp
     sim_assert(expectation < record->scenario->expectation_count);
     const struct expression *e = record->scenario->expectations[expectation].expression;
     const char *name = expression_undefined(e, record->result.metrics);
+    if (record->result.status != WORLD_ENDED)
+        return "the run ended early, and the rest of the scenario could change the result";
+    if (result_never_led(&record->result))
+        return "the cluster never had a usable leader";
+    if (name != NULL && result_missed_timed_fault(&record->result))
+        return "there was nothing to measure, and a fault missed";
     if (name != NULL && !record->result.metrics[metric_find(name, strlen(name))].unbounded)
         return "the cluster had no usable leader for some time, but no election shows this time; "
                "see downtime";
@@ -284,6 +290,9 @@ static void print_expectation(const struct run_record *record, uint32_t i, struc
         colour = e->sometimes ? p.doubt : p.bad;
     } else if (o->truth == TRUTH_UNDECIDED) {
         word = "UNDECIDED";
+        colour = p.doubt;
+    } else if (!o->measured) {
+        word = "SKIP";
         colour = p.doubt;
     } else if (e->sometimes) {
         word = "shown";

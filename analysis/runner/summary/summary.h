@@ -6,6 +6,7 @@
 
 #include "analysis/runner/run_one.h"
 #include "analysis/runner/summary/endings.h"
+#include "scenarios/language/text/arena.h"
 
 /* `endings` are the processes that ended by themselves, or NULL. False: memory ran out, and the
  * text is incomplete. */
@@ -20,7 +21,10 @@ void summary_print_json(const struct run_record *record, const struct endings *e
 
 /* Writes JUnit's XML: one test for the promises of the algorithm, and one for each expectation.
  * `command` repeats the run. */
-void summary_print_junit(const struct run_record *record, const char *command, FILE *out);
+void summary_print_junit(const struct run_record *record, const char *command, bool strict,
+                         struct arena *arena, FILE *out);
+/* Why the run says nothing about an expectation that does not fail; or NULL. */
+const char *summary_skipped_text(const struct run_record *record, uint32_t i);
 
 /* The reason why the run could not decide this expectation, and what to do about it. */
 const char *summary_undecided_text(const struct run_record *record, uint32_t expectation);

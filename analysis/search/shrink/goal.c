@@ -42,7 +42,7 @@ bool goal_met(const struct goal *goal, const struct run_record *record)
     case GOAL_VIOLATION:
         return promised(record, goal->property) != NULL;
     case GOAL_EXPECTATION:
-        return expression_evaluate(goal->expression, record->result.metrics) == goal->truth;
+        return expression_judge(goal->expression, &record->result) == goal->truth;
     case GOAL_NONE:
         return false;
     }

@@ -134,6 +134,9 @@ static enum exit_status sweep_plan(const struct sweep_request *request, const st
     s.tallies
         = arena_array(&s.arena, plan->variant_count * ((size_t) s.width + 1), sizeof *s.tallies);
     s.promises = arena_array(&s.arena, plan->variant_count, sizeof *s.promises);
+    s.gaps = arena_array(&s.arena, plan->variant_count, sizeof *s.gaps);
+    for (unsigned v = 0; s.gaps != NULL && v < plan->variant_count; v++)
+        s.gaps[v].variant = plan->names[v];
     s.took = arena_array(&s.arena, plan->variant_count, sizeof *s.took);
     s.causes
         = request->causes ? arena_array(&s.arena, plan->variant_count, sizeof *s.causes) : NULL;

@@ -45,6 +45,8 @@ bool sweep_add_up(struct sweep *s)
                 judged->first = at;
             judged->all.shown += s->tallies[at].shown;
             judged->all.failures += s->tallies[at].failures;
+            judged->all.undecided += s->tallies[at].undecided;
+            judged->all.unmeasured += s->tallies[at].unmeasured;
             s->judged_as[at] = kind->number;
             judge(judged, e->sometimes, plan->shard_count > 1);
         }
@@ -81,4 +83,27 @@ bool sweep_fails(const struct sweep *s, unsigned variant, uint32_t i)
         return sweep_tally_of(s, variant, i)->failures > 0;
     const size_t at = variant * (size_t) s->width + i;
     return s->judged[s->judged_as[at]].all.shown == 0 && s->plan->shard_count == 1;
+}
+
+const char *sweep_skips(const struct sweep *s, unsigned variant, uint32_t i)
+{
+    const struct tally *tally = sweep_tally_of(s, variant, i);
+    /* Another shard may have the run that shows or measures it. */
+    if (s->plan->shard_count > 1 || sweep_fails(s, variant, i) || tally->shown > tally->unmeasured)
+        return NULL;
+    if (tally->shown + tally->failures == 0)
+        return "the sweep stopped before this variant";
+    return tally->shown > 0 ? "no run had anything to measure" : "only other variants showed it";
+}
+
+bool sweep_is_untested(const struct sweep *s)
+{
+    for (unsigned v = 0; v < s->plan->variant_count; v++) {
+        if (untested_any(&s->gaps[v].untested))
+            return true;
+        for (uint32_t i = 0; i < s->plan->scenarios[v]->expectation_count; i++)
+            if (sweep_skips(s, v, i) != NULL)
+                return true;
+    }
+    return false;
 }

@@ -1,7 +1,6 @@
 /* The result of a sweep as JSON. */
 #include <stdlib.h>
 
-#include "analysis/runner/repeat.h"
 #include "analysis/runner/summary/summary.h"
 #include "analysis/search/sweep/figures.h"
 
@@ -17,7 +16,7 @@ static void add_first(const struct sweep *s, struct json *j, unsigned variant,
     struct arena arena = {0};
     const char *command = NULL;
     if (tally != NULL && tally->failures > 0) {
-        command = repeat_command(&arena, s->plan->scenarios[variant], tally->first_failed);
+        command = sweep_repeat(s, &arena, variant, tally->first_failed);
         json_unsigned(j, seed_key, tally->first_failed);
         json_text(j, command_key, arena.failed ? "out of memory" : command);
     } else {
@@ -36,6 +35,8 @@ static void begin_expectation(struct json *j, const struct expectation *e, const
     json_text(j, "outcome", outcome);
     json_unsigned(j, "passed_runs", tally->shown);
     json_unsigned(j, "runs", runs_of(tally));
+    json_unsigned(j, "undecided_runs", tally->undecided);
+    json_unsigned(j, "unmeasured_runs", tally->unmeasured);
 }
 
 static void add_expectations(const struct sweep *s, struct json *j)
@@ -78,6 +79,7 @@ static void add_variant(const struct sweep *s, const struct figures *figures, st
     json_unsigned(j, "runs", runs_of(&s->promises[v]));
     json_unsigned(j, "broken_runs", s->promises[v].failures);
     add_first(s, j, v, &s->promises[v], "first_broken_seed", "broken_command");
+    untested_put(j, &s->gaps[v].untested);
     add_variant_expectations(s, j, v);
     json_begin(j, "metrics", '{');
     figures_write_json(figures, v, j);

@@ -6,6 +6,7 @@
 #include "analysis/store/inputs.h"
 #include "analysis/store/read/figures.h"
 #include "analysis/store/read/runs.h"
+#include "analysis/store/stored_untested.h"
 
 static bool refuse(struct sweep *s, const struct named_run *row)
 {
@@ -31,7 +32,7 @@ static bool recall_kept_run(struct sweep *s, const struct named_run *row)
 }
 
 /* Runs are stored in the order of their numbers, without gaps. */
-static bool recall_run(struct sweep *s, const struct named_run *row)
+static bool recall_run(struct sweep *s, const struct named_run *row, struct stored_untested *reader)
 {
     if (row->id <= s->offset)
         return recall_kept_run(s, row);
@@ -44,6 +45,8 @@ static bool recall_run(struct sweep *s, const struct named_run *row)
     if (strcmp(row->variant, s->plan->names[variant]) != 0
         || row->seed != (int64_t) plan_seed(s->plan, index))
         return refuse(s, row);
+    const struct untested untested = stored_untested_next(reader, row->id);
+    untested_add(&s->gaps[variant].untested, &untested);
     if (scenario_draws(sc) || strcmp(row->parameters, sc->parameters) == 0)
         return true;
     (void) failure_set_user(&s->failure,
@@ -82,6 +85,7 @@ static void take(struct tally *tally, const struct stored_tally *row)
     tally->failures = (uint64_t) row->failed;
     tally->first_failed = (uint64_t) row->first_failed;
     tally->undecided = (uint64_t) row->undecided;
+    tally->unmeasured = (uint64_t) row->unmeasured;
 }
 
 static void recall_tally(struct sweep *s, const struct stored_tally *row)
@@ -105,12 +109,14 @@ bool sweep_recall(struct sweep *s)
     struct database *d = database_open(s->db, &s->failure);
     if (d == NULL)
         return false;
-    bool good = true;
+    struct stored_untested untested = {0};
+    bool good = stored_untested_open(&untested, d, &s->failure);
     struct named_run run;
     struct selection runs = select_named_runs(d, &run, &s->failure);
     while (good && selection_next(&runs))
-        good = recall_run(s, &run);
+        good = recall_run(s, &run, &untested);
     good = selection_close(&runs) && good;
+    good = stored_untested_close(&untested, &s->failure) && good;
 
     struct stored_inputs input;
     struct selection inputs = select_inputs(d, &input, &s->failure);
@@ -133,6 +139,7 @@ void sweep_recall_forget(struct sweep *s)
     s->before = s->kept = s->limited_runs = s->broken_runs = 0;
     for (unsigned v = 0; v < s->plan->variant_count; v++) {
         s->promises[v] = (struct tally){0};
+        s->gaps[v].untested = (struct untested){0};
         for (uint32_t i = 0; i < s->width; i++)
             *sweep_tally_of(s, v, i) = (struct tally){0};
     }

@@ -8,7 +8,6 @@
 #include "analysis/base/progress.h"
 #include "analysis/base/shell.h"
 #include "analysis/base/text.h"
-#include "analysis/runner/repeat.h"
 #include "analysis/runner/summary/summary.h"
 #include "analysis/search/sweep/figures.h"
 
@@ -20,10 +19,12 @@ static void print_wrong(const struct sweep *s, unsigned variant, const char *how
     if (tally->failures == 0)
         return;
     struct arena arena = {0};
-    const char *command = repeat_command(&arena, s->plan->scenarios[variant], tally->first_failed);
-    text_printf("        %s%s%s in %" PRIu64 " of %" PRIu64, name, *name == '\0' ? "" : ": ", how,
-                tally->failures - tally->undecided, tally->shown + tally->failures);
-    if (tally->undecided > 0)
+    const char *command = sweep_repeat(s, &arena, variant, tally->first_failed);
+    const uint64_t failed = tally->failures - tally->undecided;
+    text_printf("        %s%s%s in %" PRIu64 " of %" PRIu64, name, *name == '\0' ? "" : ": ",
+                failed > 0 ? how : "undecided", failed > 0 ? failed : tally->undecided,
+                tally->shown + tally->failures);
+    if (failed > 0 && tally->undecided > 0)
         text_printf(", undecided in %" PRIu64, tally->undecided);
     text_printf(", first: %s\n", arena.failed ? "out of memory" : command);
     arena_free(&arena);
@@ -34,26 +35,52 @@ static void print_line(const char *verdict, bool sometimes, const char *text, st
 {
     uint64_t runs = all.shown + all.failures, failed = all.failures - all.undecided;
     text_printf("  %-5s %s%s   (", verdict, sometimes ? "sometimes: " : "", text);
+    const struct phrase of = phrase_format("of %" PRIu64 " %s", runs, plural(runs, "run", "runs"));
     if (sometimes)
-        text_printf("true in %" PRIu64 " of %" PRIu64 " runs)\n", all.shown, runs);
+        text_printf("true in %" PRIu64 " %s", all.shown, of.text);
     else if (all.failures == 0)
-        text_printf("%" PRIu64 " of %" PRIu64 " runs passed)\n", all.shown, runs);
-    else if (all.undecided == 0)
-        text_printf("%" PRIu64 " of %" PRIu64 " runs failed)\n", failed, runs);
+        text_printf("%" PRIu64 " %s passed", all.shown, of.text);
+    else if (failed == 0)
+        text_printf("%" PRIu64 " %s undecided", all.undecided, of.text);
     else
-        text_printf("%" PRIu64 " of %" PRIu64 " runs failed, %" PRIu64 " undecided)\n", failed,
-                    runs, all.undecided);
+        text_printf("%" PRIu64 " %s failed", failed, of.text);
+    if (!sometimes && failed > 0 && all.undecided > 0)
+        text_printf(", %" PRIu64 " undecided", all.undecided);
+    if (all.unmeasured > 0 && (sometimes || all.failures == 0))
+        text_printf("; %" PRIu64 " had nothing to measure", all.unmeasured);
+    text_line(")");
 }
 
-/* Prints an expectation's verdict, and the variants that failed it. */
+/* Why the variant skips this expectation; NULL if it does not, or lacks it. */
+static const char *skipped_by(const struct sweep *s, unsigned variant, const struct judged *judged)
+{
+    const struct tally *tally = sweep_tally_like(s, variant, judged);
+    return tally == NULL
+               ? NULL
+               : sweep_skips(s, variant, (uint32_t) (tally - sweep_tally_of(s, variant, 0)));
+}
+
+static bool is_skipped(const struct sweep *s, const struct judged *judged)
+{
+    for (unsigned v = 0; v < s->plan->variant_count; v++)
+        if (skipped_by(s, v, judged) != NULL)
+            return true;
+    return false;
+}
+
+/* Prints an expectation's verdict, and the variants that failed or skipped it. */
 static void print_judged(const struct sweep *s, const struct expectation *e,
                          const struct judged *judged)
 {
-    print_line(judged->good ? "PASS" : (judged->open ? "OPEN" : "FAIL"), e->sometimes, e->text,
-               judged->all);
-    for (unsigned v = 0; v < s->plan->variant_count && !e->sometimes; v++) {
+    const bool is_empty = judged->all.unmeasured == judged->all.shown && is_skipped(s, judged);
+    const char *passed = is_empty ? "SKIP" : "PASS", *failed = judged->open ? "OPEN" : "FAIL";
+    print_line(judged->good ? passed : failed, e->sometimes, e->text, judged->all);
+    for (unsigned v = 0; v < s->plan->variant_count; v++) {
         const struct tally *tally = sweep_tally_like(s, v, judged);
-        if (tally != NULL)
+        const char *skipped = is_empty ? NULL : skipped_by(s, v, judged);
+        if (skipped != NULL)
+            text_printf("        %s: %s\n", s->plan->names[v], skipped);
+        else if (tally != NULL && !e->sometimes)
             print_wrong(s, v, "failed", tally);
     }
 }
@@ -80,9 +107,26 @@ static void print_expectations(const struct sweep *s, bool quiet)
     for (unsigned v = 0; v < s->plan->variant_count; v++)
         for (uint32_t i = 0; i < s->plan->scenarios[v]->expectation_count; i++) {
             const struct judged *judged = sweep_judge(s, v, i);
-            if (judged != NULL && !(quiet && judged->good))
+            if (judged == NULL)
+                continue;
+            if (!quiet || !judged->good || (s->request->strict && is_skipped(s, judged)))
                 print_judged(s, &s->plan->scenarios[v]->expectations[i], judged);
         }
+}
+
+/* With --strict, says why the sweep fails. The answer has said the rest, unless it was left out. */
+static void print_untested(struct sweep *s)
+{
+    bool any = false;
+    for (unsigned v = 0; v < s->plan->variant_count; v++)
+        any |= untested_any(&s->gaps[v].untested);
+    if (!s->request->strict || !any)
+        return;
+    const unsigned topics = s->quiet ? UNTESTED_ALL : UNTESTED_ALL & ~(unsigned) GAPS_FIRST;
+    const char *words = gaps_words(&s->arena, s->gaps, s->plan->variant_count, topics);
+    text_line("  FAIL  --strict: the runs did not test everything");
+    if (*words != '\0')
+        text_print(words, 8, 92);
 }
 
 static void print_next_step(const struct sweep *s)
@@ -106,10 +150,11 @@ static bool print_text(struct sweep *s)
     bool good = quiet || figures_read(s, &figures, &s->failure);
     if (!quiet && good) {
         text_print(figures.verdict.opening, 0, 100);
-        if (s->width > 0 || s->broken_runs > 0)
+        if (s->width > 0 || s->broken_runs > 0 || (s->request->strict && sweep_is_untested(s)))
             text_line("");
     }
     print_expectations(s, quiet);
+    print_untested(s);
     if (!quiet && good)
         figures_print(&figures, text_out());
     figures_free(&figures);
@@ -142,6 +187,7 @@ static bool has_passed(const struct sweep *s)
                 return false;
         }
     return s->broken_runs == 0 && s->limited_runs == 0
+           && !(s->request->strict && sweep_is_untested(s))
            && (s->until == NULL || until_reached(s->until));
 }
 
@@ -154,7 +200,8 @@ static bool write_junit(struct sweep *s)
     if (!output_open(&out, path, &s->failure))
         return false;
     sweep_write_junit(s, out.file);
-    return output_close(&out, true, &s->failure);
+    const bool written = arena_check(&s->arena, &s->failure);
+    return output_close(&out, written, &s->failure) && written;
 }
 
 /* Prints to standard error how long the sweep took and where the runs are. A quiet user who has

@@ -5,6 +5,7 @@
 #ifndef CONCLAVE_SEARCH_SWEEP_SWEEP_H
 #define CONCLAVE_SEARCH_SWEEP_SWEEP_H
 
+#include "analysis/compare/gaps.h"
 #include "analysis/compare/until.h"
 #include "analysis/explain/tally.h"
 #include "analysis/runner/pool.h"
@@ -15,7 +16,8 @@
 /* Counts runs that passed and runs that failed, for one expectation of one variant. */
 struct tally {
     uint64_t shown, failures; /* runs that passed, and runs that failed or are undecided */
-    uint64_t undecided;       /* of the failures: runs that ended too early for a decision */
+    uint64_t undecided;       /* of the failures: runs that could not decide */
+    uint64_t unmeasured;      /* of those that passed: runs that had nothing to measure */
     uint64_t first_failed;    /* the lowest seed of the failures, if there are any */
 };
 
@@ -48,6 +50,7 @@ struct sweep {
     uint32_t *judged_as;        /* for each tally: the index of its expectation in `judged` */
     struct judged *judged;      /* for each different expectation; see sweep_add_up() */
     struct tally *promises;     /* for each variant: runs that kept all promises, or broke one */
+    struct gap *gaps;           /* for each variant: what its runs did not test */
     double *took;               /* for each variant: seconds that its runs took */
     struct cause_tally *causes; /* for each variant; or NULL */
     struct until *until;        /* or NULL */
@@ -56,6 +59,9 @@ struct sweep {
 struct tally *sweep_tally_of(const struct sweep *s, size_t variant, uint32_t i);
 /* Counts a run that has just ended. */
 void sweep_count(struct sweep *s, unsigned variant, const struct run_record *record);
+/* The command that repeats a run, with the limit of events if that ended runs of the variant. */
+const char *sweep_repeat(const struct sweep *s, struct arena *arena, unsigned variant,
+                         uint64_t seed);
 void sweep_show_progress(struct sweep *s, double now);
 
 /* Opens s->db, and for a replacement the file of the new runs. *first becomes the index of the
@@ -107,9 +113,15 @@ const struct tally *sweep_tally_like(const struct sweep *s, unsigned variant,
 const struct judged *sweep_judge(const struct sweep *s, unsigned variant, uint32_t i);
 /* Whether a variant fails its expectation `i`. `sometimes` is judged over all variants together. */
 bool sweep_fails(const struct sweep *s, unsigned variant, uint32_t i);
+/* Why the variant's runs say nothing about its expectation `i`, although it does not fail; or NULL.
+ */
+const char *sweep_skips(const struct sweep *s, unsigned variant, uint32_t i);
+/* Whether a run was incomplete, or a variant skips an expectation. */
+bool sweep_is_untested(const struct sweep *s);
 
 /* Prints the result, and returns the exit status. */
 enum exit_status sweep_verdict(struct sweep *s, enum pool_end end);
-void sweep_write_junit(const struct sweep *s, FILE *out);
+/* The file is incomplete if s->arena fails. */
+void sweep_write_junit(struct sweep *s, FILE *out);
 
 #endif

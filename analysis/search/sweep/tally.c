@@ -43,6 +43,15 @@ static void add(struct tally *tally, enum truth truth, uint64_t seed)
     tally->failures++;
 }
 
+const char *sweep_repeat(const struct sweep *s, struct arena *arena, unsigned variant,
+                         uint64_t seed)
+{
+    const char *command = repeat_command(arena, s->plan->scenarios[variant], seed);
+    if (s->limited_runs == 0 || s->gaps[variant].untested.ended_early == 0)
+        return command;
+    return builder_format(arena, "%s --max-events %" PRIu64, command, s->request->pool.events_max);
+}
+
 static void tell_broken(const struct sweep *s, unsigned variant, const struct run_record *record)
 {
     const struct violation_row *row = record->result.violations;
@@ -70,6 +79,12 @@ void sweep_count(struct sweep *s, unsigned variant, const struct run_record *rec
     add(&s->promises[variant], kept ? TRUTH_TRUE : TRUTH_FALSE, seed);
     if (s->causes != NULL)
         cause_tally_add(&s->causes[variant], record);
-    for (uint32_t i = 0; i < sc->expectation_count; i++)
-        add(sweep_tally_of(s, variant, i), record->expectations[i].truth, seed);
+    const struct untested untested = untested_of(record);
+    untested_add(&s->gaps[variant].untested, &untested);
+    for (uint32_t i = 0; i < sc->expectation_count; i++) {
+        const struct expectation_outcome *outcome = &record->expectations[i];
+        struct tally *tally = sweep_tally_of(s, variant, i);
+        add(tally, outcome->truth, seed);
+        tally->unmeasured += outcome->truth == TRUTH_TRUE && !outcome->measured;
+    }
 }

@@ -7,7 +7,7 @@ struct selection select_values(struct database *d, const char *metric, struct st
                                struct failure *failure)
 {
     selected_columns columns = {INTO(&row->run, "run_id"), INTO(&row->seed, "seed"),
-                                INTO(&row->value, "value"), INTO(&row->open, "0")};
+                                INTO(&row->value, "value"), INTO(&row->open, "at_least")};
     return selection_open(
         d, columns, ALL_RUNS, failure,
         "run CROSS JOIN metric ON run.id = run_id WHERE metric.name = %Q ORDER BY run.id", metric);
@@ -110,9 +110,11 @@ struct selection select_tallies(struct database *d, struct stored_tally *row,
            INTO(&row->passed, "sum(passed IS 1)"),
            INTO(&row->failed, "sum(passed IS NOT 1)"),
            INTO(&row->undecided, "sum(passed IS NULL)"),
+           INTO(&row->unmeasured, "sum(passed IS 1 AND measured IS 0)"),
            INTO(&row->first_failed, "ifnull(min(CASE WHEN passed IS NOT 1 THEN seed END), 0)")};
-    return selection_open(d, columns, ALL_RUNS, failure,
-                          "(SELECT DISTINCT run_id, text, passed FROM expectation UNION ALL SELECT "
-                          "id, NULL, id NOT IN (SELECT run_id FROM violation) FROM run) CROSS JOIN "
-                          "run ON run_id = id GROUP BY variant, text");
+    return selection_open(
+        d, columns, ALL_RUNS, failure,
+        "(SELECT DISTINCT run_id, text, passed, measured FROM expectation UNION ALL"
+        " SELECT id, NULL, id NOT IN (SELECT run_id FROM violation), 1 FROM run)"
+        " CROSS JOIN run ON run_id = id GROUP BY variant, text");
 }

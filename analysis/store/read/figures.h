@@ -51,6 +51,7 @@ struct stored_tally {
     const char *variant;
     const char *expectation;           /* "": the promises of the algorithm */
     int64_t passed, failed, undecided; /* runs; `failed` includes `undecided` */
+    int64_t unmeasured;                /* runs that passed, but had nothing to measure */
     int64_t first_failed;              /* the lowest seed, or 0 */
 };
 /* A row for the promises of each variant, and one for each of its expectations. */

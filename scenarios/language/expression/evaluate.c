@@ -1,4 +1,5 @@
 #include <math.h>
+#include <string.h>
 
 #include "scenarios/language/expression/tree.h"
 #include "sim/assert.h"
@@ -95,6 +96,16 @@ static enum truth is_equal(struct interval a, struct interval b)
     return a.lo == a.hi && b.lo == b.hi ? TRUTH_TRUE : TRUTH_UNDECIDED;
 }
 
+static const char *undefined_in(const struct term *t, const struct metric_value *metrics)
+{
+    if (t == NULL)
+        return NULL;
+    if (t->kind == TERM_METRIC)
+        return metrics[t->metric].defined ? NULL : metric_infos[t->metric].name;
+    const char *name = undefined_in(t->left, metrics);
+    return name != NULL ? name : undefined_in(t->right, metrics);
+}
+
 /* `nothing` is the result of a comparison that has nothing to measure. */
 static enum truth compare(const struct term *t, const struct metric_value *metrics,
                           enum truth nothing)
@@ -149,6 +160,54 @@ bool expression_shows(const struct expression *expression, const struct metric_v
     return decide(expression->root, metrics, TRUTH_UNDECIDED) == TRUTH_TRUE;
 }
 
+#define METRICS_MAX 256u
+struct changed_metrics {
+    struct metric_value of[METRICS_MAX];
+};
+
+static void copy_metrics(struct changed_metrics *into, const struct metric_value *metrics)
+{
+    sim_assert(metric_count() <= METRICS_MAX);
+    memcpy(into->of, metrics, metric_count() * sizeof *metrics);
+}
+
+enum truth expression_judge(const struct expression *expression, const struct run_result *result)
+{
+    enum truth truth = expression_evaluate(expression, result->metrics);
+    if (truth != TRUTH_TRUE)
+        return truth;
+    if (result->status != WORLD_ENDED)
+        return TRUTH_UNDECIDED;
+    if (!result_missed_timed_fault(result) && !result_never_led(result))
+        return TRUTH_TRUE;
+    struct changed_metrics known;
+    copy_metrics(&known, result->metrics);
+    for (uint32_t i = 0; i < metric_count(); i++)
+        if (!known.of[i].defined)
+            known.of[i] = (struct metric_value){0};
+    return expression_shows(expression, known.of) ? TRUTH_TRUE : TRUTH_UNDECIDED;
+}
+
+static bool is_of(uint32_t metric, const char *family)
+{
+    return strncmp(metric_infos[metric].name, family, strlen(family)) == 0;
+}
+
+bool expression_is_measured(const struct expression *expression, const struct run_result *result)
+{
+    if (expression_undefined(expression, result->metrics) == NULL)
+        return true;
+    struct changed_metrics known;
+    copy_metrics(&known, result->metrics);
+    for (uint32_t i = 0; i < metric_count(); i++) {
+        const bool watched = is_of(i, "downtime.")
+                             || (is_of(i, "write_outage.") && result->clients->operations > 0);
+        known.of[i].defined |= watched;
+    }
+    const enum truth truth = expression_judge(expression, result);
+    return truth != TRUTH_UNDECIDED && decide(expression->root, known.of, TRUTH_UNDECIDED) == truth;
+}
+
 static const struct term *outermost_left(const struct expression *expression)
 {
     const struct term *t = expression->root;
@@ -195,16 +254,6 @@ static bool unit_in(const struct term *t, enum metric_unit unit)
 bool expression_has_unit(const struct expression *expression, enum metric_unit unit)
 {
     return unit_in(expression->root, unit);
-}
-
-static const char *undefined_in(const struct term *t, const struct metric_value *metrics)
-{
-    if (t == NULL)
-        return NULL;
-    if (t->kind == TERM_METRIC)
-        return metrics[t->metric].defined ? NULL : metric_infos[t->metric].name;
-    const char *name = undefined_in(t->left, metrics);
-    return name != NULL ? name : undefined_in(t->right, metrics);
 }
 
 bool expression_value(const struct expression *expression, const struct metric_value *metrics,

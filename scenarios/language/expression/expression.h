@@ -36,6 +36,13 @@ void expression_free(struct expression *expression);
  * measure it, the comparison is undecided. expression_undefined() names this metric. */
 enum truth expression_evaluate(const struct expression *expression,
                                const struct metric_value *metrics);
+/* The outcome of an expectation in a finished run. It is that of expression_evaluate(), but a truth
+ * that the run did not earn is undecided: the run ended early; or a metric has no value, and either
+ * a fault with `at` missed or the cluster never had a leader. */
+enum truth expression_judge(const struct expression *expression, const struct run_result *result);
+/* Whether that outcome rests on what the run measured. A run without an outage has measured that
+ * `downtime.max < 1s`, but neither `downtime.max > 1s` nor `election_time.max < 1s`. */
+bool expression_is_measured(const struct expression *expression, const struct run_result *result);
 /* Whether a run demonstrates the expression: it is true because of measured values. Here a
  * comparison with an undefined metric is undecided. So a run without elections does not demonstrate
  * `election_time.max > 1s`. */

@@ -1,0 +1,56 @@
+/* The summary of a run as JUnit's XML. */
+#include "analysis/base/junit.h"
+
+#include "analysis/base/builder.h"
+#include "analysis/base/untested.h"
+#include "analysis/runner/summary/summary.h"
+
+static const char *failure_of(const struct run_record *record, uint32_t i)
+{
+    const enum truth truth = record->expectations[i].truth;
+    if (record->scenario->expectations[i].sometimes || truth == TRUTH_TRUE)
+        return NULL;
+    return truth == TRUTH_FALSE ? "the expectation failed" : summary_undecided_text(record, i);
+}
+
+const char *summary_skipped_text(const struct run_record *record, uint32_t i)
+{
+    const struct expectation_outcome *o = &record->expectations[i];
+    if (o->truth == TRUTH_TRUE)
+        return o->measured ? NULL : "the run had nothing to measure";
+    return record->scenario->expectations[i].sometimes ? "this run did not show it" : NULL;
+}
+
+/* All test cases share one run, so each gets the same part of its time. CI servers add them up. */
+void summary_print_junit(const struct run_record *record, const char *command, bool strict,
+                         struct arena *arena, FILE *out)
+{
+    const struct scenario *s = record->scenario;
+    const struct untested untested = untested_of(record);
+    const uint32_t broken = run_record_broken(record);
+    const struct junit_case shared
+        = {.classname = *s->variant == '\0' ? s->title : s->variant, .command = command};
+    struct junit tests = {.arena = arena, .strict = strict};
+    struct junit_case c = shared;
+    if (untested_any(&untested)) {
+        c.name = JUNIT_UNTESTED;
+        c.skipped = untested_words(arena, &untested, UNTESTED_ALL);
+        c.failure = untested.ended_early > 0 ? c.skipped : NULL;
+        junit_add(&tests, c);
+    }
+    c = shared;
+    c.seconds = record->took / (s->expectation_count + 1);
+    c.name = "promises of the algorithm";
+    c.failure = broken > 0 ? "a promise was broken" : NULL;
+    c.detail = builder_format(arena, "value: %u", broken);
+    junit_add(&tests, c);
+    for (uint32_t i = 0; i < s->expectation_count; i++) {
+        const struct expectation_outcome *o = &record->expectations[i];
+        c.name = s->expectations[i].text;
+        c.failure = failure_of(record, i);
+        c.skipped = summary_skipped_text(record, i);
+        c.detail = o->has_value ? builder_format(arena, "value: %.6g", o->value) : "no value";
+        junit_add(&tests, c);
+    }
+    junit_write(&tests, s->title, out);
+}
