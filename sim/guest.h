@@ -74,6 +74,11 @@ bool guest_holds_workspace(const struct guest *g);
 /* node_persist() for the host's part. The guest's part does not change. */
 void guest_persist_host(struct guest *g, struct node *n, const void *own);
 
+/* The node begins to lead its group, or yields this office. Call them with or without a guest. They
+ * only give the result its rows of group leaders. The end of the process ends the office, too. */
+void node_lead_group(struct node *n, uint32_t group);
+void node_yield_group(struct node *n);
+
 /* ---- For the code that loads a scenario ---------------------------------------------------- */
 
 /* The host's option of FIELD_ALGORITHM, or NULL. */

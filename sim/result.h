@@ -65,6 +65,13 @@ struct leadership_row {
     uint32_t election;
 };
 
+/* A period in which a node led its group, such as a region of `hierarchical`. */
+struct group_leader_row {
+    node_id node;
+    uint32_t group; /* as algorithm.groups() numbers them */
+    sim_ns begin, end;
+};
+
 /* Why the cluster had no usable leader. The first words are those of enum election_trigger. */
 enum outage_cause {
     OUTAGE_STARTUP,   /* the cluster starts: outage 0 */
@@ -272,6 +279,8 @@ struct run_result {
     const struct miss_row *misses; /* in the order of the entries */
     uint32_t miss_count;
     struct voided_promises voided;
+    const struct group_leader_row *group_leaders; /* in the order of their begins */
+    uint32_t group_leader_count;
 };
 
 /* The row of the fault that record.fault names. NULL for 0, and for a hiccup without a row. */

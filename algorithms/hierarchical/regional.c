@@ -66,6 +66,8 @@ static void yield(struct hierarchical *h, struct node *self, node_id leader)
         node_clear_timer(self, HIERARCHICAL_TIMER_GATHER);
         node_set_timer(self, HIERARCHICAL_TIMER_GLOBAL, h->config->global_election_timeout.max);
     }
+    if (h->regional_role == ROLE_LEADER)
+        node_yield_group(self);
     h->regional_role = ROLE_FOLLOWER;
     h->regional_leader = leader;
     hierarchical_release(h, self);
@@ -92,6 +94,7 @@ static void lead(struct hierarchical *h, struct node *self)
     sim_assert(h->regional_role != ROLE_LEADER);
     h->regional_role = ROLE_LEADER;
     h->regional_leader = h->self;
+    node_lead_group(self, hierarchical_region(h, self, h->self));
     regional_beat(h, self);
     if (h->role == ROLE_LEADER)
         return;

@@ -30,6 +30,7 @@ struct run_record {
     /* With `causes`: the row of the fault behind each election, then each outage, then each write
      * outage; UINT32_MAX: none. */
     const uint32_t *cause_faults;
+    const char *const *cause_names; /* with `causes`: by enum root_cause */
     enum outlook outlook;
     uint64_t outlook_events; /* that run_find_outlook() needed */
     void *block;             /* the memory of all arrays */

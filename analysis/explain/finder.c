@@ -74,5 +74,8 @@ static void close_history(void *history)
     free(history);
 }
 
-const struct cause_finder root_cause_finder
-    = {.open = open_history, .reset = reset_history, .find = find_causes, .close = close_history};
+const struct cause_finder root_cause_finder = {.open = open_history,
+                                               .reset = reset_history,
+                                               .find = find_causes,
+                                               .close = close_history,
+                                               .names = root_cause_names};

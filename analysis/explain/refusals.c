@@ -14,6 +14,8 @@
 
 struct refusals {
     const struct scenario *scenario;
+    const struct election_row *election;
+    node_id first_candidate; /* NODE_NONE until its candidacy */
     sim_ns from, to, last;
     uint32_t count;
     struct {
@@ -22,11 +24,27 @@ struct refusals {
     } first[TOLD_MAX];
 };
 
+static bool took_one_round(const struct election_row *row)
+{
+    return row->rounds <= 1 && row->outcome == ELECTION_WON;
+}
+
+/* After a quick win, a reader only wonders why the first candidate was not the winner. */
+static bool matters(const struct refusals *s, node_id refused)
+{
+    return !took_one_round(s->election)
+           || (refused == s->first_candidate && refused != s->election->winner);
+}
+
 static void on_record(void *context, const struct world *w, const struct record *r)
 {
     struct refusals *s = context;
     char text[REMARK_MAX];
     (void) w;
+    if (r->kind == RECORD_CAMPAIGNED && r->number == s->election->started_record)
+        s->first_candidate = r->node;
+    if (r->kind != RECORD_SENT || !matters(s, r->peer))
+        return;
     if (r->at < s->from || r->at > s->to || r->body == NULL
         || !s->scenario->algorithm->messages[r->detail].for_election
         || !remark_write(text, s->scenario, r, r->body))
@@ -70,11 +88,15 @@ static sim_ns end_of(const struct run_record *record, const struct election_row 
 bool tell_refusals(struct told *told, const struct run_record *record, uint64_t events_max,
                    const struct election_row *row, struct failure *failure)
 {
-    if (row->rounds <= 1 && row->outcome == ELECTION_WON)
+    if (took_one_round(row) && row->candidates <= 1)
         return arena_check(&told->arena, failure);
-    struct refusals s
-        = {.scenario = record->scenario, .from = row->started, .to = end_of(record, row)};
-    struct observer observer = {.context = &s, .interest = INTEREST(SENT), .on_record = on_record};
+    struct refusals s = {.scenario = record->scenario,
+                         .election = row,
+                         .first_candidate = NODE_NONE,
+                         .from = row->started,
+                         .to = end_of(record, row)};
+    struct observer observer = {
+        .context = &s, .interest = INTEREST(SENT) | INTEREST(CAMPAIGNED), .on_record = on_record};
     if (!run_observed(record, events_max, &observer, failure))
         return false;
     for (uint32_t i = 0; i < s.count && i < TOLD_MAX; i++)

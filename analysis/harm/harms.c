@@ -221,13 +221,16 @@ static void find_lost_writes(struct harm *h, const struct run_record *record, si
 /* They are counted as in the metric `elections`. */
 static void find_changes(struct harm *h, const struct run_result *r, sim_ns from)
 {
-    bool first = true;
+    node_id last = NODE_NONE;
     for (uint32_t i = 0; i < r->election_count; i++) {
-        if (r->elections[i].outcome != ELECTION_WON)
+        const struct election_row *e = &r->elections[i];
+        if (e->outcome != ELECTION_WON)
             continue;
-        if (!first && r->elections[i].decided >= from)
-            add_incident(h, r->elections[i].decided, 0, false);
-        first = false;
+        if (last != NODE_NONE && e->decided >= from) {
+            add_incident(h, e->decided, 0, false);
+            h->same_leader += e->winner == last;
+        }
+        last = e->winner;
     }
 }
 
@@ -272,6 +275,7 @@ void harms_add(struct harms *all, const struct harms *more)
         h->count += m->count;
         h->stale_writes += m->stale_writes;
         h->stale_incidents += m->stale_incidents;
+        h->same_leader += m->same_leader;
         h->seconds += m->seconds;
         h->longest = fmax(h->longest, m->longest);
         h->unfinished += m->unfinished;

@@ -38,6 +38,7 @@ struct harm {
     /* Of HARM_TWO_WRITERS, in all runs together: the writes of harms_count_stale_writes(). */
     uint64_t stale_writes;
     uint64_t stale_incidents; /* so many of `count` are such writes, and no overlap */
+    uint64_t same_leader; /* of HARM_LEADER_CHANGES: so many of `count` elected the last winner */
 };
 
 /* How a cluster stays down. DOWN_RESTLESS is a storm that does not end: the cluster serves between

@@ -27,14 +27,14 @@ __attribute__((format(printf, 2, 3))) static void say(struct speaker *s, const c
 }
 
 /* For each run that shows the harm. */
-static struct phrase times(const struct harm *h)
+static struct phrase times(uint64_t count, uint64_t runs)
 {
-    const double mean = (double) h->count / (double) h->runs;
-    if (h->count == h->runs)
+    const double mean = (double) count / (double) runs;
+    if (count == runs)
         return phrase_format("once");
-    if (h->count == 2 * h->runs)
+    if (count == 2 * runs)
         return phrase_format("twice");
-    return phrase_format(h->count % h->runs == 0 || mean >= 10 ? "%.0f times" : "%.1f times", mean);
+    return phrase_format(count % runs == 0 || mean >= 10 ? "%.0f times" : "%.1f times", mean);
 }
 
 static void say_down(struct speaker *s, const struct harm *h)
@@ -116,6 +116,21 @@ static void say_outages(struct speaker *s, const struct harm *h)
             h->runs == 1 ? "the last" : "one", remaining.text);
 }
 
+static void say_changes(struct speaker *s, const struct harm *h)
+{
+    const uint64_t moves = h->count - h->same_leader;
+    if (h->same_leader == 0)
+        say(s, "the leader changed %s", times(h->count, h->runs).text);
+    else if (moves == 0)
+        say(s, "the same leader was elected again%s%s", h->count == h->runs ? "" : " ",
+            h->count == h->runs ? "" : times(h->count, h->runs).text);
+    else if (h->runs == 1)
+        say(s, "the leader changed %s, and the same leader was elected again %s",
+            times(moves, 1).text, times(h->same_leader, 1).text);
+    else
+        say(s, "the leader changed or was elected again %s", times(h->count, h->runs).text);
+}
+
 static void say_harm(struct speaker *s, enum harm_kind kind)
 {
     const struct harm *h = &s->harms->of[kind];
@@ -144,7 +159,7 @@ static void say_harm(struct speaker *s, enum harm_kind kind)
         say_outages(s, h);
         return;
     case HARM_LEADER_CHANGES:
-        say(s, "the leader changed %s", times(h).text);
+        say_changes(s, h);
         return;
     case HARM_COUNT:
         break;

@@ -120,6 +120,7 @@ void worker_free(struct worker *w)
     X(elections, election_count)                                                                   \
     X(leaderships, leadership_count)                                                               \
     X(misses, miss_count)                                                                          \
+    X(group_leaders, group_leader_count)                                                           \
     X(faults, fault_count)                                                                         \
     X(traffic, traffic_count)                                                                      \
     X(violations, violation_count)                                                                 \
@@ -304,6 +305,7 @@ bool worker_run(struct worker *w, uint64_t seed, uint64_t events_max, struct run
     uint8_t *causes = (uint8_t *) (uintptr_t) record->causes;
     uint32_t *faults = (void *) (causes + rounded(result->election_count));
     record->cause_faults = faults;
+    record->cause_names = w->finder->names;
     return w->finder->find(w->finder_state, record, causes, faults);
 }
 

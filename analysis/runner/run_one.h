@@ -19,6 +19,7 @@ struct cause_finder {
     bool (*find)(const void *state, const struct run_record *record, uint8_t *causes,
                  uint32_t *faults);
     void (*close)(void *state);
+    const char *const *names; /* of the causes */
 };
 
 struct worker;

@@ -9,7 +9,7 @@
 
 #define NAMES_PREFIX "conclave_"
 #define NAMES_YIELD_SINCE 4 /* for older tables, a name that is taken stops the conversion */
-#define NAME_SIZE 40
+#define NAME_SIZE 48
 
 struct sqlite3;
 

@@ -4,6 +4,8 @@
 
 #include "analysis/base/fault_target.h"
 #include "analysis/base/nonvoters.h"
+#include "analysis/base/phrase_node.h"
+#include "analysis/store/links.h"
 #include "analysis/store/stored_harms.h"
 #include "analysis/store/stored_untested.h"
 #include "scenarios/language/read/describe.h"
@@ -13,6 +15,15 @@
 static void time(struct row *row, sim_ns value)
 {
     if (value == TIME_NONE)
+        row_null(row);
+    else
+        row_integer(row, value);
+}
+
+/* Of another row; 0: none. */
+static void number(struct row *row, uint32_t value)
+{
+    if (value == 0)
         row_null(row);
     else
         row_integer(row, value);
@@ -51,7 +62,11 @@ static bool write_elections(struct rows *rows, const struct run_record *record)
         row_integer(&row, e->rounds);
         row_integer(&row, e->candidates);
         row_integer(&row, (int64_t) e->messages);
-        row_nulls_to_end(&row);
+        number(&row, link_election_to_fault(record, i));
+        if (record->causes == NULL)
+            row_null(&row);
+        else
+            row_fixed_text(&row, record->cause_names[record->causes[i]]);
         written = row_end(&row);
     }
     return written;
@@ -59,7 +74,8 @@ static bool write_elections(struct rows *rows, const struct run_record *record)
 
 static bool write_leaderships(struct rows *rows, const struct run_record *record)
 {
-    bool written = true;
+    uint32_t *elections = link_leaderships_to_elections(record);
+    bool written = elections != NULL;
     for (uint32_t i = 0; written && i < record->result.leadership_count; i++) {
         const struct leadership_row *l = &record->result.leaderships[i];
         struct row row = row_begin(rows, TABLE_LEADERSHIP);
@@ -68,7 +84,23 @@ static bool write_leaderships(struct rows *rows, const struct run_record *record
         time(&row, l->begin);
         time(&row, l->end);
         row_fixed_text(&row, leadership_end_names[l->end_reason]);
-        row_nulls_to_end(&row);
+        number(&row, elections[i]);
+        written = row_end(&row);
+    }
+    free(elections);
+    return written;
+}
+
+static bool write_regional_leaders(struct rows *rows, const struct run_record *record)
+{
+    bool written = true;
+    for (uint32_t i = 0; written && i < record->result.group_leader_count; i++) {
+        const struct group_leader_row *l = &record->result.group_leaders[i];
+        struct row row = row_begin(rows, TABLE_REGIONAL_LEADER);
+        node(&row, record, l->node);
+        row_copied_text(&row, phrase_group(record->scenario, l->group).text);
+        time(&row, l->begin);
+        time(&row, l->end);
         written = row_end(&row);
     }
     return written;
@@ -149,7 +181,7 @@ static bool write_outages(struct rows *rows, const struct run_record *record)
         row_fixed_text(&row, outage_cause_names[o->cause]);
         time(&row, o->begin);
         time(&row, o->end);
-        row_null(&row);
+        number(&row, link_outage_to_fault(record, i));
         row_integer(&row, o->open);
         written = row_end(&row);
     }
@@ -217,9 +249,9 @@ static bool write_metrics(struct rows *rows, const struct run_record *record)
 bool result_rows_write(struct rows *rows, const struct run_record *record)
 {
     return write_elections(rows, record) && write_leaderships(rows, record)
-           && write_faults(rows, record) && write_nonvoters(rows, record)
-           && write_traffic(rows, record) && write_outages(rows, record)
-           && write_violations(rows, record) && write_expectations(rows, record)
-           && write_metrics(rows, record) && stored_harms_write(rows, record)
-           && stored_untested_write(rows, record);
+           && write_regional_leaders(rows, record) && write_faults(rows, record)
+           && write_nonvoters(rows, record) && write_traffic(rows, record)
+           && write_outages(rows, record) && write_violations(rows, record)
+           && write_expectations(rows, record) && write_metrics(rows, record)
+           && stored_harms_write(rows, record) && stored_untested_write(rows, record);
 }

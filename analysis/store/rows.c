@@ -119,12 +119,6 @@ void row_null(struct row *row)
     add_value(row, (struct bulk_value){.type = BULK_NULL});
 }
 
-void row_nulls_to_end(struct row *row)
-{
-    while (!row->bad && row->next < row->end)
-        row_null(row);
-}
-
 void row_fixed_text(struct row *row, const char *text)
 {
     add_value(row, (struct bulk_value){.type = BULK_FIXED_TEXT, .fixed_text = text});

@@ -42,7 +42,6 @@ void row_copied_text(struct row *row, const char *text);
 void row_fixed_text(struct row *row, const char *text);       /* which stays until rows_flush() */
 void row_value(struct row *row, struct sqlite3_value *value); /* of any type; it is copied */
 void row_null(struct row *row);
-void row_nulls_to_end(struct row *row);
 bool row_end(const struct row *row);
 
 #endif

@@ -172,7 +172,8 @@ static const struct schema_column harm_columns[] = {
     {"by_design", COLUMN_INTEGER, .about = "1 if the system accepts this harm, or 0"},
     {"detail", COLUMN_TEXT,
      .about = "of stays_down: no_leader, no_writes, never_led or restless; of two_writers with "
-              "late stale writes: their counts as JSON; else NULL"},
+              "late stale writes, and of leader_changes if the same leader won again: their "
+              "counts as JSON; else NULL"},
 };
 
 static const struct schema_column miss_columns[] = {
@@ -186,6 +187,14 @@ static const struct schema_column miss_columns[] = {
     {"at_ns", COLUMN_INTEGER, .about = "time of the first miss, or NULL"},
     {"missed", COLUMN_INTEGER, .about = "number of its faults that missed"},
     {"hit", COLUMN_INTEGER, .about = "number of its faults that hit"},
+};
+
+static const struct schema_column regional_leader_columns[] = {
+    RUN_ID,
+    {"node", COLUMN_TEXT, .about = "the regional leader", .required = true},
+    {"region", COLUMN_TEXT, .about = "its name, or `region 1` and so on", .required = true},
+    {"begin_ns", COLUMN_INTEGER, .about = "when the node began to lead its region"},
+    {"end_ns", COLUMN_INTEGER, .about = "when the node stopped, or the end of the run"},
 };
 
 #define COLUMNS(columns) columns, sizeof(columns) / sizeof *(columns)
@@ -214,6 +223,9 @@ const struct schema_table schema_tables[TABLE_COUNT] = {
                     COLUMNS(harm_columns), .since = 4},
     [TABLE_MISS] = {"conclave_miss", "a row for each entry of faults that missed, or never began",
                     COLUMNS(miss_columns), .since = 5},
+    [TABLE_REGIONAL_LEADER]
+    = {"conclave_regional_leader", "a row for each period in which a node led its region",
+       COLUMNS(regional_leader_columns), .since = 5},
 };
 
 unsigned schema_base_column_count(enum table_id id)

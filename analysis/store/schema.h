@@ -51,6 +51,7 @@ enum table_id {
     TABLE_NONVOTER,
     TABLE_HARM,
     TABLE_MISS,
+    TABLE_REGIONAL_LEADER,
     TABLE_COUNT
 };
 

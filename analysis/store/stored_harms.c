@@ -5,6 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/base/phrase.h"
+
 /* The places of the columns in schema_tables[]. */
 enum { KIND = 1, COUNT, AT, TIME, LONGEST, UNFINISHED, REMAINING, BY_DESIGN, DETAIL };
 
@@ -33,6 +35,9 @@ static void write_stale_writes(struct row *row, const struct harm *h)
     row_copied_text(row, text);
 }
 
+/* The key in the detail of leader_changes. */
+#define SAME_LEADER "\"same_leader\": "
+
 /* 0 if there is no detail, or if it lacks the key. */
 static uint64_t number_in(const char *detail, const char *key)
 {
@@ -55,6 +60,8 @@ static bool write_harm(struct rows *rows, const char *kind, const struct harm *h
         row_fixed_text(&row, down);
     else if (h->stale_incidents > 0)
         write_stale_writes(&row, h);
+    else if (h->same_leader > 0)
+        row_copied_text(&row, phrase_format("{" SAME_LEADER "%" PRIu64 "}", h->same_leader).text);
     else
         row_null(&row);
     return row_end(&row);
@@ -103,6 +110,7 @@ bool stored_harms_next(struct run_rows *rows, int64_t run, uint64_t seed, struct
                                             .at = row_number(row, AT),
                                             .seed = seed,
                                             .by_design = row_number(row, BY_DESIGN) != 0,
+                                            .same_leader = number_in(detail, SAME_LEADER),
                                             .stale_writes = number_in(detail, STALE_WRITES),
                                             .stale_incidents = number_in(detail, STALE_INCIDENTS)};
     }

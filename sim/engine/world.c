@@ -457,7 +457,7 @@ void world_reset(struct world *w, uint64_t seed)
     w->running_count = 0;
     memset(w->awake, 0, w->set_words * sizeof *w->awake);
     w->newest_leader = NODE_NONE;
-    w->led_count = 0;
+    w->led_count = w->group_leaders.count = 0;
     w->newest_token = w->operation_number = 0;
     memset(w->traffic, 0, w->algorithm->message_count * sizeof *w->traffic);
     membership_reset(w);
@@ -513,6 +513,7 @@ const struct run_result *world_finish(struct world *w)
                              .member_event_count = w->member_rows.count,
                              .traffic = w->traffic,
                              .traffic_count = w->algorithm->message_count};
+    r->group_leaders = group_leaders_finish(w, &r->group_leader_count);
     r->misses = misses_finish(w, &r->miss_count);
     r->elections = elections_rows(w->elections, &r->election_count);
     r->vacant_since = elections_vacant_since(w->elections);
@@ -584,6 +585,7 @@ void world_destroy(struct world *w)
     release_array(w, &w->idle_faults, sizeof(uint64_t));
     release_array(w, &w->fault_rows, sizeof(struct fault_row));
     release_array(w, &w->fault_targets, sizeof(node_id));
+    release_array(w, &w->group_leaders, sizeof(struct group_leader_row));
     release_array(w, &w->member_rows, sizeof(struct member_row));
     release_array(w, &w->fault_set_words, (size_t) 3 * w->set_words * sizeof(uint64_t));
     memory_release(&memory, w->nodes, w->total * sizeof *w->nodes);

@@ -7,6 +7,7 @@
 
 #include "sim/base/blocks.h"
 #include "sim/base/pool.h"
+#include "sim/cluster/group_leaders.h"
 #include "sim/cluster/membership.h"
 #include "sim/cluster/requests.h"
 #include "sim/engine/queue.h"
@@ -55,6 +56,7 @@ struct node {
     bool must_ask : 1;     /* after each callback: the node may not tell when view() changes */
     bool machine_gone : 1; /* and not only its process: nobody closes or refuses connections */
     bool office_kept : 1;  /* by its machine, since its process was killed */
+    bool leads_group : 1;
     bool was_wiped : 1;
 };
 
@@ -177,6 +179,7 @@ struct world {
 
     struct membership membership;
     struct array member_rows;
+    struct array group_leaders;
     struct requests requests;
 
     struct array filters; /* of faults with `only` */

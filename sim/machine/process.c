@@ -140,6 +140,7 @@ static void end_process(struct world *w, struct node *n, enum crash_reason why)
     n->running = false;
     n->leads = false;
     n->exiting = false;
+    group_leaders_end(w, n);
     for (uint32_t t = 0; t < w->timer_count; t++)
         if (w->timers[t] != NULL)
             w->timers[t][n->id].deadline = SIM_FOREVER;

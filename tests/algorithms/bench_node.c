@@ -81,6 +81,16 @@ uint32_t node_region(const struct node *n, node_id id)
     return node_meant(n, id)->region;
 }
 
+void node_lead_group(struct node *n, uint32_t group)
+{
+    (void) n, (void) group;
+}
+
+void node_yield_group(struct node *n)
+{
+    (void) n;
+}
+
 uint32_t node_load(const struct node *n)
 {
     return n->load;

@@ -13,12 +13,14 @@
 
 #define LINES_MAX 40u
 #define BRIEF_LINES_MAX 12u
+#define GROUP_LINES_MAX 8u /* more regional leaders would hide the leaders of the cluster */
 
 enum happening_kind {
     FAULT_BEGAN,
     PROCESS_ENDED,
     MEMBER_CHANGED,
     LEADERSHIP_ENDED,
+    GROUP_LED,
     LEADERSHIP_BEGAN,
     LEADERSHIP_WENT_ON,
     REQUEST_ANSWERED
@@ -88,6 +90,13 @@ static void write_words(const struct run_record *record, const struct endings *e
         member_words_event(out, &r->member_events[h->index]);
         return;
     }
+    if (h->kind == GROUP_LED) {
+        const struct group_leader_row *g = &r->group_leaders[h->index];
+        fprintf(out, "%s becomes the regional leader of %s",
+                phrase_node(record->scenario, g->node).text,
+                phrase_group(record->scenario, g->group).text);
+        return;
+    }
     const struct leadership_row *l = &r->leaderships[h->index];
     const struct phrase node = phrase_node(record->scenario, l->node);
     if (h->kind != LEADERSHIP_ENDED) {
@@ -145,12 +154,27 @@ static uint32_t gather_leaderships(const struct run_result *r, struct happening 
     return count;
 }
 
+/* If there are many regional leaders, the story leaves out those of the start, or else all. */
+static uint32_t gather_groups(const struct run_result *r, struct happening *all)
+{
+    uint32_t first = 0, count = 0;
+    const sim_ns start_end = r->leadership_count > 0 ? r->leaderships[0].begin : SIM_FOREVER;
+    while (r->group_leader_count > GROUP_LINES_MAX && first < r->group_leader_count
+           && r->group_leaders[first].begin <= start_end)
+        first++;
+    if (r->group_leader_count - first > GROUP_LINES_MAX)
+        return 0;
+    for (uint32_t i = first; i < r->group_leader_count; i++)
+        all[count++] = (struct happening){r->group_leaders[i].begin, GROUP_LED, i, 0};
+    return count;
+}
+
 /* Fills `all` with all events except leaderships, unsorted. Returns their number. */
 static uint32_t gather(const struct run_record *record, const struct endings *endings,
                        struct happening *all)
 {
     const struct run_result *r = &record->result;
-    uint32_t count = 0;
+    uint32_t count = gather_groups(r, all);
     for (uint32_t i = 0; i < r->fault_count; i++)
         all[count++] = (struct happening){r->faults[i].begin, FAULT_BEGAN, i, 0};
     for (uint32_t i = 0; endings != NULL && i < endings->count && i < ENDINGS_MAX; i++)
@@ -170,7 +194,7 @@ static struct happening *list(struct arena *arena, const struct run_record *reco
 {
     const struct run_result *r = &record->result;
     size_t room = (size_t) r->fault_count + 2 * (size_t) r->leadership_count + r->member_event_count
-                  + ENDINGS_MAX;
+                  + GROUP_LINES_MAX + ENDINGS_MAX;
     struct happening *all = arena_array(arena, room, sizeof *all);
     struct happening **last_end
         = arena_array(arena, record->scenario->nodes, sizeof(struct happening *));

@@ -1,0 +1,151 @@
+#include "analysis/store/links.h"
+
+#include <stdlib.h>
+
+#include "analysis/base/fault_target.h"
+
+#define CUTS (FAULT_CUTS | FAULT_HOLDS | FAULT_LOSES | FAULT_DELAYS)
+#define AT_ONCE (20 * MILLISECOND)
+#define LOOKED_BACK_MAX 256u /* rows; more would take quadratic time in a long run */
+
+/* The moment in which a leader was lost, and the effects of the faults that can explain it. */
+struct loss {
+    sim_ns at;
+    uint32_t effects;
+    node_id leader; /* or NODE_NONE */
+};
+
+static uint32_t effects_behind(enum outage_cause cause)
+{
+    static const uint32_t effects[] = {
+        [OUTAGE_CRASH] = FAULT_CRASHES,
+        [OUTAGE_STOP] = FAULT_SHUTS_DOWN,
+        [OUTAGE_PAUSE] = FAULT_PAUSES,
+        [OUTAGE_PARTITION] = CUTS,
+        [OUTAGE_TRANSFER] = FAULT_HANDS_OVER | FAULT_SHUTS_DOWN,
+        [OUTAGE_STORE] = FAULT_CRASHES | FAULT_SHUTS_DOWN | FAULT_PAUSES,
+        [OUTAGE_UNHEALTHY] = FAULT_SICKENS,
+    };
+    return (size_t) cause < sizeof effects / sizeof *effects ? effects[cause] : 0;
+}
+
+static bool names(const struct run_result *r, const struct fault_row *f, node_id node)
+{
+    const node_id *targets = fault_target_nodes(r, f);
+    for (uint32_t i = 0; node != NODE_NONE && i < f->target_count; i++)
+        if (targets[i] == node)
+            return true;
+    return false;
+}
+
+static uint32_t faults_until(const struct run_result *r, sim_ns at)
+{
+    uint32_t first = 0, after = r->fault_count;
+    while (first < after) {
+        const uint32_t middle = first + (after - first) / 2;
+        if (r->faults[middle].begin <= at)
+            first = middle + 1;
+        else
+            after = middle;
+    }
+    return first;
+}
+
+/* A shutdown and a handover take a moment, and a health check must fail first. */
+static bool works_later(const struct run_record *record, const struct fault_row *f, struct loss l)
+{
+    const uint32_t effects = fault_kinds[f->kind]->effects & l.effects;
+    const struct scenario *s = record->scenario;
+    const sim_ns moment
+        = s->algorithm->patience != NULL ? s->algorithm->patience(s->config, s->nodes) : SECOND;
+    if ((effects & FAULT_HANDS_OVER) != 0)
+        return l.at - f->begin <= moment;
+    return (effects & (FAULT_SHUTS_DOWN | FAULT_SICKENS)) != 0
+           && (l.at <= f->end || l.at - f->begin <= moment) && names(&record->result, f, l.leader);
+}
+
+/* Of the faults that began in the very moment, one that names the leader comes first. */
+static uint32_t fault_behind(const struct run_record *record, struct loss l)
+{
+    const struct run_result *r = &record->result;
+    const uint32_t count = l.effects == 0 ? 0 : faults_until(r, l.at);
+    uint32_t at_once = 0;
+    for (uint32_t number = count; number > 0 && count - number < LOOKED_BACK_MAX; number--) {
+        const struct fault_row *f = &r->faults[number - 1];
+        if (f->miss != MISS_NONE || (fault_kinds[f->kind]->effects & l.effects) == 0)
+            continue;
+        if (f->begin < l.at && at_once != 0)
+            break;
+        if (f->begin == l.at ? names(r, f, l.leader) : works_later(record, f, l))
+            return number;
+        if (f->begin == l.at && at_once == 0)
+            at_once = number;
+    }
+    return at_once;
+}
+
+/* Without votes, several nodes can take one vacant place within a moment. */
+static bool takes_same_place(const struct election_row *e, const struct election_row *before)
+{
+    return e->vacant == TIME_NONE && e->trigger == before->trigger
+           && before->outcome == ELECTION_WON && e->started - before->decided <= AT_ONCE;
+}
+
+uint32_t link_election_to_fault(const struct run_record *record, uint32_t election)
+{
+    const struct election_row *e = &record->result.elections[election];
+    if (record->causes != NULL)
+        return record->cause_faults[election] == UINT32_MAX ? 0
+                                                            : record->cause_faults[election] + 1;
+    for (uint32_t i = 0; i < election && i < LOOKED_BACK_MAX && takes_same_place(e, e - 1); i++)
+        e--;
+    /* Triggers and the causes of outages begin with the same words. */
+    const uint32_t effects
+        = e->trigger <= TRIGGER_TAKEOVER ? effects_behind((enum outage_cause) e->trigger) : 0;
+    const sim_ns at = e->vacant != TIME_NONE ? e->vacant : e->started;
+    return fault_behind(record, (struct loss){at, effects, e->previous_leader});
+}
+
+static node_id leader_before(const struct run_result *r, sim_ns at)
+{
+    uint32_t first = 0, after = r->leadership_count;
+    while (first < after) {
+        const uint32_t middle = first + (after - first) / 2;
+        if (r->leaderships[middle].begin < at)
+            first = middle + 1;
+        else
+            after = middle;
+    }
+    return first == 0 ? NODE_NONE : r->leaderships[first - 1].node;
+}
+
+uint32_t link_outage_to_fault(const struct run_record *record, uint32_t outage)
+{
+    const struct run_result *r = &record->result;
+    const struct outage_row *o = &r->outages[outage];
+    if (record->causes != NULL) {
+        const uint32_t fault = record->cause_faults[r->election_count + outage];
+        return fault == UINT32_MAX ? 0 : fault + 1;
+    }
+    return fault_behind(
+        record, (struct loss){o->begin, effects_behind(o->cause), leader_before(r, o->begin)});
+}
+
+uint32_t *link_leaderships_to_elections(const struct run_record *record)
+{
+    const struct run_result *r = &record->result;
+    uint32_t *elections
+        = calloc((size_t) r->leadership_count + record->scenario->nodes, sizeof *elections);
+    if (elections == NULL)
+        return NULL;
+    uint32_t *last_won = elections + r->leadership_count; /* by node */
+    uint32_t next = 0;
+    for (uint32_t i = 0; i < r->leadership_count; i++) {
+        const struct leadership_row *l = &r->leaderships[i];
+        for (; next < r->election_count && r->elections[next].decided <= l->begin; next++)
+            if (r->elections[next].outcome == ELECTION_WON)
+                last_won[r->elections[next].winner] = r->elections[next].number;
+        elections[i] = last_won[l->node];
+    }
+    return elections;
+}
