@@ -1,7 +1,5 @@
 #include "analysis/store/links.h"
 
-#include <stdlib.h>
-
 #include "analysis/base/fault_target.h"
 
 #define CUTS (FAULT_CUTS | FAULT_HOLDS | FAULT_LOSES | FAULT_DELAYS)
@@ -129,23 +127,4 @@ uint32_t link_outage_to_fault(const struct run_record *record, uint32_t outage)
     }
     return fault_behind(
         record, (struct loss){o->begin, effects_behind(o->cause), leader_before(r, o->begin)});
-}
-
-uint32_t *link_leaderships_to_elections(const struct run_record *record)
-{
-    const struct run_result *r = &record->result;
-    uint32_t *elections
-        = calloc((size_t) r->leadership_count + record->scenario->nodes, sizeof *elections);
-    if (elections == NULL)
-        return NULL;
-    uint32_t *last_won = elections + r->leadership_count; /* by node */
-    uint32_t next = 0;
-    for (uint32_t i = 0; i < r->leadership_count; i++) {
-        const struct leadership_row *l = &r->leaderships[i];
-        for (; next < r->election_count && r->elections[next].decided <= l->begin; next++)
-            if (r->elections[next].outcome == ELECTION_WON)
-                last_won[r->elections[next].winner] = r->elections[next].number;
-        elections[i] = last_won[l->node];
-    }
-    return elections;
 }

@@ -74,8 +74,7 @@ static bool write_elections(struct rows *rows, const struct run_record *record)
 
 static bool write_leaderships(struct rows *rows, const struct run_record *record)
 {
-    uint32_t *elections = link_leaderships_to_elections(record);
-    bool written = elections != NULL;
+    bool written = true;
     for (uint32_t i = 0; written && i < record->result.leadership_count; i++) {
         const struct leadership_row *l = &record->result.leaderships[i];
         struct row row = row_begin(rows, TABLE_LEADERSHIP);
@@ -84,10 +83,9 @@ static bool write_leaderships(struct rows *rows, const struct run_record *record
         time(&row, l->begin);
         time(&row, l->end);
         row_fixed_text(&row, leadership_end_names[l->end_reason]);
-        number(&row, elections[i]);
+        number(&row, l->election);
         written = row_end(&row);
     }
-    free(elections);
     return written;
 }
 

@@ -579,15 +579,8 @@ void world_destroy(struct world *w)
     for (unsigned which = 0; which < CONDITION_COUNT; which++)
         release_array(w, &w->conditions[which], sizeof(struct active_condition));
     release_array(w, &w->slows, sizeof(struct active_slow));
-    release_array(w, &w->faults, sizeof(struct active_fault));
-    release_array(w, &w->series, sizeof(struct series));
-    release_array(w, &w->series_nodes, sizeof(node_id));
-    release_array(w, &w->idle_faults, sizeof(uint64_t));
-    release_array(w, &w->fault_rows, sizeof(struct fault_row));
-    release_array(w, &w->fault_targets, sizeof(node_id));
     release_array(w, &w->group_leaders, sizeof(struct group_leader_row));
     release_array(w, &w->member_rows, sizeof(struct member_row));
-    release_array(w, &w->fault_set_words, (size_t) 3 * w->set_words * sizeof(uint64_t));
     memory_release(&memory, w->nodes, w->total * sizeof *w->nodes);
     memory_release(&memory, w->awake, w->set_words * sizeof *w->awake);
     memory_release(&memory, w->states, w->total * w->state_size);

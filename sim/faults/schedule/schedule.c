@@ -40,10 +40,22 @@ bool schedule_create(struct world *w)
     return w->chaos != NULL && w->chaos_items != NULL;
 }
 
+static void release_array(struct world *w, struct array *array, size_t size)
+{
+    memory_release(&w->memory, array->items, array->capacity * size);
+}
+
 void schedule_destroy(struct world *w)
 {
     uint32_t chaos = w->scenario->chaos.faults;
     misses_destroy(w);
+    release_array(w, &w->faults, sizeof(struct active_fault));
+    release_array(w, &w->series, sizeof(struct series));
+    release_array(w, &w->series_nodes, sizeof(node_id));
+    release_array(w, &w->idle_faults, sizeof(uint64_t));
+    release_array(w, &w->fault_rows, sizeof(struct fault_row));
+    release_array(w, &w->fault_targets, sizeof(node_id));
+    release_array(w, &w->fault_set_words, (size_t) SET_COUNT * w->set_words * sizeof(uint64_t));
     memory_release(&w->memory, w->occurrences, spec_count(w) * sizeof *w->occurrences);
     memory_release(&w->memory, w->chaos, chaos * sizeof *w->chaos);
     memory_release(&w->memory, w->chaos_items,
