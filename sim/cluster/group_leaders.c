@@ -1,22 +1,15 @@
 #include "sim/cluster/group_leaders.h"
 
 #include "sim/engine/world_state.h"
-#include "sim/guest.h"
 
-void node_lead_group(struct node *n, uint32_t group)
+void group_leaders_begin(struct world *w, struct node *n, uint32_t group)
 {
-    struct world *w = n->world;
     sim_assert(!n->leads_group);
     struct group_leader_row *row = world_append(w, &w->group_leaders, sizeof *row);
     if (row == NULL)
         return;
     *row = (struct group_leader_row){n->id, group, .begin = w->now, .end = SIM_FOREVER};
     n->leads_group = true;
-}
-
-void node_yield_group(struct node *n)
-{
-    group_leaders_end(n->world, n);
 }
 
 void group_leaders_end(struct world *w, struct node *n)

@@ -7,6 +7,7 @@
 
 struct world;
 
+void group_leaders_begin(struct world *w, struct node *n, uint32_t group);
 /* The node no longer leads its group, if it did. */
 void group_leaders_end(struct world *w, struct node *n);
 /* The run has ended. Returns the rows for the result. */

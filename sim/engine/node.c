@@ -93,6 +93,16 @@ uint32_t node_region(const struct node *n, node_id id)
     return region_of == NULL ? NODE_NONE : region_of[id];
 }
 
+void node_lead_group(struct node *n, uint32_t group)
+{
+    group_leaders_begin(n->world, n, group);
+}
+
+void node_yield_group(struct node *n)
+{
+    group_leaders_end(n->world, n);
+}
+
 uint32_t node_load(const struct node *n)
 {
     n->world->load_was_read = true;
