@@ -33,6 +33,7 @@ static const struct {
     {".mean", "mean ", ""},
     {".p50", "median ", ""},
     {".p90", "", ", 90th percentile"},
+    {".p95", "", ", 95th percentile"},
     {".p99", "", ", 99th percentile"},
     {".max", "longest ", ""},
 };

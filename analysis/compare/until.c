@@ -91,11 +91,12 @@ static bool is_about(const struct adding *a, const char *prefix)
 static void add_elections(const struct adding *a)
 {
     const struct run_result *r = a->result;
-    const bool from_candidacy = is_about(a, "election_time.");
+    const bool after_start = is_about(a, "reelection_time.");
+    const bool from_candidacy = after_start || is_about(a, "election_time.");
     for (const struct election_row *e = r->elections; e < r->elections + r->election_count; e++)
         if (is_about(a, "detection_time."))
             add_time(a, e->vacant, e->started);
-        else if (e->outcome != ELECTION_FAILED)
+        else if (e->outcome != ELECTION_FAILED && !(after_start && e->trigger == TRIGGER_STARTUP))
             add_time(a, from_candidacy ? e->started : e->vacant, e->decided);
     if (!from_candidacy)
         add_time(a, r->vacant_since, TIME_NONE);

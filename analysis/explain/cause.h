@@ -107,11 +107,10 @@ enum root_cause cause_of_cut(const struct run_result *result, uint32_t fault);
 const struct leadership_row *leadership_before(const struct run_result *result,
                                                const struct election_row *row);
 
-/* How many elections belong to the start. Without votes, several nodes take the lead at once, and
- * sort that out within a moment. */
+/* How many elections belong to the start. They come first. */
 uint32_t elections_of_start(const struct run_result *result);
 
-/* Whether the metric `elections` counts this election: it has a winner, but not the first one. With
+/* Whether the metric `elections` counts this election: it has a winner, after the start. With
  * `failed`: whether it came after the start, and has no winner. */
 bool election_counts(const struct run_result *result, uint32_t index, bool failed);
 /* How many elections count in this way. */

@@ -61,27 +61,16 @@ enum root_cause cause_of_cut(const struct run_result *result, uint32_t fault)
 
 uint32_t elections_of_start(const struct run_result *result)
 {
-    uint32_t count = result->election_count > 0;
-    for (; count < result->election_count; count++) {
-        const struct election_row *row = &result->elections[count];
-        const sim_ns first = result->elections[0].started;
-        bool undisturbed = result->fault_count == 0 || result->faults[0].begin > row->started;
-        bool at_once = (row->trigger == TRIGGER_TAKEOVER || row->outcome == ELECTION_FAILED)
-                       && undisturbed && row->started - first <= first / 20 + 20 * MILLISECOND;
-        if (row->trigger != TRIGGER_STARTUP && !at_once)
-            break;
-    }
+    uint32_t count = 0;
+    while (count < result->election_count && result->elections[count].trigger == TRIGGER_STARTUP)
+        count++;
     return count;
 }
 
 bool election_counts(const struct run_result *result, uint32_t index, bool failed)
 {
-    if (result->elections[index].outcome != ELECTION_WON)
-        return failed && index >= elections_of_start(result);
-    for (uint32_t i = 0; i < index && !failed; i++)
-        if (result->elections[i].outcome == ELECTION_WON)
-            return true;
-    return false;
+    const struct election_row *row = &result->elections[index];
+    return row->trigger != TRIGGER_STARTUP && (row->outcome != ELECTION_WON) == failed;
 }
 
 uint32_t elections_counted(const struct run_result *result, bool failed)

@@ -221,16 +221,12 @@ static void find_lost_writes(struct harm *h, const struct run_record *record, si
 /* They are counted as in the metric `elections`. */
 static void find_changes(struct harm *h, const struct run_result *r, sim_ns from)
 {
-    node_id last = NODE_NONE;
     for (uint32_t i = 0; i < r->election_count; i++) {
         const struct election_row *e = &r->elections[i];
-        if (e->outcome != ELECTION_WON)
+        if (e->outcome != ELECTION_WON || e->trigger == TRIGGER_STARTUP || e->decided < from)
             continue;
-        if (last != NODE_NONE && e->decided >= from) {
-            add_incident(h, e->decided, 0, false);
-            h->same_leader += e->winner == last;
-        }
-        last = e->winner;
+        add_incident(h, e->decided, 0, false);
+        h->same_leader += e->winner == e->previous_leader;
     }
 }
 

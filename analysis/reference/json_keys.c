@@ -253,7 +253,7 @@ static const struct json_key {
     {NULL, "violation.steps[].at_ns", "when"},
     {NULL, "violation.steps[].text", "one step, earliest first"},
     {NULL, "storm.summary", "for a run with many elections: the main cause, in a few sentences"},
-    {NULL, "storm.elections", "elections with a winner after the first, as in the metric"},
+    {NULL, "storm.elections", "elections with a winner after the start, as in the metric"},
     {NULL, "storm.failed", "those without a winner; the groups count them if no other exists"},
     {NULL, "storm.attempts", "elections after the start, with or without a winner"},
     {NULL, "storm.groups[].elections", "elections with the same cause, the largest group first"},

@@ -52,6 +52,13 @@
     "for an algorithm without a log, the guard `quorum` no longer accepts a write over links "     \
     "that lose everything, are held, or are delayed beyond the timeout. The trace hashes of such " \
     "runs change"
+#define START_LEFT_OUT                                                                             \
+    "all elections of the cluster's start now have the trigger `startup`, and count in none of "   \
+    "these metrics. Before, only the first win was left out"
+#define ANNOUNCES_AGAIN                                                                            \
+    "where leaders need no votes, a leader that announces itself again wins no election, each "    \
+    "attempt of a candidate against a healthy leader is an election of its own, and split_votes "  \
+    "is 0. An older leader that outlasts a newer one is the previous leader of the next election"
 #define TIMES_CHANGED(version, name, what)                                                         \
     {version, name ".mean", NULL, what, NULL}, {version, name ".p50", NULL, what, NULL},           \
         {version, name ".p90", NULL, what, NULL}, {version, name ".p99", NULL, what, NULL},        \
@@ -357,6 +364,16 @@ const struct version_change version_changes[] = {
     TIMES_CHANGED("0.6.0", "write_outage", SILENT_GUARD),
     {"0.6.0", "client_availability", NULL, SILENT_GUARD, NULL},
     {"0.6.0", "stale_writes", NULL, SILENT_GUARD, NULL},
+    {"0.6.0", "elections", NULL, START_LEFT_OUT, NULL},
+    {"0.6.0", "elections_per_hour", NULL, START_LEFT_OUT, NULL},
+    {"0.6.0", "lost_time", NULL, START_LEFT_OUT, NULL},
+    {"0.6.0", "needless_elections", NULL, START_LEFT_OUT, NULL},
+    {"0.6.0", "needless_candidacies", NULL, START_LEFT_OUT, NULL},
+    {"0.6.0", "hiccup_elections", NULL, START_LEFT_OUT, NULL},
+    {"0.6.0", NULL, "bully", ANNOUNCES_AGAIN, NULL},
+    {"0.6.0", NULL, "invitation", ANNOUNCES_AGAIN, NULL},
+    {"0.6.0", NULL, "ring", ANNOUNCES_AGAIN, NULL},
+    {"0.6.0", NULL, "vrrp", ANNOUNCES_AGAIN, NULL},
     {"0.6.0", "lost_writes", NULL,
      "writes are also counted if a leader lacks them whose term has begun anew after a wipe", NULL},
     {0},

@@ -6,6 +6,7 @@
 #include "sim/observe/election_rows.h"
 #include "sim/observe/leaderships.h"
 #include "sim/observe/newest_leader.h"
+#include "sim/observe/start.h"
 
 /* on_stepped_down() takes one for the other. */
 _Static_assert((int) LEADERSHIP_HIGHER_TERM == (int) STEP_DOWN_HIGHER_TERM, "same order");
@@ -21,6 +22,8 @@ struct elections {
     struct candidacies candidacies;
     struct newest_leader leader;
     struct leaderships leaderships;
+    struct start start;
+    uint64_t leader_moves;
     bool knows_electable, is_electable; /* see is_electable() */
 };
 
@@ -29,6 +32,11 @@ struct elections {
 static bool leads(const struct elections *e, node_id node)
 {
     return leaderships_has(&e->leaderships, node);
+}
+
+bool elections_are_without_votes(const struct elections *e)
+{
+    return e->leader.needs_nobody && e->scenario->services == 0;
 }
 
 /* Without votes, several members can take the same vacant place, for example VRRP routers with
@@ -45,7 +53,7 @@ static bool takes_same_place(const struct elections *e, const struct candidacy *
 }
 
 /* A candidate that still leads itself takes over from the newest leader. */
-static enum election_trigger trigger_of(const struct elections *e, const struct candidacy *c)
+static enum election_trigger usual_trigger(const struct elections *e, const struct candidacy *c)
 {
     const struct newest_leader *l = &e->leader;
     if (l->node == NODE_NONE)
@@ -60,6 +68,15 @@ static enum election_trigger trigger_of(const struct elections *e, const struct 
         return TRIGGER_TAKEOVER;
     return takes_same_place(e, c) ? election_rows_at(&e->rows, l->election)->trigger
                                   : TRIGGER_TIMEOUT;
+}
+
+/* All elections of the start have its trigger, and no later one has. */
+static enum election_trigger trigger_of(struct elections *e, const struct candidacy *c)
+{
+    const enum election_trigger usual = usual_trigger(e, c);
+    if (start_takes(&e->start, usual, c->at))
+        return TRIGGER_STARTUP;
+    return usual == TRIGGER_STARTUP ? TRIGGER_TAKEOVER : usual;
 }
 
 /* The open election is the one that ends the newest leader's leadership. Each leader loses it once,
@@ -123,7 +140,7 @@ static enum election_trigger trigger_of_loss(const struct record *r)
 static void note_agreement(struct elections *e, const struct world *w, sim_ns at)
 {
     struct election_row *row = election_rows_last(&e->rows);
-    if (row != NULL && row->outcome == ELECTION_WON && row->agreed == TIME_NONE
+    if (row != NULL && row->number == e->leader.election && row->agreed == TIME_NONE
         && newest_leader_is_agreed(&e->leader, w))
         row->agreed = at;
 }
@@ -136,10 +153,23 @@ static void look_at_leader(struct elections *e, const struct world *w, const str
         return;
     bool has_majority = newest_leader_look(&e->leader, w);
     note_agreement(e, w, r->at);
-    if (has_majority)
+    if (has_majority) {
         newest_leader_return(&e->leader, r->at);
-    else if (leads(e, e->leader.node))
+    } else if (leads(e, e->leader.node)) {
+        const bool begins_alone = r->kind == RECORD_LED || r->kind == RECORD_FOLLOWED;
+        e->start.is_over |= !begins_alone && !e->leader.lost;
         lose_leader(e, trigger_of_loss(r), r->at);
+    }
+}
+
+/* A process that has just started shows no view yet. */
+static void look_at_start(struct elections *e, const struct world *w, const struct record *r)
+{
+    const struct newest_leader *l = &e->leader;
+    if (e->start.is_over || l->node == NODE_NONE || l->unbegun > 0 || r->kind == RECORD_STARTED)
+        return;
+    if (e->leaderships.open_count == 1 && leads(e, l->node) && !l->lost)
+        start_look(&e->start, w, r, l->node);
 }
 
 /* All members that the winner reaches follow it, and time has passed since. Later messages, such as
@@ -183,6 +213,13 @@ static void on_pre_campaign(struct elections *e, const struct record *r)
     c->pre_messages = e->rows.messages;
 }
 
+/* Without votes, a candidate that a healthy leader does not convince tries again and again. */
+static bool tries_anew(const struct elections *e, const struct candidacy *c)
+{
+    const bool has_leader = e->rows.against_healthy && !e->leader.deposed;
+    return elections_are_without_votes(e) && has_leader && c->election == e->rows.count;
+}
+
 static void on_campaign(struct elections *e, const struct world *w, const struct record *r)
 {
     sim_assert(r->detail <= CAMPAIGN_TAKEOVER);
@@ -193,9 +230,13 @@ static void on_campaign(struct elections *e, const struct world *w, const struct
     c->term = r->term;
     c->record = r->number;
     c->reason = (enum campaign_reason) r->detail;
+    if (elections_are_without_votes(e) && leads(e, r->node))
+        return; /* it only announces itself again */
     candidacies_begin(&e->candidacies, c);
     if (is_hopeless(e, w, r->node))
         return;
+    if (e->rows.open && tries_anew(e, c))
+        election_rows_fail(&e->rows);
     if (e->rows.open)
         election_rows_add(&e->rows, c);
     else
@@ -263,7 +304,8 @@ static void on_led(struct elections *e, const struct world *w, const struct reco
         renumber(e, w, r);
         return;
     }
-    if (world_returns_to_term(w, r->node, r->term)) { /* an old leader wins no election */
+    const bool announces_again = elections_are_without_votes(e) && leads(e, r->node);
+    if (announces_again || world_returns_to_term(w, r->node, r->term)) { /* it wins no election */
         leaderships_begin(&e->leaderships, r, leaderships_last_election(&e->leaderships, r->node));
         return;
     }
@@ -272,6 +314,9 @@ static void on_led(struct elections *e, const struct world *w, const struct reco
     if (e->leader.node != NODE_NONE)
         charge_election(e);
     election_rows_win(&e->rows, r);
+    start_note_win(&e->start, w, r->at);
+    e->leader_moves
+        += election_rows_last(&e->rows)->trigger != TRIGGER_STARTUP && r->node != e->leader.node;
     /* The candidacy is used up. The node may lead in this term once more, after it stepped down. */
     candidacies_of(&e->candidacies, r->node)->term = 0;
     newest_leader_replace(&e->leader, r->node, e->rows.count);
@@ -279,6 +324,27 @@ static void on_led(struct elections *e, const struct world *w, const struct reco
     candidacies_end(&e->candidacies, r->node);
     leaderships_begin(&e->leaderships, r, e->leader.election);
     count_first_followers(e, w, r);
+    look_at_leader(e, w, r);
+}
+
+/* Without votes, two leaders can exist side by side, and the older one can outlast the newer one. */
+static bool outlasts_newest(const struct elections *e, const struct world *w, node_id node)
+{
+    const struct newest_leader *l = &e->leader;
+    if (!elections_are_without_votes(e) || node == l->node || node >= e->scenario->nodes)
+        return false;
+    return leads(e, node) && world_acts(w, node) && !world_acts(w, l->node);
+}
+
+/* A member follows such a leader. The leadership goes back to it without an election. */
+static void restore_leader(struct elections *e, const struct world *w, const struct record *r)
+{
+    const uint32_t election = leaderships_last_election(&e->leaderships, r->peer);
+    if (election == 0)
+        return; /* memory is out */
+    newest_leader_restore(&e->leader, r->peer, election);
+    e->leader_moves += e->start.is_over;
+    e->rows.against_healthy = e->rows.open;
     look_at_leader(e, w, r);
 }
 
@@ -290,7 +356,9 @@ static void on_followed(struct elections *e, const struct world *w, const struct
     const struct election_row *row = election_rows_last(&e->rows);
     if (row == NULL)
         return;
-    if (row->outcome == ELECTION_WON && row->winner == r->peer && row->term == r->term)
+    if (outlasts_newest(e, w, r->peer))
+        restore_leader(e, w, r);
+    if (row->number == e->leader.election && row->winner == r->peer && row->term == r->term)
         count_follower(e, r->node, r->at);
     note_agreement(e, w, r->at);
     if (e->rows.open && e->candidacies.open_count == 0 && r->peer == e->leader.node
@@ -326,6 +394,7 @@ static void on_stepped_down(struct elections *e, const struct record *r)
 {
     sim_assert(r->detail <= STEP_DOWN_STOP);
     leaderships_end(&e->leaderships, r->node, r->at, (enum leadership_end) r->detail);
+    e->start.is_over |= r->detail == STEP_DOWN_STOP;
     if (r->node != e->leader.node)
         return;
     if (r->detail == STEP_DOWN_STOP)
@@ -357,12 +426,8 @@ static void on_crashed(struct elections *e, const struct world *w, const struct 
 
 /* ---- The observer ---------------------------------------------------------------------------- */
 
-static void on_record(void *context, const struct world *w, const struct record *r)
+static void take_record(struct elections *e, const struct world *w, const struct record *r)
 {
-    struct elections *e = context;
-    e->rows.messages = world_election_messages(w);
-    e->rows.messages_before = world_election_messages_before(w);
-    freeze_messages(e, w, r->at);
     bool of_service = r->node != NODE_NONE && r->node >= e->scenario->nodes;
     bool comes_or_goes = r->kind == RECORD_STARTED || r->kind == RECORD_CRASHED
                          || r->kind == RECORD_PAUSED || r->kind == RECORD_RESUMED;
@@ -402,6 +467,16 @@ static void on_record(void *context, const struct world *w, const struct record 
     }
 }
 
+static void on_record(void *context, const struct world *w, const struct record *r)
+{
+    struct elections *e = context;
+    e->rows.messages = world_election_messages(w);
+    e->rows.messages_before = world_election_messages_before(w);
+    freeze_messages(e, w, r->at);
+    take_record(e, w, r);
+    look_at_start(e, w, r);
+}
+
 static void on_end(void *context, const struct world *w, sim_ns at)
 {
     struct elections *e = context;
@@ -434,6 +509,8 @@ struct elections *elections_create(const struct sim_memory *memory, const struct
 void elections_reset(struct elections *e)
 {
     e->knows_electable = false;
+    e->leader_moves = 0;
+    start_reset(&e->start);
     election_rows_reset(&e->rows);
     candidacies_reset(&e->candidacies);
     newest_leader_reset(&e->leader);
@@ -480,6 +557,11 @@ const struct leadership_row *elections_leaderships(const struct elections *e, ui
 {
     *count = e->leaderships.count;
     return e->leaderships.rows;
+}
+
+uint64_t elections_leader_moves(const struct elections *e)
+{
+    return e->leader_moves;
 }
 
 sim_ns elections_vacant_since(const struct elections *e)

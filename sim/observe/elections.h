@@ -20,6 +20,10 @@ bool elections_out_of_memory(const struct elections *e);
 /* The rows, after on_end(). The observer owns them until the next reset. */
 const struct election_row *elections_rows(const struct elections *e, uint32_t *count);
 const struct leadership_row *elections_leaderships(const struct elections *e, uint32_t *count);
+/* How often the newest leader became another member after the start. */
+uint64_t elections_leader_moves(const struct elections *e);
+/* Whether members appoint themselves, as in Bully and VRRP: a leader needs no votes and no store. */
+bool elections_are_without_votes(const struct elections *e);
 /* When the newest leader was lost, if there has been no candidate since; or TIME_NONE. */
 sim_ns elections_vacant_since(const struct elections *e);
 /* The reason why this record cost the cluster its usable leader. The observer must have got the

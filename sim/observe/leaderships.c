@@ -20,6 +20,7 @@ void leaderships_end(struct leaderships *l, node_id node, sim_ns at, enum leader
     row->end = at;
     row->end_reason = why;
     l->open[node] = NO_ROW;
+    l->open_count--;
 }
 
 uint32_t leaderships_last_election(const struct leaderships *l, node_id node)
@@ -49,6 +50,7 @@ void leaderships_begin(struct leaderships *l, const struct record *r, uint32_t e
                                    .end_reason = LEADERSHIP_RUN_ENDED,
                                    .election = election};
     l->open[r->node] = l->count++;
+    l->open_count++;
 }
 
 bool leaderships_open(struct leaderships *l, const struct sim_memory *memory, uint32_t nodes)
@@ -62,7 +64,7 @@ void leaderships_reset(struct leaderships *l)
 {
     for (node_id id = 0; id < l->nodes; id++)
         l->open[id] = NO_ROW;
-    l->count = 0;
+    l->count = l->open_count = 0;
     l->out_of_memory = false;
 }
 

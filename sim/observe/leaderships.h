@@ -12,6 +12,7 @@ struct leaderships {
     void *rows; /* of struct leadership_row */
     uint32_t capacity, count, nodes;
     uint32_t *open; /* by member: its open row */
+    uint32_t open_count;
     bool out_of_memory;
 };
 

@@ -34,6 +34,15 @@
     "If there is no such time although the cluster had an outage, a limit shorter than the "       \
     "longest outage is undecided. "
 
+/* Each definition ends with what it does with the start: see sim/observe/start.h. */
+#define WITH_START " It includes the start of the cluster."
+#define AFTER_FIRST_LEADER " It includes the start of the cluster only from the first leader on."
+#define WITHOUT_START                                                                              \
+    " It leaves out the start of the cluster. The start ends when one node alone leads and all "   \
+    "running nodes that it reaches follow it, or when a fault first takes a leader. If the nodes " \
+    "do not agree, it ends with a candidate that times out more than a timeout after the first "   \
+    "win."
+
 #define ELECTION_TIME_IS                                                                           \
     "Begins with the first candidacy of an election and ends when the winner becomes leader. "     \
     "Pre-votes come before the candidacy and do not count. Failed elections are left "             \
@@ -80,71 +89,87 @@
       definition)                                                                                  \
     X(id##_P90, name ".p90", UNIT_SECONDS, true, about ": 90 % are at most this (nearest rank)",   \
       definition)                                                                                  \
+    X(id##_P95, name ".p95", UNIT_SECONDS, true, about ": 95 % are at most this (nearest rank)",   \
+      definition)                                                                                  \
     X(id##_P99, name ".p99", UNIT_SECONDS, true, about ": 99 % are at most this (nearest rank)",   \
       definition)                                                                                  \
     X(id##_MAX, name ".max", UNIT_SECONDS, true, about ": longest", definition)
 
 #define METRICS(X)                                                                                 \
-    X(ELECTIONS, "elections", UNIT_COUNT, true, "won elections after the first one",               \
-      "Counts elections that a candidate won, without the first one. An election begins with a "   \
-      "candidacy that can win, and ends with a leader. All rounds and other candidates until "     \
-      "then belong to the same election. A leader that only takes a new term holds no election. "  \
-      "Failed and open elections are left out.")                                                   \
+    X(ELECTIONS, "elections", UNIT_COUNT, true, "won elections after the start",                   \
+      "Counts elections that a candidate won. An election begins with a candidacy that can win, "  \
+      "and ends with a leader. All rounds and other candidates until then belong to the same "     \
+      "election. A leader that only takes a new term, or announces itself again, holds no "        \
+      "election. The previous leader may win again: see leader_moves. Failed and open elections "  \
+      "are left out." WITHOUT_START)                                                               \
     X(ELECTIONS_PER_HOUR, "elections_per_hour", UNIT_PER_HOUR, true,                               \
-      "won elections after the first one, per simulated hour",                                     \
+      "won elections after the start, per simulated hour",                                         \
       "`elections` divided by the simulated time in hours. More than one per hour raises an "      \
-      "alert in the report.")                                                                      \
+      "alert in the report." WITHOUT_START)                                                        \
+    X(LEADER_MOVES, "leader_moves", UNIT_COUNT, true,                                              \
+      "changes of the leader to another node, after the start",                                    \
+      "Counts won elections whose winner is not the previous leader. Where leaders need no "       \
+      "votes, it also counts when an older leader outlasts the newer one, as after a partition "   \
+      "of Bully or VRRP." WITHOUT_START)                                                           \
     TIMES(X, ELECTION_TIME, "election_time", "from the first candidacy to a winner",               \
-          ELECTION_TIME_IS)                                                                        \
+          ELECTION_TIME_IS WITH_START)                                                             \
+    TIMES(X, REELECTION_TIME, "reelection_time",                                                   \
+          "from the first candidacy to a winner, after the start", ELECTION_TIME_IS WITHOUT_START) \
     TIMES(X, DETECTION_TIME, "detection_time",                                                     \
-          "from the loss of the leader to the first candidacy", DETECTION_TIME_IS)                 \
-    TIMES(X, DOWNTIME, "downtime", "time without a usable leader, per outage", DOWNTIME_IS)        \
+          "from the loss of the leader to the first candidacy",                                    \
+          DETECTION_TIME_IS AFTER_FIRST_LEADER)                                                    \
+    TIMES(X, DOWNTIME, "downtime", "time without a usable leader, per outage",                     \
+          DOWNTIME_IS AFTER_FIRST_LEADER)                                                          \
     X(STARTUP_TIME, "startup_time", UNIT_SECONDS, true,                                            \
       "from the start to the first usable leader",                                                 \
       "Begins at 0 and ends with the first usable leader. " USABLE                                 \
       "startup_time and all outages together are the time in which the cluster was not "           \
-      "available. " OPEN_AT_THE_END "In seconds.")                                                 \
+      "available. " OPEN_AT_THE_END "In seconds."                                                  \
+      " It measures the start of the cluster, which can go on after the first leader.")            \
     TIMES(X, FAILOVER_TIME, "failover_time", "from the loss of the leader to the next leader",     \
-          FAILOVER_TIME_IS)                                                                        \
+          FAILOVER_TIME_IS AFTER_FIRST_LEADER)                                                     \
     X(AGREEMENT_TIME, "agreement_time", UNIT_SECONDS, true,                                        \
       "from the loss of the leader until all nodes follow the next one: mean",                     \
       "Begins when the leader is lost, and ends when every running node that the next leader "     \
       "reaches follows it. " VACANCY                                                               \
       "If the next leader is deposed before that, the time goes on. A loss without agreement "     \
-      "until the end is left out. In seconds.")                                                    \
+      "until the end is left out. In seconds." AFTER_FIRST_LEADER)                                 \
     X(AVAILABILITY, "availability", UNIT_RATIO, false, "share of time with a usable leader",       \
       "The time with a usable leader, divided by the simulated time, the start included. " USABLE  \
-      "Two leaders at once count as one. A share of 1.")                                           \
+      "Two leaders at once count as one. A share of 1." WITH_START)                                \
     X(STABILITY, "stability", UNIT_RATIO, false,                                                   \
       "share of time under the longest leadership of the run",                                     \
       "The longest time from becoming leader to the end of that leadership, divided by the "       \
       "simulated time. A leader that is paused or cut off still leads until it steps down or "     \
-      "crashes. A new term begins a new leadership. A share of 1.")                                \
+      "crashes. A new term begins a new leadership. A share of 1." WITH_START)                     \
     X(SPLIT_VOTES, "split_votes", UNIT_COUNT, true, "election rounds that ended without a winner", \
       "Counts rounds (terms, ballots or views) that had a candidate and no winner: all rounds of " \
       "failed elections, and all but the last round of the others. Several candidates in one "     \
-      "term are one round.")                                                                       \
+      "term are one round. 0 where leaders need no votes and no store, as in Bully." WITH_START)   \
     X(NEEDLESS_ELECTIONS, "needless_elections", UNIT_COUNT, true,                                  \
       "elections that deposed a healthy leader",                                                   \
       "Counts elections with the trigger `timeout` in which a healthy leader lost leadership. A "  \
       "healthy leader acts and reaches what it needs to lead. Transfers, takeovers by a node "     \
       "with a better claim, and elections while the cluster starts do not count. Without votes, "  \
       "two nodes can take the same vacant place; this does not count either. Unlike "              \
-      "`elections`, this metric also counts failed and open elections, so it can be larger.")      \
+      "`elections`, this metric also counts failed and open elections, so it can be "              \
+      "larger." WITHOUT_START)                                                                     \
     X(NEEDLESS_CANDIDACIES, "needless_candidacies", UNIT_COUNT, true,                              \
       "candidacies against a healthy leader that deposed nobody",                                  \
       "Counts how often a node became a candidate although the leader was healthy, and the "       \
       "leader kept leadership. A candidate that is cut off from the votes that it needs does not " \
-      "count, nor do transfers, takeovers and candidates while the cluster starts.")               \
+      "count, nor do transfers, takeovers and candidates while the cluster starts." WITHOUT_START) \
     X(SPLIT_BRAIN_EVENTS, "split_brain_events", UNIT_COUNT, true,                                  \
       "intervals with two or more acting leaders",                                                 \
       "Counts intervals with two or more acting leaders. " ACTS                                    \
       "The simulator measures this from outside, and terms do not matter. An interval of no "      \
-      "length does not count, for example when a resumed leader learns of its successor at once.") \
+      "length does not count, for example when a resumed leader learns of its successor at "       \
+      "once." WITH_START)                                                                          \
     X(SPLIT_BRAIN_TIME, "split_brain_time", UNIT_SECONDS, true,                                    \
       "time with two or more acting leaders",                                                      \
       "The time with two or more acting leaders, all intervals together. " ACTS                    \
-      "See effective_split_brain_time for the time in which this can do harm. In seconds.")        \
+      "See effective_split_brain_time for the time in which this can do harm. In "                 \
+      "seconds." WITH_START)                                                                       \
     X(EFFECTIVE_SPLIT_BRAIN_TIME, "effective_split_brain_time", UNIT_SECONDS, true,                \
       "time with two or more leaders whose operations the guard would accept",                     \
       "The part of split_brain_time in which the guard would accept operations of two or more "    \
@@ -153,113 +178,122 @@
       "replicates operations itself, a leader counts only while enough nodes follow it; with "     \
       "`acknowledged_by: leader`, every leader counts. Without a workload, the default guard is "  \
       "the algorithm's own, and `fencing` knows a new leader's token at once. In "                 \
-      "seconds.")                                                                                  \
+      "seconds." WITH_START)                                                                       \
     X(STALE_WRITES, "stale_writes", UNIT_COUNT, true,                                              \
       "guarded operations accepted from a node that was no longer the newest leader",              \
       "Counts operations of the workload that the guard accepted although the node that began "    \
       "them was no longer the newest leader when they arrived. " GUARD                             \
-      "0 where there is no workload.")                                                             \
+      "0 where there is no workload." WITH_START)                                                  \
     X(SAFETY_VIOLATIONS, "safety_violations", UNIT_COUNT, true,                                    \
       "promises of the algorithm that were broken: rows of `violation`",                           \
       "Counts rows of the table `violation`. Conclave checks from outside what the algorithm "     \
       "promises under the assumptions that hold in this scenario. `conclave describe ALGORITHM` "  \
-      "lists the promises.")                                                                       \
+      "lists the promises." WITH_START)                                                            \
     X(MESSAGES_PER_ELECTION, "messages_per_election", UNIT_COUNT, true,                            \
       "messages sent for a won election, mean",                                                    \
       "The mean, over won elections, of the election messages that the members sent. Heartbeats "  \
       "do not count. An election's messages begin with the first candidate's first question, "     \
       "pre-votes included. They end when all nodes that the winner reaches follow the winner, or " \
-      "over a shared store, when the winner becomes leader.")                                      \
+      "over a shared store, when the winner becomes leader." WITH_START)                           \
+    X(MESSAGES_PER_REELECTION, "messages_per_reelection", UNIT_COUNT, true,                        \
+      "messages sent for a won election after the start, mean",                                    \
+      "The same as messages_per_election, but only of the elections that `elections` counts. "     \
+      "Without such an election there is no value." WITHOUT_START)                                 \
+    X(MESSAGES, "messages", UNIT_COUNT, true, "messages that the algorithm sent",                  \
+      "Counts all messages of members and services, heartbeats included. Lost messages count; "    \
+      "additional copies that the network made do not." WITH_START)                                \
     X(MESSAGES_PER_SECOND, "messages_per_second", UNIT_PER_SECOND, true,                           \
       "all messages sent, per simulated second",                                                   \
       "All messages that the algorithm sent, divided by the simulated time. Heartbeats, lost "     \
       "messages, and messages to and from services count. Additional copies that the network "     \
-      "made do not. Per second.")                                                                  \
+      "made do not. Per second." WITH_START)                                                       \
     X(MESSAGES_BETWEEN_REGIONS, "messages_between_regions", UNIT_COUNT, true,                      \
       "messages that the algorithm sent between nodes of different regions",                       \
       "Counts messages whose sender and receiver are in two different regions "                    \
       "(cluster.regions). Services count like members. Lost messages count; additional copies "    \
-      "that the network made do not. Without two regions there is no value.")                      \
+      "that the network made do not. Without two regions there is no value." WITH_START)           \
     X(WIDE_AREA_MESSAGES_PER_SECOND, "wide_area_messages_per_second", UNIT_PER_SECOND, true,       \
       "messages between nodes of different regions, per simulated second",                         \
       "messages_between_regions divided by the simulated time, heartbeats included. This is what " \
       "the algorithm costs on the links between regions. Without two regions there is no value. "  \
-      "Per second.")                                                                               \
+      "Per second." WITH_START)                                                                    \
     X(TERM_GROWTH, "term_growth", UNIT_COUNT, true,                                                \
       "by how much the highest term grew after the first leader's",                                \
       "The highest term (ballot or view) of the run, minus the term of the first leader. Every "   \
-      "candidacy can raise the term, even one that fails.")                                        \
+      "candidacy can raise the term, even one that fails." AFTER_FIRST_LEADER)                     \
     X(RECOVERY_TIME, "recovery_time", UNIT_SECONDS, true,                                          \
       "from the last heal (or `settle`) to a usable leader that enough nodes follow",              \
       "Begins when the last fault ends, or with `settle`. Ends with a usable leader; if the "      \
       "leader needs votes, as many nodes as it needs must follow it. " USABLE                      \
       "0 if there was such a leader already. If a returning node deposes that leader before all "  \
       "nodes follow it, the recovery goes on until the next leader. " OPEN_AT_THE_END              \
-      "A run in which no fault ended has no recovery time. In seconds.")                           \
+      "A run in which no fault ended has no recovery time. In seconds." WITH_START)                \
     X(CLIENT_AVAILABILITY, "client_availability", UNIT_RATIO, false,                               \
       "share of guarded operations that succeeded in time; workload lock: of requests that were "  \
       "granted, or refused because another client has the lock",                                   \
-      CLIENT_AVAILABILITY_IS)                                                                      \
+      CLIENT_AVAILABILITY_IS WITH_START)                                                           \
     TIMES(X, WRITE_OUTAGE, "write_outage", "time in which no client could write, per outage",      \
-          WRITE_OUTAGE_IS)                                                                         \
+          WRITE_OUTAGE_IS AFTER_FIRST_LEADER)                                                      \
     X(LOST_WRITES, "lost_writes", UNIT_COUNT, true,                                                \
-      "acknowledged operations that are missing from a later leader's log", LOST_WRITES_IS)        \
+      "acknowledged operations that are missing from a later leader's log",                        \
+      LOST_WRITES_IS WITH_START)                                                                   \
     X(DISTURBANCES, "disturbances", UNIT_COUNT, true,                                              \
       "messages lost, held, doubled or slowed by a fault, crashes, pauses and clock jumps",        \
       "Counts what the run did to the cluster: messages that were lost, held, doubled or slowed "  \
       "by a fault, crashes, pauses and clock jumps. A test can use it to check that anything "     \
-      "happened at all.")                                                                          \
+      "happened at all." WITH_START)                                                               \
     X(LIVENESS_CHECKS, "liveness_checks", UNIT_COUNT, false,                                       \
       "promises of an eventual leader or agreement that were checked at the end",                  \
       "Counts the promises of an eventual leader, or of agreement, that Conclave checked at the "  \
       "end of the run. They need `settle`, a healthy majority and a timely network. 0 means that " \
-      "the run proves nothing about liveness.")                                                    \
+      "the run proves nothing about liveness." WITH_START)                                         \
     X(LOCK_GRANTS, "lock_grants", UNIT_COUNT, false,                                               \
       "workload lock: times that a client got the lock",                                           \
       "Counts how often a client got the lock, with a grant that arrived in time. Without the "    \
-      "workload `lock` there is no value.")                                                        \
+      "workload `lock` there is no value." WITH_START)                                             \
     X(DOUBLE_GRANTS, "double_grants", UNIT_COUNT, true,                                            \
       "workload lock: times that a client got the lock while another believed that it had it",     \
       "Counts grants that arrived while another client believed that it had the lock. A client "   \
       "believes this until its lease ends by its own clock, or until it returns the lock. "        \
-      "Without the workload `lock` there is no value.")                                            \
+      "Without the workload `lock` there is no value." WITH_START)                                 \
     X(DOUBLE_GRANT_TIME, "double_grant_time", UNIT_SECONDS, true,                                  \
       "workload lock: time with two or more clients that believed that they had the lock",         \
       "The time in which two or more clients believed that they had the lock: see double_grants. " \
-      "Without the workload `lock` there is no value. In seconds.")                                \
+      "Without the workload `lock` there is no value. In seconds." WITH_START)                     \
     X(STALE_LOCK_WRITES, "stale_lock_writes", UNIT_COUNT, true,                                    \
       "workload lock: writes that the guarded resource took after one with a newer token",         \
       "Counts writes that the guarded resource accepted after a write with a newer token. "        \
-      "Fencing prevents them. " GUARD "Without the workload `lock` there is no value.")            \
+      "Fencing prevents them. " GUARD "Without the workload `lock` there is no value." WITH_START) \
     X(FENCED_LOCK_WRITES, "fenced_lock_writes", UNIT_COUNT, true,                                  \
       "workload lock: writes that the guard refused for a token older than one it had taken",      \
       "Counts writes that the guard refused because it had accepted a newer token before. "        \
       "Without fencing, they would have done harm. " GUARD                                         \
-      "Without the workload `lock` there is no value.")                                            \
+      "Without the workload `lock` there is no value." WITH_START)                                 \
     X(LOST_TIME, "lost_time", UNIT_SECONDS, true,                                                  \
       "time without a leader or without writes, plus a price for each change of leader",           \
       "The time that outages (see downtime) or write outages (see write_outage) cover after the "  \
       "start, plus `elections` times leader_change_cost. Time in both kinds of outage counts "     \
       "once. An outage that is open at the end counts until the end. If nobody ever leads, the "   \
       "whole run is lost; if no write ever succeeds, all time after the start is lost. The price " \
-      "is an assumption: clients reconnect, and caches are cold. In seconds.")                     \
+      "is an assumption: clients reconnect, and caches are cold. In seconds."                      \
+      " The price leaves out the start of the cluster, and the time leaves out its first outage.") \
     X(HICCUP_ELECTIONS, "hiccup_elections", UNIT_COUNT, true,                                      \
       "elections that an entry of `hiccups` caused",                                               \
       "Counts those of `elections` that a hiccup explains better than any other fault: it hit "    \
       "the leader or the store just before, or it was a long one of another member. If the "       \
       "deposed leader takes its place back, that counts too. Times decide this, so an election "   \
-      "by chance right after a hiccup also counts; `conclave why` tests the cause.")               \
+      "by chance right after a hiccup also counts; `conclave why` tests the cause." WITHOUT_START) \
     X(HARMLESS_HICCUPS, "harmless_hiccups", UNIT_COUNT, false,                                     \
       "hiccups that the cluster rode out",                                                         \
       "Counts hiccups that caused no election and no outage of a second or more. They and their "  \
       "outages are not listed or stored. Their time counts in availability, lost_time, "           \
       "downtime.max and write_outage.max, but not in the means and percentiles. Without "          \
-      "`hiccups` there is no value.")                                                              \
+      "`hiccups` there is no value." WITH_START)                                                   \
     X(MISSED_FAULTS, "missed_faults", UNIT_COUNT, true, "faults that hit nobody",                  \
       "Counts faults that selected no node or no link, found their nodes down already, or were "   \
       "ignored by the algorithm, and faults with `at` that the run did not reach. A `restart` "    \
       "with nobody down is no miss, nor is a `transfer` to a named node that leads already. "      \
       "Hiccups, recurring faults and `chaos` miss now and then by "                                \
-      "nature, and count too.")
+      "nature, and count too." WITH_START)
 
 #endif

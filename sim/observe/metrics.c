@@ -10,11 +10,7 @@ enum metric { METRICS(METRIC_ENUM) METRIC_COUNT };
 
 #define METRIC_INFO(id, name, unit, less, about, definition) {name, unit, about, definition, less},
 const struct metric_info metric_infos[] = {METRICS(METRIC_INFO)};
-_Static_assert(METRIC_ELECTION_TIME_MAX == METRIC_ELECTION_TIME_MEAN + 4, "set_times() fills five");
-_Static_assert(METRIC_DETECTION_TIME_MAX == METRIC_DETECTION_TIME_MEAN + 4, "as above");
-_Static_assert(METRIC_DOWNTIME_MAX == METRIC_DOWNTIME_MEAN + 4, "as above");
-_Static_assert(METRIC_FAILOVER_TIME_MAX == METRIC_FAILOVER_TIME_MEAN + 4, "as above");
-_Static_assert(METRIC_WRITE_OUTAGE_MAX == METRIC_WRITE_OUTAGE_MEAN + 4, "as above");
+_Static_assert(METRIC_ELECTION_TIME_MAX == METRIC_ELECTION_TIME_MEAN + 5, "set_times() fills six");
 
 uint32_t metric_count(void)
 {
@@ -62,7 +58,14 @@ static double ratio(sim_ns part, sim_ns whole)
 
 /* ---- Times of elections ---------------------------------------------------------------------- */
 
-enum { TIME_ELECTION, TIME_DETECTION, TIME_FAILOVER, TIME_OUTAGE, TIME_WRITE_OUTAGE };
+enum {
+    TIME_ELECTION,
+    TIME_REELECTION,
+    TIME_DETECTION,
+    TIME_FAILOVER,
+    TIME_OUTAGE,
+    TIME_WRITE_OUTAGE
+};
 
 /* The time of one election. False: the election has no such time. *open: the run ended first. */
 static bool time_of(const struct election_row *row, int which, sim_ns end, sim_ns *time, bool *open)
@@ -74,7 +77,9 @@ static bool time_of(const struct election_row *row, int which, sim_ns end, sim_n
         *time = row->started - row->vacant;
         return true;
     }
-    sim_ns from = which == TIME_ELECTION ? row->started : row->vacant;
+    if (which == TIME_REELECTION && row->trigger == TRIGGER_STARTUP)
+        return false;
+    sim_ns from = which == TIME_FAILOVER ? row->vacant : row->started;
     if (from == TIME_NONE || row->outcome == ELECTION_FAILED)
         return false;
     *open = row->outcome == ELECTION_OPEN;
@@ -182,7 +187,7 @@ static void add_elections(struct collector *c, const struct run_result *r, int w
         if (time_of(&r->elections[i], which, r->ended_at, &time, &open))
             add_time(c, s, time, open);
     }
-    if (which != TIME_ELECTION && r->vacant_since != TIME_NONE)
+    if ((which == TIME_DETECTION || which == TIME_FAILOVER) && r->vacant_since != TIME_NONE)
         add_time(c, s, r->ended_at - r->vacant_since, true);
 }
 
@@ -231,10 +236,10 @@ static bool gather(struct collector *c, const struct run_result *r, int which, s
     return s->count > 0;
 }
 
-/* `first` is the metric of the mean; p50, p90, p99 and max follow it in the table. */
+/* `first` is the metric of the mean; p50, p90, p95, p99 and max follow it in the table. */
 static void set_times(struct collector *c, const struct run_result *r, int which, enum metric first)
 {
-    static const uint32_t percents[] = {50, 90, 99, 100};
+    static const uint32_t percents[] = {50, 90, 95, 99, 100};
     struct sample s;
     if (!gather(c, r, which, &s))
         return;
@@ -242,7 +247,7 @@ static void set_times(struct collector *c, const struct run_result *r, int which
         set_at_least(c, first, s.sum / s.count);
     else
         set(c, first, s.sum / s.count);
-    for (uint32_t i = 0; i < 4; i++)
+    for (uint32_t i = 0; i < sizeof percents / sizeof *percents; i++)
         set_quantile(c, (enum metric)(first + 1 + i), percents[i], s.count, s.closed,
                      s.closed_count);
 }
@@ -252,6 +257,7 @@ static void set_times(struct collector *c, const struct run_result *r, int which
 static void set_election_counts(struct collector *c, const struct run_result *r)
 {
     uint64_t won = 0, split = 0, needless = 0, in_vain = 0, messages = 0;
+    uint64_t won_later = 0, later_messages = 0; /* after the start */
     for (uint32_t i = 0; i < r->election_count; i++) {
         const struct election_row *row = &r->elections[i];
         sim_assert(row->number == i + 1);
@@ -260,20 +266,27 @@ static void set_election_counts(struct collector *c, const struct run_result *r)
         bool was_won = row->outcome == ELECTION_WON;
         won += was_won;
         messages += was_won ? row->messages : 0;
+        if (was_won && row->trigger != TRIGGER_STARTUP) {
+            won_later++;
+            later_messages += row->messages;
+        }
         needless += row->trigger == TRIGGER_TIMEOUT && row->deposed;
         in_vain += row->in_vain;
         split += row->outcome == ELECTION_FAILED ? row->rounds : row->rounds - 1;
     }
-    double elections = won == 0 ? 0 : (double) (won - 1);
+    double elections = (double) won_later;
     double hours = seconds(r->ended_at) / 3600;
     set(c, METRIC_ELECTIONS, elections);
     if (hours > 0)
         set(c, METRIC_ELECTIONS_PER_HOUR, elections / hours);
-    set(c, METRIC_SPLIT_VOTES, (double) split);
+    set(c, METRIC_LEADER_MOVES, (double) elections_leader_moves(c->elections));
+    set(c, METRIC_SPLIT_VOTES, elections_are_without_votes(c->elections) ? 0 : (double) split);
     set(c, METRIC_NEEDLESS_ELECTIONS, (double) needless);
     set(c, METRIC_NEEDLESS_CANDIDACIES, (double) in_vain);
     if (won > 0)
         set(c, METRIC_MESSAGES_PER_ELECTION, (double) messages / (double) won);
+    if (won_later > 0)
+        set(c, METRIC_MESSAGES_PER_REELECTION, (double) later_messages / (double) won_later);
 }
 
 /* A winner that is deposed before all nodes follow it does not end the time. */
@@ -393,12 +406,14 @@ static void leave_undecided(struct collector *c, const struct run_result *r)
 {
     static const enum metric times[][2]
         = {{METRIC_ELECTION_TIME_MEAN, METRIC_ELECTION_TIME_MAX},
+           {METRIC_REELECTION_TIME_MEAN, METRIC_REELECTION_TIME_MAX},
            {METRIC_DETECTION_TIME_MEAN, METRIC_DETECTION_TIME_MAX},
            {METRIC_FAILOVER_TIME_MEAN, METRIC_FAILOVER_TIME_MAX},
            {METRIC_DOWNTIME_MEAN, METRIC_DOWNTIME_MAX},
            {METRIC_AGREEMENT_TIME, METRIC_AGREEMENT_TIME},
            {METRIC_RECOVERY_TIME, METRIC_RECOVERY_TIME},
            {METRIC_MESSAGES_PER_ELECTION, METRIC_MESSAGES_PER_ELECTION},
+           {METRIC_MESSAGES_PER_REELECTION, METRIC_MESSAGES_PER_REELECTION},
            {METRIC_TERM_GROWTH, METRIC_TERM_GROWTH}};
     double longest = seconds(longest_outage(r));
     bool is_vacancy = ends_in_vacancy(r);
@@ -501,6 +516,7 @@ void metrics_compute(struct collector *c, const struct run_result *r)
                       == c->ended_at - c->available_time);
     set_election_counts(c, r);
     set_times(c, r, TIME_ELECTION, METRIC_ELECTION_TIME_MEAN);
+    set_times(c, r, TIME_REELECTION, METRIC_REELECTION_TIME_MEAN);
     set_times(c, r, TIME_DETECTION, METRIC_DETECTION_TIME_MEAN);
     set_times(c, r, TIME_FAILOVER, METRIC_FAILOVER_TIME_MEAN);
     set_times(c, r, TIME_OUTAGE, METRIC_DOWNTIME_MEAN);
@@ -513,6 +529,7 @@ void metrics_compute(struct collector *c, const struct run_result *r)
     set(c, METRIC_EFFECTIVE_SPLIT_BRAIN_TIME, seconds(c->effective_split_time));
     set(c, METRIC_STALE_WRITES, (double) c->stale);
     set(c, METRIC_SAFETY_VIOLATIONS, (double) promised_violations(r));
+    set(c, METRIC_MESSAGES, (double) r->messages);
     if (r->ended_at > 0)
         set(c, METRIC_MESSAGES_PER_SECOND, (double) r->messages / seconds(r->ended_at));
     if (c->first_term > 0)

@@ -43,6 +43,13 @@ void newest_leader_replace(struct newest_leader *l, node_id node, uint32_t elect
     l->followers = l->following = 0;
 }
 
+void newest_leader_restore(struct newest_leader *l, node_id node, uint32_t election)
+{
+    memset(l->followed, 0, l->members * sizeof *l->followed);
+    l->election = 0;
+    newest_leader_replace(l, node, election);
+}
+
 /* ---- Followers ---------------------------------------------------------------------------------
  */
 

@@ -40,6 +40,8 @@ void newest_leader_close(struct newest_leader *l);
 
 /* This member has won this election. */
 void newest_leader_replace(struct newest_leader *l, node_id node, uint32_t election);
+/* This member won this earlier election and has led ever since. It is the newest leader again. */
+void newest_leader_restore(struct newest_leader *l, node_id node, uint32_t election);
 
 /* Call this when a leader begins, and when the members change. */
 void newest_leader_count_voters(struct newest_leader *l, const struct world *w);

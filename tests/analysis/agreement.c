@@ -125,9 +125,11 @@ Test(agreement, versions_are_compared_number_by_number)
 
 Test(agreement, a_change_is_no_reason_for_an_algorithm_that_it_does_not_concern)
 {
-    cr_expect_null(version_change_find(version_changes, "0.2.0", "downtime.max", "raft"));
-    cr_expect_not_null(version_change_find(version_changes, "0.2.0", "downtime.max", "patroni"));
-    cr_expect_not_null(version_change_find(version_changes, "0.1.0", "downtime.max", "raft"));
+    const struct version_change *all = version_changes;
+    cr_expect_str_eq(version_change_find(all, "0.2.0", "downtime.max", "raft")->version, "0.6.0");
+    cr_expect_str_eq(version_change_find(all, "0.2.0", "downtime.max", "patroni")->version,
+                     "0.3.0");
+    cr_expect_str_eq(version_change_find(all, "0.1.0", "downtime.max", "raft")->version, "0.2.0");
 
     static const char *const some[] = {"kraft", NULL};
     static const struct version_change changes[]

@@ -1,8 +1,12 @@
 #!/usr/bin/env bash
-# witnesses.sh CONCLAVE: outages are measured rightly in drawn scenarios of all algorithms.
+# witnesses.sh CONCLAVE: outages and rows are right in drawn scenarios of all algorithms.
 source "$(dirname "$0")/../library"
 needs python3
 seeds=1..440
 thorough || seeds=1..44
 in_ci || seeds=13..16
 python3 -B "$root/tests/witnesses/outages.py" "$conclave" "$seeds"
+seeds=1..50
+thorough || seeds=1..10
+in_ci || seeds=1..2
+python3 -B "$root/tests/witnesses/rows.py" "$conclave" "$seeds"

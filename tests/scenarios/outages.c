@@ -58,9 +58,9 @@ Test(outages, in_a_healthy_cluster_a_late_candidate_is_no_needless_election)
                  "network: {latency: uniform(5ms, 40ms)}\n",
                  NULL, 0);
     for (uint64_t seed = 1; seed <= 300; seed++) {
-        running_run(&r, seed);
+        candidacies += running_run(&r, seed)->election_count > 1;
         cr_expect_eq(running_metric(&r, "needless_elections"), 0, "seed %d", (int) seed);
-        candidacies += running_metric(&r, "needless_candidacies") > 0;
+        cr_expect_eq(running_metric(&r, "needless_candidacies"), 0, "seed %d", (int) seed);
     }
     cr_expect_gt(candidacies, 0, "no seed has such a candidate");
     running_close(&r);

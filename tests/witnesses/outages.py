@@ -1,5 +1,5 @@
 """Checks the measurement of outages without knowing the right value: the same failure in other words gives the
-same outage, and clients are a second witness."""
+same outage, and clients are a second witness. Consecutive seeds take one algorithm after the other."""
 import json
 import sys
 from random import Random

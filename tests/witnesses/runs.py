@@ -50,6 +50,6 @@ def seed_range(text: str) -> range:
 def command_line(about: str | None) -> tuple[Program, range]:
     parser = argparse.ArgumentParser(description=about)
     parser.add_argument("program", help="any release of conclave")
-    parser.add_argument("seeds", type=seed_range, help="FIRST..LAST; consecutive seeds take one algorithm after the other")
+    parser.add_argument("seeds", type=seed_range, help="FIRST..LAST")
     asked = parser.parse_args()
     return Program(str(Path(asked.program).resolve())), asked.seeds

@@ -140,9 +140,9 @@ bool tune_is_less_calm(const struct tune *t, const struct tune_candidate *c)
 
 bool tune_prefers_speed(const struct tune *t)
 {
-    static const char *const of_outages[]
-        = {"downtime",      "write_outage",  "failover_time", "detection_time",
-           "election_time", "recovery_time", "availability",  "client_availability"};
+    static const char *const of_outages[] = {
+        "downtime",        "write_outage",  "failover_time", "detection_time",     "election_time",
+        "reelection_time", "recovery_time", "availability",  "client_availability"};
     if (t->request.preferred == UINT32_MAX)
         return false;
     const char *name = metric_infos[t->request.preferred].name;

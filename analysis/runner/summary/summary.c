@@ -20,7 +20,8 @@
 #include "sim/observe/properties.h"
 
 #define ELECTIONS_MAX 20u /* rows of the table; the database has all elections */
-#define TIMES_WIDTH 112   /* of a line with the five figures of a time */
+#define TIME_FIGURES 6u
+#define TIMES_WIDTH 128 /* of a line with the figures of a time */
 
 struct palette {
     const char *good, *bad, *doubt, *strong, *plain;
@@ -128,14 +129,14 @@ static void print_metric(const struct run_record *record, uint32_t metric, FILE 
     fprintf(out, "  %-30s%s\n", metric_infos[metric].name, figure(record, metric).text);
 }
 
-/* Prints mean, p50, p90, p99 and max of one time; on two lines in a narrow terminal. */
+/* Prints mean, p50, p90, p95, p99 and max of one time; on two lines in a narrow terminal. */
 static void print_times(const struct run_record *record, uint32_t first, FILE *out)
 {
     const char *name = metric_infos[first].name;
     fprintf(out, "  %-30.*s", (int) strcspn(name, "."), name);
-    for (uint32_t i = first; i < first + 5; i++) {
+    for (uint32_t i = first; i < first + TIME_FIGURES; i++) {
         const bool breaks = i == first + 2 && text_columns() < TIMES_WIDTH;
-        fprintf(out, i + 1 < first + 5 && !breaks ? "%s %-12s" : "%s %s",
+        fprintf(out, i + 1 < first + TIME_FIGURES && !breaks ? "%s %-12s" : "%s %s",
                 strchr(metric_infos[i].name, '.') + 1, figure(record, i).text);
         if (breaks)
             fprintf(out, "\n%33s", "");
@@ -176,7 +177,7 @@ static void print_metrics(const struct run_record *record, FILE *out)
         if (strstr(metric_infos[i].name, ".mean") != NULL) {
             if (record->result.metrics[i].defined)
                 print_times(record, i, out);
-            i += 4;
+            i += TIME_FIGURES - 1;
         } else if (applies(record, i)) {
             print_metric(record, i, out);
         }

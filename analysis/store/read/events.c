@@ -89,10 +89,12 @@ static const struct {
     {"availability", ENDED " - vacant_ns"},
     {"downtime", ENDED " - vacant_ns"},
     {"agreement_time", ENDED " - vacant_ns"},
+    {"reelection_time", "CASE WHEN trigger <> 'startup' THEN " ENDED " - started_ns END"},
     {"election_time", ENDED " - started_ns"},
     {"detection_time", "started_ns - vacant_ns"},
     {"needless_elections", "CASE trigger WHEN 'timeout' THEN 1 END"},
     {"split_votes", "rounds"},
+    {"messages_per_reelection", "CASE WHEN trigger <> 'startup' THEN election.messages END"},
     {"messages_per_election", "election.messages"},
 };
 

@@ -25,6 +25,8 @@ static const struct sampled {
 } sampled[] = {
     {"election_time.", "SELECT run_id, started_ns AS since, decided_ns AS till FROM election"
                        " WHERE outcome <> 'failed'"},
+    {"reelection_time.", "SELECT run_id, started_ns AS since, decided_ns AS till FROM election"
+                         " WHERE outcome <> 'failed' AND trigger IS NOT 'startup'"},
     {"detection_time.",
      "SELECT run_id, vacant_ns AS since, started_ns AS till FROM election"
      " WHERE started_ns >= vacant_ns" OR_VACANCY("outcome = 'open' OR started_ns >= begin_ns")},

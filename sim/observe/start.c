@@ -1,0 +1,46 @@
+#include "sim/observe/start.h"
+
+#include "sim/engine/world_state.h"
+
+void start_reset(struct start *s)
+{
+    *s = (struct start){.patient_until = SIM_FOREVER};
+}
+
+void start_note_win(struct start *s, const struct world *w, sim_ns at)
+{
+    if (s->patient_until == SIM_FOREVER)
+        s->patient_until = sim_add(at, world_patience(w));
+}
+
+/* A member's view may show what it announces only at the end of its callback. */
+static bool straggles(const struct world *w, const struct record *r, node_id leader, node_id id)
+{
+    if (id == leader || !w->nodes[id].is_awake || !membership_has(w, id))
+        return false;
+    const bool announces = r->kind == RECORD_FOLLOWED && r->node == id;
+    const node_id followed = announces ? r->peer : world_view(w, id).leader;
+    return followed != leader && world_passes_both_ways(w, leader, id);
+}
+
+/* The search goes on from the last straggler, so a large cluster is not read again for each
+ * follower. Members need not know the holder of a lock. */
+void start_look(struct start *s, const struct world *w, const struct record *r, node_id leader)
+{
+    sim_assert(leader < w->node_count);
+    for (uint32_t left = w->algorithm->only_holds_lock ? 0 : w->node_count; left > 0; left--) {
+        if (straggles(w, r, leader, s->straggler))
+            return;
+        s->straggler = (s->straggler + 1) % w->node_count;
+    }
+    s->is_over = true;
+}
+
+/* Leaders that meet each other take over one by one, which may take long in a large cluster. */
+bool start_takes(struct start *s, enum election_trigger trigger, sim_ns at)
+{
+    const bool merges = trigger == TRIGGER_STARTUP || trigger == TRIGGER_TAKEOVER;
+    if (trigger == TRIGGER_TRANSFER || (!merges && at > s->patient_until))
+        s->is_over = true;
+    return !s->is_over;
+}

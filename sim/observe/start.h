@@ -1,0 +1,28 @@
+/* The start of the cluster. Its elections have the trigger `startup`, and are no failovers.
+ *
+ * The start ends when one member alone leads, and all running members that it reaches follow it; or
+ * when a fault first takes a leader. Some clusters never agree. So that their elections still count,
+ * the start also ends with a candidate that times out more than the algorithm's patience after the
+ * first win. */
+#ifndef CONCLAVE_SIM_START_H
+#define CONCLAVE_SIM_START_H
+
+#include "sim/observer.h"
+#include "sim/result.h"
+
+struct start {
+    bool is_over;
+    sim_ns patient_until; /* SIM_FOREVER until the first win */
+    node_id straggler;    /* the member that was last seen not to follow */
+};
+
+void start_reset(struct start *s);
+/* An election is won. */
+void start_note_win(struct start *s, const struct world *w, sim_ns at);
+/* After this record, only `leader` leads. Ends the start if all members follow it. */
+void start_look(struct start *s, const struct world *w, const struct record *r, node_id leader);
+/* Whether an election that begins at `at` belongs to the start. `trigger` is the one that it has
+ * otherwise. If it does not belong, the start is over. */
+bool start_takes(struct start *s, enum election_trigger trigger, sim_ns at);
+
+#endif
