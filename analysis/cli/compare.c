@@ -97,7 +97,8 @@ const struct command compare_command = {
     .first_argument = FILE_READ,
     .about = "compare variants or two sweeps, with confidence intervals",
     .details
-    = "Begins with the variant to choose, and why (`conclave describe verdict`). Then prints a "
+    = "Begins with the variant to choose, and why (`conclave describe verdict`); with --metric, it "
+      "begins with that metric instead. Then prints a "
       "table for each metric, with a row for each variant. The columns are:\n"
       "  runs      number of runs\n"
       "  no data   runs in which there was nothing to measure\n"

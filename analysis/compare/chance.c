@@ -3,6 +3,8 @@
 #include <math.h>
 #include <stdbool.h>
 
+#include "analysis/compare/sample.h"
+
 #define HALF_PI 1.5707963267948966
 #define DEGREES_MAX 2000.0 /* from here on, Student's distribution no longer changes noticeably */
 
@@ -90,6 +92,19 @@ double chance_of_difference(const struct observations *a, const struct observati
      * coins that all showed heads on one side, and tails on the other. */
     const double all = x.count + y.count;
     return fmax(chance, 2 * pow(x.count / all, x.count) * pow(y.count / all, y.count));
+}
+
+double margin_of_difference(const struct observations *a, const struct observations *b,
+                            double *difference)
+{
+    const struct moments x = moments_of(a), y = moments_of(b), pairs = moments_of_pairs(a, b);
+    const bool paired = are_paired(&x, &y, &pairs);
+    const double fewest = paired ? pairs.count : fmin(x.count, y.count);
+    *difference = paired ? pairs.mean : x.mean - y.mean;
+    if (fewest < 2)
+        return (double) INFINITY;
+    return student_t_95((size_t) fewest - 1)
+           * sqrt(paired ? variance_of_mean(&pairs) : variance_of_mean(&x) + variance_of_mean(&y));
 }
 
 /* The logarithm of the number of ways to choose k of n. */

@@ -26,7 +26,12 @@ struct observations {
  * runs have a partner (Student's t); else it is Welch's test. 1 for fewer than two runs. */
 double chance_of_difference(const struct observations *a, const struct observations *b);
 
-/* The same for the shares of runs whose value is 1 and not 0, by an exact test: the sign test of
+/* Half the width of the 95 % interval of the difference of the means, by the same test. Infinite
+ * for fewer than two runs. *difference is the middle of the interval. */
+double margin_of_difference(const struct observations *a, const struct observations *b,
+                            double *difference);
+
+/* The probability for the shares of runs whose value is 1 and not 0, by an exact test: the sign test of
  * the pairs that differ (McNemar 1947), or else Fisher's test. */
 double chance_of_shares(const struct observations *a, const struct observations *b);
 

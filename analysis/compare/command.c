@@ -9,6 +9,7 @@
 #include "analysis/base/text.h"
 #include "analysis/compare/gaps.h"
 #include "analysis/compare/latex.h"
+#include "analysis/compare/metric_answer.h"
 #include "analysis/compare/overview.h"
 #include "analysis/compare/verdict.h"
 
@@ -24,6 +25,8 @@ static const char *const usual[]
        "split_brain_time",   "safety_violations",  "effective_split_brain_time",
        "lost_time"};
 _Static_assert(sizeof usual == sizeof usual_for_people, "the same metrics");
+
+#define ANSWERS_MAX 3u /* metrics that get a sentence */
 
 struct comparison {
     const struct compare_request *request;
@@ -69,13 +72,49 @@ static enum exit_status print_one(struct comparison *c, const char *name, bool f
     return status;
 }
 
+/* --prefer asks for a choice, and --metric alone for figures. */
+static bool asks_for_figures(const struct compare_request *r)
+{
+    return r->metrics.count > 0 && r->prefer == NULL;
+}
+
+/* The warnings follow the first sentence at once. */
+static bool answer_metrics(struct comparison *c, struct verdict *v, struct failure *failure)
+{
+    const struct text_list *wanted = &c->request->metrics;
+    const char *text = v->untested == NULL ? "" : v->untested;
+    bool read = true;
+    for (unsigned i = 0; read && i < wanted->count && i < ANSWERS_MAX; i++) {
+        struct table t = {0};
+        read = read_table(c, wanted->texts[i], &t, failure);
+        if (read)
+            text = builder_format(&c->arena, "%s%s%s%s", text, *text == '\0' ? "" : " ",
+                                  metric_answer(&c->arena, &t, &c->groups, &v->curves),
+                                  i == 0 ? v->warnings : "");
+        table_free(&t);
+    }
+    v->text = v->opening = text;
+    v->details.count = v->flaws.count = 0;
+    return read && arena_check(&c->arena, failure);
+}
+
+static bool read_answer(struct comparison *c, struct verdict *v, struct failure *failure)
+{
+    const struct compare_request *r = c->request;
+    if (!verdict_read(c->database, &c->groups, r->prefer, r->baseline, &c->arena, v, failure))
+        return false;
+    c->harms = v->harms;
+    return !asks_for_figures(r) || answer_metrics(c, v, failure);
+}
+
 static enum exit_status print_curves(struct comparison *c, const struct verdict *verdict)
 {
     struct failure failure = {0};
     struct table table = {0};
     const bool markdown = c->request->form == TABLE_AS_MARKDOWN;
-    const char *prefer = c->request->prefer;
-    const bool read = read_table(c, prefer != NULL ? prefer : "lost_time", &table, &failure);
+    const struct compare_request *r = c->request;
+    const char *metric = asks_for_figures(r) ? r->metrics.texts[0] : r->prefer;
+    const bool read = read_table(c, metric != NULL ? metric : "lost_time", &table, &failure);
     if (read)
         overview_print_curves(markdown ? stdout : text_out(), &c->arena, verdict, &table, markdown);
     table_free(&table);
@@ -85,17 +124,21 @@ static enum exit_status print_curves(struct comparison *c, const struct verdict 
 static enum exit_status print_overview(struct comparison *c)
 {
     struct failure failure = {0};
-    struct table lost_time = {0}, availability = {0}, startup = {0};
+    struct table lost_time = {0}, availability = {0}, startup = {0}, lost_writes = {0};
     const bool markdown = c->request->form == TABLE_AS_MARKDOWN;
     const bool read = read_table(c, "lost_time", &lost_time, &failure)
                       && read_table(c, "availability", &availability, &failure)
-                      && read_table(c, "startup_time", &startup, &failure);
+                      && read_table(c, "startup_time", &startup, &failure)
+                      && read_table(c, "lost_writes", &lost_writes, &failure);
     if (read)
-        overview_print(markdown ? stdout : text_out(), &c->arena,
-                       &(struct overview){c->harms, &lost_time, &availability, &startup}, markdown);
+        overview_print(
+            markdown ? stdout : text_out(), &c->arena,
+            &(struct overview){c->harms, &lost_time, &availability, &startup, &lost_writes},
+            markdown);
     table_free(&lost_time);
     table_free(&availability);
     table_free(&startup);
+    table_free(&lost_writes);
     return read && arena_check(&c->arena, &failure) ? EXIT_WELL : cli_fail_with(&failure);
 }
 
@@ -107,8 +150,7 @@ static enum exit_status print_latex(struct comparison *c)
     const struct compare_request *r = c->request;
     struct failure failure = {0};
     struct verdict verdict;
-    if (!verdict_read(c->database, &c->groups, r->prefer, r->baseline, &c->arena, &verdict,
-                      &failure))
+    if (!read_answer(c, &verdict, &failure))
         return cli_fail_with(&failure);
     const unsigned count = r->metrics.count > 0 ? r->metrics.count : sizeof few / sizeof *few;
     struct table *tables = arena_array(&c->arena, count, sizeof *tables);
@@ -144,8 +186,7 @@ static enum exit_status print_verdict(struct comparison *c)
     if (c->json != NULL || c->request->form == TABLE_AS_CSV)
         return warn_of_gaps(c);
     struct verdict verdict;
-    if (!verdict_read(c->database, &c->groups, c->request->prefer, c->request->baseline, &c->arena,
-                      &verdict, &failure))
+    if (!read_answer(c, &verdict, &failure))
         return cli_fail_with(&failure);
     if (c->request->form == TABLE_AS_MARKDOWN) {
         fputs("**", stdout);
@@ -154,7 +195,6 @@ static enum exit_status print_verdict(struct comparison *c)
     } else {
         text_print(verdict.opening, 0, 100);
     }
-    c->harms = verdict.harms;
     const enum exit_status status
         = verdict.curves.count > 0 ? print_curves(c, &verdict) : EXIT_WELL;
     return status == EXIT_WELL && c->request->metrics.count == 0 ? print_overview(c) : status;

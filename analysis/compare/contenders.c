@@ -45,6 +45,8 @@ struct gathering {
     struct stored_untested untested;
     struct source source;
     bool several_algorithms;
+    bool any_fault;
+    uint32_t effects;          /* of the faults that hit */
     struct document *document; /* of `source`; variants share it */
 };
 
@@ -111,6 +113,7 @@ static bool begin_contender(struct gathering *g, const struct grouped_run *first
     struct contender *c = &g->into->all[first->group];
     const uint32_t nodes = (uint32_t) row_number(row, RUN_ROWS_NODES);
     *c = (struct contender){.name = *group->name == '\0' ? "the cluster" : group->name,
+                            .short_name = *group->name == '\0' ? NULL : group->spoken_name,
                             .runs = calloc(group->runs, sizeof *c->runs),
                             .traits = {.nodes = nodes,
                                        .tolerates = nodes == 1 ? 0 : TOLERATES_UNKNOWN,
@@ -222,6 +225,31 @@ static bool find_harms(struct gathering *g, const struct grouped_run *run, const
     return true;
 }
 
+static void add_fault(struct gathering *g, const struct database_row *row, struct readings *r)
+{
+    const char *kind = row_text(row, RUN_ROWS_KIND);
+    readings_add_fault(r, row_number(row, RUN_ROWS_BEGIN_NS));
+    if (kind == NULL || row_number(row, RUN_ROWS_HIT) == 0)
+        return;
+    g->any_fault = true;
+    for (uint32_t i = 0; fault_kinds[i] != NULL; i++)
+        if (strcmp(fault_kinds[i]->name, kind) == 0)
+            g->effects |= fault_kinds[i]->effects;
+}
+
+/* Every algorithm claims to survive crashes, and partitions tell them apart. */
+static const char *trial_of(const struct gathering *g)
+{
+    const bool crashes = (g->effects & FAULT_CRASHES) != 0;
+    const bool partitions = (g->effects & (FAULT_CUTS | FAULT_HOLDS)) != 0;
+    if (crashes)
+        return partitions ? NULL : "after crashes; no partition was tried";
+    if (partitions)
+        return "after partitions; no crash was tried";
+    return g->any_fault ? "after other faults; no crash or partition was tried"
+                        : "without faults; no crash or partition was tried";
+}
+
 static bool add_run(struct gathering *g, const struct grouped_run *run)
 {
     struct contender *c = &g->into->all[run->group];
@@ -237,7 +265,7 @@ static bool add_run(struct gathering *g, const struct grouped_run *run)
     for (unsigned i = 0; i < READING_COUNT; i++)
         r.of[i] = next_value(&g->rows[i], run->id);
     while ((row = run_rows_next(&g->rows[ROWS_FAULTS], run->id)) != NULL)
-        readings_add_fault(&r, row_number(row, RUN_ROWS_BEGIN_NS));
+        add_fault(g, row, &r);
     if (c->runs == NULL || !count_failed(g, run, &r))
         return failure_set(g->failure, "out of memory");
     /* Versions without lost_time knew no natural guards: they let a cut-off Raft leader write. */
@@ -256,7 +284,7 @@ static bool add_run(struct gathering *g, const struct grouped_run *run)
     scores->of[SCORE_OPEN] = (double) untested.open;
     scores->of[SCORE_ENDED_EARLY] = (double) untested.ended_early;
     if (g->into->preferred != NULL) {
-        const double value = fmax(next_value(&g->rows[ROWS_PREFERRED], run->id), 0);
+        const double value = next_value(&g->rows[ROWS_PREFERRED], run->id);
         scores->of[SCORE_PREFERRED] = g->into->preferred->less_is_better ? value : -value;
     }
     return true;
@@ -287,10 +315,16 @@ static bool read_preferred(struct gathering *g)
     for (size_t i = 0; read && i < table.count; i++) {
         const struct table_row *row = &table.rows[i];
         struct contender *c = &g->into->all[i];
-        c->preferred.value = less ? table_estimate(row) : -table_estimate(row);
+        c->preferred.value = less ? row->estimate : -row->estimate;
+        c->preferred.is_missing = row->count == 0;
         c->preferred.low = less ? row->low : -row->high;
         c->preferred.high = less ? row->high : -row->low;
         c->preferred.at_least = row->at_least;
+        /* A run without an outage had no downtime. Other runs without a value change nothing. */
+        const double missing = metric_is_outage(table.metric) ? 0 : c->preferred.value;
+        for (struct scores *run = c->runs; run < c->runs + c->run_count; run++)
+            if (isnan(run->of[SCORE_PREFERRED]))
+                run->of[SCORE_PREFERRED] = missing;
     }
     table_free(&table);
     return read;
@@ -305,7 +339,8 @@ static int by_seed(const void *a, const void *b)
 bool contenders_read(struct database *database, const struct run_groups *groups, const char *prefer,
                      struct contenders *into, struct failure *failure)
 {
-    *into = (struct contenders){.wording = groups->wording};
+    *into
+        = (struct contenders){.wording = groups->wording, .have_heading = *groups->shared != '\0'};
     uint32_t metric = 0;
     if (prefer != NULL && !metric_named(prefer, strlen(prefer), &metric, failure))
         return false;
@@ -325,6 +360,7 @@ bool contenders_read(struct database *database, const struct run_groups *groups,
     for (size_t i = 0; good && i < into->count; i++)
         if (into->all[i].runs != NULL)
             qsort(into->all[i].runs, into->all[i].run_count, sizeof(struct scores), by_seed);
+    into->trial = trial_of(&g);
     document_free(g.document);
     return good;
 }

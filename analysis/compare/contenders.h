@@ -22,6 +22,9 @@ struct contenders {
     uint64_t limited;                    /* runs that a limit of events or memory ended */
     struct wording wording;
     struct handicaps handicaps; /* none if all groups have the same algorithm */
+    /* "after crashes; no partition was tried". NULL if the runs tried crashes and partitions. */
+    const char *trial;
+    bool have_heading;          /* their short names leave out a key or a setting */
     struct group_facts *facts;  /* one for each group */
     struct arena arena;
 };

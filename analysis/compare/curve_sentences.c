@@ -76,13 +76,13 @@ static void say_lead(FILE *out, const struct telling *t, const struct lead *lead
         return;
     case RULING_TIE:
         if (lead->frugal != 0)
-            SAY(out, t, "%s do about equally well, and %s sends fewer messages", names,
+            SAY(out, t, "%s do about equally well, and %s sends fewer messages a second", names,
                 names_of(t, lead->frugal));
         else
             SAY(out, t, "%s do equally well", names);
         return;
     case RULING_UNDECIDED:
-        SAY(out, t, "the runs do not decide between %s", names);
+        SAY(out, t, "the runs cannot tell which of %s is best", names);
         return;
     case RULING_TRADE:
         SAY(out, t, "of %s, one protects writes better and the other loses less time", names);
@@ -250,6 +250,8 @@ void curve_sentences_write(const struct contenders *contenders,
 {
     const struct telling t = {&v->curves, contenders, standings, arena};
     v->headline = headline_of(&t);
+    if (contenders->trial != NULL)
+        v->headline = builder_format(arena, "%s (%s)", v->headline, contenders->trial);
     v->rest = "";
     add_details(&t, v->choice, &v->details);
     add_flaws(&t, &v->flaws);

@@ -28,6 +28,7 @@ enum score {
     SCORE_MISSED_ENTRY, /* these three are 1 or 0, as in struct untested; only of stored runs */
     SCORE_OPEN,
     SCORE_ENDED_EARLY,
+    SCORE_TIME_DOWN, /* for the judgement: SCORE_OUTAGES without a price; no run has this score */
     SCORE_COUNT
 };
 
@@ -71,6 +72,7 @@ uint64_t evidence_mix(uint64_t hash, const char *text);
 
 struct contender {
     const char *name;
+    const char *short_name; /* for a text that has used a whole name; NULL: the same */
     struct traits traits;
     struct scores *runs; /* at least one, by ascending seed */
     size_t run_count;
@@ -78,6 +80,7 @@ struct contender {
     struct {
         double value, low, high;
         bool at_least; /* it is only a lower bound */
+        bool is_missing; /* no run has a value */
     } preferred;
     /* judge() does not need these three. */
     struct harms harms; /* of all runs */

@@ -18,6 +18,11 @@ struct phrase flaws_in_runs(size_t some, size_t all)
     return phrase_format("in %zu of %zu runs", some, all);
 }
 
+size_t flaws_more_seeds(size_t runs)
+{
+    return runs < 25 ? 100 : 4 * runs;
+}
+
 bool flaws_stay_down(const struct harms *harms)
 {
     return harms_have(harms, HARM_STAYS_DOWN) && !harms_are_restless(harms);
@@ -160,11 +165,9 @@ void flaws_write_losses(FILE *out, const struct contenders *all, const struct co
 {
     const struct phrase changes = flaws_number(contender_mean(c, SCORE_CHANGES));
     SAY("has %s", phrase_seconds(contender_mean(c, SCORE_OUTAGES)).text);
-    if (briefly) {
-        SAY(" and %s", changes.text);
-        return;
-    }
-    SAY(c->traits.writes ? " without writes" : " without a leader");
-    SAY(" and %s change%s of leader per run", changes.text,
-        strcmp(changes.text, "1") == 0 ? "" : "s");
+    if (!briefly)
+        SAY(c->traits.writes ? " without writes" : " without a leader");
+    SAY(" and %s change%s", changes.text, strcmp(changes.text, "1") == 0 ? "" : "s");
+    if (!briefly)
+        SAY(" of leader per run");
 }

@@ -10,6 +10,9 @@ struct phrase flaws_number(double value);
 /* "in 3 of 10 runs" */
 struct phrase flaws_in_runs(size_t some, size_t all);
 
+/* How many seeds to try if so many were too few. */
+size_t flaws_more_seeds(size_t runs);
+
 /* Whether a run stayed down, and not only in a storm that did not end. */
 bool flaws_stay_down(const struct harms *harms);
 
@@ -26,7 +29,7 @@ unsigned flaws_at(enum judgement_step step);
  * `all`. `flaws` is not empty, and a part of flaws_of(). */
 void flaws_write(FILE *out, const struct contenders *all, const struct contender *c,
                  enum defect defect, unsigned flaws);
-/* "has 2 s without a leader and 1 change of leader per run"; `briefly`: "has 2 s and 1". */
+/* "has 2 s without a leader and 1 change of leader per run"; `briefly`: "has 2 s and 1 change". */
 void flaws_write_losses(FILE *out, const struct contenders *all, const struct contender *c,
                         bool briefly);
 

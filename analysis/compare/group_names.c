@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/compare/groups.h"
+#include "analysis/compare/short_names.h"
 #include "sim/assert.h"
 
 /* Groups with the same scenario and variant are kin. What else differs between them is part of
@@ -163,4 +164,22 @@ bool groups_name(struct run_groups *g)
     distinct_free(&n.lines);
     distinct_free(&n.words);
     return named;
+}
+
+bool groups_shorten(struct run_groups *g)
+{
+    const char **names = (const char **) arena_array(&g->arena, g->count + 1, sizeof *names);
+    if (names == NULL)
+        return false;
+    for (uint32_t i = 0; i < g->count; i++)
+        names[i] = g->groups[i].name;
+    g->shared = names_shorten(&g->arena, names, g->count);
+    bool speak = true;
+    for (uint32_t i = 0; i < g->count; i++)
+        speak = speak && name_stands_alone(names[i]);
+    for (uint32_t i = 0; i < g->count; i++) {
+        g->groups[i].short_name = names[i];
+        g->groups[i].spoken_name = speak ? names[i] : g->groups[i].name;
+    }
+    return !g->arena.failed;
 }

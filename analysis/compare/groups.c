@@ -351,6 +351,8 @@ bool groups_read(struct database *database, const char *const *wanted, struct ru
         return false;
     for (uint32_t i = 0; i < g->count; i++)
         g->twice += g->groups[i].twice;
+    if (!groups_shorten(g))
+        return failure_set(failure, "out of memory");
     return stored_wording_read(database, 0, &g->wording, failure);
 }
 

@@ -43,6 +43,9 @@ struct run_group {
     /* For users: the variant, and the scenario, algorithm, settings, files and version if they
      * differ between the groups. "" for a single group without a variant. */
     const char *name;
+    /* For a row or a legend below run_groups.shared; and for a sentence that has used a whole name
+     * before. See short_names.h. */
+    const char *short_name, *spoken_name;
     /* The files, plug-ins and version in which groups of the same variant differ; or "" */
     const char *origin;
     /* Borrowed from run_groups.texts. Equal texts of two groups have the same address. */
@@ -60,6 +63,7 @@ struct run_groups {
     size_t run_count;
     struct run_group *groups; /* in the order of their first runs */
     uint32_t count;
+    const char *shared;     /* what the short names leave out, for a heading; or "" */
     uint64_t twice;         /* number of ignored runs in all groups */
     uint32_t proofs;        /* number of ignored variants without faults */
     struct wording wording; /* of the systems of all runs */
@@ -90,5 +94,7 @@ size_t groups_title_length(const struct run_groups *groups, const char *title);
 /* For groups_read(): sets `name`, `origin` and `text_number` of all groups. False when memory is
  * out. */
 bool groups_name(struct run_groups *groups);
+/* The same for the short names and `shared`, when the groups are chosen. */
+bool groups_shorten(struct run_groups *groups);
 
 #endif

@@ -3,13 +3,13 @@
 #include <math.h>
 #include <stdlib.h>
 
-#include "analysis/compare/chance.h"
-
-#define PREFERRED_TIE 0.05
+#define FEWEST_RUNS 5u      /* fewer runs can be equal by luck */
+#define SLIGHT 0.01         /* a smaller share of the lost time decides nothing */
 #define LONG_OUTAGE 10.0    /* s; a shorter outage never shows that a failover is missing */
 #define FAILOVER_TIMEOUTS 3 /* a failover takes at most so many timeouts, a second round included */
 
-/* What the steps after the first one compare. SCORE_OUTAGES stands for the whole lost time. */
+/* What the steps after the first one compare. SCORE_OUTAGES stands for the whole lost time. Its
+ * assumed price must not hide a difference in the measured time, so SCORE_TIME_DOWN follows. */
 static const struct criterion {
     enum judgement_step step;
     enum score score;
@@ -17,7 +17,8 @@ static const struct criterion {
     {STEP_PREFERRED, SCORE_PREFERRED}, {STEP_PROMISES, SCORE_BROKEN},
     {STEP_EXPECTATIONS, SCORE_FAILED}, {STEP_WRITES, SCORE_TWO_WRITERS},
     {STEP_WRITES, SCORE_STALE_WRITES}, {STEP_WRITES, SCORE_LOST_WRITES},
-    {STEP_LOST_TIME, SCORE_OUTAGES},   {STEP_MESSAGES, SCORE_MESSAGES},
+    {STEP_LOST_TIME, SCORE_OUTAGES},   {STEP_LOST_TIME, SCORE_TIME_DOWN},
+    {STEP_MESSAGES, SCORE_MESSAGES},
 };
 #define CRITERIA_END (criteria + sizeof criteria / sizeof *criteria)
 
@@ -44,6 +45,14 @@ bool is_noticeably_less(double a, double b)
     return a < (1 - JUDGEMENT_TIE) * b;
 }
 
+bool are_shown_alike(const struct observations *a, const struct observations *b, double size)
+{
+    double difference;
+    const double margin = margin_of_difference(a, b, &difference);
+    return a->count >= FEWEST_RUNS && b->count >= FEWEST_RUNS
+           && fabs(difference) + margin <= 2 * JUDGEMENT_TIE * size;
+}
+
 bool is_only_faster(const struct contender *a, const struct contender *b)
 {
     return a->traits.design != 0 && a->traits.design == b->traits.design
@@ -65,7 +74,8 @@ static struct observation column_at(const void *context, size_t i)
     const struct column *column = context;
     const struct contender *c = column->entry->contender;
     const enum premise premise = column->entry->premise;
-    struct observation o = {c->runs[i].seed, c->runs[i].of[column->score]};
+    const enum score score = column->score == SCORE_TIME_DOWN ? SCORE_OUTAGES : column->score;
+    struct observation o = {c->runs[i].seed, c->runs[i].of[score]};
     if (column->score == SCORE_OUTAGES && premise != WITHOUT_PRICE)
         o.value += c->traits.change_cost * c->runs[i].of[SCORE_CHANGES];
     if (harms_writes(column->score) && premise == WITH_NATURAL_GUARDS && c->traits.guard_left_out)
@@ -114,7 +124,7 @@ static bool seems_better(const struct contest *c, const struct entry *a, const s
         && a->mean[SCORE_OPEN] > b->mean[SCORE_OPEN])
         return false;
     if (f == SCORE_PREFERRED)
-        return y - x > PREFERRED_TIE * fmax(fabs(x), fabs(y));
+        return y - x > JUDGEMENT_PREFERRED_TIE * fmax(fabs(x), fabs(y));
     if (f == SCORE_LOST_WRITES && !a->contender->traits.replicates)
         return false; /* nobody has counted them */
     /* A later failover shortens the overlap of two leaders, but does not remove its cause. */
@@ -122,6 +132,10 @@ static bool seems_better(const struct contest *c, const struct entry *a, const s
         return false;
     /* Runs in which no leader was lost do not show what a longer timeout costs. */
     if (f == SCORE_MESSAGES && (sizes_differ || (only_slower && a->mean[SCORE_LONGEST] == 0)))
+        return false;
+    if (f == SCORE_TIME_DOWN
+        && (sizes_differ || y - x <= SLIGHT * b->mean[SCORE_OUTAGES]
+            || is_noticeably_less(b->mean[SCORE_CHANGES], a->mean[SCORE_CHANGES])))
         return false;
     if (sizes_differ && harms_writes(f))
         return 2 * x < y;
@@ -342,7 +356,7 @@ static void enter(struct contest *c, enum premise premise)
     /* Each contender can be lucky in each figure, unless that is 0 in all runs. */
     size_t tests = 0;
     for (const struct criterion *k = criteria; k < CRITERIA_END; k++)
-        tests += occurs[k->score] ? r->count : 0;
+        tests += occurs[k->score] && k->score != SCORE_TIME_DOWN ? r->count : 0;
     c->chance_max = CHANCE_ALLOWED / fmax((double) tests, 1);
 }
 
@@ -365,6 +379,18 @@ static const struct entry *find_trade(const struct contest *c)
     return NULL;
 }
 
+/* Whether the runs show that the lost times are close. Between sizes, they may also show a
+ * difference that is too small to decide. */
+static bool are_measured(const struct contest *c, const struct entry *a, const struct entry *b)
+{
+    const enum score f = SCORE_OUTAGES;
+    const struct column x = {a, f}, y = {b, f};
+    return are_shown_alike(&(struct observations){column_at, &x, a->contender->run_count},
+                           &(struct observations){column_at, &y, b->contender->run_count},
+                           fmax(a->mean[f], b->mean[f]))
+           || differ_beyond_chance(c, a, b, f);
+}
+
 /* Looks among those that are left for a difference that more runs could confirm. */
 static void find_doubt(const struct contest *c, struct judgement *j)
 {
@@ -378,6 +404,13 @@ static void find_doubt(const struct contest *c, struct judgement *j)
                 j->favourite = seems_better(c, e, best, k->score) ? j->rival : j->best;
                 return;
             }
+    for (const struct entry *e = best + 1; e < c->end && is_left(e); e++)
+        if (!are_measured(c, best, e)) {
+            j->ruling = RULING_UNDECIDED;
+            j->rival = place_of(c, e);
+            j->step = STEP_LOST_TIME;
+            return;
+        }
 }
 
 /* Leaves the entries in the order of their ranks. */

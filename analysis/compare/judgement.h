@@ -3,9 +3,11 @@
 #ifndef CONCLAVE_COMPARE_JUDGEMENT_H
 #define CONCLAVE_COMPARE_JUDGEMENT_H
 
+#include "analysis/compare/chance.h"
 #include "analysis/compare/evidence.h"
 
 #define JUDGEMENT_TIE 0.10 /* figures that differ by a smaller share are equally good */
+#define JUDGEMENT_PREFERRED_TIE 0.05 /* the same for a metric that the user has named */
 #define CONTENDER_NONE SIZE_MAX
 
 /* The steps in their order. Each strikes out the contenders that another one clearly beats. */
@@ -40,7 +42,7 @@ struct standing {
 enum ruling {
     RULING_WINNER,    /* `best` beats all others, or is the only contender */
     RULING_TIE,       /* `best` and `rival` are as good as each other */
-    RULING_UNDECIDED, /* `best` and `rival` differ at `step`, but that may be chance */
+    RULING_UNDECIDED, /* `best` and `rival` may differ at `step`: the runs are too few */
     RULING_TRADE,     /* `best` protects the writes better, and `rival` loses far less time */
     RULING_ASK_GUARD, /* the guard that the scenario of `rival` leaves out would decide */
     RULING_UNFIT      /* even `best` does not work, or breaks a promise */
@@ -70,6 +72,8 @@ void judgement_free(struct judgement *judgement);
 
 /* Whether the figure `a` is less than `b` by more than a tie. */
 bool is_noticeably_less(double a, double b);
+/* Whether there are enough runs to rule out that two figures of this size differ by twice a tie. */
+bool are_shown_alike(const struct observations *a, const struct observations *b, double size);
 /* Whether `a` differs from `b` only by shorter timeouts. */
 bool is_only_faster(const struct contender *a, const struct contender *b);
 

@@ -172,7 +172,7 @@ static unsigned put_variants(struct printing *p, const struct table *tables, uns
 {
     const unsigned figures = baseline != NULL ? 2 * count : count;
     begin_table(p->out, figures);
-    fputs("Variant", p->out);
+    put_text(p->out, strcmp(tables->heading, "variant") == 0 ? "Variant" : tables->heading);
     for (unsigned k = 0; k < count; k++) {
         put_heading(p, heading_of(p, &tables[k]));
         if (baseline != NULL)
@@ -180,7 +180,7 @@ static unsigned put_variants(struct printing *p, const struct table *tables, uns
     }
     fputs(" \\\\\n\\hline\n", p->out);
     for (size_t i = 0; i < tables[0].count; i++) {
-        const char *name = tables[0].rows[i].variant;
+        const char *name = tables[0].rows[i].short_name;
         put_text(p->out, *name == '\0' ? "(all)" : caption_variant(p->arena, name));
         for (unsigned k = 0; k < count; k++) {
             put_figure(p, &tables[k], i);

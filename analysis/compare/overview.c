@@ -60,7 +60,7 @@ static void add_row(struct grid *g, const struct overview *o, size_t i, const st
                     bool with_start)
 {
     const struct harms *h = &o->harms[i];
-    const char *name = o->lost_time->rows[i].variant;
+    const char *name = o->lost_time->rows[i].short_name;
     const double runs = fmax((double) h->runs, 1);
     GRID_CELL(g, .text = *name == '\0' ? "(all)" : name);
     grid_add(g, "%" PRIu64, h->runs);
@@ -75,7 +75,9 @@ static void add_row(struct grid *g, const struct overview *o, size_t i, const st
         grid_add(g, "%s", mean_of(o->startup, i).text);
     if (harms_have(all, HARM_TWO_WRITERS))
         grid_add(g, "%s", phrase_seconds(h->of[HARM_TWO_WRITERS].seconds / runs).text);
-    if (harms_have(all, HARM_LOST_WRITES))
+    if (harms_have(all, HARM_LOST_WRITES) && o->lost_writes->rows[i].count == 0)
+        grid_add(g, "not counted");
+    else if (harms_have(all, HARM_LOST_WRITES))
         grid_add(g, "%s%s", harms_have(h, HARM_LOST_WRITES) ? "up to " : "",
                  phrase_seconds(h->of[HARM_LOST_WRITES].longest).text);
 }
@@ -94,7 +96,7 @@ void overview_print(FILE *out, struct arena *arena, const struct overview *o, bo
         = '\0';
     struct grid g = {.arena = arena, .alignment = alignment, .heading_count = 1};
     for (size_t i = 0; i < sizeof headings / sizeof *headings; i++)
-        grid_add(&g, "%s", headings[i]);
+        grid_add(&g, "%s", i == 0 ? o->lost_time->heading : headings[i]);
     if (with_start)
         grid_add(&g, "start");
     if (harms_have(&all, HARM_TWO_WRITERS))
@@ -215,7 +217,8 @@ void overview_print_curves(FILE *out, struct arena *arena, const struct verdict 
             grid_write_text(out, &made.grids[i], text_columns());
     }
     print_lines(out, made.notes, 0, markdown ? "\n" : "  ", markdown);
-    fputc('\n', out);
+    if (verdict->details.count > 0)
+        fputc('\n', out);
     print_lines(out, verdict->details, 0, "- ", markdown);
     print_lines(out, verdict->flaws, 1, "- ", markdown);
 }

@@ -26,6 +26,14 @@ struct telling {
 
 #define SAY(t, ...) wording_print((t)->out, &(t)->contenders->wording, __VA_ARGS__)
 
+/* If short names need their heading, the first name in the text is whole. */
+static const char *name_of(const struct telling *t, const struct contender *c)
+{
+    const bool is_first = !t->headline->has_name && t->contenders->have_heading;
+    t->headline->has_name = true;
+    return is_first || c->short_name == NULL ? c->name : c->short_name;
+}
+
 /* Writes a colon or a full stop. The first one ends the headline. */
 static void end_clause(const struct telling *t, char stop)
 {
@@ -46,7 +54,10 @@ static void begin_ruling(const struct telling *t, const char *words)
 
 static struct phrase preferred_of(const struct telling *t, const struct contender *c)
 {
-    return phrase_metric(t->contenders->preferred->unit, fabs(c->preferred.value));
+    if (c->preferred.is_missing)
+        return phrase_format("none");
+    return figure_text(t->contenders->preferred->unit, fabs(c->preferred.value),
+                       c->preferred.at_least);
 }
 
 /* ---- What speaks against a variant ----------------------------------------------------------- */
@@ -136,7 +147,7 @@ static void say_worst_harm(const struct telling *t, unsigned named)
     if (kind >= HARM_OUTAGE || (named & FLAW(kind)) != 0 || (flaws(t, c) & FLAW(kind)) == 0)
         return;
     if (kind != HARM_LOST_WRITES || !say_shared_loss(t, true)) {
-        SAY(t, "%s ", c->name);
+        SAY(t, "%s ", name_of(t, c));
         say_flaws(t, c, FLAW(kind));
         SAY(t, ". ");
     }
@@ -150,7 +161,7 @@ static void say_both_losses(const struct telling *t, const char *subject)
 {
     SAY(t, "%s ", subject);
     flaws_write_losses(t->out, t->contenders, t->best, false);
-    SAY(t, "; %s ", t->other->name);
+    SAY(t, "; %s ", name_of(t, t->other));
     flaws_write_losses(t->out, t->contenders, t->other, true);
 }
 
@@ -161,11 +172,11 @@ static void say_both_flaws(const struct telling *t, enum judgement_step step)
     const bool faster = step == STEP_WRITES
                         && is_noticeably_less(contender_mean(worse, SCORE_OUTAGES),
                                               contender_mean(better, SCORE_OUTAGES));
-    SAY(t, faster ? "%s is faster, but " : "%s ", worse->name);
+    SAY(t, faster ? "%s is faster, but " : "%s ", name_of(t, worse));
     say_flaws(t, worse, flaws_at(step));
     if (step == STEP_WORKS)
         return;
-    SAY(t, "; %s ", better->name);
+    SAY(t, "; %s ", name_of(t, better));
     if (fails(t, better, step))
         say_flaws(t, better, flaws_at(step));
     else
@@ -177,13 +188,13 @@ static void say_difference(const struct telling *t, enum judgement_step step, co
 {
     if (step == STEP_PREFERRED)
         SAY(t, "%s is %s instead of %s with %s", t->contenders->preferred->name,
-            preferred_of(t, t->best).text, preferred_of(t, t->other).text, t->other->name);
+            preferred_of(t, t->best).text, preferred_of(t, t->other).text, name_of(t, t->other));
     else if (step == STEP_MESSAGES)
         SAY(t, "%s loses %s %s, and sends %s messages a second instead of %s", subject,
             is_noticeably_less(contender_lost_time(t->best), contender_lost_time(t->other))
                 ? "no more time than"
                 : "about as much time as",
-            t->other->name, flaws_number(contender_mean(t->best, SCORE_MESSAGES)).text,
+            name_of(t, t->other), flaws_number(contender_mean(t->best, SCORE_MESSAGES)).text,
             flaws_number(contender_mean(t->other, SCORE_MESSAGES)).text);
     else if (step >= STEP_LOST_TIME)
         say_both_losses(t, subject);
@@ -216,7 +227,7 @@ static void say_that_all_fail(const struct telling *t)
     SAY(t, "%s",
         alike ? heads[step] : "No variant works, keeps its promises and passes the expectations");
     end_clause(t, ':');
-    SAY(t, " %s ", t->best->name);
+    SAY(t, " %s ", name_of(t, t->best));
     say_flaws(t, t->best, flaws_at(step));
     SAY(t, ". ");
 }
@@ -231,7 +242,7 @@ static void say_names_left(const struct telling *t)
         if (t->judgement->standings[i].out_at != STEP_COUNT)
             continue;
         told++;
-        const char *name = t->contenders->all[i].name;
+        const char *name = name_of(t, &t->contenders->all[i]);
         SAY(t, strchr(name, ',') != NULL ? "%s\"%s\"" : "%s%s",
             told == 1      ? ""
             : told == left ? " and "
@@ -250,27 +261,38 @@ static void say_winner(const struct telling *t, const struct contender *baseline
     const bool fragile = faster && !asked;
     if (!fragile && !all_fail)
         begin_ruling(t, "Choose ");
+    t->headline->has_name = true;
     SAY(t, "%s%s", best->name,
         fragile    ? " is faster in this scenario, but shorter hiccups depose its leader"
         : all_fail ? " comes closest"
                    : "");
+    if (t->contenders->trial != NULL && !t->continues)
+        SAY(t, " (%s)", t->contenders->trial);
     t->headline->recommends = !fragile && !all_fail;
     end_clause(t, ':');
     SAY(t, " ");
     say_difference(t, step, "it");
     if (step != STEP_WORKS && step < STEP_LOST_TIME) {
         SAY(t, " ");
-        say_difference(t, STEP_LOST_TIME, best->name);
+        say_difference(t, STEP_LOST_TIME, name_of(t, best));
     }
     if (faster && asked)
-        SAY(t, " Shorter hiccups depose the leader of %s.", best->name);
+        SAY(t, " Shorter hiccups depose the leader of %s.", name_of(t, best));
     if (faster || is_only_faster(other, best))
-        SAY(t, " With %s, nodes wait up to %s for a silent leader instead of %s%s.", best->name,
-            phrase_seconds(best->traits.patience).text, phrase_seconds(other->traits.patience).text,
-            faster ? "" : ", also after a crash");
+        SAY(t, " With %s, nodes wait up to %s for a silent leader instead of %s%s.",
+            name_of(t, best), phrase_seconds(best->traits.patience).text,
+            phrase_seconds(other->traits.patience).text, faster ? "" : ", also after a crash");
     if (t->judgement->price_decides)
         SAY(t, " This assumes that a change of leader costs %s (`leader_change_cost`).",
             phrase_seconds(best->traits.change_cost).text);
+}
+
+/* Clusters of different sizes are a tie also if they are not. */
+static bool are_close(const struct telling *t)
+{
+    const double a = contender_lost_time(t->best), b = contender_lost_time(t->other);
+    return t->best->traits.nodes == t->other->traits.nodes
+           || !is_noticeably_less(fmin(a, b), fmax(a, b));
 }
 
 static void say_ruling(const struct telling *t, const struct contender *baseline, bool all_fail)
@@ -280,7 +302,8 @@ static void say_ruling(const struct telling *t, const struct contender *baseline
         say_winner(t, baseline, all_fail);
         return;
     case RULING_TIE:
-        begin_ruling(t, "The runs show no difference that matters between ");
+        begin_ruling(t, are_close(t) ? "The runs show no difference that matters between "
+                                     : "Less than one failover per run lies between ");
         say_names_left(t);
         if (t->best->traits.nodes != t->other->traits.nodes) {
             end_clause(t, ':');
@@ -288,24 +311,24 @@ static void say_ruling(const struct telling *t, const struct contender *baseline
         }
         end_clause(t, '.');
         SAY(t, " ");
-        say_difference(t, STEP_LOST_TIME, t->best->name);
+        say_difference(t, STEP_LOST_TIME, name_of(t, t->best));
         return;
     case RULING_UNDECIDED:
-        begin_ruling(t, "The runs do not decide between ");
+        begin_ruling(t, "The runs cannot tell which of ");
         say_names_left(t);
+        SAY(t, " is best");
         end_clause(t, '.');
         SAY(t, " ");
-        say_difference(t, t->judgement->step, t->best->name);
-        SAY(t, " The difference may be chance: try %zu seeds.",
-            t->best->run_count < 25 ? 100 : 4 * t->best->run_count);
+        say_difference(t, t->judgement->step, name_of(t, t->best));
+        SAY(t, " There are too few runs: try %zu seeds.", flaws_more_seeds(t->best->run_count));
         return;
     case RULING_TRADE:
         begin_ruling(t, "Only you can weigh this trade");
         end_clause(t, ':');
         SAY(t, " ");
-        say_difference(t, STEP_WRITES, t->best->name);
+        say_difference(t, STEP_WRITES, name_of(t, t->best));
         SAY(t, " In return, ");
-        say_difference(t, STEP_LOST_TIME, t->best->name);
+        say_difference(t, STEP_LOST_TIME, name_of(t, t->best));
         return;
     case RULING_ASK_GUARD:
         begin_ruling(t, "The answer depends on `workload.guard`, which the scenario does not set");
@@ -314,7 +337,7 @@ static void say_ruling(const struct telling *t, const struct contender *baseline
             " Without a guard, an old leader of %s can still write. Set it to `quorum` if a "
             "majority commits "
             "each write, to `fencing` if your storage checks tokens, or else to `none`.",
-            t->other->name);
+            name_of(t, t->other));
         return;
     case RULING_UNFIT:
         begin_ruling(t, "None of them is a good choice");
@@ -332,7 +355,7 @@ static bool say_remaining_flaws(const struct telling *t, const struct contender 
     const unsigned left = flaws(t, c) & ~*told_of(t, c);
     if (left == 0)
         return false;
-    SAY(t, " %s ", c->name);
+    SAY(t, " %s ", name_of(t, c));
     say_flaws(t, c, left);
     SAY(t, ".");
     return true;
@@ -484,14 +507,16 @@ static void say_effect(struct telling *t, enum variation variation)
     t->other = &c->all[e.mildest];
     say_worst_harm(t, 0);
     if (e.clear)
-        SAY(t, "%s %s %s", t->best->name, c->preferred != NULL ? "has the worst" : "has the most",
-            figure);
+        SAY(t, "%s %s %s", name_of(t, t->best),
+            c->preferred != NULL ? "has the worst" : "has the most", figure);
     else
         SAY(t, "The runs show no clear effect on %s", figure);
     end_clause(t, ':');
-    SAY(t, c->preferred != NULL && !e.clear ? " with %s, " : " ", t->best->name);
+    if (c->preferred != NULL && !e.clear)
+        SAY(t, " with %s,", name_of(t, t->best));
+    SAY(t, " ");
     say_difference(t, c->preferred != NULL ? STEP_PREFERRED : STEP_LOST_TIME,
-                   e.clear ? "it" : t->best->name);
+                   e.clear ? "it" : name_of(t, t->best));
     say_all_remaining_flaws(t);
     SAY(t, variation == VARIES_CONDITIONS
                ? " The variants differ only in their conditions, so there is nothing to choose."
@@ -541,6 +566,8 @@ static void say_grid(const struct telling *t, struct arena *arena)
     if (count > NAMES_MAX)
         SAY(t, " For %s between these, see the table.",
             phrase_counted(count - NAMES_MAX, "more condition").text);
+    if (t->contenders->trial != NULL)
+        SAY(t, " This holds %s.", t->contenders->trial);
     say_all_remaining_flaws(t);
 }
 

@@ -10,6 +10,7 @@ struct headline {
     size_t begin, end; /* in bytes, without the colon or full stop */
     bool is_sentence;  /* it ends with a full stop */
     bool recommends;   /* it advises the best contender without a reservation */
+    bool has_name;     /* the text has named a variant */
 };
 
 /* Writes the answer, and what a reader must know before acting on it, without a line break. The

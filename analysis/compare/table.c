@@ -199,8 +199,11 @@ bool table_read(struct database *d, const struct metric_info *metric,
 {
     bool good = table_read_by(d, metric, groups->count, place_in_group, groups, t, failure);
     t->wording = groups->wording;
-    for (uint32_t i = 0; t->rows != NULL && i < groups->count; i++)
+    for (uint32_t i = 0; t->rows != NULL && i < groups->count; i++) {
         t->rows[i].variant = groups->groups[i].name;
+        t->rows[i].short_name = groups->groups[i].short_name;
+    }
+    t->heading = *groups->shared == '\0' ? "variant" : groups->shared;
     return good;
 }
 
@@ -222,14 +225,9 @@ bool table_is_stored(const struct table *t)
     return false;
 }
 
-double table_estimate(const struct table_row *row)
-{
-    return row->count == 0 ? 0 : row->estimate;
-}
-
 static bool lies_within(double value, const struct table_row *row)
 {
-    return row->count > 0 && value >= row->low && value <= row->high;
+    return value >= row->low && value <= row->high;
 }
 
 static bool figures_alike(double a, double b)
@@ -240,7 +238,9 @@ static bool figures_alike(double a, double b)
 bool table_rows_equal(const struct table *t, size_t a, size_t b)
 {
     sim_assert(a < t->count && b < t->count);
-    double x = table_estimate(&t->rows[a]), y = table_estimate(&t->rows[b]);
+    if (t->rows[a].count == 0 || t->rows[b].count == 0)
+        return t->rows[a].count == t->rows[b].count;
+    const double x = t->rows[a].estimate, y = t->rows[b].estimate;
     /* 96 % and 99.99 % are far apart: of an availability, the lost share counts. */
     const bool kept_share = t->metric->unit == UNIT_RATIO && !t->metric->less_is_better;
     return (kept_share ? figures_alike(1 - x, 1 - y) : figures_alike(x, y))
@@ -296,4 +296,9 @@ bool metric_is_flattered(const struct metric_info *metric)
         if (strncmp(metric->name, families[i], strlen(families[i])) == 0)
             return true;
     return false;
+}
+
+bool metric_is_outage(const struct metric_info *metric)
+{
+    return strncmp(metric->name, "downtime.", 9) == 0;
 }

@@ -19,6 +19,9 @@ bool metric_named(const char *name, size_t length, uint32_t *metric, struct fail
  * would have an outage. */
 bool metric_is_flattered(const struct metric_info *metric);
 
+/* Whether the metric is a length of outages, so that a run without a value had none. */
+bool metric_is_outage(const struct metric_info *metric);
+
 /* How the estimate is computed. The metric's name decides. */
 enum estimate_kind {
     ESTIMATE_MEAN,     /* mean over runs; interval by Student's t */
@@ -28,6 +31,7 @@ enum estimate_kind {
 
 struct table_row {            /* the figures of one group of runs */
     const char *variant;      /* the group's name, borrowed; or NULL */
+    const char *short_name;   /* the same, for a row below table.heading */
     struct run_value *values; /* one for each run that has a value, by seed; owned */
     size_t count;
     struct run_value *samples; /* one for each election, open ones too, ascending; owned */
@@ -50,6 +54,7 @@ struct table {
     bool of_elections; /* samples are elections */
     struct table_row *rows;
     size_t count;
+    const char *heading;    /* of the column of short names, borrowed; or NULL */
     struct wording wording; /* for texts about the table */
 };
 
@@ -84,10 +89,8 @@ struct phrase figure_with_interval(enum metric_unit unit, struct quantile figure
 /* Declares all figures of the row to be lower bounds. */
 void table_leave_open(struct table_row *row);
 
-/* The estimate of a row. A variant without values, such as outages, has had none: 0. */
-double table_estimate(const struct table_row *row);
 /* Whether the runs show no difference between two rows that matters: each estimate lies within the
- * other's 95 % interval, or they differ by at most 5 %. */
+ * other's 95 % interval, or they differ by at most 5 %. A row without values equals no other. */
 bool table_rows_equal(const struct table *table, size_t a, size_t b);
 /* Whether both rows have figures that differ so, and `a` has the better one. A lower bound is never
  * better. */

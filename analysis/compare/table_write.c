@@ -95,7 +95,7 @@ static bool print_grid(const struct table *t, const struct table_row *base, bool
     char alignment[COLUMNS + 2] = "l";
     unsigned shown[COLUMNS], count = 0;
     struct grid g = {.arena = &arena, .alignment = alignment, .heading_count = 1};
-    grid_add(&g, "variant");
+    grid_add(&g, "%s", t->heading);
     for (unsigned c = 0; c < COLUMNS; c++)
         if (is_shown(t, c, markdown)) {
             shown[count++] = c;
@@ -105,7 +105,7 @@ static bool print_grid(const struct table *t, const struct table_row *base, bool
     for (size_t i = 0; i < t->count; i++) {
         struct phrase cells[COLUMNS] = {0};
         fill(t, &t->rows[i], base, cells);
-        GRID_CELL(&g, .text = name_of(&t->rows[i]));
+        GRID_CELL(&g, .text = *t->rows[i].short_name == '\0' ? "(all)" : t->rows[i].short_name);
         for (unsigned k = 0; k < count; k++)
             grid_add(&g, "%s", cells[shown[k]].text);
     }

@@ -6,9 +6,12 @@
 #include "analysis/base/builder.h"
 #include "analysis/compare/conditions.h"
 #include "analysis/compare/curve_sentences.h"
+#include "analysis/compare/flaws.h"
 #include "analysis/compare/gaps.h"
 #include "analysis/compare/sentences.h"
 #include "analysis/store/stored_advice.h"
+
+#define WARNED_MAX 2u /* variants that are named for one harm */
 
 /* Whether two groups differ only in what a user does not choose between: files of samples, plug-ins
  * or builds. */
@@ -27,8 +30,19 @@ static bool differ_in_origin(const struct run_groups *g)
     return differ;
 }
 
-/* Why the variants have not met the same conditions; or NULL. */
-static const char *find_obstacle(const struct run_groups *groups, const struct contenders *c)
+static bool lengths_differ(const struct contenders *c)
+{
+    for (size_t i = 1; i < c->count; i++) {
+        const double first = c->all[0].traits.duration, own = c->all[i].traits.duration;
+        if (is_noticeably_less(first, own) || is_noticeably_less(own, first))
+            return true;
+    }
+    return false;
+}
+
+/* Why the variants cannot be ranked; or NULL. */
+static const char *find_obstacle(const struct run_groups *groups, const struct contenders *c,
+                                 struct arena *arena)
 {
     if (c->count == 0)
         return "it has no runs";
@@ -37,11 +51,16 @@ static const char *find_obstacle(const struct run_groups *groups, const struct c
                "Conclave";
     if (c->limited > 0)
         return "some of its runs ended early, at a limit of events or memory";
-    for (size_t i = 1; c->preferred == NULL && i < c->count; i++) {
-        const double first = c->all[0].traits.duration, own = c->all[i].traits.duration;
-        if (is_noticeably_less(first, own) || is_noticeably_less(own, first))
-            return "its variants run for different lengths of time. `compare --prefer METRIC` "
-                   "ranks them by one metric";
+    if (c->preferred == NULL && lengths_differ(c))
+        return "its variants run for different lengths of time. `compare --prefer METRIC` ranks "
+               "them by one metric";
+    for (size_t i = 0; c->preferred != NULL && i < c->count; i++) {
+        const struct contender *own = &c->all[i];
+        const bool had_no_outage
+            = metric_is_outage(c->preferred)
+              || (own->traits.writes && strncmp(c->preferred->name, "write_outage.", 13) == 0);
+        if (own->preferred.is_missing && !had_no_outage)
+            return builder_format(arena, "%s has no value for %s", own->name, c->preferred->name);
     }
     return NULL;
 }
@@ -134,10 +153,41 @@ static void tell_untested(const struct contenders *c, struct arena *arena, struc
         v->ruling = VERDICT_RESERVED;
 }
 
+static void warn_of(FILE *out, const struct contenders *c, enum harm_kind kind)
+{
+    size_t count = 0;
+    for (const struct contender *own = c->all; own < c->all + c->count; own++) {
+        if ((flaws_of(own, DEFECT_NONE) & FLAW(kind)) == 0 || count++ >= WARNED_MAX)
+            continue;
+        fprintf(out, " %s ", own->short_name == NULL ? "The cluster" : own->short_name);
+        flaws_write(out, c, own, DEFECT_NONE, FLAW(kind));
+        fputc('.', out);
+    }
+    if (count > WARNED_MAX)
+        fprintf(out, " The same happened to %s.",
+                phrase_counted(count - WARNED_MAX, "more variant").text);
+}
+
+static const char *warnings_of(const struct contenders *c, struct sentences doubts,
+                               struct arena *arena)
+{
+    static const enum harm_kind kinds[]
+        = {HARM_BROKEN_PROMISE, HARM_TWO_WRITERS, HARM_STAYS_DOWN, HARM_LOST_WRITES};
+    struct builder b;
+    FILE *out = builder_open(&b, arena);
+    for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++)
+        warn_of(out, c, kinds[i]);
+    if (lengths_differ(c))
+        fputs(" The variants run for different lengths of time.", out);
+    for (unsigned i = 0; i < doubts.count; i++)
+        fprintf(out, " %s", doubts.all[i]);
+    return builder_close(&b);
+}
+
 static void judge_variants(const struct run_groups *groups, const struct contenders *c,
                            const char *baseline, struct arena *arena, struct verdict *v)
 {
-    const char *obstacle = find_obstacle(groups, c);
+    const char *obstacle = find_obstacle(groups, c, arena);
     if (obstacle != NULL) {
         refuse(obstacle, arena, v);
         return;
@@ -225,6 +275,7 @@ bool verdict_read(struct database *database, const struct run_groups *groups, co
     }
     if (v->opening == NULL)
         v->opening = v->text;
+    v->warnings = good ? warnings_of(&contenders, v->doubts, arena) : "";
     contenders_free(&contenders);
     return good && arena_check(arena, failure);
 }

@@ -3,12 +3,13 @@
 #include <string.h>
 
 #include "analysis/compare/overview.h"
+#include "analysis/compare/short_names.h"
 #include "analysis/harm/words.h"
 
 static const char *const metrics[FIGURE_TABLES]
     = {"downtime.mean",    "elections_per_hour", "availability", "effective_split_brain_time",
-       "split_brain_time", "lost_time",          "startup_time"};
-enum { AVAILABILITY = 2, LOST_TIME = 5, STARTUP = 6 }; /* places in this list */
+       "split_brain_time", "lost_time",          "startup_time", "lost_writes"};
+enum { AVAILABILITY = 2, LOST_TIME = 5, STARTUP = 6, LOST_WRITES = 7 }; /* places in this list */
 
 /* The functions for the columns: each takes one figure from a table's row. */
 static double estimate_of(const struct table_row *row)
@@ -87,6 +88,22 @@ static bool read_groups(struct sweep *s, struct database *d, struct run_groups *
     return groups_read(d, wanted, groups, failure);
 }
 
+static bool name_rows(struct figures *figures, struct table *table)
+{
+    const struct plan *plan = figures->plan;
+    const char **names
+        = (const char **) arena_array(figures->arena, plan->variant_count, sizeof *names);
+    if (names == NULL)
+        return false;
+    for (unsigned v = 0; v < plan->variant_count; v++)
+        names[v] = table->rows[v].variant = plan->names[v];
+    const char *shared = names_shorten(figures->arena, names, plan->variant_count);
+    table->heading = *shared == '\0' ? "variant" : shared;
+    for (unsigned v = 0; v < plan->variant_count; v++)
+        table->rows[v].short_name = names[v];
+    return true;
+}
+
 bool figures_read(struct sweep *s, struct figures *figures, struct failure *failure)
 {
     *figures = (struct figures){.plan = s->plan, .arena = &s->arena};
@@ -97,9 +114,10 @@ bool figures_read(struct sweep *s, struct figures *figures, struct failure *fail
         uint32_t metric = metric_find(metrics[i], strlen(metrics[i]));
         read = table_read_by(d, &metric_infos[metric], s->plan->variant_count, variant_of, figures,
                              &figures->tables[i], failure);
-        for (unsigned v = 0; read && v < s->plan->variant_count; v++)
-            figures->tables[i].rows[v].variant = s->plan->names[v];
     }
+    read = read
+           && (name_rows(figures, &figures->tables[LOST_TIME])
+               || failure_set(failure, "out of memory"));
     struct verdict verdict = {.choice = GROUP_NONE};
     read = read && verdict_read(d, &figures->groups, NULL, NULL, figures->arena, &verdict, failure);
     figures->verdict = verdict;
@@ -135,8 +153,9 @@ static const struct table_row *row_of(const struct figures *figures, size_t colu
 
 void figures_print(const struct figures *figures, FILE *out)
 {
-    const struct overview overview = {figures->harms, &figures->tables[LOST_TIME],
-                                      &figures->tables[AVAILABILITY], &figures->tables[STARTUP]};
+    const struct overview overview
+        = {figures->harms, &figures->tables[LOST_TIME], &figures->tables[AVAILABILITY],
+           &figures->tables[STARTUP], &figures->tables[LOST_WRITES]};
     if (figures->verdict.curves.count > 0)
         overview_print_curves(out, figures->arena, &figures->verdict, &figures->curve_table, false);
     else

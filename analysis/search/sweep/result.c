@@ -35,8 +35,14 @@ static void print_line(const char *verdict, bool sometimes, const char *text, st
 {
     uint64_t runs = all.shown + all.failures, failed = all.failures - all.undecided;
     text_printf("  %-5s %s%s   (", verdict, sometimes ? "sometimes: " : "", text);
-    const struct phrase of = phrase_format("of %" PRIu64 " %s", runs, plural(runs, "run", "runs"));
-    if (sometimes)
+    const struct phrase of = phrase_format("of %" PRIu64 " runs", runs);
+    if (runs == 1 && sometimes)
+        text_printf("%s in the only run", all.shown > 0 ? "true" : "not shown");
+    else if (runs == 1)
+        text_printf("the only run %s", all.shown > 0 ? "passed"
+                                       : failed > 0  ? "failed"
+                                                     : "is undecided");
+    else if (sometimes)
         text_printf("true in %" PRIu64 " %s", all.shown, of.text);
     else if (all.failures == 0)
         text_printf("%" PRIu64 " %s passed", all.shown, of.text);

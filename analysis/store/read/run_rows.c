@@ -8,7 +8,7 @@ static const char *const queries[] = {
                       " FROM run ORDER BY id"),
     [RUN_ROWS_METRIC] = ("SELECT run.id, value FROM run CROSS JOIN metric ON run_id = run.id"
                          " WHERE metric.name = %Q ORDER BY run.id"),
-    [RUN_ROWS_FAULTS] = "SELECT run_id, begin_ns FROM fault ORDER BY run_id",
+    [RUN_ROWS_FAULTS] = "SELECT run_id, begin_ns, kind, hit IS NOT 0 FROM fault ORDER BY run_id",
     [RUN_ROWS_FAILED] = "SELECT run_id, text FROM expectation WHERE passed = 0 ORDER BY run_id",
     [RUN_ROWS_OUTAGES] = ("SELECT run_id, begin_ns, end_ns FROM outage"
                           " WHERE number > 0 AND end_ns >= begin_ns ORDER BY run_id"),

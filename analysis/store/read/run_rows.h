@@ -19,6 +19,7 @@ enum run_rows_kind {
 enum { RUN_ROWS_DURATION_NS = 1, RUN_ROWS_NODES, RUN_ROWS_LIMITED /* a limit ended the run */ };
 enum { RUN_ROWS_VALUE = 1 };                     /* of a metric */
 enum { RUN_ROWS_BEGIN_NS = 1, RUN_ROWS_END_NS }; /* of an outage; a fault has only the first */
+enum { RUN_ROWS_KIND = 2, RUN_ROWS_HIT };        /* of a fault */
 enum { RUN_ROWS_TEXT = 1 };                      /* of an expectation that failed */
 
 struct run_rows {

@@ -1,0 +1,21 @@
+/* Shortens the names of variants to what tells them apart. A name has parts, as in
+ * "plain, network.latency=uniform(1ms, 5ms)". All texts live in the arena. */
+#ifndef CONCLAVE_COMPARE_SHORT_NAMES_H
+#define CONCLAVE_COMPARE_SHORT_NAMES_H
+
+#include "scenarios/language/text/arena.h"
+
+/* Takes the parts that all names have out of them, and returns these parts. A name that has no
+ * other part stays. */
+const char *names_take_common(struct arena *arena, const char **names, size_t count);
+
+/* Does the same, and also takes out a key that all names have, or the beginning that all keys
+ * share. So `raft.election_timeout=1s` and `raft.election_timeout=2s` become "1s" and "2s" under
+ * the heading "raft.election_timeout". Settings with words of their own get them: "5 nodes".
+ * Different names stay different. Returns the heading, or "". */
+const char *names_shorten(struct arena *arena, const char **names, size_t count);
+
+/* Whether a sentence can use the short name without its heading: "2" and "true" say nothing. */
+bool name_stands_alone(const char *short_name);
+
+#endif
