@@ -240,6 +240,15 @@ static bool was_corrected(const struct regression *r, const struct regression_va
                || strcmp(metric, "runs_with_two_writers") == 0);
 }
 
+/* Whether the time with two writers grew enough to explain a gain in the time down. */
+static bool has_more_writers(const struct regression *r, const struct regression_variant *v)
+{
+    const struct contender *old = &r->contenders[SIDE_OLD].all[v->runs[SIDE_OLD].group],
+                           *new = &r->contenders[SIDE_NEW].all[v->runs[SIDE_NEW].group];
+    return contender_mean(new, SCORE_TWO_WRITERS) - contender_mean(old, SCORE_TWO_WRITERS)
+           > REGRESSION_TOLERANCE * contender_mean(old, SCORE_OUTAGES);
+}
+
 /* Why the figure may only seem better; or NULL. */
 static const char *doubt_of_gain(const struct regression *r, const struct regression_variant *v,
                                  const struct regression_figure *f)
@@ -248,6 +257,8 @@ static const char *doubt_of_gain(const struct regression *r, const struct regres
         return "the trial differs";
     if (v->is_flattered)
         return "more runs did not test everything";
+    if (has_more_writers(r, v))
+        return "two leaders write for longer";
     if (f->open[SIDE_NEW] > 0)
         return "the new figure is only a lower bound";
     return was_corrected(r, v, f->name) ? "the versions measure it differently" : NULL;

@@ -3,6 +3,6 @@
 source "$(dirname "$0")/../library"
 needs python3
 cases=400
-thorough || cases=40
+thorough || cases=48
 in_ci || cases=8
 python3 -B "$root/tests/cli/sabotage.py" "$conclave" "$cases"

@@ -148,11 +148,11 @@ command=$(json 'variants[0].broken_command')
 eval "'$conclave' ${command#conclave }" > "$work/out" && fail "json: the command breaks nothing" "$work/out"
 sweep json "two, of=a kind.yaml" --seeds 1..40 --set raft.election_timeout=150ms..180ms --json
 is 'variants[0].expectations[0].outcome' failed
-is 'variants[0].expectations[1]' '{"text":"elections < 9","sometimes":false,"outcome":"passed","passed_runs":40,"runs":40,"first_failed_seed":null,"command":null}'
-is 'variants[1].expectations[1]' '{"text":"elections > 99","sometimes":true,"outcome":"failed","passed_runs":0,"runs":40,"first_failed_seed":null,"command":null}'
+is 'variants[0].expectations[1]' '{"text":"elections < 9","sometimes":false,"outcome":"passed","passed_runs":40,"runs":40,"undecided_runs":0,"unmeasured_runs":0,"first_failed_seed":null,"command":null}'
+is 'variants[1].expectations[1]' '{"text":"elections > 99","sometimes":true,"outcome":"failed","passed_runs":0,"runs":40,"undecided_runs":0,"unmeasured_runs":0,"first_failed_seed":null,"command":null}'
 is 'expectations[0].runs' 80
 is 'expectations[0].outcome' failed
-is 'expectations[1]' '{"text":"elections < 9","sometimes":false,"outcome":"passed","passed_runs":40,"runs":40}'
+is 'expectations[1]' '{"text":"elections < 9","sometimes":false,"outcome":"passed","passed_runs":40,"runs":40,"undecided_runs":0,"unmeasured_runs":0}'
 command=$(json 'variants[0].expectations[0].command')
 (cd "$work" && eval "'$conclave' ${command#conclave }") > "$work/out" && fail "json: the command fails nothing" "$work/out"
 sweep json "two, of=a kind.yaml" --seeds 1..9 --json --shard 1/2
