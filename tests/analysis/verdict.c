@@ -109,7 +109,7 @@ Test(verdict, a_rare_failure_of_the_faster_variant_leaves_the_question_open)
 {
     add("slow", 9, 1);
     set(add("fast", 1, 1), SCORE_FAILED, 1, 2);
-    says("The runs do not decide between slow and fast. fast failed `elections < 3` in 2 of 100");
+    says("The runs cannot tell which of slow and fast is best. fast failed `elections < 3`");
 }
 
 Test(verdict, safe_writes_that_more_than_double_the_lost_time_are_a_trade)
@@ -126,7 +126,7 @@ Test(verdict, the_price_of_a_change_is_named_if_it_decides)
     add("nervous", 1, 30);
     add("calm", 2, 1);
     says("Choose calm: it has 2 s without a leader and 1 change of leader per run; nervous has 1 s "
-         "and 30. This assumes that a change of leader costs 1 s (`leader_change_cost`).");
+         "and 30 changes. This assumes that a change of leader costs 1 s");
 }
 
 Test(verdict, messages_decide_only_if_the_lost_time_differs_by_less_than_a_tenth)

@@ -68,7 +68,7 @@ refuses 'one --y-label for each --metric' plot paper.db --kind sensitivity --met
 # ---- A grid gets curves ----
 ends_with 0 sweep paper.yaml --vary algorithm=raft,ring,viewstamped_replication --vary network.loss=20%,0%,5% --seeds 1..10 --db loss.db
 says 'With 5% loss, viewstamped_replication does best.' 'Between 0% and 5% loss, raft falls behind'
-says 'With 20% loss, the runs do not decide between ring and viewstamped_replication.'
+says 'With 20% loss, the runs cannot tell which of ring and viewstamped_replication is best.'
 matches '^  Packet loss +0% +5% +20%$' '^  raft( +[0-9.]+ s){3}$'
 omits 'algorithm=' unfair
 ends_with 0 compare paper.db

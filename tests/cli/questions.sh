@@ -1,0 +1,41 @@
+#!/usr/bin/env bash
+# questions.sh CONCLAVE: `compare` answers the question that was asked, and says what it cannot tell.
+source "$(dirname "$0")/../library"
+cd "$work"
+sweep() { ends_with 0 sweep crash.yaml --db "$1.db" --jobs 1 --seeds "${@:2}"; } # NAME SEEDS ARGUMENT…
+begins() { [[ $(tr '\n' ' ' <out) == "$1"* ]] || fail "the answer does not begin with: $1"; }
+
+cat >crash.yaml <<'YAML'
+duration: 4s
+cluster: {nodes: 5}
+algorithm: raft
+faults: [{at: 2s..2.5s, crash: leader}]
+YAML
+
+# The price of the change of leader does not hide that one outage is twice as long.
+sweep two 1..20 --vary algorithm=raft,bully
+begins 'Choose algorithm=bully (after crashes; no partition was tried):'
+ends_with 0 compare two.db --metric messages_per_election
+begins 'messages_per_election is lowest with raft:'; omits 'Choose|lost.time'
+ends_with 0 compare two.db --metric recovery_time; begins 'recovery_time has no value in any run.'
+
+# Two writers follow at once, and writes that nobody counted are not 0.
+sweep cut 1..3 --vary algorithm=raft,bully --set 'workload={interval: 50ms, guard: none}' --set 'faults=[{at: 1s, for: 2s, isolate: leader}]'
+matches '^  bully .* not counted$'
+ends_with 0 compare cut.db --metric availability
+[[ $(tr '\n' ' ' <out) =~ ^availability\ is\ highest\ with\ bully:[^a-z]*against[^a-z]*with\ raft\.\ [a-z]*\ had\ two\ leaders ]] || fail "two writers do not follow"
+ends_with 0 compare cut.db --prefer lost_writes; says 'bully has no value for lost_writes'
+
+# Too few runs show no tie.
+sweep few 1..2 --vary cluster.nodes=5,7; begins 'The runs cannot tell which of 5 nodes and 7 nodes is best.'
+ends_with 0 compare few.db --metric downtime.mean; begins 'The runs cannot tell whether downtime.mean'
+sweep many 1..30 --vary raft.check_quorum=false,true; begins 'The runs show no difference that matters'
+
+# What the names share stands once. Scripts still get whole names.
+sweep long 1..10 --vary raft.election_timeout=150ms..300ms,600ms..900ms --vary cluster.nodes=5
+matches '^  5 nodes, raft.election_timeout +runs' '^  600ms..900ms +10'
+ends_with 0 compare long.db --format csv --metric elections; matches '^elections,"raft.election_timeout=600ms..900ms, cluster.nodes=5"'
+
+# Curves are compared at each value.
+sweep grid 1..10 --vary algorithm=raft,bully --vary cluster.nodes=5,9
+ends_with 0 compare grid.db --metric messages_per_election; begins 'With 5 to 9 nodes, messages_per_election is lowest with raft'
