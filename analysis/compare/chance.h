@@ -31,8 +31,8 @@ double chance_of_difference(const struct observations *a, const struct observati
 double margin_of_difference(const struct observations *a, const struct observations *b,
                             double *difference);
 
-/* The probability for the shares of runs whose value is 1 and not 0, by an exact test: the sign test of
- * the pairs that differ (McNemar 1947), or else Fisher's test. */
+/* The probability for the shares of runs whose value is 1 and not 0, by an exact test: the sign
+ * test of the pairs that differ (McNemar 1947), or else Fisher's test. */
 double chance_of_shares(const struct observations *a, const struct observations *b);
 
 /* The same for two single runs, each of which adds up a number of independent events. */

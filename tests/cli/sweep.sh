@@ -69,7 +69,7 @@ if "${sweep[@]}" --db "$work/one.db" 2> "$work/log"; then fail "overwrote a swee
 # Columns stand below their headings, even if a variant's name is long. No quantile appears twice.
 "$conclave" compare "$work/one.db" --metric downtime.p99 > "$work/text"
 [ "$(grep -o 'p99 (95' "$work/text" | wc -l)" = 1 ] || fail "compare: not p99 once"
-[ "$(sed -n '/^  variant /,$p' "$work/text" | awk '{ print index($0, "p99 (95 %") + match($0, /[0-9.]+ m?s \(/) }' | sort -u | wc -l)" = 1 ] \
+[ "$(sed -n '/ runs  /,$p' "$work/text" | awk '{ print index($0, "p99 (95 %") + match($0, /[0-9.]+ m?s \(/) }' | sort -u | wc -l)" = 1 ] \
     || fail "compare: cells do not stand below their heading"
 # Each algorithm has its own row, even without variants. A run that is stored twice counts once.
 for algorithm in raft bully raft; do

@@ -29,7 +29,7 @@ grep -q "<p>This is a first scenario to run" "$work/page.html" || fail "the page
   {name: "b: calm", set: {raft.election_timeout: 500ms..600ms, raft.pre_vote: true}}]}
 END
 top=$("$conclave" report "$work/choice.db" | sed -n '/<header>/,/<\/dl>\|<\/header>/p')
-[[ $top == *"<h1>Choose b: calm.</h1>"*Set*=500ms..600ms*Unset*heartbeat_interval*Gain*"time lost"*Cost*"long outages"* && $top != *pre_vote* ]] \
+[[ $top == *"<h1>Choose b: calm (after crashes; no partition was tried).</h1>"*Set*=500ms..600ms*Unset*heartbeat_interval*Gain*"time lost"*Cost*"long outages"* && $top != *pre_vote* ]] \
     || fail "the page begins with: $top"
 
 # The commands that repeat a run have a line each.
