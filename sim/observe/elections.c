@@ -2,11 +2,7 @@
 
 #include "sim/cluster/membership.h"
 #include "sim/cluster/needs.h"
-#include "sim/observe/candidacies.h"
-#include "sim/observe/election_rows.h"
-#include "sim/observe/leaderships.h"
-#include "sim/observe/newest_leader.h"
-#include "sim/observe/start.h"
+#include "sim/observe/elections_state.h"
 
 /* on_stepped_down() takes one for the other. */
 _Static_assert((int) LEADERSHIP_HIGHER_TERM == (int) STEP_DOWN_HIGHER_TERM, "same order");
@@ -14,18 +10,6 @@ _Static_assert((int) LEADERSHIP_LOST_QUORUM == (int) STEP_DOWN_LOST_QUORUM, "sam
 _Static_assert((int) LEADERSHIP_LEASE_EXPIRED == (int) STEP_DOWN_LEASE_EXPIRED, "same order");
 _Static_assert((int) LEADERSHIP_TRANSFER == (int) STEP_DOWN_TRANSFER, "same order");
 _Static_assert((int) LEADERSHIP_STOP == (int) STEP_DOWN_STOP, "same order");
-
-struct elections {
-    const struct sim_memory *memory;
-    const struct scenario *scenario;
-    struct election_rows rows;
-    struct candidacies candidacies;
-    struct newest_leader leader;
-    struct leaderships leaderships;
-    struct start start;
-    uint64_t leader_moves;
-    bool knows_electable, is_electable; /* see is_electable() */
-};
 
 /* ---- Opening and closing an election --------------------------------------------------------- */
 
@@ -37,46 +21,6 @@ static bool leads(const struct elections *e, node_id node)
 bool elections_are_without_votes(const struct elections *e)
 {
     return e->leader.needs_nobody && e->scenario->services == 0;
-}
-
-/* Without votes, several members can take the same vacant place, for example VRRP routers with
- * equal priorities. Such a candidate had been waiting before the newest leader began, and has not
- * heard from that leader. So its candidacy says nothing about the newest leader. */
-static bool takes_same_place(const struct elections *e, const struct candidacy *c)
-{
-    const struct newest_leader *l = &e->leader;
-    const struct scenario *s = e->scenario;
-    sim_assert(l->election > 0);
-    return l->needs_nobody && l->followed[c->node] != l->election && s->algorithm->patience != NULL
-           && c->at - election_rows_at(&e->rows, l->election)->decided
-                  < s->algorithm->patience(s->config, s->nodes);
-}
-
-/* A candidate that still leads itself takes over from the newest leader. */
-static enum election_trigger usual_trigger(const struct elections *e, const struct candidacy *c)
-{
-    const struct newest_leader *l = &e->leader;
-    if (l->node == NODE_NONE)
-        return TRIGGER_STARTUP;
-    if (l->lost)
-        return l->lost_by;
-    if (l->unbegun > 0 || c->at <= l->all_begun)
-        return TRIGGER_STARTUP;
-    if (c->reason == CAMPAIGN_TRANSFER)
-        return TRIGGER_TRANSFER;
-    if (c->reason == CAMPAIGN_TAKEOVER || leads(e, c->node))
-        return TRIGGER_TAKEOVER;
-    return takes_same_place(e, c) ? election_rows_at(&e->rows, l->election)->trigger
-                                  : TRIGGER_TIMEOUT;
-}
-
-/* All elections of the start have its trigger, and no later one has. */
-static enum election_trigger trigger_of(struct elections *e, const struct candidacy *c)
-{
-    const enum election_trigger usual = usual_trigger(e, c);
-    if (start_takes(&e->start, usual, c->at))
-        return TRIGGER_STARTUP;
-    return usual == TRIGGER_STARTUP ? TRIGGER_TAKEOVER : usual;
 }
 
 /* The open election is the one that ends the newest leader's leadership. Each leader loses it once,
@@ -94,7 +38,7 @@ static void open_election(struct elections *e, struct candidacy *opener)
 {
     const struct newest_leader *l = &e->leader;
     bool vacant = l->lost && l->node != NODE_NONE;
-    election_rows_begin(&e->rows, opener, trigger_of(e, opener), l->node,
+    election_rows_begin(&e->rows, opener, triggers_of_election(e, opener), l->node,
                         vacant ? l->lost_at : TIME_NONE);
     if (e->rows.open && l->deposed)
         charge_election(e);
@@ -130,13 +74,6 @@ static void lose_leader(struct elections *e, enum election_trigger by, sim_ns at
         election_rows_fail(&e->rows);
 }
 
-static enum election_trigger trigger_of_loss(const struct record *r)
-{
-    if (r->kind == RECORD_CRASHED)
-        return r->detail == CRASH_STOP ? TRIGGER_STOP : TRIGGER_CRASH;
-    return r->kind == RECORD_PAUSED ? TRIGGER_PAUSE : TRIGGER_PARTITION;
-}
-
 static void note_agreement(struct elections *e, const struct world *w, sim_ns at)
 {
     struct election_row *row = election_rows_last(&e->rows);
@@ -158,7 +95,7 @@ static void look_at_leader(struct elections *e, const struct world *w, const str
     } else if (leads(e, e->leader.node)) {
         const bool begins_alone = r->kind == RECORD_LED || r->kind == RECORD_FOLLOWED;
         e->start.is_over |= !begins_alone && !e->leader.lost;
-        lose_leader(e, trigger_of_loss(r), r->at);
+        lose_leader(e, triggers_of_loss(r), r->at);
     }
 }
 
@@ -327,7 +264,7 @@ static void on_led(struct elections *e, const struct world *w, const struct reco
     look_at_leader(e, w, r);
 }
 
-/* Without votes, two leaders can exist side by side, and the older one can outlast the newer one. */
+/* Without votes, two leaders can exist side by side, and the older one can outlast the other. */
 static bool outlasts_newest(const struct elections *e, const struct world *w, node_id node)
 {
     const struct newest_leader *l = &e->leader;
@@ -568,34 +505,4 @@ sim_ns elections_vacant_since(const struct elections *e)
 {
     sim_assert(!e->leader.lost || e->leader.node != NODE_NONE);
     return e->leader.lost && !e->rows.open ? e->leader.lost_at : TIME_NONE;
-}
-
-static enum outage_cause cause_of_step_down(const struct elections *e, const struct record *r)
-{
-    sim_assert(r->kind == RECORD_STEPPED_DOWN);
-    enum election_trigger lost_by = e->leader.lost ? e->leader.lost_by : TRIGGER_TIMEOUT;
-    switch ((enum step_down_reason) r->detail) {
-    case STEP_DOWN_HIGHER_TERM:
-        return (enum outage_cause)(e->rows.open ? election_rows_last(&e->rows)->trigger : lost_by);
-    case STEP_DOWN_LOST_QUORUM:
-        return (enum outage_cause) lost_by;
-    case STEP_DOWN_LEASE_EXPIRED:
-        return lost_by == TRIGGER_TIMEOUT ? OUTAGE_LEASE : (enum outage_cause) lost_by;
-    case STEP_DOWN_TRANSFER:
-        return OUTAGE_TRANSFER;
-    case STEP_DOWN_STOP:
-        return OUTAGE_STOP;
-    }
-    sim_unreachable();
-}
-
-enum outage_cause elections_outage_cause(const struct elections *e, const struct record *r)
-{
-    if (r->kind == RECORD_STEPPED_DOWN)
-        return cause_of_step_down(e, r);
-    if (r->kind == RECORD_MEMBER)
-        return OUTAGE_MEMBERS;
-    if (r->node != NODE_NONE && r->node >= e->scenario->nodes)
-        return OUTAGE_STORE;
-    return (enum outage_cause) trigger_of_loss(r);
 }

@@ -22,7 +22,7 @@ const struct election_row *elections_rows(const struct elections *e, uint32_t *c
 const struct leadership_row *elections_leaderships(const struct elections *e, uint32_t *count);
 /* How often the newest leader became another member after the start. */
 uint64_t elections_leader_moves(const struct elections *e);
-/* Whether members appoint themselves, as in Bully and VRRP: a leader needs no votes and no store. */
+/* Whether a leader needs neither votes nor a store, as in Bully and VRRP. */
 bool elections_are_without_votes(const struct elections *e);
 /* When the newest leader was lost, if there has been no candidate since; or TIME_NONE. */
 sim_ns elections_vacant_since(const struct elections *e);

@@ -1,9 +1,9 @@
 /* The start of the cluster. Its elections have the trigger `startup`, and are no failovers.
  *
  * The start ends when one member alone leads, and all running members that it reaches follow it; or
- * when a fault first takes a leader. Some clusters never agree. So that their elections still count,
- * the start also ends with a candidate that times out more than the algorithm's patience after the
- * first win. */
+ * when a fault first takes a leader. Some clusters never agree. Their elections must still count.
+ * So the start also ends with a candidate that times out more than the algorithm's patience after
+ * the first win. */
 #ifndef CONCLAVE_SIM_START_H
 #define CONCLAVE_SIM_START_H
 

@@ -1,4 +1,4 @@
-/* The start of the cluster is no failover, and a leader that announces itself again wins nothing. */
+/* The start is no failover, and a leader that announces itself again wins nothing. */
 #include <criterion/criterion.h>
 #include <string.h>
 

@@ -1,0 +1,30 @@
+/* What the observer of elections remembers during a run. triggers.c finds causes in it. */
+#ifndef CONCLAVE_SIM_ELECTIONS_STATE_H
+#define CONCLAVE_SIM_ELECTIONS_STATE_H
+
+#include "sim/observe/candidacies.h"
+#include "sim/observe/election_rows.h"
+#include "sim/observe/elections.h"
+#include "sim/observe/leaderships.h"
+#include "sim/observe/newest_leader.h"
+#include "sim/observe/start.h"
+
+struct elections {
+    const struct sim_memory *memory;
+    const struct scenario *scenario;
+    struct election_rows rows;
+    struct candidacies candidacies;
+    struct newest_leader leader;
+    struct leaderships leaderships;
+    struct start start;
+    uint64_t leader_moves;
+    bool knows_electable, is_electable; /* see is_electable() in elections.c */
+};
+
+/* The trigger of the election that this candidacy opens. All elections of the start have its
+ * trigger, and no later one has. The candidacy may end the start. */
+enum election_trigger triggers_of_election(struct elections *e, const struct candidacy *c);
+/* The trigger after this record has taken a leader, or what the leader needs. */
+enum election_trigger triggers_of_loss(const struct record *r);
+
+#endif
