@@ -297,7 +297,12 @@ struct node_view {
 };
 
 /* The parts of a view that not every algorithm has. */
-enum view_field { VIEW_TERM = 1u << 0, VIEW_VOTE = 1u << 1, VIEW_LOG = 1u << 2 };
+enum view_field {
+    VIEW_TERM = 1u << 0,
+    VIEW_VOTE = 1u << 1,
+    VIEW_LOG = 1u << 2,
+    VIEW_COMMIT = 1u << 3
+};
 
 /* What a leader must reach to lead. A leader reaches a node while that node runs, is not paused,
  * and messages pass in both directions: see world_passes(). The leader reaches itself. */

@@ -236,6 +236,8 @@ struct voided_promises {
     uint32_t promises;    /* set of enum property */
     uint32_t assumptions; /* set of enum assumption */
 };
+struct step_row; /* sim/steps/step.h */
+struct step_node;
 
 struct run_result {
     uint64_t seed;
@@ -281,6 +283,10 @@ struct run_result {
     struct voided_promises voided;
     const struct group_leader_row *group_leaders; /* in the order of their begins */
     uint32_t group_leader_count;
+    const struct step_row *steps; /* one for each step of the scenario */
+    uint32_t step_count;
+    const struct step_node *step_nodes; /* if a step has failed: all nodes at that moment */
+    uint32_t step_node_count;
 };
 
 /* The row of the fault that record.fault names. NULL for 0, and for a hiccup without a row. */

@@ -89,6 +89,8 @@ struct fault_spec {
     /* If `every` or `for` is neither a duration nor a range; else NULL. Then `at` holds the mean of
      * `gaps`, and `lasting` goes from 0 to distribution_upper() of `lengths`. */
     const struct distribution *gaps, *lengths;
+    uint32_t step;     /* the step that begins it, from 1; 0: it has a time of its own */
+    bool has_end_step; /* a later step ends it */
 };
 
 struct recorded_stall {
@@ -144,6 +146,7 @@ struct machine {
     uint64_t disk_lie; /* parts of 2^32 */
 };
 
+struct scenario_step; /* sim/steps/step.h */
 struct expression; /* scenarios/language/expression/expression.h */
 
 struct expectation {
@@ -151,6 +154,7 @@ struct expectation {
     const struct expression *expression;
     bool sometimes; /* in a sweep at least one run must show it */
     uint32_t line, column;
+    uint32_t step; /* the step that must pass, from 1; 0: an entry of `expect`. Those come first */
 };
 
 /* X(NAME, usual word): what systems have their own words for. */
@@ -237,12 +241,25 @@ struct scenario {
 
     uint32_t campaigns;                  /* enum campaigns */
     const struct initial_state *initial; /* by member; NULL: all begin with nothing */
+    /* Each step also has an entry in `expectations`, and its fault has one in `faults`. */
+    const struct scenario_step *steps;
+    uint32_t step_count;
+    const char *const *step_names; /* that `as` gives */
+    uint32_t step_name_count;
+    bool ends_with_steps;  /* `duration` is only the longest time that the steps can take */
+    sim_ns usual_duration; /* with `ends_with_steps`: random faults begin within this time */
 };
 
 /* The number of members at the beginning: `cluster.nodes`. */
 static inline uint32_t scenario_first_members(const struct scenario *s)
 {
     return s->nodes - s->spares;
+}
+
+/* The number of expectations under `expect`. Those of the steps follow them. */
+static inline uint32_t scenario_expect_count(const struct scenario *s)
+{
+    return s->expectation_count - s->step_count;
 }
 
 /* The enum operation_guard that the algorithm has by its design, with the cluster's options. */

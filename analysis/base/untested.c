@@ -62,10 +62,13 @@ struct untested untested_of(const struct run_record *record)
     const struct run_result *r = &record->result;
     const bool is_down = r->outage_count > 1 && r->outages[r->outage_count - 1].open;
     const bool takes_no_writes = r->clients != NULL && r->clients->outage_is_open;
-    struct untested one = untested_begin((struct run_end){.told = true,
-                                                          .open = is_down || takes_no_writes,
-                                                          .early = r->status != WORLD_ENDED,
-                                                          .never_led = result_never_led(r)});
+    /* A story may end without a leader on purpose. Its steps say what it has tested. */
+    const bool has_metrics = r->step_count == 0 || scenario_expect_count(record->scenario) > 0;
+    struct untested one
+        = untested_begin((struct run_end){.told = true,
+                                          .open = has_metrics && (is_down || takes_no_writes),
+                                          .early = r->status != WORLD_ENDED,
+                                          .never_led = has_metrics && result_never_led(r)});
     for (uint32_t i = 0; i < r->miss_count; i++)
         untested_note(&one, &r->misses[i]);
     return one;

@@ -2,6 +2,8 @@
 
 #include <stdlib.h>
 
+#include "sim/steps/step.h"
+
 static bool are_same(const struct run_record *record, struct omission a, struct omission b)
 {
     bool only_one = record->result.fault_count == 1 && record->scenario->hiccup_count == 0;
@@ -54,6 +56,13 @@ static bool run(struct experiments *x, struct omission omission, struct run_reco
     return ran;
 }
 
+/* Whether the run has left its story before the place that the original run has reached. */
+static bool goes_astray(const struct run_result *run, const struct run_result *original)
+{
+    const struct step_row *failed = steps_failed(run);
+    return failed != NULL && original->steps[failed - run->steps].outcome == STEP_PASSED;
+}
+
 const struct run_result *experiment_without(struct experiments *x, struct omission omission)
 {
     uint32_t i = 0;
@@ -66,7 +75,9 @@ const struct run_result *experiment_without(struct experiments *x, struct omissi
         x->out_of_memory = !run(x, omission, &x->runs[i]);
     }
     /* A run that a limit or a broken rule has ended cannot show that something does not happen. */
-    return x->out_of_memory || x->runs[i].result.status != WORLD_ENDED ? NULL : &x->runs[i].result;
+    const struct run_result *r = &x->runs[i].result;
+    return x->out_of_memory || r->status != WORLD_ENDED || goes_astray(r, &x->record->result) ? NULL
+                                                                                              : r;
 }
 
 bool experiments_close(struct experiments *x, struct failure *failure)

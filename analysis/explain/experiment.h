@@ -30,7 +30,7 @@ struct experiments {
 };
 
 /* The result without these faults, valid until experiments_close(). The same question again costs
- * nothing. NULL: a limit is reached, or memory is out. */
+ * nothing. NULL: a limit is reached, another step has failed, or memory is out. */
 const struct run_result *experiment_without(struct experiments *x, struct omission omission);
 /* False: memory was out in an experiment, and *failure says so unless it is NULL. */
 bool experiments_close(struct experiments *x, struct failure *failure);

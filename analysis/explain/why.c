@@ -19,12 +19,14 @@
 #include "analysis/explain/twin.h"
 #include "analysis/explain/why_harm.h"
 #include "analysis/explain/why_outage.h"
+#include "analysis/explain/why_step.h"
 #include "analysis/explain/why_storm.h"
 #include "analysis/explain/why_violation.h"
 #include "analysis/runner/advise.h"
 #include "analysis/runner/load.h"
 #include "analysis/runner/load_stored.h"
 #include "scenarios/language/text/wording.h"
+#include "sim/steps/step.h"
 
 /* The run to explain, and the changed scenario of --twin (or NULL). */
 struct subject {
@@ -420,6 +422,22 @@ static bool tell_part(const struct why_request *request, const struct subject *s
     return true;
 }
 
+/* A broken promise often lies behind the failed step, so its explanation follows. */
+static bool tell_failed_step(const struct why_request *request, const struct subject *subject,
+                             const struct run_record *record, struct failure *failure)
+{
+    struct json json = {.out = stdout}, *j = request->json ? &json : NULL;
+    struct why_violation violation;
+    const bool is_broken = run_record_broken(record) > 0;
+    if ((is_broken && !why_violation_find(record, subject->events_max, 1, &violation, failure))
+        || !why_step(record, subject->events_max, is_broken ? &violation : NULL, j, failure)
+        || (subject->twin != NULL && !compare_with(request, subject, record, j, failure)))
+        return false;
+    if (j != NULL)
+        json_end(j, '}');
+    return true;
+}
+
 static bool tell_run(const struct why_request *request, const struct subject *subject,
                      const struct run_record *record, struct failure *failure)
 {
@@ -427,6 +445,8 @@ static bool tell_run(const struct why_request *request, const struct subject *su
     const enum harm_kind worst = harms_worst(&harms);
     if (request->outage != NULL || request->election != NULL)
         return tell_part(request, subject, record, failure);
+    if (request->violation == NULL && steps_failed(&record->result) != NULL)
+        return tell_failed_step(request, subject, record, failure);
     if (request->violation != NULL || worst == HARM_BROKEN_PROMISE) {
         struct why_violation violation;
         const uint64_t number = request->violation != NULL ? *request->violation : 1;

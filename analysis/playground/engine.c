@@ -16,6 +16,7 @@
 #include "scenarios/language/read/catalog.h"
 #include "scenarios/language/systems/system.h"
 #include "scenarios/language/text/wording.h"
+#include "sim/steps/step.h"
 
 #define MEMORY_MAX (UINT64_C(512) << 20) /* of the simulated cluster */
 
@@ -174,8 +175,8 @@ bool playground_tell(const struct playground *p, FILE *out)
         json_text(&j, "about", s->about);
         json_text(&j, "algorithm", s->algorithm->title);
         json_text(&j, "system", s->system);
-        json_number(&j, "end_ns", scenario_end(s));
-        json_number(&j, "settle_ns", s->settle);
+        json_number(&j, "end_ns", s->step_count > 0 ? p->record.result.ended_at : scenario_end(s));
+        json_number(&j, "settle_ns", steps_failed(&p->record.result) == NULL ? s->settle : 0);
         json_number(&j, "complete_until_ns", p->scene.complete_until);
         json_unsigned(&j, "members", s->nodes);
         json_unsigned(&j, "spares", s->spares);

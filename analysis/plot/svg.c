@@ -8,6 +8,7 @@
 #include "analysis/base/nonvoters.h"
 #include "analysis/base/phrase.h"
 #include "analysis/plot/drawing.h"
+#include "analysis/plot/svg_steps.h"
 #include "analysis/plot/timeline.h"
 #include "analysis/runner/summary/fault_words.h"
 #include "analysis/runner/summary/own_words.h"
@@ -419,7 +420,7 @@ static bool shows_votes(const struct drawing *d)
 static int draw_legend(const struct drawing *d)
 {
     const struct algorithm *a = d->run->scenario->algorithm;
-    int x = LEFT, y = TOP + (int) d->lanes * LANE + 40;
+    int x = LEFT, y = TOP + (int) d->lanes * LANE + 40 + svg_steps_height(d);
     char name[WORDING_TEXT_MAX];
     for (enum role role = ROLE_FOLLOWER; role <= ROLE_LEADER; role++)
         if (shows_role(d, role))
@@ -518,6 +519,7 @@ void timeline_write_svg(FILE *out, const struct timeline *t, const struct run_re
     draw_nonvoters(&d);
     for (node_id node = 0; node < d.lanes; node++)
         draw_violations(&d, node);
+    svg_steps_draw(&d, TOP + (int) d.lanes * LANE + 28);
     draw_legend(&d);
     fputs("</svg>\n", out);
 }

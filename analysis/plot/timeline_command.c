@@ -13,6 +13,7 @@
 #include "scenarios/language/text/units.h"
 
 #define STEPS_WITHIN (60 * SECOND) /* earlier steps would make the last ones too narrow to see */
+#define STORY_RECORDS_MAX (TIMELINE_RECORDS_MAX / 25)
 
 static bool read_instant(const char *option, const char *text, sim_ns *at, struct failure *failure)
 {
@@ -57,6 +58,15 @@ static bool around_violation(const struct timeline_request *request,
     return true;
 }
 
+/* The whole story, unless it is too long for a picture: then its end. */
+static void around_steps(const struct run_result *r, struct timeline *t)
+{
+    t->to = r->ended_at;
+    t->from = r->records <= STORY_RECORDS_MAX
+                  ? 0
+                  : r->ended_at - r->ended_at / (sim_ns) (r->records / STORY_RECORDS_MAX + 1) - 1;
+}
+
 static bool choose_window(const struct timeline_request *request, const struct run_record *record,
                           uint64_t events_max, struct timeline *t, struct failure *failure)
 {
@@ -65,8 +75,11 @@ static bool choose_window(const struct timeline_request *request, const struct r
     bool broken
         = request->violation != NULL || (request->election == 0 && run_record_broken(record) > 0);
     sim_ns *from = &t->from, *to = &t->to;
-    if (!whole
-        && !(broken ? around_violation : around_election)(request, record, events_max, t, failure))
+    if (result->step_count > 0 && request->election == 0 && request->violation == NULL)
+        around_steps(result, t);
+    else if (!whole
+             && !(broken ? around_violation : around_election)(request, record, events_max, t,
+                                                               failure))
         return false;
     if (!read_instant("--from", request->from, from, failure)
         || !read_instant("--to", request->to, to, failure))

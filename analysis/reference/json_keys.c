@@ -27,6 +27,19 @@
     {NULL, at "untested.faults[].kind", "kind of its faults, or null"}, \
     {NULL, at "untested.faults[].reason", "as in the table conclave_miss of a database"}, \
     {NULL, at "untested.faults[].runs", "number of runs in which it never hit for this reason"}
+#define FAILED_STEP_KEYS \
+    {NULL, "failed_step.number", "the step that failed, from 1; only with `steps`"}, \
+    {NULL, "failed_step.line", "its line in the scenario"}, \
+    {NULL, "failed_step.text", "the step as written"}, \
+    {NULL, "failed_step.at_ns", "when it failed"}, \
+    {NULL, "failed_step.reason", "false, timed_out, nobody, missed or too_late"}, \
+    {NULL, "failed_step.nodes[].node", "each node, with its state at that time"}, \
+    {NULL, "failed_step.nodes[].role", "as in conditions; null: the node is down"}, \
+    {NULL, "failed_step.nodes[].paused", "whether it is paused"}, \
+    {NULL, "failed_step.nodes[].term", "its term, or null"}, \
+    {NULL, "failed_step.nodes[].leader", "the leader that it follows, or null"}, \
+    {NULL, "failed_step.nodes[].vote", "the node for which it has voted, or null"}, \
+    {NULL, "failed_step.nodes[].last_index", "the last index of its log, or null"}
 #define FINDING_KEYS \
     {NULL, "findings[].finding", "what is wrong, in words; what is not normal comes first"}, \
     {NULL, "findings[].kind", "timeout, calm, scenario, failure, warning or checklist"}, \
@@ -115,6 +128,12 @@ static const struct json_key {
     {NULL, "void_promises[]", "promise that does not hold, because the run broke its assumption"},
     {NULL, "metrics.METRIC",
      "value of each metric, in its base unit; null if there was nothing to measure"},
+    {NULL, "steps[].line", "line of the step in the scenario; only with `steps`"},
+    {NULL, "steps[].text", "the step as written"},
+    {NULL, "steps[].outcome", "passed, failed, not reached, or unfinished"},
+    {NULL, "steps[].begin_ns", "when it began, or null"},
+    {NULL, "steps[].end_ns", "when it passed or failed, or null"},
+    FAILED_STEP_KEYS,
     {NULL, "expectations[].text", "the expectation"},
     {NULL, "expectations[].sometimes", "whether one run of a sweep is enough"},
     {NULL, "expectations[].outcome", "passed, failed or undecided"},
@@ -214,6 +233,10 @@ static const struct json_key {
 
     {"why", "election", "number of the election"},
     UNTESTED_KEYS(""),
+    FAILED_STEP_KEYS,
+    {NULL, "before_failure[].at_ns", "time of an event that led to the failed step"},
+    {NULL, "before_failure[].text", "the event"},
+    {NULL, "passes_without[]", "number of a fault without which that step passes"},
     {NULL, "trigger", "as `run` shows it"},
     {NULL, "cause", "root cause: see `conclave describe causes`"},
     {NULL, "role", "first leader, successor of a lost leader, or challenger of a healthy one"},

@@ -7,6 +7,7 @@
 #include "analysis/base/text.h"
 #include "analysis/reference/fields.h"
 #include "scenarios/language/expression/expression.h"
+#include "scenarios/language/read/condition.h"
 #include "scenarios/language/read/describe.h"
 #include "scenarios/language/text/units.h"
 #include "sim/faults/fault.h"
@@ -120,6 +121,14 @@ static void print_faults(void)
     text_line("\nFaults (conclave describe FAULT)");
     for (const struct fault_kind *const *f = fault_kinds; *f != NULL; f++)
         print_word((*f)->name, (*f)->example);
+}
+
+static void print_steps(void)
+{
+    text_line("");
+    print_keys("steps");
+    text_line("\nWords of conditions");
+    condition_visit_words(print_grammar_line, NULL);
 }
 
 static void print_chaos(void)
@@ -272,6 +281,33 @@ const struct topic language_topics[] = {
      "Faults can overlap. A fault ends after its `for`, or when `settle` begins. `conclave "
      "describe selectors` explains words like `follower`.\n",
      print_faults},
+    {"steps", "a test as a story: faults, waits and checks, one after the other",
+     "`steps:` is a list. Each entry is a fault without `at`, or `wait`, `check`, `pick` or "
+     "`end`:\n"
+     "\n"
+     "  steps:\n"
+     "    - wait: leaders == 1\n"
+     "    - {isolate: leader, as: first}\n"
+     "    - {wait: leader != first, within: 5s}\n"
+     "    - end: first\n"
+     "    - {check: leaders >= 1, for: 3 timeouts}\n"
+     "\n"
+     "The run fails and ends at a check that is false, at a wait that is not reached, and at a "
+     "fault that hits nobody. Without `duration`, the run ends after the last step. A time can be "
+     "in `timeouts`: one is the longest time that a node of the algorithm waits for its leader.\n"
+     "\n"
+     "A condition has == != < <= > >=, `and`, `or`, `not`, parentheses, and whole numbers with + "
+     "and -. Instead of n2, it can have `leader` (the newest one that acts), a name, a region, "
+     "`all` or `any`; these two mean the members that run. A comparison must hold for every node "
+     "of a group, but `any` needs only one, and so does `leader == NAME`.\n"
+     "\n"
+     "A node that is down has no fields. A comparison with a missing value is false, also with "
+     "!=. `n2.vote == none` tests for a missing value.\n"
+     "\n"
+     "A wait can be for an action, such as `n2 syncs`. The next step follows before any other "
+     "event, so a crash can fall between two writes. `{check: not n2 votes, for: 1s}` forbids an "
+     "action.\n",
+     print_steps},
     {"chaos", "random faults, drawn from the seed",
      "`chaos.faults` is a number of random faults. They begin at random times within `duration`, "
      "in addition to the entries of `faults:`.\n"

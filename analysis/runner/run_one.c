@@ -15,6 +15,7 @@
 #include "analysis/runner/summary/trace_text.h"
 #include "analysis/runner/waiting.h"
 #include "sim/metrics.h"
+#include "sim/steps/step.h"
 
 #define SLICE 100u /* events between two checks for signals; one event can send many messages */
 
@@ -128,6 +129,8 @@ void worker_free(struct worker *w)
     X(overlaps, overlap_count)                                                                     \
     X(write_losses, write_loss_count)                                                              \
     X(stale_writes, stale_write_count)                                                             \
+    X(steps, step_count)                                                                           \
+    X(step_nodes, step_node_count)                                                                 \
     X(member_events, member_event_count)                                                           \
     X(write_outages, write_outage_count)
 
@@ -208,6 +211,18 @@ static bool copy_result(const struct run_result *from, struct run_record *record
     return true;
 }
 
+/* Its value is the time that the step took. */
+static struct expectation_outcome outcome_of_step(const struct step_row *row)
+{
+    if (row->outcome < STEP_PASSED)
+        return (struct expectation_outcome){.truth = TRUTH_UNDECIDED};
+    return (struct expectation_outcome){.truth
+                                        = row->outcome == STEP_PASSED ? TRUTH_TRUE : TRUTH_FALSE,
+                                        .measured = true,
+                                        .has_value = true,
+                                        .value = (double) (row->end - row->begin) / 1e9};
+}
+
 static void evaluate(struct run_record *record)
 {
     const struct scenario *s = record->scenario;
@@ -218,6 +233,10 @@ static void evaluate(struct run_record *record)
             = (struct expectation_outcome){.truth = expression_judge(e, &record->result),
                                            .measured = expression_is_measured(e, &record->result)};
         outcome->has_value = expression_value(e, record->result.metrics, &outcome->value);
+        if (s->expectations[i].step != 0)
+            *outcome = outcome_of_step(&record->result.steps[s->expectations[i].step - 1]);
+        else if (steps_failed(&record->result) != NULL) /* this is only a part of the run */
+            *outcome = (struct expectation_outcome){.truth = TRUTH_UNDECIDED};
     }
 }
 
@@ -334,6 +353,8 @@ bool run_find_outlook(struct run_record *record, struct failure *failure)
         record->outlook = OUTLOOK_SERVES;
         return true;
     }
+    if (record->scenario->step_count > 0)
+        return true; /* a story ends where its author ends it */
     struct run_record longer = {0};
     struct worker *worker = worker_create_waiting(record->scenario, MEMORY_MAX_DEFAULT, 0);
     const uint64_t events_max = record->result.events + WAITING_EVENTS_MAX;

@@ -2,6 +2,7 @@
 #include "sim/cluster/select.h"
 
 #include "sim/engine/world_state.h"
+#include "sim/steps/cursor.h"
 
 #define WORD(name, word, about) word,
 const char *const selector_words[] = {SELECTOR_WORDS(WORD) NULL};
@@ -48,7 +49,7 @@ static bool is_candidate(const struct world *w, enum selector_kind kind, node_id
                                          : !membership_has(w, id);
     if (kind == SELECTOR_LEARNER)
         return membership_has(w, id) && !membership_votes(w, id);
-    return w->nodes[id].running && membership_has(w, id)
+    return w->nodes[id].running && membership_has(w, id) && !steps_pass_over(w, id)
            && (kind != SELECTOR_FOLLOWER || !world_acts(w, id));
 }
 
@@ -96,6 +97,11 @@ static void add_item(const struct world *w, const struct selector_item *item, st
         sim_assert(w->scenario->region_of != NULL);
         for (node_id id = 0; id < w->total; id++)
             if (w->scenario->region_of[id] == item->index)
+                node_set_add(set, id);
+        return;
+    case SELECTOR_NAMED:
+        for (node_id id = 0; id < w->total; id++)
+            if (steps_has_name(w, id, item->index))
                 node_set_add(set, id);
         return;
     case SELECTOR_STORE:

@@ -36,11 +36,12 @@ enum selector_kind {
 #define SELECTOR_ENUM(name, word, about) SELECTOR_##name,
     SELECTOR_WORDS(SELECTOR_ENUM)
 #undef SELECTOR_ENUM
+        SELECTOR_NAMED /* the nodes to which a step has given a name */
 };
 
 struct selector_item {
     uint32_t kind;  /* enum selector_kind */
-    uint32_t index; /* node or region number */
+    uint32_t index; /* number of the node, the region or the name */
 };
 
 struct selector { /* selects the nodes of all its items; the scenario owns the items */

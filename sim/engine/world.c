@@ -6,12 +6,14 @@
 #include "sim/base/apart.h"
 #include "sim/cluster/needs.h"
 #include "sim/engine/node_rules.h"
+#include "sim/engine/nodes.h"
 #include "sim/engine/world_state.h"
 #include "sim/observe/clients.h"
 #include "sim/observe/collector.h"
 #include "sim/observe/elections.h"
 #include "sim/observe/invariants.h"
 #include "sim/observe/trace_hash.h"
+#include "sim/steps/cursor.h"
 
 const char *const world_status_names[]
     = {"running", "completed", "event_limit", "out_of_memory", "broken_rule"};
@@ -129,7 +131,7 @@ static APART void handle(struct world *w, enum event_kind kind, uint32_t slot)
         schedule_begin(w, slot);
         return;
     case EVENT_FAULT_END:
-        schedule_end(w, slot);
+        schedule_end_on_time(w, slot);
         if (w->algorithm->on_resume != NULL)
             world_tell_resumed(w);
         return;
@@ -223,6 +225,11 @@ static bool step(struct world *w, sim_ns until)
     return true;
 }
 
+APART bool world_handle_next(struct world *w, sim_ns until)
+{
+    return step(w, until);
+}
+
 static void end(struct world *w)
 {
     sim_assert(w->now <= w->end);
@@ -233,7 +240,8 @@ static void end(struct world *w)
 enum world_status world_step(struct world *w)
 {
     sim_assert(!w->finished);
-    if (w->status == WORLD_RUNNING && !step(w, w->end))
+    if (w->status == WORLD_RUNNING
+        && !(w->steps != NULL ? steps_handle_next(w, w->end) : world_handle_next(w, w->end)))
         end(w);
     return w->status;
 }
@@ -244,8 +252,11 @@ enum world_status world_run(struct world *w, sim_ns until, uint64_t events_max)
     if (w->status == WORLD_EVENT_LIMIT && w->events < events_max)
         w->status = WORLD_RUNNING;
     sim_ns last = until < w->end ? until : w->end;
-    while (w->status == WORLD_RUNNING && w->events < events_max && step(w, last))
-        continue;
+    if (w->steps != NULL)
+        steps_run(w, last, events_max);
+    else
+        while (w->status == WORLD_RUNNING && w->events < events_max && step(w, last))
+            continue;
     if (w->status != WORLD_RUNNING)
         return w->status;
     if (w->events >= events_max) {
@@ -283,7 +294,7 @@ static void dispatch_to(struct world *w, struct observer observer)
 static bool create_observers(struct world *w, const struct observer *observers, uint32_t count)
 {
     sim_assert(count == 0 || observers != NULL);
-    if (count > OBSERVERS_MAX - 4)
+    if (count > OBSERVERS_MAX - 5)
         return false;
     if (!w->options.without_hash)
         w->trace_hash = trace_hash_create(&w->memory, w->scenario);
@@ -301,62 +312,13 @@ static bool create_observers(struct world *w, const struct observer *observers, 
     dispatch_to(w, elections_observer(w->elections));
     dispatch_to(w, collector_observer(w->collector));
     dispatch_to(w, clients_observer(w->clients));
+    const struct observer of_steps = steps_observer(w);
+    if (of_steps.interest != 0)
+        dispatch_to(w, of_steps);
     w->own_observer_count = w->observer_count;
     for (uint32_t i = 0; i < count; i++)
         dispatch_to(w, observers[i]);
     return true;
-}
-
-static size_t rounded(size_t size)
-{
-    return (size + 15) / 16 * 16;
-}
-
-/* An algorithm that declares no workspace breaks a rule if it asks for one. It gets a block all the
- * same, because its callback goes on until it returns. */
-#define UNDECLARED_WORKSPACE 4096u
-
-/* All nodes have as much room as the one that needs most. */
-static void measure_nodes(struct world *w)
-{
-    const struct algorithm *a = w->algorithm;
-    const void *before = NULL;
-    for (node_id id = 0; id < w->total; id++) {
-        const void *config = w->scenario->configs[id];
-        if (config == before && id > 0)
-            continue;
-        before = config;
-        size_t state = rounded(a->state_size(config, w->node_count));
-        size_t workspace
-            = a->workspace_size == NULL ? 0 : rounded(a->workspace_size(config, w->node_count));
-        w->state_size = state > w->state_size ? state : w->state_size;
-        w->workspaces.size = workspace > w->workspaces.size ? workspace : w->workspaces.size;
-    }
-    sim_assert(w->state_size > 0);
-    w->annexes.size = rounded(a->annex_size);
-    if (w->workspaces.size == 0 && w->options.reports_broken_rules)
-        w->workspaces.size = UNDECLARED_WORKSPACE;
-    if (w->annexes.size == 0 && w->options.reports_broken_rules)
-        w->annexes.size = UNDECLARED_WORKSPACE;
-    w->lacks_blocks = true;
-}
-
-static bool create_nodes(struct world *w)
-{
-    sim_assert(w->set_words * 64 >= w->total);
-    const struct algorithm *a = w->algorithm;
-    measure_nodes(w);
-    w->timer_count = a->timer_count;
-    while (w->total > UINT32_C(1) << w->node_bits)
-        w->node_bits++;
-    w->nodes = memory_zeroed(&w->memory, w->total * sizeof *w->nodes);
-    w->awake = memory_zeroed(&w->memory, w->set_words * sizeof *w->awake);
-    w->states = memory_zeroed(&w->memory, w->total * w->state_size);
-    w->durables = memory_zeroed(&w->memory, (size_t) w->total * w->durable_size + 1);
-    w->timers = memory_zeroed(&w->memory, w->timer_count * sizeof *w->timers + 1);
-    w->traffic = memory_zeroed(&w->memory, a->message_count * sizeof *w->traffic + 1);
-    return w->nodes != NULL && w->awake != NULL && w->states != NULL && w->durables != NULL
-           && w->timers != NULL && w->traffic != NULL && node_parts_create(w);
 }
 
 static uint32_t durable_size_of(const struct scenario *s)
@@ -403,9 +365,9 @@ struct world *world_create(const struct sim_memory *memory, const struct scenari
     pool_init(&w->operations, sizeof(struct operation));
     pool_init(&w->waiting, sizeof(struct waiting));
     w->scheduler = scheduler_create(&w->memory, w->options.structure);
-    if (w->scheduler == NULL || !create_nodes(w) || !link_table_create(w) || !connections_create(w)
+    if (w->scheduler == NULL || !nodes_create(w) || !link_table_create(w) || !connections_create(w)
         || !schedule_create(w) || !settle_create(w) || !lock_create(w) || !needs_create(w)
-        || !create_observers(w, observers, observer_count)) {
+        || !steps_create(w) || !create_observers(w, observers, observer_count)) {
         world_destroy(w);
         return NULL;
     }
@@ -445,6 +407,7 @@ void world_reset(struct world *w, uint64_t seed)
     w->now = 0;
     w->end = sim_add(scenario_end(w->scenario), w->options.overtime);
     sim_assert(w->end >= 0);
+    steps_reset(w);
     w->events = w->messages = w->records = w->messages_between_regions = 0;
     w->election_messages = w->election_messages_before = 0;
     w->cause = UINT64_MAX;
@@ -515,6 +478,7 @@ const struct run_result *world_finish(struct world *w)
                              .traffic_count = w->algorithm->message_count};
     r->group_leaders = group_leaders_finish(w, &r->group_leader_count);
     r->misses = misses_finish(w, &r->miss_count);
+    steps_put_result(w, r);
     r->elections = elections_rows(w->elections, &r->election_count);
     r->vacant_since = elections_vacant_since(w->elections);
     r->leaderships = elections_leaderships(w->elections, &r->leadership_count);
@@ -564,6 +528,7 @@ void world_destroy(struct world *w)
     invariants_destroy(w->invariants);
     schedule_destroy(w);
     settle_destroy(w);
+    steps_destroy(w);
     lock_destroy(w);
     needs_destroy(w);
     link_table_destroy(w);

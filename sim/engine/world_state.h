@@ -73,7 +73,7 @@ struct array { /* growable, through memory_reserve() */
     uint32_t capacity, count;
 };
 
-#define OBSERVERS_MAX 16
+#define OBSERVERS_MAX 17
 /* The kinds of records, INTEREST_SENT_TO_SELF and INTEREST_SILENCE. */
 #define INTEREST_COUNT (RECORD_KIND_COUNT + 2)
 
@@ -183,6 +183,7 @@ struct world {
     struct requests requests;
 
     struct array filters; /* of faults with `only` */
+    struct cursor_of_steps *steps; /* NULL: the scenario has none */
 };
 
 /* ---- What the modules ask of records.c and world.c ---------------------------------------------
@@ -217,6 +218,8 @@ sim_ns world_patience(const struct world *w);
 /* Memory is out: the run ends with WORLD_OUT_OF_MEMORY after the present event. */
 void world_out_of_memory(struct world *w);
 void world_push(struct world *w, sim_ns at, enum event_kind kind, uint32_t slot);
+/* Handles the next event, if it comes until `until`. */
+bool world_handle_next(struct world *w, sim_ns until);
 /* One more element at the end of an array, or NULL when memory is out. */
 void *world_append(struct world *w, struct array *array, size_t size);
 /* Whether algorithms may be called. An event that can cause several callbacks asks before each. */

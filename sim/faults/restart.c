@@ -5,7 +5,7 @@ static const struct field fields[] = {
     FAULT_TARGET("restart", "the nodes to start, if they are down"),
 };
 
-static const char *const aliases[] = {"start", "heal", "recover", NULL};
+static const char *const aliases[] = {"start", "recover", NULL};
 
 static void begin(struct world *w, struct fault_instance *fault)
 {

@@ -294,6 +294,9 @@
       "ignored by the algorithm, and faults with `at` that the run did not reach. A `restart` "    \
       "with nobody down is no miss, nor is a `transfer` to a named node that leads already. "      \
       "Hiccups, recurring faults and `chaos` miss now and then by "                                \
-      "nature, and count too." WITH_START)
+      "nature, and count too." WITH_START)                                                         \
+    X(FAILED_STEPS, "failed_steps", UNIT_COUNT, true, "1 if an entry of `steps` failed, else 0",   \
+      "A step fails if its check is false, its wait is not reached, or its fault hits nobody. "    \
+      "The run ends there, so the value is 0 or 1. Without `steps` there is no value.")
 
 #endif

@@ -4,6 +4,7 @@
 
 #include "sim/observe/collector_state.h"
 #include "sim/observe/metric_table.h"
+#include "sim/steps/step.h"
 
 #define METRIC_ENUM(id, name, unit, less, about, definition) METRIC_##id,
 enum metric { METRICS(METRIC_ENUM) METRIC_COUNT };
@@ -545,6 +546,8 @@ void metrics_compute(struct collector *c, const struct run_result *r)
     set_between_regions(c, r);
     set_lost_time(c, r);
     set_hiccups(c, r);
+    if (r->step_count > 0)
+        set(c, METRIC_FAILED_STEPS, steps_failed(r) != NULL);
     set(c, METRIC_MISSED_FAULTS, (double) result_missed_faults(r));
     leave_undecided(c, r);
 }

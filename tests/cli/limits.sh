@@ -44,6 +44,9 @@ beyond repetitions check base.yaml --set 'faults=[{every: 1ns, crash: n1}]'
 printf '%sdraw: {cluster.nodes: {3: 1001, 5: 1}}' "$base" | beyond weight check -
 { printf '%svariants:\n' "$base"; numbered 1001 '  - {name: v%d}\n'; } | beyond variants check -
 { printf '%sexpect:\n' "$base"; numbered 1001 '  - elections > %d\n'; } | beyond expectations check -
+beyond steps check base.yaml --set "steps=[$(many 1001 'wait: 1s, ')]"
+beyond 'names of steps' check base.yaml --set "steps=[$(numbered 65 '{pick: n1, as: a%d}, ')]"
+beyond 'nodes with steps' check base.yaml --set cluster.nodes=1001 --set 'steps=[wait: 1s]'
 beyond expression hunt base.yaml --for "elections > $(many 1000 '1 + ')1"
 beyond parentheses hunt base.yaml --for "$(many 65 '(')elections > 1$(many 65 ')')"
 values=$(seq -s , 400)

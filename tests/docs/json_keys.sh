@@ -31,6 +31,9 @@ printed compare missed.db --against missed.db
 printed why quickstart --twin raft.pre_vote=true
 printed why quickstart --set network.loss=40%
 printed why quickstart --outage 1
+echo '{cluster: {nodes: 3}, algorithm: raft, steps: [isolate: all, wait: leaders == 1]}' >story.yaml
+printed run story.yaml
+printed why story.yaml
 printed why "$root/tests/transcripts/scenarios/keepalived-preempt.yaml"
 printed why bully-partition --variant textbook
 ${CC:-cc} -std=c17 -shared -fPIC -I"$root" -I"$(dirname "$conclave")/generated/headers" "$root/tests/plugin/votes.c" -o votes.so

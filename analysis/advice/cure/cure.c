@@ -428,6 +428,8 @@ bool cures_open(struct cures *cures, const struct cure_request *request, struct 
     cures->request.budget = (uint64_t) ((double) request->budget * budget_factor(cures->budget));
     if (request->failures == 0)
         cures->request.failures = CURE_FAILURES;
+    if (!testbed_accepts(scenario, failure))
+        return false;
     if (scenario_draws(scenario)) {
         cures->doubt = DOUBT_DRAWS;
         return true;

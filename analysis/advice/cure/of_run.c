@@ -4,13 +4,15 @@
 #include "analysis/base/builder.h"
 #include "analysis/base/origins.h"
 
-/* Users' own algorithms have no remedies, and a program is too slow for a search. */
+/* Users' own algorithms have no remedies, and a program is too slow for a search. A story
+ * is a test, and no cluster to be tuned. */
 static bool is_worth_a_search(const struct run_record *record, const struct harms *harms)
 {
     /* A member with a higher priority may take over once after the start. */
     const bool is_start = record->result.fault_count == 0 && harms_worst(harms) >= HARM_OUTAGE
                           && harms->of[HARM_LEADER_CHANGES].count <= 1;
     return harms_worst(harms) != HARM_COUNT && !is_start && record->result.status == WORLD_ENDED
+           && record->scenario->step_count == 0
            && plugin_file_of_scenario(record->scenario) == NULL;
 }
 

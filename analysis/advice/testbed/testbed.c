@@ -159,6 +159,14 @@ static struct scenario *with_own_faults(const struct scenario *source, struct di
     return s;
 }
 
+bool testbed_accepts(const struct scenario *scenario, struct failure *failure)
+{
+    return scenario->step_count == 0
+           || failure_set_user(failure,
+                               "this command makes its own experiments, and cannot follow `steps`; "
+                               "leave them out with --set 'steps=[]' --set duration=1m");
+}
+
 bool testbed_open(struct testbed *testbed, const struct scenario *source, unsigned jobs,
                   struct budget *budget, struct failure *failure)
 {
@@ -168,6 +176,8 @@ bool testbed_open(struct testbed *testbed, const struct scenario *source, unsign
                                 .budget = budget,
                                 .timeout = times_timeout(source),
                                 .interval = writes_interval(source, WRITES_PER_TIMEOUT)};
+    if (!testbed_accepts(source, failure))
+        return false;
     testbed->scenario = with_own_faults(source, &wrong);
     const bool refused = wrong.count > 0 && !wrong.out_of_memory;
     diagnostics_clear(&wrong);

@@ -47,6 +47,8 @@ struct experiment {
 /* `source` must outlive the testbed, and have no `draw:`. Call testbed_close() in any case. */
 bool testbed_open(struct testbed *testbed, const struct scenario *source, unsigned jobs,
                   struct budget *budget, struct failure *failure);
+/* Experiments replace the faults of a scenario, so it can have no steps; else *failure is set. */
+bool testbed_accepts(const struct scenario *scenario, struct failure *failure);
 void testbed_close(struct testbed *testbed);
 bool testbed_run(struct testbed *testbed, const struct experiment *experiment, struct seeds seeds,
                  run_visitor *visit, void *context, struct failure *failure);

@@ -9,6 +9,7 @@
 #include "analysis/base/phrase_node.h"
 #include "analysis/runner/summary/fault_words.h"
 #include "analysis/runner/summary/own_words.h"
+#include "analysis/runner/summary/steps.h"
 #include "scenarios/language/text/wording.h"
 
 #define LINES_MAX 40u
@@ -23,7 +24,8 @@ enum happening_kind {
     GROUP_LED,
     LEADERSHIP_BEGAN,
     LEADERSHIP_WENT_ON,
-    REQUEST_ANSWERED
+    REQUEST_ANSWERED,
+    STEP_ENDED /* only for the playground: the summary has a section for the steps */
 };
 
 struct happening {
@@ -80,6 +82,10 @@ static void write_words(const struct run_record *record, const struct endings *e
     const struct run_result *r = &record->result;
     if (h->kind == FAULT_BEGAN) {
         print_fault(record, &r->faults[h->index], out);
+        return;
+    }
+    if (h->kind == STEP_ENDED) {
+        steps_write_outcome(out, record, h->index);
         return;
     }
     if (h->kind == PROCESS_ENDED) {
@@ -190,11 +196,11 @@ static uint32_t gather(const struct run_record *record, const struct endings *en
 
 /* All events, sorted. Without memory there are none. */
 static struct happening *list(struct arena *arena, const struct run_record *record,
-                              const struct endings *endings, uint32_t *count)
+                              const struct endings *endings, bool with_steps, uint32_t *count)
 {
     const struct run_result *r = &record->result;
     size_t room = (size_t) r->fault_count + 2 * (size_t) r->leadership_count + r->member_event_count
-                  + GROUP_LINES_MAX + ENDINGS_MAX;
+                  + r->step_count + GROUP_LINES_MAX + ENDINGS_MAX;
     struct happening *all = arena_array(arena, room, sizeof *all);
     struct happening **last_end
         = arena_array(arena, record->scenario->nodes, sizeof(struct happening *));
@@ -202,6 +208,8 @@ static struct happening *list(struct arena *arena, const struct run_record *reco
         return NULL;
     *count = gather(record, endings, all);
     *count += gather_leaderships(r, last_end, all + *count);
+    for (uint32_t i = 0; with_steps && i < r->step_count && r->steps[i].outcome >= STEP_PASSED; i++)
+        all[(*count)++] = (struct happening){r->steps[i].end, STEP_ENDED, i, 0};
     qsort(all, *count, sizeof *all, by_time);
     return all;
 }
@@ -210,7 +218,7 @@ void happenings_write_json(struct arena *arena, struct json *j, const struct run
                            const struct endings *endings)
 {
     uint32_t count = 0;
-    struct happening *all = list(arena, record, endings, &count);
+    struct happening *all = list(arena, record, endings, true, &count);
     json_begin(j, "happenings", '[');
     for (uint32_t i = 0; i < count; i++) {
         const struct happening *h = &all[i];
@@ -232,7 +240,7 @@ void happenings_print(struct arena *arena, const struct run_record *record,
 {
     const uint32_t most = brief ? BRIEF_LINES_MAX : LINES_MAX;
     uint32_t count = 0;
-    struct happening *all = list(arena, record, endings, &count);
+    struct happening *all = list(arena, record, endings, false, &count);
     if (all == NULL)
         return;
     fputs("\nWhat happened\n", out);

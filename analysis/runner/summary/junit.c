@@ -3,6 +3,7 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/base/untested.h"
+#include "analysis/runner/summary/steps.h"
 #include "analysis/runner/summary/summary.h"
 
 static const char *failure_of(const struct run_record *record, uint32_t i)
@@ -19,6 +20,22 @@ const char *summary_skipped_text(const struct run_record *record, uint32_t i)
     if (o->truth == TRUTH_TRUE)
         return o->measured ? NULL : "the run had nothing to measure";
     return record->scenario->expectations[i].sometimes ? "this run did not show it" : NULL;
+}
+
+/* What a failed step has cut short is no second failure. */
+static void judge_after_failed_step(const struct run_record *record, uint32_t i,
+                                    struct arena *arena, struct junit_case *c)
+{
+    struct builder b;
+    if (record->expectations[i].truth == TRUTH_UNDECIDED) {
+        c->failure = NULL;
+        c->skipped = summary_undecided_text(record, i);
+    } else if (c->failure != NULL) {
+        steps_write_failure_line(builder_open(&b, arena), record);
+        c->failure = builder_close(&b);
+        steps_print_failure(builder_open(&b, arena), record);
+        c->detail = builder_close(&b);
+    }
 }
 
 /* All test cases share one run, so each gets the same part of its time. CI servers add them up. */
@@ -50,6 +67,8 @@ void summary_print_junit(const struct run_record *record, const char *command, b
         c.failure = failure_of(record, i);
         c.skipped = summary_skipped_text(record, i);
         c.detail = o->has_value ? builder_format(arena, "value: %.6g", o->value) : "no value";
+        if (steps_failed(&record->result) != NULL)
+            judge_after_failed_step(record, i, arena, &c);
         junit_add(&tests, c);
     }
     junit_write(&tests, s->title, out);

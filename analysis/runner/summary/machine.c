@@ -10,6 +10,7 @@
 #include "analysis/base/untested.h"
 #include "analysis/harm/words.h"
 #include "analysis/runner/summary/caveats.h"
+#include "analysis/runner/summary/steps.h"
 #include "analysis/runner/summary/summary.h"
 #include "sim/observe/properties.h"
 
@@ -206,6 +207,7 @@ void summary_print_json(const struct run_record *record, const struct endings *e
     add_violations(&j, record);
     caveats_write_json(&j, record);
     add_metrics(&j, record);
+    steps_put_json(&j, record);
     add_expectations(&j, record);
     json_end(&j, '}');
 }

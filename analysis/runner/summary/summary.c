@@ -14,6 +14,7 @@
 #include "analysis/runner/summary/happenings.h"
 #include "analysis/runner/summary/headline.h"
 #include "analysis/runner/summary/own_words.h"
+#include "analysis/runner/summary/steps.h"
 #include "scenarios/language/language.h"
 #include "scenarios/language/text/wording.h"
 #include "scenarios/language/text/words.h"
@@ -36,6 +37,10 @@ static struct palette palette(bool colour)
 const char *summary_undecided_text(const struct run_record *record, uint32_t expectation)
 {
     sim_assert(expectation < record->scenario->expectation_count);
+    if (steps_failed(&record->result) != NULL)
+        return "the run ended at a step that failed";
+    if (record->scenario->expectations[expectation].step != 0)
+        return "the run ended early, before this step was over";
     const struct expression *e = record->scenario->expectations[expectation].expression;
     const char *name = expression_undefined(e, record->result.metrics);
     if (record->result.status != WORLD_ENDED)
@@ -186,7 +191,7 @@ static void print_metrics(const struct run_record *record, FILE *out)
 
 static bool is_expected(const struct scenario *s, const char *metric)
 {
-    for (uint32_t i = 0; i < s->expectation_count; i++)
+    for (uint32_t i = 0; i < scenario_expect_count(s); i++)
         for (const char *at = s->expectations[i].text; *at != '\0';) {
             const size_t length = strspn(at, "abcdefghijklmnopqrstuvwxyz0123456789_.");
             if (length == strlen(metric) && strncmp(at, metric, length) == 0)
@@ -316,9 +321,10 @@ static void print_expectation(const struct run_record *record, uint32_t i, struc
 static void print_checks(const struct run_record *record, struct palette p, FILE *out)
 {
     print_violations(record, p, out);
-    if (record->scenario->expectation_count > 0)
+    steps_print(out, record, (struct step_colours){p.good, p.bad, p.plain});
+    if (scenario_expect_count(record->scenario) > 0)
         fputs("\nExpectations\n", out);
-    for (uint32_t i = 0; i < record->scenario->expectation_count; i++)
+    for (uint32_t i = 0; i < scenario_expect_count(record->scenario); i++)
         print_expectation(record, i, p, out);
 }
 
@@ -362,7 +368,8 @@ void summary_print_failures(const struct run_record *record, FILE *out)
     if (record->result.status != WORLD_ENDED)
         fprintf(out, "ended early: %s\n", world_status_names[record->result.status]);
     print_violations(record, p, out);
-    for (uint32_t i = 0; i < record->scenario->expectation_count; i++)
+    steps_print_failure(out, record);
+    for (uint32_t i = 0; i < scenario_expect_count(record->scenario); i++)
         if (!record->scenario->expectations[i].sometimes
             && record->expectations[i].truth != TRUTH_TRUE)
             print_expectation(record, i, p, out);

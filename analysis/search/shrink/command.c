@@ -50,12 +50,14 @@ static void write_result(struct arena *arena, FILE *out, const struct shrinker *
 {
     const struct scenario *was = s->sketch.scenario;
     write_comment(out, s->best.problem);
-    write_comment(out, builder_format(arena, "Shrunk in %" PRIu64 " %s from %s, %s and %.9g s: %s",
-                                      s->runs, plural(s->runs, "run", "runs"),
-                                      phrase_counted(first->result.fault_count, "fault").text,
-                                      phrase_counted(was->nodes, "node").text,
-                                      (double) was->duration / 1e9,
-                                      repeat_command(arena, was, first->result.seed)));
+    write_comment(
+        out, builder_format(arena, "Shrunk in %" PRIu64 " %s from %s, %s and %.9g s: %s", s->runs,
+                            plural(s->runs, "run", "runs"),
+                            phrase_counted(first->result.fault_count, "fault").text,
+                            phrase_counted(was->nodes, "node").text,
+                            (double) (was->ends_with_steps ? first->result.ended_at : was->duration)
+                                / 1e9,
+                            repeat_command(arena, was, first->result.seed)));
     if (s->sketch.seed != first->result.seed)
         fprintf(out, "# With seed %" PRIu64 ", not %" PRIu64 "%s\n", s->sketch.seed,
                 first->result.seed, other_seed);
@@ -65,7 +67,7 @@ static void write_result(struct arena *arena, FILE *out, const struct shrinker *
     fputs(s->best.text, out);
     /* The text ends with the list `expect:`. The run of a broken promise ends right after the
      * violation, where a correct algorithm may have no leader yet. */
-    if (as_test && s->goal.kind != GOAL_VIOLATION)
+    if (as_test && s->goal.kind != GOAL_VIOLATION && s->goal.kind != GOAL_STEP)
         fprintf(out, "  - availability > %d%%   # a cluster without a leader must not pass\n",
                 (int) (100 * s->best.availability / 2));
 }
@@ -73,10 +75,14 @@ static void write_result(struct arena *arena, FILE *out, const struct shrinker *
 static void tell_end(const struct shrinker *s, const struct run_record *first, const char *path,
                      const char *findings, bool as_test)
 {
-    text_printf("Shrunk to %s, %s, %.9g s (%" PRIu64 " runs).\n",
+    const struct scenario *was = s->sketch.scenario;
+    const sim_ns duration = was->ends_with_steps ? s->best.ended_at : s->sketch.duration;
+    const struct phrase steps = phrase_format("%" PRIu32 " of %s, ", s->best.step_count,
+                                              phrase_counted(was->step_count, "step").text);
+    text_printf("Shrunk to %s%s, %s, %.9g s (%" PRIu64 " runs).\n",
+                was->step_count > 0 ? steps.text : "",
                 phrase_counted(sketch_kept_faults(&s->sketch), "fault").text,
-                phrase_counted(s->sketch.nodes, "node").text, (double) s->sketch.duration / 1e9,
-                s->runs);
+                phrase_counted(s->sketch.nodes, "node").text, (double) duration / 1e9, s->runs);
     if (goal_is_rate(&s->goal))
         text_line("The duration did not change, because the goal is a rate or a share of the run.");
     if (s->sketch.seed != first->result.seed)
@@ -146,6 +152,7 @@ static enum exit_status choose_goal(const struct shrink_request *request,
     *goal = expression == NULL
                 ? goal_of(record)
                 : (struct goal){.kind = GOAL_EXPRESSION, .expression = expression, .text = text};
+    goal->end = failed_step_of(record);
     if (!run_record_is_complete(record))
         return cli_fail(EXIT_FAILED, "the run with seed %" PRIu64 " did not reach its end: %s",
                         seed, world_status_names[record->result.status]);

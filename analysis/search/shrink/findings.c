@@ -99,7 +99,13 @@ static bool tell_cause(FILE *out, const struct run_record *small, const struct r
 static bool tell(FILE *out, const struct shrinker *s, const struct run_record *small,
                  const struct run_record *original, struct failure *failure)
 {
-    tell_harm(out, small, original);
+    const bool has_twin = s->likeness != NULL && s->likeness->twin_count > 0;
+    if (s->goal.kind != GOAL_STEP)
+        tell_harm(out, small, original);
+    else if (!has_twin)
+        fputs("The same step fails, but a shorter story may fail with correct code, too. With\n"
+              "--twin KEY=VALUE, `shrink` keeps only stories that pass after this change.\n",
+              out);
     if (goal_is_about_elections(&s->goal) && !tell_cause(out, small, original, failure))
         return false;
     if (s->likeness != NULL)

@@ -88,17 +88,19 @@ static bool add_fault(struct sketch *s, const struct run_result *result,
     const struct fault_kind *kind = fault_kinds[row->kind];
     if (spec == NULL)
         return false;
+    if (spec->step != 0)
+        return true; /* it stays a step */
+    const sim_ns end = s->scenario->step_count > 0 ? result->ended_at : s->scenario->duration;
     const struct groups *groups = &spec->arguments.groups;
     bool divides = kind->fields[0].type == FIELD_GROUPS;
-    struct sketch_fault f
-        = {.kind = row->kind,
-           .at = row->begin,
-           .lasting = row->end - row->begin,
-           .has_for = spec->has_for && row->end > row->begin && row->end < s->scenario->duration,
-           .arguments = &spec->arguments,
-           .ring = divides && groups->kind == GROUPS_RING,
-           .hit_leader = is_leader(&spec->arguments.target),
-           .kept = true};
+    struct sketch_fault f = {.kind = row->kind,
+                             .at = row->begin,
+                             .lasting = row->end - row->begin,
+                             .has_for = spec->has_for && row->end > row->begin && row->end < end,
+                             .arguments = &spec->arguments,
+                             .ring = divides && groups->kind == GROUPS_RING,
+                             .hit_leader = is_leader(&spec->arguments.target),
+                             .kept = true};
     const node_id *targets = fault_target_nodes(result, row);
     if (!read_lists(s, targets, row->target_count, &f))
         return false;

@@ -5,6 +5,7 @@
 #include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/phrase_node.h"
+#include "analysis/runner/summary/steps.h"
 #include "sim/observe/properties.h"
 
 static const struct violation_row *promised(const struct run_record *record, uint32_t property)
@@ -22,6 +23,8 @@ struct goal goal_of(const struct run_record *record)
     const struct violation_row *broken = promised(record, 0);
     if (broken != NULL)
         return (struct goal){.kind = GOAL_VIOLATION, .property = broken->property};
+    if (steps_failed(&record->result) != NULL)
+        return (struct goal){.kind = GOAL_STEP, .text = "failed_steps == 0"};
     for (uint32_t i = 0; i < record->scenario->expectation_count; i++) {
         const struct expectation *e = &record->scenario->expectations[i];
         enum truth truth = record->expectations[i].truth;
@@ -36,7 +39,12 @@ struct goal goal_of(const struct run_record *record)
 
 bool goal_met(const struct goal *goal, const struct run_record *record)
 {
+    const bool ends_alike = failed_step_is_alike(&goal->end, record);
+    if (steps_failed(&record->result) != NULL && !ends_alike)
+        return false;
     switch (goal->kind) {
+    case GOAL_STEP:
+        return ends_alike;
     case GOAL_EXPRESSION:
         return expression_shows(goal->expression, record->result.metrics);
     case GOAL_VIOLATION:
@@ -124,6 +132,11 @@ const char *goal_as_test(struct arena *arena, const struct goal *goal)
 
 void goal_tell(FILE *out, const struct goal *goal, const struct run_record *record)
 {
+    if (goal->kind == GOAL_STEP) {
+        fprintf(out, "`%s` fails: ", goal->end.text);
+        steps_write_reason(out, record);
+        return;
+    }
     if (goal->kind == GOAL_VIOLATION) {
         const struct violation_row *v = promised(record, goal->property);
         fprintf(out, "%s is broken at %.9g s: %s (%s", property_name(v->property),

@@ -5,12 +5,14 @@
 #include <stdio.h>
 
 #include "analysis/runner/run_one.h"
+#include "analysis/search/shrink/failed_step.h"
 #include "scenarios/language/text/arena.h"
 
 enum goal_kind {
     GOAL_EXPRESSION,  /* an expression holds */
     GOAL_VIOLATION,   /* a promise of the algorithm is broken */
     GOAL_EXPECTATION, /* an expectation does not pass: it is false, or undecided */
+    GOAL_STEP,        /* a step fails */
     GOAL_NONE         /* the run has no problem */
 };
 
@@ -20,9 +22,11 @@ struct goal {
     const char *text;                    /* of the expression or expectation; borrowed */
     uint32_t property;                   /* of the violation */
     enum truth truth;                    /* of the expectation */
+    struct failed_step end;              /* of the original run; no other step may fail */
 };
 
-/* Finds the problem of a run: a broken promise, or else the first expectation that did not pass. */
+/* Finds the problem of a run: a broken promise, or else a failed step, or else the first
+ * expectation that did not pass. The caller sets `end`. */
 struct goal goal_of(const struct run_record *record);
 /* Whether a run shows the problem. */
 bool goal_met(const struct goal *goal, const struct run_record *record);

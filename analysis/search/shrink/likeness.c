@@ -106,9 +106,11 @@ static bool is_cured(const struct scenario *changed, const struct goal *goal,
     struct run_record record = {0};
     struct failure failure = {0};
     enum effect effect = EFFECT_STOPS_CLUSTER;
-    bool cured = run_once(changed, before->result.seed + later, events_max, NULL, &record, &failure)
-                 && run_record_is_complete(&record) && !goal_met(goal, &record)
-                 && effect_of(before, &record, &effect) && effect >= least;
+    bool cured
+        = run_once(changed, before->result.seed + later, events_max, NULL, &record, &failure)
+          && run_record_is_complete(&record) && !goal_met(goal, &record)
+          && steps_failed(&record.result) == NULL
+          && (goal->kind == GOAL_STEP || (effect_of(before, &record, &effect) && effect >= least));
     run_record_free(&record);
     failure_clear(&failure);
     return cured;

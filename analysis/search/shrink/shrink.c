@@ -23,6 +23,9 @@ static void describe(struct attempt *a, const struct goal *goal, const struct ru
     a->problem = builder_close(&b);
     a->availability = record->result.metrics[metric_find(metric, strlen(metric))].lo;
     a->latency_is_constant = record->scenario->network.latency.kind == DISTRIBUTION_CONSTANT;
+    a->step_count = record->scenario->step_count;
+    a->ended_at = record->result.ended_at;
+    a->state = failed_step_state(record);
 }
 
 /* Whether the text is a valid scenario whose run shows the problem. It can be invalid, for example
@@ -40,6 +43,7 @@ static bool shows(struct shrinker *s, struct attempt *a, struct run_record *reco
     bool met = false;
     if (worker != NULL && worker_run(worker, s->sketch.seed, EVENTS_MAX, record))
         met = run_record_is_complete(record) && goal_met(&s->goal, record)
+              && (!s->keeps_state || failed_step_state(record) == s->best.state)
               && !goal_is_empty(&s->goal, record, s->sketch.scenario->nodes)
               && (s->likeness == NULL || likeness_holds(s->likeness, &s->goal, record, EVENTS_MAX));
     else if (scenario != NULL || diagnostics.out_of_memory)
@@ -195,6 +199,9 @@ bool shrink(struct shrinker *s)
 {
     if (!freeze(s))
         return !s->sketch.arena.failed;
+    /* A broken promise is wrong after any steps, and a twin proves that a story can pass. */
+    const bool is_of_step = s->goal.end.text != NULL && s->goal.kind != GOAL_VIOLATION;
+    const bool has_twin = s->likeness != NULL && s->likeness->twin_count > 0;
     uint64_t before = 0;
     for (int round = 0; round < ROUNDS_MAX && !shrink_is_over(s); round++) {
         size_t size = strlen(s->best.text);
@@ -202,10 +209,13 @@ bool shrink(struct shrinker *s)
             break;
         before = size;
         shrink_faults(s);
-        if (!goal_is_rate(&s->goal))
+        if (!goal_is_rate(&s->goal) && !s->sketch.scenario->ends_with_steps && !is_of_step)
             shrink_time(s);
+        s->keeps_state = is_of_step && !has_twin;
         shrink_settings(s);
-        shrink_nodes(s);
+        s->keeps_state = false;
+        if (!is_of_step)
+            shrink_nodes(s);
         if (!goal_is_rate(&s->goal))
             shrink_wait(s);
         shrink_luck(s);

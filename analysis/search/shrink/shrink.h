@@ -17,6 +17,9 @@ struct attempt {
     const char *problem; /* how the run shows the problem, from goal_tell() */
     double availability;
     bool latency_is_constant;
+    uint32_t step_count;
+    sim_ns ended_at;
+    uint64_t state; /* see failed_step_state() */
 };
 
 struct shrinker {
@@ -30,6 +33,7 @@ struct shrinker {
     uint64_t runs_max;            /* at this number, shrink() stops with the best result so far */
     const struct observer *watch; /* observes the next attempts, or NULL */
     struct attempt best;          /* the smallest scenario that showed the problem so far */
+    bool keeps_state;             /* the next attempts must have the `state` of `best` */
 };
 
 /* Makes `sketch` as small as it can. False: out of memory. */

@@ -72,6 +72,8 @@ static bool is_default(const struct sketch *s, const struct sketch_fault *f,
     char value[VALUE_MAX];
     if (field->default_text == NULL || field->type == FIELD_GROUPS)
         return false;
+    if (f->arguments == NULL) /* a fault that `shrink` has made names only nodes */
+        return true;
     const void *argument = (const char *) f->arguments + field->offset;
     if (field->type == FIELD_NODES)
         return ((const struct selector *) argument)->count == 0;
@@ -165,8 +167,10 @@ void sketch_write(FILE *out, const struct sketch *s)
     fputs("scenario: ", out);
     yaml_write_text(out, s->scenario->title);
     write_duration(text, s->duration);
-    fprintf(out, "\nduration: %s\nseed: %" PRIu64 "\ncluster:\n  nodes: %" PRIu32 "\n", text,
-            s->seed, s->nodes - (sketch_has(s, "cluster", "spares") ? s->scenario->spares : 0));
+    if (!s->scenario->ends_with_steps)
+        fprintf(out, "\nduration: %s", text);
+    fprintf(out, "\nseed: %" PRIu64 "\ncluster:\n  nodes: %" PRIu32 "\n", s->seed,
+            s->nodes - (sketch_has(s, "cluster", "spares") ? s->scenario->spares : 0));
     write_section(out, s, "cluster", true);
     for (uint32_t i = 0; i < s->setting_count; i++)
         if (strcmp(s->settings[i].section, "cluster") != 0 && is_first_of_section(s, i))

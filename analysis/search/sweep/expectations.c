@@ -91,6 +91,9 @@ const char *sweep_skips(const struct sweep *s, unsigned variant, uint32_t i)
     /* Another shard may have the run that shows or measures it. */
     if (s->plan->shard_count > 1 || sweep_fails(s, variant, i) || tally->shown > tally->unmeasured)
         return NULL;
+    const struct tally *runs = &s->promises[variant];
+    if (tally->shown + tally->failures == 0 && runs->shown + runs->failures > 0)
+        return "no run reached this step";
     if (tally->shown + tally->failures == 0)
         return "the sweep stopped before this variant";
     return tally->shown > 0 ? "no run had anything to measure" : "only other variants showed it";

@@ -88,6 +88,14 @@ static void take(struct tally *tally, const struct stored_tally *row)
     tally->unmeasured = (uint64_t) row->unmeasured;
 }
 
+/* A step counts only the runs that have reached its end. */
+static void take_of_step(struct tally *tally, const struct stored_tally *row)
+{
+    *tally = (struct tally){.shown = (uint64_t) row->passed,
+                            .failures = (uint64_t) (row->failed - row->undecided),
+                            .first_failed = (uint64_t) row->first_false};
+}
+
 static void recall_tally(struct sweep *s, const struct stored_tally *row)
 {
     for (unsigned v = 0; v < s->plan->variant_count; v++) {
@@ -100,7 +108,7 @@ static void recall_tally(struct sweep *s, const struct stored_tally *row)
         }
         for (uint32_t i = 0; i < sc->expectation_count; i++)
             if (strcmp(row->expectation, sc->expectations[i].text) == 0)
-                take(sweep_tally_of(s, v, i), row);
+                (sc->expectations[i].step != 0 ? take_of_step : take)(sweep_tally_of(s, v, i), row);
     }
 }
 

@@ -44,6 +44,8 @@ static void print_line(const char *verdict, bool sometimes, const char *text, st
                                                      : "is undecided");
     else if (sometimes)
         text_printf("true in %" PRIu64 " %s", all.shown, of.text);
+    else if (runs == 0)
+        text_printf("no run reached it");
     else if (all.failures == 0)
         text_printf("%" PRIu64 " %s passed", all.shown, of.text);
     else if (failed == 0)

@@ -84,6 +84,8 @@ void sweep_count(struct sweep *s, unsigned variant, const struct run_record *rec
     for (uint32_t i = 0; i < sc->expectation_count; i++) {
         const struct expectation_outcome *outcome = &record->expectations[i];
         struct tally *tally = sweep_tally_of(s, variant, i);
+        if (sc->expectations[i].step != 0 && outcome->truth == TRUTH_UNDECIDED)
+            continue; /* a step counts only the runs that have reached its end */
         add(tally, outcome->truth, seed);
         tally->unmeasured += outcome->truth == TRUTH_TRUE && !outcome->measured;
     }

@@ -113,7 +113,8 @@ struct selection select_tallies(struct database *d, struct stored_tally *row,
            INTO(&row->failed, "sum(passed IS NOT 1)"),
            INTO(&row->undecided, "sum(passed IS NULL)"),
            INTO(&row->unmeasured, "sum(passed IS 1 AND measured IS 0)"),
-           INTO(&row->first_failed, "ifnull(min(CASE WHEN passed IS NOT 1 THEN seed END), 0)")};
+           INTO(&row->first_failed, "ifnull(min(CASE WHEN passed IS NOT 1 THEN seed END), 0)"),
+           INTO(&row->first_false, "ifnull(min(CASE WHEN passed IS 0 THEN seed END), 0)")};
     return selection_open(
         d, columns, ALL_RUNS, failure,
         "(SELECT DISTINCT run_id, text, passed, measured FROM expectation UNION ALL"

@@ -53,6 +53,7 @@ struct stored_tally {
     int64_t passed, failed, undecided; /* runs; `failed` includes `undecided` */
     int64_t unmeasured;                /* runs that passed, but had nothing to measure */
     int64_t first_failed;              /* the lowest seed, or 0 */
+    int64_t first_false;               /* as `first_failed`, but without the undecided runs */
 };
 /* A row for the promises of each variant, and one for each of its expectations. */
 struct selection select_tallies(struct database *d, struct stored_tally *row,

@@ -1,11 +1,11 @@
 /* Advice about faults that have no effect, or another one than the user expects. */
 #include "scenarios/language/advice/look.h"
+#include "scenarios/language/read/reader.h"
 #include "sim/faults/fault.h"
 
 const struct yaml *entry_of(const struct look *l, uint32_t fault)
 {
-    const struct yaml *faults = yaml_find(l->root, "faults", NULL);
-    return faults != NULL && fault < faults->count ? faults->entries[fault].value : NULL;
+    return fault_in_tree(l->root, l->scenario, fault);
 }
 
 static bool has_effect(const struct fault_spec *f, uint32_t effects)
@@ -54,7 +54,8 @@ static bool stops_before(const struct scenario *s, const struct fault_spec *stop
                          const struct fault_spec *start)
 {
     return has_effect(stop, FAULT_CRASHES | FAULT_SHUTS_DOWN)
-           && (start->recurring || stop->recurring || stop->at.min <= start->at.max)
+           && (start->recurring || stop->recurring || start->step != 0
+               || stop->at.min <= start->at.max)
            && may_meet(s, &stop->arguments.target, &start->arguments.target);
 }
 

@@ -86,7 +86,7 @@ void look_at_unmeasured(struct look *l)
     sim_assert(metric_count() <= METRICS_LOOKED_AT);
     for (uint32_t m = 0; m < metric_count(); m++)
         values[m] = (struct metric_value){.defined = unmet_need(s, metric_infos[m].name) == NULL};
-    for (uint32_t i = 0; i < s->expectation_count; i++) {
+    for (uint32_t i = 0; i < scenario_expect_count(s); i++) {
         const char *metric = expression_undefined(s->expectations[i].expression, values);
         const struct yaml *at = i < expect->count ? expect->entries[i].value : expect;
         if (metric != NULL)

@@ -77,11 +77,9 @@ static bool has_message(const struct algorithm *a, const char *name)
     return false;
 }
 
-static void check_message(struct reader *r, const struct yaml *name)
+static void complain_of_message(struct reader *r, const struct yaml *name)
 {
     const struct algorithm *a = r->scenario->algorithm;
-    if (has_message(a, name->text))
-        return;
     struct names names = {{"election", "heartbeats"}, 2};
     const char *own = "";
     for (uint32_t kind = 0; kind < a->message_count && own != NULL; kind++) {
@@ -107,6 +105,14 @@ static void check_message(struct reader *r, const struct yaml *name)
              "`%s` has no message `%.80s`", a->name, name->text);
 }
 
+bool need_message(struct reader *r, const struct yaml *name)
+{
+    if (has_message(r->scenario->algorithm, name->text))
+        return true;
+    complain_of_message(r, name);
+    return false;
+}
+
 static void check_only(struct reader *r)
 {
     const struct scenario *s = r->scenario;
@@ -122,7 +128,7 @@ static void check_only(struct reader *r)
                        "in order, or none");
     else
         for (const struct written_only *w = r->only_values; w != NULL; w = w->next)
-            check_message(r, w->name);
+            (void) need_message(r, w->name);
 }
 
 /* ---- `requires` ------------------------------------------------------------------------------ */

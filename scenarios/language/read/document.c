@@ -357,7 +357,7 @@ static bool fill(struct reader *r, const struct document *d, const struct making
     bool wrong = r->diagnostics->count + r->diagnostics->omitted != r->errors_before;
     if (wrong)
         return true;
-    if (!finish_guest(r) || !finish_members(r) || !finish_guard(r))
+    if (!finish_guest(r) || !finish_steps(r) || !finish_members(r) || !finish_guard(r))
         return false;
     finish_demands(r);
     return true;

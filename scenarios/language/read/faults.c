@@ -43,6 +43,7 @@ static bool is_field_of(const struct fault_kind *kind, const char *name)
 
 static void complain_unknown_kind(struct reader *r, const struct yaml *key)
 {
+    const bool is_step = r->scenario->steps != NULL; /* they are read last */
     const char *ours = our_word(key->text);
     if (ours != NULL) {
         complain(r, key, NULL, "unknown fault `%.80s`; the name in Conclave is `%s`", key->text,
@@ -50,18 +51,32 @@ static void complain_unknown_kind(struct reader *r, const struct yaml *key)
         return;
     }
     if (strcmp(key->text, "heal") == 0) {
-        complain(r, key, NULL,
-                 "unknown fault `heal`; a fault ends after its `for`, and `settle` ends all "
-                 "faults");
+        complain(r, key,
+                 is_step ? "write `end: NAME` for a fault with `as: NAME`, or `end: all`"
+                         : "a fault ends after its `for`, and `settle` ends all faults; under "
+                           "`steps`, `end` does that",
+                 "unknown fault `heal`");
         return;
     }
     struct names names = {0};
+    for (uint32_t i = 0; i < step_keys.count; i++) {
+        const char *name = step_keys.keys[i].field.name;
+        if (strcmp(key->text, name) == 0) {
+            complain(r, key, NULL,
+                     is_step ? "`%s` needs a `wait` in the same step"
+                             : "`%s` belongs to a step; write the list under `steps`",
+                     name);
+            return;
+        }
+        if (is_step)
+            names_add(&names, name);
+    }
     for (uint32_t i = 0; fault_kinds[i] != NULL; i++)
         names_add(&names, fault_kinds[i]->name);
     for (uint32_t i = 0; i < fault_keys.count; i++)
         names_add(&names, fault_keys.keys[i].field.name);
-    complain(r, key, did_you_mean(r, key->text, key->length, &names), "unknown fault `%.80s`",
-             key->text);
+    complain(r, key, did_you_mean(r, key->text, key->length, &names), "unknown %s `%.80s`",
+             is_step ? "step" : "fault", key->text);
 }
 
 /* Other tools write `type: crash`. Returns whether the entry has this mistake. */
@@ -115,7 +130,7 @@ static bool find_kind_of(struct reader *r, const struct yaml *entry, const struc
             || (kind != NULL && is_field_of(kind, key->text)))
             continue;
         good = false;
-        if (kind == NULL || our_word(key->text) != NULL) {
+        if (kind == NULL || our_word(key->text) != NULL || strcmp(key->text, "as") == 0) {
             complain_unknown_kind(r, key);
             continue;
         }
@@ -190,7 +205,7 @@ static void check_times(struct reader *r, const struct yaml *entry, const struct
     const struct yaml *every = yaml_find(entry, "every", NULL);
     const struct yaml *lasting_key = NULL;
     const struct yaml *lasting = yaml_find(entry, "for", &lasting_key);
-    if (at == NULL && every == NULL)
+    if (at == NULL && every == NULL && spec->step == 0)
         complain(r, entry, NULL, "`%s` needs `at` or `every`", kind->name);
     if (at != NULL && every != NULL)
         complain(r, every, NULL, "use either `at` or `every`, not both");
@@ -289,6 +304,13 @@ void read_faults(struct reader *r, const struct yaml *value, void *base)
     }
     r->scenario->faults = faults;
     r->scenario->fault_count = value->count;
+}
+
+const struct yaml *fault_in_tree(const struct yaml *root, const struct scenario *s, uint32_t fault)
+{
+    const uint32_t step = s->faults[fault].step, index = step > 0 ? step - 1 : fault;
+    const struct yaml *list = yaml_find(root, step > 0 ? "steps" : "faults", NULL);
+    return list != NULL && index < list->count ? list->entries[index].value : NULL;
 }
 
 /* ---- Chaos ----------------------------------------------------------------------------------- */

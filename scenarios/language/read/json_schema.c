@@ -234,11 +234,11 @@ static void write_arguments(FILE *out, bool *first)
         }
 }
 
-static void write_fault_entry(FILE *out)
+static void write_fault_entry(FILE *out, const struct key_map *keys)
 {
     bool first = true;
     fputs("\"type\": [\"array\", \"null\"], \"items\": {" OBJECT_SCHEMA, out);
-    write_keys(out, &fault_keys, &first);
+    write_keys(out, keys, &first);
     for (uint32_t i = 0; fault_kinds[i] != NULL; i++) {
         const struct fault_kind *kind = fault_kinds[i];
         begin_property(out, kind->name, kind->about, &first);
@@ -260,15 +260,15 @@ static void write_key(FILE *out, const struct key *key, bool *first)
     }
     begin_property(out, key->field.name, key->field.about, first);
     const struct key_map *of_items = key->items;
-    if (key->inside != NULL || of_items != NULL) {
+    if (key->read == read_faults || key->read == read_steps) {
+        write_fault_entry(out, of_items != NULL ? of_items : &fault_keys);
+    } else if (key->inside != NULL || of_items != NULL) {
         bool inner = true;
         if (of_items != NULL)
             fputs("\"type\": [\"array\", \"null\"], \"items\": {", out);
         fputs(OBJECT_SCHEMA, out);
         write_keys(out, key->inside != NULL ? key->inside : of_items, &inner);
         fputs(of_items != NULL ? "}}" : "}", out);
-    } else if (key->read == read_faults) {
-        write_fault_entry(out);
     } else if (key->schema != NULL) {
         fputs(key->schema, out);
         write_default(out, &key->field);
@@ -337,7 +337,9 @@ void language_write_schema(FILE *out)
     bool first = true;
     fputs("{\"$schema\": \"http://json-schema.org/draft-07/schema#\",\n"
           "\"title\": \"Conclave scenario\", \"type\": \"object\", "
-          "\"additionalProperties\": false,\n\"required\": [\"duration\", \"cluster\"], \"anyOf\": "
+          "\"additionalProperties\": false,\n\"required\": [\"cluster\"], "
+          "\"if\": {\"required\": [\"steps\"]}, \"else\": {\"required\": [\"duration\"]}, "
+          "\"anyOf\": "
           "[{\"required\": [\"algorithm\"]}, {\"required\": [\"system\"]}], \"properties\": {\n",
           out);
     write_keys(out, &scenario_keys, &first);

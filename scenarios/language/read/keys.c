@@ -250,6 +250,28 @@ static const struct key fault_array[] = {
 };
 const struct key_map fault_keys = KEYS(fault_array);
 
+/* finish_steps() reads the values. */
+static const struct key step_array[] = {
+    READ("wait", read_nothing, "", "condition, duration or range", TIME_SCHEMA,
+         "waits until the condition is true, or for this time"),
+    READ("within", read_nothing, "100 timeouts", "duration", TIME_SCHEMA,
+         "the wait fails if its condition is not true after this time"),
+    READ("check", read_nothing, "", "condition", "\"type\": \"string\"",
+         "fails if the condition is false"),
+    READ("for", read_nothing, "", "duration", TIME_SCHEMA,
+         "the time throughout which a check must hold; or the time that a fault lasts, while the "
+         "steps go on"),
+    READ("pick", read_nothing, "", "nodes", SELECTOR_SCHEMA,
+         "selects nodes for `as`, and does nothing to them"),
+    READ("as", read_nothing, "", "name", "\"type\": \"string\"",
+         "names a fault and its nodes, or the nodes of `pick`. Of a fault on links, the name means "
+         "the senders; of a partition, its first group"),
+    READ("end", read_nothing, "", "name, list of names, or all", SELECTOR_SCHEMA,
+         "ends the faults of earlier steps: cuts heal, held messages arrive, and crashed nodes "
+         "start"),
+};
+const struct key_map step_keys = KEYS(step_array);
+
 /* read_hiccups() reads the values. */
 static const struct key hiccup_array[] = {
     READ("pause", read_nothing, "", "nodes", SELECTOR_SCHEMA,
@@ -311,7 +333,11 @@ static const struct key_map observed_keys = KEYS(observed_array);
 static const struct key scenario_array[] = {
     READ("scenario", read_title, "", "text", TEXT_SCHEMA, "title; default: the name of the file"),
     READ("about", read_about, "", "text", TEXT_SCHEMA, "description, printed by `describe`"),
-    IN(duration, "duration", FIELD_DURATION, NULL, "simulated time, without `settle`"),
+    {.field = FIELD(struct scenario, duration, FIELD_DURATION, NULL,
+                    "simulated time, without `settle`. With `steps` it is optional: the run then "
+                    "ends after the last step",
+                    NULL),
+     .unless = "steps"},
     IN(settle, "settle", FIELD_DURATION, "0s",
        "extra time after `duration`: all faults are healed at its start, and no new ones begin"),
     CHOICE_IN(heal, "heal", heal_words, "all",
@@ -355,6 +381,9 @@ static const struct key scenario_array[] = {
         "stalls that come again and again, on each machine by itself: {pause: all, every: "
         "\"exponential(10m)\", for: \"lognormal(200ms, 1)\"} or {recorded: FILE, of: n1}. Results "
         "list only those that caused something"),
+    LIST_OF("steps", read_steps, step_keys, "list of steps",
+            "a test as a story: faults, waits and checks, one after the other. See `conclave "
+            "describe steps`"),
     INSIDE("chaos", chaos_keys, 0, "random faults, drawn from the seed"),
     READ("expect", read_expectations, "", "list of expressions", LIST_SCHEMA,
          "expressions that must be true at the end of the run"),

@@ -14,8 +14,8 @@ static const struct yaml *first_change(const struct reader *r)
     const struct yaml *key = NULL;
     for (uint32_t i = 0; i < s->fault_count; i++)
         if (changes_members(s->faults[i].kind)) {
-            (void) yaml_find(yaml_find(r->root, "faults", NULL)->entries[i].value,
-                             fault_kinds[s->faults[i].kind]->name, &key);
+            (void) yaml_find(fault_in_tree(r->root, s, i), fault_kinds[s->faults[i].kind]->name,
+                             &key);
             return key;
         }
     for (uint32_t i = 0; i < s->chaos.kind_count; i++)

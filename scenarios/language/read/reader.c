@@ -118,6 +118,12 @@ static const struct key *find_key(const struct key_map *keys, const char *name)
     return NULL;
 }
 
+bool key_is_required(const struct key *key, const struct yaml *map)
+{
+    const struct yaml *instead = key->unless != NULL ? yaml_find(map, key->unless, NULL) : NULL;
+    return key->field.default_text == NULL && (instead == NULL || instead->count == 0);
+}
+
 static void read_key(struct reader *r, const struct yaml *map, const struct key *key,
                      const struct yaml *value, void *base)
 {
@@ -127,7 +133,7 @@ static void read_key(struct reader *r, const struct yaml *map, const struct key 
         read_map(r, value, key->inside, (char *) base + key->field.offset, NULL);
         return;
     }
-    if (value == NULL && key->field.default_text == NULL) {
+    if (value == NULL && key_is_required(key, map)) {
         complain(r, map != NULL ? map : r->root, key->hint, "missing key `%s`",
                  key->path != NULL ? key->path : key->field.name);
         return;

@@ -117,6 +117,7 @@ struct key {
     const char *path;   /* the key's name when it is missing, with dots; NULL: the field's name */
     const char *hint;   /* a hint for this message, or NULL */
     const struct key_map *items; /* the keys of each entry, if `read` accepts a list of mappings */
+    const char *unless; /* a required key may be missing if this list has entries; or NULL */
 };
 
 struct key_map {
@@ -126,12 +127,16 @@ struct key_map {
 
 extern const struct key_map scenario_keys;     /* keys of the document, in reading order */
 extern const struct key_map fault_keys;        /* keys of every fault: at, every, for, stream */
+extern const struct key_map step_keys;         /* keys of a step, besides those of its fault */
 extern const struct key_map hiccup_entry_keys; /* keys of an entry of `hiccups:` */
 extern const struct key_map mistake_keys;      /* keys of an entry of observed.mistakes */
 extern const struct key_map network_keys, clock_keys, disk_keys; /* keys of these sections */
 extern const struct key_map link_keys;  /* keys of an entry of network.links */
 extern const char *const order_words[]; /* values of network.order: any, fifo */
 extern const char *const transport_words[];
+
+/* Whether the mapping must have the key. */
+bool key_is_required(const struct key *key, const struct yaml *map);
 
 /* Reads every key of `keys` from the mapping. If `map` is NULL, all keys get their defaults. Other
  * keys are errors, unless `others` returns true for them. */
@@ -173,12 +178,23 @@ read_function read_requires;
 /* Complains unless the algorithm declares `needs`, a set of enum obedience. */
 void need_obedience(struct reader *r, const struct yaml *at, uint32_t needs);
 bool read_only(struct reader *r, const struct yaml *value, struct message_names *into);
+/* Whether the algorithm has a kind of message with this name. If not, a diagnostic says so. */
+bool need_message(struct reader *r, const struct yaml *name);
 /* Turns on the options that `requires` names, and that `section` does not set. */
 void turn_on_required(struct reader *r, const struct yaml *section, void *config);
 /* Checks what needs the final algorithm and the whole scenario. */
 void finish_demands(struct reader *r);
 /* initial.c */
 read_function read_initial;
+/* The entry of `faults:` or `steps:` that scenario->faults[fault] comes from; or NULL. */
+const struct yaml *fault_in_tree(const struct yaml *root, const struct scenario *s, uint32_t fault);
+/* steps.c. read_steps() only checks that there is a list. finish_steps() reads the list, once the
+ * algorithm is complete; it is false after a diagnostic, or if there is no memory. */
+read_function read_steps;
+bool finish_steps(struct reader *r);
+/* Whether the step of this name has nodes. If not, a diagnostic says so. */
+bool need_named_nodes(struct reader *r, const struct yaml *at, uint32_t name);
+#define NAME_LETTERS "abcdefghijklmnopqrstuvwxyzABCDEFGHIJKLMNOPQRSTUVWXYZ0123456789_"
 /* hiccups.c */
 read_function read_hiccups;
 

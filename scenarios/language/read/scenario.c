@@ -110,11 +110,11 @@ void check_scenario(struct reader *r)
 {
     const struct scenario *s = r->scenario;
     const struct yaml *duration = yaml_find(r->root, "duration", NULL);
-    if (duration == NULL || r->diagnostics->count > 0)
+    if (r->diagnostics->count > 0)
         return;
-    if (s->duration == 0)
+    if (duration != NULL && s->duration == 0)
         complain(r, duration, NULL, "`duration` must be more than 0s");
-    else if (scenario_end(s) > INT64_MAX / 2)
+    else if (duration != NULL && scenario_end(s) > INT64_MAX / 2)
         complain(r, duration, NULL, "`duration` and `settle` together must be less than 146 years");
     check_lock(r);
     check_link_count(r);

@@ -84,6 +84,8 @@ static bool complain_unknown_node(struct reader *r, const struct yaml *value, bo
             names_add(&names, selector_words[i]);
     for (uint32_t i = 0; i < r->scenario->region_count; i++)
         names_add(&names, r->scenario->regions[i].name);
+    for (uint32_t i = 0; i < r->scenario->step_name_count; i++)
+        names_add(&names, r->scenario->step_names[i]);
     for (uint32_t i = 0; i < r->scenario->host_count; i++)
         names_add(&names, r->scenario->hosts[i].name);
     for (uint32_t i = 0; selector_words[i] != NULL; i++)
@@ -94,8 +96,8 @@ static bool complain_unknown_node(struct reader *r, const struct yaml *value, bo
             return false;
         }
     complain(r, value, did_you_mean(r, value->text, value->length, &names),
-             "unknown node%s or region `%.80s`", r->scenario->host_count > 0 ? ", machine" : "",
-             value->text);
+             "unknown node%s%s or region `%.80s`", r->scenario->steps != NULL ? ", name" : "",
+             r->scenario->host_count > 0 ? ", machine" : "", value->text);
     return false;
 }
 
@@ -134,6 +136,11 @@ static bool read_item(struct reader *r, const struct yaml *value, bool with_word
         if (strcmp(r->scenario->regions[i].name, value->text) == 0) {
             *into = (struct selector_item){SELECTOR_REGION, i};
             return true;
+        }
+    for (uint32_t i = 0; i < r->scenario->step_name_count; i++)
+        if (strcmp(r->scenario->step_names[i], value->text) == 0) {
+            *into = (struct selector_item){SELECTOR_NAMED, i};
+            return need_named_nodes(r, value, i);
         }
     for (uint32_t i = 0; selector_words[i] != NULL; i++)
         if (strcmp(selector_words[i], value->text) == 0

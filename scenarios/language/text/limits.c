@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "scenarios/language/read/reader.h"
+#include "sim/steps/step.h"
 
 #define LIMIT_INFO(id, name, most, before, after) [LIMIT_##id] = {name, most, before, after},
 const struct limit_info limit_infos[LIMIT_COUNT] = {LIMITS(LIMIT_INFO)};

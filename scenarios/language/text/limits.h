@@ -46,6 +46,10 @@
     X(INITIAL_STATES, "initial states", 100, "`cluster.initial` can have at most", "keys")         \
     X(INITIAL_LOG, "initial log", 20, "a log in `cluster.initial` can have at most", "entries")    \
     X(EXPECTATIONS, "expectations", 1000, "a scenario can have at most", "expectations")           \
+    X(STEPS, "steps", 1000, "a scenario can have at most", "steps")                                \
+    X(STEP_NAMES, "names of steps", STEP_NAMES_MAX, "`as` can give at most", "names")              \
+    X(STEP_NODES, "nodes with steps", 1000, "with `steps`, at most",                               \
+      "nodes and services are possible")                                                           \
     X(TERMS, "expression", 1000, "an expression can have at most", "parts")                        \
     X(PARENTHESES, "parentheses", 64, "the parts of an expression can be nested at most", "deep")  \
     X(VARY, "--vary", 100000, "--vary can make at most", "variants")                               \

@@ -261,7 +261,7 @@ void chaos_draw(const struct scenario *s, uint64_t seed, uint32_t number, struct
     struct rng r = rng_stream(seed, RNG_CHAOS, number, 0);
     memset(spec, 0, sizeof *spec);
     spec->kind = draw_kind(s, seed, number, &r);
-    sim_ns at = rng_between(&r, 0, s->duration);
+    sim_ns at = rng_between(&r, 0, s->ends_with_steps ? s->usual_duration : s->duration);
     spec->at = (struct sim_range){at, at};
     const struct fault_kind *kind = fault_kinds[spec->kind];
     spec->has_for = kind->duration != FAULT_INSTANT;

@@ -20,6 +20,8 @@ struct fault_entry fault_entry_of(const struct scenario *s, uint32_t spec)
         return (struct fault_entry){ENTRY_HICCUPS, hiccup->entry};
     if (spec >= s->fault_count)
         return (struct fault_entry){ENTRY_CHAOS, 0};
+    if (s->faults[spec].step != 0)
+        return (struct fault_entry){ENTRY_STEPS, s->faults[spec].step - 1};
     return (struct fault_entry){ENTRY_FAULTS, spec};
 }
 
@@ -168,7 +170,8 @@ void misses_reset(struct world *w)
     w->load_was_read = false;
     memset(w->misses, 0, row_count(s) * sizeof *w->misses);
     for (uint32_t i = 0; i < s->fault_count; i++)
-        expect(w, i, &s->faults[i]);
+        if (s->faults[i].step == 0) /* a step that misses fails the run */
+            expect(w, i, &s->faults[i]);
     if (chaos_count(s, w->seed) > 0)
         expect(w, s->fault_count, NULL);
     for (uint32_t i = 0; i < s->hiccup_count; i++) {
@@ -181,6 +184,8 @@ void misses_reset(struct world *w)
 void misses_count(struct world *w, const struct fault_row *row)
 {
     struct miss_row *m = &w->misses[row_of(w->scenario, row->spec)];
+    if (fault_entry_of(w->scenario, row->spec).list == ENTRY_STEPS)
+        return;
     if (m->reason == MISS_TOO_LATE)
         m->reason = MISS_NONE;
     if (row->miss == MISS_NONE) {

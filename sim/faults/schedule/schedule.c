@@ -151,7 +151,8 @@ void schedule_reset(struct world *w)
     w->series.count = w->series_nodes.count = 0;
     for (uint32_t spec = 0; spec < w->scenario->fault_count + drawn; spec++) {
         w->occurrences[spec] = 0;
-        schedule_next(w, spec, 0);
+        if (spec_at(w, spec)->step == 0)
+            schedule_next(w, spec, 0);
     }
     misses_reset(w);
     w->faults_begun = 0;
@@ -161,7 +162,7 @@ void schedule_reset(struct world *w)
         w->occurrences[spec] = 0;
         schedule_next(w, spec, 0);
     }
-    if (w->scenario->settle > 0)
+    if (w->scenario->settle > 0 && w->steps == NULL) /* else the last step does this */
         world_push(w, w->scenario->duration, EVENT_SETTLE, 0);
 }
 
@@ -341,7 +342,7 @@ static sim_ns begin_occurrence(struct world *w, uint32_t spec, struct rng *strea
         return SIM_FOREVER;
     const uint32_t row = w->faults_begun++;
     bool lasts = kind->duration == FAULT_LASTING || kind->duration == FAULT_ONE_BY_ONE
-                 || (kind->duration == FAULT_EITHER && s->has_for);
+                 || (kind->duration == FAULT_EITHER && (s->has_for || s->has_end_step));
     bool omitted = (row < w->options.omitted_fault_count && w->options.omitted_faults[row])
                    || (spec < w->options.omitted_spec_count && w->options.omitted_specs[spec]);
     lasts = lasts && !omitted;
@@ -360,7 +361,8 @@ static sim_ns begin_occurrence(struct world *w, uint32_t spec, struct rng *strea
                                .arguments = &s->arguments,
                                .kind = s->kind,
                                .spec = spec,
-                               .occurrence = row};
+                               .occurrence = row,
+                               .ends_at = sim_add(w->now, lasting)};
     set_active(w, fault, lasts);
     struct fault_instance instance = instance_of(w, fault);
     if (of_series == NULL)
@@ -473,6 +475,14 @@ void schedule_end(struct world *w, uint32_t fault)
     silence_review(w);
     w->fault = 0;
     set_active(w, fault, false);
+}
+
+void schedule_end_on_time(struct world *w, uint32_t fault)
+{
+    sim_assert(fault < w->faults.count);
+    /* A step may have ended the fault before its time, and another one may have the slot now. */
+    if (((const struct active_fault *) w->faults.items)[fault].ends_at == w->now)
+        schedule_end(w, fault);
 }
 
 sim_ns world_faults_end(const struct world *w)

@@ -9,6 +9,7 @@ struct active_fault {
     const struct fault_arguments *arguments;
     uint32_t kind, spec, occurrence; /* see fault_row */
     bool active;
+    sim_ns ends_at; /* after its `for`; or SIM_FOREVER */
 };
 
 /* False when memory is out. */
@@ -31,6 +32,8 @@ static inline struct fault_row *schedule_row(const struct world *w, uint32_t occ
 
 /* Handlers of events: a fault of this specification begins; an active fault ends. */
 void schedule_begin(struct world *w, uint32_t spec);
+void schedule_end_on_time(struct world *w, uint32_t fault);
+/* Ends a fault now, if it is still active. */
 void schedule_end(struct world *w, uint32_t fault);
 
 /* Nodes that a fault hits one after the other (FAULT_ONE_BY_ONE). */

@@ -123,7 +123,7 @@ static bool touches_core(const struct world *w, uint32_t fault)
 void settle_begin(struct world *w)
 {
     sim_assert(!w->settled);
-    sim_assert(w->now == w->scenario->duration);
+    sim_assert(w->now == w->scenario->duration || w->scenario->ends_with_steps);
     if (w->core != NULL)
         choose_core(w);
     for (uint32_t i = 0; i < w->faults.count; i++)

@@ -1,0 +1,15 @@
+/* `conclave why` for a step that failed: what led to it, and which faults it needs. */
+#ifndef CONCLAVE_EXPLAIN_WHY_STEP_H
+#define CONCLAVE_EXPLAIN_WHY_STEP_H
+
+#include "analysis/base/json.h"
+#include "analysis/explain/why_violation.h"
+#include "analysis/runner/run_one.h"
+
+/* Repeats the run, in which a step must have failed, and prints the explanation: as text, or as an
+ * object of `j` that the caller ends. `violation` is told after the step; or NULL.
+ * False: *failure says why. */
+bool why_step(const struct run_record *record, uint64_t events_max,
+              const struct why_violation *violation, struct json *j, struct failure *failure);
+
+#endif

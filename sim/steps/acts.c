@@ -1,0 +1,161 @@
+#include "sim/steps/acts.h"
+
+#define FIRST_STREAM (UINT64_C(3) << 32) /* between those of the faults and of the hiccups */
+#define FIXED_SELECTORS 6u
+
+struct rng acts_stream(const struct world *w)
+{
+    return rng_stream(w->seed, RNG_FAULT, FIRST_STREAM + w->scenario->steps[w->steps->at].stream,
+                      0);
+}
+
+/* The selectors of a fault, one by one; NULL after the last one. */
+static const struct selector *selector_at(const struct fault_arguments *a, uint32_t i)
+{
+    const struct selector *const fixed[FIXED_SELECTORS]
+        = {&a->target, &a->from, &a->to, &a->between.ends[0], &a->between.ends[1], &a->groups.of};
+    if (i < FIXED_SELECTORS)
+        return fixed[i];
+    return i - FIXED_SELECTORS < a->groups.count ? &a->groups.listed[i - FIXED_SELECTORS] : NULL;
+}
+
+static bool is_known_before_start(enum selector_kind kind)
+{
+    return kind == SELECTOR_NODE || kind == SELECTOR_REGION || kind == SELECTOR_ALL
+           || kind == SELECTOR_STORE || kind == SELECTOR_MAJORITY || kind == SELECTOR_MINORITY
+           || kind == SELECTOR_NAMED;
+}
+
+bool acts_can_precede_start(const struct scenario *s, const struct scenario_step *step)
+{
+    if (step->kind != STEP_FAULT)
+        return false;
+    const struct fault_spec *spec = &s->faults[step->fault];
+    const struct selector *selector;
+    for (uint32_t i = 0; (selector = selector_at(&spec->arguments, i)) != NULL; i++)
+        for (uint32_t k = 0; k < selector->count; k++)
+            if (!is_known_before_start(selector->items[k].kind))
+                return false;
+    const uint32_t of_network = FAULT_CUTS | FAULT_HOLDS | FAULT_LOSES | FAULT_DELAYS;
+    return (fault_kinds[spec->kind]->effects & of_network) != 0;
+}
+
+static struct node_set select_now(const struct world *w, const struct selector *selector)
+{
+    struct node_set set = {w->steps->words, w->set_words};
+    struct rng stream = acts_stream(w);
+    memset(set.words, 0, w->set_words * sizeof *set.words);
+    select_nodes(w, selector, &stream, &set);
+    return set;
+}
+
+/* `[leader, follower]` without a leader is not what the story means, so each item counts. */
+static bool selects_nobody(const struct world *w, const struct selector *selector)
+{
+    for (uint32_t i = 0; i < selector->count; i++) {
+        const struct node_set set = select_now(w, &(struct selector){&selector->items[i], 1});
+        if (node_set_next(&set, 0) == NODE_NONE) {
+            w->steps->rows[w->steps->at].empty = selector->items[i];
+            return true;
+        }
+    }
+    return false;
+}
+
+/* ---- Names ----------------------------------------------------------------------------------- */
+
+/* Two steps with `follower` and `as` mean two nodes, if there are so many. */
+static void prepare_name(struct world *w, const struct scenario_step *step)
+{
+    struct cursor_of_steps *cursor = w->steps;
+    for (node_id id = 0; step->name != STEP_NO_NAME && id < w->total; id++) {
+        struct step_node *node = &cursor->nodes[id];
+        const bool runs = world_is_running(w, id);
+        const bool follows = runs && id < w->node_count && !world_acts(w, id);
+        node->view.term = runs ? world_view(w, id).term : 0;
+        cursor->prefers_unnamed |= follows && membership_has(w, id) && node->names == 0;
+    }
+}
+
+static void give_name(struct cursor_of_steps *cursor, uint32_t name, node_id id)
+{
+    struct step_node *node = &cursor->nodes[id];
+    node->names |= UINT64_C(1) << name;
+    if (node->view.term > cursor->terms_before[name])
+        cursor->terms_before[name] = node->view.term;
+}
+
+static enum step_outcome pick(struct world *w, const struct scenario_step *step)
+{
+    if (selects_nobody(w, &step->picked))
+        return STEP_NOBODY;
+    const struct node_set set = select_now(w, &step->picked);
+    for (node_id id = node_set_next(&set, 0); id != NODE_NONE; id = node_set_next(&set, id + 1))
+        give_name(w->steps, step->name, id);
+    return STEP_PASSED;
+}
+
+/* ---- Faults ---------------------------------------------------------------------------------- */
+
+static enum step_outcome begin_fault(struct world *w, const struct scenario_step *step)
+{
+    const struct fault_arguments *arguments = &w->scenario->faults[step->fault].arguments;
+    const struct selector *selector;
+    for (uint32_t i = 0; (selector = selector_at(arguments, i)) != NULL; i++)
+        if (selects_nobody(w, selector))
+            return STEP_NOBODY;
+    const uint32_t occurrence = w->faults_begun;
+    schedule_begin(w, step->fault);
+    if (w->status == WORLD_OUT_OF_MEMORY)
+        return STEP_UNDER_WAY;
+    w->steps->rows[w->steps->at].fault = occurrence + 1;
+    const struct fault_row *row = schedule_row(w, occurrence);
+    const node_id *targets = w->fault_targets.items;
+    for (uint32_t i = 0; step->name != STEP_NO_NAME && i < row->target_count; i++) {
+        if (targets[row->target_begin + i] == NODE_NONE)
+            break; /* the name means the first group */
+        give_name(w->steps, step->name, targets[row->target_begin + i]);
+    }
+    return row->miss == MISS_NONE ? STEP_PASSED : STEP_MISSED;
+}
+
+static void end_fault(struct world *w, uint32_t spec)
+{
+    for (uint32_t slot = 0; slot < w->faults.count; slot++) {
+        const struct active_fault *f = (const struct active_fault *) w->faults.items + slot;
+        w->cause = UINT64_MAX;
+        if (f->active && f->spec == spec)
+            schedule_end(w, slot);
+    }
+}
+
+/* Processes start last, so that their first messages meet a healed network. */
+static enum step_outcome end_faults(struct world *w)
+{
+    const struct scenario *s = w->scenario;
+    for (unsigned starts = 0; starts < 2; starts++)
+        for (const struct scenario_step *step = s->steps; step < s->steps + w->steps->at; step++) {
+            if (step->ended_by != w->steps->at + 1)
+                continue;
+            const uint32_t effects = fault_kinds[s->faults[step->fault].kind]->effects;
+            if (((effects & (FAULT_CRASHES | FAULT_SHUTS_DOWN)) != 0) == starts)
+                end_fault(w, step->fault);
+        }
+    if (w->algorithm->on_resume != NULL)
+        world_tell_resumed(w);
+    return STEP_PASSED;
+}
+
+enum step_outcome acts_take(struct world *w)
+{
+    const struct scenario_step *step = &w->scenario->steps[w->steps->at];
+    w->cause = UINT64_MAX;
+    if (step->kind == STEP_END)
+        return end_faults(w);
+    sim_assert(step->kind == STEP_FAULT || step->kind == STEP_PICK);
+    prepare_name(w, step);
+    const enum step_outcome outcome
+        = step->kind == STEP_PICK ? pick(w, step) : begin_fault(w, step);
+    w->steps->prefers_unnamed = false;
+    return outcome;
+}

@@ -1,0 +1,16 @@
+/* The steps that take no time: they begin a fault, end faults, or give nodes a name. */
+#ifndef CONCLAVE_SIM_STEPS_ACTS_H
+#define CONCLAVE_SIM_STEPS_ACTS_H
+
+#include "sim/steps/cursor.h"
+
+/* Takes the present step, which is a STEP_FAULT, a STEP_PICK or a STEP_END. */
+enum step_outcome acts_take(struct world *w);
+
+/* Whether the step only changes the network, and needs no running node to select its nodes. */
+bool acts_can_precede_start(const struct scenario *s, const struct scenario_step *step);
+
+/* The random stream of the present step. */
+struct rng acts_stream(const struct world *w);
+
+#endif

@@ -1,0 +1,18 @@
+/* Decides whether the condition of a step holds at this moment. */
+#ifndef CONCLAVE_SIM_STEPS_CONDITION_H
+#define CONCLAVE_SIM_STEPS_CONDITION_H
+
+#include "sim/steps/cursor.h"
+
+struct condition_answer {
+    bool holds;
+    bool met_none;       /* see struct step_row */
+    uint32_t deeds_used; /* the deeds up to the last one that an action has matched */
+};
+
+struct condition_answer condition_ask(const struct world *w, const struct clause *condition);
+
+/* The kinds of records that the condition asks for, as in observer.interest. NULL is fine. */
+uint64_t condition_interest(const struct clause *condition);
+
+#endif
