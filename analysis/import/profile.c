@@ -173,7 +173,7 @@ const char *item_meaning(struct arena *arena, const struct profile *profile,
     for (const char *at = item->value; *at != '\0'; at++) {
         const bool joins_nothing = to == copy || at[1] == '/' || at[1] == '\0';
         if (!(is_path && *at == '/' && joins_nothing))
-            *to++ = any_case ? (char) tolower((unsigned char) *at) : *at;
+            *to++ = (char) (any_case ? tolower((unsigned char) *at) : *at);
     }
     *to = '\0';
     return copy;

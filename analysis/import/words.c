@@ -37,7 +37,8 @@ static char take_letter(char **at, int quote)
         return (char) code;
     }
     const bool is_escape = quote == '"' ? strchr("nrtba", c[1]) == NULL : c[1] == '\'';
-    return is_escape ? *(*at)++ : *c;
+    *at += is_escape;
+    return c[is_escape];
 }
 
 /* Splits the next line into words, without their quotes. Returns false at the end, or if there is
@@ -60,8 +61,9 @@ static bool take_words(const struct text *text, const char **next, unsigned *num
         const int quote = *c == '"' || *c == '\'' ? *c : '\0';
         c += quote != '\0';
         char *to = line->words[line->count++] = c;
+        const bool escapes = quote != '\0' && syntax->has_escapes;
         while (*c != '\0' && (quote != '\0' ? *c != quote : strchr(" \t\r", *c) == NULL))
-            *to++ = quote != '\0' && syntax->has_escapes ? take_letter(&c, quote) : *c++;
+            *to++ = (char) (escapes ? take_letter(&c, quote) : *c++);
         c += *c != '\0';
         *to = '\0';
     }
