@@ -26,13 +26,25 @@ CPPCHECK = [
     "-DTest(suite,name,...)=void suite##_##name(void)", "-DTestSuite(...)=",
     "-Dcr_assert_not_null(value,...)=if (!(value)) abort()",
 ]
+BATCH = 12  # files for one process, because clang-tidy takes long to start
+
+
+@dataclass(frozen=True)
+class Tool:
+    """A command line, without the files that stand between its two parts."""
+
+    before: tuple[str, ...]
+    after: tuple[str, ...] = ()
+
+    def command(self, files: list[str]) -> list[str]:
+        return [*self.before, *files, *self.after]
 
 
 @dataclass
 class Check:
-    command: list[str]
-    list_inputs: list[str]  # a command that prints the file and its headers as a rule for make
-    settings: list[str]  # other files that the tool reads, if they exist
+    tool: Tool
+    file: str
+    inputs: list[str]  # all files that the tool reads; none if they are unknown, or if there is no cache
 
 
 def run(command: list[str]) -> subprocess.CompletedProcess[str]:
@@ -48,34 +60,48 @@ def digest(file: str) -> str:
     return hashlib.sha256(Path(file).read_bytes()).hexdigest() if os.path.exists(file) else "missing"
 
 
-def inputs(check: Check) -> list[str]:
-    """Returns the files that the check reads, or none if they are unknown or there is no cache."""
-    if not os.environ.get("CONCLAVE_CACHE") or (rule := run(check.list_inputs)).returncode != 0:
+def includes(file: str, flags: list[str]) -> list[str]:
+    """Returns the file and its headers, or none if they are unknown or there is no cache."""
+    if not os.environ.get("CONCLAVE_CACHE") or (rule := run(["cc", "-M", "-MG", *flags, file])).returncode != 0:
         return []
-    return shlex.split(rule.stdout.replace("\\\n", " "))[1:] + check.settings
+    return shlex.split(rule.stdout.replace("\\\n", " "))[1:]
 
 
-def cache_entry(check: Check, files: list[str]) -> Path | None:
-    if not files:
+def cache_entry(check: Check) -> Path | None:
+    if not check.inputs:
         return None
-    key = json.dumps([version(check.command[0]), check.command, [(f, digest(f)) for f in files]])
+    command = check.tool.command([check.file])
+    key = json.dumps([version(command[0]), command, [(f, digest(f)) for f in check.inputs]])
     return Path(os.environ["CONCLAVE_CACHE"], "lint", hashlib.sha256(key.encode()).hexdigest())
 
 
-def perform(check: Check) -> str:
-    """Returns "cached", "clean" or "failed"."""
-    files = inputs(check)
-    entry = cache_entry(check, files)
-    if entry and entry.exists():
-        return "cached"
-    result = run(check.command)
+def is_cached(check: Check) -> bool:
+    entry = cache_entry(check)
+    return entry is not None and entry.exists()
+
+
+def perform(batch: list[Check]) -> int:
+    """Runs checks of one tool, and returns how many failed."""
+    entries = [cache_entry(check) for check in batch]
+    command = batch[0].tool.command([check.file for check in batch])
+    result = run(command)
+    if result.returncode != 0 and len(batch) > 1:
+        return sum(perform([check]) for check in batch)
     if result.returncode != 0:
-        print(result.stdout + result.stderr or f"failed: {shlex.join(check.command)}", flush=True)
-        return "failed"
-    if entry and entry == cache_entry(check, files):  # else somebody has edited a file meanwhile
-        entry.parent.mkdir(parents=True, exist_ok=True)
-        entry.touch()
-    return "clean"
+        print(result.stdout + result.stderr or f"failed: {shlex.join(command)}", flush=True)
+        return 1
+    for check, entry in zip(batch, entries):
+        if entry and entry == cache_entry(check):  # else somebody has edited a file meanwhile
+            entry.parent.mkdir(parents=True, exist_ok=True)
+            entry.touch()
+    return 0
+
+
+def in_batches(checks: list[Check]) -> list[list[Check]]:
+    by_tool: dict[Tool, list[Check]] = {}
+    for check in checks:
+        by_tool.setdefault(check.tool, []).append(check)
+    return [same[first : first + BATCH] for same in by_tool.values() for first in range(0, len(same), BATCH)]
 
 
 def compiler_flags(build: str) -> dict[str, list[str]]:
@@ -92,18 +118,22 @@ def compiler_flags(build: str) -> dict[str, list[str]]:
 def main(build: str, steps: str, *files: str) -> int:
     flags = compiler_flags(build)
     depth = ["-Xclang", "-analyzer-config", "-Xclang", f"max-nodes={steps}"]
-    checks = []
-    for file in map(os.path.relpath, files):
-        checks.append(Check([*CPPCHECK, file], ["cc", "-MM", "-MG", *FLAGS, file], []))
+
+    def checks_of(file: str) -> list[Check]:
+        inputs = includes(file, flags.get(file, FLAGS))
+        checks = [Check(Tool(tuple(CPPCHECK)), file, inputs)]
         if file in flags:
-            tidy = ["clang-tidy", "--quiet", file, "--", *flags[file], *depth]
             settings = [str(folder / ".clang-tidy") for folder in Path(file).parents]
-            checks.append(Check(tidy, ["clang", "-M", *flags[file], file], settings))
+            tidy = Tool(("clang-tidy", "--quiet"), ("--", *flags[file], *depth))
+            checks.append(Check(tidy, file, inputs and inputs + settings))
+        return checks
+
     with ThreadPoolExecutor(int(run(["nproc"]).stdout)) as pool:
-        results = list(pool.map(perform, checks))
-    counts = ", ".join(f"{results.count(kind)} {kind}" for kind in ("clean", "cached", "failed"))
-    print(f"clang-tidy and cppcheck: {counts}")
-    return int("failed" in results)
+        checks = [check for both in pool.map(checks_of, map(os.path.relpath, files)) for check in both]
+        due = [check for check in checks if not is_cached(check)]
+        failed = sum(pool.map(perform, in_batches(due)))
+    print(f"clang-tidy and cppcheck: {len(due) - failed} clean, {len(checks) - len(due)} cached, {failed} failed")
+    return int(failed > 0)
 
 
 if __name__ == "__main__":

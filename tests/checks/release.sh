@@ -18,7 +18,7 @@ export CONCLAVE_IN_CI=1 # no part takes a smaller sample than CI
 # Split a part whose sample takes more than 20 minutes on two cores.
 parts=(
     "ci: .ci/run"
-    "thorough: ./bootstrap thorough -LE advice" # CI has run those
+    "thorough: ./bootstrap thorough"
     "growth: ./bootstrap growth --all"
     "gallery: ./bootstrap gallery"
     "papers: ./bootstrap papers --check"
