@@ -12,7 +12,8 @@
 static const char *const released[]
     = {"tests/released/0.1.0/runs.db", "tests/released/0.1.0/sweep.db",
        "tests/released/0.2.0/runs.db", "tests/released/0.2.0/sweep.db",
-       "tests/released/0.3.0/runs.db", "tests/released/0.3.0/sweep.db"};
+       "tests/released/0.3.0/runs.db", "tests/released/0.3.0/sweep.db",
+       "tests/released/0.5.0/runs.db"};
 
 static char *copy_of(const char *from, const char *folder)
 {
@@ -107,7 +108,8 @@ Test(store_convert, all_rows_of_each_release_are_the_same_before_and_after)
         char *after = rows_of(path, last, &rows_after);
         cr_expect_eq(number_in(path, "PRAGMA main.user_version"), STORE_VERSION);
         cr_expect_eq(id, last + 1);
-        cr_expect_eq(number_in(path, "SELECT min(run_id) FROM harm"), id);
+        cr_expect_eq(number_in(path, "SELECT max(run_id) FROM harm"), id);
+        cr_expect_eq(number_in(path, "SELECT min(run_id) FROM outage WHERE open NOT NULL"), id);
         cr_expect_gt(rows_before, 500);
         cr_expect_eq(rows_before, rows_after);
         cr_expect_str_eq(before, after);
