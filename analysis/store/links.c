@@ -85,8 +85,10 @@ static uint32_t fault_behind(const struct run_record *record, struct loss l)
 /* Without votes, several nodes can take one vacant place within a moment. */
 static bool takes_same_place(const struct election_row *e, const struct election_row *before)
 {
-    return e->vacant == TIME_NONE && e->trigger == before->trigger
-           && before->outcome == ELECTION_WON && e->started - before->decided <= AT_ONCE;
+    const bool same_news = e->trigger == before->trigger
+                           || (e->trigger == TRIGGER_TRANSFER && before->trigger == TRIGGER_STOP);
+    return e->vacant == TIME_NONE && same_news && before->outcome == ELECTION_WON
+           && e->started - before->decided <= AT_ONCE;
 }
 
 uint32_t link_election_to_fault(const struct run_record *record, uint32_t election)

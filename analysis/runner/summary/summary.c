@@ -224,7 +224,9 @@ static void print_main_metrics(const struct run_record *record, FILE *out)
     fputs("\nMetrics (--all shows all of them, and the elections)\n", out);
     for (uint32_t i = 0; i < metric_count(); i++) {
         const char *name = metric_infos[i].name;
-        const bool matters = is_among(name, always)
+        const bool tells_more = strcmp(name, "leader_moves") == 0
+                                && measured(record, name) != measured(record, "elections");
+        const bool matters = is_among(name, always) || tells_more
                              || (is_among(name, above_zero) && record->result.metrics[i].lo > 0);
         if (record->result.metrics[i].defined
             && ((matters && applies(record, i)) || is_expected(record->scenario, name)))

@@ -155,10 +155,10 @@ void misses_destroy(struct world *w)
 /* An entry is too late until its first occurrence begins. */
 static void expect(struct world *w, uint32_t spec, const struct fault_spec *f)
 {
-    const bool timed = f != NULL && !f->recurring;
+    const bool timed = !f->recurring;
     w->misses[row_of(w->scenario, spec)]
         = (struct miss_row){.entry = fault_entry_of(w->scenario, spec),
-                            .kind = f != NULL ? f->kind : FAULT_KIND_ANY,
+                            .kind = f->kind,
                             .timed = timed,
                             .reason = MISS_TOO_LATE,
                             .at = timed && f->at.min == f->at.max ? f->at.min : TIME_NONE};
@@ -173,7 +173,7 @@ void misses_reset(struct world *w)
         if (s->faults[i].step == 0) /* a step that misses fails the run */
             expect(w, i, &s->faults[i]);
     if (chaos_count(s, w->seed) > 0)
-        expect(w, s->fault_count, NULL);
+        expect(w, s->fault_count, &(struct fault_spec){.kind = FAULT_KIND_ANY, .recurring = true});
     for (uint32_t i = 0; i < s->hiccup_count; i++) {
         const struct hiccup_source *h = &s->hiccups[i];
         if (h->recording == NULL || h->recording->count > 0)
