@@ -20,6 +20,7 @@ static const struct {
 } metrics[] = {
     {"downtime", "outage"},
     {"lost_time", "lost time per run"},
+    {"leader_moves", "changes of leader per run"},
     {"split_votes", "rounds without a winner per run"},
     {"split_brain_time", "time with two leaders per run"},
     {"effective_split_brain_time", "time with two writers per run"},

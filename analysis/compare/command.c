@@ -15,16 +15,38 @@
 
 /* People first see the figures that grow with the trouble: the mean outage falls in a storm. JSON
  * and CSV keep their order, because scripts may count on it. */
-static const char *const usual_for_people[] = {
-    "lost_time",         "availability",       "elections_per_hour", "effective_split_brain_time",
-    "safety_violations", "needless_elections", "downtime.mean",      "election_time.mean",
-    "split_votes",       "split_brain_time"};
-static const char *const usual[]
-    = {"downtime.mean",      "election_time.mean", "availability",
-       "elections_per_hour", "split_votes",        "needless_elections",
-       "split_brain_time",   "safety_violations",  "effective_split_brain_time",
-       "lost_time"};
-_Static_assert(sizeof usual == sizeof usual_for_people, "the same metrics");
+static const char *const usual_for_people[] = {"lost_time",
+                                               "availability",
+                                               "leader_moves",
+                                               "effective_split_brain_time",
+                                               "safety_violations",
+                                               "needless_elections",
+                                               "downtime.mean",
+                                               "reelection_time.mean",
+                                               "messages_per_reelection",
+                                               "split_votes",
+                                               "split_brain_time",
+                                               NULL};
+static const char *const usual[] = {"downtime.mean",
+                                    "election_time.mean",
+                                    "availability",
+                                    "elections_per_hour",
+                                    "split_votes",
+                                    "needless_elections",
+                                    "split_brain_time",
+                                    "safety_violations",
+                                    "effective_split_brain_time",
+                                    "lost_time",
+                                    "reelection_time.mean",
+                                    "messages_per_reelection",
+                                    "leader_moves",
+                                    NULL};
+
+/* The nearest figures of runs from before 0.6.0. */
+static const struct {
+    const char *now, *before;
+} substitutes[]
+    = {{"leader_moves", "elections_per_hour"}, {"reelection_time.mean", "election_time.mean"}};
 
 #define ANSWERS_MAX 3u /* metrics that get a sentence */
 
@@ -54,13 +76,36 @@ static bool read_table(struct comparison *c, const char *name, struct table *t,
     return read;
 }
 
+static bool read_usual(struct comparison *c, const char *name, struct table *t,
+                       struct failure *failure)
+{
+    if (!read_table(c, database_usual_metric(c->database, name), t, failure))
+        return false;
+    for (size_t i = 0; i < sizeof substitutes / sizeof *substitutes; i++)
+        if (strcmp(substitutes[i].now, name) == 0 && !table_is_stored(t)) {
+            table_free(t);
+            return read_table(c, substitutes[i].before, t, failure);
+        }
+    return true;
+}
+
+/* Reads the table of a metric that the user has named, or else of a usual one. */
+static bool read_shown(struct comparison *c, const char *name, struct table *t,
+                       struct failure *failure)
+{
+    if (c->request->metrics.count > 0)
+        return read_table(c, name, t, failure);
+    return c->harms != NULL ? read_usual(c, name, t, failure)
+                            : read_table(c, database_usual_metric(c->database, name), t, failure);
+}
+
 static enum exit_status print_one(struct comparison *c, const char *name, bool first)
 {
     struct failure failure = {0};
     struct table t = {0};
     const char *baseline = c->request->baseline;
     enum exit_status status = EXIT_WELL;
-    if (!read_table(c, name, &t, &failure))
+    if (!read_shown(c, name, &t, &failure))
         status = cli_fail_with(&failure);
     else if (!table_is_stored(&t) && c->request->metrics.count == 0)
         status = EXIT_WELL; /* an empty table that nobody asked for */
@@ -124,29 +169,30 @@ static enum exit_status print_curves(struct comparison *c, const struct verdict 
 static enum exit_status print_overview(struct comparison *c)
 {
     struct failure failure = {0};
-    struct table lost_time = {0}, availability = {0}, startup = {0}, lost_writes = {0};
+    struct table lost_time = {0}, availability = {0}, startup = {0}, lost_writes = {0}, moves = {0};
     const bool markdown = c->request->form == TABLE_AS_MARKDOWN;
     const bool read = read_table(c, "lost_time", &lost_time, &failure)
                       && read_table(c, "availability", &availability, &failure)
                       && read_table(c, "startup_time", &startup, &failure)
-                      && read_table(c, "lost_writes", &lost_writes, &failure);
+                      && read_table(c, "lost_writes", &lost_writes, &failure)
+                      && read_table(c, "leader_moves", &moves, &failure);
     if (read)
         overview_print(
             markdown ? stdout : text_out(), &c->arena,
-            &(struct overview){c->harms, &lost_time, &availability, &startup, &lost_writes},
+            &(struct overview){c->harms, &lost_time, &availability, &startup, &lost_writes, &moves},
             markdown);
     table_free(&lost_time);
     table_free(&availability);
     table_free(&startup);
     table_free(&lost_writes);
+    table_free(&moves);
     return read && arena_check(&c->arena, &failure) ? EXIT_WELL : cli_fail_with(&failure);
 }
 
 /* A paper has room for few figures. */
 static enum exit_status print_latex(struct comparison *c)
 {
-    static const char *const few[]
-        = {"lost_time", "availability", "downtime.mean", "elections_per_hour"};
+    static const char *const few[] = {"lost_time", "availability", "downtime.mean", "leader_moves"};
     const struct compare_request *r = c->request;
     struct failure failure = {0};
     struct verdict verdict;
@@ -156,10 +202,8 @@ static enum exit_status print_latex(struct comparison *c)
     struct table *tables = arena_array(&c->arena, count, sizeof *tables);
     bool good = arena_check(&c->arena, &failure);
     for (unsigned i = 0; good && i < count; i++)
-        good = read_table(c,
-                          r->metrics.count > 0 ? r->metrics.texts[i]
-                                               : database_usual_metric(c->database, few[i]),
-                          &tables[i], &failure);
+        good = read_shown(c, r->metrics.count > 0 ? r->metrics.texts[i] : few[i], &tables[i],
+                          &failure);
     if (good)
         latex_print(stdout, &c->arena, &verdict, tables, count, r->baseline);
     for (unsigned i = 0; tables != NULL && i < count; i++)
@@ -205,13 +249,13 @@ static enum exit_status print_all(struct comparison *c)
     const struct text_list *wanted = &c->request->metrics;
     enum exit_status status = print_verdict(c);
     const char *const *names = c->harms != NULL ? usual_for_people : usual;
-    unsigned count = wanted->count > 0 ? wanted->count : sizeof usual / sizeof *usual;
+    unsigned count = wanted->count;
+    while (wanted->count == 0 && names[count] != NULL)
+        count++;
     if (c->json != NULL)
         json_begin(c->json, NULL, '[');
     for (unsigned i = 0; i < count && status == EXIT_WELL; i++)
-        status = print_one(
-            c, wanted->count > 0 ? wanted->texts[i] : database_usual_metric(c->database, names[i]),
-            i == 0);
+        status = print_one(c, wanted->count > 0 ? wanted->texts[i] : names[i], i == 0);
     if (c->json != NULL)
         json_end(c->json, ']');
     return status;

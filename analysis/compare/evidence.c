@@ -182,6 +182,7 @@ struct scores scores_from(const struct readings *r, const struct harms *harms,
     const bool two_writers = harms_have(harms, HARM_TWO_WRITERS);
     const double stale = !two_writers && t->fenced ? 0 : reading(r, READING_STALE_WRITES);
     const struct harm *lost = &harms->of[HARM_LOST_WRITES];
+    const double changes = (double) harms->of[HARM_LEADER_CHANGES].count;
     return (struct scores){
         .seed = r->seed,
         .of = {
@@ -196,7 +197,8 @@ struct scores scores_from(const struct readings *r, const struct harms *harms,
             [SCORE_LOST_WRITES]
             = t->interval > 0 ? round(lost->seconds / t->interval) : (double) lost->count,
             [SCORE_OUTAGES] = harms_time_down(harms),
-            [SCORE_CHANGES] = (double) harms->of[HARM_LEADER_CHANGES].count,
+            [SCORE_CHANGES] = changes,
+            [SCORE_UNMOVED] = isnan(r->of[READING_MOVES]) ? 0 : changes - r->of[READING_MOVES],
             [SCORE_MESSAGES] = reading(r, READING_MESSAGES),
             [SCORE_OVERLAP]
             = fmax(reading(r, READING_TWO_WRITERS), harms->of[HARM_TWO_WRITERS].seconds),

@@ -20,9 +20,10 @@ enum score {
     SCORE_STALE_WRITES,
     SCORE_LOST_WRITES,
     SCORE_OUTAGES,   /* time without a leader or, with a workload, without writes */
-    SCORE_CHANGES,   /* of the leader */
+    SCORE_CHANGES,   /* won elections after the start; each costs the price */
     SCORE_MESSAGES,  /* per second */
     SCORE_PREFERRED, /* the metric of --prefer, negated if more is better */
+    SCORE_UNMOVED,   /* SCORE_CHANGES less leader_moves: the same node can win again */
     SCORE_OVERLAP,   /* SCORE_TWO_WRITERS with the brief overlaps */
     SCORE_DOUBLE_GRANTS,
     SCORE_MISSED_ENTRY, /* these three are 1 or 0, as in struct untested; only of stored runs */
@@ -101,6 +102,7 @@ struct contender {
     X(STALE_WRITES, "stale_writes")                                                                \
     X(STALE_LOCK_WRITES, "stale_lock_writes")                                                      \
     X(LOST_WRITES, "lost_writes")                                                                  \
+    X(MOVES, "leader_moves")                                                                       \
     X(DOUBLE_GRANTS, "double_grants")                                                              \
     X(LOST_TIME, "lost_time") X(ELECTIONS, "elections") X(MESSAGES, "messages_per_second")
 #define READING_ENUM(name, metric) READING_##name,

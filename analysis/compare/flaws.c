@@ -1,5 +1,6 @@
 #include "analysis/compare/flaws.h"
 
+#include <math.h>
 #include <string.h>
 
 #define SAY(...) wording_print(out, &all->wording, __VA_ARGS__)
@@ -163,11 +164,17 @@ void flaws_write(FILE *out, const struct contenders *all, const struct contender
 void flaws_write_losses(FILE *out, const struct contenders *all, const struct contender *c,
                         bool briefly)
 {
-    const struct phrase changes = flaws_number(contender_mean(c, SCORE_CHANGES));
+    const double won = contender_mean(c, SCORE_CHANGES);
+    const struct phrase elections = flaws_number(won);
+    const struct phrase changes = flaws_number(fmax(won - contender_mean(c, SCORE_UNMOVED), 0));
     SAY("has %s", phrase_seconds(contender_mean(c, SCORE_OUTAGES)).text);
     if (!briefly)
         SAY(c->traits.writes ? " without writes" : " without a leader");
     SAY(" and %s change%s", changes.text, strcmp(changes.text, "1") == 0 ? "" : "s");
     if (!briefly)
-        SAY(" of leader per run");
+        SAY(" of leader");
+    if (strcmp(elections.text, changes.text) != 0)
+        SAY(" (%s election%s)", elections.text, strcmp(elections.text, "1") == 0 ? "" : "s");
+    if (!briefly)
+        SAY(" per run");
 }

@@ -56,8 +56,38 @@ static bool start_changes_order(const struct overview *o)
     return false;
 }
 
-static void add_row(struct grid *g, const struct overview *o, size_t i, const struct harms *all,
-                    bool with_start)
+static struct phrase elections_of(const struct overview *o, size_t row)
+{
+    const struct harms *h = &o->harms[row];
+    return h->runs == 0
+               ? phrase_format("-")
+               : flaws_number((double) h->of[HARM_LEADER_CHANGES].count / (double) h->runs);
+}
+
+/* Earlier versions counted only elections. */
+static struct phrase moves_of(const struct overview *o, size_t row)
+{
+    const struct table_row *moves = &o->moves->rows[row];
+    return moves->count == 0 ? elections_of(o, row) : flaws_number(moves->estimate);
+}
+
+/* The columns that stand only where they say something. */
+struct extras {
+    bool elections, start, two_writers, lost_writes;
+};
+
+static struct extras extras_of(const struct overview *o)
+{
+    struct extras e = {.start = start_changes_order(o)};
+    for (size_t i = 0; i < o->lost_time->count; i++) {
+        e.elections |= strcmp(elections_of(o, i).text, moves_of(o, i).text) != 0;
+        e.two_writers |= harms_have(&o->harms[i], HARM_TWO_WRITERS);
+        e.lost_writes |= harms_have(&o->harms[i], HARM_LOST_WRITES);
+    }
+    return e;
+}
+
+static void add_row(struct grid *g, const struct overview *o, size_t i, struct extras extras)
 {
     const struct harms *h = &o->harms[i];
     const char *name = o->lost_time->rows[i].short_name;
@@ -66,56 +96,56 @@ static void add_row(struct grid *g, const struct overview *o, size_t i, const st
     grid_add(g, "%" PRIu64, h->runs);
     grid_add(g, "%s", mean_of(o->lost_time, i).text);
     grid_add(g, "%s", h->runs == 0 ? "-" : phrase_seconds(down_of(o, i)).text);
-    grid_add(g, "%s",
-             h->runs == 0 ? "-"
-                          : flaws_number((double) h->of[HARM_LEADER_CHANGES].count / runs).text);
+    grid_add(g, "%s", moves_of(o, i).text);
+    if (extras.elections)
+        grid_add(g, "%s", elections_of(o, i).text);
     grid_add(g, "%s", longest_of(h).text);
     grid_add(g, "%s", mean_of(o->availability, i).text);
-    if (with_start)
+    if (extras.start)
         grid_add(g, "%s", mean_of(o->startup, i).text);
-    if (harms_have(all, HARM_TWO_WRITERS))
+    if (extras.two_writers)
         grid_add(g, "%s", phrase_seconds(h->of[HARM_TWO_WRITERS].seconds / runs).text);
-    if (harms_have(all, HARM_LOST_WRITES) && o->lost_writes->rows[i].count == 0)
+    if (extras.lost_writes && o->lost_writes->rows[i].count == 0)
         grid_add(g, "not counted");
-    else if (harms_have(all, HARM_LOST_WRITES))
+    else if (extras.lost_writes)
         grid_add(g, "%s%s", harms_have(h, HARM_LOST_WRITES) ? "up to " : "",
                  phrase_seconds(h->of[HARM_LOST_WRITES].longest).text);
 }
 
 void overview_print(FILE *out, struct arena *arena, const struct overview *o, bool markdown)
 {
-    static const char *const headings[] = {"variant", "runs",           "lost_time",   "time down",
-                                           "changes", "longest outage", "availability"};
-    struct harms all = {0};
-    for (size_t i = 0; i < o->lost_time->count; i++)
-        harms_add(&all, &o->harms[i]);
-    const bool with_start = start_changes_order(o);
-    char alignment[] = "lrrrrrrrrr";
-    alignment[with_start + sizeof headings / sizeof *headings + harms_have(&all, HARM_TWO_WRITERS)
-              + harms_have(&all, HARM_LOST_WRITES)]
-        = '\0';
+    const struct extras extras = extras_of(o);
+    const char *const headings[] = {o->lost_time->heading,
+                                    "runs",
+                                    "lost_time",
+                                    "time down",
+                                    "changes",
+                                    extras.elections ? "elections" : NULL,
+                                    "longest outage",
+                                    "availability",
+                                    extras.start ? "start" : NULL,
+                                    extras.two_writers ? "two writers" : NULL,
+                                    extras.lost_writes ? "lost writes" : NULL};
+    char alignment[GRID_COLUMNS_MAX + 1] = "l";
+    for (size_t i = 1, count = 1; i < sizeof headings / sizeof *headings; i++)
+        if (headings[i] != NULL)
+            alignment[count++] = 'r';
     struct grid g = {.arena = arena, .alignment = alignment, .heading_count = 1};
     for (size_t i = 0; i < sizeof headings / sizeof *headings; i++)
-        grid_add(&g, "%s", i == 0 ? o->lost_time->heading : headings[i]);
-    if (with_start)
-        grid_add(&g, "start");
-    if (harms_have(&all, HARM_TWO_WRITERS))
-        grid_add(&g, "two writers");
-    if (harms_have(&all, HARM_LOST_WRITES))
-        grid_add(&g, "lost writes");
+        if (headings[i] != NULL)
+            grid_add(&g, "%s", headings[i]);
     for (size_t i = 0; i < o->lost_time->count; i++)
-        add_row(&g, o, i, &all, with_start);
+        add_row(&g, o, i, extras);
     fputc('\n', out);
     if (markdown)
         grid_write_markdown(out, &g);
     else
         grid_write_text(out, &g, text_columns());
-    if (!arena->failed)
-        fprintf(
-            out,
-            "%sPer run; lost_time is the time down, plus `leader_change_cost` for each change.\n",
-            markdown ? "\n" : "  ");
-    if (!arena->failed && with_start)
+    if (arena->failed)
+        return;
+    fprintf(out, "%sPer run; lost_time is the time down, plus `leader_change_cost` for each %s.\n",
+            markdown ? "\n" : "  ", extras.elections ? "election" : "change");
+    if (extras.start)
         fprintf(out, "%sAvailability counts the start, too; the time down does not.\n",
                 markdown ? "" : "  ");
 }

@@ -13,7 +13,7 @@
 struct overview {
     const struct harms *harms;
     const struct table *lost_time, *availability; /* the first one names the variants */
-    const struct table *startup, *lost_writes;
+    const struct table *startup, *lost_writes, *moves;
 };
 
 /* Writes nothing if the arena fails. */

@@ -9,6 +9,7 @@
 #include "analysis/compare/chance.h"
 #include "analysis/compare/gaps.h"
 #include "analysis/compare/table.h"
+#include "analysis/runner/version_changes.h"
 #include "analysis/store/stored_overlap.h"
 #include "sim/assert.h"
 
@@ -230,14 +231,18 @@ static bool judge_promises(const struct pairing *p, struct failure *failure)
 static bool was_corrected(const struct regression *r, const struct regression_variant *v,
                           const char *metric)
 {
+    const bool of_writers = strcmp(metric, "effective_split_brain_time") == 0
+                            || strcmp(metric, "runs_with_two_writers") == 0;
     bool overstates[SIDE_COUNT];
+    const struct version_change *next[SIDE_COUNT];
     for (unsigned side = 0; side < SIDE_COUNT; side++) {
-        const struct run_group *group = &r->groups[side].groups[v->runs[side].group];
-        overstates[side] = version_overstates_writers(group->texts[GROUP_VERSION]);
+        const char *const *texts = r->groups[side].groups[v->runs[side].group].texts;
+        overstates[side] = of_writers && version_overstates_writers(texts[GROUP_VERSION]);
+        next[side] = version_change_find(version_changes, texts[GROUP_VERSION], metric,
+                                         texts[GROUP_ALGORITHM]);
     }
-    return overstates[SIDE_OLD] && !overstates[SIDE_NEW]
-           && (strcmp(metric, "effective_split_brain_time") == 0
-               || strcmp(metric, "runs_with_two_writers") == 0);
+    return (overstates[SIDE_OLD] && !overstates[SIDE_NEW])
+           || (next[SIDE_OLD] != NULL && next[SIDE_NEW] == NULL);
 }
 
 /* Whether the time with two writers grew enough to explain a gain in the time down. */

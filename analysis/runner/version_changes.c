@@ -143,6 +143,9 @@ const struct advice_change advice_changes[] = {
      "it also fails if more runs than chance explains miss a fault, fail an expectation, end in an "
      "outage or have a rare harm. Nothing is better if the faults, the workload, the price or the "
      "duration differ"},
+    {"0.6.0", "sweep, compare, report",
+     "the verdict took too few runs for a tie, and the price of a change of leader could hide a "
+     "difference in the time down. --prefer took a missing value for 0"},
     {NULL, NULL, NULL},
 };
 

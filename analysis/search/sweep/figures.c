@@ -8,8 +8,9 @@
 
 static const char *const metrics[FIGURE_TABLES]
     = {"downtime.mean",    "elections_per_hour", "availability", "effective_split_brain_time",
-       "split_brain_time", "lost_time",          "startup_time", "lost_writes"};
-enum { AVAILABILITY = 2, LOST_TIME = 5, STARTUP = 6, LOST_WRITES = 7 }; /* places in this list */
+       "split_brain_time", "lost_time",          "startup_time", "lost_writes",
+       "leader_moves"};
+enum { AVAILABILITY = 2, LOST_TIME = 5, STARTUP = 6, LOST_WRITES, MOVES }; /* places in this list */
 
 /* The functions for the columns: each takes one figure from a table's row. */
 static double estimate_of(const struct table_row *row)
@@ -153,9 +154,12 @@ static const struct table_row *row_of(const struct figures *figures, size_t colu
 
 void figures_print(const struct figures *figures, FILE *out)
 {
-    const struct overview overview
-        = {figures->harms, &figures->tables[LOST_TIME], &figures->tables[AVAILABILITY],
-           &figures->tables[STARTUP], &figures->tables[LOST_WRITES]};
+    const struct overview overview = {figures->harms,
+                                      &figures->tables[LOST_TIME],
+                                      &figures->tables[AVAILABILITY],
+                                      &figures->tables[STARTUP],
+                                      &figures->tables[LOST_WRITES],
+                                      &figures->tables[MOVES]};
     if (figures->verdict.curves.count > 0)
         overview_print_curves(out, figures->arena, &figures->verdict, &figures->curve_table, false);
     else

@@ -7,7 +7,7 @@
 #include "analysis/compare/verdict.h"
 #include "analysis/search/sweep/sweep.h"
 
-#define FIGURE_TABLES 8
+#define FIGURE_TABLES 9
 
 struct figures {
     const struct plan *plan;
