@@ -28,7 +28,7 @@ static struct phrase longest_of(const struct harms *harms)
     const struct harm *outage = &harms->of[HARM_OUTAGE];
     const double remaining = overview_remaining(harms);
     if (flaws_stay_down(harms))
-        return phrase_format("stays down");
+        return phrase_format("stays down, %s", figure_text(UNIT_SECONDS, remaining, true).text);
     if (remaining == 0 && outage->longest == 0)
         return phrase_format("-");
     return figure_text(UNIT_SECONDS, fmax(outage->longest, remaining), remaining > 0);

@@ -155,13 +155,15 @@ static enum shift shift_of(const struct metric_info *metric, double old, double 
 static struct regression_figure figure_of(const struct pairing *p)
 {
     const struct table_row *old = p->rows[SIDE_OLD], *new = p->rows[SIDE_NEW];
-    struct regression_figure f = {.name = p->metric->name,
-                                  .unit = p->metric->unit,
-                                  .means = {mean_of(old), mean_of(new)},
-                                  .open = {open_share(old), open_share(new)},
-                                  .chance = (double) NAN,
-                                  .shift = SHIFT_NOT_COMPARED,
-                                  .worst_run = new->worst.run};
+    struct regression_figure f
+        = {.name = p->metric->name,
+           .unit = p->metric->unit,
+           .means = {mean_of(old), mean_of(new)},
+           .open = {open_share(old), open_share(new)},
+           .is_absent = {old->without == old->runs, new->without == new->runs},
+           .chance = (double) NAN,
+           .shift = SHIFT_NOT_COMPARED,
+           .worst_run = new->worst.run};
     if (old->count == 0 || new->count == 0) {
         f.reason = new->count == 0 ? "no new run has a value" : "no old run has a value";
         return f;

@@ -37,6 +37,7 @@ struct regression_figure {
     enum metric_unit unit;
     double means[SIDE_COUNT]; /* over the runs; NAN: no run has a value */
     double open[SIDE_COUNT];  /* share of the runs whose value is only a lower bound */
+    bool is_absent[SIDE_COUNT]; /* no run had such an outage, and the test took that for 0 */
     bool is_share;            /* of the runs, and no metric */
     double chance;            /* that equal settings differ so much; NAN: not tested */
     enum shift shift;

@@ -145,6 +145,8 @@ static struct answer answer_of(const struct regression *r, struct arena *arena)
 
 static struct phrase mean_of(const struct regression_figure *f, enum regression_side side)
 {
+    if (f->is_absent[side] && !isnan(f->means[side]))
+        return phrase_format("none");
     if (f->unit == UNIT_COUNT && f->means[side] < 0.01) /* one in 1000 runs is not "0.00" */
         return phrase_format("%.2g", f->means[side]);
     return isnan(f->means[side]) ? phrase_format("-")

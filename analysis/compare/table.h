@@ -84,7 +84,7 @@ struct phrase figure_text(enum metric_unit unit, double value, bool at_least);
 /* "170 ms .. 201 ms", "170 ms or more", "up to 201 ms"; or "" if the interval says nothing. */
 struct phrase figure_interval(enum metric_unit unit, double low, double high);
 /* "183 ms (170 ms .. 201 ms)" */
-struct phrase figure_with_interval(enum metric_unit unit, struct quantile figure);
+struct phrase figure_with_interval(enum metric_unit unit, struct quantile q);
 
 /* Declares all figures of the row to be lower bounds. */
 void table_leave_open(struct table_row *row);

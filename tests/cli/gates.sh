@@ -22,7 +22,7 @@ sweep 1 gate missed "${late[@]}"; cases missed 1 1
 ends_with 0 compare missed.db; matches '^The crash at 1 s hit nobody'
 ends_with 0 compare missed.db --json; inside err says 'hit nobody'
 ends_with 1 run gate.yaml "${late[@]}" --junit run.xml; matches 'UNDECIDED'; cases run 1 1
-compare 1 missed good --metric downtime.max; matches 'WORSE +runs_with_missed_fault'; omits '^  better'
+compare 1 missed good --metric downtime.max; matches 'WORSE +runs_with_missed_fault' 'downtime.max .* none '; omits '^  better'
 # Without an expectation, only --strict fails; also after --resume, and if the old runs missed, too.
 sweep 0 gate lax "${late[@]}" --set 'expect=[]'; cases lax 0 1
 sweep 1 gate lax "${late[@]}" --set 'expect=[]' --resume --strict --quiet; says 'hit nobody'; cases lax 1 0
