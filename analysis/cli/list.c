@@ -13,8 +13,9 @@ const struct command list_command = {
     .arguments = "[WHAT]",
     .arguments_max = 1,
     .about = "list the systems, algorithms, faults, metrics and more",
-    .details = "WHAT is systems, algorithms, techniques, faults, distributions, metrics, plots, "
-               "scenarios or topics.",
+    .details
+    = "WHAT is systems, algorithms, techniques, faults, steps, distributions, metrics, plots, "
+      "scenarios or topics.",
     .example = "conclave list algorithms",
     .options = OPTIONS(TAKES(option_json), TAKES_PLUGINS),
     .run = run,

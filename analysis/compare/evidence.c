@@ -138,6 +138,7 @@ struct traits traits_of(const struct scenario *s)
     return (struct traits){.nodes = scenario_first_members(s),
                            .tolerates = tolerated_failures(s),
                            .duration = seconds(scenario_end(s)),
+                           .ends_with_steps = s->ends_with_steps,
                            .patience
                            = a->patience == NULL ? 0 : seconds(a->patience(s->config, s->nodes)),
                            .handover = seconds(times_handover(s)),

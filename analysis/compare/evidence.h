@@ -60,6 +60,7 @@ struct traits {
     /* The workload has no guard only because the scenario names none: the algorithm has one. */
     bool guard_left_out;
     bool voids_promises; /* a fault erases a disk, and the algorithm assumes durable storage */
+    bool ends_with_steps; /* so each run has its own length */
 };
 
 /* Equal numbers mean equal parts of two scenarios; see conditions.h. */

@@ -51,6 +51,9 @@ static const char *find_obstacle(const struct run_groups *groups, const struct c
                "Conclave";
     if (c->limited > 0)
         return "some of its runs ended early, at a limit of events or memory";
+    if (c->preferred == NULL && c->all[0].traits.ends_with_steps)
+        return "its runs end with their last step, so each has another length. `compare --prefer "
+               "failed_steps` ranks the variants by their failures";
     if (c->preferred == NULL && lengths_differ(c))
         return "its variants run for different lengths of time. `compare --prefer METRIC` ranks "
                "them by one metric";

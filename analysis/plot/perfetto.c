@@ -11,12 +11,13 @@
 #include "analysis/plot/timeline.h"
 #include "analysis/runner/summary/fault_words.h"
 #include "analysis/runner/summary/remark.h"
+#include "analysis/runner/summary/steps.h"
 #include "analysis/runner/summary/trace_text.h"
 #include "scenarios/language/read/describe.h"
 #include "scenarios/language/text/wording.h"
 #include "sim/observe/properties.h"
 
-enum { PROCESS_NODES = 1, PROCESS_ELECTIONS, PROCESS_FAULTS };
+enum { PROCESS_NODES = 1, PROCESS_ELECTIONS, PROCESS_FAULTS, PROCESS_STEPS };
 
 struct perfetto {
     FILE *out;
@@ -270,6 +271,24 @@ static bool write_faults(struct perfetto *p)
     return whole;
 }
 
+/* False: out of memory. */
+static bool write_steps(struct perfetto *p)
+{
+    struct arena arena = {0};
+    const struct run_result *r = &p->run->result;
+    if (r->step_count > 0)
+        name_process(p, PROCESS_STEPS, "steps");
+    for (uint32_t i = 0; i < r->step_count && r->steps[i].outcome >= STEP_PASSED; i++) {
+        struct builder name;
+        steps_write_outcome(builder_open(&name, &arena), p->run, i);
+        write_span(p, PROCESS_STEPS, i + UINT64_C(1), r->steps[i].begin, r->steps[i].end,
+                   builder_close(&name), "step");
+    }
+    const bool whole = !arena.failed;
+    arena_free(&arena);
+    return whole;
+}
+
 bool timeline_write_perfetto(FILE *out, const struct timeline *t, const struct run_record *run)
 {
     struct perfetto p = {.out = out, .t = t, .run = run};
@@ -290,7 +309,7 @@ bool timeline_write_perfetto(FILE *out, const struct timeline *t, const struct r
         write_roles(&p, node);
     }
     write_elections(&p);
-    bool whole = write_faults(&p);
+    bool whole = write_faults(&p) && write_steps(&p);
     for (size_t i = 0; i < t->count; i++)
         write_record(&p, &t->records[i]);
     fputs("\n]}\n", out);

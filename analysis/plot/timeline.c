@@ -7,6 +7,7 @@
 #include "analysis/base/array.h"
 #include "analysis/base/message_fields.h"
 #include "analysis/base/phrase.h"
+#include "analysis/runner/summary/steps.h"
 #include "analysis/runner/summary/trace_text.h"
 
 /* ---- Gathering ------------------------------------------------------------------------------- */
@@ -188,10 +189,26 @@ void timeline_around_election(const struct run_result *result, const struct elec
     *to = end + margin < result->ended_at ? end + margin : result->ended_at;
 }
 
+/* Writes a line for each step from *next on that has ended by `until`, and moves *next on. */
+static void mark_steps(FILE *out, const struct timeline *t, const struct run_record *run,
+                       uint32_t *next, sim_ns until)
+{
+    for (; *next < run->result.step_count; ++*next) {
+        const struct step_row *row = &run->result.steps[*next];
+        if (row->outcome < STEP_PASSED || row->end > until)
+            return;
+        if (row->end < t->from)
+            continue;
+        fprintf(out, "%" PRId64 ".%09" PRId64 " ! ", row->end / SECOND, row->end % SECOND);
+        steps_write_outcome(out, run, *next);
+        fputc('\n', out);
+    }
+}
+
 void timeline_write_text(FILE *out, const struct timeline *t, const struct run_record *run)
 {
     const struct violation_row *rows = run->result.violations;
-    uint32_t next = 0, count = run->result.violation_count;
+    uint32_t next = 0, next_step = 0, count = run->result.violation_count;
     while (next < count && rows[next].at < t->from)
         next++;
     for (size_t i = 0; i < t->count; i++) {
@@ -200,9 +217,11 @@ void timeline_write_text(FILE *out, const struct timeline *t, const struct run_r
             continue;
         r.body = timeline_body(t, &t->records[i]);
         trace_text_mark(out, t->scenario, rows, count, &next, r.at - 1);
+        mark_steps(out, t, run, &next_step, r.at - 1);
         trace_text_write(out, t->scenario, &r);
     }
     trace_text_mark(out, t->scenario, rows, count, &next, t->to);
+    mark_steps(out, t, run, &next_step, t->to);
 }
 
 struct sim_range timeline_focus(const struct election_row *row, const struct explanation *e)

@@ -75,7 +75,7 @@ void timeline_write_svg(FILE *out, const struct timeline *t, const struct run_re
 bool timeline_write_perfetto(FILE *out, const struct timeline *t, const struct run_record *run);
 /* Writes a log with vector clocks for ShiViz. False: out of memory. */
 bool timeline_write_shiviz(FILE *out, const struct timeline *t);
-/* Writes one line for each record and each violation of the window. */
+/* Writes one line for each record, violation and step of the window. */
 void timeline_write_text(FILE *out, const struct timeline *t, const struct run_record *run);
 
 #endif

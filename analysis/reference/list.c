@@ -15,6 +15,7 @@
 #include "analysis/runner/load.h"
 #include "analysis/runner/shipped.h"
 #include "scenarios/language/read/catalog.h"
+#include "scenarios/language/read/reader.h"
 #include "sim/metrics.h"
 
 /* Where an entry is printed: as an aligned line, or as an object in a JSON array. */
@@ -149,6 +150,12 @@ static void list_faults(struct listing *l)
         entry(l, (*f)->name, "", (*f)->about);
 }
 
+static void list_steps(struct listing *l)
+{
+    for (const struct key *k = step_keys.keys; k < step_keys.keys + step_keys.count; k++)
+        entry(l, k->field.name, "", k->field.about);
+}
+
 static void list_distributions(struct listing *l)
 {
     for (unsigned i = 0; i < DISTRIBUTION_KIND_COUNT; i++)
@@ -259,6 +266,7 @@ static const struct category {
     {"algorithms", "Algorithms (`algorithm:`)", list_algorithms},
     {"techniques", "Techniques, and which algorithm has them", list_techniques},
     {"faults", "Faults (entries of `faults:`)", list_faults},
+    {"steps", "Steps (keys in `steps:`, which also takes all faults)", list_steps},
     {"distributions", "Distributions of latency and disk time", list_distributions},
     {"metrics", "Metrics, for `expect:` and --for", list_metrics},
     {"plots", "Plots, for `conclave plot DB --kind`", list_plots},

@@ -38,7 +38,11 @@ is 'steps[8].outcome' 'not reached'
 holds "json_array_length(j, '\$.failed_step.nodes') = 3"
 
 ends_with 1 sweep story.yaml --seeds 1..5 --vary raft.pre_vote=false,true --db sweep.db --junit sweep.xml
+says 'A step failed in 5 of 10 runs'
+omits 'Choose' 'FAIL +step 9'
 inside sweep.xml says 'tests="20"' 'failures="1"'
+ends_with 0 compare sweep.db
+omits 'Choose'
 ends_with 0 hunt story.yaml --seeds 1..5 --for 'failed_steps > 0'
 ends_with 1 hunt story.yaml --seeds 1..5 --for 'failed_steps > 0' --set raft.pre_vote=true
 
@@ -59,6 +63,10 @@ ends_with 0 run small.yaml --set raft.pre_vote=true
 
 ends_with 0 timeline story.yaml -o story.svg
 inside story.svg says 'FAILED 8. check: first.role == leader' '5. isolate: follower'
+ends_with 0 timeline story.yaml --format text
+says '! step 8 FAILED'
+ends_with 0 timeline story.yaml --format perfetto
+says 'step 8 FAILED'
 
 for command in tune survive review; do
     refuses 'steps' "$command" story.yaml

@@ -33,6 +33,7 @@ struct happening {
     enum happening_kind kind;
     uint32_t index;
     sim_ns since; /* of LEADERSHIP_ENDED: when the node began to lead, perhaps in an earlier term */
+    uint32_t turn; /* within its instant; see order_by_steps() */
 };
 
 static int by_time(const void *a, const void *b)
@@ -40,6 +41,8 @@ static int by_time(const void *a, const void *b)
     const struct happening *x = a, *y = b;
     if (x->at != y->at)
         return x->at < y->at ? -1 : 1;
+    if (x->turn != y->turn)
+        return x->turn < y->turn ? -1 : 1;
     if (x->kind != y->kind)
         return x->kind < y->kind ? -1 : 1;
     return (x->index > y->index) - (x->index < y->index);
@@ -148,13 +151,13 @@ static uint32_t gather_leaderships(const struct run_result *r, struct happening 
         if (before != NULL && before->at == l->begin
             && r->leaderships[before->index].end_reason == LEADERSHIP_HIGHER_TERM) {
             since = before->since;
-            *before = (struct happening){l->begin, LEADERSHIP_WENT_ON, i, 0};
+            *before = (struct happening){l->begin, LEADERSHIP_WENT_ON, i, 0, 0};
         } else {
-            all[count++] = (struct happening){l->begin, LEADERSHIP_BEGAN, i, 0};
+            all[count++] = (struct happening){l->begin, LEADERSHIP_BEGAN, i, 0, 0};
         }
         if (l->end_reason != LEADERSHIP_RUN_ENDED) {
             last_end[l->node] = &all[count];
-            all[count++] = (struct happening){l->end, LEADERSHIP_ENDED, i, since};
+            all[count++] = (struct happening){l->end, LEADERSHIP_ENDED, i, since, 0};
         }
     }
     return count;
@@ -171,7 +174,7 @@ static uint32_t gather_groups(const struct run_result *r, struct happening *all)
     if (r->group_leader_count - first > GROUP_LINES_MAX)
         return 0;
     for (uint32_t i = first; i < r->group_leader_count; i++)
-        all[count++] = (struct happening){r->group_leaders[i].begin, GROUP_LED, i, 0};
+        all[count++] = (struct happening){r->group_leaders[i].begin, GROUP_LED, i, 0, 0};
     return count;
 }
 
@@ -182,16 +185,40 @@ static uint32_t gather(const struct run_record *record, const struct endings *en
     const struct run_result *r = &record->result;
     uint32_t count = gather_groups(r, all);
     for (uint32_t i = 0; i < r->fault_count; i++)
-        all[count++] = (struct happening){r->faults[i].begin, FAULT_BEGAN, i, 0};
+        all[count++] = (struct happening){r->faults[i].begin, FAULT_BEGAN, i, 0, 0};
     for (uint32_t i = 0; endings != NULL && i < endings->count && i < ENDINGS_MAX; i++)
-        all[count++] = (struct happening){endings->items[i].at, PROCESS_ENDED, i, 0};
+        all[count++] = (struct happening){endings->items[i].at, PROCESS_ENDED, i, 0, 0};
     for (uint32_t i = 0; i < r->member_event_count; i++) {
         const struct member_row *e = &r->member_events[i];
         if (is_news(r, i))
             all[count++] = (struct happening){
-                e->at, e->event <= MEMBER_EVENT_LOST ? REQUEST_ANSWERED : MEMBER_CHANGED, i, 0};
+                e->at, e->event <= MEMBER_EVENT_LOST ? REQUEST_ANSWERED : MEMBER_CHANGED, i, 0, 0};
     }
     return count;
+}
+
+static bool ends_wait(const struct run_record *record, sim_ns at)
+{
+    for (uint32_t i = 0; i < record->result.step_count; i++)
+        if (record->scenario->steps[i].kind == STEP_WAIT && record->result.steps[i].end == at)
+            return true;
+    return false;
+}
+
+/* A wait for a leader, and the fault that follows it, share the instant of the election. First comes
+ * the leader, then the steps in their order, and then what they have caused. */
+static void order_by_steps(const struct run_record *record, struct happening *all, uint32_t count)
+{
+    const struct scenario *s = record->scenario;
+    for (struct happening *h = all; s->step_count > 0 && h < all + count; h++) {
+        const uint32_t spec = h->kind == FAULT_BEGAN ? record->result.faults[h->index].spec : 0;
+        if (h->kind == STEP_ENDED)
+            h->turn = h->index + 1;
+        else if (h->kind == FAULT_BEGAN)
+            h->turn = spec < s->fault_count ? s->faults[spec].step : 0;
+        else
+            h->turn = h->kind == LEADERSHIP_BEGAN && ends_wait(record, h->at) ? 0 : UINT32_MAX;
+    }
 }
 
 /* All events, sorted. Without memory there are none. */
@@ -209,7 +236,9 @@ static struct happening *list(struct arena *arena, const struct run_record *reco
     *count = gather(record, endings, all);
     *count += gather_leaderships(r, last_end, all + *count);
     for (uint32_t i = 0; with_steps && i < r->step_count && r->steps[i].outcome >= STEP_PASSED; i++)
-        all[(*count)++] = (struct happening){r->steps[i].end, STEP_ENDED, i, 0};
+        if (r->steps[i].fault == 0 || r->steps[i].outcome != STEP_PASSED) /* a fault has its line */
+            all[(*count)++] = (struct happening){r->steps[i].end, STEP_ENDED, i, 0, 0};
+    order_by_steps(record, all, *count);
     qsort(all, *count, sizeof *all, by_time);
     return all;
 }

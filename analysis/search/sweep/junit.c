@@ -35,6 +35,8 @@ static const char *failure_of(const struct sweep *s, unsigned variant, uint32_t 
 {
     if (!sweep_fails(s, variant, i))
         return NULL;
+    if (s->plan->scenarios[variant]->expectations[i].step != 0)
+        return "the step failed";
     return s->plan->scenarios[variant]->expectations[i].sometimes
                ? "no run showed it"
                : "the expectation failed or is undecided";

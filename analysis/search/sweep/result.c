@@ -137,6 +137,33 @@ static void print_untested(struct sweep *s)
         text_print(words, 8, 92);
 }
 
+/* Runs that end with their steps have different lengths, so their figures rank nothing. */
+static bool tells_story(const struct sweep *s)
+{
+    for (unsigned v = 0; v < s->plan->variant_count; v++)
+        if (!s->plan->scenarios[v]->ends_with_steps)
+            return false;
+    return true;
+}
+
+static void print_story_opening(const struct sweep *s)
+{
+    uint64_t runs = 0, failed = 0, passed = 0;
+    for (unsigned v = 0; v < s->plan->variant_count; v++) {
+        const struct scenario *sc = s->plan->scenarios[v];
+        runs += s->promises[v].shown + s->promises[v].failures;
+        passed += sweep_tally_of(s, v, sc->expectation_count - 1)->shown;
+        for (uint32_t i = scenario_expect_count(sc); i < sc->expectation_count; i++)
+            failed += sweep_tally_of(s, v, i)->failures;
+    }
+    text_printf("%s in %" PRIu64 " of %s", failed > 0 ? "A step failed" : "All steps passed",
+                failed > 0 ? failed : passed, phrase_counted(runs, "run").text);
+    if (s->broken_runs > 0)
+        text_printf("%s the algorithm broke a promise in %" PRIu64, failed > 0 ? ", and" : ", but",
+                    s->broken_runs);
+    text_line(".\n");
+}
+
 static void print_next_step(const struct sweep *s)
 {
     if (s->plan->shard_count > 1) {
@@ -153,17 +180,19 @@ static void print_next_step(const struct sweep *s)
  * printed nevertheless. The results of --causes and --until are printed even with --quiet. */
 static bool print_text(struct sweep *s)
 {
-    bool quiet = s->quiet;
+    const bool quiet = s->quiet, is_story = tells_story(s), has_figures = !quiet && !is_story;
     struct figures figures = {0};
-    bool good = quiet || figures_read(s, &figures, &s->failure);
-    if (!quiet && good) {
+    bool good = !has_figures || figures_read(s, &figures, &s->failure);
+    if (is_story && !quiet)
+        print_story_opening(s);
+    if (has_figures && good) {
         text_print(figures.verdict.opening, 0, 100);
         if (s->width > 0 || s->broken_runs > 0 || (s->request->strict && sweep_is_untested(s)))
             text_line("");
     }
     print_expectations(s, quiet);
     print_untested(s);
-    if (!quiet && good)
+    if (has_figures && good)
         figures_print(&figures, text_out());
     figures_free(&figures);
     if (s->causes != NULL)
@@ -171,7 +200,7 @@ static bool print_text(struct sweep *s)
                           text_out());
     if (s->until != NULL)
         until_tell(s->until, s->plan->names, text_out());
-    if (!quiet)
+    if (has_figures || (!quiet && s->plan->shard_count > 1))
         print_next_step(s);
     return good && arena_check(&s->arena, &s->failure);
 }
