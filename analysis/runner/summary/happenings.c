@@ -205,8 +205,8 @@ static bool ends_wait(const struct run_record *record, sim_ns at)
     return false;
 }
 
-/* A wait for a leader, and the fault that follows it, share the instant of the election. First comes
- * the leader, then the steps in their order, and then what they have caused. */
+/* A wait for a leader, and the fault that follows it, share the instant of the election. The
+ * leader comes first, then the steps in their order, and then what they have caused. */
 static void order_by_steps(const struct run_record *record, struct happening *all, uint32_t count)
 {
     const struct scenario *s = record->scenario;
