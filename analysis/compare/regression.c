@@ -282,6 +282,20 @@ static const char *doubt_of_loss(const struct regression_variant *v,
     return has_recovered ? "the old figure is only a lower bound" : NULL;
 }
 
+/* Whether a rise that may be chance is too small to leave the answer open. Needless elections are
+ * often so rare that chance doubles them, so they are measured against all elections. */
+static bool is_slight(const struct regression *r, const struct regression_variant *v,
+                      const struct regression_figure *f)
+{
+    if (f->is_share)
+        return !regression_share_grew(f);
+    if (r->request.metric_count > 0 || strcmp(f->name, "needless_elections") != 0)
+        return false;
+    const struct contender *old = &r->contenders[SIDE_OLD].all[v->runs[SIDE_OLD].group];
+    return f->means[SIDE_NEW] - f->means[SIDE_OLD]
+           <= r->request.tolerance * contender_mean(old, SCORE_CHANGES);
+}
+
 static void conclude(const struct regression *r, const struct regression_variant *v,
                      struct regression_figure *f)
 {
@@ -289,8 +303,7 @@ static void conclude(const struct regression *r, const struct regression_variant
         return;
     sim_assert(r->tests > 0);
     const bool may_be_chance = f->chance > CHANCE_ALLOWED / r->tests;
-    const bool is_small = f->is_share && !regression_share_grew(f);
-    if (may_be_chance && (f->shift == SHIFT_BETTER || is_small)) {
+    if (may_be_chance && (f->shift == SHIFT_BETTER || is_slight(r, v, f))) {
         f->shift = SHIFT_SAME;
         return;
     }

@@ -62,6 +62,12 @@ cp good.db rare.db
 sqlite3 rare.db "INSERT INTO harm (run_id, kind, count, time_ns) SELECT id, 'two_writers', 1, 1000 * id * id * id FROM run WHERE id <= 10"
 compare 1 rare good --metric elections --tolerance 1000%; matches 'WORSE +runs_with_two_writers'
 
+# One needless election in 20 runs is noise, unless the user asks for that figure.
+cp good.db noise.db
+sqlite3 noise.db "UPDATE metric SET value = 1 WHERE run_id = 1 AND name = 'needless_elections'"
+compare 0 noise good --strict
+compare 1 noise good --strict --metric needless_elections
+
 # An open outage is a bound, and never the better tail.
 sweep 0 gate down --set 'expect=[]' --set 'faults=[{at: 1s, for: 1s, crash: leader}, {at: 3s, crash: all}]'
 ends_with 0 compare down.db --metric downtime.p99 --metric failover_time.max --metric stale_writes
