@@ -174,11 +174,12 @@ static void lose(struct kraft *k, struct node *self)
 /* False: the circuit breaker is open. Then the election timer is set for the end of its cool-down,
  * plus a random time. Until then, a follower no longer refuses pre-votes because of its silent
  * leader, and a candidate sends no further requests, but still counts the votes that arrive. The
- * breaker does not hold back a transfer of leadership. */
+ * breaker does not hold back a transfer of leadership. With `campaigns: manual`, the breaker is
+ * always open. */
 static bool breaker_allows(struct kraft *k, struct node *self)
 {
     sim_ns wait = k->requested ? 0 : patience_held_back(&k->patience, self);
-    if (wait == 0)
+    if (wait == 0 && (k->requested || node_may_campaign(self)))
         return true;
     k->fetched = false;
     if (k->state == KRAFT_CANDIDATE) {
@@ -231,6 +232,16 @@ void kraft_election_timeout(struct kraft *k, struct node *self)
         break;
     }
     sim_unreachable();
+}
+
+void kraft_on_campaign(void *state, struct node *self)
+{
+    struct kraft *k = state;
+    if (k->stopping)
+        return;
+    if (k->state == KRAFT_RESIGNED && k->config->pre_vote)
+        resigned_timeout(k, self);
+    kraft_start_election(k, self);
 }
 
 /* ---- Voters ---------------------------------------------------------------------------------- */

@@ -269,7 +269,7 @@ static void on_start(void *state, struct node *self, const void *config, const v
     } else {
         node_follow(self, k->durable.epoch, NODE_NONE);
         kraft_set_election_timer(k, self, kraft_election_wait(k, self));
-        if (k->count == 1)
+        if (k->count == 1 && node_may_campaign(self))
             kraft_start_election(k, self); /* the only voter has nobody to wait for */
         else
             kraft_fetch(k, self);
@@ -529,5 +529,6 @@ const struct algorithm kraft_algorithm = {
     .view = view,
     .natural_guard = guard_by_quorum,
     .timing = timing,
-    .obeys = OBEYS_TRANSFER,
+    .obeys = OBEYS_TRANSFER | OBEYS_CAMPAIGN | OBEYS_MANUAL_CAMPAIGNS,
+    .on_campaign = kraft_on_campaign,
 };

@@ -188,6 +188,7 @@ void kraft_send_end_epoch(struct kraft *k, struct node *self);
 sim_ns kraft_election_wait(const struct kraft *k, struct node *self);
 /* Begins an election, with a pre-vote if the option is on. */
 void kraft_start_election(struct kraft *k, struct node *self);
+void kraft_on_campaign(void *state, struct node *self);
 /* Continues the candidacy that a crash interrupted. */
 void kraft_resume_candidacy(struct kraft *k, struct node *self);
 void kraft_election_timeout(struct kraft *k, struct node *self);

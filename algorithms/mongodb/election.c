@@ -202,13 +202,29 @@ void mongodb_campaign(struct mongodb *m, struct node *self, enum mongodb_reason 
     if (m->role != ROLE_FOLLOWER || m->stopping || !mongodb_electable(m, self)
         || !fresh_enough(m, reason))
         return;
-    if (reason != MONGODB_STEP_UP_REQUEST && !breaker_allows(m, self))
+    if (reason != MONGODB_STEP_UP_REQUEST && (!node_may_campaign(self) || !breaker_allows(m, self)))
         return;
     m->reason = (uint8_t) reason;
     if (reason == MONGODB_STEP_UP_REQUEST || !m->config->dry_run)
         begin_election(m, self);
     else
         begin_dry_run(m, self);
+}
+
+/* Unlike a timeout, the command does not wait until heartbeats show a majority. */
+void mongodb_on_campaign(void *state, struct node *self)
+{
+    struct mongodb *m = state;
+    if (m->stopping || !mongodb_may_lead(m, self, m->self))
+        return;
+    if (m->role != ROLE_FOLLOWER)
+        mongodb_lose(m, self);
+    mongodb_cancel_takeover(m, self);
+    m->reason = MONGODB_ELECTION_TIMEOUT;
+    if (m->config->dry_run)
+        begin_dry_run(m, self);
+    else
+        begin_election(m, self);
 }
 
 void mongodb_lose(struct mongodb *m, struct node *self)

@@ -522,5 +522,6 @@ const struct algorithm mongodb_algorithm = {
     .refuses_clients = true,
     .instead_of_priority_0 = "here, all priorities are one lower than in rs.conf, so write -1 for "
                              "a member that must never lead",
-    .obeys = OBEYS_TRANSFER,
+    .obeys = OBEYS_TRANSFER | OBEYS_CAMPAIGN | OBEYS_MANUAL_CAMPAIGNS,
+    .on_campaign = mongodb_on_campaign,
 };

@@ -268,5 +268,7 @@ void mongodb_on_update_position(struct mongodb *m, struct node *self, node_id fr
 void mongodb_on_operation(void *state, struct node *self, uint64_t operation);
 /* How many members must hold an operation before it is committed. */
 uint32_t mongodb_write_majority(const struct mongodb *m);
+/* election.c: the fault `campaign`. A member that can never be primary does nothing. */
+void mongodb_on_campaign(void *state, struct node *self);
 
 #endif

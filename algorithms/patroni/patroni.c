@@ -406,5 +406,5 @@ const struct algorithm patroni_algorithm = {
     .serves_without_store = true,
     .timing = timing,
     .obeys = OBEYS_TRANSFER,
-    .view_lacks = VIEW_VOTE,
+    .view_lacks = VIEW_VOTE | VIEW_COMMIT,
 };

@@ -364,5 +364,5 @@ const struct algorithm redis_sentinel_algorithm = {
     .tells_of_changes = true,
     .timing = timing,
     .obeys = OBEYS_TRANSFER,
-    .view_lacks = VIEW_VOTE,
+    .view_lacks = VIEW_VOTE | VIEW_COMMIT,
 };

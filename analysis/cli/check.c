@@ -1,6 +1,8 @@
 /* conclave check: checks a scenario and all its variants without running them. */
 #include "analysis/runner/check.h"
 #include "analysis/cli/requests.h"
+#include "analysis/runner/suite.h"
+#include "analysis/runner/suite_files.h"
 
 static const struct cli_option option_strict_warnings
     = {"--strict", VALUE_FLAG, FILE_NONE, NULL, "exit with status 1 if there are warnings, for CI"};
@@ -13,15 +15,19 @@ static enum exit_status run(struct cli *cli)
         .quiet = cli_given(cli, &option_quiet),
         .strict = cli_given(cli, &option_strict_warnings),
     };
+    const struct text_list arguments = {cli->arguments, cli->argument_count};
+    if (suite_is_meant(arguments) || cli_given(cli, &option_junit))
+        return suite_check(&request, arguments, cli_text(cli, &option_junit));
     return check_variants(&request);
 }
 
 const struct command check_command = {
     .name = "check",
-    .arguments = "SCENARIO",
+    .arguments = "SCENARIO...",
     .arguments_min = 1,
-    .arguments_max = 1,
+    .arguments_max = ARGUMENTS_MAX,
     .first_argument = FILE_SCENARIO,
+    .other_arguments = FILE_SCENARIO,
     .about = "check a scenario without running it",
     .details
     = "Checks SCENARIO with every variant. A mistake is reported with its line and column.\n"
@@ -36,9 +42,12 @@ const struct command check_command = {
       "Without a workload, short runs also show whether any write waits for a `disk_stall`. Only "
       "`check` prints this warning, and it does not fail --strict.\n"
       "With --json, each mistake has a file, a line and a column (from 1; 0: no place), a message\n"
-      "and the nearest valid name.",
+      "and the nearest valid name.\n"
+      "Several scenarios, a folder, or --junit make a suite, as for `run`.",
     .example = "conclave check my-cluster.yaml",
-    .options = OPTIONS(TAKES(option_set), TAKES(option_json), TAKES(option_quiet),
-                       TAKES(option_strict_warnings), TAKES_PLUGINS),
+    .options = OPTIONS(
+        TAKES(option_set), TAKES(option_json), TAKES(option_quiet), TAKES(option_strict_warnings),
+        TAKES_AS(option_junit, "FILE", "write one test for each scenario as JUnit XML"),
+        TAKES_PLUGINS),
     .run = run,
 };

@@ -4,6 +4,9 @@
 #include "analysis/base/text.h"
 #include "analysis/cli/requests.h"
 #include "analysis/runner/run.h"
+#include "analysis/runner/suite.h"
+#include "analysis/runner/suite_files.h"
+#include "scenarios/language/text/limits.h"
 
 /* With colours, text_out() lets their codes pass. So no word of the user may contain one. */
 static bool use_colours(const struct cli *cli)
@@ -18,12 +21,32 @@ static bool use_colours(const struct cli *cli)
     return plain && text_begin_colours();
 }
 
+static enum exit_status run_suite(const struct cli *cli, struct run_request request,
+                                  struct text_list arguments)
+{
+    const struct option_value *seeds = cli_get(cli, &option_seeds);
+    if (request.trace != NULL || request.all)
+        return cli_fail(EXIT_USAGE, "%s needs a single run: one scenario, and no --seeds",
+                        request.all ? "--all" : "--trace");
+    if (seeds->given && request.load.seed != NULL)
+        return cli_fail(EXIT_USAGE, "use either --seed or --seeds, not both");
+    if (seeds->last - seeds->number >= limit_infos[LIMIT_RUNS].most) {
+        char text[LIMIT_TEXT_MAX];
+        return cli_fail(EXIT_USAGE, "--seeds: %s", limit_write(text, LIMIT_RUNS));
+    }
+    if (seeds->given)
+        request.load.seed = &seeds->number;
+    return suite_run(&request, arguments, seeds->last - seeds->number + 1);
+}
+
 static enum exit_status run(struct cli *cli)
 {
+    const struct text_list arguments = {cli->arguments, cli->argument_count};
+    const bool is_suite = suite_is_meant(arguments) || cli_given(cli, &option_seeds);
     const struct run_request request = {
         .events_max = cli_number_or(cli, &option_max_events, EVENTS_MAX_DEFAULT),
         .memory_max = cli_number_or(cli, &option_max_memory, MEMORY_MAX_DEFAULT),
-        .colour = use_colours(cli),
+        .colour = !is_suite && use_colours(cli),
         .load = cli_load_request(cli),
         .db = cli_text(cli, &option_db),
         .junit = cli_text(cli, &option_junit),
@@ -33,27 +56,33 @@ static enum exit_status run(struct cli *cli)
         .strict = cli_given(cli, &option_strict),
         .quiet = cli_given(cli, &option_quiet),
     };
-    return run_scenario(&request);
+    return is_suite ? run_suite(cli, request, arguments) : run_scenario(&request);
 }
 
 const struct command run_command = {
     .name = "run",
-    .arguments = "SCENARIO",
+    .arguments = "SCENARIO...",
     .arguments_min = 1,
-    .arguments_max = 1,
+    .arguments_max = ARGUMENTS_MAX,
     .first_argument = FILE_SCENARIO,
-    .about = "simulate one run, and print a summary",
-    .details = "SCENARIO is a file, - for standard input, or the name of a shipped scenario.\n"
-               "The summary has the main metrics, and those that the expectations name. --all adds "
-               "the other metrics and a table of the elections.\n"
-               "--strict also fails a run in which a fault hit nobody, that never had a leader, or "
-               "that ended during an outage.\n"
-               "--db adds the run to a database. The database may already hold other runs.",
+    .other_arguments = FILE_SCENARIO,
+    .about = "simulate one run or a suite, and print a summary",
+    .details
+    = "SCENARIO is a file, - for standard input, or the name of a shipped scenario.\n"
+      "The summary has the main metrics, and those that the expectations name. --all adds "
+      "the other metrics and a table of the elections.\n"
+      "--strict also fails a run in which a fault hit nobody, that never had a leader, or "
+      "that ended during an outage.\n"
+      "--db adds the run to a database. The database may already hold other runs.\n"
+      "Several scenarios, a folder such as `stories`, or --seeds make a suite, with one line "
+      "for each scenario. A suite skips a scenario that the algorithm cannot obey; --strict "
+      "fails then.",
     .example = "conclave run quickstart --seed 7 --set raft.pre_vote=true --db results.db",
     .options
-    = OPTIONS(TAKES(option_seed), TAKES(option_set), TAKES(option_variant), TAKES(option_db),
-              TAKES(option_max_events), TAKES(option_max_memory), TAKES(option_json),
-              TAKES(option_quiet), TAKES(option_all), TAKES(option_junit), TAKES(option_strict),
-              TAKES(option_trace), TAKES_PLUGINS),
+    = OPTIONS(TAKES(option_seed),
+              TAKES_AS(option_seeds, "A..B", "run each scenario with each of these seeds"),
+              TAKES(option_set), TAKES(option_variant), TAKES(option_db), TAKES(option_max_events),
+              TAKES(option_max_memory), TAKES(option_json), TAKES(option_quiet), TAKES(option_all),
+              TAKES(option_junit), TAKES(option_strict), TAKES(option_trace), TAKES_PLUGINS),
     .run = run,
 };

@@ -200,6 +200,7 @@ static const struct {
     void (*offer)(const struct words *w);
 } sources[] = {
     {"SCENARIO", offer_scenarios},
+    {"SCENARIO...", offer_scenarios},
     {"SCENARIO|DB", offer_scenarios},
     {"DB", offer_files},
     {"DB...", offer_files},

@@ -331,6 +331,8 @@ static enum root_cause cause_of_command(const struct past *p, struct explanation
 {
     e->asked = asked;
     e->fault = fault_behind(p->history, asked);
+    if (asked->detail == ADMIN_CAMPAIGN)
+        return ROOT_CAMPAIGN;
     return asked->detail == ADMIN_TRANSFER ? ROOT_TRANSFER : ROOT_STOP;
 }
 

@@ -25,7 +25,8 @@
     X(DISK, "disk", "the leader, or a node that it needs, waited for a stalled disk")              \
     X(UNHEALTHY, "unhealthy", "a health check failed")                                             \
     X(FAULT, "fault", "a fault disturbed the cluster")                                             \
-    X(MEMBERS, "members", "the members changed")
+    X(MEMBERS, "members", "the members changed")                                                   \
+    X(CAMPAIGN, "campaign", "the scenario told a node to campaign")
 
 #define ROOT_CAUSE_ENUM(name, text, about) ROOT_##name,
 enum root_cause { ROOT_CAUSES(ROOT_CAUSE_ENUM) ROOT_CAUSE_COUNT };

@@ -297,6 +297,7 @@ static const struct clause {
     [ROOT_MEMBERS] = {.before_node = "the membership of ",
                       .after_node = " changed",
                       .anywhere = "the members changed"},
+    [ROOT_CAMPAIGN] = {.anywhere = "the scenario told nodes to campaign"},
     [ROOT_FAULT] = {.before_node = "a fault disturbed ",
                     .after_node = "",
                     .anywhere = "faults disturbed the cluster"},

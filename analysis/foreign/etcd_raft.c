@@ -113,6 +113,20 @@ static const struct message_kind messages[ETCD_RAFT_MESSAGE_COUNT] = {
     [MESSAGE_FAILED] = MESSAGE("Failed", struct etcd_raft_failed, failed_fields, false),
 };
 
+static const struct message_alias aliases[] = {
+    {"AppendEntries", "MsgApp"},
+    {"AppendEntries", "MsgHeartbeat"},
+    {"AppendEntriesResponse", "MsgAppResp"},
+    {"AppendEntriesResponse", "MsgHeartbeatResp"},
+    {"RequestVote", "MsgVote"},
+    {"RequestVoteResponse", "MsgVoteResp"},
+    {"PreVote", "MsgPreVote"},
+    {"PreVoteResponse", "MsgPreVoteResp"},
+    {"InstallSnapshot", "MsgSnap"},
+    {"TimeoutNow", "MsgTimeoutNow"},
+    {NULL, NULL},
+};
+
 static const char *const timers[] = {"tick"};
 
 static size_t state_size(const void *config, unsigned nodes)
@@ -216,12 +230,19 @@ static void ask(struct etcd_raft *e, struct node *self, enum etcd_request reques
     leave(e, self);
 }
 
+static void tick(struct etcd_raft *e, struct node *self)
+{
+    const bool waits = !node_may_campaign(self) && e->server->state != ETCD_LEADER;
+    ask(e, self, waits ? ETCD_TICK_QUIESCED : ETCD_TICK, 0);
+}
+
 /* All servers begin with a snapshot that names the members, as the library recommends. A server
  * that lost its disk has no such snapshot. So it does not become a candidate until a leader has
  * sent one. */
 static void bootstrap(struct etcd_raft_server *s, struct node *self)
 {
-    s->disk.log.term = BOOTSTRAP;
+    const uint64_t term = node_initial_state(self).term;
+    s->disk.log.term = term > BOOTSTRAP ? term : BOOTSTRAP;
     s->disk.commit = BOOTSTRAP;
     disk_log_snapshot(&s->disk.log, (struct disk_position){BOOTSTRAP, BOOTSTRAP}, 0);
     node_persist(self, &s->disk);
@@ -285,7 +306,7 @@ static void on_message(void *state, struct node *self, const struct message *m)
         ask(e, self, ETCD_WRITTEN, 0);
         if (s->tick_waits) {
             s->tick_waits = false;
-            ask(e, self, ETCD_TICK, 0);
+            tick(e, self);
         }
         return;
     case MESSAGE_SNAP_RECEIVED:
@@ -313,7 +334,7 @@ static void on_timer(void *state, struct node *self, unsigned timer)
     if (s->writing)
         s->tick_waits = true;
     else
-        ask(e, self, ETCD_TICK, 0);
+        tick(e, self);
 }
 
 /* Works like etcd's MoveLeader and Stop(), which concern only the leader. Version 3.4 has no
@@ -324,8 +345,10 @@ static void on_admin(void *state, struct node *self, enum admin_command command,
     struct etcd_raft *e = state;
     struct etcd_raft_server *s = e->server;
     bool leads = s->state == ETCD_LEADER && node_count(self) > 1;
-    if (command == ADMIN_TRANSFER && leads)
+    if (command == ADMIN_TRANSFER && leads) {
+        e->commands++;
         ask(e, self, ETCD_TRANSFER, target == NODE_NONE ? 0 : target + 1);
+    }
     if (command != ADMIN_STOP)
         return;
     s->stopping = true;
@@ -334,6 +357,13 @@ static void on_admin(void *state, struct node *self, enum admin_command command,
         ask(e, self, ETCD_TRANSFER, 0);
     else
         announce_exit(&e->told, self);
+}
+
+static void on_campaign(void *state, struct node *self)
+{
+    struct etcd_raft *e = state;
+    e->commands++;
+    ask(e, self, ETCD_CAMPAIGN, 0);
 }
 
 static void on_operation(void *state, struct node *self, uint64_t number)
@@ -449,5 +479,7 @@ const struct algorithm etcd_raft_algorithm = {
     .view = view,
     .natural_guard = guard_by_quorum,
     .members = &members,
-    .obeys = OBEYS_TRANSFER,
+    .obeys = OBEYS_TRANSFER | OBEYS_CAMPAIGN | OBEYS_MANUAL_CAMPAIGNS | OBEYS_INITIAL_TERM,
+    .on_campaign = on_campaign,
+    .aliases = aliases,
 };

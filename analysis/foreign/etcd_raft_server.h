@@ -97,6 +97,7 @@ struct etcd_raft {
     struct etcd_raft_server *server;
     struct announcer told;
     bool members_change;
+    uint32_t commands; /* so far; the change tells the world that the library has got one */
 };
 
 /* etcd_raft_load.c: loads the library. Returns NULL, or the reason why that is impossible. */

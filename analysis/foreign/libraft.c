@@ -103,12 +103,20 @@ static const struct message_kind messages[LIBRAFT_MESSAGE_COUNT] = {
     [MESSAGE_FAILED] = MESSAGE("Failed", struct libraft_failed, failed_fields, false),
 };
 
+static const struct message_alias aliases[] = {
+    {"AppendEntriesResponse", "AppendEntriesResult"},
+    {"RequestVoteResponse", "RequestVoteResult"},
+    {"PreVoteResponse", "PreVoteResult"},
+    {NULL, NULL},
+};
+
 static const char *const timers[] = {"tick"};
 
 /* The small state that the engine keeps outside the workspace, because it reads it often. */
 struct libraft {
     struct libraft_server *server;
     struct announcer told;
+    uint32_t commands; /* so far; the change tells the world that the library has got one */
 };
 
 static size_t state_size(const void *config, unsigned nodes)
@@ -428,8 +436,10 @@ static void on_admin(void *state, struct node *self, enum admin_command command,
     struct libraft *l = state;
     struct libraft_server *s = l->server;
     libraft_enter(s, self);
-    if (command == ADMIN_TRANSFER)
+    if (command == ADMIN_TRANSFER) {
+        l->commands++;
         transfer(s, target);
+    }
     if (command == ADMIN_STOP) {
         s->stopping = true;
         if (s->config->stop_transfers)
@@ -540,4 +550,5 @@ const struct algorithm libraft_algorithm = {
     .natural_guard = guard_by_quorum,
     .timing = timing,
     .obeys = OBEYS_TRANSFER,
+    .aliases = aliases,
 };

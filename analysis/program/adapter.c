@@ -26,6 +26,8 @@ struct member {
     sim_ns spun_at; /* the last instant at which the node caused an event for itself */
     uint32_t spins; /* the number of such events at that instant */
     int64_t stores; /* answers with `store` so far */
+    uint32_t commands; /* so far; the change of the state tells the world that one has arrived */
+    bool was_prompted; /* a command or a message has reached this life */
 };
 
 /* Without a store, the state of a node ends after `member`. */
@@ -113,6 +115,14 @@ static bool show_role(struct hosting *h, struct member *m, struct node *self, st
            || role_show(h, &m->announcer, self, view);
 }
 
+/* Otherwise a story would fail for a rule that the program keeps. */
+static bool waits_for_command(struct hosting *h, const struct member *m, const struct node *self)
+{
+    return m->was_prompted || m->announcer.view.role == ROLE_FOLLOWER || node_may_campaign(self)
+           || failure_set_user(&h->failure, "campaigned unasked, although `campaigns` of `start` "
+                                            "was \"manual\"");
+}
+
 static bool obey(struct hosting *h, struct member *m, struct node *self, const struct bytes *answer)
 {
     enum { WAKE, SEND, VIEW, STORE, REQUESTS, EXIT, ERROR, COUNT };
@@ -132,7 +142,7 @@ static bool obey(struct hosting *h, struct member *m, struct node *self, const s
         v[STORE] = (struct json_span){0};
     else if (!persist(h, m, self, &v[STORE]))
         return false;
-    if (!show_role(h, m, self, v[VIEW]))
+    if (!show_role(h, m, self, v[VIEW]) || !waits_for_command(h, m, self))
         return false;
     for (struct json_span item = {0}; json_span_next(v[SEND], NULL, &item);)
         if (!send_message(h, self, item, v[STORE]))
@@ -194,6 +204,17 @@ static void add_names(struct hosting *h, const char *key, node_id first, unsigne
     bytes_add_text(&h->event, count > 0 ? "\"]" : "");
 }
 
+static void add_initial_state(struct hosting *h, struct initial_state initial)
+{
+    if (initial.term == 0)
+        return;
+    bytes_add_number(&h->event, ",\"initial\":{\"term\":", (int64_t) initial.term);
+    bytes_add_text(&h->event, ",\"log\":[");
+    for (uint32_t i = 0; i < initial.log_length; i++)
+        bytes_add_number(&h->event, i == 0 ? "" : ",", initial.log[i]);
+    bytes_add_text(&h->event, "]}");
+}
+
 /* Adds the keys of `start` that only some programs and scenarios have. */
 static bool add_surroundings(struct hosting *h, const struct member *m, const struct node *self)
 {
@@ -202,6 +223,9 @@ static bool add_surroundings(struct hosting *h, const struct member *m, const st
         add_names(h, ",\"services\":[\"", node_count(self), node_service_count(self));
     if (world_scenario(h->run->world)->transport == TRANSPORT_TCP)
         bytes_add_text(&h->event, ",\"transport\":\"tcp\"");
+    if (!node_may_campaign(self))
+        bytes_add_text(&h->event, ",\"campaigns\":\"manual\"");
+    add_initial_state(h, node_initial_state(self));
     if (p->hello.has_folder) {
         if (h->folder.length == 0 && !run_folder_make(&h->folder, &h->failure))
             return false;
@@ -257,6 +281,7 @@ static void on_message(void *state, struct node *self, const struct message *mes
         end_callback(h);
         return;
     }
+    m->was_prompted = true;
     struct json_span body = ((const struct json_message *) message->body)->body;
     if (message->kind >= hello->first_own_message) {
         begin_event(h, self, "message");
@@ -319,17 +344,38 @@ static void on_disconnect(void *state, struct node *self, node_id peer)
     end_event(h, m, self, false);
 }
 
+static void give_command(struct member *m, struct node *self, enum program_event event,
+                         node_id target)
+{
+    struct hosting *h = hosting_present();
+    m->commands++;
+    m->was_prompted = true;
+    begin_event(h, self, program_event_names[event]);
+    if (target != NODE_NONE) {
+        hosting_add_name(h, &h->event, ",\"to\":\"", target);
+        bytes_add_text(&h->event, "\"");
+    }
+    end_event(h, m, self, false);
+}
+
 static void on_admin(void *state, struct node *self, enum admin_command command, node_id target)
 {
-    (void) target;
-    if (command != ADMIN_STOP)
-        return;
-    if (store_of(state) != NULL) {
-        node_exit(self);
-        return;
-    }
-    begin_event(hosting_present(), self, program_event_names[ASKS_STOP]);
-    end_event(hosting_present(), state, self, false);
+    static const enum program_event events[] = {[ADMIN_TRANSFER] = ASKS_TRANSFER,
+                                                [ADMIN_STOP] = ASKS_STOP,
+                                                [ADMIN_FORGET_LEADER] = ASKS_FORGET_LEADER};
+    struct member *m = state;
+    const bool is_asked_for = store_of(state) == NULL
+                              && hosting_present()->program->hello.asks[events[command]]
+                              && (command == ADMIN_STOP || !node_is_service(self));
+    if (is_asked_for)
+        give_command(m, self, events[command], target);
+    else if (command == ADMIN_STOP)
+        announce_exit(&m->announcer, self);
+}
+
+static void on_campaign(void *state, struct node *self)
+{
+    give_command(state, self, ASKS_CAMPAIGN, NODE_NONE);
 }
 
 static void on_end(void *state)
@@ -371,7 +417,10 @@ void adapter_complete(struct hello *h)
     a->view = view_of;
     a->store_term = h->has_store ? store_term : NULL;
     a->on_disconnect = h->has_store || h->asks[ASKS_DISCONNECT] ? on_disconnect : NULL;
-    a->on_admin = h->asks[ASKS_STOP] ? on_admin : NULL;
+    const bool takes_commands
+        = h->asks[ASKS_STOP] || h->asks[ASKS_TRANSFER] || h->asks[ASKS_FORGET_LEADER];
+    a->on_admin = takes_commands ? on_admin : NULL;
+    a->on_campaign = h->asks[ASKS_CAMPAIGN] ? on_campaign : NULL;
     a->on_end = h->asks[ASKS_END] ? on_end : NULL;
     a->sends_bytes = h->is_server;
 }

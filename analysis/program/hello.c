@@ -31,13 +31,18 @@ enum key {
     DRIFT_BOUND,
     FOLDER,
     SERVICES,
+    INITIAL,
+    REPORTS,
+    ALIASES,
     KEY_COUNT
 };
 static const char *const keys[KEY_COUNT + 1]
-    = {"protocol", "name",  "messages", "heartbeats",  "options", "patience", "promises",
-       "assumes",  "needs", "events",   "drift_bound", "folder",  "services"};
+    = {"protocol", "name",    "messages", "heartbeats", "options",     "patience",
+       "promises", "assumes", "needs",    "events",     "drift_bound", "folder",
+       "services", "initial", "reports",  "aliases"};
 
-const char *const program_event_names[ASKS_COUNT + 1] = {"synced", "disconnect", "stop", "end"};
+const char *const program_event_names[ASKS_COUNT + 1]
+    = {"synced", "disconnect", "stop", "end", "campaign", "transfer", "forget_leader"};
 
 static const struct field store_options[] = {OBJECT_STORE_OPTIONS(struct program_config)};
 
@@ -348,6 +353,67 @@ static bool read_set(struct json_span list, const char *what, const struct prope
     return json_span_begins(list, '[') || reading_refuse(list, what, "a list", failure);
 }
 
+/* ---- What stories can ask of the program ----------------------------------------------------- */
+
+/* Adds bits[i] to *set for each of `names` in the list. */
+static bool read_words(struct json_span list, const char *what, const char *const *names,
+                       const uint32_t *bits, uint32_t *set, struct failure *failure)
+{
+    for (struct json_span item = {0}; json_span_next(list, NULL, &item);) {
+        unsigned index;
+        if (!reading_choice(item, what, names, &index, failure))
+            return false;
+        *set |= bits[index];
+    }
+    return reading_list(list, what, failure);
+}
+
+static bool read_obedience(struct hello *h, struct json_span initial, struct failure *failure)
+{
+    static const char *const names[] = {"term", "log", NULL};
+    static const uint32_t bits[] = {OBEYS_INITIAL_TERM, OBEYS_INITIAL_TERM | OBEYS_INITIAL_LOG};
+    static const uint32_t of_events[ASKS_COUNT]
+        = {[ASKS_CAMPAIGN] = OBEYS_CAMPAIGN | OBEYS_MANUAL_CAMPAIGNS,
+           [ASKS_TRANSFER] = OBEYS_TRANSFER,
+           [ASKS_FORGET_LEADER] = OBEYS_FORGET_LEADER};
+    for (unsigned i = 0; i < ASKS_COUNT; i++)
+        h->algorithm.obeys |= h->asks[i] ? of_events[i] : 0;
+    return read_words(initial, "`initial`", names, bits, &h->algorithm.obeys, failure);
+}
+
+/* A promise about terms or votes cannot be checked without them, so the program reports them. */
+static bool read_reports(struct hello *h, struct json_span list, struct failure *failure)
+{
+    static const char *const names[] = {"term", "vote", "log", NULL};
+    static const uint32_t bits[] = {VIEW_TERM, VIEW_VOTE, VIEW_LOG};
+    struct algorithm *a = &h->algorithm;
+    uint32_t reported = ((a->promises & PROMISES_OF_TERMS) != 0 ? VIEW_TERM : 0)
+                        | ((a->promises & (VOTE_ONCE | LEADER_HAS_QUORUM)) != 0 ? VIEW_VOTE : 0);
+    const bool good = read_words(list, "`reports`", names, bits, &reported, failure);
+    a->view_lacks = ~reported;
+    return good;
+}
+
+static bool read_aliases(struct hello *h, struct json_span object, struct failure *failure)
+{
+    uint32_t count = 0;
+    if (!json_span_is_null(object) && !json_span_begins(object, '{'))
+        return reading_refuse(object, "`aliases`", "an object", failure);
+    for (struct json_span key = {0}, item = {0}; json_span_next(object, &key, &item); count++) {
+        unsigned index;
+        if (count == PROGRAM_NAMES_MAX)
+            return refuse_more(failure);
+        if (!read_name(h, key, "an alias", &h->aliases[count].alias, failure)
+            || !reading_choice(item, "the message of an alias", h->message_names, &index, failure))
+            return false;
+        h->aliases[count].name = h->message_names[index];
+    }
+    h->algorithm.aliases = h->aliases;
+    return true;
+}
+
+/* ---- The whole line -------------------------------------------------------------------------- */
+
 /* The version comes first, because another version may have other keys. */
 static bool read_version(struct json_span line, struct failure *failure)
 {
@@ -388,7 +454,8 @@ bool hello_read(struct hello *h, const struct bytes *line, struct failure *failu
           && read_messages(h, v[HEARTBEATS], false, failure) && read_options(h, v[OPTIONS], failure)
           && read_drift_bound(h, v[DRIFT_BOUND], failure)
           && read_set(v[PROMISED], "`promises`", property_infos, PROMISES, &a->promises, failure)
-          && read_patience(h, v[PATIENCE], failure);
+          && read_patience(h, v[PATIENCE], failure) && read_obedience(h, v[INITIAL], failure)
+          && read_reports(h, v[REPORTS], failure) && read_aliases(h, v[ALIASES], failure);
     h->words.without_terms = (a->promises & PROMISES_OF_TERMS) == 0;
     a->words = &h->words;
     return good;

@@ -28,7 +28,16 @@ struct program_config {
 };
 
 /* Events that a program gets only if it asks for them. */
-enum program_event { ASKS_SYNCED, ASKS_DISCONNECT, ASKS_STOP, ASKS_END, ASKS_COUNT };
+enum program_event {
+    ASKS_SYNCED,
+    ASKS_DISCONNECT,
+    ASKS_STOP,
+    ASKS_END,
+    ASKS_CAMPAIGN,
+    ASKS_TRANSFER,
+    ASKS_FORGET_LEADER,
+    ASKS_COUNT
+};
 extern const char *const program_event_names[ASKS_COUNT + 1];
 
 /* The other promises hold without terms. */
@@ -53,6 +62,7 @@ struct hello {
     struct message_kind messages[PROGRAM_NAMES_MAX + ADDED_MAX];
     uint32_t first_own_message;
     const char *message_names[PROGRAM_NAMES_MAX + 1]; /* the program's; NULL at the end */
+    struct message_alias aliases[PROGRAM_NAMES_MAX + 1];
     struct distinct texts;
 };
 

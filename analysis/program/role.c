@@ -22,12 +22,25 @@ static bool read_term(struct hosting *h, struct json_span value, struct shown *s
            || reading_refuse(value, "`term`", "a whole number from 0 on", &h->failure);
 }
 
+static bool read_log(struct hosting *h, struct json_span index, struct json_span term,
+                     struct node_view *view)
+{
+    static const char expected[] = "a whole number from 0 on";
+    if ((h->program->hello.algorithm.view_lacks & VIEW_LOG) != 0)
+        return (json_span_is_null(index) && json_span_is_null(term))
+               || failure_set_user(&h->failure, "reported its log without `log` in `reports`");
+    return (json_span_count(index, UINT32_MAX, &view->last_index)
+            || reading_refuse(index, "`last_index`", expected, &h->failure))
+           && (json_span_count(term, INT64_MAX - 1, &view->last_term)
+               || reading_refuse(term, "`last_term`", expected, &h->failure));
+}
+
 static bool read_view(struct hosting *h, const struct node *self, struct json_span object,
                       struct shown *s)
 {
-    enum { ROLE, TERM, LEADER, VOTE, UNTIL, REASON, COUNT };
+    enum { ROLE, TERM, LEADER, VOTE, UNTIL, REASON, LAST_INDEX, LAST_TERM, COUNT };
     static const char *const keys[COUNT + 1]
-        = {"role", "term", "leader", "vote", "until", "reason"};
+        = {"role", "term", "leader", "vote", "until", "reason", "last_index", "last_term"};
     static const char *const roles[] = {"follower", "pre_candidate", "candidate", "leader", NULL};
     static const char *const reasons[]
         = {"higher_term", "lost_quorum", "lease_expired", "transfer", "stop", NULL};
@@ -48,7 +61,9 @@ static bool read_view(struct hosting *h, const struct node *self, struct json_sp
     if (s->has_reason && !reading_choice(v[REASON], "`reason`", reasons, &s->reason, &h->failure))
         return false;
     view->role = (enum role) role;
-    if (!read_term(h, v[TERM], s))
+    s->is_transfer
+        = s->has_reason && s->reason == STEP_DOWN_TRANSFER && h->program->hello.asks[ASKS_TRANSFER];
+    if (!read_term(h, v[TERM], s) || !read_log(h, v[LAST_INDEX], v[LAST_TERM], view))
         return false;
     if (view->role == ROLE_LEADER && until <= node_monotonic(self)) {
         view->role = ROLE_FOLLOWER;

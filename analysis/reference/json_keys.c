@@ -1,62 +1,9 @@
 #include "analysis/reference/json_keys.h"
 
 #include "analysis/base/text.h"
+#include "analysis/reference/json_shared_keys.h"
 #include <stdio.h>
 #include <string.h>
-
-/* The same in all commands. "harms[].variant" stands where a command has variants. */
-// clang-format off
-#define HARM_KEYS \
-    {NULL, "harms[].harm", "what went wrong, the worst first: see `conclave describe harms`"}, \
-    {NULL, "harms[].runs", "number of runs with this harm"}, \
-    {NULL, "harms[].of_runs", "number of all runs"}, \
-    {NULL, "harms[].count", "number of incidents in a run with this harm, on average"}, \
-    {NULL, "harms[].seconds", "time of all incidents of such a run, on average; or null"}, \
-    {NULL, "harms[].longest", "seconds of the longest incident that ended, or null"}, \
-    {NULL, "harms[].remaining", "seconds from an incident to the end, if it lasted; or null"}, \
-    {NULL, "harms[].by_design", "whether the system accepts this harm"}, \
-    {NULL, "harms[].restless_runs", "of stays_down: runs with a storm, which still serve; else 0"}
-/* `at` is "", or the path of the object that has the key "untested", with its dot. */
-#define UNTESTED_KEYS(at) \
-    {NULL, at "untested.runs", "number of runs that are counted in any of the next four keys"}, \
-    {NULL, at "untested.missed", "runs in which a whole entry of `faults` or `steps` never hit"}, \
-    {NULL, at "untested.open", "runs that ended during an outage or a write outage"}, \
-    {NULL, at "untested.ended_early", "runs that a limit or a broken rule stopped"}, \
-    {NULL, at "untested.never_led", "runs that never had a usable leader"}, \
-    {NULL, at "untested.faults[].entry", "an entry that never hit, such as faults.0 or chaos"}, \
-    {NULL, at "untested.faults[].kind", "kind of its faults, or null"}, \
-    {NULL, at "untested.faults[].reason", "as in the table conclave_miss of a database"}, \
-    {NULL, at "untested.faults[].runs", "number of runs in which it never hit for this reason"}
-#define FAILED_STEP_KEYS \
-    {NULL, "failed_step.number", "the step that failed, from 1; only with `steps`"}, \
-    {NULL, "failed_step.line", "its line in the scenario"}, \
-    {NULL, "failed_step.text", "the step as written"}, \
-    {NULL, "failed_step.at_ns", "when it failed"}, \
-    {NULL, "failed_step.reason", "false, timed_out, nobody, missed or too_late"}, \
-    {NULL, "failed_step.nodes[].node", "each node, with its state at that time"}, \
-    {NULL, "failed_step.nodes[].role", "as in conditions; null: the node is down"}, \
-    {NULL, "failed_step.nodes[].paused", "whether it is paused"}, \
-    {NULL, "failed_step.nodes[].term", "its term, or null"}, \
-    {NULL, "failed_step.nodes[].leader", "the leader that it follows, or null"}, \
-    {NULL, "failed_step.nodes[].vote", "the node for which it has voted, or null"}, \
-    {NULL, "failed_step.nodes[].last_index", "the last index of its log, or null"}
-#define FINDING_KEYS \
-    {NULL, "findings[].finding", "what is wrong, in words; what is not normal comes first"}, \
-    {NULL, "findings[].kind", "timeout, calm, scenario, failure, warning or checklist"}, \
-    {NULL, "findings[].harm", "as in harms; or null"}, \
-    {NULL, "findings[].normal", "whether a healthy cluster has it, too"}, \
-    {NULL, "findings[].settings[]", "key of a setting that causes it, as for --set"}, \
-    {NULL, "findings[].cured", "whether it has a cure; a trade cures only a normal finding"}, \
-    {NULL, "untried[].part", "what the budget has left out: calm, scenario, crash, failures, " \
-     "hiccups, checklist, defaults, cures or timeouts"}
-#define MISTAKE_KEYS \
-    {NULL, "mistakes[].kind", "tls, auth, name, address, unreachable, disk, limits, identity or " \
-     "membership; the likeliest mistake comes first"}, \
-    {NULL, "mistakes[].says", "the mistake, as a clause"}, \
-    {NULL, "mistakes[].check", "what to check, as a sentence"}, \
-    {NULL, "mistakes[].members[]", "a member that it concerns"}, \
-    {NULL, "mistakes[].evidence[]", "FILE:LINE of a line that shows it"}
-// clang-format on
 
 /* `[]` stands for each element of a list, and NAME for a key that is the name of something. */
 static const struct json_key {
@@ -81,6 +28,7 @@ static const struct json_key {
     {NULL, "passed", "whether all expectations passed"},
     HARM_KEYS,
     UNTESTED_KEYS(""),
+    SUITE_KEYS,
     {NULL, "elections[].number", "from 1"},
     {NULL, "elections[].trigger", "what began the election: see `conclave describe summary`"},
     {NULL, "elections[].outcome", "won, failed, or open if the run ended first"},
@@ -551,6 +499,7 @@ static const struct json_key {
     {NULL, "diagnostics[].suggestion", "nearest valid choice, or null"},
     {NULL, "diagnostics[].text", "text of the line"},
     {NULL, "omitted", "number of further mistakes"},
+    SUITE_KEYS,
     {NULL, NULL, NULL},
 };
 

@@ -70,6 +70,17 @@ static enum exit_status check_all(const struct check_request *request, const str
     return status;
 }
 
+enum exit_status check_loaded(const struct check_request *request, const struct loaded *loaded,
+                              struct diagnostics *wrong, unsigned *warnings)
+{
+    struct finding finding = {0};
+    const enum exit_status status
+        = check_all(request, loaded, document_variant_count(loaded->document), &finding);
+    *wrong = finding.wrong;
+    *warnings = finding.warnings;
+    return status;
+}
+
 static void print_json(const char *file, unsigned variants, const struct finding *finding)
 {
     struct json j = {.out = stdout};

@@ -1,6 +1,6 @@
 /* Campaign: a member begins an election now, as if its timeout had passed. */
 #include "sim/faults/fault.h"
-#include "sim/observer.h"
+#include "sim/faults/schedule/misses.h"
 
 static const struct field fields[] = {
     FAULT_TARGET("campaign", "the members that begin an election; a leader does nothing"),
@@ -15,8 +15,8 @@ static void begin(struct world *w, struct fault_instance *fault)
     FOR_EACH_TARGET (id, fault) {
         if (id >= world_node_count(w))
             break;
-        obeyed |= process_campaign(w, id);
-        miss = world_acts(w, id) ? MISS_LEADS : MISS_DOWN;
+        miss = misses_campaign(w, id);
+        obeyed |= miss == MISS_NONE;
     }
     if (!obeyed)
         schedule_miss(w, miss);

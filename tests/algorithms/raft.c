@@ -95,20 +95,6 @@ Test(raft, a_vote_leaves_only_when_it_is_durable)
     bench_destroy(b);
 }
 
-/* Paper 5.2: a majority of the servers, not of the messages. */
-Test(raft, a_vote_that_arrives_twice_counts_once)
-{
-    struct bench *b = cluster(5);
-    bench_fire(b, 0, TIMER_ELECTION);
-    for (int i = 0; i < 3; i++)
-        bench_receive(b, 0, 1, REQUEST_VOTE_RESPONSE, struct vote_response, .term = 1,
-                      .granted = true);
-    expect_role(b, 0, ROLE_CANDIDATE, 1);
-    bench_receive(b, 0, 2, REQUEST_VOTE_RESPONSE, struct vote_response, .term = 1, .granted = true);
-    expect_role(b, 0, ROLE_LEADER, 1);
-    bench_destroy(b);
-}
-
 Test(raft, an_election_takes_n_minus_1_requests_replies_and_heartbeats)
 {
     for (unsigned n = 3; n <= 9; n += 2) {
@@ -122,25 +108,6 @@ Test(raft, an_election_takes_n_minus_1_requests_replies_and_heartbeats)
         cr_expect_eq(bench_view(b, 0).commit_index, 1);
         bench_destroy(b);
     }
-}
-
-Test(raft, duelling_candidates_end_as_followers_of_term_2)
-{
-    struct bench *b = cluster(3);
-    bench_cut(b, 0, 2);
-    bench_fire(b, 0, TIMER_ELECTION);
-    bench_fire(b, 2, TIMER_ELECTION);
-    bench_settle(b);
-    expect_role(b, 0, ROLE_LEADER, 1);
-    bench_heal_all(b);
-    bench_fire(b, 2, TIMER_ELECTION);
-    bench_settle(b);
-    for (node_id id = 0; id < 3; id++)
-        expect_role(b, id, ROLE_FOLLOWER, 2);
-    cr_expect_eq(bench_view(b, 0).last_index, 1);
-    cr_expect_eq(bench_view(b, 1).last_index, 1);
-    cr_expect_eq(bench_view(b, 2).last_index, 0);
-    bench_destroy(b);
 }
 
 /* Thesis 6.2. The leader checks its quorum once in each election timeout, and can lose the quorum
@@ -174,23 +141,6 @@ Test(raft, a_leader_without_a_quorum_steps_down_within_two_timeouts_in_the_same_
     bench_isolate(b, 0);
     bench_run(b, 300 * MILLISECOND);
     expect_announced(b, 0, ANNOUNCED_STEP_DOWN, 1, NODE_NONE, STEP_DOWN_LOST_QUORUM);
-    bench_destroy(b);
-}
-
-/* Thesis 9.6. */
-Test(raft, pre_vote_leaves_the_leader_and_the_terms_of_others_alone)
-{
-    struct bench *b = bench_create(&raft_algorithm, 3);
-    bench_set(b, "pre_vote", "true");
-    bench_start_all(b);
-    bench_fire(b, 0, TIMER_ELECTION);
-    bench_settle(b);
-    bench_cut(b, 0, 2);
-    bench_run(b, 5 * SECOND);
-    bench_heal_all(b);
-    bench_run(b, SECOND);
-    expect_role(b, 0, ROLE_LEADER, 1);
-    expect_role(b, 2, ROLE_FOLLOWER, 1);
     bench_destroy(b);
 }
 

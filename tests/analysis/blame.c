@@ -145,6 +145,8 @@ Test(blame, every_system_names_every_kind_of_fault)
             if (((*kind)->effects & FAULT_CHANGES_MEMBERS) != 0
                 && calm.scenario->algorithm->members == NULL)
                 continue;
+            if (((*kind)->needs & OBEYS_CAMPAIGN & ~calm.scenario->algorithm->obeys) != 0)
+                continue;
             char fault[TEXT_MAX] = "", label[2 * TEXT_MAX];
             add_fault(fault, *kind, 3 * timeout, timeout);
             (void) snprintf(label, sizeof label, "%s, %s", *system, fault);

@@ -40,6 +40,7 @@ while read -r command option input rest; do
 done <<'END'
 run --db s.yaml s.yaml
 run --junit s.yaml s.yaml
+check --junit s.yaml s.yaml
 run --trace s.yaml s.yaml
 timeline -o r.db r.db 1 --format text
 playground -o s.yaml s.yaml

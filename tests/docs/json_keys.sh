@@ -63,6 +63,8 @@ if in_ci; then
     printed tune broken.yaml
 fi
 printed check quickstart
+printed check stories/bully
+printed run stories/bully
 sed 's/^duration:.*/duration: 3/' "$root/scenarios/quickstart.yaml" >wrong.yaml
 printed check wrong.yaml
 

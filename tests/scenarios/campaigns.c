@@ -53,6 +53,8 @@ static const char *const other_rules[]
        "bully\nbully: {rules: paper, require_majority: true}",
        "bully\nbully: {require_majority: true, detection: probe}",
        "lease\nlease: {identity: node, release_on_cancel: true}",
+       "kraft\nkraft: {pre_vote: false}",
+       "mongodb\nmongodb: {dry_run: false}",
        NULL};
 
 static void for_each_that_obeys(void (*test)(const char *algorithm))

@@ -64,7 +64,9 @@ enum etcd_request {
     ETCD_WRITTEN,         /* the last write is durable */
     ETCD_SNAPSHOT_DONE,   /* `peer` has received its snapshot */
     ETCD_SNAPSHOT_FAILED, /* `peer` has not received its snapshot */
-    ETCD_MORE             /* return the rest of a long answer */
+    ETCD_MORE,            /* return the rest of a long answer */
+    ETCD_CAMPAIGN,
+    ETCD_TICK_QUIESCED /* time passes, but no timeout makes the server a candidate */
 };
 
 #define ETCD_ANSWER_MESSAGES 64u

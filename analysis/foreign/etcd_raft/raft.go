@@ -471,6 +471,10 @@ func (s *server) act(c *C.struct_etcd_call) {
 	switch c.request {
 	case C.ETCD_TICK:
 		s.node.Tick()
+	case C.ETCD_TICK_QUIESCED:
+		s.node.TickQuiesced()
+	case C.ETCD_CAMPAIGN:
+		_ = s.node.Campaign() // the library reports no error for it
 	case C.ETCD_STEP:
 		// An error is a message from nobody who counts; etcd drops it.
 		_ = s.node.Step(take(&c.message, s.voters))

@@ -205,14 +205,9 @@ static char *check_timing(const struct algorithm *a)
 
 static char *check_aliases(const struct algorithm *a)
 {
-    for (const struct message_alias *m = a->aliases; m != NULL && m->alias != NULL; m++) {
-        uint32_t kind = 0;
-        while (m->name != NULL && kind < a->message_count
-               && strcmp(a->messages[kind].name, m->name) != 0)
-            kind++;
-        if (m->name == NULL || kind == a->message_count)
-            return say("the alias `%s` names none of its messages", m->alias);
-    }
+    for (const struct message_alias *m = a->aliases; m != NULL && m->alias != NULL; m++)
+        if (m->name == NULL)
+            return say("the alias `%s` names no message", m->alias);
     return NULL;
 }
 

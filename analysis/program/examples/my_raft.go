@@ -21,16 +21,19 @@ var hello = map[string]any{
 	"options":    map[string]any{"election_timeout": "150ms..300ms", "heartbeat_interval": "50ms"},
 	"patience":   "election_timeout",
 	"promises":   []string{"election_safety", "vote_once", "term_monotonic", "leader_has_quorum", "eventual_leader"},
+	"events":     []string{"campaign"},
+	"initial":    []string{"term"},
+	"aliases":    map[string]string{"RequestVoteResponse": "Vote"},
 }
 
 // All times are nanoseconds.
 type event struct {
-	Event, Node, From, Type string
-	Now, Seed               int64
-	Nodes                   []string
-	Stored                  durable
-	Body                    body
-	Options                 struct {
+	Event, Node, From, Type, Campaigns string
+	Now, Seed                          int64
+	Nodes                              []string
+	Stored, Initial                    durable // at most one of them is given
+	Body                               body
+	Options                            struct {
 		Timeout  [2]int64 `json:"election_timeout"`
 		Interval int64    `json:"heartbeat_interval"`
 	}
@@ -144,7 +147,10 @@ func (n *node) handle(e event) answer {
 		n.receive(e.From, e.Type, e.Body)
 	case n.Role == "leader":
 		n.sendHeartbeats()
-	default:
+	case e.Event == "wake" && n.start.Campaigns == "manual":
+		n.Leader = ""
+		n.waitForLeader()
+	default: // the timeout has passed, or the event is "campaign"
 		n.campaign()
 	}
 	a := answer{View: n.view, Wake: n.wake, Send: n.outbox}
@@ -163,6 +169,7 @@ func serve(events *json.Decoder, answers *json.Encoder) error {
 			break
 		}
 		if e.Event == "start" {
+			e.Stored.Term += e.Initial.Term
 			nodes[e.Node] = &node{
 				view:   view{Role: "follower", durable: e.Stored},
 				start:  e,

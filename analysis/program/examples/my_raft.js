@@ -12,20 +12,28 @@ const conclave = require("conclave");
 
 /** @type {(host: Host) => conclave.Node<Body>} */
 function start(host) {
-  let { term, vote } = host.stored ?? { term: 0, vote: null };
-  /** @type {conclave.Role} */
-  let role = "follower";
-  /** @type {string | null} */
-  let leader = null;
-  /** @type {NodeJS.Timeout | undefined} a leader's next heartbeat, or else the election timeout */
-  let timer;
-  const voters = new Set();
+    let {term, vote} = host.stored ?? {term : host.initial.term, vote : null};
+    /** @type {conclave.Role} */
+    let role = "follower";
+    /** @type {string | null} */
+    let leader = null;
+    /** @type {NodeJS.Timeout | undefined} a leader's next heartbeat, or else the election timeout */
+    let timer;
+    const voters = new Set();
 
-  function waitForLeader() {
-    const [shortest, longest] = host.options.election_timeout;
-    clearTimeout(timer);
-    timer = setTimeout(campaign, shortest + Math.random() * (longest - shortest));
-  }
+    function waitForLeader()
+    {
+        const [shortest, longest] = host.options.election_timeout;
+        clearTimeout(timer);
+        timer = setTimeout(onTimeout, shortest + Math.random() * (longest - shortest));
+    }
+
+    function onTimeout()
+    {
+        leader = null;
+        if (host.mayCampaign)
+            campaign();
+    }
 
   function campaign() {
     [role, term, leader, vote] = ["candidate", term + 1, null, host.id];
@@ -74,17 +82,22 @@ function start(host) {
   }
 
   waitForLeader();
-  return { onMessage, view: () => ({ role, term, leader, vote }) };
+  return {onMessage, onCampaign : campaign, view : () => ({role, term, leader, vote})};
 }
 
 conclave.run(
-  {
-    name: "my_raft",
-    messages: ["RequestVote", "Vote"],
-    heartbeats: ["Heartbeat", "Stale"],
-    options: { election_timeout: "150ms..300ms", heartbeat_interval: "50ms" },
-    patience: "election_timeout",
-    promises: ["election_safety", "vote_once", "term_monotonic", "leader_has_quorum", "eventual_leader"],
-  },
-  start,
+    {
+        name : "my_raft",
+        messages : [ "RequestVote", "Vote" ],
+        heartbeats : [ "Heartbeat", "Stale" ],
+        options : {election_timeout : "150ms..300ms", heartbeat_interval : "50ms"},
+        patience : "election_timeout",
+        promises : [
+            "election_safety", "vote_once", "term_monotonic", "leader_has_quorum", "eventual_leader"
+        ],
+        events : [ "campaign" ],
+        initial : [ "term" ],
+        aliases : {RequestVoteResponse : "Vote"},
+    },
+    start,
 );

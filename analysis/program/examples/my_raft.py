@@ -10,6 +10,7 @@ import conclave
 
 class Raft(conclave.Node):
     def on_start(self, stored: Any) -> None:
+        self.term = self.initial_term
         if stored is not None:
             self.term, self.vote = stored["term"], stored["vote"]
         self.voters: list[str] = []
@@ -19,7 +20,15 @@ class Raft(conclave.Node):
         self.store({"term": self.term, "vote": self.vote})
 
     def wait_for_leader(self) -> None:
-        self.set_timer(self.random.uniform(*self.options["election_timeout"]), self.campaign)
+        self.set_timer(self.random.uniform(*self.options["election_timeout"]), self.on_timeout)
+
+    def on_timeout(self) -> None:
+        self.leader = None
+        if self.may_campaign:
+            self.campaign()
+
+    def on_campaign(self) -> None:
+        self.campaign()
 
     def campaign(self) -> None:
         self.role, self.leader = "candidate", None
@@ -77,7 +86,7 @@ class Raft(conclave.Node):
         self.voters.append(voter)
         if len(self.voters) > len(self.nodes) // 2:
             self.role, self.leader = "leader", self.id
-            self.clear_timer(self.campaign)
+            self.clear_timer(self.on_timeout)
             self.send_heartbeats()
 
 
@@ -90,4 +99,7 @@ if __name__ == "__main__":
         options={"election_timeout": "150ms..300ms", "heartbeat_interval": "50ms"},
         patience="election_timeout",
         promises=["election_safety", "vote_once", "term_monotonic", "leader_has_quorum", "eventual_leader"],
+        events=["campaign"],
+        initial=["term"],
+        aliases={"RequestVoteResponse": "Vote"},
     )

@@ -23,6 +23,9 @@ type Node struct {
 	Services []string // those of Program.Services
 	HasTCP   bool     // the scenario has "transport: tcp"
 
+	MayCampaign bool         // false: begin no election at the start or after a timeout; wait for the command
+	Initial     InitialState // what to begin with if the disk is empty
+
 	// No field needs a lock: a goroutine runs until it blocks.
 	life    unsafe.Pointer
 	machine *machine.Machine
@@ -37,12 +40,15 @@ type Node struct {
 	view, shownView View
 	shown           bool
 	hasTerms        bool // a promise needs a term in every view
+	hasLog          bool // the program reports its log
 	watch           func() View
 	watching        bool
 
-	onMessage    func(Message)
-	early        []Message // arrived before OnMessage
-	onDisconnect func(peer string)
+	onMessage     func(Message)
+	early         []Message // arrived before OnMessage
+	onDisconnect  func(peer string)
+	onCommand     func(Command)
+	earlyCommands []Command
 
 	stored    json.RawMessage
 	saveCount int // of the answers that had a state to store
@@ -58,6 +64,18 @@ type Message struct {
 	Body       json.RawMessage
 }
 
+// Command is one of Program.Commands. A leader never gets "campaign", and only a leader gets "transfer".
+type Command struct {
+	Name string
+	To   string // of "transfer": the next leader
+}
+
+// InitialState is what "cluster.initial" of the scenario gives to a node.
+type InitialState struct {
+	Term uint64   `json:"term"`
+	Log  []uint64 `json:"log"` // the term of each entry
+}
+
 // save is a call of Save that waits until the first count answers with a state are durable.
 type save struct {
 	count   int
@@ -68,6 +86,9 @@ func newNode(start *event, program *Program) *Node {
 	n := &Node{ID: start.Node, Nodes: start.Nodes, life: hooks.create(start.Seed, os.Getenv("CONCLAVE_SCHEDULE") != ""),
 		Services: start.Services, HasTCP: start.Transport == "tcp", main: program.Main, options: start.Options, began: start.Now}
 	n.hasTerms = slices.ContainsFunc(program.Promises, func(name string) bool { return slices.Contains(promisesOfTerms, name) })
+	n.hasTerms = n.hasTerms || slices.Contains(program.Reports, "term")
+	n.hasLog = slices.Contains(program.Reports, "log")
+	n.MayCampaign, n.Initial = start.Campaigns != "manual", start.Initial
 	n.Peers = slices.DeleteFunc(slices.Clone(n.Nodes), func(id string) bool { return id == n.ID })
 	if text := string(start.Stored); text != "null" && text != onlyFiles {
 		n.stored = start.Stored
@@ -142,6 +163,12 @@ func (n *Node) handle(e *event) {
 		} else {
 			n.early = append(n.early, m)
 		}
+	case "campaign", "transfer", "forget_leader":
+		if c := (Command{e.Event, e.To}); n.onCommand != nil {
+			n.onCommand(c)
+		} else {
+			n.earlyCommands = append(n.earlyCommands, c)
+		}
 	case "synced":
 		for ; len(n.saves) > 0 && n.saves[0].count <= e.Count; n.saves = n.saves[1:] {
 			close(n.saves[0].durable)
@@ -172,6 +199,15 @@ func (n *Node) OnMessage(handler func(Message)) {
 		go handler(m)
 	}
 	n.early = nil
+}
+
+// OnCommand calls the handler for each command, in a new goroutine. Earlier commands wait for it.
+func (n *Node) OnCommand(handler func(Command)) {
+	n.onCommand = handler
+	for _, c := range n.earlyCommands {
+		go handler(c)
+	}
+	n.earlyCommands = nil
 }
 
 // OnDisconnect calls the handler in a new goroutine when a connection is closed or refused. That

@@ -37,6 +37,12 @@ type Program struct {
 	DriftBound string         `json:"drift_bound,omitempty"`
 	Services   int            `json:"services,omitempty"` // s1, s2, …: they run Main, too
 
+	// What stories can ask of the program.
+	Commands []string          `json:"-"` // "campaign", "transfer", "forget_leader": see Node.OnCommand
+	Initial  []string          `json:"initial,omitempty"`
+	Reports  []string          `json:"reports,omitempty"`
+	Aliases  map[string]string `json:"aliases,omitempty"`
+
 	// Main is the main function of a node, and runs at each start. The fault "stop" cancels the
 	// context, and sends SIGTERM. When Main returns, the node's process ends; an error fails the run.
 	Main func(ctx context.Context, node *Node) error `json:"-"`
@@ -58,7 +64,7 @@ func Run(program Program) {
 		Events   []string `json:"events"`
 		Folder   bool     `json:"folder"`
 		Program
-	}{1, []string{"synced", "disconnect", "stop", "end"}, true, program}
+	}{1, append([]string{"synced", "disconnect", "stop", "end"}, program.Commands...), true, program}
 	run(firstLine, os.Args[0], func(*event) *Program { return &program })
 }
 

@@ -20,6 +20,8 @@ type View struct {
 	Leader string    // the node that this one follows
 	Vote   string    // the node that this one has voted for in Term
 	Until  time.Time // a leader's role ends at this time by itself, also during a pause
+
+	LastIndex, LastTerm uint64 // the end of the log, if Program.Reports names "log"
 }
 
 type wireView struct {
@@ -28,6 +30,9 @@ type wireView struct {
 	Leader string  `json:"leader,omitempty"`
 	Vote   string  `json:"vote,omitempty"`
 	Until  *int64  `json:"until,omitempty"`
+
+	LastIndex *uint64 `json:"last_index,omitempty"`
+	LastTerm  *uint64 `json:"last_term,omitempty"`
 }
 
 var promisesOfTerms = []string{"election_safety", "vote_once", "term_monotonic", "leader_has_quorum", "leader_of_term"}
@@ -52,6 +57,9 @@ func (n *Node) reportView() {
 	}
 	if v.Term != 0 || n.hasTerms {
 		wire.Term = &v.Term
+	}
+	if n.hasLog {
+		wire.LastIndex, wire.LastTerm = &v.LastIndex, &v.LastTerm
 	}
 	if v.Role == Leader && !v.Until.IsZero() {
 		until := n.now + max(0, min(int64(time.Until(v.Until)), timeMax-n.now))

@@ -27,6 +27,9 @@ type event struct {
 	Body       json.RawMessage            `json:"body"`
 	Count      int                        `json:"count"`
 	Peer       string                     `json:"peer"`
+	To         string                     `json:"to"`
+	Campaigns  string                     `json:"campaigns"`
+	Initial    InitialState               `json:"initial"`
 }
 
 type answer struct {

@@ -173,6 +173,15 @@ static const char *why_no_node(const struct run_record *record, const struct fau
     return NULL;
 }
 
+static void write_only(FILE *out, const struct run_record *record, const struct fault_row *fault)
+{
+    struct drawn_fault drawn;
+    const struct message_names *only = &arguments_of(record, fault, &drawn)->only;
+    for (uint32_t i = 0; i < only->count; i++)
+        fprintf(out, "%s%s", i == 0 ? " (only " : ", ", only->names[i]);
+    fputs(only->count > 0 ? ")" : "", out);
+}
+
 bool fault_words_write(FILE *out, const struct run_record *record, const struct fault_row *fault)
 {
     const struct fault_kind *kind = fault_kinds[fault->kind];
@@ -203,5 +212,6 @@ bool fault_words_write(FILE *out, const struct run_record *record, const struct 
         fputs(fault_words_direction(direction), out);
     else if (cuts_one_way(&record->result, fault, &hit))
         fputs(" (one way)", out);
+    write_only(out, record, fault);
     return true;
 }

@@ -3,6 +3,7 @@
  * refused. */
 #include <string.h>
 
+#include "algorithms/techniques.h"
 #include "scenarios/language/read/catalog.h"
 #include "scenarios/language/read/reader.h"
 #include "sim/observe/properties.h"
@@ -176,6 +177,9 @@ static void require_option(struct reader *r, const struct yaml *word)
             complain_unfit(r, word, NULL, "`%s.%s` is off", a->name, f->name);
         return;
     }
+    const struct technique *technique = technique_find(word->text);
+    if (technique != NULL && technique_of(technique, a).state == TECHNIQUE_BUILT_IN)
+        return;
     for (const struct algorithm *const *other = catalog(); *other != NULL; other++)
         if (switch_of(*other, word->text) != NULL) {
             complain_unfit(r, word, NULL, "`%s` has no option `%s`", a->name, word->text);

@@ -323,6 +323,13 @@ static const char *title_of_file(const char *file)
     return slash != NULL && slash[1] != '\0' ? slash + 1 : file;
 }
 
+const char *document_title(const struct document *document)
+{
+    const struct yaml *title = yaml_find(document->root, "scenario", NULL);
+    const bool is_written = title != NULL && title->kind == YAML_SCALAR && title->length > 0;
+    return is_written ? title->text : title_of_file(document->source.name);
+}
+
 /* `assumed` has the system's words, which the tree has lost. So a scenario that is written from the
  * tree could not be read with it. False when memory is out. */
 static bool forget_provenance(struct reader *r)

@@ -8,4 +8,7 @@
  * scenario without one of them. */
 bool document_needs_variant(const struct document *document);
 
+/* The title as the document writes it, or else the name of its file. The document owns it. */
+const char *document_title(const struct document *document);
+
 #endif

@@ -123,6 +123,14 @@ bool schedule_command(struct world *w, node_id node, enum admin_command command,
     return w->records > with_command || state_digest(w, node) != digest;
 }
 
+enum fault_miss misses_campaign(struct world *w, node_id node)
+{
+    const uint64_t digest = state_digest(w, node), with_command = w->records + 1;
+    if (!process_campaign(w, node))
+        return w->nodes[node].leads ? MISS_LEADS : MISS_DOWN;
+    return w->records > with_command || state_digest(w, node) != digest ? MISS_NONE : MISS_IGNORED;
+}
+
 /* ---- The counts of the entries --------------------------------------------------------------- */
 
 /* Each written fault has a row. One row for all of `chaos` follows, and then one for each entry of

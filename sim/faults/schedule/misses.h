@@ -19,4 +19,7 @@ void misses_count(struct world *w, const struct fault_row *row);
 /* The run has ended. Returns the rows for run_result.misses. */
 const struct miss_row *misses_finish(struct world *w, uint32_t *count);
 
+/* Calls process_campaign(), and returns why the node did not react; MISS_NONE: it did. */
+enum fault_miss misses_campaign(struct world *w, node_id node);
+
 #endif

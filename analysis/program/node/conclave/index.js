@@ -19,7 +19,10 @@ const ANSWERS = 3; // file descriptor
  * @property {string | null} [vote]
  * @property {number} [until] The code looks at its clock before each write, and does not write from this
  *   performance.now() on.
- * @property {"higher_term" | "lost_quorum" | "lease_expired" | "transfer" | "stop"} [reason] Why it stopped leading.
+ * @property {"higher_term" | "lost_quorum" | "lease_expired" | "transfer" | "stop"} [reason] Why it stopped leading;
+ *   "transfer" also marks a candidate whom its leader has asked.
+ * @property {number} [lastIndex] The end of the log, if `reports` names "log".
+ * @property {number} [lastTerm]
  *
  * @typedef {object} Request
  * @property {"get" | "set" | "set_if_absent" | "compare_and_swap" | "delete" | "delete_if_equal"} op
@@ -46,8 +49,11 @@ const ANSWERS = 3; // file descriptor
  * @property {string} [patience]
  * @property {string[]} [assumes]
  * @property {"majority" | "store" | "nobody"} [needs]
- * @property {("synced" | "disconnect" | "stop" | "end")[]} [events]
+ * @property {("synced" | "disconnect" | "stop" | "end" | "campaign" | "transfer" | "forget_leader")[]} [events]
  * @property {string} [drift_bound]
+ * @property {("term" | "log")[]} [initial]
+ * @property {("term" | "vote" | "log")[]} [reports]
+ * @property {Record<string, string>} [aliases]
  */
 
 /**
@@ -59,6 +65,9 @@ const ANSWERS = 3; // file descriptor
  * @property {string[]} peers All nodes but this one.
  * @property {Options} options
  * @property {Stored | null} stored The last state that had reached the disk when the node started.
+ * @property {{term: number, log: number[]}} initial What to begin with if nothing is stored. `log` has the term of
+ *   each entry.
+ * @property {boolean} mayCampaign False: begin no election at the start or after a timeout; wait for onCampaign().
  * @property {(state: Stored) => void} store Begins to replace the durable state.
  * @property {(to: string, type: string, body: Body) => void} send Sends at once, even if the disk is busy.
  * @property {(to: string, type: string, body: Body) => void} sendAfterSync Sends when everything is durable that
@@ -73,11 +82,14 @@ const ANSWERS = 3; // file descriptor
  * @typedef {object} Node
  * @property {(from: string, type: string, body: Body) => void | Promise<void>} [onMessage]
  * @property {(count: number) => void | Promise<void>} [onSynced] The states of the first `count` events that called
- *   store() are durable. This and the next three are called only if `events` names them.
+ *   store() are durable. This and the next six are called only if `events` names them.
  * @property {(peer: string) => void | Promise<void>} [onDisconnect] The connection to a node, or to "store", has
  *   closed, or was refused.
  * @property {() => void | Promise<void>} [onStop] The node is asked to shut down. Call exit() when it is ready.
  * @property {() => void} [onEnd] This life is over. Free what it holds; nothing else has an effect.
+ * @property {() => void | Promise<void>} [onCampaign] Begin an election now. A leader never gets this event.
+ * @property {(to: string) => void | Promise<void>} [onTransfer] Hand the leadership over to this node.
+ * @property {() => void | Promise<void>} [onForgetLeader] Follow nobody for now.
  * @property {() => View} view Conclave checks this after each event.
  */
 
@@ -139,6 +151,12 @@ function watchForDeferredWork() {
 /** @param {number | undefined} ms */
 const nanoseconds = (ms) => (ms === undefined ? undefined : Math.max(0, Math.round(ms * 1e6)));
 
+/** @type {(method: string) => never} */
+function lacks(method)
+{
+    throw new TypeError(`the node needs ${method}()`);
+}
+
 /** @template Options, Stored, Body */
 class Life {
   outbox = "";
@@ -151,35 +169,36 @@ class Life {
   waiting = new Map();
   lastRequest = 0;
   exits = false;
+  reportsLog = false;
 
   /**
    * @param {{node: string, nodes: string[], now: number, wall_offset?: number, seed: number, options: Options,
-   *   stored: Stored | null}} event
+   *   stored: Stored | null, initial?: {term: number, log: number[]}, campaigns?: string}} event
    * @param {(host: Host<Options, Stored, Body>) => Node<Body>} start
    */
   constructor(event, start) {
     this.clock = new Clock(event.seed);
     this.enter(event);
     this.node = start({
-      id: event.node,
-      nodes: event.nodes,
-      peers: event.nodes.filter((node) => node !== event.node),
-      options: event.options,
-      stored: event.stored,
-      store: (state) => {
-        if (state === null || state === undefined) throw new TypeError("cannot store null; store {} instead");
-        this.stored = `,"store":${JSON.stringify(state)}`;
-      },
-      send: (to, type, body) => this.post({ to, type, body }),
-      sendAfterSync: (to, type, body) => this.post({ to, type, body, after_sync: true }),
-      request: ({ ttl, ...request }) =>
-        new Promise((resolve) => {
-          this.requests.push({ id: ++this.lastRequest, ...request, ttl: nanoseconds(ttl) });
-          this.waiting.set(this.lastRequest, resolve);
+        id : event.node,
+        nodes : event.nodes,
+        peers : event.nodes.filter((node) => node !== event.node),
+        options : event.options,
+        stored : event.stored,
+        initial : event.initial ?? {term : 0, log : []},
+        mayCampaign : event.campaigns !== "manual",
+        store : (state) => {
+            if (state === null || state === undefined)
+                throw new TypeError("cannot store null; store {} instead");
+            this.stored = `,"store":${JSON.stringify(state)}`;
+        },
+        send : (to, type, body) => this.post({to, type, body}),
+        sendAfterSync : (to, type, body) => this.post({to, type, body, after_sync : true}),
+        request : ({ttl, ...request}) => new Promise((resolve) => {
+            this.requests.push({id : ++this.lastRequest, ...request, ttl : nanoseconds(ttl)});
+            this.waiting.set(this.lastRequest, resolve);
         }),
-      exit: () => {
-        this.exits = true;
-      },
+        exit : () => { this.exits = true; },
     });
   }
 
@@ -195,13 +214,19 @@ class Life {
     this.outbox += (this.outbox === "" ? "" : ",") + JSON.stringify(message);
   }
 
-  /** @param {{event: string, from: string, type: string, body: Body, count: number, peer: string}} event */
+  /** @param {{event: string, from: string, type: string, body: Body, count: number, peer: string, to: string}} event */
   handle(event) {
     const node = this.node;
-    if (event.event === "message") {
-      if (node.onMessage === undefined) throw new TypeError("the node needs onMessage()");
-      void node.onMessage(event.from, event.type, event.body);
-    } else if (event.event === "wake") this.clock.timers[0]?.fire();
+    if (event.event === "message")
+        void (node.onMessage ?? lacks("onMessage")).call(node, event.from, event.type, event.body);
+    else if (event.event === "campaign")
+        void (node.onCampaign ?? lacks("onCampaign")).call(node);
+    else if (event.event === "transfer")
+        void (node.onTransfer ?? lacks("onTransfer")).call(node, event.to);
+    else if (event.event === "forget_leader")
+        void (node.onForgetLeader ?? lacks("onForgetLeader")).call(node);
+    else if (event.event === "wake")
+        this.clock.timers[0]?.fire();
     else if (event.event === "reply") this.takeReply(/** @type {Reply & {id: number}} */ (event.body));
     else if (event.event === "synced") void node.onSynced?.(event.count);
     else if (event.event === "disconnect") void node.onDisconnect?.(event.peer);
@@ -218,14 +243,21 @@ class Life {
   }
 
   answer() {
-    const { role, term, leader, vote, until, reason } = this.node.view();
-    const before = this.shown;
-    let line = `{"wake":${this.clock.timers[0]?.due ?? null}${this.stored}`;
-    const same = role === before.role && term === before.term && leader === before.leader && vote === before.vote;
-    if (!same || until !== before.until) {
-      this.shown = { role, term, leader, vote, until };
-      line += `,"view":${JSON.stringify({ ...this.shown, until: nanoseconds(until), reason })}`;
-    }
+      const view = this.node.view();
+      const {role, term, leader, vote, until, reason} = view;
+      const {lastIndex, lastTerm} = this.reportsLog ? view : /** @type {Partial<View>} */ ({});
+      const before = this.shown;
+      let line = `{"wake":${this.clock.timers[0]?.due ?? null}${this.stored}`;
+      const same = role === before.role && term === before.term && leader === before.leader
+                   && vote === before.vote;
+      if (!same || until !== before.until || lastIndex !== before.lastIndex
+          || lastTerm !== before.lastTerm) {
+          this.shown = {role, term, leader, vote, until, lastIndex, lastTerm};
+          const log = {last_index : lastIndex, last_term : lastTerm};
+          line += `,"view":${
+              JSON.stringify(
+                  {role, term, leader, vote, until : nanoseconds(until), reason, ...log})}`;
+      }
     if (this.requests.length > 0) line += `,"requests":${JSON.stringify(this.requests.splice(0))}`;
     if (this.exits) line += ',"exit":true';
     if (this.outbox !== "") line += `,"send":[${this.outbox}]`;
@@ -261,7 +293,9 @@ function run(hello, start) {
       if (event.event === "start") {
         for (const [name, preset] of Object.entries(hello.options ?? {}))
           if (typeof preset === "string") event.options[name] = milliseconds(event.options[name]);
-        lives.set(event.node, new Life(event, start));
+        const born = new Life(event, start);
+        born.reportsLog = hello.reports?.includes("log") ?? false;
+        lives.set(event.node, born);
       }
       life = lives.get(event.node);
       life?.enter(event);

@@ -18,9 +18,11 @@ Role = Literal["follower", "pre_candidate", "candidate", "leader"]
 View = Tuple[Role, Optional[int], Optional[str], Optional[str]]
 """The role, the term (None: the code has no terms), the leader that the node follows, and its vote in this term."""
 Reason = Literal["higher_term", "lost_quorum", "lease_expired", "transfer", "stop"]
+Event = Literal["synced", "disconnect", "stop", "end", "campaign", "transfer", "forget_leader"]
 Operation = Literal["get", "set", "set_if_absent", "compare_and_swap", "delete", "delete_if_equal"]
 
 _ANSWERS = 3  # file descriptor
+_VIEW_KEYS = ("role", "term", "leader", "vote", "until", "reason", "last_index", "last_term")
 _encode = json.JSONEncoder(separators=(",", ":"), allow_nan=False, check_circular=False).encode
 
 
@@ -41,6 +43,14 @@ class Node:
     term: int = 0
     leader: str | None = None
     vote: str | None = None
+    # The end of the log, if `reports` of run() names "log".
+    last_index: int = 0
+    last_term: int = 0
+
+    # What the scenario asks for. These change only if `events` or `initial` of run() opts in.
+    may_campaign: bool = True  # False: begin no election at the start or after a timeout; wait for on_campaign()
+    initial_term: int = 0  # to begin with, if nothing is stored
+    initial_log: Sequence[int] = ()  # the term of each entry
 
     def __init__(self, start: Mapping[str, Any]) -> None:
         """Only run() calls this. Set up your state in on_start()."""
@@ -60,6 +70,11 @@ class Node:
         self._reply_readers: dict[int, Callable[[Reply], object]] = {}
         self._request_count = 0
         self._wants_exit = False
+        self._reports_log = False
+        if start.get("campaigns") == "manual":
+            self.may_campaign = False
+        if "initial" in start:
+            self.initial_term, self.initial_log = start["initial"]["term"], start["initial"]["log"]
 
     # ---- What you define ----
 
@@ -71,7 +86,7 @@ class Node:
         """Messages can arrive late, twice, or never."""
         raise NotImplementedError("define on_message(self, sender, kind, body)")
 
-    # The next four are called only if `events` of run() names them.
+    # The next seven are called only if `events` of run() names them.
 
     def on_synced(self, count: int) -> None:
         """The states of the first `count` events that called store() are durable."""
@@ -85,6 +100,18 @@ class Node:
 
     def on_end(self) -> None:
         """This life is over. Free what it holds; nothing else has an effect."""
+
+    def on_campaign(self) -> None:
+        """Begin an election now, as if the timeout had passed. A leader never gets this event."""
+        raise NotImplementedError("define on_campaign(self)")
+
+    def on_transfer(self, to: str) -> None:
+        """Hand the leadership over to this node. Only a leader gets this event."""
+        raise NotImplementedError("define on_transfer(self, to)")
+
+    def on_forget_leader(self) -> None:
+        """Follow nobody for now."""
+        raise NotImplementedError("define on_forget_leader(self)")
 
     def view(self) -> View:
         """Conclave checks this after each event. Override it if another object has the state."""
@@ -150,7 +177,7 @@ class Node:
         self._role_end = None if time is None else (round(time * 1e9), wall)
 
     def give_reason(self, reason: Reason) -> None:
-        """Says why the node stops leading in this event."""
+        """Says why the node stops leading in this event; or "transfer" if it campaigns because its leader asked it to."""
         self._step_down_reason = reason
 
     def exit(self) -> None:
@@ -179,6 +206,12 @@ class Node:
             self.on_stop()
         elif event["event"] == "end":
             self.on_end()
+        elif event["event"] == "campaign":
+            self.on_campaign()
+        elif event["event"] == "transfer":
+            self.on_transfer(event["to"])
+        elif event["event"] == "forget_leader":
+            self.on_forget_leader()
         elif self._timers:
             first = min(self._timers, key=self._timers.__getitem__)
             if self._timers[first] <= event["now"]:
@@ -198,12 +231,15 @@ class Node:
         return max(0, time - int(self._event.get("wall_offset", 0)) if wall else time)
 
     def _answer(self) -> str:
-        wake, view = self._wake(), (*self.view(), self._role_end_ns(), self._step_down_reason)
+        wake = self._wake()
+        view: tuple[object, ...] = (*self.view(), self._role_end_ns(), self._step_down_reason)
+        if self._reports_log:
+            view += (self.last_index, self.last_term)
         self._step_down_reason = None
         answer = '{"wake":null' if wake is None else f'{{"wake":{wake}'
         if view != self._shown:
             self._shown = view
-            answer += ',"view":' + _encode(dict(zip(("role", "term", "leader", "vote", "until", "reason"), view)))
+            answer += ',"view":' + _encode(dict(zip(_VIEW_KEYS, view)))
         if self._stored is not None:
             answer += ',"store":' + self._stored
             self._stored = None
@@ -222,7 +258,7 @@ def _write(line: str) -> None:
         rest = rest[os.write(_ANSWERS, rest) :]
 
 
-def _serve(node_class: type[Node], times: Sequence[str]) -> None:
+def _serve(node_class: type[Node], times: Sequence[str], reports_log: bool) -> None:
     nodes: dict[str, Node] = {}
     decode = json.JSONDecoder().raw_decode
     for line in sys.stdin.buffer:
@@ -235,6 +271,7 @@ def _serve(node_class: type[Node], times: Sequence[str]) -> None:
                 nodes[event["node"]]._end()
             random.seed(event["seed"] + 2**32)  # another stream than that of Node.random
             nodes[event["node"]] = node_class(event)
+            nodes[event["node"]]._reports_log = reports_log
         node = nodes[event["node"]]
         node._handle(event)
         _write(node._answer())
@@ -251,8 +288,11 @@ def run(
     patience: str | None = None,
     assumes: Sequence[str] | None = None,
     needs: Literal["majority", "store", "nobody"] | None = None,
-    events: Sequence[Literal["synced", "disconnect", "stop", "end"]] | None = None,
+    events: Sequence[Event] | None = None,
     drift_bound: str | None = None,
+    initial: Sequence[Literal["term", "log"]] | None = None,
+    reports: Sequence[Literal["term", "vote", "log"]] | None = None,
+    aliases: Mapping[str, str] | None = None,
 ) -> None:
     """Serves Conclave until it ends. The arguments are the first line of the protocol.
 
@@ -271,10 +311,11 @@ def run(
         "promises": promises,
         "assumes": assumes,
     }
-    more = {"needs": needs, "events": events, "drift_bound": drift_bound}
+    more = {"needs": needs, "events": events, "drift_bound": drift_bound, "initial": initial, "reports": reports, "aliases": aliases}
     _write(_encode({**hello, **{key: value for key, value in more.items() if value is not None}}) + "\n")
     try:
-        _serve(node_class, [option for option, default in defaults.items() if isinstance(default, str)])
+        times = [option for option, default in defaults.items() if isinstance(default, str)]
+        _serve(node_class, times, "log" in (reports or ()))
     except Exception as error:
         sys.excepthook(type(error), error, error.__traceback__)
         _write(_encode({"error": f"{type(error).__name__}: {error}"}) + "\n")

@@ -1,0 +1,71 @@
+/* Rows of json_keys.c that several commands have. */
+#ifndef CONCLAVE_REFERENCE_JSON_SHARED_KEYS_H
+#define CONCLAVE_REFERENCE_JSON_SHARED_KEYS_H
+
+/* The same in all commands. "harms[].variant" stands where a command has variants. */
+// clang-format off
+#define HARM_KEYS \
+    {NULL, "harms[].harm", "what went wrong, the worst first: see `conclave describe harms`"}, \
+    {NULL, "harms[].runs", "number of runs with this harm"}, \
+    {NULL, "harms[].of_runs", "number of all runs"}, \
+    {NULL, "harms[].count", "number of incidents in a run with this harm, on average"}, \
+    {NULL, "harms[].seconds", "time of all incidents of such a run, on average; or null"}, \
+    {NULL, "harms[].longest", "seconds of the longest incident that ended, or null"}, \
+    {NULL, "harms[].remaining", "seconds from an incident to the end, if it lasted; or null"}, \
+    {NULL, "harms[].by_design", "whether the system accepts this harm"}, \
+    {NULL, "harms[].restless_runs", "of stays_down: runs with a storm, which still serve; else 0"}
+/* `at` is "", or the path of the object that has the key "untested", with its dot. */
+#define UNTESTED_KEYS(at) \
+    {NULL, at "untested.runs", "number of runs that are counted in any of the next four keys"}, \
+    {NULL, at "untested.missed", "runs in which a whole entry of `faults` or `steps` never hit"}, \
+    {NULL, at "untested.open", "runs that ended during an outage or a write outage"}, \
+    {NULL, at "untested.ended_early", "runs that a limit or a broken rule stopped"}, \
+    {NULL, at "untested.never_led", "runs that never had a usable leader"}, \
+    {NULL, at "untested.faults[].entry", "an entry that never hit, such as faults.0 or chaos"}, \
+    {NULL, at "untested.faults[].kind", "kind of its faults, or null"}, \
+    {NULL, at "untested.faults[].reason", "as in the table conclave_miss of a database"}, \
+    {NULL, at "untested.faults[].runs", "number of runs in which it never hit for this reason"}
+#define FAILED_STEP_KEYS \
+    {NULL, "failed_step.number", "the step that failed, from 1; only with `steps`"}, \
+    {NULL, "failed_step.line", "its line in the scenario"}, \
+    {NULL, "failed_step.text", "the step as written"}, \
+    {NULL, "failed_step.at_ns", "when it failed"}, \
+    {NULL, "failed_step.reason", "false, timed_out, nobody, missed or too_late"}, \
+    {NULL, "failed_step.nodes[].node", "each node, with its state at that time"}, \
+    {NULL, "failed_step.nodes[].role", "as in conditions; null: the node is down"}, \
+    {NULL, "failed_step.nodes[].paused", "whether it is paused"}, \
+    {NULL, "failed_step.nodes[].term", "its term, or null"}, \
+    {NULL, "failed_step.nodes[].leader", "the leader that it follows, or null"}, \
+    {NULL, "failed_step.nodes[].vote", "the node for which it has voted, or null"}, \
+    {NULL, "failed_step.nodes[].last_index", "the last index of its log, or null"}
+#define SUITE_KEYS \
+    {NULL, "scenarios[].file", "only of a suite, which has no other keys: path of each file"}, \
+    {NULL, "scenarios[].title", "title of the scenario"}, \
+    {NULL, "scenarios[].outcome", "passed, failed, skipped, or wrong if it has mistakes"}, \
+    {NULL, "scenarios[].detail", "why it did not pass, or what it left untested; or null"}, \
+    {NULL, "scenarios[].command", "repeats its first failure; or null"}, \
+    {NULL, "scenarios[].runs", "number of its runs"}, \
+    {NULL, "scenarios[].failed_runs", "number of those that failed"}, \
+    {NULL, "outcomes.passed", "number of scenarios that passed"}, \
+    {NULL, "outcomes.failed", "number of those that failed"}, \
+    {NULL, "outcomes.skipped", "number of those that the algorithm cannot obey"}, \
+    {NULL, "outcomes.wrong", "number of those with mistakes"}
+#define FINDING_KEYS \
+    {NULL, "findings[].finding", "what is wrong, in words; what is not normal comes first"}, \
+    {NULL, "findings[].kind", "timeout, calm, scenario, failure, warning or checklist"}, \
+    {NULL, "findings[].harm", "as in harms; or null"}, \
+    {NULL, "findings[].normal", "whether a healthy cluster has it, too"}, \
+    {NULL, "findings[].settings[]", "key of a setting that causes it, as for --set"}, \
+    {NULL, "findings[].cured", "whether it has a cure; a trade cures only a normal finding"}, \
+    {NULL, "untried[].part", "what the budget has left out: calm, scenario, crash, failures, " \
+     "hiccups, checklist, defaults, cures or timeouts"}
+#define MISTAKE_KEYS \
+    {NULL, "mistakes[].kind", "tls, auth, name, address, unreachable, disk, limits, identity or " \
+     "membership; the likeliest mistake comes first"}, \
+    {NULL, "mistakes[].says", "the mistake, as a clause"}, \
+    {NULL, "mistakes[].check", "what to check, as a sentence"}, \
+    {NULL, "mistakes[].members[]", "a member that it concerns"}, \
+    {NULL, "mistakes[].evidence[]", "FILE:LINE of a line that shows it"}
+// clang-format on
+
+#endif

@@ -1,0 +1,256 @@
+#include "analysis/runner/suite.h"
+
+#include <string.h>
+
+#include "analysis/base/array.h"
+#include "analysis/base/builder.h"
+#include "analysis/base/output.h"
+#include "analysis/base/text.h"
+#include "analysis/base/untested.h"
+#include "analysis/runner/advise.h"
+#include "analysis/runner/repeat.h"
+#include "analysis/runner/suite_files.h"
+#include "analysis/runner/suite_report.h"
+#include "analysis/runner/summary/summary.h"
+#include "analysis/store/path.h"
+#include "analysis/store/writer.h"
+#include "scenarios/language/read/variants.h"
+
+struct suite {
+    const struct run_request *run; /* one of these two is NULL */
+    const struct check_request *check;
+    uint64_t seed_count;
+    const char *junit;
+    bool json, quiet, strict;
+
+    struct arena arena;
+    struct failure failure; /* it ends the whole suite */
+    struct store *store;    /* of --db, with a transaction for the present scenario; or NULL */
+    struct suite_report report;
+};
+
+/* ---- Scenarios that cannot run --------------------------------------------------------------- */
+
+/* An algorithm without a store also lacks the node `s1`. So one reason to skip a scenario excuses
+ * its other diagnostics. */
+static void refuse(struct suite *s, const struct diagnostics *wrong, struct suite_case *c)
+{
+    if (wrong->unfit > 0) {
+        c->outcome = SUITE_SKIPPED;
+        c->detail = builder_format(&s->arena, "%s", wrong->items[wrong->unfit - 1].message);
+        return;
+    }
+    struct builder b;
+    FILE *out = builder_open(&b, &s->arena);
+    diagnostics_print(wrong, out);
+    if (!diagnostics_any(wrong))
+        fputs("standard error has the reason", out);
+    c->outcome = SUITE_WRONG;
+    c->detail = builder_close(&b);
+}
+
+/* Also a scenario that cannot run has a title. */
+static void take_names(struct suite *s, const struct loaded *loaded, struct suite_case *c)
+{
+    const char *title = document_title(loaded->document);
+    c->file = builder_format(&s->arena, "%s", loaded->source.name);
+    c->title = builder_format(&s->arena, "%s", title);
+}
+
+/* ---- `run` ----------------------------------------------------------------------------------- */
+
+static void note_failure(struct suite *s, const struct run_record *record, struct suite_case *c)
+{
+    struct builder b;
+    FILE *out = builder_open(&b, &s->arena);
+    summary_print_failures(record, out);
+    if (!run_record_failed(record)) {
+        const struct untested untested = untested_of(record);
+        fprintf(out, "%s\n--strict: the run left something untested.",
+                untested_words(&s->arena, &untested, UNTESTED_NEVER_LED | UNTESTED_OPEN));
+    }
+    c->outcome = SUITE_FAILED;
+    c->detail = builder_close(&b);
+    c->command = repeat_command(&s->arena, record->scenario, record->result.seed);
+}
+
+static bool take_run(struct suite *s, struct run_record *record, struct untested *sum,
+                     struct suite_case *c)
+{
+    int64_t id;
+    if (record->result.status == WORLD_OUT_OF_MEMORY)
+        return failure_set(&s->failure, "%s: the run needs more memory than --max-memory allows",
+                           c->file);
+    const struct untested untested = untested_of(record);
+    untested_add(sum, &untested);
+    c->runs++;
+    c->seconds += record->took;
+    const bool fails = run_record_failed(record) || (s->strict && untested_any(&untested));
+    if (fails && c->failed_runs++ == 0)
+        note_failure(s, record, c);
+    return s->store == NULL
+           || (run_find_outlook(record, &s->failure)
+               && store_write(s->store, record, 0, &id, &s->failure));
+}
+
+static bool run_seeds(struct suite *s, const struct scenario *scenario, struct suite_case *c)
+{
+    struct worker *worker = worker_create(scenario, s->run->memory_max, NULL, 0);
+    struct untested untested = {0};
+    bool good
+        = worker != NULL
+          || failure_set(&s->failure, "%s: the cluster needs more memory than --max-memory allows",
+                         c->file);
+    for (uint64_t i = 0; good && i < s->seed_count; i++) {
+        struct run_record record = {0};
+        good = (worker_run(worker, load_seed(&s->run->load, scenario) + i, s->run->events_max,
+                           &record)
+                || run_failed(&s->failure))
+               && take_run(s, &record, &untested, c);
+        run_record_free(&record);
+    }
+    worker_free(worker);
+    if (c->outcome == SUITE_PASSED)
+        c->detail = untested_words(&s->arena, &untested, UNTESTED_MISSES | UNTESTED_ENDED_EARLY);
+    return good;
+}
+
+/* A store remembers its scenarios, so it must not outlive one. */
+static bool run_and_store(struct suite *s, const struct scenario *scenario, struct suite_case *c)
+{
+    if (s->run->db == NULL)
+        return run_seeds(s, scenario, c);
+    s->store
+        = path_keeps_results(s->run->db, &s->failure) ? store_open(s->run->db, &s->failure) : NULL;
+    const bool good = s->store != NULL && store_begin(s->store, &s->failure)
+                      && run_seeds(s, scenario, c) && store_commit(s->store, &s->failure);
+    store_close(s->store);
+    s->store = NULL;
+    return good;
+}
+
+static enum exit_status run_file(struct suite *s, const struct loaded *loaded,
+                                 struct diagnostics *wrong, struct suite_case *c)
+{
+    const struct load_request *load = &s->run->load;
+    enum exit_status status;
+    struct scenario *scenario
+        = load_scenario_into(load, loaded, load->variant, NULL, 0, wrong, &status);
+    if (scenario == NULL)
+        return status;
+    advise(load, loaded, &scenario, 1, (struct advise_options){.quiet = s->quiet});
+    status = run_and_store(s, scenario, c) ? EXIT_WELL : EXIT_MACHINE;
+    scenario_free(scenario);
+    return status;
+}
+
+/* ---- `check` --------------------------------------------------------------------------------- */
+
+static enum exit_status check_file(struct suite *s, const struct loaded *loaded,
+                                   struct diagnostics *wrong, struct suite_case *c)
+{
+    unsigned warnings;
+    const enum exit_status status = check_loaded(s->check, loaded, wrong, &warnings);
+    if (warnings > 0)
+        c->detail = builder_format(&s->arena, "%s", phrase_counted(warnings, "warning").text);
+    if (warnings > 0 && s->strict)
+        c->outcome = SUITE_FAILED;
+    return status;
+}
+
+/* ---- All files ------------------------------------------------------------------------------- */
+
+/* False: the machine has failed. s->failure says how, unless standard error has it already. */
+static bool take_file(struct suite *s, const char *path)
+{
+    struct suite_case c = {.file = path, .title = path, .detail = "", .command = ""};
+    struct diagnostics wrong = {0};
+    struct loaded loaded;
+    enum exit_status status = load_document_into(path, &loaded, &wrong);
+    if (status == EXIT_WELL) {
+        take_names(s, &loaded, &c);
+        status = (s->run != NULL ? run_file : check_file)(s, &loaded, &wrong, &c);
+    }
+    if (status == EXIT_USAGE)
+        refuse(s, &wrong, &c);
+    s->arena.failed |= wrong.out_of_memory;
+    diagnostics_clear(&wrong);
+    load_free(&loaded);
+    (void) ARRAY_APPEND(&s->arena, s->report.cases, s->report.count, c);
+    if (!arena_check(&s->arena, &s->failure) || status == EXIT_MACHINE)
+        return false;
+    s->report.counts[c.outcome]++;
+    const bool is_trouble = c.outcome != SUITE_PASSED && (c.outcome != SUITE_SKIPPED || s->strict);
+    if (!s->json && (!s->quiet || is_trouble)) {
+        suite_print_case(&s->report, s->quiet ? text_err() : text_out());
+        (void) fflush(text_out());
+    }
+    return true;
+}
+
+static bool write_junit(struct suite *s)
+{
+    struct output junit = {0};
+    if (!output_open(&junit, s->junit, &s->failure))
+        return false;
+    suite_print_junit(&s->report, &s->arena, s->strict, junit.file);
+    const bool good = arena_check(&s->arena, &s->failure);
+    return output_close(&junit, good, &s->failure) && good;
+}
+
+static enum exit_status conclude(const struct suite *s)
+{
+    const size_t *counts = s->report.counts;
+    if (s->json)
+        suite_print_json(&s->report, stdout);
+    else if (!s->quiet)
+        suite_print_total(&s->report, text_out());
+    (void) fflush(text_out());
+    if (counts[SUITE_WRONG] > 0)
+        return EXIT_USAGE;
+    if (counts[SUITE_FAILED] > 0)
+        return EXIT_FAILED;
+    if (counts[SUITE_PASSED] == 0)
+        return cli_fail(EXIT_FAILED, "all scenarios were skipped, so nothing was tested");
+    if (counts[SUITE_SKIPPED] > 0 && s->strict)
+        return cli_fail(EXIT_FAILED, "--strict: the suite fails, because it skipped a scenario");
+    return EXIT_WELL;
+}
+
+static enum exit_status take_all(struct suite *s, struct text_list arguments)
+{
+    struct suite_files files;
+    bool good = suite_find_files(&s->arena, arguments, &files, &s->failure);
+    for (size_t i = 0; good && i < files.count; i++)
+        good = take_file(s, files.paths[i]);
+    enum exit_status status = EXIT_MACHINE;
+    if (good && (s->junit == NULL || write_junit(s)))
+        status = conclude(s);
+    else if (s->failure.set)
+        status = cli_fail_with(&s->failure);
+    arena_free(&s->arena);
+    return status;
+}
+
+enum exit_status suite_run(const struct run_request *request, struct text_list arguments,
+                           uint64_t seed_count)
+{
+    struct suite s = {.run = request,
+                      .seed_count = seed_count,
+                      .junit = request->junit,
+                      .json = request->json,
+                      .quiet = request->quiet,
+                      .strict = request->strict};
+    return take_all(&s, arguments);
+}
+
+enum exit_status suite_check(const struct check_request *request, struct text_list arguments,
+                             const char *junit)
+{
+    struct suite s = {.check = request,
+                      .junit = junit,
+                      .json = request->json,
+                      .quiet = request->quiet,
+                      .strict = request->strict};
+    return take_all(&s, arguments);
+}

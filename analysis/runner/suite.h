@@ -1,0 +1,20 @@
+/* Several scenarios in one command, with one summary and one JUnit file. A scenario that its
+ * algorithm cannot obey is skipped. */
+#ifndef CONCLAVE_RUNNER_SUITE_H
+#define CONCLAVE_RUNNER_SUITE_H
+
+#include "analysis/runner/check.h"
+#include "analysis/runner/run.h"
+
+/* Both ignore `load.path`. They return EXIT_USAGE if a scenario has mistakes, and EXIT_FAILED if
+ * one failed, if all were skipped, or if the request is strict and one was skipped. */
+
+/* Runs each scenario with `seed_count` seeds, from `load.seed` or its own seed on. It writes no
+ * trace. */
+enum exit_status suite_run(const struct run_request *request, struct text_list arguments,
+                           uint64_t seed_count);
+/* `junit` is a file to write, or NULL. */
+enum exit_status suite_check(const struct check_request *request, struct text_list arguments,
+                             const char *junit);
+
+#endif

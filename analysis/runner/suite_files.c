@@ -1,0 +1,108 @@
+#include "analysis/runner/suite_files.h"
+
+#include <dirent.h>
+#include <errno.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "analysis/base/array.h"
+#include "analysis/base/builder.h"
+#include "analysis/base/claims.h"
+#include "analysis/runner/load.h"
+
+static bool is_folder(const char *path)
+{
+    struct stat status;
+    return stat(path, &status) == 0 && S_ISDIR(status.st_mode);
+}
+
+/* The folder that the argument names, or NULL. A shipped scenario wins over a shipped folder. */
+static const char *folder_of(struct arena *arena, const char *argument)
+{
+    if (strcmp(argument, "-") == 0 || *argument == '\0')
+        return NULL;
+    if (access(argument, F_OK) == 0 || *argument == '/' || strchr(argument, '.') != NULL)
+        return is_folder(argument) ? argument : NULL;
+    char *shipped = load_scenarios_folder();
+    const char *path = shipped == NULL ? "" : builder_format(arena, "%s/%s", shipped, argument);
+    free(shipped);
+    const bool is_scenario = access(builder_format(arena, "%s.yaml", path), F_OK) == 0;
+    return !is_scenario && is_folder(path) ? path : NULL;
+}
+
+bool suite_is_meant(struct text_list arguments)
+{
+    struct arena arena = {0};
+    const bool is_meant = arguments.count > 1 || folder_of(&arena, arguments.texts[0]) != NULL;
+    arena_free(&arena);
+    return is_meant;
+}
+
+static int by_name(const void *a, const void *b)
+{
+    return strcmp(*(const char *const *) a, *(const char *const *) b);
+}
+
+static bool list_folder(struct arena *arena, const char *folder, struct suite_files *entries,
+                        struct failure *failure)
+{
+    DIR *directory = opendir(folder);
+    if (directory == NULL)
+        return errno == ENOMEM ? failure_set(failure, "out of memory")
+                               : failure_set_user(failure, "%s: %s", folder, strerror(errno));
+    const char *slash = folder[strlen(folder) - 1] == '/' ? "" : "/";
+    for (const struct dirent *e; (e = readdir(directory)) != NULL;)
+        if (*e->d_name != '.')
+            (void) ARRAY_APPEND(arena, entries->paths, entries->count,
+                                builder_format(arena, "%s%s%s", folder, slash, e->d_name));
+    (void) closedir(directory);
+    if (entries->count > 0)
+        qsort(entries->paths, entries->count, sizeof *entries->paths, by_name);
+    return arena_check(arena, failure);
+}
+
+/* A pipe with such a name would block the whole suite. A broken link must be noticed. */
+static bool is_scenario(const char *path)
+{
+    struct stat status;
+    const char *ending = strrchr(path, '.');
+    return ending != NULL && (strcmp(ending, ".yaml") == 0 || strcmp(ending, ".yml") == 0)
+           && (stat(path, &status) != 0 || S_ISREG(status.st_mode));
+}
+
+static bool add_folder(struct arena *arena, const char *folder, struct suite_files *files,
+                       struct failure *failure)
+{
+    struct suite_files entries = {0};
+    bool good = list_folder(arena, folder, &entries, failure);
+    for (size_t i = 0; good && i < entries.count; i++)
+        if (is_scenario(entries.paths[i]))
+            good = claims_add(CLAIM_READ, entries.paths[i], NULL, failure)
+                   && ARRAY_APPEND(arena, files->paths, files->count, entries.paths[i]);
+    for (size_t i = 0; good && i < entries.count; i++) {
+        struct stat status;
+        if (lstat(entries.paths[i], &status) == 0 && S_ISDIR(status.st_mode))
+            good = add_folder(arena, entries.paths[i], files, failure);
+    }
+    return good;
+}
+
+bool suite_find_files(struct arena *arena, struct text_list arguments, struct suite_files *files,
+                      struct failure *failure)
+{
+    *files = (struct suite_files){0};
+    for (unsigned i = 0; i < arguments.count; i++) {
+        const char *folder = folder_of(arena, arguments.texts[i]);
+        const size_t before = files->count;
+        const bool good = folder != NULL
+                              ? add_folder(arena, folder, files, failure)
+                              : ARRAY_APPEND(arena, files->paths, files->count, arguments.texts[i]);
+        if (!arena_check(arena, failure) || !good)
+            return false;
+        if (files->count == before)
+            return failure_set_user(failure, "%s: this folder has no scenario (*.yaml)", folder);
+    }
+    return true;
+}

@@ -1,0 +1,24 @@
+/* Finds the scenario files of a suite. */
+#ifndef CONCLAVE_RUNNER_SUITE_FILES_H
+#define CONCLAVE_RUNNER_SUITE_FILES_H
+
+#include "analysis/base/failure.h"
+#include "analysis/base/text_list.h"
+#include "scenarios/language/text/arena.h"
+
+/* Whether the arguments are several, or a folder: one of the user, or a shipped one such as
+ * `stories/raft`. */
+bool suite_is_meant(struct text_list arguments);
+
+struct suite_files {
+    const char **paths; /* as load_document() takes them */
+    size_t count;
+};
+
+/* A folder stands for all its files *.yaml and *.yml and those of its subfolders, sorted by name.
+ * Hidden names and links to folders are left out. Each file is claimed as an input. False: *failure
+ * says why; a folder without scenarios is a failure. */
+bool suite_find_files(struct arena *arena, struct text_list arguments, struct suite_files *files,
+                      struct failure *failure);
+
+#endif

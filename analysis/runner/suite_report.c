@@ -1,0 +1,110 @@
+#include "analysis/runner/suite_report.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "analysis/base/json.h"
+#include "analysis/base/junit.h"
+#include "analysis/base/phrase.h"
+
+static const struct {
+    const char *mark, *key, *counted;
+} outcomes[SUITE_OUTCOME_COUNT] = {
+    [SUITE_PASSED] = {"PASS", "passed", "passed"},
+    [SUITE_FAILED] = {"FAIL", "failed", "failed"},
+    [SUITE_SKIPPED] = {"SKIP", "skipped", "skipped"},
+    [SUITE_WRONG] = {"ERROR", "wrong", "with mistakes"},
+};
+
+#define INDENT "         "
+
+static int folder_length(const char *path)
+{
+    const char *slash = strrchr(path, '/');
+    return slash == NULL ? 0 : (int) (slash - path) + 1;
+}
+
+static void print_folder(const struct suite_report *r, FILE *out)
+{
+    const char *file = r->cases[r->count - 1].file;
+    const char *before = r->count > 1 ? r->cases[r->count - 2].file : "";
+    const int length = folder_length(file);
+    if (length != folder_length(before) || strncmp(file, before, (size_t) length) != 0)
+        fprintf(out, "%.*s\n", length > 0 ? length : 2, length > 0 ? file : "./");
+}
+
+void suite_print_case(const struct suite_report *r, FILE *out)
+{
+    const struct suite_case *c = &r->cases[r->count - 1];
+    print_folder(r, out);
+    fprintf(out, "  %-6s %s", outcomes[c->outcome].mark, c->title);
+    if (c->failed_runs > 0 && c->runs > 1)
+        fprintf(out, " (failed in %" PRIu64 " of %" PRIu64 " runs)", c->failed_runs, c->runs);
+    fputc('\n', out);
+    for (const char *line = c->detail; *line != '\0';) {
+        const int length = (int) strcspn(line, "\n");
+        if (length > 0)
+            fprintf(out, INDENT "%.*s\n", length, line);
+        line += length + (line[length] == '\n');
+    }
+    if (*c->command != '\0')
+        fprintf(out, INDENT "Repeat it: %s\n", c->command);
+}
+
+void suite_print_total(const struct suite_report *r, FILE *out)
+{
+    const char *between = ":";
+    fprintf(out, "\n%s", phrase_counted(r->count, "scenario").text);
+    for (unsigned i = 0; i < SUITE_OUTCOME_COUNT; i++)
+        if (r->counts[i] > 0) {
+            fprintf(out, "%s %zu %s", between, r->counts[i], outcomes[i].counted);
+            between = ",";
+        }
+    fputs(".\n", out);
+}
+
+static const char *or_null(const char *text)
+{
+    return *text == '\0' ? NULL : text;
+}
+
+void suite_print_json(const struct suite_report *r, FILE *out)
+{
+    struct json j = {.out = out};
+    json_begin(&j, NULL, '{');
+    json_begin(&j, "scenarios", '[');
+    for (const struct suite_case *c = r->cases; c < r->cases + r->count; c++) {
+        json_begin(&j, NULL, '{');
+        json_text(&j, "file", c->file);
+        json_text(&j, "title", c->title);
+        json_text(&j, "outcome", outcomes[c->outcome].key);
+        json_text(&j, "detail", or_null(c->detail));
+        json_text(&j, "command", or_null(c->command));
+        json_unsigned(&j, "runs", c->runs);
+        json_unsigned(&j, "failed_runs", c->failed_runs);
+        json_end(&j, '}');
+    }
+    json_end(&j, ']');
+    json_begin(&j, "outcomes", '{');
+    for (unsigned i = 0; i < SUITE_OUTCOME_COUNT; i++)
+        json_unsigned(&j, outcomes[i].key, r->counts[i]);
+    json_end(&j, '}');
+    json_end(&j, '}');
+}
+
+void suite_print_junit(const struct suite_report *r, struct arena *arena, bool strict, FILE *out)
+{
+    static const char *const failures[SUITE_OUTCOME_COUNT]
+        = {[SUITE_FAILED] = "the scenario failed", [SUITE_WRONG] = "the scenario has mistakes"};
+    struct junit tests = {.arena = arena, .strict = strict};
+    for (const struct suite_case *c = r->cases; c < r->cases + r->count; c++)
+        junit_add(&tests,
+                  (struct junit_case){.classname = c->file,
+                                      .name = c->title,
+                                      .failure = failures[c->outcome],
+                                      .skipped = c->outcome == SUITE_SKIPPED ? c->detail : NULL,
+                                      .detail = c->detail,
+                                      .command = or_null(c->command),
+                                      .seconds = c->seconds});
+    junit_write(&tests, "conclave", out);
+}

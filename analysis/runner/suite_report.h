@@ -1,0 +1,37 @@
+/* What became of the scenarios of a suite, as text, JSON and JUnit's XML. */
+#ifndef CONCLAVE_RUNNER_SUITE_REPORT_H
+#define CONCLAVE_RUNNER_SUITE_REPORT_H
+
+#include <stdbool.h>
+#include <stdint.h>
+#include <stdio.h>
+
+#include "scenarios/language/text/arena.h"
+
+enum suite_outcome { SUITE_PASSED, SUITE_FAILED, SUITE_SKIPPED, SUITE_WRONG, SUITE_OUTCOME_COUNT };
+
+/* No text is NULL. */
+struct suite_case {
+    const char *file, *title;
+    enum suite_outcome outcome;
+    /* Lines that say why it did not pass, or what a passed one left untested. */
+    const char *detail;
+    const char *command; /* repeats the first failure */
+    uint64_t runs, failed_runs;
+    double seconds;
+};
+
+struct suite_report {
+    struct suite_case *cases;
+    size_t count;
+    size_t counts[SUITE_OUTCOME_COUNT];
+};
+
+/* Prints the newest case, under the name of its folder. */
+void suite_print_case(const struct suite_report *r, FILE *out);
+void suite_print_total(const struct suite_report *r, FILE *out);
+void suite_print_json(const struct suite_report *r, FILE *out);
+/* Each scenario is one test. With `strict`, a skipped one fails. */
+void suite_print_junit(const struct suite_report *r, struct arena *arena, bool strict, FILE *out);
+
+#endif

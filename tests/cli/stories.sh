@@ -1,0 +1,66 @@
+#!/usr/bin/env bash
+# stories.sh CONCLAVE: the shipped stories pass with correct code and find planted bugs; suites of `run` and `check`.
+source "$(dirname "$0")/../program/library"
+seeds=1..3 program_seeds=1
+if thorough; then seeds=1..100 program_seeds=1..100; fi
+
+# ---- The models keep every rule ----
+ends_with 0 run stories "$root/tests/stories" --seeds $seeds --strict
+ends_with 0 check stories "$root/tests/stories" --strict
+for other in raft:algorithm=hashicorp_raft raft:raft.check_quorum=true bully:algorithm=ring lease:lease.store=replicated; do
+    ends_with 0 run "stories/${other%%:*}" --set "${other#*:}" --seeds $seeds
+done
+"$conclave" check quickstart --set algorithm=etcd_raft --quiet 2>/dev/null && ends_with 0 run stories/raft --set algorithm=etcd_raft --seeds $seeds
+
+# ---- So do the examples, and they run only the stories that are for them ----
+examples=('python3 my_raft.py')
+if in_ci && installed node; then examples+=('node my_raft.js'); fi
+if in_ci && installed go; then
+    go build my_raft.go
+    examples+=(./my_raft)
+fi
+for example in "${examples[@]}"; do
+    ends_with 0 run stories --program "$example" --seeds $program_seeds --json && is outcomes.passed 15
+done
+ends_with 0 run stories --program 'python3 my_lease.py' --seeds $program_seeds --json && is outcomes.passed 6
+ends_with 0 run stories/raft --program 'python3 whole_raft.py' --seeds $program_seeds --json && is outcomes.skipped 1
+
+# ---- One story finds each bug with every seed ----
+finds() { # BUG STORY
+    ends_with 1 run "stories/raft/$2" --program 'python3 whole_raft.py' --set "whole_raft.bug=$1" --seeds $program_seeds --json
+    holds "j ->> '\$.scenarios[0].runs' = j ->> '\$.scenarios[0].failed_runs'"
+}
+finds unsaved_vote vote-survives-crash
+finds stale_vote old-vote
+finds ignores_manual asked-only && says 'campaigned unasked'
+if in_ci; then
+    finds forget_vote loser-keeps-its-vote
+    finds low_term pre-vote-from-behind
+    finds pre_vote_counts pre-vote-is-no-vote
+    finds early_vote vote-waits-for-disk
+    finds counts_twice duplicate-vote
+    finds log_length older-log
+fi
+
+# ---- A suite ----
+mkdir -p suite/deep suite/.hidden empty
+story() { printf 'scenario: %s\nalgorithm: raft\ncluster: {nodes: 3}\n%s\nsteps: [%s]\n' "$1" "${3:-}" "$2"; }
+story passes 'wait: leaders == 1' >suite/a.yaml
+story 'is skipped' 'wait: leaders == 1' 'requires: [store]' >suite/deep/b.yml
+story 'fails <here>' 'check: leaders == 1' >fails.yaml
+echo wrong >suite/.hidden/c.yaml
+ln -s .. suite/deep/loop
+ends_with 0 run suite --db suite.db && says '2 scenarios: 1 passed, 1 skipped' 'needs no store'
+[ "$(sqlite3 suite.db 'SELECT count(*) FROM run')" = 1 ] || fail 'the run is not stored'
+ends_with 1 run suite --strict
+ends_with 1 check suite --strict
+ends_with 1 run suite/deep && says 'nothing was tested'
+ends_with 1 run suite fails.yaml --seeds 4..5 --junit all.xml && says 'failed in 2 of 2 runs' 'conclave run fails.yaml --seed 4'
+inside all.xml says 'tests="3" failures="1"' 'skipped="1"' 'fails &lt;here&gt;' 'fails.yaml:5'
+ends_with 2 run suite/.hidden/c.yaml missing.yaml suite --json && is outcomes.wrong 2 && is outcomes.passed 1
+refuses 'has no scenario' run empty
+refuses 'needs a single run' run suite --trace -
+cp suite/a.yaml before
+ends_with 2 run suite --junit suite/a.yaml
+cmp before suite/a.yaml || fail 'a suite has replaced its own scenario'
+echo "stories work"
