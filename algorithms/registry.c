@@ -8,6 +8,7 @@
     X(hashicorp_raft)                                                                              \
     X(health_check)                                                                                \
     X(hierarchical)                                                                                \
+    X(hirschberg_sinclair)                                                                         \
     X(invitation)                                                                                  \
     X(kafka_controller)                                                                            \
     X(kraft)                                                                                       \

@@ -62,7 +62,8 @@ const struct technique techniques[] = {
 
 /* Groups of algorithms that have the same notes. */
 #define STORE "kafka_controller lease zookeeper_recipe" /* a store decides who leads */
-#define CLAIMS "bully ring"                             /* the best node leads, without votes */
+#define RINGS "hirschberg_sinclair ring"                /* messages travel round a circle */
+#define CLAIMS "bully " RINGS                           /* the best node leads, without votes */
 #define BASELINES "health_check manual_failover"        /* what consensus is compared with */
 #define LIBRARIES "etcd_raft libraft"                   /* unmodified, made by others */
 #define HASHICORP "hashicorp_raft"                      /* a model of a library */
@@ -142,7 +143,7 @@ const struct technique_note technique_notes[] = {
      "the leader sends no heartbeats: followers fetch from it"},
     {"dynatune", "ballot_leader_election", TECHNIQUE_UNFIT,
      "a round has one fixed length for the answers of all servers"},
-    {"dynatune", "invitation ring", TECHNIQUE_UNFIT,
+    {"dynatune", "invitation " RINGS, TECHNIQUE_UNFIT,
      "the coordinator does not send separate heartbeats to each member"},
     {"dynatune", BASELINES, TECHNIQUE_UNFIT,
      "this baseline counts missed checks, as simple scripts do"},
@@ -162,7 +163,7 @@ const struct technique_note technique_notes[] = {
      "the system always needs a majority, so that each new leader has all committed entries"},
     {"quorum", "redis_sentinel", TECHNIQUE_BUILT_IN,
      "the option quorum: so many sentinels must see the master down, and a majority elects one"},
-    {"quorum", "ring", TECHNIQUE_UNFIT,
+    {"quorum", RINGS, TECHNIQUE_UNFIT,
      "there are no votes: a node wins when its number has passed all others on the ring"},
     {"quorum", BASELINES " vrrp", TECHNIQUE_UNFIT,
      "there are no votes; this is why a partition can cause two primaries"},

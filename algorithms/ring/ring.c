@@ -12,41 +12,12 @@
  *  - A coordinator that receives ELECTION from a lower node only repeats that it leads.
  *
  * Off by default: a coordinator that announces its stop, phi accrual, and the circuit breaker. */
-#include "algorithms/ring/circle.h"
-#include "algorithms/ring/timing.h"
+#include "algorithms/ring/member.h"
 #include "algorithms/shared/needs.h"
-#include "sim/words.h"
-
-enum phase {
-    PHASE_FOLLOWER,  /* follows `leader`, or waits to hear of one */
-    PHASE_CANDIDATE, /* its own ELECTION travels round the ring */
-    PHASE_COORDINATOR
-};
-
-struct ring_durable {
-    uint64_t counter; /* highest that this node has heard of or used */
-    node_id whose;    /* the coordinator of that term, or NODE_NONE */
-};
-
-struct ring {
-    const struct ring_config *config;
-    struct ring_durable durable;
-    enum phase phase;
-    bool participant; /* has sent or passed on an Election that has not ended yet */
-    node_id leader;
-    uint64_t term, campaign; /* of the leadership that it follows or leads; of its own candidacy */
-    node_id best;            /* candidate with the highest rank that a participant has passed on, */
-    uint64_t best_round;     /* and that candidate's round */
-    uint64_t beat;           /* round of the leader's last heartbeat */
-    uint64_t round;          /* counts its own elections and heartbeats */
-    struct circle circle;
-    struct patience patience;
-    sim_ns room[]; /* memory that `patience` uses */
-};
 
 /* ---- Ranks and terms ------------------------------------------------------------------------- */
 
-static bool outranks(const struct ring *r, const struct node *self, node_id one, node_id other)
+bool ring_outranks(const struct ring *r, const struct node *self, node_id one, node_id other)
 {
     if (r->config->rank == RING_RANK_PRIORITY) {
         int32_t mine = node_priority(self, one), theirs = node_priority(self, other);
@@ -77,8 +48,6 @@ static bool is_outdated(const struct ring *r, const struct ring_message *m)
 
 /* ---- The circle ------------------------------------------------------------------------------ */
 
-static void win(struct ring *r, struct node *self, uint64_t highest);
-
 /* No other node is up. This node's own message has been round; any other message comes from a
  * failed sender. */
 static void end_alone(struct ring *r, struct node *self, unsigned kind)
@@ -86,7 +55,7 @@ static void end_alone(struct ring *r, struct node *self, unsigned kind)
     sim_assert(kind < LAP_KINDS);
     const struct ring_message *m = &r->circle.laps[kind].message;
     if (kind == ELECTION && m->id == node_self(self) && r->phase == PHASE_CANDIDATE)
-        win(r, self, m->highest);
+        ring_win(r, self, m->highest);
 }
 
 static void hand_on(struct ring *r, struct node *self, unsigned kind, struct ring_message message)
@@ -177,8 +146,7 @@ static void coordinate(struct ring *r, struct node *self, uint64_t counter)
     node_lead(self, counter);
 }
 
-/* This node's own ELECTION came back: no live node ranks higher. */
-static void win(struct ring *r, struct node *self, uint64_t highest)
+void ring_win(struct ring *r, struct node *self, uint64_t highest)
 {
     sim_assert(r->phase == PHASE_CANDIDATE);
     sim_assert(r->participant);
@@ -191,13 +159,14 @@ static void win(struct ring *r, struct node *self, uint64_t highest)
 
 /* ---- Elections ------------------------------------------------------------------------------- */
 
-static void participate(struct ring *r, struct node *self, node_id best, uint64_t round)
+void ring_participate(struct ring *r, struct node *self, node_id best, uint64_t round)
 {
     sim_assert(best < node_count(self));
     r->participant = true;
     r->best = best;
     r->best_round = round;
-    node_set_timer(self, TIMER_ELECTION, ring_election_timeout(r->config, node_count(self)));
+    node_set_timer(self, TIMER_ELECTION,
+                   ring_election_timeout(r->config, node_count(self), r->contest->laps));
 }
 
 static void start_election(struct ring *r, struct node *self, enum campaign_reason why)
@@ -211,8 +180,8 @@ static void start_election(struct ring *r, struct node *self, enum campaign_reas
     r->round++;
     node_clear_timer(self, TIMER_DETECTION);
     node_campaign(self, r->campaign, why);
-    participate(r, self, node_self(self), r->round);
-    hand_on(r, self, ELECTION, own_message(r, self, r->campaign));
+    ring_participate(r, self, node_self(self), r->round);
+    r->contest->enter(r, self);
 }
 
 /* The coordinator is silent: starts an election, unless the circuit breaker demands a wait. The
@@ -233,36 +202,8 @@ static void campaign_or_wait(struct ring *r, struct node *self, enum campaign_re
         node_set_timer(self, TIMER_DETECTION, wait);
 }
 
-/* Whether this candidate ranks higher than all that this node has passed on in the present
- * election. Where links keep the order of messages, as Chang and Roberts assume, this is always so;
- * here it stops duplicates. */
-static bool is_news(const struct ring *r, const struct node *self, const struct ring_message *m)
+void ring_oppose(struct ring *r, struct node *self)
 {
-    if (!r->participant || r->best == NODE_NONE)
-        return true;
-    return m->id == r->best ? m->round > r->best_round : outranks(r, self, m->id, r->best);
-}
-
-/* Chang and Roberts: a node passes on the ELECTION of a higher candidate. It drops that of a lower
- * one, and sends its own if it has not done so yet. A node whose own ELECTION returns has won. */
-static void on_election(struct ring *r, struct node *self, const struct ring_message *m)
-{
-    if (m->id == node_self(self)) {
-        if (r->phase == PHASE_CANDIDATE)
-            win(r, self, m->highest);
-        return;
-    }
-    if (outranks(r, self, m->id, node_self(self))) {
-        if (!is_news(r, self, m))
-            return;
-        if (r->phase == PHASE_CANDIDATE) {
-            r->phase = PHASE_FOLLOWER;
-            node_follow(self, r->term, NODE_NONE);
-        }
-        participate(r, self, m->id, m->round);
-        pass(r, self, ELECTION, m);
-        return;
-    }
     /* Differs from the textbooks: a coordinator does not start another election, but only says that
      * it leads. */
     if (r->phase == PHASE_COORDINATOR)
@@ -271,18 +212,58 @@ static void on_election(struct ring *r, struct node *self, const struct ring_mes
         start_election(r, self, CAMPAIGN_TIMEOUT);
 }
 
+/* Whether this candidate ranks higher than all that this node has passed on in the present
+ * election. Where links keep the order of messages, as Chang and Roberts assume, this is always so;
+ * here it stops duplicates. */
+static bool is_news(const struct ring *r, const struct node *self, const struct ring_message *m)
+{
+    if (!r->participant || r->best == NODE_NONE)
+        return true;
+    return m->id == r->best ? m->round > r->best_round : ring_outranks(r, self, m->id, r->best);
+}
+
+static void send_election(struct ring *r, struct node *self)
+{
+    hand_on(r, self, ELECTION, own_message(r, self, r->campaign));
+}
+
+static const struct ring_contest chang_roberts = {.enter = send_election, .laps = RING_LAPS};
+
+/* Chang and Roberts: a node passes on the ELECTION of a higher candidate. It drops that of a lower
+ * one, and sends its own if it has not done so yet. A node whose own ELECTION returns has won. */
+static void on_election(struct ring *r, struct node *self, const struct ring_message *m)
+{
+    if (m->id == node_self(self)) {
+        if (r->phase == PHASE_CANDIDATE)
+            ring_win(r, self, m->highest);
+        return;
+    }
+    if (ring_outranks(r, self, m->id, node_self(self))) {
+        if (!is_news(r, self, m))
+            return;
+        if (r->phase == PHASE_CANDIDATE) {
+            r->phase = PHASE_FOLLOWER;
+            node_follow(self, r->term, NODE_NONE);
+        }
+        ring_participate(r, self, m->id, m->round);
+        pass(r, self, ELECTION, m);
+        return;
+    }
+    ring_oppose(r, self);
+}
+
 /* Whether this node knows a coordinator that ranks higher than `than`. */
 static bool knows_better(const struct ring *r, const struct node *self, node_id than)
 {
     sim_assert(than != node_self(self));
     return r->phase != PHASE_CANDIDATE && r->leader != NODE_NONE && r->leader != than
-           && outranks(r, self, r->leader, than);
+           && ring_outranks(r, self, r->leader, than);
 }
 
 static bool accepts(const struct ring *r, const struct node *self, node_id coordinator)
 {
     sim_assert(coordinator != node_self(self));
-    return outranks(r, self, coordinator, node_self(self)) || !r->config->takeover;
+    return ring_outranks(r, self, coordinator, node_self(self)) || !r->config->takeover;
 }
 
 /* Reacts to a message of a coordinator that this node has not seen before. */
@@ -378,16 +359,17 @@ static void on_election_timer(struct ring *r, struct node *self)
 
 /* ---- Callbacks ------------------------------------------------------------------------------- */
 
-static size_t ring_state_size(const void *config, unsigned nodes)
+size_t ring_state_size(const void *config, unsigned nodes)
 {
     (void) nodes;
     const struct ring_config *c = config;
     return sizeof(struct ring) + patience_size(&c->patience);
 }
 
-static void ring_on_start(void *state, struct node *self, const void *config, const void *durable)
+void ring_start(struct ring *r, struct node *self, const struct ring_contest *contest,
+                const void *config, const void *durable)
 {
-    struct ring *r = state;
+    r->contest = contest;
     r->config = config;
     r->circle.answer_timeout = ring_answer_timeout(r->config);
     r->circle.attempts = r->config->attempts;
@@ -410,7 +392,12 @@ static void ring_on_start(void *state, struct node *self, const void *config, co
     node_set_timer(self, TIMER_DETECTION, ring_detection_timeout(r->config, node_count(self)));
 }
 
-static void ring_on_message(void *state, struct node *self, const struct message *message)
+static void ring_on_start(void *state, struct node *self, const void *config, const void *durable)
+{
+    ring_start(state, self, &chang_roberts, config, durable);
+}
+
+void ring_on_message(void *state, struct node *self, const struct message *message)
 {
     struct ring *r = state;
     const struct ring_message *m = message->body;
@@ -438,7 +425,7 @@ static void ring_on_message(void *state, struct node *self, const struct message
     sim_unreachable();
 }
 
-static void ring_on_timer(void *state, struct node *self, unsigned timer)
+void ring_on_timer(void *state, struct node *self, unsigned timer)
 {
     struct ring *r = state;
     switch (timer) {
@@ -461,8 +448,7 @@ static void ring_on_timer(void *state, struct node *self, unsigned timer)
     sim_unreachable();
 }
 
-static void ring_on_admin(void *state, struct node *self, enum admin_command command,
-                          node_id target)
+void ring_on_admin(void *state, struct node *self, enum admin_command command, node_id target)
 {
     struct ring *r = state;
     (void) target;
@@ -485,12 +471,12 @@ static void ring_on_admin(void *state, struct node *self, enum admin_command com
     sim_unreachable();
 }
 
-static void ring_on_campaign(void *state, struct node *self)
+void ring_on_campaign(void *state, struct node *self)
 {
     start_election(state, self, CAMPAIGN_TIMEOUT);
 }
 
-static struct node_view ring_view(const void *state)
+struct node_view ring_view(const void *state)
 {
     const struct ring *r = state;
     sim_assert(r->phase != PHASE_COORDINATOR || r->leader != NODE_NONE);
@@ -506,7 +492,7 @@ static struct node_view ring_view(const void *state)
     return v;
 }
 
-static const struct field lap_fields[] = {
+const struct field ring_lap_fields[] = {
     MESSAGE_FIELD(struct ring_message, id, FIELD_NODE),
     MESSAGE_FIELD(struct ring_message, counter, FIELD_TERM),
     MESSAGE_FIELD(struct ring_message, highest, FIELD_TERM),
@@ -515,24 +501,20 @@ static const struct field lap_fields[] = {
     MESSAGE_FIELD(struct ring_message, number, FIELD_COUNT),
     MESSAGE_FIELD(struct ring_message, worn, FIELD_BOOL),
 };
-static const struct field acknowledge_fields[] = {
+const struct field ring_acknowledge_fields[] = {
     MESSAGE_FIELD(struct ring_acknowledge, number, FIELD_COUNT),
 };
 
-static const struct field resignation_fields[] = {
+const struct field ring_resignation_fields[] = {
     MESSAGE_FIELD(struct ring_resignation, counter, FIELD_TERM),
 };
 
 static const struct message_kind messages[] = {
-    [ELECTION] = MESSAGE("Election", struct ring_message, lap_fields, true),
-    [ELECTED] = MESSAGE("Elected", struct ring_message, lap_fields, true),
-    [HEARTBEAT] = MESSAGE("Heartbeat", struct ring_message, lap_fields, false),
-    [ACKNOWLEDGE] = MESSAGE("Acknowledge", struct ring_acknowledge, acknowledge_fields, false),
-    [RESIGNATION] = MESSAGE("Resignation", struct ring_resignation, resignation_fields, true),
+    [ELECTION] = MESSAGE("Election", struct ring_message, ring_lap_fields, true),
+    RING_MESSAGES,
 };
 
-static const char *const timers[] = {"hop of Election", "hop of Elected", "hop of Heartbeat",
-                                     "heartbeat",       "detection",      "election"};
+static const char *const timers[] = {"hop of Election", RING_TIMERS};
 _Static_assert(sizeof timers / sizeof *timers == TIMER_ELECTION + 1, "each timer has a name");
 _Static_assert(sizeof messages / sizeof *messages == RESIGNATION + 1, "each message has a row");
 _Static_assert(sizeof(struct ring_durable) % 8 == 0, "durable states lie side by side");
@@ -544,7 +526,7 @@ static const struct timer_words timer_words[] = {
     {.timer = NULL},
 };
 
-static const struct algorithm_words words = {
+const struct algorithm_words ring_words = {
     .timers = timer_words,
     .silence = "{node} heard from no leader for {detection_timeout}.",
 };
@@ -556,8 +538,10 @@ const struct algorithm ring_algorithm = {
     = "Each candidate's number travels round a circle of nodes. A node stops every number that is "
       "lower than its own, so only the highest comes back, and its node becomes coordinator. "
       "Useful as a baseline: the time grows with n; the messages depend on the order of the nodes "
-      "in the circle, n H_n on average over all orders and n^2 at worst. Results here are for one "
-      "order, n1 to nN. Needs bounded delays: a partition leads to two coordinators. The paper has "
+      "in the circle, 2n - 1 at best, n H_n on average and n(n + 1)/2 at worst. The default order "
+      "is "
+      "the best one; `cluster.priorities` can be `descending` or `shuffled`. Needs bounded delays: "
+      "a partition leads to two coordinators. The paper has "
       "no failures; heartbeats, acknowledgements and skipped nodes are added.",
     .origin = "Chang, Roberts 1979",
     .source
@@ -574,7 +558,7 @@ const struct algorithm ring_algorithm = {
     .message_count = sizeof messages / sizeof *messages,
     .timers = timers,
     .timer_count = sizeof timers / sizeof *timers,
-    .words = &words,
+    .words = &ring_words,
     .durable_size = sizeof(struct ring_durable),
     .promises = EVENTUAL_LEADER | EVENTUAL_AGREEMENT,
     .assumptions

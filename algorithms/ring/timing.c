@@ -59,9 +59,9 @@ sim_ns ring_detection_timeout(const void *config, unsigned nodes)
     return sim_add(c->heartbeat_interval, lap_timeout(c, nodes));
 }
 
-sim_ns ring_election_timeout(const struct ring_config *c, unsigned nodes)
+sim_ns ring_election_timeout(const struct ring_config *c, unsigned nodes, uint32_t laps)
 {
-    return sim_times(lap_timeout(c, nodes), 2);
+    return sim_times(lap_timeout(c, nodes), laps);
 }
 
 /* ---- What the algorithm declares ------------------------------------------------------------- */
@@ -109,12 +109,16 @@ sim_ns ring_delay_bound(const void *config)
 /* A node that follows the wrong coordinator notices within one detection timeout. The election that
  * it starts may lose its message to one more timeout. Its winner may then lose to a higher node
  * that was skipped. */
+sim_ns ring_liveness_bound_with(const struct ring_config *c, unsigned nodes, uint32_t laps)
+{
+    sim_ns silence = ring_detection_timeout(c, nodes);
+    sim_ns once = sim_add(silence, sim_times(ring_election_timeout(c, nodes, laps), 2));
+    return sim_add(sim_times(once, 3), patience_delay(&c->patience, silence, 0));
+}
+
 sim_ns ring_liveness_bound(const void *config, unsigned nodes)
 {
-    const struct ring_config *c = config;
-    sim_ns silence = ring_detection_timeout(c, nodes);
-    sim_ns once = sim_add(silence, sim_times(ring_election_timeout(c, nodes), 2));
-    return sim_add(sim_times(once, 3), patience_delay(&c->patience, silence, 0));
+    return ring_liveness_bound_with(config, nodes, RING_LAPS);
 }
 
 const struct timing_advice ring_timing[] = {

@@ -26,8 +26,11 @@ sim_ns ring_liveness_bound(const void *config, unsigned nodes);
 sim_ns ring_answer_timeout(const struct ring_config *c);
 /* Silence after which a coordinator counts as failed, when no adaptive timeout is on. */
 sim_ns ring_detection_timeout(const void *config, unsigned nodes);
-/* Longest time of an election: a candidate's ELECTION goes round once, then its ELECTED. */
-sim_ns ring_election_timeout(const struct ring_config *c, unsigned nodes);
+/* Longest time of an election that takes as long as `laps` rounds. */
+sim_ns ring_election_timeout(const struct ring_config *c, unsigned nodes, uint32_t laps);
+#define RING_LAPS 2u /* a candidate's ELECTION goes round once, then its ELECTED */
+/* The liveness bound with such elections. */
+sim_ns ring_liveness_bound_with(const struct ring_config *c, unsigned nodes, uint32_t laps);
 
 extern const struct timing_advice ring_timing[];
 

@@ -53,7 +53,7 @@ void scenario_free(struct scenario *scenario);
  * both. */
 const char *scenario_base(const struct scenario *scenario);
 const struct override *scenario_overrides(const struct scenario *scenario, unsigned *count);
-/* Whether the scenario has `draw:`, so that it differs between seeds. */
+/* Whether the scenario has `draw:` or shuffled priorities, so that it differs between seeds. */
 bool scenario_draws(const struct scenario *scenario);
 /* Makes the scenario of another seed from the same document, variant and overrides. The new
  * scenario borrows the variant's name. Returns NULL after at least one diagnostic. */

@@ -162,6 +162,12 @@ Test(safety, fast_leader_election_keeps_its_promises)
           {"faults", "[{every: 2s, for: 1s, stop: leader}]"});
 }
 
+Test(safety, hirschberg_sinclair_keeps_its_promises)
+{
+    SWARM(30, {"algorithm", "hirschberg_sinclair"}, {"cluster.priorities", "descending"});
+    SWARM(10, {"algorithm", "hirschberg_sinclair"}, {"cluster.nodes", "2"});
+}
+
 Test(safety, the_ring_keeps_its_promises)
 {
     SWARM(40, {"algorithm", "ring"}, {"workload.guard", "fencing"});

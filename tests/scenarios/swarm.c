@@ -64,14 +64,16 @@ static void expect_sound(const struct run_result *result, const char *seed)
     cr_expect(in_order, "seed %s has a negative duration", seed);
 }
 
-static void draw(uint64_t seed, struct drawn *drawn)
+/* `algorithm` NULL: the seed draws it. */
+static void draw(uint64_t seed, const char *algorithm, struct drawn *drawn)
 {
     struct running r;
     char number[20], kinds[1000];
     (void) snprintf(number, sizeof number, "%u", (unsigned) seed);
     list_kinds(kinds, sizeof kinds);
-    const struct override overrides[] = {{"seed", number}, {"chaos.kinds", kinds}};
-    running_open_file(&r, "scenarios/swarm.yaml", NULL, overrides, 2);
+    const struct override overrides[]
+        = {{"seed", number}, {"chaos.kinds", kinds}, {"algorithm", algorithm}};
+    running_open_file(&r, "scenarios/swarm.yaml", NULL, overrides, algorithm == NULL ? 2 : 3);
     const struct run_result *result = running_run(&r, seed);
     expect_sound(result, number);
     for (uint32_t i = 0; i < result->fault_count; i++)
@@ -86,12 +88,15 @@ Test(swarm, every_kind_of_fault_comes_and_most_runs_ask_for_a_leader)
 {
     struct drawn drawn = {0};
     for (uint64_t seed = 1; seed <= SEEDS; seed++)
-        draw(seed, &drawn);
+        draw(seed, NULL, &drawn);
     cr_expect_gt(drawn.asked, SEEDS / 2);
+    /* The scenario draws no newer algorithm, so that its seeds keep their runs. */
+    for (uint32_t i = 0; algorithms[i] != NULL; i++)
+        for (uint64_t seed = 1; seed <= 40 && drawn.of[i] < 5; seed++)
+            draw(seed, algorithms[i]->name, &drawn);
     for (uint32_t i = 0; algorithms[i] != NULL; i++)
         cr_expect_gt(drawn.of[i], 0,
-                     "`%s` was never asked for a leader: scenarios/swarm.yaml must draw it, and it "
-                     "must promise EVENTUAL_LEADER",
+                     "`%s` was never asked for a leader: it must promise EVENTUAL_LEADER",
                      algorithms[i]->name);
     for (uint32_t i = 0; fault_kinds[i] != NULL; i++)
         cr_expect_eq(drawn.kinds >> i & 1, is_for_all(i), "%s", fault_kinds[i]->name);

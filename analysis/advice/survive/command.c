@@ -18,7 +18,8 @@ bool surveys_fit(const struct plan *plan, const char *command, struct failure *f
         const struct scenario *s = plan->scenarios[i];
         if (scenario_draws(s))
             return failure_set_user(failure,
-                                    "%s has `draw:`, so each seed is another cluster; %s needs one",
+                                    "%s has `draw:` or shuffled priorities, so each seed is "
+                                    "another cluster; %s needs one",
                                     s->file, command);
         if (s->nodes + s->services > PROCESSES_MAX || s->region_count > REGIONS_MAX)
             return failure_set_user(failure, "%s: %s takes at most %u processes in %u regions",

@@ -485,7 +485,7 @@ bool tune_fits(const struct tune_request *request, struct failure *failure)
     struct tune_space space;
     if (scenario_draws(request->scenario))
         return failure_set_user(failure, "`tune` needs fixed settings, but this scenario draws "
-                                         "them for each seed (`draw:`)");
+                                         "them for each seed (`draw:`, or shuffled priorities)");
     return tune_space_open(&space, request->scenario, request->limits, request->limit_count,
                            failure);
 }

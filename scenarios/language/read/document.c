@@ -55,6 +55,7 @@ struct scenario_owner {
     struct provenance provenance;
     const struct document *document;
     struct making making; /* the overrides are in the arena */
+    bool shuffles;        /* its priorities depend on the seed */
 };
 
 /* ---- Variants ------------------------------------------------------------------------------ */
@@ -400,6 +401,7 @@ static struct scenario *make(const struct document *document, const struct makin
                        .scenario = &owner->scenario,
                        .root = document->root,
                        .errors_before = before,
+                       .seed = making->seed,
                        .other_sections = document->sections,
                        .other_section_count = document->section_count,
                        .kept_systems = document->systems};
@@ -407,6 +409,7 @@ static struct scenario *make(const struct document *document, const struct makin
     if (owner->arena.failed)
         diagnostics->out_of_memory = true;
     owner->tree = r.root;
+    owner->shuffles = r.shuffles;
     owner->remarks = r.remarks;
     owner->translation = r.translation;
     owner->provenance = r.provenance;
@@ -483,7 +486,8 @@ const struct override *scenario_overrides(const struct scenario *scenario, unsig
 
 bool scenario_draws(const struct scenario *scenario)
 {
-    return ((const struct scenario_owner *) scenario)->document->draws.count > 0;
+    const struct scenario_owner *owner = (const struct scenario_owner *) scenario;
+    return owner->document->draws.count > 0 || owner->shuffles;
 }
 
 const struct translation *scenario_translation(const struct scenario *scenario)

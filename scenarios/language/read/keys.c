@@ -89,8 +89,11 @@ static const struct key cluster_array[] = {
          "the machine hits them all, and they are in the same region"),
     READ("regions", read_regions, "", "mapping of names to nodes", MAP_SCHEMA,
          "named groups of nodes: {eu: [n1, n2], us: [n3]}; a node can be in only one region"),
-    READ("priorities", read_priorities, "", "mapping of nodes to whole numbers", MAP_SCHEMA,
-         "priority of each node, for algorithms that use priorities: {n1: 2}; default 0"),
+    READ("priorities", read_priorities, "", "mapping of nodes to whole numbers, or an order",
+         "\"anyOf\": [{" MAP_SCHEMA "}, {\"enum\": [\"ascending\", \"descending\", \"shuffled\"]}]",
+         "priority of each node, for algorithms that use priorities: {n1: 2}; default 0. With "
+         "`ascending`, n1 to nN have 1 to N; with `descending`, N to 1. With `shuffled`, each seed "
+         "draws the order"),
     READ("weights", read_weights, "", "mapping of nodes to counts", MAP_SCHEMA,
          "number of votes of each member, for weighted quorums: {n1: 3}; default 1"),
     READ("initial", read_initial, "", "mapping of members to states", MAP_SCHEMA,

@@ -29,6 +29,8 @@ struct reader {
     const struct field *field;  /* the field that is being read: errors explain it; or NULL */
     const struct yaml *written; /* `root` before a system's settings became options */
     struct provenance provenance;
+    uint64_t seed;                          /* for which the scenario is made */
+    bool shuffles;                          /* the priorities depend on that seed */
     const struct kept_system *kept_systems; /* files that need no reading; see system_keep() */
     struct written_only *only_values;       /* for finish_demands(); the last one comes first */
 };
