@@ -106,6 +106,11 @@ bool untested_any(const struct untested *u)
     return u->incomplete > 0 || untested_has_misses(u);
 }
 
+bool untested_skips(const struct untested *one)
+{
+    return one->missed + one->never_led + one->ended_early > 0;
+}
+
 /* ---- The words ------------------------------------------------------------------------------- */
 
 static const struct {

@@ -44,6 +44,10 @@ bool untested_has_misses(const struct untested *u);
 /* Whether anything was not tested. Then --strict gives the exit status 1. */
 bool untested_any(const struct untested *u);
 
+/* Whether one run has skipped a part of its scenario: a fault missed, there never was a leader, or
+ * the run ended early. An open outage does not count, because it is a result. */
+bool untested_skips(const struct untested *one);
+
 enum untested_topic {
     UNTESTED_MISSES = 1,
     UNTESTED_NEVER_LED = 2,

@@ -27,6 +27,7 @@ static enum exit_status run(struct cli *cli)
         .strongest = cli_given(cli, &option_strongest),
         .json = cli_given(cli, &option_json),
         .quiet = cli_given(cli, &option_quiet),
+        .strict = cli_given(cli, &option_strict),
     };
     return hunt_seeds(&request);
 }
@@ -41,6 +42,8 @@ const struct command hunt_command = {
     .details
     = "Runs seeds 1..10000 (or --seeds) until 10 runs (or --limit) match the condition --for.\n"
       "Without a match, it names the run that came nearest.\n"
+      "Runs in which a fault missed, that never had a leader, or that ended early are counted "
+      "apart.\n"
       "The number of jobs does not change the matches.\n"
       "In a Slurm array or an indexed Kubernetes job, each task searches its own part of the runs, "
       "as\n"
@@ -53,7 +56,7 @@ const struct command hunt_command = {
               TAKES(option_shard), TAKES(option_condition),
               TAKES_AS(option_limit, "N", "stop after N matches; default 10"),
               TAKES(option_strongest), TAKES(option_max_events), TAKES(option_max_memory),
-              TAKES(option_json), TAKES(option_quiet), TAKES_PLUGINS),
+              TAKES(option_strict), TAKES(option_json), TAKES(option_quiet), TAKES_PLUGINS),
     .many_variants = true,
     .run = run,
 };

@@ -26,6 +26,7 @@ static enum exit_status run(struct cli *cli)
         .level = cli_text(cli, &option_level),
         .json = cli_given(cli, &option_json),
         .quiet = cli_given(cli, &option_quiet),
+        .strict = cli_given(cli, &option_strict),
     };
     return threshold_find(&request);
 }
@@ -48,13 +49,16 @@ const struct command threshold_command = {
       "same network\n"
       "and faults. The output shows the tried values with 95 % intervals (Wilson), and "
       "the range in\n"
-      "which the threshold lies.",
+      "which the threshold lies.\n"
+      "The shares leave out runs that tested less than others: a fault missed, there never was a\n"
+      "leader, or the run ended early. Where only these runs change, there is no threshold.",
     .example = "conclave threshold lease-fast-clock --variant 'slow holder' --vary "
                "faults.0.to=-400000ppm..0ppm --for 'split_brain_events > 0'",
     .options = OPTIONS(
         TAKES_AS(option_seeds, "A..B", "seeds for each value; default 1..200"), TAKES(option_set),
         TAKES_AS(option_vary, "KEY=A..B", "search KEY for the threshold, from value A to value B"),
         TAKES(option_variant), TAKES(option_jobs), TAKES(option_condition), TAKES(option_level),
-        TAKES(option_max_events), TAKES(option_json), TAKES(option_quiet), TAKES_PLUGINS),
+        TAKES(option_max_events), TAKES(option_strict), TAKES(option_json), TAKES(option_quiet),
+        TAKES_PLUGINS),
     .run = run,
 };

@@ -11,12 +11,15 @@
 #include "analysis/base/phrase.h"
 #include "analysis/base/progress.h"
 #include "analysis/base/text.h"
+#include "analysis/base/untested.h"
 #include "analysis/runner/advise.h"
 #include "analysis/runner/repeat.h"
 
 struct match {
     uint64_t index;
     bool has_value;
+    bool skips; /* see untested_skips() */
+    bool open;  /* an outage lasted to the end */
     double value, strength;
 };
 
@@ -30,6 +33,8 @@ struct hunt {
     struct match *matches;
     size_t count;
     uint64_t limit, searched;
+    struct untested untested;
+    uint64_t skipping, skipping_matches; /* of the searched runs, and of the matches */
 };
 
 static bool consume(void *context, uint64_t index, struct run_record *record)
@@ -37,13 +42,18 @@ static bool consume(void *context, uint64_t index, struct run_record *record)
     struct hunt *h = context;
     h->searched++;
     progress_say(&h->progress, "searched %" PRIu64 " runs, found %zu", h->searched, h->count);
-    struct match m = {.index = index};
+    const struct untested untested = untested_of(record);
+    struct match m
+        = {.index = index, .skips = untested_skips(&untested), .open = untested.open > 0};
+    untested_add(&h->untested, &untested);
+    h->skipping += m.skips;
     m.has_value = expression_value(h->expression, record->result.metrics, &m.value);
     m.strength = h->less_is_stronger ? -m.value : m.value;
     if (m.has_value && (!h->nearest.has_value || m.strength > h->nearest.strength))
         h->nearest = m;
     if (!expression_shows(h->expression, record->result.metrics))
         return true;
+    h->skipping_matches += m.skips;
     return ARRAY_APPEND(&h->arena, h->matches, h->count, m)
            && (h->searches_all || h->count < h->limit);
 }
@@ -67,37 +77,55 @@ static const char *command_of(struct hunt *h, const struct match *m)
                           plan_seed(h->plan, m->index));
 }
 
+static struct phrase value_words(const struct hunt *h, const struct match *m)
+{
+    enum metric_unit unit;
+    if (!expression_value_unit(h->expression, &unit))
+        return phrase_format("%.6g", m->value);
+    return phrase_metric(unit, m->value);
+}
+
 /* "the highest value on the left side was 23, with seed 5" */
 static const char *nearest_words(struct hunt *h)
 {
     const struct match *m = &h->nearest;
-    enum metric_unit unit;
     if (!m->has_value)
         return "the left side had no value in any run";
-    const struct phrase value = expression_value_unit(h->expression, &unit)
-                                    ? phrase_metric(unit, m->value)
-                                    : phrase_format("%.6g", m->value);
+    const struct phrase value = value_words(h, m);
     return builder_format(
         &h->arena, "the %s value on the left side was %s, with seed %" PRIu64 "%s%s",
         h->less_is_stronger ? "lowest" : "highest", value.text, plan_seed(h->plan, m->index),
         *variant_of(h, m) == '\0' ? "" : " of ", variant_of(h, m));
 }
 
+static void print_count(const struct hunt *h, const char *text)
+{
+    text_printf("%zu of %s", h->count, phrase_counted(h->searched, "run").text);
+    if (h->plan->shard_count > 1)
+        text_printf(" of shard %" PRIu64 "/%" PRIu64, h->plan->shard, h->plan->shard_count);
+    text_printf(": %s\n", text);
+    if (h->skipping == h->searched && h->searched > 0)
+        text_line("No run tested the whole scenario.");
+    else if (h->skipping > 0)
+        text_printf("Matches among the runs that tested the whole scenario: %" PRIu64 " of %" PRIu64
+                    "; among the others: %" PRIu64 " of %" PRIu64 ".\n",
+                    h->count - h->skipping_matches, h->searched - h->skipping, h->skipping_matches,
+                    h->skipping);
+}
+
 /* `command` repeats the strongest run. `nearest` is NULL if there is a match. */
 static void print_text(const struct hunt *h, const char *text, const char *nearest,
                        const char *command)
 {
-    text_printf("%zu of %" PRIu64 " runs", h->count, h->searched);
-    if (h->plan->shard_count > 1)
-        text_printf(" of shard %" PRIu64 "/%" PRIu64, h->plan->shard, h->plan->shard_count);
-    text_printf(": %s\n", text);
+    print_count(h, text);
     for (size_t i = 0; i < h->count && i < h->limit; i++) {
         const struct match *m = &h->matches[i];
         const char *variant = variant_of(h, m);
         text_printf("  seed %-10" PRIu64, plan_seed(h->plan, m->index));
         if (m->has_value)
-            text_printf(*variant == '\0' ? "  %.6g" : "  %-12.6g", m->value);
-        text_printf("%s%s\n", *variant == '\0' ? "" : "  ", variant);
+            text_printf(*variant == '\0' ? "  %s" : "  %-12s", value_words(h, m).text);
+        text_printf("%s%s%s%s\n", *variant == '\0' ? "" : "  ", variant,
+                    m->skips ? "  (not fully tested)" : "", m->open ? "  (down at the end)" : "");
     }
     if (nearest != NULL)
         text_printf("No run matches: %s.\n", nearest);
@@ -115,6 +143,7 @@ static void print_match(struct json *j, const struct hunt *h, const char *key,
     json_unsigned(j, "seed", plan_seed(h->plan, m->index));
     json_text(j, "variant", variant_of(h, m));
     json_real(j, "value", m->has_value, m->value);
+    json_bool(j, "tested", !m->skips);
     json_end(j, '}');
 }
 
@@ -134,6 +163,9 @@ static void print_json(const struct hunt *h, const char *text, const char *comma
         print_match(&j, h, "nearest", &h->nearest);
     else
         json_text(&j, "nearest", NULL);
+    json_unsigned(&j, "tested", h->searched - h->skipping);
+    json_unsigned(&j, "matched_tested", h->count - h->skipping_matches);
+    untested_put(&j, &h->untested);
     json_end(&j, '}');
 }
 
@@ -149,8 +181,16 @@ static enum exit_status report(const struct hunt_request *request, struct hunt *
     } else if (h->nearest.has_value) {
         command = command_of(h, &h->nearest);
     }
+    const bool may_miss_more = request->strict || h->count == 0; /* because of an open outage */
+    const char *untested = untested_words(
+        &h->arena, &h->untested, may_miss_more ? UNTESTED_ALL : UNTESTED_ALL & ~UNTESTED_OPEN);
+    const bool fails_strictly = request->strict && untested_any(&h->untested);
     if (end == POOL_OUT_OF_MEMORY || h->arena.failed)
         return cli_fail(EXIT_MACHINE, "out of memory");
+    if (*untested != '\0' && !request->json && !request->quiet)
+        text_printf("%s\n\n", untested);
+    else if (*untested != '\0' && !request->json && (fails_strictly || h->count == 0))
+        fprintf(text_err(), "%s\n", untested);
     if (request->json)
         print_json(h, text, command);
     else if (!request->quiet)
@@ -159,7 +199,7 @@ static enum exit_status report(const struct hunt_request *request, struct hunt *
         cli_say("no match in %" PRIu64 " runs: %s; %s", h->searched, text, nearest);
     if (end == POOL_INTERRUPTED)
         fprintf(stderr, "interrupted after %" PRIu64 " runs\n", h->searched);
-    return h->count > 0 ? EXIT_WELL : EXIT_FAILED;
+    return h->count > 0 && !fails_strictly ? EXIT_WELL : EXIT_FAILED;
 }
 
 static enum exit_status hunt(const struct hunt_request *request, const struct plan *plan,

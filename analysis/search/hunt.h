@@ -10,10 +10,10 @@ struct hunt_request {
     const char *condition;
     uint64_t limit; /* stop after so many matches; at least 1 */
     bool strongest; /* search all seeds instead, and list the `limit` strongest matches */
-    bool json, quiet;
+    bool json, quiet, strict;
 };
 
-/* Prints the matches. EXIT_FAILED: there is none. */
+/* Prints the matches. EXIT_FAILED: there is none, or, with `strict`, something was not tested. */
 enum exit_status hunt_seeds(const struct hunt_request *request);
 
 #endif

@@ -4,10 +4,12 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/base/builder.h"
 #include "analysis/base/interrupt.h"
 #include "analysis/base/json.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
+#include "analysis/base/untested.h"
 #include "analysis/compare/share.h"
 #include "analysis/runner/advise.h"
 #include "analysis/runner/batch.h"
@@ -154,10 +156,18 @@ static enum exit_status read_range_option(const struct threshold_request *reques
 
 /* ---- Points ---------------------------------------------------------------------------------- */
 
+#define GAPS_MAX 8u /* runs with more gaps count as having so many */
+
+struct tally {
+    uint64_t shown, runs;
+};
+
 struct point {
     int64_t value;
-    uint64_t shown, runs;
-    const struct expression *expression;
+    struct tally all;
+    /* By the number of entries that never hit, plus one if the run never had a leader. A run that
+     * ended early, and has not shown the expression by then, is in none of these. */
+    struct tally by_gaps[GAPS_MAX + 1];
 };
 
 struct search {
@@ -170,14 +180,63 @@ struct search {
     double level;
     struct point points[POINTS_MAX]; /* sorted by value */
     unsigned count;
+    struct point *running;    /* takes the runs of the present batch */
+    struct untested untested; /* of all points */
+    /* A fault that misses at all values, in every run, explains no change. So runs count if they
+     * have no more gaps than the best run at an end of the range. */
+    unsigned usual_gaps;
+    uint64_t usual_runs; /* that count at the better end */
 };
+
+static unsigned count_gaps(const struct run_result *r)
+{
+    unsigned gaps = result_never_led(r);
+    for (uint32_t i = 0; i < r->miss_count; i++) {
+        struct untested entry = untested_begin((struct run_end){.told = true});
+        untested_note(&entry, &r->misses[i]);
+        gaps += entry.missed > 0;
+    }
+    return gaps < GAPS_MAX ? gaps : GAPS_MAX;
+}
+
+/* With these metrics, the user asks for the very thing that makes faults miss. */
+static bool asks_for_gaps(const char *condition)
+{
+    return strstr(condition, "missed_faults") != NULL || strstr(condition, "startup_time") != NULL;
+}
 
 static bool count_run(void *context, const struct run_record *record)
 {
-    struct point *p = context;
-    p->runs++;
-    p->shown += expression_shows(p->expression, record->result.metrics);
+    struct search *s = context;
+    const struct untested untested = untested_of(record);
+    const bool shows = expression_shows(s->expression, record->result.metrics);
+    const unsigned gaps = asks_for_gaps(s->request->condition) ? 0 : count_gaps(&record->result);
+    untested_add(&s->untested, &untested);
+    s->running->all.runs++;
+    s->running->all.shown += shows;
+    s->running->by_gaps[gaps].runs += shows || untested.ended_early == 0;
+    s->running->by_gaps[gaps].shown += shows;
     return true;
+}
+
+/* The runs that count. */
+static struct tally tested(const struct search *s, const struct point *p)
+{
+    struct tally sum = {0};
+    for (unsigned gaps = 0; gaps <= s->usual_gaps; gaps++) {
+        sum.runs += p->by_gaps[gaps].runs;
+        sum.shown += p->by_gaps[gaps].shown;
+    }
+    return sum;
+}
+
+static void find_usual(struct search *s)
+{
+    for (unsigned gaps = 0; s->usual_runs == 0 && gaps <= GAPS_MAX; gaps++) {
+        s->usual_gaps = gaps;
+        const uint64_t low = tested(s, &s->points[0]).runs, high = tested(s, &s->points[1]).runs;
+        s->usual_runs = low > high ? low : high;
+    }
 }
 
 static enum exit_status run_point(struct search *s, struct point *p)
@@ -195,21 +254,30 @@ static enum exit_status run_point(struct search *s, struct point *p)
         scenario,           {r->seed_first, r->seed_count}, r->pool.jobs,        r->pool.events_max,
         r->pool.memory_max, .progress = &s->progress,       .without_hash = true};
     batch.events_max += batch.events_max == 0; /* --max-events 0 does not mean the default */
-    const bool good = batch_run(&batch, count_run, p, &failure);
+    s->running = p;
+    const bool good = batch_run(&batch, count_run, s, &failure);
+    s->running = NULL;
     progress_end(&s->progress);
     scenario_free(scenario);
     return good ? EXIT_WELL : cli_fail_with(&failure);
 }
 
-/* Whether the share at this point has reached the level. */
-static bool is_beyond(const struct search *s, const struct point *p)
+enum side { SIDE_BELOW, SIDE_REACHED, SIDE_UNKNOWN }; /* of the level */
+
+/* The few runs that are left where most did not test the scenario are no fair sample. */
+static enum side side_of(const struct search *s, const struct point *p)
 {
-    return s->any ? p->shown > 0 : (double) p->shown >= s->level * (double) p->runs;
+    const struct tally t = tested(s, p);
+    if (s->any && t.shown > 0)
+        return SIDE_REACHED;
+    if (t.runs == 0 || 2 * t.runs < s->usual_runs)
+        return SIDE_UNKNOWN;
+    return !s->any && (double) t.shown >= s->level * (double) t.runs ? SIDE_REACHED : SIDE_BELOW;
 }
 
 static enum exit_status add_point(struct search *s, unsigned at, int64_t value)
 {
-    struct point p = {.value = value, .expression = s->expression};
+    struct point p = {.value = value};
     enum exit_status status = run_point(s, &p);
     if (status != EXIT_WELL)
         return status;
@@ -219,13 +287,15 @@ static enum exit_status add_point(struct search *s, unsigned at, int64_t value)
     return EXIT_WELL;
 }
 
-/* Halves the gap between the last point before the threshold and the first one behind it. */
+/* Halves the gap between the last point before the threshold and the first one behind it. If the
+ * side of one end is unknown, it looks for the first point that differs from the other end. */
 static enum exit_status bisect(struct search *s, unsigned *low)
 {
     int64_t step = (s->range.high - s->range.low) / RESOLUTION;
     if (step < 1)
         step = 1;
-    bool beyond = is_beyond(s, &s->points[0]);
+    const bool from_low = side_of(s, &s->points[0]) != SIDE_UNKNOWN;
+    const enum side known = side_of(s, &s->points[from_low ? 0 : 1]);
     *low = 0;
     while (s->points[*low + 1].value - s->points[*low].value > step && s->count < POINTS_MAX) {
         int64_t middle
@@ -235,7 +305,7 @@ static enum exit_status bisect(struct search *s, unsigned *low)
             = add_point(s, *low + 1, even > s->points[*low].value ? even : middle);
         if (status != EXIT_WELL)
             return status;
-        if (is_beyond(s, &s->points[*low + 1]) == beyond)
+        if ((side_of(s, &s->points[*low + 1]) == known) == from_low)
             ++*low;
     }
     return EXIT_WELL;
@@ -243,32 +313,39 @@ static enum exit_status bisect(struct search *s, unsigned *low)
 
 /* ---- The result ------------------------------------------------------------------------------ */
 
-static int side_of(const struct search *s, const struct point *p)
+static struct share_interval interval_of(const struct search *s, const struct point *p)
 {
-    struct share_interval i = share_wilson_95(p->shown, p->runs);
-    if (s->any)
-        return p->shown > 0 ? 1 : -1;
-    return i.low > s->level ? 1 : i.high < s->level ? -1 : 0;
+    const struct tally t = tested(s, p);
+    return t.runs > 0 ? share_wilson_95(t.shown, t.runs) : (struct share_interval){.high = 1};
+}
+
+/* The side of the whole confidence interval. */
+static enum side sure_side_of(const struct search *s, const struct point *p)
+{
+    const struct share_interval i = interval_of(s, p);
+    const bool is_sure = s->any || i.low > s->level || i.high < s->level;
+    return is_sure ? side_of(s, p) : SIDE_UNKNOWN;
 }
 
 /* The nearest points whose whole confidence interval is on one side of the level; else the ends. */
 static void find_confidence(const struct search *s, unsigned low, unsigned *from, unsigned *to)
 {
-    int side = is_beyond(s, &s->points[low]) ? 1 : -1;
     *from = low;
     *to = low + 1;
-    while (*from > 0 && side_of(s, &s->points[*from]) != side)
+    while (*from > 0 && sure_side_of(s, &s->points[*from]) != side_of(s, &s->points[low]))
         --*from;
-    while (*to + 1 < s->count && side_of(s, &s->points[*to]) != -side)
+    while (*to + 1 < s->count
+           && sure_side_of(s, &s->points[*to]) != side_of(s, &s->points[low + 1]))
         ++*to;
 }
 
 static bool is_monotone(const struct search *s, unsigned low)
 {
-    bool beyond = is_beyond(s, &s->points[low]);
-    for (unsigned i = 0; i < s->count; i++)
-        if (is_beyond(s, &s->points[i]) != (i <= low ? beyond : !beyond))
+    for (unsigned i = 0; i < s->count; i++) {
+        const enum side side = side_of(s, &s->points[i]);
+        if (side != SIDE_UNKNOWN && side != side_of(s, &s->points[i <= low ? low : low + 1]))
             return false;
+    }
     return true;
 }
 
@@ -276,19 +353,35 @@ static uint64_t total_runs(const struct search *s)
 {
     uint64_t runs = 0;
     for (unsigned i = 0; i < s->count; i++)
-        runs += s->points[i].runs;
+        runs += s->points[i].all.runs;
     return runs;
+}
+
+static bool leaves_runs_out(const struct search *s)
+{
+    for (unsigned i = 0; i < s->count; i++)
+        if (tested(s, &s->points[i]).runs < s->points[i].all.runs)
+            return true;
+    return false;
 }
 
 static void print_points(const struct search *s)
 {
-    text_printf("  %-24s  %10s  %8s   95 %% interval\n", s->range.key, "true for", "share");
+    const bool apart = leaves_runs_out(s);
+    text_printf("  %-24s%s  %10s  %8s   95 %% interval\n", s->range.key,
+                apart ? "  not tested" : "", "true for", "share");
     for (unsigned i = 0; i < s->count; i++) {
         const struct point *p = &s->points[i];
-        struct share_interval w = share_wilson_95(p->shown, p->runs);
-        text_printf("  %-24s  %10" PRIu64 "  %6.2f %%   %.2f .. %.2f %%\n",
-                    setting_of(&s->range, p->value).text, p->shown,
-                    100 * (double) p->shown / (double) p->runs, 100 * w.low, 100 * w.high);
+        const struct tally t = tested(s, p);
+        const struct share_interval w = interval_of(s, p);
+        text_printf("  %-24s", setting_of(&s->range, p->value).text);
+        if (apart)
+            text_printf("  %10" PRIu64, p->all.runs - t.runs);
+        if (t.runs == 0)
+            text_printf("  %10s  %8s\n", "-", "-");
+        else
+            text_printf("  %10" PRIu64 "  %6.2f %%   %.2f .. %.2f %%\n", t.shown,
+                        100 * (double) t.shown / (double) t.runs, 100 * w.low, 100 * w.high);
     }
 }
 
@@ -296,17 +389,20 @@ static void print_text(const struct search *s, unsigned low, const char *express
 {
     unsigned from, to;
     const struct point *p = &s->points[low];
-    print_points(s);
+    const bool stops = side_of(s, p) == SIDE_REACHED;
     text_printf("\n`%s` %s%s between %s = %s and %s\n", expression,
-                is_beyond(s, p) ? "stops holding" : "begins to hold",
-                s->any ? "" : phrase_format(" for %.4g %% of the seeds", 100 * s->level).text,
+                stops ? "stops holding" : "begins to hold",
+                s->any ? ""
+                       : phrase_format(" for %.4g %% of the %s", 100 * s->level,
+                                       leaves_runs_out(s) ? "tested runs" : "seeds")
+                             .text,
                 s->range.key, setting_of(&s->range, p[0].value).text,
                 setting_of(&s->range, p[1].value).text);
     find_confidence(s, low, &from, &to);
     if (s->any)
         text_printf(
             "Where it held for no seed, its probability is below %.2g %% (95 %% confidence).\n",
-            100 * share_wilson_95(0, p->runs).high);
+            100 * interval_of(s, stops ? p + 1 : p).high);
     else
         text_printf("With 95 %% confidence, the threshold lies between %s and %s.\n",
                     setting_of(&s->range, s->points[from].value).text,
@@ -334,22 +430,74 @@ static void print_json(const struct search *s, unsigned low, const char *express
     json_unsigned(&j, "runs", total_runs(s));
     json_begin(&j, "points", '[');
     for (unsigned i = 0; i < s->count; i++) {
-        struct share_interval w = share_wilson_95(s->points[i].shown, s->points[i].runs);
+        const struct share_interval w = interval_of(s, &s->points[i]);
         s->range.kind->write(text, s->points[i].value);
         json_begin(&j, NULL, '{');
         json_text(&j, "value", text);
-        json_unsigned(&j, "shown", s->points[i].shown);
-        json_unsigned(&j, "runs", s->points[i].runs);
+        json_unsigned(&j, "shown", s->points[i].all.shown);
+        json_unsigned(&j, "runs", s->points[i].all.runs);
+        json_unsigned(&j, "tested", tested(s, &s->points[i]).runs);
+        json_unsigned(&j, "shown_tested", tested(s, &s->points[i]).shown);
         json_real(&j, "share_low", true, w.low);
         json_real(&j, "share_high", true, w.high);
         json_end(&j, '}');
     }
     json_end(&j, ']');
+    untested_put(&j, &s->untested);
     json_end(&j, '}');
+}
+
+/* Prints what the runs did not test, and then the points. Without text on standard output, the
+ * first part goes to standard error if it explains a failure. False: out of memory. */
+static bool print_opening(const struct search *s, bool fails)
+{
+    struct arena arena = {0};
+    const char *untested = untested_words(&arena, &s->untested, UNTESTED_ALL);
+    const bool good = !arena.failed, prints = !s->request->json && !s->request->quiet;
+    if (*untested != '\0' && prints)
+        text_printf("%s\n\n", untested);
+    else if (*untested != '\0' && fails)
+        fprintf(text_err(), "%s\n", untested);
+    if (prints)
+        print_points(s);
+    arena_free(&arena);
+    return good;
+}
+
+/* The points `low` and `low + 1` are not on different sides of the level. */
+static enum exit_status refuse(const struct search *s, unsigned low, const char *expression)
+{
+    const struct point *p = &s->points[low];
+    const bool low_known = side_of(s, p) != SIDE_UNKNOWN,
+               high_known = side_of(s, p + 1) != SIDE_UNKNOWN;
+    if (!print_opening(s, true))
+        return cli_fail(EXIT_MACHINE, "out of memory");
+    if (low_known && high_known)
+        return cli_fail(
+            EXIT_FAILED,
+            "`%s` has no threshold in this range: both ends are on the same side of the "
+            "level; use a wider range or another --level, or look with `conclave sweep`",
+            expression);
+    if (!low_known && !high_known)
+        return cli_fail(EXIT_FAILED,
+                        "cannot tell whether `%s` has a threshold: at both ends of "
+                        "the range, the runs ended early",
+                        expression);
+    return cli_fail(EXIT_FAILED,
+                    "found no threshold of `%s`: it stays on one side of the level %s %s = %s, and "
+                    "beyond that value, most runs did not test the scenario",
+                    expression, low_known ? "up to" : "down to", s->range.key,
+                    setting_of(&s->range, p[low_known ? 0 : 1].value).text);
 }
 
 static enum exit_status answer(const struct search *s, unsigned low, const char *expression)
 {
+    const enum side before = side_of(s, &s->points[low]), after = side_of(s, &s->points[low + 1]);
+    const bool fails_strictly = s->request->strict && untested_any(&s->untested);
+    if (before == after || before == SIDE_UNKNOWN || after == SIDE_UNKNOWN)
+        return refuse(s, low, expression);
+    if (!print_opening(s, fails_strictly))
+        return cli_fail(EXIT_MACHINE, "out of memory");
     if (s->request->json)
         print_json(s, low, expression);
     else if (!s->request->quiet)
@@ -358,12 +506,12 @@ static enum exit_status answer(const struct search *s, unsigned low, const char 
         fprintf(text_err(),
                 "note: the share rises and falls within the range, so there may be other "
                 "thresholds\n");
-    return EXIT_WELL;
+    return fails_strictly ? EXIT_FAILED : EXIT_WELL;
 }
 
 static enum exit_status search(struct search *s, const char *expression)
 {
-    unsigned low;
+    unsigned low = 0;
     enum exit_status status;
     struct scenario *own
         = load_scenario(&s->request->load, s->loaded, s->request->load.variant, NULL, 0, &status);
@@ -378,16 +526,9 @@ static enum exit_status search(struct search *s, const char *expression)
         status = add_point(s, 1, s->range.high);
     if (status != EXIT_WELL)
         return status;
-    if (is_beyond(s, &s->points[0]) == is_beyond(s, &s->points[1])) {
-        if (!s->request->json && !s->request->quiet)
-            print_points(s);
-        return cli_fail(
-            EXIT_FAILED,
-            "`%s` has no threshold in this range: both ends are on the same side of the "
-            "level; use a wider range or another --level, or look with `conclave sweep`",
-            expression);
-    }
-    status = bisect(s, &low);
+    find_usual(s);
+    if (side_of(s, &s->points[0]) != side_of(s, &s->points[1]))
+        status = bisect(s, &low);
     return status == EXIT_WELL ? answer(s, low, expression) : status;
 }
 

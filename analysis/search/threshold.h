@@ -11,10 +11,11 @@ struct threshold_request {
     struct pool_options pool;
     const char *condition;
     const char *level; /* a share of the seeds, or "any"; NULL: half of them */
-    bool json, quiet;
+    bool json, quiet, strict;
 };
 
-/* Prints the threshold. EXIT_FAILED: the range has none. */
+/* Prints the threshold. EXIT_FAILED: the range has none, or, with `strict`, something was not
+ * tested. */
 enum exit_status threshold_find(const struct threshold_request *request);
 
 #endif

@@ -40,6 +40,8 @@ ${CC:-cc} -std=c17 -shared -fPIC -I"$root" -I"$(dirname "$conclave")/generated/h
 printed why contested-elections --plugin ./votes.so --set algorithm=votes --set votes.mistake=never_writes --set duration=1m --violation 1
 printed hunt quickstart --seeds 1..20 --for 'elections > 1'
 printed hunt quickstart --seeds 1..3 --for 'elections > 100'
+printed hunt quickstart --seeds 1..3 --for 'elections > 0' --set faults.0.at=1ms
+printed threshold quickstart --seeds 1..4 --vary network.loss=1%..60% --for 'elections > 4' --set faults.0.at=1ms
 printed threshold lease-fast-clock --variant 'slow holder' --seeds 1..20 --vary faults.0.to=-400000ppm..0ppm \
     --level any --for 'split_brain_events > 0'
 printed tune "$root/tests/transcripts/scenarios/keepalived-preempt.yaml"
