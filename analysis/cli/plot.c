@@ -23,6 +23,14 @@ static const struct cli_option option_x_label
     = {"--x-label", VALUE_TEXT, FILE_NONE, "TEXT", "label of the x axis, with its unit"};
 static const struct cli_option option_y_label
     = {"--y-label", VALUE_LIST, FILE_NONE, "TEXT", "label of the y axis; repeat it for each panel"};
+static const struct cli_option option_x_range = {"--x-range", VALUE_TEXT, FILE_NONE, "A..B",
+                                                 "range of the x axis: 3..9, 0s..500ms or 0%..5%"};
+static const struct cli_option option_y_range
+    = {"--y-range", VALUE_LIST, FILE_NONE, "A..B", "range of the y axis; repeat it for each panel"};
+static const struct cli_option option_label = {"--label", VALUE_LIST, FILE_NONE, "VARIANT=TEXT",
+                                               "another name for a variant; can be repeated"};
+static const struct cli_option option_overlay
+    = {"--overlay", VALUE_TEXT, FILE_READ, "FILE", "also draw the points of a CSV file: x,y,label"};
 static const struct cli_option option_log
     = {"--log", VALUE_TEXT, FILE_NONE, "AXES", "logarithmic axes: x, y, xy or none"};
 static const struct cli_option option_size
@@ -86,6 +94,11 @@ static enum exit_status read_looks(const struct cli *cli, struct plot_request *r
     request->x_label = cli_text(cli, &option_x_label);
     request->y_labels = cli_get(cli, &option_y_label)->texts;
     request->y_label_count = cli_get(cli, &option_y_label)->count;
+    request->x_range = cli_text(cli, &option_x_range);
+    request->y_ranges = cli_get(cli, &option_y_range)->texts;
+    request->y_range_count = cli_get(cli, &option_y_range)->count;
+    request->labels = cli_get(cli, &option_label)->texts;
+    request->label_count = cli_get(cli, &option_label)->count;
     to->notes_apart = cli_given(cli, &option_no_notes);
     if (axes != NULL) {
         const bool both = strcmp(axes, "xy") == 0;
@@ -126,7 +139,41 @@ static enum exit_status refuse_unused(const struct plot_kind *kind,
     if (request->y_label_count > 0 && request->y_label_count != panels)
         return cli_fail(EXIT_USAGE, panels > 1 ? "give one --y-label for each --metric"
                                                : "give only one --y-label");
+    if (request->y_range_count > 0 && request->y_range_count != panels)
+        return cli_fail(EXIT_USAGE, panels > 1 ? "give one --y-range for each --metric"
+                                               : "give only one --y-range");
     return EXIT_WELL;
+}
+
+static enum exit_status refuse_looks(const struct cli *cli, const struct plot_kind *kind)
+{
+    const struct {
+        const struct cli_option *option;
+        bool taken;
+    } looks[] = {{&option_x_range, kind->has_scales},
+                 {&option_y_range, kind->has_scales},
+                 {&option_overlay, kind->has_scales},
+                 {&option_label, kind->names_variants}};
+    for (size_t i = 0; i < sizeof looks / sizeof *looks; i++)
+        if (cli_given(cli, looks[i].option) && !looks[i].taken)
+            return cli_fail(EXIT_USAGE, "plot kind `%s` takes no %s", kind->name,
+                            looks[i].option->spelling);
+    return EXIT_WELL;
+}
+
+static enum exit_status draw(const struct cli *cli, const struct plot_kind *kind,
+                             struct plot_request request, const struct plot_outputs *to)
+{
+    const char *path = cli_text(cli, &option_overlay);
+    struct arena arena = {0};
+    struct failure failure = {0};
+    struct overlay overlay;
+    request.overlay = path != NULL ? &overlay : NULL;
+    const enum exit_status status = path == NULL || overlay_read(path, &arena, &overlay, &failure)
+                                        ? plot_to_files(cli->arguments[0], kind, request, to)
+                                        : cli_fail_with(&failure);
+    arena_free(&arena);
+    return status;
 }
 
 static enum exit_status run(struct cli *cli)
@@ -152,7 +199,8 @@ static enum exit_status run(struct cli *cli)
     request.for_csv = to.csv != NULL;
     status = read_looks(cli, &request, &to);
     status = status == EXIT_WELL ? refuse_unused(kind, &request) : status;
-    return status == EXIT_WELL ? plot_to_files(cli->arguments[0], kind, request, &to) : status;
+    status = status == EXIT_WELL ? refuse_looks(cli, kind) : status;
+    return status == EXIT_WELL ? draw(cli, kind, request, &to) : status;
 }
 
 const struct command plot_command = {
@@ -170,16 +218,25 @@ const struct command plot_command = {
       "A picture fits one column of a paper, 8.5 cm. An axis is logarithmic if its values are\n"
       "positive and span more than a factor of 30. In a heatmap, --log y means the colours.\n"
       "With several --metric, `sensitivity`, `messages` and `heatmap` draw a panel for each.\n"
+      "`messages` and `election-time` leave the start out, if a run has a re-election. With "
+      "--csv,\n"
+      "they include it, unless you name --metric messages_per_reelection or reelection_time.\n"
+      "--label renames a variant, or one part of its name: --label hirschberg_sinclair=HS.\n"
+      "The file of --overlay holds, for example, the points of a paper. Its first line names the\n"
+      "columns: x, y, perhaps label, and metric if there are several panels. There, and in "
+      "ranges,\n"
+      "times and shares have their units: 150ms, 5%.\n"
       "This command needs gnuplot (package gnuplot-nox).",
     .example = "conclave plot results.db --kind downtime -o downtime.svg --csv downtime.csv",
-    .options
-    = OPTIONS(TAKES(option_variant), TAKES(option_output), TAKES(option_kind), TAKES(option_csv),
-              TAKES(option_terminal), TAKES(option_metric), TAKES(option_x_axis),
-              TAKES(option_y_axis), TAKES(option_title), TAKES(option_x_label),
-              TAKES(option_y_label), TAKES(option_log), TAKES(option_size), TAKES(option_no_notes),
-              TAKES_AS(option_run, "ID", "draw only this run of the database; short form: DB ID"),
-              TAKES_AS(option_format, "FORMAT", "svg, png or pdf; default: by the ending of -o"),
-              TAKES_PLUGINS),
+    .options = OPTIONS(
+        TAKES(option_variant), TAKES(option_output), TAKES(option_kind), TAKES(option_csv),
+        TAKES(option_terminal), TAKES(option_metric), TAKES(option_x_axis), TAKES(option_y_axis),
+        TAKES(option_title), TAKES(option_x_label), TAKES(option_y_label), TAKES(option_x_range),
+        TAKES(option_y_range), TAKES(option_label), TAKES(option_overlay), TAKES(option_log),
+        TAKES(option_size), TAKES(option_no_notes),
+        TAKES_AS(option_run, "ID", "draw only this run of the database; short form: DB ID"),
+        TAKES_AS(option_format, "FORMAT", "svg, png or pdf; default: by the ending of -o"),
+        TAKES_PLUGINS),
     .many_variants = true,
     .run = run,
 };

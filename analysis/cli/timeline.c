@@ -12,8 +12,8 @@ static const struct cli_option option_to
 
 static const struct {
     const char *name, *ending;
-} formats[TIMELINE_FORMAT_COUNT]
-    = {{"svg", ".svg"}, {"text", ".txt"}, {"perfetto", ".json"}, {"shiviz", ".log"}};
+} formats[TIMELINE_FORMAT_COUNT] = {{"svg", ".svg"},    {"text", ".txt"}, {"perfetto", ".json"},
+                                    {"shiviz", ".log"}, {"png", ".png"},  {"pdf", ".pdf"}};
 
 /* The format of --format, else that of the file's ending, else SVG. */
 static bool choose_format(const struct cli *cli, enum timeline_format *format)
@@ -36,12 +36,13 @@ static enum exit_status run(struct cli *cli)
     enum timeline_format format;
     if (!choose_format(cli, &format))
         return cli_given(cli, &option_format)
-                   ? cli_fail(EXIT_USAGE, "unknown format `%s`; use svg, text, perfetto or shiviz",
+                   ? cli_fail(EXIT_USAGE,
+                              "unknown format `%s`; use svg, png, pdf, text, perfetto or shiviz",
                               cli_text(cli, &option_format))
-                   : cli_fail(
-                       EXIT_USAGE,
-                       "%s: unknown file type; use .svg, .txt, .json or .log, or add --format",
-                       cli_text(cli, &option_output));
+                   : cli_fail(EXIT_USAGE,
+                              "%s: unknown file type; use .svg, .png, .pdf, .txt, .json or .log, "
+                              "or add --format",
+                              cli_text(cli, &option_output));
     if (cli_given(cli, &option_violation) && cli_given(cli, &option_election))
         return cli_fail(EXIT_USAGE, "choose either --violation or --election");
     const struct timeline_request request = {
@@ -68,10 +69,13 @@ const struct command timeline_command = {
       "together\n"
       "with the events that led to it. --from and --to choose another time window. In a "
       "browser,\n"
-      "point at a message or a band to see its fields.\n"
+      "point at a message or a band to see its fields. Beside a message stands whether it grants\n"
+      "or refuses a vote, or whose id it carries.\n"
       "If the algorithm broke a promise, the picture shows that; --violation N selects one.\n"
       "The ending of -o, or --format, selects the format:\n"
       "  svg       .svg   a space-time diagram\n"
+      "  png       .png   the same; needs gnuplot\n"
+      "  pdf       .pdf   the same; needs gnuplot\n"
       "  text      .txt   one line for each event, for diff and grep\n"
       "  perfetto  .json  a trace for ui.perfetto.dev or chrome://tracing\n"
       "  shiviz    .log   a log with vector clocks for ShiViz\n"
@@ -81,7 +85,7 @@ const struct command timeline_command = {
     = OPTIONS(TAKES(option_seed), TAKES(option_set), TAKES(option_variant), TAKES(option_output),
               TAKES_AS(option_run, "ID", "show this run of the database; short form: DB ID"),
               TAKES_AS(option_format, "FORMAT",
-                       "svg, text, perfetto or shiviz; default: by the ending of -o"),
+                       "svg, png, pdf, text, perfetto or shiviz; default: by the ending of -o"),
               TAKES(option_from), TAKES(option_to), TAKES(option_violation), TAKES(option_election),
               TAKES_PLUGINS),
     .run = run,

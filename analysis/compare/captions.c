@@ -21,6 +21,8 @@ static const struct {
     {"downtime", "outage"},
     {"lost_time", "lost time per run"},
     {"leader_moves", "changes of leader per run"},
+    {"reelection_time", "re-election time"},
+    {"messages_per_reelection", "messages per re-election"},
     {"split_votes", "rounds without a winner per run"},
     {"split_brain_time", "time with two leaders per run"},
     {"effective_split_brain_time", "time with two writers per run"},

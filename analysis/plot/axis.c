@@ -36,19 +36,25 @@ unsigned axis_find(const struct axis *axis, const struct plot_run *run)
     return i;
 }
 
+static enum metric_unit unit_of(const struct axis *axis)
+{
+    if (axis->kind == VALUES_DURATIONS)
+        return UNIT_SECONDS;
+    return axis->kind == VALUES_RATES ? UNIT_RATIO : UNIT_COUNT;
+}
+
 /* Numbers share one unit, which stands in the label. */
 static void add_marks(const struct axis *axis, struct chart *chart, struct chart_axis *into)
 {
-    const struct caption_unit unit = caption_unit(axis->kind == VALUES_DURATIONS ? UNIT_SECONDS
-                                                  : axis->kind == VALUES_RATES   ? UNIT_RATIO
-                                                                                 : UNIT_COUNT,
-                                                  axis->at[axis->count - 1]);
+    const struct caption_unit unit = caption_unit(unit_of(axis), axis->at[axis->count - 1]);
+    into->unit = unit_of(axis);
+    into->factor = unit.factor;
     into->label = caption_with_unit(&chart->arena, caption_key(&chart->arena, axis->key), unit);
     for (unsigned i = 0; i < axis->count; i++) {
         /* A rate is a multiple of 2^-32, so its later digits are not the user's. */
         const struct phrase number
             = phrase_format("%.*g", axis->kind == VALUES_RATES ? 4 : 9, axis->at[i] * unit.factor);
-        chart_mark(chart, into, into->kind == MARKS_NAMES ? i + 1 : axis->at[i],
+        chart_mark(chart, into, into->kind == MARKS_NAMES ? i + 1 : axis->at[i] * unit.factor,
                    axis->kind >= VALUES_RANGES ? axis->texts[i] : number.text);
     }
 }
@@ -78,6 +84,8 @@ struct chart_axis axis_to_scale(const struct axis *axis, struct chart *chart, en
         made.to = e.most + room;
     }
     add_marks(axis, chart, &made);
+    made.from *= made.factor;
+    made.to *= made.factor;
     if (made.logarithmic && e.positive < e.count)
         chart_note(chart, "%s: the logarithmic axis leaves out 0.",
                    caption_key(&chart->arena, axis->key));

@@ -25,7 +25,7 @@ unsigned axis_find(const struct axis *axis, const struct plot_run *run);
 
 /* The axis for a chart, with the values at 1, 2, 3 … */
 struct chart_axis axis_evenly(const struct axis *axis, struct chart *chart, bool downwards);
-/* The same with the values at `at`. */
+/* The same with the values at `at`, times the axis's `factor`. */
 struct chart_axis axis_to_scale(const struct axis *axis, struct chart *chart, enum chart_log wish);
 
 #endif

@@ -101,6 +101,13 @@ struct chart_panel *chart_panel(struct chart *chart)
     return panel;
 }
 
+void chart_tag(struct chart *chart, struct chart_panel *panel, double x, double y, const char *text)
+{
+    const struct chart_tag tag = {x, y, builder_format(&chart->arena, "%s", text)};
+    if (*text != '\0' && !isnan(x) && !isnan(y))
+        (void) ARRAY_APPEND(&chart->arena, panel->tags, panel->tag_count, tag);
+}
+
 void chart_mark(struct chart *chart, struct chart_axis *axis, double at, const char *text)
 {
     const struct chart_mark mark = {at, builder_format(&chart->arena, "%s", text)};
@@ -155,7 +162,8 @@ void chart_block(struct chart *chart, const char *name, const char *columns)
     chart->in_csv = columns != NULL;
     chart->column = 0;
     if (columns != NULL && !chart->has_columns)
-        fprintf(chart->csv, "%s%s\n", columns, chart->panel_metric != NULL ? ",metric" : "");
+        fprintf(chart->csv, "%s%s%s\n", columns, chart->panel_metric != NULL ? ",metric" : "",
+                chart->has_caveats ? ",at_least,untested_runs" : "");
     chart->has_columns |= columns != NULL;
 }
 
@@ -199,14 +207,21 @@ void chart_cell_text(struct chart *chart, const char *text)
         csv_text(chart->csv, text);
 }
 
-void chart_row_end(struct chart *chart)
+void chart_row_end_with(struct chart *chart, bool at_least, unsigned untested)
 {
     fputc('\n', chart->program);
     if (chart->in_csv && chart->panel_metric != NULL)
         fprintf(chart->csv, ",%s", chart->panel_metric->name);
+    if (chart->in_csv && chart->has_caveats)
+        fprintf(chart->csv, ",%d,%u", at_least, untested);
     if (chart->in_csv)
         fputc('\n', chart->csv);
     chart->column = 0;
+}
+
+void chart_row_end(struct chart *chart)
+{
+    chart_row_end_with(chart, false, 0);
 }
 
 void chart_series_end(struct chart *chart)

@@ -17,6 +17,7 @@
 #include "sim/metrics.h"
 
 #define CHART_COLOURS 8u /* of style.gp */
+#define CHART_LOOKS 24u  /* beyond its colours, style.gp combines them with other shapes */
 #define CHART_PANELS_MAX 6u
 
 struct chart_mark {
@@ -38,12 +39,20 @@ struct chart_axis {
     enum chart_marks kind;
     struct chart_mark *marks;
     unsigned mark_count;
+    enum metric_unit unit; /* of an axis with numbers, for the user's ranges and points */
+    double factor;         /* from the base unit to places on the axis */
 };
 
 /* A short text that belongs to a place. */
 struct chart_tag {
     double x, y; /* y NAN: the text stands above the panel */
     const char *text;
+};
+
+/* A point that the script does not draw. */
+struct chart_dot {
+    double x, y;
+    const char *style; /* in gnuplot's words */
 };
 
 /* The script runs once for each panel. Lengths are in em, the size of the font. */
@@ -55,12 +64,20 @@ struct chart_panel {
     double right;                             /* room for what the script draws there */
     struct chart_tag *tags;
     unsigned tag_count;
+    struct chart_dot *dots;
+    unsigned dot_count;
+    const char *metric; /* the name of what the y axis shows; or NULL */
 };
 
 struct chart_entry { /* of the legend */
     const char *text;
     /* Its sample: gnuplot's words for the style of a line, a point or a box. Each can be NULL. */
     const char *line, *point, *box;
+};
+
+struct chart_label {
+    const char *given; /* VARIANT=TEXT */
+    bool used;
 };
 
 enum chart_log { LOG_AUTOMATIC, LOG_NO, LOG_YES };
@@ -72,11 +89,13 @@ struct chart {
     FILE *program, *csv; /* NULL after chart_finish() */
     struct arena arena;  /* for the texts of the chart and of its plot */
     bool in_csv;         /* the open block goes to CSV, too */
+    bool has_caveats;    /* the CSV has the columns of chart_row_end_with() */
     bool has_columns;    /* the CSV has its header */
     unsigned column;     /* of the open row */
     const char *empty;   /* the reason why there is nothing to draw, or NULL */
     const char *title;   /* or NULL */
     const char *notes;   /* sentences below the legend, or NULL */
+    const char *legend_heading; /* what the names of the variants leave out; or NULL */
     struct chart_entry *legend;
     unsigned legend_count;
     struct chart_panel panels[CHART_PANELS_MAX];
@@ -87,6 +106,9 @@ struct chart {
     bool wide;              /* it is made for a screen or a whole page, not for one column */
     const char *script;     /* NULL: that of the kind of plot */
     struct wording wording; /* of the texts, but not of their arguments */
+    struct chart_label *own_labels;
+    unsigned own_label_count;
+    bool axes_may_change; /* after the data are written, so no bar may stop at the end of an axis */
     uint64_t left_out;      /* number of runs that were ignored because they are stored twice */
 };
 
@@ -111,6 +133,9 @@ void chart_entry(struct chart *chart, struct chart_entry entry);
 
 /* Begins a panel of the usual height, before its numbers and blocks are written. */
 struct chart_panel *chart_panel(struct chart *chart);
+/* Adds a tag at a point, unless the text is empty or the point has no place. */
+void chart_tag(struct chart *chart, struct chart_panel *panel, double x, double y,
+               const char *text);
 void chart_mark(struct chart *chart, struct chart_axis *axis, double at, const char *text);
 /* An axis for `count` names at 1, 2, 3 …, which chart_mark() adds; `downwards` from the top. */
 struct chart_axis chart_names(unsigned count, bool downwards);
@@ -127,6 +152,8 @@ void chart_cell(struct chart *chart, double value);
 void chart_cell_drawn(struct chart *chart, double drawn, double value);
 void chart_cell_text(struct chart *chart, const char *text);
 void chart_row_end(struct chart *chart);
+/* The same with `has_caveats`: the CSV also gets the columns `at_least` and `untested_runs`. */
+void chart_row_end_with(struct chart *chart, bool at_least, unsigned untested);
 /* Ends a series. The next rows belong to the next `index` of the block. */
 void chart_series_end(struct chart *chart);
 void chart_block_end(struct chart *chart);

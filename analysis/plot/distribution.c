@@ -1,15 +1,14 @@
 /* The plots `downtime` and `election-time`: for each variant, the share of outages or elections
  * that ended within a time. The form is that of figure 16 in Ongaro's thesis. Many variants have a
  * row each instead of a curve. */
-#include <limits.h>
 #include <math.h>
-#include <stdlib.h>
 #include <string.h>
 
-#include "analysis/base/array.h"
 #include "analysis/base/phrase.h"
-#include "analysis/compare/sample.h"
+#include "analysis/plot/caveats.h"
 #include "analysis/plot/legend.h"
+#include "analysis/plot/lengths.h"
+#include "analysis/plot/metric.h"
 #include "analysis/plot/plot.h"
 #include "analysis/plot/scale.h"
 #include "analysis/plot/ticks.h"
@@ -20,66 +19,36 @@
 #define STEPS 19u      /* so many percentiles tell whether two curves overlap */
 #define LEFT_EDGE 1e-6 /* s; a log axis has no 0, so shorter times are drawn here */
 
-/* The times of one series in seconds, ascending. `open` further elections had not ended when their
- * run ended. */
-struct sample {
-    double *times;
-    unsigned count, open;
-    double simulated; /* time of all runs, in s */
-};
-
-static int by_time(const void *a, const void *b)
-{
-    double left = *(const double *) a, right = *(const double *) b;
-    return (left > right) - (left < right);
-}
-
 static bool read_samples(struct database *database, const struct plot_runs *runs,
-                         enum period_kind kind, struct sample *samples, struct failure *failure)
+                         enum period_kind kind, struct lengths *samples, struct failure *failure)
 {
     struct stored_period period;
     struct selection periods = select_periods(database, ALL_RUNS, kind, &period, failure);
     bool good = true;
     while (good && selection_next(&periods)) {
         const struct plot_run *run = runs_find(runs, period.run);
-        if (run == NULL)
-            continue;
-        struct sample *s = &samples[run->series];
-        if (period.open)
-            s->open++;
-        else
-            good = ARRAY_APPEND(NULL, s->times, s->count, period.length)
-                   || failure_set(failure, "out of memory");
+        good = run == NULL || lengths_add(&samples[run->series], &period);
     }
-    good = selection_close(&periods) && good;
+    if (!selection_close(&periods))
+        return false;
     for (unsigned i = 0; good && i < runs->series_count; i++)
-        if (samples[i].count > 0)
-            qsort(samples[i].times, samples[i].count, sizeof *samples[i].times, by_time);
-    return good;
+        good = lengths_rank(&samples[i]);
+    return good || failure_set(failure, "out of memory");
 }
 
-/* As in the tables, a percentile is that of the times that ended. An open one may have begun just
- * before the end of its run, so it need not be among the longest. */
-static double percentile(const struct sample *s, double share)
+static double percentile(const struct lengths *s, double share)
 {
-    return s->count == 0 ? NAN : sample_quantile(s->times, s->count, share);
+    return lengths_at(s, share).value;
 }
 
-static struct phrase time_at(const struct sample *s, double share)
+/* "p50 183 ms, p90 250 ms, p99 ≥ 40 s (n = 120; 3 did not end)", or "none in 60 h" */
+static const char *remark(struct arena *arena, const struct lengths *s)
 {
-    return phrase_seconds(percentile(s, share));
-}
-
-/* "p50 183 ms, p90 250 ms, p99 1.2 s (n = 120; 3 more did not end)", or "none in 60 h" */
-static const char *remark(struct arena *arena, const struct sample *s)
-{
-    if (s->count + s->open == 0)
-        return builder_format(arena, "none in %s", phrase_seconds(s->simulated).text);
     if (s->count == 0)
-        return builder_format(arena, "%u began and did not end", s->open);
-    return builder_format(arena, "p50 %s, p90 %s, p99 %s (n = %u%s)", time_at(s, 0.5).text,
-                          time_at(s, 0.9).text, time_at(s, 0.99).text, s->count,
-                          s->open > 0 ? phrase_format("; %u more did not end", s->open).text : "");
+        return builder_format(arena, "none in %s", phrase_seconds(s->simulated).text);
+    return builder_format(arena, "p50 %s, p90 %s, p99 %s (n = %zu%s)", lengths_text(s, 0.5).text,
+                          lengths_text(s, 0.9).text, lengths_text(s, 0.99).text, s->count,
+                          s->open > 0 ? phrase_format("; %zu did not end", s->open).text : "");
 }
 
 static double drawn_time(const struct scale *x, double time)
@@ -95,23 +64,40 @@ static void write_row(struct chart *chart, const struct scale *x, unsigned serie
     chart_cell(chart, share);
 }
 
-/* Writes all steps of the curve, or POINTS_MAX of them with the first and the last. */
-static void write_curve(struct chart *chart, const struct scale *x, unsigned series,
-                        const struct sample *s, const char *label)
+/* The share that ended, in percent. */
+static double ended_share(const struct lengths *s)
 {
-    double all = s->count + s->open;
-    write_row(chart, x, series, s->times[0], 0);
+    return 100.0 * (double) (s->count - s->open) / (double) s->count;
+}
+
+/* Writes all steps of the curve, or about POINTS_MAX of them. An open time makes no step, so the
+ * curve stays level up to that time. */
+static void write_curve(struct chart *chart, const struct scale *x, unsigned series,
+                        const struct lengths *s, const char *label)
+{
+    const size_t rows = s->count < POINTS_MAX ? s->count : POINTS_MAX;
+    write_row(chart, x, series, percentile(s, 0), 0);
     chart_cell_text(chart, label);
     chart_row_end(chart);
-    unsigned rows = s->count < POINTS_MAX ? s->count : POINTS_MAX;
-    for (unsigned i = 0; i < rows; i++) {
-        unsigned at
-            = rows == s->count ? i : (unsigned) ((uint64_t) i * (s->count - 1) / (rows - 1));
-        write_row(chart, x, series, s->times[at], 100 * (at + 1) / all);
+    for (size_t i = 0, at = 0, ended = 0; i < rows; i++) {
+        const size_t last
+            = rows == s->count ? i : (size_t) ((uint64_t) i * (s->count - 1) / (rows - 1));
+        for (; at <= last; at++)
+            ended += !s->ranking.sorted[at].open;
+        write_row(chart, x, series, s->ranking.sorted[last].value,
+                  100.0 * (double) ended / (double) s->count);
         chart_cell_text(chart, label);
         chart_row_end(chart);
     }
     chart_series_end(chart);
+}
+
+/* Says at the end of a curve or a row that the longest time is a lower bound. */
+static void tag_open(struct chart *chart, struct chart_panel *panel, const struct scale *x,
+                     const struct lengths *s, double y)
+{
+    if (*caveats_bound(chart, s->open > 0) != '\0')
+        chart_tag(chart, panel, drawn_time(x, percentile(s, 1)), y, lengths_text(s, 1).text);
 }
 
 static const double marked[] = {0.5, 0.9, 0.99};
@@ -119,57 +105,61 @@ static const double marked[] = {0.5, 0.9, 0.99};
 
 /* Writes a row for each variant, in their order. */
 static void write_rows(struct chart *chart, struct chart_panel *panel, const struct scale *x,
-                       const struct plot_runs *runs, const struct sample *samples)
+                       const struct plot_runs *runs, const struct lengths *samples)
 {
-    unsigned least = UINT_MAX, most = 0;
+    size_t least = SIZE_MAX, most = 0;
     panel->y = chart_names(runs->series_count, true);
     chart_block(chart, "rows", NULL);
     for (unsigned i = 0; i < runs->series_count; i++) {
-        const struct sample *s = &samples[i];
+        const struct lengths *s = &samples[i];
         const char *name = legend_row_name(chart, runs, i);
         if (s->count == 0)
             name = chart_words(chart, "%s: %s", name, remark(&chart->arena, s));
         else if (s->open > 0)
-            name = chart_words(chart, "%s (%u did not end)", name, s->open);
+            name = chart_words(chart, "%s (%zu did not end)", name, s->open);
         chart_mark(chart, &panel->y, i + 1, name);
         least = s->count > 0 && s->count < least ? s->count : least;
         most = s->count > most ? s->count : most;
         chart_cell(chart, i + 1);
         chart_cell(chart, drawn_time(x, percentile(s, 0.5)));
         chart_cell(chart, drawn_time(x, percentile(s, 0.9)));
-        chart_cell(chart, drawn_time(x, s->count > 0 ? s->times[0] : NAN));
+        chart_cell(chart, drawn_time(x, percentile(s, 0)));
         chart_cell(chart, drawn_time(x, percentile(s, 1)));
         chart_row_end(chart);
+        tag_open(chart, panel, x, s, i + 1);
     }
     chart_block_end(chart);
     chart_entry(chart, (struct chart_entry){"median", .point = "linetype 1 pointsize 0.7 * dot"});
     chart_entry(chart, (struct chart_entry){"p90", .point = "linetype 2"});
     chart_entry(chart, (struct chart_entry){"shortest to longest", .line = "linetype 5"});
-    chart_note(chart, "n = %s%u per row.", least < most ? phrase_format("%u to ", least).text : "",
-               most);
+    chart_note(chart, "n = %s%zu per row.",
+               least < most ? phrase_format("%zu to ", least).text : "", most);
 }
 
 static void write_marks(struct chart *chart, struct chart_panel *panel, const struct scale *x,
-                        const struct plot_runs *runs, const struct sample *samples)
+                        const struct plot_runs *runs, const struct lengths *samples)
 {
     struct legend_entry legend[CHART_COLOURS];
     double places[CHART_COLOURS * STEPS];
     chart_block(chart, "marks", NULL);
     for (unsigned i = 0, series = 0; i < runs->series_count; i++) {
-        const struct sample *s = &samples[i];
+        const struct lengths *s = &samples[i];
         legend[i] = (struct legend_entry){s->count > 0, remark(&chart->arena, s)};
         series += s->count > 0;
         for (unsigned k = 0; s->count > 0 && k < MARKED; k++) {
-            const double ended = s->count / (double) (s->count + s->open);
-            write_row(chart, x, series, percentile(s, marked[k]), 100 * marked[k] * ended);
+            const struct quantile q = lengths_at(s, marked[k]);
+            const bool is_reached = 100 * marked[k] <= ended_share(s);
+            write_row(chart, x, series, q.value, is_reached ? 100 * marked[k] : (double) NAN);
             chart_row_end(chart);
         }
+        if (s->count > 0)
+            tag_open(chart, panel, x, s, ended_share(s));
         for (unsigned k = 0; k < STEPS; k++)
             places[i * STEPS + k]
                 = ticks_place(&x->axis, drawn_time(x, percentile(s, (k + 1.0) / (STEPS + 1))));
     }
     chart_block_end(chart);
-    panel->y = (struct chart_axis){.to = 100};
+    panel->y = (struct chart_axis){.to = 100, .unit = UNIT_RATIO, .factor = 100};
     legend_write(chart, runs, legend, true);
     chart_note(chart, "Marks: p50, p90, p99.");
     legend_note_overlaps(chart, runs, places, STEPS);
@@ -184,15 +174,15 @@ struct subject {
 };
 
 static void write_all(struct chart *chart, const struct plot_runs *runs,
-                      const struct sample *samples, const struct subject *subject)
+                      const struct lengths *samples, const struct subject *subject)
 {
     struct extent extent = {0};
     bool tiny = false;
-    for (const struct sample *s = samples; s < samples + runs->series_count; s++)
+    for (const struct lengths *s = samples; s < samples + runs->series_count; s++)
         if (s->count > 0) {
-            tiny = tiny || s->times[0] < LEFT_EDGE;
-            extent_add(&extent, fmax(s->times[0], LEFT_EDGE), NAN, NAN);
-            extent_add(&extent, fmax(s->times[s->count - 1], LEFT_EDGE), NAN, NAN);
+            tiny = tiny || percentile(s, 0) < LEFT_EDGE;
+            extent_add(&extent, fmax(percentile(s, 0), LEFT_EDGE), NAN, NAN);
+            extent_add(&extent, fmax(percentile(s, 1), LEFT_EDGE), NAN, NAN);
         }
     const bool in_rows = runs->series_count > CHART_COLOURS;
     const struct scale x = scale_make(chart, &extent, UNIT_SECONDS, subject->time, subject->log);
@@ -226,26 +216,20 @@ static bool build(struct database *database, struct plot_runs *runs, const struc
             "one picture shows at most %u variants, but there are %u; choose some with "
             "--variant NAME, which can be repeated",
             ROWS_MAX, runs->series_count);
-    struct sample samples[ROWS_MAX] = {0};
+    struct lengths samples[ROWS_MAX] = {0};
     for (unsigned i = 0; i < runs->count; i++)
         samples[runs->runs[i].series].simulated += runs->runs[i].duration;
     bool good = read_samples(database, runs, subject->kind, samples, failure);
-    unsigned ended = 0, open = 0;
-    for (unsigned i = 0; i < runs->series_count; i++) {
-        ended += samples[i].count;
-        open += samples[i].open;
-    }
-    if (good && ended == 0 && open > 0)
-        good = chart_empty(chart, "no %s ended in these runs; %u lasted to the end of a run",
-                           subject->things, open)
-               || failure_set(failure, "out of memory");
-    else if (good && ended == 0)
+    size_t count = 0;
+    for (unsigned i = 0; i < runs->series_count; i++)
+        count += samples[i].count;
+    if (good && count == 0)
         good = chart_empty(chart, "no %s ended in these runs", subject->things)
                || failure_set(failure, "out of memory");
     else if (good)
         write_all(chart, runs, samples, subject);
     for (unsigned i = 0; i < runs->series_count; i++)
-        free(samples[i].times);
+        lengths_free(&samples[i]);
     return good;
 }
 
@@ -262,9 +246,23 @@ static bool build_election_time(struct database *database, struct plot_runs *run
                                 const struct plot_request *request, struct chart *chart,
                                 struct failure *failure)
 {
-    const struct subject subject = {PERIOD_ELECTION, "Length of the election",
-                                    "Elections that ended (%)", "elections", request->x_log};
-    return build(database, runs, &subject, chart, failure);
+    const char *name = request->metric_count > 0 ? request->metrics[0] : NULL;
+    bool after_start = name != NULL && strcmp(name, "reelection_time") == 0;
+    if (name != NULL && !after_start && strcmp(name, "election_time") != 0)
+        return failure_set_user(failure,
+                                "plot kind `election-time` takes --metric reelection_time or "
+                                "election_time, which includes the start; not `%s`",
+                                name);
+    if (name == NULL && !request->for_csv
+        && !metric_has_reelections(database, runs, &after_start, failure))
+        return false;
+    const struct subject all = {PERIOD_ELECTION, "Length of the election",
+                                "Elections that ended (%)", "elections", request->x_log};
+    const struct subject later = {PERIOD_REELECTION, "Length of the re-election",
+                                  "Re-elections that ended (%)", "re-elections", request->x_log};
+    if (!after_start)
+        chart_note(chart, "The start of each run is included.");
+    return build(database, runs, after_start ? &later : &all, chart, failure);
 }
 
 extern const char distribution_gp[];
@@ -274,13 +272,18 @@ const struct plot_kind downtime_plot = {
     .about = "share of outages that ended within a time, for each variant, with p50, p90, p99",
     .script = distribution_gp,
     .logs_x = true,
+    .has_scales = true,
+    .names_variants = true,
     .build = build_downtime,
 };
 
 const struct plot_kind election_time_plot = {
     .name = "election-time",
-    .about = "share of elections that ended within a time, for each variant, with p50, p90, p99",
+    .about = "share of re-elections that ended within a time, for each variant, with p50, p90, p99",
     .script = distribution_gp,
+    .metrics_max = 1,
     .logs_x = true,
+    .has_scales = true,
+    .names_variants = true,
     .build = build_election_time,
 };

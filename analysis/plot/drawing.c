@@ -42,19 +42,55 @@ struct name_lines drawing_lines(const struct drawing *d, int count)
         .count = count, .width = 10.0 * d->width, .letter = d->t->width > 0 ? 84 : 72};
 }
 
-void drawing_put_x(const struct drawing *d, const char *name, int64_t tenths)
+/* ---- Shapes ---------------------------------------------------------------------------------- */
+
+static struct pixel pixel_at(int64_t x, int y)
 {
-    fprintf(d->out, " %s=\"%s%" PRId64 ".%d\"", name, tenths < 0 && tenths > -10 ? "-" : "",
-            tenths / 10, (int) ((tenths < 0 ? -tenths : tenths) % 10));
+    return (struct pixel){(double) x / 10, y};
 }
 
-void drawing_put_line(const struct drawing *d, int64_t x1, int y1, int64_t x2, int y2)
+void drawing_put_line(const struct drawing *d, int64_t x1, int y1, int64_t x2, int y2,
+                      struct ink ink)
 {
-    fputs("<line", d->out);
-    drawing_put_x(d, "x1", x1);
-    fprintf(d->out, " y1=\"%d\"", y1);
-    drawing_put_x(d, "x2", x2);
-    fprintf(d->out, " y2=\"%d\"/>", y2);
+    d->painter->line(d->out, pixel_at(x1, y1), pixel_at(x2, y2), &ink);
+}
+
+void drawing_put_box(const struct drawing *d, int64_t x, int y, int64_t width, int height,
+                     struct ink ink)
+{
+    const struct pixel corners[] = {pixel_at(x, y), pixel_at(x + width, y),
+                                    pixel_at(x + width, y + height), pixel_at(x, y + height)};
+    d->painter->area(d->out, corners, 4, &ink);
+}
+
+void drawing_put_circle(const struct drawing *d, int64_t x, int y, double radius, struct ink ink)
+{
+    d->painter->circle(d->out, pixel_at(x, y), radius, &ink);
+}
+
+void drawing_put_text(const struct drawing *d, int64_t x, int y, const char *text,
+                      struct lettering lettering)
+{
+    const int usual = lettering.size > 0 ? lettering.size : 12;
+    lettering.size = d->t->width > 0 ? 14 : usual;
+    lettering.colour = lettering.colour != NULL ? lettering.colour : TEXT_COLOUR;
+    d->painter->text(d->out, pixel_at(x, y), text, &lettering);
+}
+
+bool drawing_begin_group(const struct drawing *d)
+{
+    fputs(d->painter->has_tooltips ? "<g><title>" : "", d->out);
+    return d->painter->has_tooltips;
+}
+
+void drawing_end_tooltip(const struct drawing *d)
+{
+    fputs("</title>", d->out);
+}
+
+void drawing_end_group(const struct drawing *d)
+{
+    fputs(d->painter->has_tooltips ? "</g>\n" : "", d->out);
 }
 
 /* ---- The axis -------------------------------------------------------------------------------- */
@@ -107,11 +143,10 @@ static void draw_ticks(const struct drawing *d, sim_ns from, sim_ns to, int64_t 
         if (place.line < 0 || place.from < begin)
             continue;
         *line = with;
-        fputs("<g class=\"axis\">", d->out);
-        drawing_put_line(d, drawing_x(d, at), TOP, drawing_x(d, at), bottom);
-        fputs("<text", d->out);
-        drawing_put_x(d, "x", drawing_x(d, at));
-        fprintf(d->out, " y=\"%d\">%s</text></g>\n", bottom + 16, text);
+        drawing_put_box(d, drawing_x(d, at) - 5, TOP, 10, bottom - TOP,
+                        (struct ink){.fill = "#DDDDDD"});
+        drawing_put_text(d, drawing_x(d, at), bottom + 16, text,
+                         (struct lettering){.anchor = ANCHOR_MIDDLE});
     }
 }
 
@@ -126,15 +161,11 @@ void drawing_put_axis(const struct drawing *d)
         return;
     }
     const int64_t x = drawing_x(d, t->focus.min);
-    fputs("<rect fill=\"#EEF5FB\" stroke=\"#0072B2\" stroke-dasharray=\"4 3\"", d->out);
-    drawing_put_x(d, "x", x);
-    drawing_put_x(d, "width", drawing_x(d, t->focus.max) - x);
-    fprintf(d->out, " y=\"%d\" height=\"%d\"/><text", TOP, (int) d->lanes * LANE);
-    drawing_put_x(d, "x", x + 70);
-    fprintf(d->out, " y=\"%d\">", TOP + 16);
-    fprintf(d->out, d->width < 600 ? "× %" PRId64 : "the election, magnified %" PRId64 " times",
-            d->zoom);
-    fputs("</text>\n", d->out);
+    drawing_put_box(d, x, TOP, drawing_x(d, t->focus.max) - x, (int) d->lanes * LANE,
+                    (struct ink){"#EEF5FB", "#0072B2", .dashed = true});
+    const struct phrase words = phrase_format(
+        d->width < 600 ? "× %" PRId64 : "the election, magnified %" PRId64 " times", d->zoom);
+    drawing_put_text(d, x + 70, TOP + 16, words.text, (struct lettering){0});
     draw_ticks(d, t->from, t->focus.min, HALF_LABEL, &line);
     draw_ticks(d, t->focus.min, t->focus.max, HALF_LABEL, &line);
     draw_ticks(d, t->focus.max, t->to, HALF_LABEL, &line);

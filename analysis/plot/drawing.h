@@ -4,6 +4,7 @@
 #define CONCLAVE_PLOT_DRAWING_H
 
 #include "analysis/plot/name_lines.h"
+#include "analysis/plot/painter.h"
 #include "analysis/plot/timeline.h"
 
 /* The margins, and the height of a lane, in pixels. */
@@ -12,8 +13,11 @@
 #define TOP 74
 #define LANE 84
 
+#define TEXT_COLOUR "#222222"
+
 struct drawing {
     FILE *out;
+    const struct painter *painter;
     const struct timeline *t;
     const struct run_record *run;
     uint32_t lanes;
@@ -32,9 +36,19 @@ int drawing_y(node_id node);
 /* Empty lines for names, across the whole picture. */
 struct name_lines drawing_lines(const struct drawing *d, int count);
 
-/* Writes an attribute with a horizontal place or length. */
-void drawing_put_x(const struct drawing *d, const char *name, int64_t tenths);
-void drawing_put_line(const struct drawing *d, int64_t x1, int y1, int64_t x2, int y2);
+void drawing_put_line(const struct drawing *d, int64_t x1, int y1, int64_t x2, int y2,
+                      struct ink ink);
+void drawing_put_box(const struct drawing *d, int64_t x, int y, int64_t width, int height,
+                     struct ink ink);
+void drawing_put_circle(const struct drawing *d, int64_t x, int y, double radius, struct ink ink);
+/* `y` is the base line. Without a colour or a size, the text has the usual one. */
+void drawing_put_text(const struct drawing *d, int64_t x, int y, const char *text,
+                      struct lettering lettering);
+/* Begins some shapes that share a tooltip. True: write its text now, escaped as XML, and then call
+ * drawing_end_tooltip(). False: the format has no tooltips. */
+bool drawing_begin_group(const struct drawing *d);
+void drawing_end_tooltip(const struct drawing *d);
+void drawing_end_group(const struct drawing *d);
 /* Writes the marks of the times, and the frame of the focus. */
 void drawing_put_axis(const struct drawing *d);
 

@@ -76,7 +76,9 @@ static double write_below(const struct sheet *s, const struct chart *chart, doub
 {
     const struct sheet measure = {NULL, s->width, s->height, s->cells};
     const double room = s->width - 2 * SHEET_EDGE;
-    double width = 0, height = 0;
+    const struct lines heading = letters_wrap(chart->legend_heading, room, 4, s->cells);
+    double width = 0, height = sheet_put_lines(s, &heading, s->width / 2, top,
+                                               "center textcolor rgb '#444444'");
     if (chart->legend_count > 0) {
         unsigned rows = (chart->legend_count + COLUMNS_MAX - 1) / COLUMNS_MAX;
         for (;; rows++) {
@@ -84,7 +86,8 @@ static double write_below(const struct sheet *s, const struct chart *chart, doub
             if (width <= room || rows >= chart->legend_count)
                 break;
         }
-        height = write_columns(s, chart, rows, (s->width - width) / 2, top, &width) + sheet_gap(s);
+        height += write_columns(s, chart, rows, (s->width - width) / 2, top + height, &width)
+                  + sheet_gap(s);
     }
     const struct lines notes = letters_wrap(chart->notes, room, LINES_MAX, s->cells);
     height += sheet_put_lines(s, &notes, SHEET_EDGE, top + height, "left textcolor rgb '#444444'");

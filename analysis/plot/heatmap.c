@@ -3,9 +3,11 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/plot/caveats.h"
 #include "analysis/plot/plot.h"
 #include "analysis/plot/scale.h"
 #include "analysis/plot/series.h"
+#include "analysis/plot/shade.h"
 #include "analysis/plot/ticks.h"
 
 struct placing {
@@ -27,8 +29,9 @@ static uint32_t place(const void *context, int64_t id)
 #define FIGURE_ROWS_MAX 40u
 
 static void write_cells(struct chart *chart, const struct axis *x, const struct axis *y,
-                        const struct table_row *cells)
+                        const struct table_row *cells, const struct caveats *caveats)
 {
+    chart->has_caveats = true;
     chart_block(chart, "cells", "x,y,estimate,low,high,runs,x_value,y_value");
     for (unsigned row = 0; row < y->count; row++)
         for (unsigned column = 0; column < x->count; column++) {
@@ -42,15 +45,33 @@ static void write_cells(struct chart *chart, const struct axis *x, const struct 
             chart_cell(chart, (double) cell->count);
             chart_cell_text(chart, x->texts[column]);
             chart_cell_text(chart, y->texts[row]);
-            chart_row_end(chart);
+            chart_row_end_with(chart, cell->at_least, caveats[cell - cells].untested);
         }
     chart_block_end(chart);
+}
+
+/* Such runs have no outage, and would otherwise get the best colour. */
+static bool never_led(struct caveats caveats)
+{
+    return caveats.runs > 0 && caveats.never_led == caveats.runs;
+}
+
+static struct phrase cell_text(struct chart *chart, const struct table_row *cell,
+                               struct caveats caveats, struct caption_unit unit)
+{
+    if (never_led(caveats))
+        return phrase_format("%s", chart_words(chart, "no leader"));
+    if (cell->count == 0)
+        return phrase_format("%s", cell->runs > 0 ? "none" : "no run");
+    return phrase_format("%s%s%s", caveats_bound(chart, cell->at_least),
+                         cell->at_least ? "\u00a0" : "", caption_number(cell->estimate, unit).text);
 }
 
 /* Writes the colour and the text of each cell. A star marks two writers. Returns the width of the
  * widest text. */
 static double write_figures(struct chart *chart, const struct placing *placing,
-                            const struct table *table, const struct scale *colours, bool turned)
+                            const struct table *table, const struct caveats *caveats,
+                            const struct scale *colours, bool turned)
 {
     bool *starred = arena_array(&chart->arena, table->count, sizeof *starred);
     double widest = 0;
@@ -66,18 +87,26 @@ static double write_figures(struct chart *chart, const struct placing *placing,
     chart_block(chart, "figures", NULL);
     for (unsigned i = 0; i < table->count; i++) {
         const struct table_row *cell = &table->rows[i];
-        const struct phrase figure = caption_number(cell->estimate, colours->unit);
-        const char *missing = cell->runs > 0 ? "none" : "no run";
-        const struct phrase text
-            = phrase_format("%s%s", cell->count > 0 ? figure.text : missing, starred[i] ? "*" : "");
+        const bool has_colour = cell->count > 0 && !never_led(caveats[i]);
+        const struct phrase mark = caveats_mark(chart, placing->runs, caveats[i]);
+        const bool shows_mark = *mark.text != '\0' && !never_led(caveats[i]);
+        const struct phrase text = phrase_format(
+            "%s%s%s%s", cell_text(chart, cell, caveats[i], colours->unit).text,
+            starred[i] ? "*" : "", shows_mark ? " " : "", shows_mark ? mark.text : "");
         const unsigned column = i % placing->x->count + 1, row = i / placing->x->count + 1;
         widest = fmax(widest, letters_width(text.text, strlen(text.text), false));
         chart_cell(chart, turned ? row : column);
         chart_cell(chart, turned ? column : row);
-        chart_cell(chart, cell->count > 0 ? scale_value(colours, cell->estimate) : NAN);
+        chart_cell(chart, has_colour ? scale_value(colours, cell->estimate) : NAN);
         chart_cell_text(chart, text.text);
-        chart_cell_text(chart, starred[i] ? "*" : "");
+        chart_cell_text(chart, phrase_format("%s%s%s", cell->at_least ? "≥" : "",
+                                             starred[i] ? "*" : "", shows_mark ? "†" : "")
+                                   .text);
+        chart_cell(chart, never_led(caveats[i]));
         chart_row_end(chart);
+        if (never_led(caveats[i]))
+            chart_entry(chart, (struct chart_entry){chart_words(chart, "no leader in any run"),
+                                                    .box = BOX("vermillion")});
     }
     chart_block_end(chart);
     return widest;
@@ -110,8 +139,12 @@ static bool write_chart(const struct placing *placing, const struct table *table
                         const struct plot_request *request, struct chart *chart)
 {
     struct extent extent = {0};
+    const struct caveats *caveats
+        = caveats_count(chart, placing->runs, (uint32_t) table->count, place, placing);
+    if (caveats == NULL)
+        return false;
     for (const struct table_row *cell = table->rows; cell < table->rows + table->count; cell++)
-        if (cell->count > 0)
+        if (cell->count > 0 && !never_led(caveats[cell - table->rows]))
             extent_add(&extent, cell->estimate, NAN, NAN);
     if (extent.count == 0)
         return chart_empty(chart, "no run has a value of %s", table->metric->name);
@@ -125,8 +158,8 @@ static bool write_chart(const struct placing *placing, const struct table *table
     series_note_runs(chart, table, "cell", false);
     struct chart_panel *panel = chart_panel(chart);
     const struct scale colours = scale_of_metric(chart, &extent, table->metric, request->y_log);
-    write_cells(chart, placing->x, placing->y, table->rows);
-    const double widest = write_figures(chart, placing, table, &colours, turned);
+    write_cells(chart, placing->x, placing->y, table->rows, caveats);
+    const double widest = write_figures(chart, placing, table, caveats, &colours, turned);
     write_colours(chart, &extent, &colours, table->metric);
     chart_number(chart, "written", written);
     panel->heading = colours.axis.label;

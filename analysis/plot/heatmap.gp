@@ -1,5 +1,6 @@
 # heatmap: a metric over two varied parameters. The shades darken evenly, also in grey.
-#   $figures column, row, value (NaN: none), its text, its star; written: the texts have room
+#   $figures column, row, value (NaN: none), its text, its marks, 1: no leader ever
+#   written: the texts have room
 #   least and most of the values; logarithmic; less_is_better
 set palette defined (0 '#eef4fa', 0.5 '#6aa5d2', 1 '#08306b')
 if (less_is_better) { set palette positive } else { set palette negative }
@@ -16,5 +17,7 @@ place(v) = logarithmic ? log(1.0 * v / least) / log(1.0 * most / least) : (v - l
 ink(v) = (less_is_better ? place(v) : 1 - place(v)) > 0.62 ? 0xffffff : 0x000000
 plot $figures using 1:2:($1 - 0.485):($1 + 0.485):($2 - 0.475):($2 + 0.475):3 \
          with boxxyerror fillcolor palette, \
-     $figures using 1:2:(strcol(written ? 4 : 5)):(valid(3) ? ink($3) : 0x555555) \
+     $figures using ($6 > 0 ? $1 : NaN):2:($1 - 0.485):($1 + 0.485):($2 - 0.475):($2 + 0.475) \
+         with boxxyerror fillcolor rgb vermillion, \
+     $figures using 1:2:(strcol(written ? 4 : 5)):(valid(3) ? ink($3) : $6 > 0 ? 0xffffff : 0x555555) \
          with labels textcolor rgb variable

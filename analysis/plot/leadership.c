@@ -345,6 +345,30 @@ static bool write_nonvoters(struct database *database, const struct plot_run *ru
     return selection_close(&periods);
 }
 
+static bool write_regional(struct database *database, const struct plot_run *run,
+                           const struct rows *rows, double unit, struct chart *chart,
+                           struct failure *failure)
+{
+    /* The first row lies outside the picture: gnuplot takes an empty block for an error. */
+    struct stored_regional_leader period = {.node = "", .begin = -9 * unit, .end = -9 * unit};
+    struct selection periods = select_regional_leaders(database, run->id, &period, failure);
+    unsigned count = 0;
+    chart_block(chart, "regional", NULL);
+    do {
+        const unsigned row = find_row(rows, period.node);
+        chart_cell(chart, row < rows->count ? row + 1.0 : -9);
+        chart_cell(chart, period.begin / unit);
+        chart_cell(chart, period.end / unit);
+        chart_row_end(chart);
+        count += row < rows->count;
+    } while (selection_next(&periods));
+    chart_block_end(chart);
+    if (count > 0)
+        chart_entry(chart, (struct chart_entry){"regional leader",
+                                                .line = "linecolor rgb purple linewidth 5"});
+    return selection_close(&periods);
+}
+
 /* Writes the stale writes of the request with their times and nodes. */
 static void write_stale(const struct plot_request *request, const struct rows *rows, double unit,
                         struct chart *chart)
@@ -460,6 +484,7 @@ static bool write_chart(struct database *database, const struct plot_run *run,
     good = good && name_faults(database, run, scale.seconds, chart, failure)
            && write_violations(database, run, &rows, scale.seconds, chart, failure) >= 0
            && write_nonvoters(database, run, &rows, scale.seconds, chart, failure)
+           && write_regional(database, run, &rows, scale.seconds, chart, failure)
            && write_note(database, run, split, overlap, chart, failure);
     free(rows.names);
     return good;

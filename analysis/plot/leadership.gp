@@ -2,6 +2,7 @@
 #   $bars         row, begin, end, term, part (0 acting, 1 paused, 2 beside another leader)
 #   $believers    row, begin, end: old leaders that cannot write; one_writer: part 2 is harmless
 #   $nonvoters    row, begin, end, status
+#   $regional     row, begin, end: leaders of regions
 #   $faults       begin, end: shaded
 #   $violations   time, row
 #   $stale        time, row: stale writes
@@ -19,6 +20,7 @@ plot $faults using 1:(1):1:2:(rows + 0.5):(0.5) with boxxyerror linecolor rgb sh
      $nonvoters using 2:1:2:3:($1 - 0.3):($1 + 0.3) with boxxyerror \
          fillcolor rgb '#f7f0d8' fillstyle solid 1 border linecolor rgb '#8a7a40' linewidth 1 dashtype solid, \
      $nonvoters using (0.5 * ($2 + $3)):1:(fitting(strcol(4), $2, $3)) with labels textcolor rgb '#555555', \
+     $regional using 2:1:2:3:($1 + 0.2):($1 + 0.47) with boxxyerror linecolor rgb purple, \
      $bars using (only($5, 0, $2)):1:2:3:($1 - 0.34):($1 + 0.34):(term_colour[int($4) % 3 + 1]) \
          with boxxyerror linecolor rgb variable, \
      $bars using (only($5, 1, $2)):1:2:3:($1 - 0.1):($1 + 0.1) with boxxyerror linecolor rgb grey, \

@@ -2,6 +2,8 @@
 
 #include <math.h>
 
+#include "analysis/plot/caveats.h"
+#include "analysis/plot/names.h"
 #include "analysis/plot/scale.h"
 
 #define UNDRAWN_MAX 8u /* further series without a value are only counted */
@@ -11,9 +13,11 @@ struct legend_entry *legend_begin(struct chart *chart, const struct plot_runs *r
     return arena_array(&chart->arena, runs->series_count, sizeof(struct legend_entry));
 }
 
-static const char *name_of(struct chart *chart, const struct plot_runs *runs, unsigned series)
+static const char *marked_name(struct chart *chart, const struct plot_runs *runs, unsigned series)
 {
-    return caption_variant(&chart->arena, runs->labels[series]);
+    const struct phrase mark = caveats_mark(chart, runs, caveats_of_series(runs, series));
+    return builder_format(&chart->arena, "%s%s%s", names_of_series(chart, runs, series),
+                          *mark.text != '\0' ? "\u00a0" : "", mark.text);
 }
 
 const char *legend_text(struct chart *chart, const struct plot_runs *runs, unsigned series,
@@ -21,20 +25,20 @@ const char *legend_text(struct chart *chart, const struct plot_runs *runs, unsig
 {
     return chart_words(
         chart, runs_have_two_writers(runs, series) ? "%s (two leaders can write)%s%s" : "%s%s%s",
-        name_of(chart, runs, series), remark == NULL ? "" : ": ", remark == NULL ? "" : remark);
+        marked_name(chart, runs, series), remark == NULL ? "" : ": ", remark == NULL ? "" : remark);
 }
 
 const char *legend_row_name(struct chart *chart, const struct plot_runs *runs, unsigned series)
 {
     if (!runs_have_two_writers(runs, series))
-        return name_of(chart, runs, series);
+        return marked_name(chart, runs, series);
     chart_note(chart, "*\u00a0Two leaders can write.");
-    return builder_format(&chart->arena, "*%s", name_of(chart, runs, series));
+    return builder_format(&chart->arena, "*%s", marked_name(chart, runs, series));
 }
 
 void legend_add(struct chart *chart, const char *text, unsigned look, bool with_line)
 {
-    const char *style = builder_format(&chart->arena, "linetype %u", look % CHART_COLOURS + 1);
+    const char *style = builder_format(&chart->arena, "linetype %u", look % CHART_LOOKS + 1);
     chart_entry(chart, (struct chart_entry){text, with_line ? style : NULL, style, NULL});
 }
 
@@ -93,7 +97,7 @@ void legend_note_overlaps(struct chart *chart, const struct plot_runs *runs, con
     bool *told = arena_array(&chart->arena, runs->series_count, sizeof *told);
     for (unsigned i = 0; told != NULL && i < runs->series_count; i++) {
         const char *names = NULL;
-        const char *last = name_of(chart, runs, i);
+        const char *last = names_of_series(chart, runs, i);
         bool wholly = true;
         for (unsigned k = i + 1; k < runs->series_count; k++) {
             const enum overlap o
@@ -101,7 +105,7 @@ void legend_note_overlaps(struct chart *chart, const struct plot_runs *runs, con
             if (o == OVERLAP_NONE || (told[i] && told[k]))
                 continue;
             names = names == NULL ? last : builder_format(&chart->arena, "%s, %s", names, last);
-            last = name_of(chart, runs, k);
+            last = names_of_series(chart, runs, k);
             wholly = wholly && o == OVERLAP_WHOLLY;
             told[k] = true;
         }

@@ -14,7 +14,8 @@ struct legend_entry { /* of a series */
 /* Returns an entry for each series, in the chart's arena; or NULL if memory is out. */
 struct legend_entry *legend_begin(struct chart *chart, const struct plot_runs *runs);
 
-/* Returns the name of a series, with a warning if it had two writers, and then the remark. */
+/* Returns the name of a series, with its untested runs, a warning if it had two writers, and
+ * then the remark. */
 const char *legend_text(struct chart *chart, const struct plot_runs *runs, unsigned series,
                         const char *remark);
 /* The name for a row of its own, where room is short: a star and a note replace the warning. */

@@ -79,14 +79,29 @@ static bool write_chart(const struct plot_runs *runs, const struct axis *axis,
 {
     if (!has_positive(table))
         return chart_empty(chart, "%s is 0 in all runs", table->metric->name);
-    struct chart_panel *panel
-        = series_write(chart, runs, axis, table, request->x_log == LOG_NO ? LOG_NO : LOG_YES,
-                       request->y_log == LOG_NO ? LOG_NO : LOG_YES);
+    struct chart_panel *panel = series_write(chart, runs, axis, find_size, table,
+                                             request->x_log == LOG_NO ? LOG_NO : LOG_YES,
+                                             request->y_log == LOG_NO ? LOG_NO : LOG_YES);
     if (panel == NULL)
         return false;
     panel->x.label = "Number of nodes n";
     write_guides(chart, axis, table);
     return true;
+}
+
+static bool choose_metric(struct database *database, const struct plot_runs *runs,
+                          const struct plot_request *request, struct chart *chart, uint32_t *metric,
+                          struct failure *failure)
+{
+    bool after_start = false;
+    if (request->metric_count > 0)
+        return metric_named(request->metrics[0], strlen(request->metrics[0]), metric, failure);
+    if (!request->for_csv && !metric_has_reelections(database, runs, &after_start, failure))
+        return false;
+    if (!after_start)
+        chart_note(chart, "The start of each run is included.");
+    const char *name = after_start ? "messages_per_reelection" : "messages_per_election";
+    return metric_named(name, strlen(name), metric, failure);
 }
 
 static bool build(struct database *database, struct plot_runs *runs,
@@ -96,8 +111,7 @@ static bool build(struct database *database, struct plot_runs *runs,
     uint32_t metric;
     struct axis axis;
     struct table table = {0};
-    const char *name = request->metric_count > 0 ? request->metrics[0] : "messages_per_election";
-    if (!metric_named(name, strlen(name), &metric, failure))
+    if (!choose_metric(database, runs, request, chart, &metric, failure))
         return false;
     if (!runs_group(runs, keys, 1))
         return failure_set(failure, "out of memory");
@@ -125,11 +139,13 @@ extern const char messages_gp[];
 
 const struct plot_kind messages_plot = {
     .name = "messages",
-    .about = "messages per election by cluster size, compared with n and n²",
+    .about = "messages per re-election by cluster size, compared with n and n²",
     .script = messages_gp,
     .metrics_max = CHART_PANELS_MAX,
     .in_panels = true,
     .logs_x = true,
     .logs_y = true,
+    .has_scales = true,
+    .names_variants = true,
     .build = build,
 };

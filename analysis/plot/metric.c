@@ -1,5 +1,6 @@
 #include "analysis/plot/metric.h"
 
+#include <math.h>
 #include <string.h>
 
 #include "analysis/compare/table.h"
@@ -19,4 +20,19 @@ bool metric_choose(struct database *database, const struct plot_runs *runs, cons
         name = count == runs->count ? "lost_time" : "availability";
     }
     return metric_named(name, strlen(name), metric, failure);
+}
+
+bool metric_has_reelections(struct database *database, const struct plot_runs *runs, bool *has,
+                            struct failure *failure)
+{
+    unsigned stored = 0, measured = 0;
+    struct stored_value value;
+    struct selection values = select_values(database, "reelection_time.max", &value, failure);
+    while (selection_next(&values)) {
+        const bool counts = runs_find(runs, value.run) != NULL;
+        stored += counts;
+        measured += counts && !isnan(value.value);
+    }
+    *has = stored == runs->count && measured > 0;
+    return selection_close(&values);
 }

@@ -22,6 +22,13 @@ static double width_of(const struct sheet *s, const char *text)
     return letters_width(text, strlen(text), s->cells);
 }
 
+/* The user's ranges can leave a place out. */
+static bool is_on(const struct chart_axis *axis, double value)
+{
+    const double place = ticks_place(axis, value);
+    return place > -1e-9 && place < 1 + 1e-9;
+}
+
 /* ---- Names ----------------------------------------------------------------------------------- */
 
 static struct lines row_name(const struct sheet *s, const struct chart_mark *mark, double width)
@@ -106,17 +113,19 @@ static double write_tags(const struct sheet *s, const struct chart_panel *p,
     struct spot taken[TAGS_MAX];
     const double top = box->y + box->top, end = box->x + box->width - SHEET_EDGE;
     double above = 0;
-    for (unsigned i = 0; i < p->tag_count && i < TAGS_MAX; i++) {
+    for (unsigned i = 0, count = 0; i < p->tag_count && count < TAGS_MAX; i++) {
         const struct chart_tag *tag = &p->tags[i];
+        if (!isnan(tag->y) && !(is_on(&p->x, tag->x) && is_on(&p->y, tag->y)))
+            continue;
         const struct lines text = letters_wrap(tag->text, inner_width(box), 1, s->cells);
         const double x = box->x + box->left + ticks_place(&p->x, tag->x) * inner_width(box);
         const bool on_top = isnan(tag->y);
         const double y = on_top ? top : top + (1 - ticks_place(&p->y, tag->y)) * box->inner - 0.4;
         const double begin = on_top ? x + 0.1 : fmax(x - text.width / 2, box->x + box->left + 0.2);
         struct spot spot = {fmin(begin, end - text.width), y - SHEET_LINE / 2, text.width};
-        while (!is_free(taken, i, spot))
+        while (!is_free(taken, count, spot))
             spot.y -= SHEET_LINE;
-        taken[i] = spot;
+        taken[count++] = spot;
         if (spot.y < y - SHEET_LINE)
             write_leader_line(s, x, y, spot.y + 0.5);
         (void) sheet_put_lines(s, &text, spot.x, spot.y - SHEET_LINE / 2, "left");
@@ -250,6 +259,10 @@ void panel_write(const struct sheet *s, const struct chart_panel *p, const struc
     write_axis(s->out, 'x', &p->x, inner_width(box));
     write_axis(s->out, 'y', &p->y, box->inner);
     write_names(s, p, box);
+    for (unsigned i = 0; i < p->dot_count; i++)
+        if (is_on(&p->x, p->dots[i].x) && is_on(&p->y, p->dots[i].y))
+            fprintf(s->out, "set label \"\" at %.9g, %.9g point %s front\n", p->dots[i].x,
+                    p->dots[i].y, p->dots[i].style);
     (void) write_tags(s, p, box);
     write_across(s, p->heading, box, box->y);
     write_across(s, p->x.label, box, bottom + marks_height(s, p, box));

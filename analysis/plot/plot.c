@@ -4,9 +4,13 @@
 #include <string.h>
 #include <strings.h>
 
+#include "analysis/base/array.h"
 #include "analysis/compare/table.h"
+#include "analysis/plot/caveats.h"
 #include "analysis/plot/gnuplot.h"
+#include "analysis/plot/names.h"
 #include "analysis/plot/observed.h"
+#include "analysis/plot/wishes.h"
 #include "analysis/store/stored_wording.h"
 
 /* Made at build time from the files of this folder. */
@@ -70,16 +74,37 @@ static void take_texts(struct chart *chart, const struct plot_request *request)
     }
 }
 
+static void explain_emptiness(struct chart *chart, const struct plot_runs *runs)
+{
+    const char *why = caveats_reasons(chart, &runs->untested);
+    if (*why != '\0')
+        chart->empty = builder_format(&chart->arena, "%s. %s", chart->empty, why);
+}
+
+static bool begin_chart(struct database *database, const struct plot_request *request,
+                        struct chart *chart, struct failure *failure)
+{
+    if (!chart_begin(chart))
+        return failure_set(failure, "out of memory");
+    for (unsigned i = 0; i < request->label_count; i++)
+        (void) ARRAY_APPEND(&chart->arena, chart->own_labels, chart->own_label_count,
+                            (struct chart_label){.given = request->labels[i]});
+    chart->axes_may_change
+        = request->x_range != NULL || request->y_range_count > 0 || request->overlay != NULL;
+    return stored_wording_read(database, 0, &chart->wording, failure);
+}
+
 bool plot_build(const struct plot_kind *kind, struct database *database,
                 const struct plot_request *request, struct chart *chart, struct failure *failure)
 {
     struct plot_runs runs = {0}, whole = {0};
     struct run_groups groups = {0}, all = {0};
-    bool good = (chart_begin(chart) || failure_set(failure, "out of memory"))
-                && stored_wording_read(database, 0, &chart->wording, failure);
+    bool good = begin_chart(database, request, chart, failure);
     good = good && groups_read(database, request->variants, &groups, failure)
            && runs_load(database, &groups, request->one_run, &runs, failure)
            && (request->one_run || runs_find_writers(database, &runs, failure));
+    if (good && !database_is_observed(database))
+        good = runs_find_untested(database, &runs, failure);
     if (good && request->variants != NULL) { /* the chosen variants keep their colours */
         good = groups_read(database, NULL, &all, failure)
                && runs_load(database, &all, false, &whole, failure);
@@ -98,7 +123,11 @@ bool plot_build(const struct plot_kind *kind, struct database *database,
         good = observed_build(kind, database, &runs, request, chart, failure);
     else if (good)
         good = build_panels(kind, database, &runs, request, chart, failure);
+    if (good && chart->empty != NULL && !request->one_run)
+        explain_emptiness(chart, &runs);
     take_texts(chart, request);
+    if (good && chart->empty == NULL)
+        good = names_check_labels(chart, &runs, failure) && wishes_apply(chart, request, failure);
     runs_free(&runs);
     runs_free(&whole);
     groups_free(&groups);
@@ -142,6 +171,7 @@ void plot_write_program(const struct plot_kind *kind, const struct chart *chart,
             kind->name);
     canvas_write(&canvas, out);
     fprintf(out, "\n%s\n%s", style_gp, chart->panel_count > 1 ? "set multiplot\n" : "");
+    fputs(chart->axes_may_change ? "set clip two\n" : "", out);
     frame_write(frame);
     for (unsigned i = 0; i < chart->panel_count; i++) {
         const size_t begin = i == 0 ? 0 : chart->panels[i].begin;

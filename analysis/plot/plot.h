@@ -4,6 +4,7 @@
 #define CONCLAVE_PLOT_PLOT_H
 
 #include "analysis/plot/canvas.h"
+#include "analysis/plot/overlay.h"
 #include "analysis/plot/runs.h"
 
 struct plot_mark { /* an event at a node */
@@ -24,6 +25,12 @@ struct plot_request {
     const char *const *y_labels; /* one for each panel; the last one also for further panels */
     unsigned y_label_count;
     enum chart_log x_log, y_log;
+    const char *x_range;         /* A..B, or NULL */
+    const char *const *y_ranges; /* like `y_labels` */
+    unsigned y_range_count;
+    const char *const *labels; /* VARIANT=TEXT */
+    unsigned label_count;
+    const struct overlay *overlay; /* or NULL */
     bool for_csv; /* a script may read the figures, so the data must not choose the metrics */
 };
 
@@ -35,6 +42,8 @@ struct plot_kind {
     bool takes_x, takes_y;
     bool in_panels;      /* each --metric gets a panel, and a call of build() */
     bool logs_x, logs_y; /* the axis can be logarithmic */
+    bool has_scales;     /* it takes ranges and an overlay */
+    bool names_variants; /* it takes labels */
     /* Fills the chart, or calls chart_empty() with the reason why there is nothing to draw. There
      * is at least one run. False: *failure says why. */
     bool (*build)(struct database *database, struct plot_runs *runs,

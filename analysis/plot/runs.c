@@ -9,6 +9,7 @@
 #include "analysis/base/builder.h"
 #include "analysis/compare/contenders.h"
 #include "analysis/store/read/runs.h"
+#include "analysis/store/stored_untested.h"
 
 /* ---- Reading --------------------------------------------------------------------------------- */
 
@@ -139,6 +140,19 @@ bool runs_find_writers(struct database *database, struct plot_runs *runs, struct
             = run->group != GROUP_NONE && harms_have(&harms[run->group], HARM_TWO_WRITERS);
     }
     return true;
+}
+
+bool runs_find_untested(struct database *database, struct plot_runs *runs, struct failure *failure)
+{
+    struct stored_untested reader = {0};
+    const bool good = stored_untested_open(&reader, database, failure);
+    for (unsigned i = 0; good && i < runs->count; i++) {
+        const struct untested one = stored_untested_next(&reader, runs->runs[i].id);
+        runs->runs[i].untested = untested_skips(&one);
+        runs->runs[i].never_led = one.never_led > 0;
+        untested_add(&runs->untested, &one);
+    }
+    return stored_untested_close(&reader, failure) && good;
 }
 
 void runs_free(struct plot_runs *runs)

@@ -7,6 +7,7 @@
 #include <stdint.h>
 
 #include "analysis/base/phrase.h"
+#include "analysis/base/untested.h"
 #include "analysis/compare/groups.h"
 #include "analysis/store/query.h"
 #include "scenarios/language/text/arena.h"
@@ -24,6 +25,8 @@ struct plot_run {
     unsigned parameter_count;
     uint32_t group;   /* the run's group in `compare`; GROUP_NONE for a run that is stored twice */
     bool two_writers; /* in some run of its group */
+    bool untested;    /* see untested_skips() */
+    bool never_led;
     unsigned series;  /* index of the run's series; valid after runs_group() */
 };
 
@@ -41,6 +44,7 @@ struct plot_runs {
     const char **labels; /* the label of each series, in the order of their first runs */
     unsigned series_count;
     bool several_algorithms, several_scenarios;
+    struct untested untested;        /* of all runs */
     const struct run_groups *groups; /* borrowed */
     struct plot_runs *whole;         /* all runs of the database if these are only some; or NULL */
     struct arena arena;              /* holds everything but `runs` */
@@ -53,6 +57,9 @@ bool runs_load(struct database *database, const struct run_groups *groups, bool 
 void runs_free(struct plot_runs *runs);
 /* Sets `two_writers` of each run. False: *failure says why. */
 bool runs_find_writers(struct database *database, struct plot_runs *runs, struct failure *failure);
+
+/* Sets what the runs did not test. False: *failure says why. */
+bool runs_find_untested(struct database *database, struct plot_runs *runs, struct failure *failure);
 
 /* Divides the runs into series by variant, scenario, algorithm and settings. `keys` are on an axis,
  * so they make no difference. A label leaves out what all runs have in common. False: out of

@@ -32,9 +32,11 @@ void scale_keep_apart(const struct extent *e, double a, double b, enum chart_log
 struct scale scale_make(struct chart *chart, const struct extent *e, enum metric_unit unit,
                         const char *words, enum chart_log wish)
 {
-    struct scale s = {.unit = caption_unit(unit, e->most)};
+    struct scale s = {.unit = caption_unit(unit, e->most), .may_change = chart->axes_may_change};
     struct chart_axis *axis = &s.axis;
     axis->label = caption_with_unit(&chart->arena, words, s.unit);
+    axis->unit = unit;
+    axis->factor = s.unit.factor;
     axis->logarithmic = scale_is_logarithmic(e, wish);
     /* The wide interval of a few runs must not squeeze the curves. */
     const double high = fmin(e->high, 2 * e->most);
@@ -81,5 +83,7 @@ double scale_end(const struct scale *scale, double value)
 {
     if (!isfinite(value))
         return NAN;
+    if (scale->may_change) /* gnuplot cuts the bar; but a logarithmic axis has no 0 */
+        return fmax(value * scale->unit.factor, 1e-15);
     return fmin(fmax(value * scale->unit.factor, fmax(scale->axis.from, 0)), scale->axis.to);
 }

@@ -29,6 +29,7 @@ void scale_keep_apart(const struct extent *e, double a, double b, enum chart_log
 struct scale {
     struct chart_axis axis; /* in `unit` */
     struct caption_unit unit;
+    bool may_change; /* see `axes_may_change` of the chart */
 };
 
 /* For values in the base unit. A linear axis begins at 0, but that of a share ends at 100 %. The

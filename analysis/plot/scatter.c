@@ -111,7 +111,7 @@ void scatter_write(struct chart *chart, const struct scatter *s)
             continue;
         fprintf(chart->program, "look[%u] = %u\n", ++series, p->look % CHART_COLOURS + 1);
         legend_add(chart, numbered ? chart_words(chart, "%u: %s", i + 1, p->name) : p->name,
-                   p->look, s->joined);
+                   p->look % CHART_COLOURS, s->joined);
     }
     chart_number(chart, "series", series);
     chart_block(chart, "points", NULL);

@@ -19,7 +19,7 @@ static bool write_chart(const struct plot_runs *runs, const struct axis *axis,
                         struct chart *chart)
 {
     const unsigned without = runs->count - runs_on(axis, runs);
-    if (series_write(chart, runs, axis, table, request->x_log, request->y_log) == NULL)
+    if (series_write(chart, runs, axis, axis_find, table, request->x_log, request->y_log) == NULL)
         return chart_empty(chart, "no run has a value of %s", table->metric->name);
     if (without > 0)
         chart_note(chart, "Left out: %s without %s.", phrase_counted(without, "run").text,
@@ -87,5 +87,7 @@ const struct plot_kind sensitivity_plot = {
     .takes_x = true,
     .logs_x = true,
     .logs_y = true,
+    .has_scales = true,
+    .names_variants = true,
     .build = build,
 };

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/plot/caveats.h"
 #include "analysis/plot/legend.h"
 #include "analysis/plot/scale.h"
 #include "analysis/plot/ticks.h"
@@ -84,8 +85,9 @@ struct curve_writing {
     struct chart *chart;
     const struct plot_runs *runs;
     const struct axis *axis;
-    const struct chart_axis *x;
+    struct chart_panel *panel;
     struct scale y;
+    const struct caveats *caveats; /* of each point */
     double *places; /* see legend_note_overlaps() */
 };
 
@@ -95,7 +97,7 @@ static double x_of(const struct curve_writing *w, unsigned series, unsigned i)
     const double at = w->axis->at[i];
     if (w->axis->kind == VALUES_NAMES)
         return at + 0.7 * ((series + 0.5) / w->runs->series_count - 0.5);
-    return w->x->logarithmic && at <= 0 ? (double) NAN : at;
+    return w->panel->x.logarithmic && at <= 0 ? (double) NAN : at * w->panel->x.factor;
 }
 
 /* Writes the points of a series, and returns their number. */
@@ -119,7 +121,11 @@ static unsigned write_series(const struct curve_writing *w, const struct table_r
         chart_cell(chart, (double) row->count);
         chart_cell_text(chart, w->axis->texts[i]);
         chart_cell_text(chart, w->runs->labels[series]);
-        chart_row_end(chart);
+        const struct caveats caveats = w->caveats[(size_t) series * w->axis->count + i];
+        const char *bound = caveats_bound(chart, row->at_least);
+        chart_row_end_with(chart, row->at_least, caveats.untested);
+        chart_tag(chart, w->panel, x_of(w, series, i), y,
+                  phrase_format("%s%s", bound, caveats_mark(chart, w->runs, caveats).text).text);
     }
     if (points > 0)
         chart_series_end(chart);
@@ -127,16 +133,20 @@ static unsigned write_series(const struct curve_writing *w, const struct table_r
 }
 
 struct chart_panel *series_write(struct chart *chart, const struct plot_runs *runs,
-                                 const struct axis *axis, const struct table *table,
-                                 enum chart_log x_log, enum chart_log y_log)
+                                 const struct axis *axis, axis_finder *find,
+                                 const struct table *table, enum chart_log x_log,
+                                 enum chart_log y_log)
 {
     struct legend_entry *legend = legend_begin(chart, runs);
     double *places = arena_array(&chart->arena, table->count, sizeof *places);
+    const struct placing placing = {runs, axis, find};
+    const struct caveats *caveats
+        = caveats_count(chart, runs, (uint32_t) table->count, place, &placing);
     struct extent extent = {0};
     for (const struct table_row *row = table->rows; row < table->rows + table->count; row++)
         if (row->count > 0)
             extent_add(&extent, row->estimate, row->low, row->high);
-    if (extent.count == 0 || legend == NULL || places == NULL)
+    if (extent.count == 0 || legend == NULL || places == NULL || caveats == NULL)
         return NULL;
     for (size_t i = 0; i < table->count; i++)
         for (size_t k = i + axis->count; k < table->count; k += axis->count)
@@ -147,10 +157,12 @@ struct chart_panel *series_write(struct chart *chart, const struct plot_runs *ru
     struct chart_panel *panel = chart_panel(chart);
     panel->x = axis_to_scale(axis, chart, x_log);
     const struct curve_writing w
-        = {chart, runs, axis, &panel->x, scale_of_metric(chart, &extent, table->metric, y_log),
-           places};
+        = {chart,   runs,  axis, panel, scale_of_metric(chart, &extent, table->metric, y_log),
+           caveats, places};
     panel->y = w.y.axis;
+    panel->metric = table->metric->name;
     const char *missing = chart_words(chart, "no value of %s", table->metric->name);
+    chart->has_caveats = true;
     chart_block(chart, "points", "series,x,estimate,low,high,runs,value,label");
     for (unsigned i = 0, shown = 0; i < runs->series_count; i++) {
         const bool drawn

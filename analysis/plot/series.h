@@ -7,7 +7,7 @@
 #include "analysis/plot/axis.h"
 #include "analysis/plot/metric.h"
 
-#define SERIES_SHOWN_MAX 8u
+#define SERIES_SHOWN_MAX CHART_LOOKS
 
 /* Returns the run's index on the axis; axis->count: it has none. */
 typedef unsigned axis_finder(const struct axis *axis, const struct plot_run *run);
@@ -25,8 +25,9 @@ bool series_few(const struct plot_runs *runs, const struct axis *axis, axis_find
  * and high end of its 95 % interval, runs; one index for each series that has a value. Returns the
  * panel; NULL if there is no value. */
 struct chart_panel *series_write(struct chart *chart, const struct plot_runs *runs,
-                                 const struct axis *axis, const struct table *table,
-                                 enum chart_log x_log, enum chart_log y_log);
+                                 const struct axis *axis, axis_finder *find,
+                                 const struct table *table, enum chart_log x_log,
+                                 enum chart_log y_log);
 
 /* Notes how many runs a point has, and what its bars mean. */
 void series_note_runs(struct chart *chart, const struct table *table, const char *point,

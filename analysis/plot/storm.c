@@ -196,5 +196,6 @@ const struct plot_kind storm_plot = {
     .name = "storm",
     .about = "elections over the time of a run, with needless elections and faults",
     .script = storm_gp,
+    .names_variants = true,
     .build = build,
 };

@@ -13,7 +13,13 @@ set linetype 5 linecolor rgb black      linewidth 1.2 dashtype solid        poin
 set linetype 6 linecolor rgb orange     linewidth 1.6 dashtype (4,4)        pointtype 11 pointsize dot
 set linetype 7 linecolor rgb sky        linewidth 1.6 dashtype (14,4)       pointtype 6 pointsize dot
 set linetype 8 linecolor rgb grey       linewidth 1.6 dashtype (6,3,2,3,2,3) pointtype 5 pointsize dot
-set linetype cycle 8
+array colours[8] = [blue, vermillion, green, purple, black, orange, sky, grey]
+array shapes[8] = [7, 4, 9, 12, 2, 11, 6, 5]
+do for [i = 8:23] {
+    set linetype i + 1 linecolor rgb colours[i % 8 + 1] linewidth 1.6 dashtype i / 8 + 1 \
+        pointtype shapes[(i + 3 * (i / 8)) % 8 + 1] pointsize dot
+}
+set linetype cycle 24
 set border 3 linewidth 1 linecolor rgb '#444444'
 set tics nomirror out textcolor rgb black
 set grid xtics ytics linetype 1 linecolor rgb '#e6e6e6' linewidth 0.6 dashtype solid

@@ -7,6 +7,7 @@
 
 #include "analysis/base/failure.h"
 #include "analysis/explain/cause.h"
+#include "analysis/plot/painter.h"
 #include "analysis/runner/run_one.h"
 
 /* A window with more records than this cannot be drawn. */
@@ -68,6 +69,8 @@ void timeline_around_election(const struct run_result *result, const struct elec
 struct sim_range timeline_focus(const struct election_row *row, const struct explanation *e);
 
 /* Writes the diagram: a lane for each node, messages as slanted lines, and losses as crosses. */
+void timeline_paint(FILE *out, const struct painter *painter, const struct timeline *t,
+                    const struct run_record *run);
 void timeline_write_svg(FILE *out, const struct timeline *t, const struct run_record *run);
 /* Writes trace-event JSON, which Perfetto and chrome://tracing can open. Each node has a track with
  * its roles, and arrows show messages. Elections and faults have their own tracks. False: out of

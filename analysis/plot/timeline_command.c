@@ -2,10 +2,12 @@
 
 #include <string.h>
 
+#include "analysis/base/builder.h"
 #include "analysis/base/output.h"
 #include "analysis/base/phrase.h"
 #include "analysis/explain/explain.h"
 #include "analysis/explain/violation.h"
+#include "analysis/plot/gnuplot.h"
 #include "analysis/plot/timeline.h"
 #include "analysis/runner/load.h"
 #include "analysis/runner/load_stored.h"
@@ -94,6 +96,30 @@ static bool choose_window(const struct timeline_request *request, const struct r
     return true;
 }
 
+/* gnuplot would need minutes for more events, and a PNG file cannot be higher. */
+#define CAIRO_RECORDS_MAX 30000u
+#define CAIRO_LANES_MAX 150u
+
+static bool write_with_gnuplot(FILE *out, const struct painter *painter, const struct timeline *t,
+                               const struct run_record *record, struct failure *failure)
+{
+    if (t->scenario->nodes + t->scenario->services > CAIRO_LANES_MAX)
+        return failure_set_user(failure, "PNG and PDF show at most %u nodes; write an SVG file",
+                                CAIRO_LANES_MAX);
+    if (t->count > CAIRO_RECORDS_MAX)
+        return failure_set_user(failure,
+                                "PNG and PDF show at most %u events, but this time window has %zu; "
+                                "choose a shorter one with --from and --to, or write an SVG file",
+                                CAIRO_RECORDS_MAX, t->count);
+    struct arena arena = {0};
+    struct builder b;
+    timeline_paint(builder_open(&b, &arena), painter, t, record);
+    const char *program = builder_close(&b);
+    const bool good = arena_check(&arena, failure) && gnuplot_draw(program, b.size, out, failure);
+    arena_free(&arena);
+    return good;
+}
+
 static bool write(const struct timeline_request *request, const struct timeline *t,
                   const struct run_record *record, struct failure *failure)
 {
@@ -104,13 +130,17 @@ static bool write(const struct timeline_request *request, const struct timeline 
     bool good = true;
     if (request->format == TIMELINE_SVG)
         timeline_write_svg(out.file, t, record);
+    else if (request->format == TIMELINE_PNG)
+        good = write_with_gnuplot(out.file, &png_painter, t, record, failure);
+    else if (request->format == TIMELINE_PDF)
+        good = write_with_gnuplot(out.file, &pdf_painter, t, record, failure);
     else if (request->format == TIMELINE_PERFETTO)
-        good = timeline_write_perfetto(out.file, t, record);
+        good
+            = timeline_write_perfetto(out.file, t, record) || failure_set(failure, "out of memory");
     else if (request->format == TIMELINE_SHIVIZ)
-        good = timeline_write_shiviz(out.file, t);
+        good = timeline_write_shiviz(out.file, t) || failure_set(failure, "out of memory");
     else
         timeline_write_text(out.file, t, record);
-    good = good || failure_set(failure, "out of memory");
     return output_close(&out, good, failure) && good;
 }
 

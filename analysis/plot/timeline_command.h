@@ -9,6 +9,8 @@ enum timeline_format {
     TIMELINE_TEXT,
     TIMELINE_PERFETTO,
     TIMELINE_SHIVIZ,
+    TIMELINE_PNG,
+    TIMELINE_PDF,
     TIMELINE_FORMAT_COUNT
 };
 

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/plot/caveats.h"
 #include "analysis/plot/legend.h"
 #include "analysis/plot/plot.h"
 #include "analysis/plot/scatter.h"
@@ -14,7 +15,8 @@
 
 struct point {
     const struct table_row *x, *y;
-    bool competes;              /* it has both figures, and no second writer flatters them */
+    bool competes;              /* it has both figures, and nothing flatters them */
+    unsigned untested;          /* of its runs */
     const struct plot_run *run; /* the first one */
     bool best; /* no other variant is better in one metric and at least as good in the other */
 };
@@ -52,6 +54,11 @@ static bool is_drawn(const struct point *p)
     return p->x->count > 0 && p->y->count > 0;
 }
 
+static bool is_bound(const struct point *p)
+{
+    return p->x->at_least || p->y->at_least;
+}
+
 static struct scatter_value value_of(const struct table_row *row)
 {
     return (struct scatter_value){row->estimate, row->low, row->high};
@@ -59,6 +66,7 @@ static struct scatter_value value_of(const struct table_row *row)
 
 static void write_csv(const struct trade *t, struct chart *chart)
 {
+    chart->has_caveats = true;
     chart_block(chart, "variants", "series,x,x_low,x_high,y,y_low,y_high,best,runs,label");
     for (unsigned i = 0, shown = 0; i < t->count; i++) {
         const struct point *p = &t->points[i];
@@ -70,7 +78,7 @@ static void write_csv(const struct trade *t, struct chart *chart)
         for (size_t k = 0; k < sizeof cells / sizeof *cells; k++)
             chart_cell(chart, cells[k]);
         chart_cell_text(chart, t->runs->labels[i]);
-        chart_row_end(chart);
+        chart_row_end_with(chart, is_bound(p), p->untested);
     }
     chart_block_end(chart);
 }
@@ -139,6 +147,20 @@ static void name_undrawn(const struct trade *t, struct chart *chart)
     }
 }
 
+/* Without lines, each point has an entry in the legend, which names its untested runs. */
+static void tag_caveats(const struct trade *t, const struct scatter *s, struct chart *chart)
+{
+    for (const struct point *p = t->points; p < t->points + t->count; p++) {
+        if (!is_drawn(p))
+            continue;
+        const char *bound = caveats_bound(chart, is_bound(p));
+        const struct phrase mark = caveats_mark(
+            chart, t->runs, (struct caveats){.untested = s->joined ? p->untested : 0});
+        chart_tag(chart, chart->panels, scale_value(&s->x, p->x->estimate),
+                  scale_value(&s->y, p->y->estimate), phrase_format("%s%s", bound, mark.text).text);
+    }
+}
+
 static struct scale scale_of(const struct table *t, const struct extent *e, enum chart_log wish,
                              struct chart *chart)
 {
@@ -160,7 +182,10 @@ static bool write_chart(struct trade *t, struct chart *chart, struct failure *fa
         struct point *p = &t->points[i];
         p->x = &t->xs.rows[i];
         p->y = &t->ys.rows[i];
-        p->competes = is_drawn(p) && !(flattered && p->run->two_writers);
+        p->untested = caveats_of_series(t->runs, i).untested;
+        const bool may_be_worse
+            = is_bound(p) || p->untested > 0 || (flattered && p->run->two_writers);
+        p->competes = is_drawn(p) && !may_be_worse;
         if (is_drawn(p)) {
             extent_add(&xs, p->x->estimate, p->x->low, p->x->high);
             extent_add(&ys, p->y->estimate, p->y->low, p->y->high);
@@ -192,6 +217,7 @@ static bool write_chart(struct trade *t, struct chart *chart, struct failure *fa
     chart_note(chart, "The %s %s is better.", y->less_is_better ? "lower" : "upper",
                x->less_is_better ? "left" : "right");
     scatter_write(chart, &s);
+    tag_caveats(t, &s, chart);
     if (!s.joined)
         name_undrawn(t, chart);
     return true;
@@ -261,5 +287,7 @@ const struct plot_kind trade_off_plot = {
     .takes_y = true,
     .logs_x = true,
     .logs_y = true,
+    .has_scales = true,
+    .names_variants = true,
     .build = build,
 };

@@ -126,7 +126,18 @@ static bool write_verdict(struct report *r, const struct verdict *v)
     }
     fputs("<header>\n<h1>", r->out);
     write_line(r->out, headline, strlen(headline));
-    fputs(v->doubts.count > 0 ? ". But the comparison may be unfair.</h1>\n" : ".</h1>\n", r->out);
+    if (v->untested != NULL)
+        fputs(". But the runs did not test everything.</h1>\n", r->out);
+    else
+        fputs(v->doubts.count > 0 ? ". But the comparison may be unfair.</h1>\n" : ".</h1>\n",
+              r->out);
+    if (v->untested != NULL) { /* `rest` begins with it, but other parts stand before `rest` */
+        fputs("<p class=\"doubt\">", r->out);
+        write_line(r->out, v->untested, strlen(v->untested));
+        fputs("</p>\n", r->out);
+        rest += strnlen(rest, strlen(v->untested));
+        rest += strspn(rest, " ");
+    }
     write_each(r->out, v->doubts, "<p class=\"doubt\">", "</p>\n");
     if (v->curves.count > 0)
         return write_curves(r, v);

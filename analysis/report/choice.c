@@ -102,10 +102,11 @@ static void write_changes(struct report *r, const struct column_tables *tables, 
             continue;
         fprintf(r->out, "<dd data-metric=\"%s\">", columns[i].metric);
         wording_put(r->out, &r->groups.wording, columns[i].words);
-        fprintf(r->out, ": <b>%s</b> instead of <span>%s</span>%s</dd>\n",
-                phrase_metric(t->metric->unit, t->rows[choice].estimate).text,
-                phrase_metric(t->metric->unit, t->rows[rival].estimate).text,
-                remarks[columns_flattery(tables, i, rival)]);
+        fprintf(
+            r->out, ": <b>%s</b> instead of <span>%s</span>%s</dd>\n",
+            figure_text(t->metric->unit, t->rows[choice].estimate, t->rows[choice].at_least).text,
+            figure_text(t->metric->unit, t->rows[rival].estimate, t->rows[rival].at_least).text,
+            remarks[columns_flattery(tables, i, rival)]);
         any = true;
     }
     if (!any)

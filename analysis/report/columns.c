@@ -19,15 +19,21 @@ const struct column columns[COLUMN_COUNT] = {
     {"downtime.mean", "downtime, mean", "mean outage", PART_DOWNTIME, WEIGHT_NONE},
     {"startup_time", "start", "time to the first leader", PART_DOWNTIME, WEIGHT_NONE},
     {"elections_per_hour", "elections per hour", "elections", PART_ELECTIONS, WEIGHT_MAJOR},
+    {"leader_moves", "changes of leader", "changes of leader per run", PART_ELECTIONS,
+     WEIGHT_MINOR},
     {"needless_elections", "needless elections", "needless elections per run", PART_ELECTIONS,
      WEIGHT_MINOR},
     {"split_votes", "rounds without a winner", "rounds without a winner, per run", PART_ELECTIONS,
+     WEIGHT_MINOR},
+    {"reelection_time.p99", "re-election time, p99", "long re-elections (p99)", PART_ELECTIONS,
      WEIGHT_MINOR},
     {"election_time.p99", "election time, p99", "long elections (p99)", PART_ELECTIONS,
      WEIGHT_MINOR},
     {"split_brain_time", "two believe they lead", "two believe they lead, per run", PART_PROBLEMS,
      WEIGHT_MINOR},
     {"messages_per_second", "messages per second", "messages", PART_PROBLEMS, WEIGHT_MAJOR},
+    {"messages_per_reelection", "messages per re-election", "messages per re-election",
+     PART_PROBLEMS, WEIGHT_MINOR},
 };
 
 /* Replaces the metric by the harm, so that the table agrees with the sentences. */
@@ -58,6 +64,11 @@ bool columns_read(struct report *r, struct column_tables *tables)
                           r->failure);
         if (good && strcmp(columns[i].metric, "effective_split_brain_time") == 0)
             good = leave_out_handovers(r, &tables->of[i]);
+        /* It includes the start, so it only stands in for the column before it, in older runs. */
+        if (good && strcmp(columns[i].metric, "election_time.p99") == 0) {
+            tables->replaced[i] = table_is_stored(&tables->of[i - 1]);
+            tables->replaced[i - 1] = !tables->replaced[i];
+        }
     }
     return good;
 }
@@ -70,7 +81,8 @@ void columns_free(struct column_tables *tables)
 
 static bool has_open_outage(const struct column_tables *tables, size_t figure, size_t variant)
 {
-    return columns[figure].part == PART_DOWNTIME && tables->of[figure].rows[variant].censored > 0;
+    const struct table_row *row = &tables->of[figure].rows[variant];
+    return row->at_least || (columns[figure].part == PART_DOWNTIME && row->censored > 0);
 }
 
 enum flattery columns_flattery(const struct column_tables *tables, size_t figure, size_t variant)
@@ -86,13 +98,10 @@ enum flattery columns_flattery(const struct column_tables *tables, size_t figure
 
 bool columns_known(const struct column_tables *tables, size_t figure, size_t variant)
 {
-    const struct table_row *row = &tables->of[figure].rows[variant];
-    return row->count > 0 && !(has_open_outage(tables, figure, variant) && row->sample_count == 0);
+    return !tables->replaced[figure] && tables->of[figure].rows[variant].count > 0;
 }
 
 bool columns_better(const struct column_tables *tables, size_t figure, size_t a, size_t b)
 {
-    const struct table *t = &tables->of[figure];
-    return columns[figure].weight != WEIGHT_NONE && !table_rows_equal(t, a, b)
-           && (t->rows[a].estimate < t->rows[b].estimate) == t->metric->less_is_better;
+    return columns[figure].weight != WEIGHT_NONE && table_row_is_better(&tables->of[figure], a, b);
 }

@@ -20,11 +20,12 @@ struct column {
     enum column_weight weight;
 };
 
-#define COLUMN_COUNT 15u
+#define COLUMN_COUNT 18u
 extern const struct column columns[COLUMN_COUNT]; /* the most important first */
 
 struct column_tables {
     struct table of[COLUMN_COUNT];
+    bool replaced[COLUMN_COUNT]; /* by a better figure that the runs have */
     const struct harms *harms; /* of each variant; borrowed */
 };
 
@@ -36,7 +37,7 @@ void columns_free(struct column_tables *tables);
 enum flattery { FLATTERY_NONE, FLATTERY_TWO_WRITERS, FLATTERY_OPEN_OUTAGE };
 enum flattery columns_flattery(const struct column_tables *tables, size_t figure, size_t variant);
 
-/* Whether the variant has a value. It has none if outages began and none of them ended. */
+/* Whether the variant has a value. It can be a lower bound. */
 bool columns_known(const struct column_tables *tables, size_t figure, size_t variant);
 
 /* Whether `a` is better than `b` by more than chance. Both must have a value. */

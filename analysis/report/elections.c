@@ -159,7 +159,7 @@ static void write_all(struct report *r, const struct histories *h)
               axis == NULL ? "from the start to the end of the runs" : "simulated time");
     fprintf(r->out,
             "<p class=\"note\">Each row adds up all runs of a variant. The highest bar stands for "
-            "%s. The first election of each run is left out.</p>\n</section>\n",
+            "%s. The start of each run is left out.</p>\n</section>\n",
             phrase_counted(most, "election").text);
 }
 

@@ -1,26 +1,16 @@
 /* Pictures of lengths of time: the outages, and the elections. Each has a row for each variant. */
 #include <inttypes.h>
 #include <math.h>
-#include <stdlib.h>
 #include <string.h>
 
-#include "analysis/base/array.h"
 #include "analysis/base/phrase.h"
-#include "analysis/compare/sample.h"
+#include "analysis/plot/lengths.h"
 #include "analysis/report/lanes.h"
 #include "analysis/report/report.h"
 #include "analysis/store/read/events.h"
 #include "sim/assert.h"
 
 #define BINS 100u
-
-struct lengths { /* of the outages of one variant, in s */
-    double *all; /* those that ended; owned */
-    size_t count;
-    uint64_t open;    /* so many more had not ended when their run ended */
-    double waited;    /* the longest time that one of those had lasted by then */
-    double simulated; /* seconds of all runs */
-};
 
 /* What a picture is about. */
 struct subject {
@@ -39,18 +29,7 @@ struct samples {
 static bool take_length(struct samples *o, const struct stored_period *period)
 {
     uint32_t group = groups_of(&o->report->groups, period->run);
-    if (group == GROUP_NONE)
-        return true;
-    struct lengths *l = &o->variants[group];
-    l->open += period->open;
-    l->waited = period->open ? fmax(l->waited, period->length) : l->waited;
-    return period->open || ARRAY_APPEND(NULL, l->all, l->count, period->length);
-}
-
-static int by_length(const void *a, const void *b)
-{
-    double left = *(const double *) a, right = *(const double *) b;
-    return (left > right) - (left < right);
+    return group == GROUP_NONE || lengths_add(&o->variants[group], period);
 }
 
 static bool read_all(struct report *r, struct samples *o, enum period_kind kind)
@@ -69,90 +48,78 @@ static bool read_all(struct report *r, struct samples *o, enum period_kind kind)
         good = take_length(o, &period) || failure_set(r->failure, "out of memory");
     good = selection_close(&periods) && good;
     for (uint32_t i = 0; good && i < r->groups.count; i++)
-        if (o->variants[i].count > 0)
-            qsort(o->variants[i].all, o->variants[i].count, sizeof(double), by_length);
+        good = lengths_rank(&o->variants[i]) || failure_set(r->failure, "out of memory");
     return good;
 }
 
-/* Counts the outages in each part of the strip. Returns the highest count. */
-static unsigned count_bins(const struct lengths *l, const struct lane_axis *axis,
-                           unsigned bins[BINS])
+struct bins { /* the outages in each part of the strip */
+    unsigned ended[BINS], open[BINS];
+    unsigned most;
+};
+
+static struct bins count_bins(const struct lengths *l, const struct lane_axis *axis)
 {
-    unsigned most = 0;
-    memset(bins, 0, BINS * sizeof *bins);
+    struct bins bins = {0};
     for (size_t i = 0; i < l->count; i++) {
-        unsigned bin = (unsigned) (lane_place(axis, l->all[i]) * (BINS - 1) + 0.5);
+        unsigned bin = (unsigned) (lane_place(axis, l->all[i].value) * (BINS - 1) + 0.5);
         sim_assert(bin < BINS);
-        bins[bin]++;
-        most = bins[bin] > most ? bins[bin] : most;
+        const unsigned count = ++(l->all[i].open ? bins.open : bins.ended)[bin];
+        bins.most = count > bins.most ? count : bins.most;
     }
-    return most;
+    return bins;
 }
 
 static const char *words_of(struct arena *arena, const struct lengths *l)
 {
     const struct phrase span = phrase_seconds(l->simulated);
-    if (l->count == 0 && l->open > 0)
-        return builder_format(arena, "%" PRIu64 " in %s; %s to the end of %s", l->open, span.text,
-                              plural(l->open, "it lasted", "all lasted"),
-                              plural(l->open, "its run", "their runs"));
     if (l->count == 0)
         return builder_format(arena, "none in %s", span.text);
-    const struct phrase half = phrase_seconds(sample_quantile(l->all, l->count, 0.5));
-    return builder_format(
-        arena, "%zu in %s%s%s%s", l->count, span.text,
-        l->count == 1 ? ": " : phrase_format(", median %s, longest ", half.text).text,
-        phrase_seconds(l->all[l->count - 1]).text,
-        l->open == 0
-            ? ""
-            : phrase_format("; %" PRIu64 " more lasted to the end of a run", l->open).text);
+    const struct phrase half = phrase_format(", median %s, longest ", lengths_text(l, 0.5).text);
+    const struct phrase open = phrase_format("; %zu lasted to the end of a run", l->open);
+    return builder_format(arena, "%zu in %s%s%s%s", l->count, span.text,
+                          l->count == 1 ? ": " : half.text, lengths_text(l, 1).text,
+                          l->open == 0 ? "" : open.text);
 }
 
-/* One that began just before the end of its run must not look like the longest. */
-static bool has_endless(const struct lengths *l)
+static void write_bars(FILE *out, const char *kind, const unsigned bins[BINS], unsigned most)
 {
-    return l->open > 0 && (l->count == 0 || l->waited > l->all[l->count - 1]);
+    lane_bars(out, kind);
+    for (unsigned i = 0; i < BINS; i++)
+        if (bins[i] > 0)
+            lane_bar(out, (i + 0.05) / BINS, (i + 0.95) / BINS,
+                     fmax((double) bins[i] / most, 0.06));
+    lane_bars_end(out);
 }
 
 static void write_one(struct report *r, const struct lengths *l, const struct lane_axis *axis,
                       const char *name, bool two_writers, unsigned most)
 {
-    unsigned bins[BINS];
-    (void) count_bins(l, axis, bins);
+    const struct bins bins = count_bins(l, axis);
     lane_begin(r->out, axis, name,
                builder_format(&r->arena, "%s%s", words_of(&r->arena, l),
                               two_writers ? "; but with two writers" : ""));
-    lane_bars(r->out, "outage");
-    for (unsigned i = 0; i < BINS; i++)
-        if (bins[i] > 0)
-            lane_bar(r->out, (i + 0.05) / BINS, (i + 0.95) / BINS,
-                     fmax((double) bins[i] / most, 0.06));
-    lane_bars_end(r->out);
-    if (has_endless(l)) { /* they have no length, so they stand beyond all others */
-        lane_bars(r->out, "open");
-        lane_bar(r->out, 1 - 2.0 / BINS, 1, fmax((double) l->open / most, 0.25));
-        lane_bars_end(r->out);
-    }
+    write_bars(r->out, "outage", bins.ended, most);
+    if (l->open > 0)
+        write_bars(r->out, "open", bins.open, most);
     lane_end(r->out);
 }
 
 static void write_all(struct report *r, const struct samples *o, const struct subject *subject)
 {
     double shortest = INFINITY, longest = 0;
-    unsigned most = 1, bins[BINS];
+    unsigned most = 1;
     bool open = false;
     for (uint32_t i = 0; i < r->groups.count; i++) {
         const struct lengths *l = &o->variants[i];
-        open = open || has_endless(l);
-        most = has_endless(l) && l->open > most ? (unsigned) l->open : most;
+        open = open || l->open > 0;
         if (l->count == 0)
             continue;
-        shortest = fmin(shortest, l->all[0]);
-        longest = fmax(longest, l->all[l->count - 1]);
+        shortest = fmin(shortest, lengths_at(l, 0).value);
+        longest = fmax(longest, lengths_at(l, 1).value);
     }
     struct lane_axis axis = lane_axis_for(fmin(shortest, longest), longest);
     for (uint32_t i = 0; i < r->groups.count; i++) {
-        unsigned highest = count_bins(&o->variants[i], &axis, bins);
+        unsigned highest = count_bins(&o->variants[i], &axis).most;
         most = highest > most ? highest : most;
     }
     wording_put(r->out, &r->groups.wording, subject->opening);
@@ -168,7 +135,8 @@ static void write_all(struct report *r, const struct samples *o, const struct su
         "for %s.%s%s %s</p>\n",
         subject->singular, phrase_counted(most, subject->singular).text,
         axis.logarithmic ? " The scale is logarithmic: equal steps multiply the time." : "",
-        open ? " The grey bar at the right edge stands for those that did not end." : "",
+        open ? " Grey bars stand for those that did not end, so they lasted at least that long."
+             : "",
         subject->remark);
 }
 
@@ -182,7 +150,7 @@ static bool write_picture(struct report *r, enum period_kind kind, const struct 
     if (good)
         write_all(r, &o, subject);
     for (uint32_t i = 0; i < r->groups.count; i++)
-        free(o.variants[i].all);
+        lengths_free(&o.variants[i]);
     return good;
 }
 
@@ -211,7 +179,7 @@ bool report_election_times(struct report *r)
                    "meanwhile.</p>\n",
         .axis = "length of an election",
         .singular = "election",
-        .remark = "The first election of each run is included.",
+        .remark = "The start of each run is left out.",
     };
-    return write_picture(r, PERIOD_ELECTION, &subject);
+    return write_picture(r, PERIOD_REELECTION, &subject);
 }

@@ -90,7 +90,7 @@ bool report_pictures(struct report *r)
         {"sensitivity", "The effect of the varied parameter.", variants >= 3 && one_algorithm},
         {"heatmap", "The effect of the two varied parameters.",
          variants >= 4 && (one_algorithm || r->curves.count > 0)},
-        {"messages", "Messages per election, by size of the cluster.",
+        {"messages", "The messages of an election, by size of the cluster.",
          r->overview.cluster_sizes > 1},
     };
     fputs("<section>\n<h2>More pictures</h2>\n", r->out);

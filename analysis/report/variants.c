@@ -95,7 +95,7 @@ static bool is_shown(const struct column_tables *tables, size_t figure, enum col
     bool measured = t->of_elections && table_is_stored(t);
     for (size_t i = 0; i < t->count; i++)
         measured = measured || t->rows[i].count > 0;
-    return measured && columns[figure].part == part;
+    return measured && !tables->replaced[figure] && columns[figure].part == part;
 }
 
 /* Writes the figures of one part. One table with all figures would be wider than the page. */
@@ -180,8 +180,8 @@ bool report_variants(struct report *r)
               "can write” leaves out the short overlap of a handover.</p>\n"
               "<p class=\"note\">Click a heading to sort the table. The small numbers are the 95 % "
               "confidence interval. For p99 it comes from the order statistics of all elections; "
-              "for the other columns, it is that of the mean over all runs, by Student’s t. A "
-              "question mark means that there is too little data.</p>\n</section>\n",
+              "for the other columns, it is that of the mean over all runs, by Student’s t. With "
+              "≥, a run ended first, so the true figure can be larger.</p>\n</section>\n",
               r->out);
     }
     columns_free(&tables);

@@ -8,11 +8,12 @@
 
 #define ELECTION(run, number, trigger, outcome, vacant, started, decided)                          \
     "INSERT INTO election VALUES (" #run "," #number ",'" trigger "','" outcome                    \
-    "','n1','n2',1," #vacant "," #started "," #decided ",NULL,1,1,5);"
+    "','n1','n2',1," #vacant "," #started "," #decided ",NULL,1,1,5,NULL,NULL);"
 #define LED(run, node, term, begin, end)                                                           \
     "INSERT INTO leadership VALUES (" #run ",'" node "'," #term "," #begin "000000000," #end       \
-    "000000000,'crash');"
-#define METRIC(run, name, value) "INSERT INTO metric VALUES (" #run ",'" name "'," #value ");"
+    "000000000,'crash',NULL);"
+#define METRIC(run, name, value)                                                                   \
+    "INSERT INTO metric (run_id, name, value) VALUES (" #run ",'" name "'," #value ");"
 
 static const struct plot_request plain = {0};
 
@@ -37,16 +38,17 @@ Test(plot_charts, an_open_vacancy_keeps_the_curve_below_all)
                RUN_ROW(1, "v", 3, "{}") ELECTION(1, 1, "crash", "won", 0, 1, 2000000000)
                    ELECTION(1, 2, "crash", "open", 5, 6, NULL)
                        ELECTION(1, 3, "timeout", "won", NULL, 6, 9),
-               "series,time_s,share_percent,label\n1,2,0,\"v\"\n1,2,50,\"v\"\n");
+               "series,time_s,share_percent,label\n1,2,0,\"v\"\n1,2,50,\"v\"\n1,60,50,\"v\"\n");
 }
 
 Test(plot_charts, an_outage_is_drawn_whatever_its_cause_and_the_start_is_not)
 {
-    expect_csv("downtime",
-               RUN_ROW(1, "v", 3, "{}") "INSERT INTO outage VALUES (1,0,'startup',0,1000000000),"
-                                        "(1,1,'timeout',2000000000,5000000000);" ELECTION(
-                                            1, 1, "crash", "won", 0, 1, 2000000000),
-               "series,time_s,share_percent,label\n1,3,0,\"v\"\n1,3,100,\"v\"\n");
+    expect_csv(
+        "downtime",
+        RUN_ROW(1, "v", 3, "{}") "INSERT INTO outage VALUES (1,0,'startup',0,1000000000,NULL,0),"
+                                 "(1,1,'timeout',2000000000,5000000000,NULL,0);" ELECTION(
+                                     1, 1, "crash", "won", 0, 1, 2000000000),
+        "series,time_s,share_percent,label\n1,3,0,\"v\"\n1,3,100,\"v\"\n");
 }
 
 Test(plot_charts, two_leaders_at_once_are_split_brain_on_both_rows)
@@ -63,8 +65,8 @@ Test(plot_charts, a_paused_leader_does_not_act)
 {
     expect_csv("leadership",
                RUN_ROW(1, "", 2, "{}") LED(1, "n1", 1, 0, 10)
-                   LED(1, "n2", 2, 8,
-                       20) "INSERT INTO fault VALUES (1,'pause','n2 n1',7000000000,10000000000);",
+                   LED(1, "n2", 2, 8, 20) "INSERT INTO fault VALUES (1,'pause','n2 "
+                                          "n1',7000000000,10000000000,1,'faults.0',1);",
                "row,begin,end,term,part,node,part_name\n"
                "1,0,7,1,0,\"n1\",\"acting\"\n"
                "1,7,10,1,1,\"n1\",\"paused\"\n"
@@ -91,8 +93,8 @@ Test(plot_charts, a_mean_over_a_varied_parameter_has_a_row_a_value)
     expect_csv("sensitivity",
                RUN_ROW(1, "k=2", 3, "{\"k\":\"2\"}") RUN_ROW(2, "k=10", 3, "{\"k\":\"10\"}")
                    METRIC(1, "lost_time", 3) METRIC(2, "lost_time", 4),
-               "series,x,estimate,low,high,runs,value,label\n"
-               "1,2,3,,,1,\"2\",\"raft\"\n1,10,4,,,1,\"10\",\"raft\"\n");
+               "series,x,estimate,low,high,runs,value,label,at_least,untested_runs\n"
+               "1,2,3,,,1,\"2\",\"raft\",0,0\n1,10,4,,,1,\"10\",\"raft\",0,0\n");
 }
 
 /* The pictures use milliseconds and minutes. */
@@ -101,13 +103,13 @@ Test(plot_charts, csv_has_seconds_and_shares_whatever_the_picture_s_units_are)
     expect_csv("sensitivity",
                RUN_ROW(1, "k=2", 3, "{\"k\":\"2\"}") RUN_ROW(2, "k=10", 3, "{\"k\":\"10\"}")
                    METRIC(1, "lost_time", 0.003) METRIC(2, "lost_time", 0.004),
-               "series,x,estimate,low,high,runs,value,label\n"
-               "1,2,0.003,,,1,\"2\",\"raft\"\n1,10,0.004,,,1,\"10\",\"raft\"\n");
+               "series,x,estimate,low,high,runs,value,label,at_least,untested_runs\n"
+               "1,2,0.003,,,1,\"2\",\"raft\",0,0\n1,10,0.004,,,1,\"10\",\"raft\",0,0\n");
     expect_csv("trade-off",
                RUN_ROW(1, "v", 3, "{}") METRIC(1, "lost_time", 0.003)
                    METRIC(1, "needless_elections", 2),
-               "series,x,x_low,x_high,y,y_low,y_high,best,runs,label\n"
-               "1,0.003,,,2,,,1,1,\"v\"\n");
+               "series,x,x_low,x_high,y,y_low,y_high,best,runs,label,at_least,untested_runs\n"
+               "1,0.003,,,2,,,1,1,\"v\",0,0\n");
     expect_csv("leadership",
                RUN_ROW(1, "", 2, "{}") "UPDATE run SET duration_ns = 600000000000;" LED(1, "n1", 1,
                                                                                         0, 600),
@@ -122,9 +124,9 @@ Test(plot_charts, a_heatmap_leaves_the_cell_without_a_run_empty)
                        RUN_ROW(3, "a=2, b=1", 3, "{\"a\":\"2\",\"b\":\"1\"}")
                            METRIC(1, "lost_time", 3) METRIC(2, "lost_time", 4)
                                METRIC(3, "lost_time", 5),
-               "x,y,estimate,low,high,runs,x_value,y_value\n"
-               "1,1,3,,,1,\"1\",\"1\"\n2,1,5,,,1,\"2\",\"1\"\n"
-               "1,2,,,,0,\"1\",\"2\"\n2,2,4,,,1,\"2\",\"2\"\n");
+               "x,y,estimate,low,high,runs,x_value,y_value,at_least,untested_runs\n"
+               "1,1,3,,,1,\"1\",\"1\",0,0\n2,1,5,,,1,\"2\",\"1\",0,0\n"
+               "1,2,,,,0,\"1\",\"2\",0,0\n2,2,4,,,1,\"2\",\"2\",0,0\n");
 }
 
 Test(plot_charts, a_variant_that_another_one_beats_in_both_metrics_is_not_on_the_front)
@@ -134,9 +136,9 @@ Test(plot_charts, a_variant_that_another_one_beats_in_both_metrics_is_not_on_the
                    METRIC(1, "lost_time", 1) METRIC(1, "needless_elections", 9)
                        METRIC(2, "lost_time", 5) METRIC(2, "needless_elections", 0)
                            METRIC(3, "lost_time", 5) METRIC(3, "needless_elections", 9),
-               "series,x,x_low,x_high,y,y_low,y_high,best,runs,label\n"
-               "1,1,,,9,,,1,1,\"quick\"\n2,5,,,0,,,1,1,\"calm\"\n"
-               "3,5,,,9,,,0,1,\"bad\"\n");
+               "series,x,x_low,x_high,y,y_low,y_high,best,runs,label,at_least,untested_runs\n"
+               "1,1,,,9,,,1,1,\"quick\",0,0\n2,5,,,0,,,1,1,\"calm\",0,0\n"
+               "3,5,,,9,,,0,1,\"bad\",0,0\n");
 }
 
 #define CALM_AND_STORMY                                                                            \
@@ -148,15 +150,15 @@ Test(plot_charts, a_variant_that_another_one_beats_in_both_metrics_is_not_on_the
 Test(plot_charts, a_storm_of_short_outages_looks_worse_than_one_long_outage)
 {
     expect_csv("sensitivity", CALM_AND_STORMY METRIC(1, "lost_time", 1) METRIC(2, "lost_time", 35),
-               "series,x,estimate,low,high,runs,value,label\n"
-               "1,0,1,,,1,\"0\",\"raft\"\n1,20,35,,,1,\"20\",\"raft\"\n");
+               "series,x,estimate,low,high,runs,value,label,at_least,untested_runs\n"
+               "1,0,1,,,1,\"0\",\"raft\",0,0\n1,20,35,,,1,\"20\",\"raft\",0,0\n");
 }
 
 Test(plot_charts, availability_stands_in_if_a_run_has_no_lost_time)
 {
     expect_csv("sensitivity", CALM_AND_STORMY METRIC(1, "lost_time", 1),
-               "series,x,estimate,low,high,runs,value,label\n"
-               "1,0,0.99,,,1,\"0\",\"raft\"\n1,20,0.9,,,1,\"20\",\"raft\"\n");
+               "series,x,estimate,low,high,runs,value,label,at_least,untested_runs\n"
+               "1,0,0.99,,,1,\"0\",\"raft\",0,0\n1,20,0.9,,,1,\"20\",\"raft\",0,0\n");
 }
 
 Test(plot_charts, a_variant_keeps_its_colour_and_one_without_a_value_is_named)
@@ -195,7 +197,7 @@ Test(plot_charts, a_percentile_is_that_of_the_table)
                                     ELECTION(1, 3, "crash", "open", 0, 59990000000, NULL));
     struct chart chart = plot_chart("election-time", d, &plain);
     cr_expect_str_eq(chart.legend[0].text,
-                     "v: p50 1 s, p90 2 s, p99 2 s (n = 2; 1 more did not end)");
+                     "v: p50 ≥ 1 s, p90 ≥ 2 s, p99 ≥ 2 s (n = 3; 1 did not end)");
     chart_free(&chart);
     chart = plot_chart("trade-off", d,
                        &(struct plot_request){.x = "election_time.p50", .y = "election_time.p50"});
@@ -210,8 +212,8 @@ Test(plot_charts, messages_are_averaged_by_size_of_the_cluster)
                RUN_ROW(1, "cluster.nodes=5", 5, "{\"cluster.nodes\":\"5\"}")
                    RUN_ROW(2, "cluster.nodes=3", 3, "{\"cluster.nodes\":\"3\"}")
                        METRIC(1, "messages_per_election", 8) METRIC(2, "messages_per_election", 4),
-               "series,x,estimate,low,high,runs,value,label\n"
-               "1,3,4,,,1,\"\",\"raft\"\n1,5,8,,,1,\"\",\"raft\"\n");
+               "series,x,estimate,low,high,runs,value,label,at_least,untested_runs\n"
+               "1,3,4,,,1,\"\",\"raft\",0,0\n1,5,8,,,1,\"\",\"raft\",0,0\n");
 }
 
 Test(plot_charts, clusters_of_a_single_size_show_no_growth)

@@ -94,7 +94,8 @@ Test(plot_layout, a_size_is_in_pixels_centimetres_or_inches)
 
 #define POINT(run, name, nodes, value)                                                             \
     RUN_ROW(run, name ", k=" #nodes, 3, "{\"k\":\"" #nodes "\"}")                                  \
-    "INSERT INTO metric VALUES (" #run ",'lost_time'," #value "),(" #run ",'elections'," #run ");"
+    "INSERT INTO metric (run_id, name, value) VALUES (" #run ",'lost_time'," #value "),(" #run     \
+    ",'elections'," #run ");"
 
 Test(plot_layout, a_note_names_the_curves_that_hide_each_other)
 {
@@ -126,10 +127,10 @@ Test(plot_layout, several_metrics_have_a_panel_each_and_one_legend)
                                     &(struct plot_request){.metrics = metrics, .metric_count = 2});
     cr_expect(chart.panel_count == 2 && chart.legend_count == 2);
     cr_expect_str_eq(chart.csv_text,
-                     "series,x,estimate,low,high,runs,value,label,metric\n"
-                     "1,1,5,,,1,\"1\",\"a\",lost_time\n1,2,9,,,1,\"2\",\"a\",lost_time\n"
-                     "2,1,9,,,1,\"1\",\"b\",lost_time\n1,1,1,,,1,\"1\",\"a\",elections\n"
-                     "1,2,2,,,1,\"2\",\"a\",elections\n2,1,3,,,1,\"1\",\"b\",elections\n");
+                     "series,x,estimate,low,high,runs,value,label,metric,at_least,untested_runs\n"
+                     "1,1,5,,,1,\"1\",\"a\",lost_time,0,0\n1,2,9,,,1,\"2\",\"a\",lost_time,0,0\n"
+                     "2,1,9,,,1,\"1\",\"b\",lost_time,0,0\n1,1,1,,,1,\"1\",\"a\",elections,0,0\n"
+                     "1,2,2,,,1,\"2\",\"a\",elections,0,0\n2,1,3,,,1,\"1\",\"b\",elections,0,0\n");
     struct canvas canvas = canvas_make(&chart, MEDIUM_PDF, (struct canvas_size){0});
     cr_expect(canvas.frame.boxes[1].x == 0 && canvas.frame.boxes[1].y > 10, "in one column");
     canvas = canvas_make(&chart, MEDIUM_PDF, (struct canvas_size){500, 200, true, 0});

@@ -33,6 +33,8 @@ for kind in heatmap sensitivity trade-off; do
 done
 matches '^Messages per second$' # nobody has needless elections
 draw --kind messages
+matches '^Messages per re-election$'
+draw --kind messages --metric messages_per_election
 says 'The curves of bully and viewstamped_replication partly overlap.'
 draw --kind sensitivity --metric availability --metric downtime.mean
 matches '^Availability \(%\)$' '^100$' '^Mean outage \(s\)$' '^0.1$' '^Number of nodes$'
@@ -81,9 +83,9 @@ inside top.html matches '<figure>' 'raft falls behind' 'data-label="5% loss"'
 
 # ---- The CSV of `sensitivity` has a series for each algorithm; `--x algorithm` gives the form of 0.4.0 ----
 ends_with 0 plot paper.db --kind sensitivity --csv -
-matches '^series,x,estimate,low,high,runs,value,label$' '^[1-5],9,.*,"9","raft"$'
+matches '^series,x,estimate,low,high,runs,value,label,at_least,untested_runs$' '^[1-5],9,.*,"9","raft",0,0$'
 ends_with 0 plot paper.db --kind sensitivity --x algorithm --csv -
-matches '^series,x,estimate,low,high,runs,value,label$' '^[1-5],3,.*,"raft","cluster.nodes=9"$'
+matches '^series,x,estimate,low,high,runs,value,label,at_least,untested_runs$' '^[1-5],3,.*,"raft","cluster.nodes=9",0,0$'
 
 # ---- Numbers in SQL ----
 numbers() { sqlite3 "$1" "SELECT DISTINCT $2 FROM parameter_value WHERE key = '$3' ORDER BY $2" | paste -sd ' '; }

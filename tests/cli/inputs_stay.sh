@@ -76,6 +76,7 @@ reads review --ping in.yaml etcd.yaml --alerts
 reads review --metrics n1=in.yaml etcd.yaml --alerts
 reads review --stalls n1=in.yaml etcd.yaml --alerts
 reads logs --config in.yaml p.log -o
+reads plot --overlay in.yaml r.db --kind downtime --csv
 reads compare --against in.yaml r.db --junit
 refused run --plugin in.yaml s.yaml --trace in.yaml
 refused run --program 'cat "in.yaml"' s.yaml --trace in.yaml

@@ -42,7 +42,7 @@ grep -q "FAIL in 3 of 3 runs, first seed 1: <code>conclave why .* --run 1</code>
 # Every variant is in every picture, even if it has nothing to show there.
 "$conclave" sweep scenarios/quickstart.yaml --seeds 1..5 --set 'expect=[]' --vary 'faults=[],[{at: 5s, crash: leader}]' --quiet --db "$work/calm.db" 2> "$work/log"
 "$conclave" report "$work/calm.db" -o "$work/calm.html"
-[ "$(grep -c '<b>faults=\[\]</b> <span>none in 175 s</span>' "$work/calm.html")" = 2 ] || fail "a variant without elections and outages is left out"
+[ "$(grep -c '<b>faults=\[\]</b> <span>none in 175 s</span>' "$work/calm.html")" = 3 ] || fail "a variant without elections and outages is left out"
 "$conclave" sweep scenarios/quickstart.yaml --seeds 1..2 --vary network.loss=0%,1%,2%,3%,4%,5%,6%,7%,8%,9%,10%,11% --quiet --db "$work/many.db" > "$work/log" 2>&1 || true
 "$conclave" report "$work/many.db" -o "$work/many.html"
 [ "$(grep -c '<div class="lane"><p>' "$work/many.html")" = 48 ] || fail "not each of 12 variants is in each of 4 pictures"
@@ -51,7 +51,7 @@ grep -q "FAIL in 3 of 3 runs, first seed 1: <code>conclave why .* --run 1</code>
 marks() { # LATENCIES
     rm -f "$work/marks.db"
     "$conclave" sweep scenarios/quickstart.yaml --seeds 1..5 --set 'expect=[]' --vary "network.latency=$1" --quiet --db "$work/marks.db" 2> "$work/log"
-    "$conclave" report "$work/marks.db" | grep -o 'data-label="election time, p99"[^/]*/b> <i>[a-z]*' | sed 's/.*>//' | paste -sd ' '
+    "$conclave" report "$work/marks.db" | grep -o 'data-label="re-election time, p99"[^/]*/b> <i>[a-z]*' | sed 's/.*>//' | paste -sd ' '
 }
 [ "$(marks 1ms,60ms)" = "best worst" ] || fail "60 ms of latency are not marked as worse than 1 ms"
 [ "$(marks 5ms,5100us)" = "" ] || fail "a difference by chance is marked"

@@ -66,6 +66,7 @@ struct selection select_happenings(struct database *d, struct stored_happening *
     " FROM " ELECTIONS " WHERE " begin " IS NOT NULL AND election.outcome <> 'failed'"
 
 static const char elections_sql[] = ELECTIONS_SINCE("started_ns");
+static const char reelections_sql[] = ELECTIONS_SINCE("started_ns") " AND trigger <> 'startup'";
 /* Since version 0.2.0, each run has a row in `outage` for its start. */
 static const char outages_sql[]
     = "SELECT run_id, begin_ns, end_ns, end_ns >= duration_ns AS open FROM outage JOIN run"
@@ -78,8 +79,10 @@ struct selection select_periods(struct database *d, int64_t run, enum period_kin
     selected_columns columns
         = {INTO(&row->run, "run_id"), INTO(&row->begin, "begin_ns / 1e9"),
            INTO(&row->length, "(end_ns - begin_ns) / 1e9"), INTO(&row->open, "open")};
-    return selection_open(d, columns, run, failure, "(%s) WHERE %s",
-                          kind == PERIOD_OUTAGE ? outages_sql : elections_sql, of_run(run));
+    static const char *const periods[] = {[PERIOD_OUTAGE] = outages_sql,
+                                          [PERIOD_ELECTION] = elections_sql,
+                                          [PERIOD_REELECTION] = reelections_sql};
+    return selection_open(d, columns, run, failure, "(%s) WHERE %s", periods[kind], of_run(run));
 }
 
 /* For each metric, how bad an election is. The first row that matches counts. */
@@ -150,4 +153,14 @@ struct selection select_nonvoters(struct database *d, int64_t run, struct stored
            INTO(&row->begin, "begin_ns / 1e9"), INTO(&row->end, "end_ns / 1e9")};
     return selection_open(d, columns, run, failure,
                           "nonvoter WHERE run_id = ?1 ORDER BY begin_ns, node");
+}
+
+struct selection select_regional_leaders(struct database *d, int64_t run,
+                                         struct stored_regional_leader *row,
+                                         struct failure *failure)
+{
+    selected_columns columns = {INTO(&row->node, "node"), INTO(&row->begin, "begin_ns / 1e9"),
+                                INTO(&row->end, "end_ns / 1e9")};
+    return selection_open(d, columns, run, failure,
+                          "conclave_regional_leader WHERE run_id = ?1 ORDER BY begin_ns, node");
 }

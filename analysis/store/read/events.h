@@ -53,7 +53,8 @@ enum period_kind {
     /* Without the one at the start of a run. Version 0.1.0 stored no outages; its runs give the
      * times between the loss of a leader and the next leader. */
     PERIOD_OUTAGE,
-    PERIOD_ELECTION /* from the first candidacy; without elections that failed */
+    PERIOD_ELECTION,  /* from the first candidacy; without elections that failed */
+    PERIOD_REELECTION /* the same without the start of a run */
 };
 struct stored_period {
     int64_t run;
@@ -83,5 +84,13 @@ struct stored_nonvoter {
 };
 struct selection select_nonvoters(struct database *d, int64_t run, struct stored_nonvoter *row,
                                   struct failure *failure);
+
+struct stored_regional_leader {
+    const char *node;
+    double begin, end;
+};
+struct selection select_regional_leaders(struct database *d, int64_t run,
+                                         struct stored_regional_leader *row,
+                                         struct failure *failure);
 
 #endif

@@ -1,0 +1,62 @@
+#include "analysis/plot/caveats.h"
+
+#include <string.h>
+
+static void add(struct caveats *caveats, const struct plot_run *run)
+{
+    caveats->runs++;
+    caveats->untested += run->untested;
+    caveats->never_led += run->never_led;
+}
+
+struct caveats *caveats_count(struct chart *chart, const struct plot_runs *runs, uint32_t count,
+                              table_placer *place, const void *context)
+{
+    struct caveats *all = arena_array(&chart->arena, count, sizeof *all);
+    for (unsigned i = 0; all != NULL && i < runs->count; i++) {
+        const uint32_t at = place(context, runs->runs[i].id);
+        if (at < count)
+            add(&all[at], &runs->runs[i]);
+    }
+    return all;
+}
+
+struct caveats caveats_of_series(const struct plot_runs *runs, unsigned series)
+{
+    struct caveats caveats = {0};
+    for (unsigned i = 0; i < runs->count; i++)
+        if (runs->runs[i].series == series)
+            add(&caveats, &runs->runs[i]);
+    return caveats;
+}
+
+struct phrase caveats_mark(struct chart *chart, const struct plot_runs *runs,
+                           struct caveats caveats)
+{
+    if (caveats.untested == 0)
+        return (struct phrase){""};
+    chart_note(chart, "†N:\u00a0N runs did not test the whole scenario. %s.",
+               caveats_reasons(chart, &runs->untested));
+    return phrase_format("†%u", caveats.untested);
+}
+
+const char *caveats_bound(struct chart *chart, bool at_least)
+{
+    if (at_least)
+        chart_note(chart, "≥:\u00a0a lower bound, because a run ended first.");
+    return at_least ? "≥" : "";
+}
+
+const char *caveats_reasons(struct chart *chart, const struct untested *untested)
+{
+    const char *lines = untested_words(&chart->arena, untested, UNTESTED_ALL & ~UNTESTED_OPEN);
+    struct builder b;
+    FILE *out = builder_open(&b, &chart->arena);
+    for (const char *before = ""; *lines != '\0'; before = ". ") {
+        const char *end = lines + strcspn(lines, "\n"), *advice = strstr(lines, ". ");
+        const char *stop = advice != NULL && advice < end ? advice : end - 1;
+        fprintf(out, "%s%.*s", before, (int) (stop - lines), lines);
+        lines = end + (*end == '\n');
+    }
+    return builder_close(&b);
+}

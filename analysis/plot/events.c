@@ -1,0 +1,238 @@
+#include "analysis/plot/events.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "analysis/base/json.h"
+#include "analysis/base/message_fields.h"
+#include "analysis/base/phrase.h"
+#include "analysis/plot/message_note.h"
+#include "analysis/runner/summary/remark.h"
+#include "analysis/runner/summary/trace_text.h"
+#include "scenarios/language/read/describe.h"
+#include "scenarios/language/text/wording.h"
+
+/* Okabe and Ito's colours, which colour-blind readers can distinguish, too. */
+static const char *const message_colours[]
+    = {"#D55E00", "#E69F00", "#CC79A7", "#882255", "#999999", "#BBBBBB", "#56B4E9", "#0072B2"};
+#define COLOURS (sizeof message_colours / sizeof *message_colours)
+
+const char *events_colour(uint32_t kind)
+{
+    return message_colours[kind % COLOURS];
+}
+
+/* TCP had to send the message again, or the message waited for another one. */
+static const struct record *delay_of(const struct timeline *t, const struct timeline_record *sent)
+{
+    for (const struct timeline_record *r = sent + 1;
+         r < t->records + t->count && r->record.at == sent->record.at; r++)
+        if (r->record.cause == sent->record.number
+            && (r->record.kind == RECORD_RETRANSMITTED || r->record.kind == RECORD_HELD))
+            return &r->record;
+    return NULL;
+}
+
+static void put_message_tooltip(const struct drawing *d, const struct timeline_record *sent,
+                                const struct record *end)
+{
+    const struct scenario *s = d->run->scenario;
+    const struct message_kind *kind = &s->algorithm->messages[sent->record.detail];
+    char from[NODE_TEXT_MAX], to[NODE_TEXT_MAX];
+    write_node(from, sent->record.node, s->nodes);
+    write_node(to, sent->record.peer, s->nodes);
+    fprintf(d->out, "%s %s → %s, sent ", kind->name, from, to);
+    fputs(phrase_instant(sent->record.at).text, d->out);
+    const struct record *delay = delay_of(d->t, sent);
+    if (delay != NULL)
+        fputs(delay->kind == RECORD_RETRANSMITTED ? ", sent again" : ", held back", d->out);
+    fputs(end->kind == RECORD_LOST ? ", lost " : ", delivered ", d->out);
+    fputs(phrase_instant(end->at).text, d->out);
+    const void *body = timeline_body(d->t, sent);
+    struct message_fields f = {.scenario = s, .kind = kind, .body = body, .with_stored = true};
+    for (char before = '\n'; message_fields_next(&f); before = ' ') {
+        fputc(before, d->out);
+        xml_escape(d->out, f.name);
+        fputc('=', d->out);
+        xml_escape(d->out, f.value);
+    }
+    char remark[REMARK_MAX];
+    if (body != NULL && remark_write(remark, s, &sent->record, body)) {
+        fputc('\n', d->out);
+        xml_escape(d->out, remark);
+    }
+    drawing_end_tooltip(d);
+}
+
+void events_put_cross(const struct drawing *d, int64_t x, int y, struct ink ink)
+{
+    ink.dashed = false;
+    drawing_put_line(d, x - 40, y - 4, x + 40, y + 4, ink);
+    drawing_put_line(d, x - 40, y + 4, x + 40, y - 4, ink);
+}
+
+struct segment {
+    int64_t x1, x2;
+    int y1, y2;
+};
+
+#define NOTES_KEPT 64u
+
+struct notes { /* the places of the latest notes */
+    struct note_place {
+        int64_t from, to;
+        int y;
+    } all[NOTES_KEPT];
+    size_t count;
+};
+
+static bool is_free(const struct notes *notes, struct note_place place)
+{
+    for (size_t i = 0; i < notes->count && i < NOTES_KEPT; i++) {
+        const struct note_place *other = &notes->all[i];
+        const bool same_height = other->y - place.y < 12 && place.y - other->y < 12;
+        if (same_height && other->from < place.to && place.from < other->to)
+            return false;
+    }
+    return true;
+}
+
+/* Writes the text beside the line, near its sender. Without room, only the tooltip has it. */
+static void put_note(const struct drawing *d, struct notes *notes, struct segment s,
+                     const char *text)
+{
+    const int height = s.y2 > s.y1 ? s.y2 - s.y1 : s.y1 - s.y2;
+    const int64_t width = (d->t->width > 0 ? 80 : 65) * (int64_t) strlen(text) + 30;
+    for (int away = 14; away < height && away < LANE - 22; away += 14) {
+        const int64_t x = s.x1 + (s.x2 - s.x1) * (away + 6) / height + 30;
+        const struct note_place place = {x, x + width, s.y1 + (s.y2 > s.y1 ? away : -away) + 4};
+        if (place.to > 10 * (int64_t) d->width || !is_free(notes, place))
+            continue;
+        notes->all[notes->count++ % NOTES_KEPT] = place;
+        drawing_put_text(d, x, place.y, text, (struct lettering){.size = 11});
+        return;
+    }
+}
+
+/* The line of a lost message ends after a third of the way. The line of a message to a stopped node
+ * reaches the node. */
+static struct segment line_of(const struct drawing *d, const struct record *sent,
+                              const struct record *end)
+{
+    const int64_t left = (int64_t) 10 * LEFT;
+    struct segment s = {drawing_x(d, sent->at), drawing_x(d, end->at), drawing_y(sent->node),
+                        drawing_y(sent->peer)};
+    s.y1 += s.y2 > s.y1 ? 8 : -8;
+    s.y2 += s.y2 > s.y1 ? -8 : 8;
+    if (end->kind == RECORD_LOST && end->flags != LOSS_NOT_RUNNING) {
+        s.x2 = s.x1 + 60;
+        s.y2 = s.y1 + (s.y2 - s.y1) / 3;
+    }
+    if (s.x1 < left && s.x2 >= left) { /* sent before the window */
+        s.y1 += (int) ((s.y2 - s.y1) * (left - s.x1) / (s.x2 - s.x1));
+        s.x1 = left;
+    }
+    return s;
+}
+
+static void draw_message(const struct drawing *d, struct notes *notes, const struct record *end)
+{
+    const struct timeline_record *sent = timeline_sending(d->t, end->cause);
+    const struct message_kind *kind = &d->run->scenario->algorithm->messages[end->detail];
+    if (sent == NULL || sent->record.node == sent->record.peer)
+        return;
+    const struct segment s = line_of(d, &sent->record, end);
+    if ((d->without_heartbeats && !kind->for_election) || s.x2 < (int64_t) 10 * LEFT)
+        return;
+    const struct message_note note
+        = message_note(d->run->scenario, kind, timeline_body(d->t, sent));
+    const struct ink ink = {.stroke = events_colour(end->detail),
+                            .width = kind->for_election ? 1.8 : 0,
+                            .dashed = note.refuses};
+    if (drawing_begin_group(d))
+        put_message_tooltip(d, sent, end);
+    drawing_put_line(d, s.x1, s.y1, s.x2, s.y2, ink);
+    if (end->kind == RECORD_LOST)
+        events_put_cross(d, s.x2, s.y2, ink);
+    else
+        drawing_put_circle(d, s.x2, s.y2, 2.2, (struct ink){.fill = ink.stroke});
+    if (note.text[0] != '\0' && sent->record.at >= d->t->from)
+        put_note(d, notes, s, note.text);
+    drawing_end_group(d);
+}
+
+void events_put_vote(const struct drawing *d, int64_t x, int y)
+{
+    const double at = (double) x / 10;
+    const struct pixel corners[] = {{at, y - 6}, {at + 5, y}, {at, y + 6}, {at - 5, y}};
+    d->painter->area(d->out, corners, 4, &(struct ink){.fill = "#000000"});
+}
+
+void events_put_timer(const struct drawing *d, int64_t x, int y)
+{
+    const double at = (double) x / 10;
+    const struct pixel corners[] = {{at, y - 4}, {at + 5, y + 4}, {at - 5, y + 4}};
+    d->painter->area(d->out, corners, 3, &(struct ink){.fill = "#555555"});
+}
+
+static void put_mark_tooltip(const struct drawing *d, const struct record *r)
+{
+    fputs(phrase_instant(r->at).text, d->out);
+    if (r->kind == RECORD_VOTED)
+        wording_print(d->out, &d->run->scenario->wording,
+                      " n%" PRIu32 " votes for n%" PRIu32 " in term %" PRIu64, r->node + 1,
+                      r->peer + 1, r->term);
+    else if (r->kind == RECORD_DISCONNECTED)
+        fprintf(d->out, " n%" PRIu32 " lost its connection to n%" PRIu32 ": %s", r->node + 1,
+                r->peer + 1, trace_detail_text(d->run->scenario, r));
+    else
+        fprintf(d->out, " %s timer fired", trace_detail_text(d->run->scenario, r));
+    drawing_end_tooltip(d);
+}
+
+static void draw_mark(const struct drawing *d, const struct record *r)
+{
+    if (drawing_begin_group(d))
+        put_mark_tooltip(d, r);
+    if (r->kind == RECORD_VOTED)
+        events_put_vote(d, drawing_x(d, r->at), drawing_y(r->node));
+    else
+        events_put_timer(d, drawing_x(d, r->at), drawing_y(r->node) + 6);
+    drawing_end_group(d);
+}
+
+/* Whether an event made its node campaign, step down, or send a message for an election. */
+static bool acts_in_election(const struct drawing *d, const struct timeline_record *event)
+{
+    for (const struct timeline_record *next = event + 1;
+         next < d->t->records + d->t->count && next->record.at == event->record.at; next++) {
+        const struct record *r = &next->record;
+        if (r->node != event->record.node)
+            continue;
+        if (r->kind == RECORD_PRE_CAMPAIGNED || r->kind == RECORD_CAMPAIGNED
+            || r->kind == RECORD_STEPPED_DOWN
+            || (r->kind == RECORD_SENT
+                && d->run->scenario->algorithm->messages[r->detail].for_election))
+            return true;
+    }
+    return false;
+}
+
+void events_draw(const struct drawing *d)
+{
+    struct notes notes = {0};
+    for (size_t i = 0; i < d->t->count; i++) {
+        const struct record *r = &d->t->records[i].record;
+        if (r->at < d->t->from)
+            continue;
+        if (r->kind == RECORD_DELIVERED || r->kind == RECORD_LOST)
+            draw_message(d, &notes, r);
+    }
+    for (size_t i = 0; i < d->t->count; i++) {
+        const struct record *r = &d->t->records[i].record;
+        const bool event = (r->kind == RECORD_TIMER_FIRED || r->kind == RECORD_DISCONNECTED)
+                           && (!d->without_heartbeats || acts_in_election(d, &d->t->records[i]));
+        if (r->at >= d->t->from && (event || r->kind == RECORD_VOTED))
+            draw_mark(d, r);
+    }
+}

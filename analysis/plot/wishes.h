@@ -1,0 +1,11 @@
+/* Changes a finished chart as the user wishes: the points of an overlay, and the ranges of the
+ * axes. */
+#ifndef CONCLAVE_PLOT_WISHES_H
+#define CONCLAVE_PLOT_WISHES_H
+
+#include "analysis/plot/plot.h"
+
+/* False: a value does not fit its axis, and *failure says why. */
+bool wishes_apply(struct chart *chart, const struct plot_request *request, struct failure *failure);
+
+#endif
