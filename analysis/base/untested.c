@@ -38,6 +38,8 @@ static void add_entry(struct untested *u, const struct missed_entry *more)
 
 struct untested untested_begin(struct run_end end)
 {
+    if (end.has_steps) /* a story may end without a leader; its steps say what it has tested */
+        end.open = end.never_led = false;
     return (struct untested){.runs = 1,
                              .runs_told = end.told,
                              .open = end.open,
@@ -62,13 +64,11 @@ struct untested untested_of(const struct run_record *record)
     const struct run_result *r = &record->result;
     const bool is_down = r->outage_count > 1 && r->outages[r->outage_count - 1].open;
     const bool takes_no_writes = r->clients != NULL && r->clients->outage_is_open;
-    /* A story may end without a leader on purpose. Its steps say what it has tested. */
-    const bool has_metrics = r->step_count == 0 || scenario_expect_count(record->scenario) > 0;
-    struct untested one
-        = untested_begin((struct run_end){.told = true,
-                                          .open = has_metrics && (is_down || takes_no_writes),
-                                          .early = r->status != WORLD_ENDED,
-                                          .never_led = has_metrics && result_never_led(r)});
+    struct untested one = untested_begin((struct run_end){.told = true,
+                                                          .open = is_down || takes_no_writes,
+                                                          .early = r->status != WORLD_ENDED,
+                                                          .never_led = result_never_led(r),
+                                                          .has_steps = r->step_count > 0});
     for (uint32_t i = 0; i < r->miss_count; i++)
         untested_note(&one, &r->misses[i]);
     return one;

@@ -71,6 +71,7 @@ struct phrase untested_entry_name(struct fault_entry entry);
 
 struct run_end {
     bool told, open, early, never_led;
+    bool has_steps;
 };
 /* One run without misses. Add its rows with untested_note(). */
 struct untested untested_begin(struct run_end end);

@@ -5,7 +5,7 @@
 
 /* The places of the columns in schema_tables[], and in the query of RUN_ROWS_ENDS. */
 enum { ENTRY = 1, KIND, TIMED, REASON, AT, MISSED, HIT };
-enum { TOLD = 1, OPEN, EARLY, NEVER_LED };
+enum { TOLD = 1, OPEN, EARLY, NEVER_LED, HAS_STEPS };
 
 bool stored_untested_write(struct rows *rows, const struct run_record *record)
 {
@@ -87,7 +87,8 @@ struct untested stored_untested_next(struct stored_untested *reader, int64_t run
         = untested_begin((struct run_end){.told = row_number(row, TOLD) != 0,
                                           .open = row_number(row, OPEN) != 0,
                                           .early = row_number(row, EARLY) != 0,
-                                          .never_led = row_number(row, NEVER_LED) != 0});
+                                          .never_led = row_number(row, NEVER_LED) != 0,
+                                          .has_steps = row_number(row, HAS_STEPS) != 0});
     while ((row = run_rows_next(&reader->misses, run)) != NULL)
         note_row(&one, row);
     return one;

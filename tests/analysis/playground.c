@@ -55,6 +55,18 @@ Test(playground, the_run_has_the_trace_hash_of_a_run_without_a_picture)
     document_free(document);
 }
 
+Test(playground, a_story_lists_its_steps_and_ends_with_them)
+{
+    struct playground *p = play("cluster: {nodes: 3}\nalgorithm: raft\n"
+                                "steps: [wait: 2s, check: leaders == 2, wait: 1h]\n");
+    char *text = told(p);
+    cr_expect_not_null(strstr(text, "\"end_ns\": 2000000000,\n  \"settle_ns\""));
+    cr_expect_not_null(strstr(text, "\"step 1 passed: wait: 2s\""));
+    cr_expect_not_null(strstr(text, "\"step 2 FAILED: check: leaders == 2; the condition was"));
+    free(text);
+    playground_close(p);
+}
+
 Test(playground, a_mistake_has_its_line_and_a_suggestion)
 {
     struct playground *p = play("duration: 10s\nalgorithm: raft\nraft: {pre_vot: true}\n");

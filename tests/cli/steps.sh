@@ -68,6 +68,11 @@ says '! step 8 FAILED'
 ends_with 0 timeline story.yaml --format perfetto
 says 'step 8 FAILED'
 
+# A story that ends without a leader has left nothing untested, also for a reader of its database.
+echo '{cluster: {nodes: 3}, algorithm: raft, steps: [isolate: all, {check: leaders == 0, for: 1s}]}' >down.yaml
+ends_with 0 sweep down.yaml --seeds 1..2 --strict --db down.db
+ends_with 0 sweep down.yaml --seeds 1..2 --strict --db down.db --resume
+
 for command in tune survive review; do
     refuses 'steps' "$command" story.yaml
 done

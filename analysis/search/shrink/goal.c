@@ -24,7 +24,7 @@ struct goal goal_of(const struct run_record *record)
     if (broken != NULL)
         return (struct goal){.kind = GOAL_VIOLATION, .property = broken->property};
     if (steps_failed(&record->result) != NULL)
-        return (struct goal){.kind = GOAL_STEP, .text = "failed_steps == 0"};
+        return (struct goal){.kind = GOAL_STEP};
     for (uint32_t i = 0; i < record->scenario->expectation_count; i++) {
         const struct expectation *e = &record->scenario->expectations[i];
         enum truth truth = record->expectations[i].truth;

@@ -45,7 +45,7 @@ bool goal_is_needless(const struct goal *goal);
  * two nodes led at once. */
 bool goal_is_empty(const struct goal *goal, const struct run_record *record, uint32_t before);
 /* The text for `expect:` that describes the problem: the broken expectation, or the expression that
- * holds. */
+ * holds. NULL for a failed step. */
 const char *goal_expectation(const struct goal *goal);
 /* The text for `expect:` of a regression test. A run fails it as long as the run has the problem.
  */

@@ -46,7 +46,7 @@ struct sketch {
     uint32_t nodes;
     sim_ns duration;
     uint64_t seed;
-    const char *expectation; /* the one line of `expect:` */
+    const char *expectation; /* the one line of `expect:`; NULL: the steps are the test */
 };
 
 /* Whether the scenario runs this algorithm, either itself or inside another algorithm. */

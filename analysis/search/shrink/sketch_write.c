@@ -180,6 +180,8 @@ void sketch_write(FILE *out, const struct sketch *s)
     for (uint32_t i = 0; i < s->fault_count; i++)
         if (s->faults[i].kept)
             write_fault(out, s, &s->faults[i]);
+    if (s->expectation == NULL)
+        return;
     fputs("expect:\n  - ", out);
     yaml_write_text(out, s->expectation);
     fputc('\n', out);

@@ -21,7 +21,8 @@ static const char *const queries[] = {
        " AND ifnull(open, end_ns >= duration_ns)) THEN 1 WHEN start.open IS NOT NULL THEN"
        " (SELECT at_least FROM metric WHERE run_id = id AND name = 'write_outage.max') END,"
        " outcome NOT IN ('completed', 'observed'), coalesce(start.open,"
-       " start.end_ns >= duration_ns, id NOT IN (SELECT run_id FROM leadership))"
+       " start.end_ns >= duration_ns, id NOT IN (SELECT run_id FROM leadership)),"
+       " (SELECT value IS NOT NULL FROM metric WHERE run_id = id AND name = 'failed_steps')"
        " FROM run LEFT JOIN outage AS start ON start.run_id = id AND start.number = 0 ORDER BY id"),
 };
 
