@@ -230,7 +230,7 @@ static bool lies_within(double value, const struct table_row *row)
     return value >= row->low && value <= row->high;
 }
 
-static bool figures_alike(double a, double b)
+bool figures_alike(double a, double b)
 {
     return fabs(a - b) <= SAME_SHARE * fmax(fabs(a), fabs(b));
 }

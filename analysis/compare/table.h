@@ -89,6 +89,8 @@ struct phrase figure_with_interval(enum metric_unit unit, struct quantile q);
 /* Declares all figures of the row to be lower bounds. */
 void table_leave_open(struct table_row *row);
 
+/* Whether two figures differ by at most 5 %. */
+bool figures_alike(double a, double b);
 /* Whether the runs show no difference between two rows that matters: each estimate lies within the
  * other's 95 % interval, or they differ by at most 5 %. A row without values equals no other. */
 bool table_rows_equal(const struct table *table, size_t a, size_t b);

@@ -101,7 +101,19 @@ bool columns_known(const struct column_tables *tables, size_t figure, size_t var
     return !tables->replaced[figure] && tables->of[figure].rows[variant].count > 0;
 }
 
+/* The p99 of a few times is their longest one, which one unlucky run decides. If the intervals
+ * leave the order open, the medians must confirm it. */
+static bool may_be_one_run(const struct table *t, size_t a, size_t b)
+{
+    const struct table_row *x = &t->rows[a], *y = &t->rows[b];
+    const bool medians_agree
+        = x->p50.value < y->p50.value && !figures_alike(x->p50.value, y->p50.value);
+    return t->kind == ESTIMATE_QUANTILE && x->high >= y->low && !y->at_least && !medians_agree;
+}
+
 bool columns_better(const struct column_tables *tables, size_t figure, size_t a, size_t b)
 {
-    return columns[figure].weight != WEIGHT_NONE && table_row_is_better(&tables->of[figure], a, b);
+    const struct table *t = &tables->of[figure];
+    return columns[figure].weight != WEIGHT_NONE && table_row_is_better(t, a, b)
+           && !may_be_one_run(t, a, b);
 }
