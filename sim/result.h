@@ -281,6 +281,10 @@ struct run_result {
     const struct miss_row *misses; /* in the order of the entries */
     uint32_t miss_count;
     struct voided_promises voided;
+    /* When, after the start, the leadership went back to an older leader that had never stopped
+     * leading. That needs no election. In the order of time. */
+    const sim_ns *comebacks;
+    uint32_t comeback_count;
     const struct group_leader_row *group_leaders; /* in the order of their begins */
     uint32_t group_leader_count;
     const struct step_row *steps; /* one for each step of the scenario */

@@ -218,7 +218,7 @@ static void find_lost_writes(struct harm *h, const struct run_record *record, si
     h->by_design = h->runs > 0 && !workload_asks_majority(load) && !design_waits;
 }
 
-/* They are counted as in the metric `elections`. */
+/* The elections of the metric `elections`, and the older leaders that came back without one. */
 static void find_changes(struct harm *h, const struct run_result *r, sim_ns from)
 {
     for (uint32_t i = 0; i < r->election_count; i++) {
@@ -228,6 +228,9 @@ static void find_changes(struct harm *h, const struct run_result *r, sim_ns from
         add_incident(h, e->decided, 0, false);
         h->same_leader += e->winner == e->previous_leader;
     }
+    for (uint32_t i = 0; i < r->comeback_count; i++)
+        if (r->comebacks[i] >= from)
+            add_incident(h, r->comebacks[i], 0, false);
 }
 
 struct harms harms_of(const struct run_record *record, sim_ns from)

@@ -480,6 +480,7 @@ const struct run_result *world_finish(struct world *w)
     r->misses = misses_finish(w, &r->miss_count);
     steps_put_result(w, r);
     r->elections = elections_rows(w->elections, &r->election_count);
+    r->comebacks = elections_comebacks(w->elections, &r->comeback_count);
     r->vacant_since = elections_vacant_since(w->elections);
     r->leaderships = elections_leaderships(w->elections, &r->leadership_count);
     r->violations = invariants_rows(w->invariants, &r->violation_count);

@@ -1,7 +1,10 @@
 #include "sim/engine/world_state.h"
 
 #define CERTAIN (UINT64_C(1) << 32)
-#define SCANNED_NODES_MAX 64u /* with more, only the newest leader's links end a silence on time */
+/* A look at a link reads all faults that last. If more than CROWD overlap, the links are not looked
+ * at after each of them, but only LOOKS times within the nodes' patience. */
+#define CROWD 256u
+#define LOOKS 16
 
 /* ---- One link -------------------------------------------------------------------------------- */
 
@@ -58,45 +61,64 @@ static bool may_be_late(const struct silence *s)
     return slowed(slowed(latency, s->slowness), s->slowness) > s->shortest_patience;
 }
 
-bool silence_covers(const struct world *w, node_id from, node_id to)
+/* Until when the link is silent, unless a fault changes it; not after now, if it is not silent. */
+static sim_ns silent_until(const struct world *w, node_id from, node_id to)
 {
     sim_assert(from != to);
     if (world_holds(w, from, to))
-        return true;
+        return SIM_FOREVER;
     const struct active_condition *loss = conditions_on_link(w, CONDITION_LOSS, from, to);
     if (loss != NULL ? loss->rate >= CERTAIN : loses_all(link_table_at(w, from, to)))
-        return true;
-    return may_be_late(&w->silence) && w->now < late_until(w, from, to);
+        return SIM_FOREVER;
+    return may_be_late(&w->silence) ? late_until(w, from, to) : 0;
 }
 
-/* ---- The end of a silence that no fault ends ------------------------------------------------- */
-
-static sim_ns sooner(const struct world *w, sim_ns first, sim_ns other)
+bool silence_covers(const struct world *w, node_id from, node_id to)
 {
-    return other > w->now && other < first ? other : first;
+    if (w->total <= SILENCE_TABLE_NODES)
+        return (w->silence.receivers[from] >> to & 1) != 0;
+    return w->now < silent_until(w, from, to);
 }
 
-static sim_ns next_end_at(const struct world *w, node_id node, sim_ns first)
-{
-    for (node_id other = 0; other < w->total; other++)
-        if (other != node)
-            first = sooner(w, sooner(w, first, late_until(w, node, other)),
-                           late_until(w, other, node));
-    return first;
-}
+/* ---- A look at the links --------------------------------------------------------------------- */
 
-static void plan_next_end(struct world *w)
+static void look_again_at(struct world *w, sim_ns at)
 {
-    sim_ns first = SIM_FOREVER;
-    if (w->total <= SCANNED_NODES_MAX)
-        for (node_id node = 0; node < w->total; node++)
-            first = next_end_at(w, node, first);
-    else if (w->newest_leader != NODE_NONE)
-        first = next_end_at(w, w->newest_leader, first);
-    if (first >= w->silence.due || first > w->end)
+    if (at <= w->now || at >= w->silence.due || at > w->end)
         return;
-    w->silence.due = first;
-    world_push(w, first, EVENT_REQUESTS, SLOT_OF_SILENCE);
+    w->silence.due = at;
+    world_push(w, at, EVENT_REQUESTS, SLOT_OF_SILENCE);
+}
+
+static void fill_table(struct world *w)
+{
+    for (node_id from = 0; from < w->total; from++) {
+        uint64_t receivers = 0;
+        for (node_id to = 0; to < w->total; to++) {
+            const sim_ns until = from == to ? 0 : silent_until(w, from, to);
+            receivers |= (uint64_t) (w->now < until) << to;
+            look_again_at(w, until);
+        }
+        w->silence.receivers[from] = receivers;
+    }
+}
+
+/* A large cluster has too many links. Observers hear only of those of the newest leader in time. */
+static void look_at_leader(struct world *w)
+{
+    const node_id leader = w->newest_leader;
+    for (node_id other = 0; leader != NODE_NONE && other < w->total; other++)
+        if (other != leader) {
+            look_again_at(w, silent_until(w, leader, other));
+            look_again_at(w, silent_until(w, other, leader));
+        }
+}
+
+static bool is_crowded(const struct world *w)
+{
+    const uint32_t conditions
+        = w->conditions[CONDITION_LOSS].count + w->conditions[CONDITION_LATENCY].count;
+    return w->cuts.count + w->slows.count + conditions > CROWD;
 }
 
 /* ---- All links ------------------------------------------------------------------------------- */
@@ -119,7 +141,7 @@ void silence_open(struct world *w)
 
 /* The worst values stay until the last fault of their kind has ended. So one fault costs little
  * among many. */
-static void find_possible(struct world *w)
+static void look(struct world *w)
 {
     struct silence *s = &w->silence;
     if (w->conditions[CONDITION_LOSS].count == 0)
@@ -128,18 +150,19 @@ static void find_possible(struct world *w)
         s->of_faults.latency = 0;
     if (w->slows.count == 0)
         s->slowness = 1000;
-    const bool is_late = may_be_late(s);
     s->is_possible
-        = is_late || w->hold_count > 0 || s->of_table.loses_all || s->of_faults.loses_all;
+        = may_be_late(s) || w->hold_count > 0 || s->of_table.loses_all || s->of_faults.loses_all;
     s->has_changed = false;
-    if (is_late)
-        plan_next_end(w);
+    if (s->is_possible && w->total <= SILENCE_TABLE_NODES)
+        fill_table(w);
+    else if (may_be_late(s))
+        look_at_leader(w);
 }
 
 void silence_reset(struct world *w)
 {
     w->silence.due = SIM_FOREVER;
-    find_possible(w);
+    look(w);
 }
 
 void silence_note_change(struct world *w)
@@ -168,14 +191,22 @@ void silence_note_slowness(struct world *w, uint32_t thousandths)
     silence_note_change(w);
 }
 
-void silence_review(struct world *w)
+static void look_and_tell(struct world *w)
 {
     const bool was_possible = w->silence.is_possible;
-    if (!w->silence.has_changed)
-        return;
-    find_possible(w);
+    look(w);
     if (was_possible || w->silence.is_possible)
         world_tell_of_silence(w);
+}
+
+void silence_review(struct world *w)
+{
+    if (!w->silence.has_changed)
+        return;
+    if (is_crowded(w))
+        look_again_at(w, sim_add(w->now, w->silence.shortest_patience / LOOKS + 1));
+    else
+        look_and_tell(w);
 }
 
 void silence_due(struct world *w)
@@ -184,6 +215,5 @@ void silence_due(struct world *w)
     w->events--; /* only observers notice this event, so the run does not count it */
     if (w->silence.due == w->now)
         w->silence.due = SIM_FOREVER;
-    silence_note_change(w);
-    silence_review(w);
+    look_and_tell(w);
 }

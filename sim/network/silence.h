@@ -17,6 +17,8 @@ struct worst_link {
     bool loses_all;
 };
 
+#define SILENCE_TABLE_NODES 64u /* with more nodes, each question looks at its link */
+
 struct silence {
     struct worst_link of_table, of_faults;
     uint32_t slowness;        /* of the slowest node, in thousandths */
@@ -24,6 +26,7 @@ struct silence {
     sim_ns due;               /* of the next event that silence_due() handles; or SIM_FOREVER */
     bool is_possible;         /* false: no link is silent */
     bool has_changed;         /* since the last silence_review() */
+    uint64_t receivers[SILENCE_TABLE_NODES]; /* by sender: a bit for each silent link */
 };
 
 /* The slot of an EVENT_REQUESTS that is for silence_due(). The queue has no room for one more kind.
@@ -44,7 +47,7 @@ void silence_note_change(struct world *w);
 
 /* Call this when a fault has begun or ended. Tells the observers if links may have changed. */
 void silence_review(struct world *w);
-/* The first delayed answers can arrive on some link. */
+/* The links need another look: for example, the first delayed answers can arrive now. */
 void silence_due(struct world *w);
 
 /* Whether messages from one node to another one meet silence. Ask only while it is possible. */

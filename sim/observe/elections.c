@@ -252,8 +252,6 @@ static void on_led(struct elections *e, const struct world *w, const struct reco
         charge_election(e);
     election_rows_win(&e->rows, r);
     start_note_win(&e->start, w, r->at);
-    e->leader_moves
-        += election_rows_last(&e->rows)->trigger != TRIGGER_STARTUP && r->node != e->leader.node;
     /* The candidacy is used up. The node may lead in this term once more, after it stepped down. */
     candidacies_of(&e->candidacies, r->node)->term = 0;
     newest_leader_replace(&e->leader, r->node, e->rows.count);
@@ -273,6 +271,15 @@ static bool outlasts_newest(const struct elections *e, const struct world *w, no
     return leads(e, node) && world_acts(w, node) && !world_acts(w, l->node);
 }
 
+static void note_comeback(struct elections *e, sim_ns at)
+{
+    if (memory_reserve(e->memory, &e->comebacks, &e->comeback_capacity, sizeof at,
+                       e->comeback_count + 1))
+        ((sim_ns *) e->comebacks)[e->comeback_count++] = at;
+    else
+        e->rows.out_of_memory = true;
+}
+
 /* A member follows such a leader. The leadership goes back to it without an election. */
 static void restore_leader(struct elections *e, const struct world *w, const struct record *r)
 {
@@ -280,7 +287,8 @@ static void restore_leader(struct elections *e, const struct world *w, const str
     if (election == 0)
         return; /* memory is out */
     newest_leader_restore(&e->leader, r->peer, election);
-    e->leader_moves += e->start.is_over;
+    if (e->start.is_over)
+        note_comeback(e, r->at);
     e->rows.against_healthy = e->rows.open;
     look_at_leader(e, w, r);
 }
@@ -446,7 +454,7 @@ struct elections *elections_create(const struct sim_memory *memory, const struct
 void elections_reset(struct elections *e)
 {
     e->knows_electable = false;
-    e->leader_moves = 0;
+    e->comeback_count = 0;
     start_reset(&e->start);
     election_rows_reset(&e->rows);
     candidacies_reset(&e->candidacies);
@@ -464,6 +472,7 @@ void elections_destroy(struct elections *e)
     candidacies_close(&e->candidacies);
     newest_leader_close(&e->leader);
     leaderships_close(&e->leaderships);
+    memory_release(e->memory, e->comebacks, e->comeback_capacity * sizeof(sim_ns));
     memory_release(e->memory, e, sizeof *e);
 }
 
@@ -496,9 +505,10 @@ const struct leadership_row *elections_leaderships(const struct elections *e, ui
     return e->leaderships.rows;
 }
 
-uint64_t elections_leader_moves(const struct elections *e)
+const sim_ns *elections_comebacks(const struct elections *e, uint32_t *count)
 {
-    return e->leader_moves;
+    *count = e->comeback_count;
+    return e->comebacks;
 }
 
 sim_ns elections_vacant_since(const struct elections *e)

@@ -20,8 +20,7 @@ bool elections_out_of_memory(const struct elections *e);
 /* The rows, after on_end(). The observer owns them until the next reset. */
 const struct election_row *elections_rows(const struct elections *e, uint32_t *count);
 const struct leadership_row *elections_leaderships(const struct elections *e, uint32_t *count);
-/* How often the newest leader became another member after the start. */
-uint64_t elections_leader_moves(const struct elections *e);
+const sim_ns *elections_comebacks(const struct elections *e, uint32_t *count);
 /* Whether a leader needs neither votes nor a store, as in Bully and VRRP. */
 bool elections_are_without_votes(const struct elections *e);
 /* When the newest leader was lost, if there has been no candidate since; or TIME_NONE. */

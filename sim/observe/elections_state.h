@@ -17,7 +17,8 @@ struct elections {
     struct newest_leader leader;
     struct leaderships leaderships;
     struct start start;
-    uint64_t leader_moves;
+    void *comebacks; /* of sim_ns */
+    uint32_t comeback_count, comeback_capacity;
     bool knows_electable, is_electable; /* see is_electable() in elections.c */
 };
 

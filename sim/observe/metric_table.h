@@ -272,7 +272,8 @@
     X(LOST_TIME, "lost_time", UNIT_SECONDS, true,                                                  \
       "time without a leader or without writes, plus a price for each change of leader",           \
       "The time that outages (see downtime) or write outages (see write_outage) cover after the "  \
-      "start, plus `elections` times leader_change_cost. Time in both kinds of outage counts "     \
+      "start, plus leader_change_cost for each of `elections`, and for each older leader that "    \
+      "outlasts a newer one (see leader_moves). Time in both kinds of outage counts "              \
       "once. An outage that is open at the end counts until the end. If nobody ever leads, the "   \
       "whole run is lost; if no write ever succeeds, all time after the start is lost. The price " \
       "is an assumption: clients reconnect, and caches are cold. In seconds."                      \

@@ -258,7 +258,7 @@ static void set_times(struct collector *c, const struct run_result *r, int which
 static void set_election_counts(struct collector *c, const struct run_result *r)
 {
     uint64_t won = 0, split = 0, needless = 0, in_vain = 0, messages = 0;
-    uint64_t won_later = 0, later_messages = 0; /* after the start */
+    uint64_t won_later = 0, later_messages = 0, moves = r->comeback_count; /* after the start */
     for (uint32_t i = 0; i < r->election_count; i++) {
         const struct election_row *row = &r->elections[i];
         sim_assert(row->number == i + 1);
@@ -269,6 +269,7 @@ static void set_election_counts(struct collector *c, const struct run_result *r)
         messages += was_won ? row->messages : 0;
         if (was_won && row->trigger != TRIGGER_STARTUP) {
             won_later++;
+            moves += row->winner != row->previous_leader;
             later_messages += row->messages;
         }
         needless += row->trigger == TRIGGER_TIMEOUT && row->deposed;
@@ -280,7 +281,7 @@ static void set_election_counts(struct collector *c, const struct run_result *r)
     set(c, METRIC_ELECTIONS, elections);
     if (hours > 0)
         set(c, METRIC_ELECTIONS_PER_HOUR, elections / hours);
-    set(c, METRIC_LEADER_MOVES, (double) elections_leader_moves(c->elections));
+    set(c, METRIC_LEADER_MOVES, (double) moves);
     set(c, METRIC_SPLIT_VOTES, elections_are_without_votes(c->elections) ? 0 : (double) split);
     set(c, METRIC_NEEDLESS_ELECTIONS, (double) needless);
     set(c, METRIC_NEEDLESS_CANDIDACIES, (double) in_vain);
@@ -480,7 +481,8 @@ static void set_lost_time(struct collector *c, const struct run_result *r)
 {
     if (r->outage_count == 0)
         return; /* memory is out */
-    double price = c->values[METRIC_ELECTIONS].lo * seconds(c->scenario->leader_change_cost);
+    double changes = c->values[METRIC_ELECTIONS].lo + r->comeback_count;
+    double price = changes * seconds(c->scenario->leader_change_cost);
     set(c, METRIC_LOST_TIME, seconds(time_without_service(&c->scenario->workload, r)) + price);
 }
 

@@ -58,7 +58,10 @@ def harms_agree(q: Inquiry) -> None:
         q.expect("run, why and sweep see the same harms", close(run.harms(), other.harms()),
                  f"{run.harms()} is not {other.harms()}", run, other)
     changes = run.harms().get("leader_changes", {"count": 0})["count"]
-    q.expect("the changes of leader are the metric `elections`", changes == run.data["metrics"]["elections"],
+    stayed = sum(e["outcome"] == "won" and e["trigger"] != "startup" and e["winner"] == e["previous_leader"]
+                 for e in run.data["elections"])
+    q.expect("the changes of leader are `leader_moves` and the re-elections of a leader",
+             changes == run.data["metrics"]["leader_moves"] + stayed,
              f"there are {changes}", run)
 
 

@@ -154,12 +154,12 @@ scenario 2 1m 'system: keepalived' 'faults: [{at: 20s, for: 9s, isolate: leader}
 ask why s.yaml
 matches 'advert_int \(1 s\)' ' 29\..* stepped down .* ended the overlap'
 omits 'term|vote|nobody'
-ask why s.yaml --election 4
+ask why s.yaml --election 3
 matches 'n. stayed master, too.* until 29' '^The worst in this run: two masters'
 why s.yaml
 is 'harms[0].harm' two_writers
 is story.harm two_writers
-is election 4
+is election 3
 holds "json_array_length(j, '\$.backwards') > 0"
 ask run s.yaml --all
 omits 'term|vote'

@@ -72,6 +72,14 @@ Test(silence, a_large_cluster_measures_the_same)
                        14, 1e-6);
 }
 
+Test(silence, a_crowd_of_overlapping_faults_measures_nearly_the_same)
+{
+    cr_expect_float_eq(time_down(STUBBORN
+                                 "faults: [{every: 10ms, for: 20s, hold: {from: n1, to: n1}},\n"
+                                 "         {at: 10s, for: 30s, loss: 100%}]\n"),
+                       30, 0.3);
+}
+
 Test(voided, a_wipe_voids_promises_and_loses_writes_although_terms_begin_anew)
 {
     running_open(&r,
