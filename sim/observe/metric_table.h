@@ -298,6 +298,6 @@
       "nature, and count too." WITH_START)                                                         \
     X(FAILED_STEPS, "failed_steps", UNIT_COUNT, true, "1 if an entry of `steps` failed, else 0",   \
       "A step fails if its check is false, its wait is not reached, or its fault hits nobody. "    \
-      "The run ends there, so the value is 0 or 1. Without `steps` there is no value.")
+      "The run ends there, so the value is 0 or 1. Without `steps` there is no value." WITH_START)
 
 #endif
