@@ -44,6 +44,8 @@ beyond repetitions check base.yaml --set 'faults=[{every: 1ns, crash: n1}]'
 printf '%sdraw: {cluster.nodes: {3: 1001, 5: 1}}' "$base" | beyond weight check -
 { printf '%svariants:\n' "$base"; numbered 1001 '  - {name: v%d}\n'; } | beyond variants check -
 { printf '%sexpect:\n' "$base"; numbered 1001 '  - elections > %d\n'; } | beyond expectations check -
+beyond 'initial states' check base.yaml --set "cluster.initial={$(numbered 101 'n%d: {}, ')}"
+beyond 'initial log' check base.yaml --set "cluster.initial={n1: {log: [$(many 21 '1, ')]}}"
 beyond steps check base.yaml --set "steps=[$(many 1001 'wait: 1s, ')]"
 beyond 'names of steps' check base.yaml --set "steps=[$(numbered 65 '{pick: n1, as: a%d}, ')]"
 beyond 'nodes with steps' check base.yaml --set cluster.nodes=1001 --set 'steps=[wait: 1s]'

@@ -25,6 +25,14 @@ done
 ends_with 0 run stories --program 'python3 my_lease.py' --seeds $program_seeds --json && is outcomes.passed 6
 ends_with 0 run stories/raft --program 'python3 whole_raft.py' --seeds $program_seeds --json && is outcomes.skipped 1
 
+# ---- The libraries pass every command on ----
+cp "$root/tests/program/commands.yaml" .
+ends_with 0 run commands.yaml --program 'python3 commands.py'
+if in_ci && installed node; then ends_with 0 run commands.yaml --program 'node commands.js'; fi
+refuses 'cannot hand its leadership over' run stories/raft/transfer --program 'python3 my_raft.py'
+printf 'duration: 3s\nalgorithm: raft\ncluster: {nodes: 3}\nfaults: [{at: 2s, stop: leader}]\n' >stop.yaml
+ends_with 0 run stop.yaml --program 'python3 whole_raft.py' && says 'stopped leading' # it takes commands, but not `stop`
+
 # ---- One story finds each bug with every seed ----
 finds() { # BUG STORY
     ends_with 1 run "stories/raft/$2" --program 'python3 whole_raft.py' --set "whole_raft.bug=$1" --seeds $program_seeds --json

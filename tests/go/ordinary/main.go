@@ -34,6 +34,7 @@ var tests = map[string]func(context.Context, *conclave.Node){
 	"until":   aRoleEndsByItself,
 	"echo":    aMessageArrivesUnchanged,
 	"machine": eachLifeHasItsOwnMachine,
+	"obey":    commandsArrive,
 	"panic":   func(context.Context, *conclave.Node) { panic("a bad mood") },
 }
 
@@ -228,9 +229,32 @@ func eachLifeHasItsOwnMachine(_ context.Context, node *conclave.Node) {
 	os.Exit(1)
 }
 
+// The program for tests/program/commands.yaml.
+func commandsArrive(_ context.Context, node *conclave.Node) {
+	term, log := node.Initial.Term, node.Initial.Log
+	check(!node.MayCampaign)
+	view := conclave.View{Term: term, LastIndex: uint64(len(log)), LastTerm: log[len(log)-1]}
+	lead := func() {
+		view = conclave.View{Role: conclave.Leader, Term: term + 1, LastIndex: view.LastIndex + 1, LastTerm: term + 1}
+	}
+	node.WatchView(func() conclave.View { return view })
+	node.OnMessage(func(conclave.Message) { lead() })
+	node.OnCommand(func(c conclave.Command) {
+		if c.Name == "campaign" {
+			lead()
+			return
+		}
+		view.Role, view.Leader = conclave.Follower, c.To
+		if c.Name == "transfer" {
+			node.Send(c.To, "Note", 0)
+		}
+	})
+}
+
 func main() {
 	conclave.Run(conclave.Program{
 		Name: "ordinary", Messages: []string{"Note"}, Needs: "store",
+		Commands: []string{"campaign", "transfer", "forget_leader"}, Initial: []string{"log"}, Reports: []string{"term", "log"},
 		Options: map[string]any{"test": slices.Sorted(maps.Keys(tests))},
 		Main: func(ctx context.Context, node *conclave.Node) error {
 			tests[node.Choice("test")](ctx, node)
