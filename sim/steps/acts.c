@@ -31,13 +31,15 @@ bool acts_can_precede_start(const struct scenario *s, const struct scenario_step
     if (step->kind != STEP_FAULT)
         return false;
     const struct fault_spec *spec = &s->faults[step->fault];
+    const uint32_t of_network = FAULT_CUTS | FAULT_HOLDS | FAULT_LOSES | FAULT_DELAYS;
+    if ((fault_kinds[spec->kind]->effects & of_network) == 0)
+        return false;
     const struct selector *selector;
     for (uint32_t i = 0; (selector = selector_at(&spec->arguments, i)) != NULL; i++)
         for (uint32_t k = 0; k < selector->count; k++)
             if (!is_known_before_start(selector->items[k].kind))
                 return false;
-    const uint32_t of_network = FAULT_CUTS | FAULT_HOLDS | FAULT_LOSES | FAULT_DELAYS;
-    return (fault_kinds[spec->kind]->effects & of_network) != 0;
+    return true;
 }
 
 static struct node_set select_now(const struct world *w, const struct selector *selector)
@@ -80,6 +82,7 @@ static void prepare_name(struct world *w, const struct scenario_step *step)
 static void give_name(struct cursor_of_steps *cursor, uint32_t name, node_id id)
 {
     struct step_node *node = &cursor->nodes[id];
+    sim_assert(name < STEP_NAMES_MAX);
     node->names |= UINT64_C(1) << name;
     if (node->view.term > cursor->terms_before[name])
         cursor->terms_before[name] = node->view.term;
