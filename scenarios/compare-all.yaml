@@ -56,6 +56,7 @@ variants:
   - {name: bully, set: {algorithm: bully, workload.guard: none}}
   - {name: invitation, set: {algorithm: invitation, workload.guard: none}}
   - {name: ring, set: {algorithm: ring, workload.guard: none}}
+  - {name: hirschberg_sinclair, set: {algorithm: hirschberg_sinclair, workload.guard: none}}
   - name: vrrp
     set: {algorithm: vrrp, workload.guard: none, cluster.priorities: {n1: 140, n2: 130, n3: 120, n4: 110, n5: 100}}
   - {name: health_check, set: {algorithm: health_check, workload.guard: none}}

@@ -1,5 +1,6 @@
 #include "analysis/plot/caveats.h"
 
+#include <ctype.h>
 #include <string.h>
 
 static void add(struct caveats *caveats, const struct plot_run *run)
@@ -47,6 +48,19 @@ const char *caveats_bound(struct chart *chart, bool at_least)
     return at_least ? "≥" : "";
 }
 
+/* A line of the notes must not end inside a number such as 1 500. */
+static void put_unbroken(FILE *out, const char *begin, const char *end)
+{
+    for (const char *c = begin; c < end; c++) {
+        const bool in_number = *c == ' ' && c > begin && isdigit((unsigned char) c[-1])
+                               && isdigit((unsigned char) c[1]);
+        if (in_number)
+            fputs("\u00a0", out);
+        else
+            fputc(*c, out);
+    }
+}
+
 const char *caveats_reasons(struct chart *chart, const struct untested *untested)
 {
     const char *lines = untested_words(&chart->arena, untested, UNTESTED_ALL & ~UNTESTED_OPEN);
@@ -55,7 +69,8 @@ const char *caveats_reasons(struct chart *chart, const struct untested *untested
     for (const char *before = ""; *lines != '\0'; before = ". ") {
         const char *end = lines + strcspn(lines, "\n"), *advice = strstr(lines, ". ");
         const char *stop = advice != NULL && advice < end ? advice : end - 1;
-        fprintf(out, "%s%.*s", before, (int) (stop - lines), lines);
+        fputs(before, out);
+        put_unbroken(out, lines, stop);
         lines = end + (*end == '\n');
     }
     return builder_close(&b);
