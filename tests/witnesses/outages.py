@@ -36,8 +36,7 @@ def time_down(run: Json, begin: float, end: float) -> float:
 
 
 def same_failure(program: Program, algorithm: Algorithm, random: Random) -> list[str]:
-    """Only the time of the failure counts: afterwards, held messages arrive and lost ones do not. Clients are
-    compared only among faults, because a fault at 0 s lets the very first messages pass, and `links` does not."""
+    """Only the time of the failure counts: afterwards, held messages arrive and lost ones do not."""
     base, links, unit = cluster(random, algorithm, 30), draw_links(random), algorithm.failover
     if len(links) == 1:  # over TCP, only a block in one direction also stops the acknowledgements of the other one
         base["network"]["transport"] = "datagram"
@@ -57,11 +56,13 @@ def same_failure(program: Program, algorithm: Algorithm, random: Random) -> list
     runs = {name: program.run(scenario) for name, scenario in scenarios.items()}
     problems = []
     for name, run in runs.items():
+        if name.startswith("links") and run["leaderships"] != runs["block"]["leaderships"]:
+            continue  # a fault at 0 s lets the very first messages pass, and here they have chosen a leader
         down, blocked = time_down(run, begin, end), time_down(runs["block"], begin, end)
         served, expected = (r["metrics"]["client_availability"] for r in (run, runs["block"]))
         if abs(down - blocked) > unit:
             problems.append(f"{name}: down for {down:.3f} s, with block {blocked:.3f} s: {json.dumps(scenarios[name])}")
-        elif not heals and "faults" in scenarios[name] and abs(served - expected) > 0.15:
+        elif not heals and abs(served - expected) > 0.15:
             problems.append(f"{name}: clients got {served:.0%}, with block {expected:.0%}: {json.dumps(scenarios[name])}")
     return problems
 
