@@ -5,6 +5,7 @@
 
 #include <inttypes.h>
 
+#include "analysis/base/observed.h"
 #include "analysis/base/phrase.h"
 #include "analysis/explain/tell.h"
 #include "analysis/harm/harms.h"
@@ -318,7 +319,8 @@ static void tell_outcome(FILE *out, const struct run_record *record, const struc
     case BLAME_NO_FAULTS:
         return;
     case BLAME_CONFIRMED:
-        fprintf(out, "An experiment confirms the cause: without fault %" PRIu32 ", ", b->fault + 1);
+        fprintf(out, "%s: without fault %" PRIu32 ", ", experiment_verdict(record->scenario),
+                b->fault + 1);
         if (b->left > 0 && b->symptom.begin == 0 && b->symptom.kind == SYMPTOM_NO_LEADER)
             fprintf(out, "the start takes %s.", left.text);
         else if (b->left > 0)

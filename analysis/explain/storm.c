@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/base/observed.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/phrase_node.h"
 #include "analysis/explain/experiment.h"
@@ -372,8 +373,10 @@ static void tell_experiment(FILE *out, const struct run_record *record, const st
         return;
     const char *noun = storm->elections > 0 ? "election" : "attempt";
     bool confirmed = storm->remaining + (with_kin(storm, storm->main) + 1) / 2 <= storm_size(storm);
-    fprintf(out, " An experiment %s the cause: without %s, ",
-            confirmed ? "confirms" : "does not confirm", omitted(record, storm->main).text);
+    fprintf(out, " %s: without %s, ",
+            confirmed ? experiment_verdict(record->scenario)
+                      : "An experiment does not confirm the cause",
+            omitted(record, storm->main).text);
     if (storm->remaining == 0)
         fprintf(out, "no %s remains.", noun);
     else

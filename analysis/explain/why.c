@@ -18,6 +18,7 @@
 #include "analysis/explain/tell.h"
 #include "analysis/explain/twin.h"
 #include "analysis/explain/why_harm.h"
+#include "analysis/explain/why_logs.h"
 #include "analysis/explain/why_outage.h"
 #include "analysis/explain/why_step.h"
 #include "analysis/explain/why_storm.h"
@@ -523,8 +524,10 @@ static bool tell(const struct why_request *request, const struct subject *subjec
     bool good
         = run_once(subject->scenario, subject->seed, subject->events_max, NULL, &record, failure)
           && run_find_outlook(&record, failure);
-    if (good && !request->json)
+    if (good && !request->json) {
+        why_logs_print(text_out(), &record);
         print_untested(&record);
+    }
     good = good
            && (is_plain ? tell_all(request, subject, &record, failure)
                         : tell_run(request, subject, &record, failure));

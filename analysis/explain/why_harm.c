@@ -3,6 +3,7 @@
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
 #include "analysis/base/untested.h"
+#include "analysis/explain/why_logs.h"
 #include "analysis/harm/words.h"
 
 void why_harm_print(const struct run_record *record, enum harm_kind harm)
@@ -71,5 +72,6 @@ void why_harm_json(const struct run_record *record, struct json *j)
     const struct harms harms = harms_of(record, 0);
     const struct untested untested = untested_of(record);
     harms_write_json(j, &harms);
+    why_logs_json(j, record->scenario);
     untested_put(j, &untested);
 }

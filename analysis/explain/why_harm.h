@@ -13,7 +13,7 @@ void why_harm_print_worse(const struct run_record *record, enum harm_kind explai
 /* Prints the member `story` of a JSON object if `j` is not NULL, else text. */
 void why_harm_print_story(const struct run_record *record, const struct story *story,
                           struct json *j);
-/* Writes the member `harms`. */
+/* Writes the members `harms` and `assumptions`. */
 void why_harm_json(const struct run_record *record, struct json *j);
 
 #endif

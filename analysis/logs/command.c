@@ -132,7 +132,7 @@ static bool read_story(struct work *w)
         s, &w->log,
         &(struct story_request){r->name, r->system, r->configs, r->config_count, &w->wrong});
     tell_doubts(w, has_story);
-    if (!has_story)
+    if (!has_story || !narrate_list_mistakes(s))
         return false;
     char begin[STAMP_TEXT_MAX];
     if ((s->log->lacks & STAMP_NO_YEAR) != 0 && r->year == 0)

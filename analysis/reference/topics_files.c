@@ -6,6 +6,7 @@
 #include "analysis/base/text.h"
 #include "analysis/logs/read/patterns.h"
 #include "analysis/logs/read/record.h"
+#include "analysis/logs/story/story.h"
 #include "scenarios/language/systems/keys.h"
 
 /* ---- The lists ------------------------------------------------------------------------------- */
@@ -72,6 +73,18 @@ static void visit_reasons(file_key_visitor *visit, void *context)
         visit(context, log_refusals[i].key, log_refusals[i].sentence);
 }
 
+static void visit_history_rules(file_key_visitor *visit, void *context)
+{
+    for (const struct log_rule *rule = history_rules; rule->name != NULL; rule++)
+        visit(context, rule->name, rule->sentence);
+}
+
+static void visit_cause_rules(file_key_visitor *visit, void *context)
+{
+    for (const struct log_rule *rule = cause_rules; rule->name != NULL; rule++)
+        visit(context, rule->name, rule->sentence);
+}
+
 static void visit_fields(file_key_visitor *visit, void *context)
 {
     static const char *const meanings[MEANS_NOTHING] = {
@@ -101,6 +114,8 @@ static const struct list {
     {"log_patterns", "Other keys", visit_log_keys},
     {"log_patterns", "Values of `reason`", visit_reasons},
     {"log_patterns", "Values of `kind`: errors about …", visit_mistakes},
+    {"log_rules", "The state of a member; of two rules, the later one counts", visit_history_rules},
+    {"log_rules", "The cause of a change; the first rule that applies counts", visit_cause_rules},
     {"log_fields", "Fields", visit_fields},
 };
 
@@ -141,6 +156,11 @@ static void print_import(void)
 static void print_patterns(void)
 {
     print_lists("log_patterns");
+}
+
+static void print_rules(void)
+{
+    print_lists("log_rules");
 }
 
 static void print_fields(void)
@@ -190,6 +210,10 @@ const struct topic file_topics[] = {
      "\n"
      "  - {error: 'cluster ID mismatch', kind: identity, says: met a member of another cluster}\n",
      print_patterns},
+    {"log_rules",
+     "the rules by which `logs` finds the states of members, and the causes of changes",
+     "With `--json`, each state and each cause has the name of its rule under \"rule\".\n",
+     print_rules},
     {"log_fields", "the fields that `logs` understands in a CSV or JSON export",
      "Case and punctuation in names do not matter: kubernetes.pod.name is kubernetespodname. Of "
      "two fields with the same meaning, the one that is listed first counts. Without a field for "

@@ -38,6 +38,7 @@ logs:
   - leads: '(?:raft: |"@message":")election won(?:.*\bterm\W{1,2}{term})?'
   - serves: 'entering leader state'
   - serves: '(?:raft: |"@message":")pipelining replication'
+  - returns: 'pipelining replication to peer (?:\{Voter \S+ )?{peer}'
   - lost_quorum: 'failed to contact quorum of nodes, stepping down'
   - {outbid: 'has newer term, stopping replication', then: 'entering follower state'}
   - outbid: 'new leader elected, stepping down'

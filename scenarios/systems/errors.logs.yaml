@@ -84,4 +84,4 @@ logs:
   - {error: '(?:dial tcp (?:\S+>)?{peer}: connect: )?No route to host', kind: unreachable, says: could not connect to @}
   - {error: '(?:dial tcp (?:\S+>)?{peer}: connect: )?Network is unreachable', kind: unreachable, says: could not connect to @}
   - {error: 'dial tcp (?:\S+>)?{peer}: i/o timeout', kind: unreachable, says: could not connect to @}
-  - {error: 'connect(?:ion)? timed out', kind: unreachable, says: could not connect to @}
+  - {error: '(?:dial tcp (?:\S+>)?{peer}: \w+: )?connect(?:ion)? timed out', kind: unreachable, says: could not connect to @}

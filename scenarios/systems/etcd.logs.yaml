@@ -38,6 +38,13 @@ logs:
   - closed: 'failed to read {peer} on stream .*unexpected EOF'
   - closed: 'lost TCP streaming connection with remote peer.*"remote-peer-id":"{peer}","error":"unexpected EOF'
   - no_answer: 'failed to (?:dial|read) {peer} on stream .*i/o timeout'
+  - refused: 'prober detected unhealthy status.*"remote-peer-id":"{peer}".*connection refused'
+  - refused: 'health check for peer {peer} could not connect.*connection refused'
+  - no_answer: 'prober detected unhealthy status.*"remote-peer-id":"{peer}".*(?:i/o timeout|no route to host)'
+  - no_answer: 'failed to reach the peer URL.*"remote-member-id":"{peer}".*(?:i/o timeout|no route to host)'
+  - no_answer: 'health check for peer {peer} could not connect.*(?:i/o timeout|no route to host)'
+  - returns: '"peer became active","peer-id":"{peer}"'
+  - returns: 'rafthttp: peer {peer} became active'
   - slow_disk: 'slow fdatasync\W+took\W+{length}'
   - slow_disk: 'wal: sync duration of {length}'
   - late: 'failed to send out heartbeat on time.*(?:exceeded-duration\W+|timeout for ){length}'
@@ -53,6 +60,7 @@ logs:
      hint: "A member that has lost its data must be removed, and added again with initial-cluster-state existing."}
   - {error: 'member count is unequal', kind: membership, says: had another list of members than the cluster}
   - {error: 'unmatched member while checking PeerURLs', kind: membership, says: had another list of members than the cluster}
+  - {error: 'PeerURLs: no match found for existing member', kind: membership, says: had another list of members than the cluster}
   - {error: 'in the initial cluster configuration', kind: membership, says: had a name that initial-cluster does not list}
   - {error: 'but missing from --initial-(?:advertise|cluster)', kind: address, says: advertised another address than initial-cluster has}
   - {error: 'advertise-peer-urls (?:must include|has )', kind: address, says: advertised another address than initial-cluster has}

@@ -28,16 +28,19 @@ logs:
   - runs: 'received an invalid passwd'
   - runs: 'associated with VRID'
   - runs: 'advertisement interval mismatch'
+  - runs: 'wrong VRRP version'
+  - runs: 'received a \d+ auth(?: from \S+)?, expecting'
   - sign: 'Keepalived|VRRP_Instance'
   - {error: 'received an invalid passwd', kind: auth, says: dropped advertisements with another auth_pass,
      hint: "Give all routers the same auth_pass. Only its first 8 characters count."}
   - {error: 'Invalid auth type', kind: auth, says: dropped advertisements with another auth_type}
-  - {error: 'received a \d+ auth, expecting', kind: auth, says: dropped advertisements with another auth_type}
+  - {error: 'received a \d+ auth(?: from \S+)?, expecting', kind: auth, says: dropped advertisements with another auth_type}
   - {error: 'IPSEC-AH ?: invalid IPSEC HMAC', kind: auth, says: dropped advertisements with another auth_pass}
   - {error: 'associated with VRID \S* ?not present in', kind: identity, says: got advertisements with other addresses for the same virtual_router_id,
      hint: "Check that all routers have the same addresses, and that no other cluster in this network has this virtual_router_id."}
   - {error: 'invalid ip number count', kind: identity, says: got advertisements with other addresses for the same virtual_router_id}
   - {error: 'unexpected ip number count', kind: identity, says: got advertisements with other addresses for the same virtual_router_id}
   - {error: 'not a unicast peer', kind: membership, says: dropped advertisements of a router that unicast_peer lacks}
+  - {error: 'wrong VRRP version', kind: membership, says: dropped advertisements of another version of VRRP, hint: "Give all routers the same vrrp_version."}
   - {error: 'advertisement interval mismatch', kind: membership, says: dropped advertisements with another advert_int, in_rollouts: true,
      hint: "Give all routers the same advert_int."}

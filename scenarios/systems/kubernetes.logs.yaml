@@ -5,7 +5,7 @@ logs:
   - timeout_max: leader-elect-lease-duration + 5 * leader-elect-retry-period
   - {interval: leader-elect-retry-period, quiet_timeout: true}
   - bring: "the log of each replica, also from before its restart: `kubectl logs --previous`"
-  - {patience: 60s, quiet_stop: true, any_program: true}
+  - {patience: 60s, quiet_stop: true, any_program: true, store: the API server}
   - {setting: 'FLAG: --leader-elect-lease-duration="{value}"', name: leader-elect-lease-duration}
   - {setting: 'FLAG: --leader-elect-renew-deadline="{value}"', name: leader-elect-renew-deadline}
   - {setting: 'FLAG: --leader-elect-retry-period="{value}"', name: leader-elect-retry-period}

@@ -42,6 +42,7 @@ logs:
   - {blocked: 'Not starting an election, since we are not electable.*cannot see a majority', reason: no_majority}
   - {aborts: 'Not (?:becoming|running for) primary, we received insufficient votes', reason: votes}
   - {refused: 'Heartbeat failed after max retries.*"target":"{peer}".*Connection refused'}
+  - no_answer: 'Heartbeat failed after max retries.*"target":"{peer}".*(?:timed out|time limit)'
   - sign: '"c":"[A-Z_]+", *"id":\d+|\b(?:REPL|REPL_HB|ELECTION|NETWORK) +\[\w|InvalidReplicaSetConfig'
   - about_members: '"c":"(?:REPL|REPL_HB|ELECTION)".*"(?:target|hostAndPort)":"{peer}"|"c":"(?:REPL|REPL_HB|ELECTION)"|__system|ReplNetwork|\b(?:REPL|REPL_HB) +\['
   - about_clients: '"isClusterMember":false|"c":"(?:QUERY|COMMAND|WRITE)"|Authentication failed(?!.*__system).*(?:principalName|from client)'

@@ -3,6 +3,7 @@ logs:
   - {timeout: ttl, lease_timeout: loop_wait + retry_timeout}
   - {timeout_min: ttl - 1s, timeout_max: ttl + loop_wait, interval: loop_wait, quiet_timeout: true, writes_alone: true}
   - {bring: "Patroni's own log of each member, at the level INFO: `journalctl -u patroni`", patience: 60s, quiet_stop: true}
+  - quiet_start: true
   - ignore: '\bSTATEMENT:  '
   - starts: 'trying to bootstrap a new cluster'
   - leads: 'promoted self to (?:a standby )?leader by acquiring session lock'
@@ -10,6 +11,7 @@ logs:
   - leads: 'initialized a new cluster'
   - serves: 'no action\. +I am (?:\({my_name}\),? )?the (?:standby )?leader with the lock'
   - leads: 'leader because I had the session lock'
+  - serves: 'continue to run as a leader because failsafe mode is enabled'
   - follows: 'I am \({my_name}\),? a secondary,? and following a (?:standby )?leader \({peer_name}\)'
   - follows: 'I am a secondary \({my_name}\) and following a (?:standby )?leader \({peer_name}\)'
   - follows: 'Lock owner: (?!None;){peer_name}; I am {my_name}'
@@ -18,7 +20,7 @@ logs:
   - hands_over: '(?:switchover|failover): demoting myself'
   - hands_over: 'Demoting self \(graceful\)'
   - transfer: 'Cleaning up failover key after acquiring leader lock'
-  - lost_lease: 'demot(?:ed|ing) self because (?:DCS is not accessible|failed to update leader lock)'
+  - lost_lease: 'demot(?:ed|ing) self because (?:DCS is not accessible|failed to update leader lock|I do not have the lock)'
   - lost_lease: 'Demoting self \(offline\)'
   - {lost_lease: '(?<!because )failed to update leader lock', then: 'demot'}
   - resigns: 'Demoting self \(immediate'
@@ -28,6 +30,7 @@ logs:
   - stops: 'received fast shutdown request'
   - crashed: 'doing crash recovery in a single user mode'
   - store_error: 'Error communicating with DCS'
+  - store_error: 'after connection broken by .*port=(?:2379|4001|8500)\b'
   - store_error: '(?<!because )failed to update leader lock'
   - refused: 'Request failed to {peer_name}: .*Connection refused'
   - no_answer: 'Request failed to {peer_name}: .*timed out'
@@ -37,6 +40,7 @@ logs:
   - {blocked: 'My timeline \d+ is behind last known cluster timeline', reason: lag, hint: "With check_timeline, a replica on an old timeline cannot lead."}
   - {blocked: 'following a different leader because i am not allowed to promote', reason: ineligible, hint: "It has the tag nofailover."}
   - {blocked: 'Watchdog device is not usable', reason: ineligible, hint: "Its watchdog is required, but not usable."}
+  - {blocked: 'updated leader lock during demot', reason: demotion, hint: "Meanwhile, no other member can take over. If that lasts, find out what blocks the shutdown of PostgreSQL."}
   - vacant: 'not promoting because failed to update leader lock'
   - vacant: 'not healthy enough for leader race'
   - {blocked: 'not healthy enough for leader race', reason: ineligible}

@@ -17,6 +17,8 @@ logs:
   - hands_over: 'Failover target \S+ is synced, failing over'
   - steps_down: '(?:REPLICAOF|SLAVE OF) \S+ enabled \(user request'
   - closed: '\d:S .* Connection with (?:master|primary) lost'
+  # A replica's lines about failed connections name no master. They concern the {value} of this line.
+  - dials: '\d:S .*onnecting to (?:MASTER|PRIMARY) (?<value>[\w.:-]+)'
   - refused: '\d:S .* Error condition on socket for SYNC: Connection refused'
   - {setting: '\+monitor master {group} .* quorum {value}', name: quorum, by: sentinel}
   - {setting: '\+set master {group} .* down-after-milliseconds {value}', name: down-after-milliseconds, by: sentinel}
@@ -35,7 +37,7 @@ logs:
   - {announces: '\+promoted-slave slave \S+ (?<peer>\S+ \d+) @ {group}', by: sentinel}
   - {announces: '\+switch-master {group} \S+ \d+ (?<peer>\S+ \d+)', by: sentinel}
   - {aborts: '-failover-abort-not-elected master {group} (?<peer>\S+ \d+)', reason: votes, by: sentinel,
-     hint: "Every known sentinel counts for the majority; SENTINEL RESET forgets those that are gone."}
+     hint: "Every known sentinel counts for the majority; SENTINEL RESET forgets those that are gone. If they run, check the firewalls for their port."}
   - {aborts: '-failover-abort-no-good-slave master {group} (?<peer>\S+ \d+)', reason: no_replica, by: sentinel,
      hint: "A replica must be in reach, have a replica-priority above 0, and have had a recent link to the master."}
   - {aborts: '-failover-abort-slave-timeout master {group} (?<peer>\S+ \d+)', reason: promotion, by: sentinel,

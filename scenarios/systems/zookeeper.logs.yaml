@@ -24,6 +24,7 @@ logs:
   - {lost_quorum: 'Shutdown called', then: 'Not sufficient followers synced'}
   - {times_out: 'Exception when following the leader', then: 'SocketTimeoutException'}
   - {closed: 'Exception when following the leader', then: 'EOFException|Connection reset'}
+  - {dropped: 'Connection broken for id {peer}, my id', then: 'EOFException|Connection reset'}
   - {refused: 'Cannot open channel to {peer} at election address', then: 'Connection refused'}
   - {no_answer: 'Cannot open channel to {peer} at election address', then: 'timed out'}
   - slow_disk: 'fsync-ing the write ahead log in \S+ took {length}'
@@ -35,6 +36,8 @@ logs:
   - {error: 'We got a connection request from a server with our own ID', kind: identity, says: met a server with the same myid}
   - {error: 'My id \d+ not in the peer list', kind: membership, says: had a myid that the list of servers lacks}
   - {error: 'Invalid server id: ', kind: membership, says: met a server that the list of servers lacks}
+  - {error: 'Failed connect to \S*/(?<value>[\w.-]+:\d+)', kind: unreachable, says: could not connect to @,
+     hint: "Check that all servers have the same `server.N` lines, and the firewalls for the first port of each."}
   - {error: 'myid file is missing', kind: identity, says: found no file myid}
   - {error: 'Unable to load database on disk', kind: disk, says: could not load the data on the disk}
   - {error: '(?:Couldn.t bind to|listening to address) (?<value>[\w.-]+)/<unresolved>', kind: name, says: could not resolve the name @,

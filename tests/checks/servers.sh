@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # servers etcd|others|tutorials: build real Go servers, and check them under the simulator
-# etcd: compare it with our model, repeat 200 seeds, and measure the speed. others: repeat 200 seeds of the other examples, and
+# etcd: compare it with our model, repeat 200 seeds, measure the speed, and let `logs` read 50 drawn incidents.
+# others: repeat 200 seeds of the other examples, and
 # find the bugs of results/bugs.md again. tutorials: follow the manual's pages about Go from an empty folder.
 source tests/checks/library
 source tests/go/library
@@ -21,6 +22,9 @@ case ${1:-} in
         results/real/make-etcd "$programs"
         bash tests/go/repeat_servers.sh "$conclave" "$programs/etcd.yaml"
         bash tests/bench/go.sh "$conclave" "$programs/etcd.yaml"
+        # Each commit draws other incidents. Those with a false story stay in build-go.
+        first=$((16#$(git rev-parse --short=6 HEAD | head -c 6)))
+        (cd "$programs" && python3 -B ../tests/damage/drawn.py "$conclave" draw etcd.yaml $first..$((first + 49)))
         ;;
     others)
         for name in nats locks raft dragonboat operator; do

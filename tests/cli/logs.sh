@@ -6,7 +6,7 @@ cd "$work"
 
 tell() { ends_with 0 logs "$@"; }
 facts() { tell --json "$@"; }
-leaders() { facts "$@"; grep -E '"(member|term|at|cause)"' out; }
+leaders() { facts "$@"; sed '/"member_states"/,$d' out | grep -E '"(member|term|at|cause)"'; }
 same() { leaders "${@:2}" | diff wanted - || fail "another story: $1"; }
 # at_least COUNT: so many changes, and the answer says that there may be more.
 at_least() { is changes "$1" && says "At least $1 change"; }
@@ -182,7 +182,7 @@ at_least 1
 # One sentinel does not speak for the others.
 write "$sentinel" '01 +sdown master m a 1' >s.log
 tell s.log
-says 's did not hear from a:1.'
+says 's.log did not hear from a:1.'
 
 # A router that gives way before it takes the address was no master.
 write 'May  6 07:08:SS r1 Keepalived_vrrp[7]: VRRP_Instance(v) TEXT' '01 Transition to MASTER STATE' \

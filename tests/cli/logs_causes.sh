@@ -190,12 +190,12 @@ refuses 'mine.logs.yaml:3:39: unknown kind of mistake' logs mine.log --system ./
 sed -i s/auht/auth/ mine.logs.yaml
 blames auth mine.log --system ./mine.yaml
 is 'leaders[0].member' mine
-says 'mine was not let in'
+says 'the member in mine.log was not let in'
 
 # The rest tunes the scenarios of more logs.
 in_ci || exit 0
 
-advises_nothing no_cure 'No timeout helps against a mistake in the set-up: untimed met a member of another cluster' untimed.log
+advises_nothing no_cure 'No timeout helps against a mistake in the set-up: the member in untimed.log met a member of another cluster' untimed.log
 advises_nothing cannot_tell 'This scenario does not reproduce your logs: no run has their reason' "$excerpts/consul-all-left.log"
 advises_nothing cannot_tell 'This scenario does not reproduce your logs: they end without a leader' \
     "$logs/broken/zookeeper-election-port-blocked.log.gz"
@@ -203,7 +203,7 @@ advises_nothing cannot_tell 'This scenario does not reproduce your logs: they en
 ends_with 0 logs "$excerpts/k3s-slow-fdatasync.log" --time-zone +01:00 -o k3s.yaml
 says 'a store outage'
 ends_with 0 tune k3s.yaml
-says 'leader-elect-renew-deadline' 'covers only the stall'
+says 'leader-elect-renew-deadline' 'this scenario assumes an outage of the store'
 
 # If only the counts differ, or a stall is logged, it advises with a caveat.
 stalls='system: etcd, cluster: {nodes: 3}, duration: 2m, faults: [{every: 30s, for: 2500ms, pause: leader}]'

@@ -49,6 +49,8 @@ printed survive "$root/tests/transcripts/scenarios/operator-slow-api.yaml"
 printf '%s\n' 'initial-cluster: a=http://a:2380,b=http://b:2380' 'listen-peer-urls: http://127.0.0.1:2380' >loopback.yml
 printed review loopback.yml
 printed review "$root/tests/cli/recovery/cluster.yaml"
+printed logs "$root/tests/logs/members/etcd-port-blocked.log.gz" -o blocked.yaml
+printed why blocked.yaml
 printed logs "$root/tests/logs/patroni-store.log.gz" -o night.yaml
 printed logs "$root/tests/logs/broken/etcd-disk-full.log.gz" -o broken.yaml
 # Some keys of the advice appear only for special clusters.

@@ -33,7 +33,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size)
     log->patterns = &patterns;
     log->failure = &failure;
     if (events_read(log, (const char *const[]){path}, 1, false)
-        && story_make(&story, log, &(struct story_request){0})) {
+        && story_make(&story, log, &(struct story_request){0}) && narrate_list_mistakes(&story)) {
         narrate_story(nowhere, &story, true, 80);
         narrate_json(&(struct json){.out = nowhere}, &story);
         page_write(nowhere, &(struct page){&story, &(struct fit){0}, .markdown = size % 2 == 0});

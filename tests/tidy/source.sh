@@ -8,6 +8,7 @@ cd "${1:-$(dirname "$0")/../..}"
 # Files that may have more than 600 lines, and the reason.
 long_files=(
     "sim/base/fixed_tables.h:tables of numbers"
+    "analysis/reference/json_keys.c:one table"
 )
 line_limit=600
 function_limit=70

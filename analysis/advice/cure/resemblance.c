@@ -2,10 +2,8 @@
 
 #include "analysis/advice/cure/words.h"
 #include "analysis/base/mistake.h"
-#include "scenarios/language/read/assumed.h"
+#include "analysis/base/observed.h"
 #include "scenarios/language/text/wording.h"
-
-#define FACTOR 2.5 /* runs and logs may differ by so much */
 
 static const struct observed *logs_of(const struct cures *cures)
 {
@@ -25,9 +23,9 @@ static enum resemblance compare_kinds(const struct cures *cures)
         return RESEMBLES_NOT_FAILOVER;
     if (logs->ends_without_leader && !stays_down(cures))
         return RESEMBLES_NOT_ENDING;
-    if ((logs->changes > 0 && now[HARM_LEADER_CHANGES] == 0)
-        || (FACTOR * now[HARM_OUTAGE] + 1 < (double) logs->no_leader / 1e9 && !stays_down(cures))
-        || FACTOR * now[HARM_TWO_WRITERS] < (double) logs->two_leaders / 1e9)
+    const struct simulated_harms runs
+        = {now[HARM_LEADER_CHANGES], now[HARM_OUTAGE], now[HARM_TWO_WRITERS], stays_down(cures)};
+    if (observed_harms_are_missing(logs, &runs))
         return RESEMBLES_NOT_HARMS;
     return RESEMBLES_FULLY;
 }
@@ -43,7 +41,8 @@ enum resemblance resemblance_of(const struct cures *cures)
     if (kinds != RESEMBLES_FULLY)
         return logs->stalls > 0 && cures->problem != HARM_COUNT ? RESEMBLES_BY_STALLS : kinds;
     const double changes = cures->present->impact.of[HARM_LEADER_CHANGES], seen = logs->changes;
-    return logs->has_changes && (changes < seen / FACTOR || changes > FACTOR * seen + 1)
+    return logs->has_changes
+                   && (changes < seen / OBSERVED_FACTOR || changes > OBSERVED_FACTOR * seen + 1)
                ? RESEMBLES_BUT_COUNTS
                : RESEMBLES_FULLY;
 }

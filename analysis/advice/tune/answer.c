@@ -7,6 +7,7 @@
 #include "analysis/advice/cure/resemblance.h"
 #include "analysis/advice/tune/candidate.h"
 #include "analysis/base/builder.h"
+#include "analysis/base/observed.h"
 #include "scenarios/language/language.h"
 #include "scenarios/language/systems/translation.h"
 
@@ -495,9 +496,14 @@ static void write_notes(const struct tune *t, FILE *out)
 bool tune_answer_make(const struct tune *t, struct tune_answer *answer, struct failure *failure)
 {
     struct builder b;
-    write_decision(t, builder_open(&b, t->request.arena));
+    FILE *out = builder_open(&b, t->request.arena);
+    write_decision(t, out);
+    tune_write_other_faults(t, out);
     answer->decision = builder_close(&b);
-    tune_write_problem(t, builder_open(&b, t->request.arena));
+    out = builder_open(&b, t->request.arena);
+    if (!tune_is_other_incident(t) && observed_write_doubt(out, t->request.scenario))
+        fputc(' ', out);
+    tune_write_problem(t, out);
     answer->sentences
         = builder_format(t->request.arena, "%s%s", builder_close(&b), answer->decision);
     write_notes(t, builder_open(&b, t->request.arena));

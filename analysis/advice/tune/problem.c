@@ -107,7 +107,13 @@ void tune_write_no_cure(const struct tune *t, FILE *out)
 void tune_write_doubt(const struct tune *t, FILE *out)
 {
     const struct cures *cures = t->finding != NULL ? t->finding->cures : t->cures;
-    if (cures == NULL || cures->doubt == DOUBT_RARE)
+    if (t->is_unexplained)
+        fprintf(out,
+                "Cannot tell whether the settings are good, because this scenario has no fault for "
+                "the warning signs in your logs. %s When they are explained, delete "
+                "`observed.unexplained`, and ask again.",
+                scenario_provenance(t->request.scenario)->observed.unexplained);
+    else if (cures == NULL || cures->doubt == DOUBT_RARE)
         fputs("So few runs cannot show a cure; `conclave hunt` and `conclave shrink` make a "
               "scenario that shows the harm more often.",
               out);

@@ -523,6 +523,10 @@ bool tune_search(struct tune *t, struct failure *failure)
     if (resemblance_of(&r->findings->written) == RESEMBLES_NOT_MISTAKE)
         t->ruling = CURE_NO_CURE;
     withhold_keep(t);
+    t->is_unexplained
+        = t->ruling == CURE_KEEP && scenario_provenance(s)->observed.unexplained != NULL;
+    if (t->is_unexplained)
+        t->ruling = CURE_CANNOT_TELL;
     report_back(t);
     if (!findings_cure(r->findings, failure))
         return false;

@@ -77,6 +77,7 @@ struct tune {
     struct finding *finding; /* that the answer is about; NULL: there is no problem */
     struct cures examples;   /* what would help with the faults that `import` has invented */
     bool is_cut;             /* the budget has ended, so there are no rows */
+    bool is_unexplained;     /* the runs say Keep, but the logs have warning signs */
     unsigned phases;         /* see ride_out.h; the same for all candidates */
     bool is_fast;            /* the network is one for which advice for production is meant */
 

@@ -2,7 +2,7 @@
 #ifndef CONCLAVE_LOGS_PRESENCE_H
 #define CONCLAVE_LOGS_PRESENCE_H
 
-#include "analysis/logs/read/log.h"
+#include "analysis/logs/members/history.h"
 
 /* What the logs show of one member up to some time. */
 struct presence {
@@ -17,9 +17,7 @@ static inline bool presence_joins_after(const struct presence *p, sim_ns at)
     return p->joined != 0 && p->joined > at;
 }
 /* For each member, from 1. NULL: memory is out. */
-const struct presence *presences_until(const struct log_events *log, sim_ns until);
-
-/* Whether a line of this kind shows that its writer leads or follows. */
-bool event_joins(enum line_kind kind);
+const struct presence *presences_until(const struct log_events *log, const struct histories *all,
+                                       sim_ns until);
 
 #endif

@@ -86,6 +86,11 @@ void remarks_find_members(struct log_events *log, const name_id *members)
         if (e->kind == LINE_MEMBER || e->kind == LINE_ID)
             add_address(&a, log->names[e->parts[PART_VALUE]],
                         e->kind == LINE_ID ? e->who : e->peer);
+    for (struct log_event *e = log->list; e < log->list + log->count; e++) {
+        const bool names_voter = e->kind == LINE_VOTER_DOWN || e->kind == LINE_VOTER_UP;
+        if ((names_voter || e->kind == LINE_DIALS) && e->parts[PART_VALUE] != 0)
+            e->peer = member_at(&a, log->names[e->parts[PART_VALUE]]);
+    }
     for (struct log_remark *m = log->remarks.list; m < log->remarks.list + log->remarks.count;
          m++) {
         if (m->peer[0] == '\0')

@@ -93,6 +93,8 @@ void events_begin_file(struct log_events *e, const char *path)
 void events_begin_section(struct log_events *e, const char *path)
 {
     e->file_label = label_of_path(e, path);
+    if (e->path_of_label[e->file_label] == 0)
+        e->path_of_label[e->file_label] = events_name(e, (struct span){path, strlen(path)});
     e->reads_every_time = true;
 }
 
@@ -299,6 +301,7 @@ static void add_remark(struct log_events *e, const struct log_line *line, struct
     m->line = e->line;
     m->label = label_of(e, &line->wrapped);
     m->is_event = e->line_is_event;
+    m->is_known = e->line_matched;
     m->stretch = m->at != TIME_NONE ? e->stretch_of_label[m->label] : 0;
     /* Remarks do not change a stretch, but one of them can begin it. */
     const struct log_stretch *s = &e->stretches[m->stretch];
@@ -354,6 +357,7 @@ static bool apply(struct log_events *e, const struct log_line *line, struct log_
             event->stretch = find_stretch(e, label_of(e, &line->wrapped), event);
         }
         event->kind = (uint8_t) pattern->kind;
+        event->by_observer = pattern->by_observer;
         event->number = number_of(parts);
         char address[NAME_LENGTH_MAX + 1];
         add_port(parts, address);

@@ -22,6 +22,7 @@ struct log_event {
     name_id parts[PART_TERM];
     name_id who, peer; /* members_find() sets them to numbers of members */
     uint8_t kind, lacks;
+    bool by_observer; /* its writer cannot lead */
     uint16_t repeats; /* earlier equal lines that it replaced, up to UINT16_MAX */
 };
 
@@ -61,10 +62,15 @@ struct log_line {
     bool may_be_last;  /* in its file */
 };
 
+#define LOG_TITLE "the member in "
+
 struct log_member {
     const char *name;
+    const char *title;  /* in sentences: the name, or "the member in FILE" */
     sim_ns first, last; /* of the events in its own log; 0: there are none */
     bool is_candidate;  /* false for a sentinel */
+    bool is_observer;   /* it wrote lines as a sentinel */
+    bool may_be_alias;  /* it has no log, but one of the logs may be its own */
     bool is_listed;     /* a list of the members has it */
 };
 
@@ -116,6 +122,7 @@ struct log_events {
     uint8_t lacks;              /* what the stamps of the events lack */
     struct log_member *members; /* from 1 */
     uint32_t member_count, candidates, logs, listed;
+    bool has_aliases;     /* so the number of candidates can be too high */
     bool writers_unknown; /* some events have no writer */
     /* No line with a time is about an election. If no line has a time, `begin` and `end` are 0. If
      * none shows the system, its name is NULL. */
@@ -130,6 +137,7 @@ struct log_events {
 
     /* The state of reading. */
     name_id name_table[1u << 16], file_label;
+    name_id path_of_label[LOG_NAMES_MAX + 1]; /* 0: a wrapper gave the label */
     uint32_t stretch_of_label[LOG_NAMES_MAX + 1], line;
     struct log_fold {
         uint32_t event; /* from 1 */

@@ -24,7 +24,7 @@ struct forms {
     char own_start[6];
     struct record_json json, inner;
     struct record_table table;
-    struct record entry;
+    struct export_record entry;
 };
 
 struct forms *forms_create(struct log_events *e)
@@ -62,7 +62,7 @@ static void pass_plain(struct forms *f, const struct piece *piece)
 }
 
 /* A collector can wrap a line before the platform does. Returns the record with the message. */
-static struct record *unwrap(struct forms *f, struct record *r, struct wrapped *line)
+static struct export_record *unwrap(struct forms *f, struct export_record *r, struct wrapped *line)
 {
     const char *at = r->message;
     record_json_reset(&f->inner);
@@ -77,14 +77,15 @@ static struct record *unwrap(struct forms *f, struct record *r, struct wrapped *
     return is_own_line ? r : &f->inner.record;
 }
 
-static void pass_record(struct forms *f, struct record *r, struct wrapped found, uint32_t number)
+static void pass_record(struct forms *f, struct export_record *r, struct wrapped found,
+                        uint32_t number)
 {
     /* In JSON on one line, the records count as lines. */
     f->place = number > f->place ? number : f->place + 1;
     const struct record_key *time = r->fields[MEANS_TIME].key;
     const bool is_raw = time == record_key((struct span){"realtimetimestamp", 17})
                         || r->fields[MEANS_MESSAGE].key == record_key((struct span){"log", 3});
-    struct record *inner = unwrap(f, r, &found);
+    struct export_record *inner = unwrap(f, r, &found);
     if (time != NULL && found.stamp.month == 0)
         events_doubt(f->events, DOUBT_TIME, f->place);
     if (found.label.length == 0)

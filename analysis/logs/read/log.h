@@ -5,6 +5,11 @@
 
 #include "analysis/logs/read/events.h"
 
+/* A rule of a later step, as `conclave describe log_rules` lists it. */
+struct log_rule {
+    const char *name, *sentence;
+};
+
 /* Call it after events_read(). `group` is the value of --name, or NULL. False: log->failure says
  * why, or memory is out. */
 bool log_prepare(struct log_events *log, const char *group);
@@ -17,6 +22,22 @@ bool members_find(struct log_events *log);
  * member of each name, or 0. */
 void remarks_find_members(struct log_events *log, const name_id *members);
 bool log_refuse_empty(const struct log_events *log); /* says which log to bring */
+
+#define LINES_SEARCHED 5000 /* events; so that no search takes the square of their number */
+
+static inline bool event_is_start(const struct log_event *e)
+{
+    return e->kind == LINE_STARTS || e->kind == LINE_CRASHED;
+}
+/* Whether a leader needs the votes of most candidates, and not a store or observers. */
+static inline bool log_needs_majority(const struct log_events *log)
+{
+    return log->system->observer == NULL && !log->system->quiet_timeout;
+}
+static inline bool log_has_all_logs(const struct log_events *log)
+{
+    return log->logs > 1 && log->logs >= log->candidates;
+}
 
 /* Of two instants. The first one can be TIME_NONE, and then does not count. */
 static inline sim_ns earlier(sim_ns a, sim_ns b)

@@ -2,6 +2,7 @@
  * that a line or a stretch puts together form one set. */
 #include <string.h>
 
+#include "analysis/base/builder.h"
 #include "analysis/logs/read/log.h"
 
 #define MIXED UINT16_MAX
@@ -193,7 +194,7 @@ static void attribute_events(struct finder *f)
     uint32_t unknown = 0;
     for (struct log_event *e = f->log->list; e < f->log->list + f->log->count; e++) {
         const name_id who = f->writers[e->stretch].who;
-        const bool observes = f->log->patterns->list[e->pattern].by_observer;
+        const bool observes = e->by_observer;
         e->who = who != MIXED ? who
                  : observes   ? f->log->stretches[e->stretch].label
                               : writer_among_others(f, e);
@@ -256,7 +257,8 @@ static void number_members(struct finder *f)
     struct log_event *list = f->log->list, *end = list + f->log->count;
     for (struct log_event *e = list; e < end; e++) {
         e->who = member_of(f, e->who);
-        if (f->log->patterns->list[e->pattern].by_observer || e->at == TIME_NONE)
+        log->members[e->who].is_observer |= e->by_observer;
+        if (e->by_observer || e->at == TIME_NONE)
             continue;
         struct log_member *m = &log->members[e->who];
         m->is_candidate |= e->kind != LINE_ANNOUNCES && !event_has(e, TRAIT_TIMELESS);
@@ -269,7 +271,7 @@ static void number_members(struct finder *f)
         log->members[e->peer].is_listed |= e->kind == LINE_MEMBER;
     }
     bool named = false;
-    log->members[0] = (struct log_member){.name = "a member"};
+    log->members[0] = (struct log_member){.name = "a member", .title = "a member"};
     for (uint32_t i = 1; i <= log->member_count; i++) {
         log->candidates += log->members[i].is_candidate;
         log->logs += log->members[i].is_candidate && log->members[i].last != 0;
@@ -283,6 +285,24 @@ static void number_members(struct finder *f)
             log->members[i].is_candidate = false;
             log->candidates--;
         }
+}
+
+/* No line may link a log with the address under which the others know its writer. */
+static bool find_aliases(struct log_events *log)
+{
+    bool *is_peer = arena_array(log->arena, log->member_count + 1, sizeof *is_peer);
+    bool has_unlinked_log = false;
+    for (uint32_t i = 0; is_peer != NULL && i < log->count; i++)
+        is_peer[log->list[i].peer] = true;
+    for (uint32_t i = 1; is_peer != NULL && i <= log->member_count; i++)
+        has_unlinked_log |= log->members[i].last != 0 && !is_peer[i];
+    for (struct log_member *m = log->members + 1; m <= log->members + log->member_count; m++) {
+        const bool is_unlisted = log->listed > 2 && !m->is_listed;
+        m->may_be_alias
+            = m->is_candidate && m->last == 0 && log->logs > 1 && (has_unlinked_log || is_unlisted);
+        log->has_aliases |= m->may_be_alias;
+    }
+    return is_peer != NULL;
 }
 
 static name_id writer_of_stretch(struct finder *f, uint32_t stretch, name_id label)
@@ -329,6 +349,27 @@ static void shorten_names(struct log_events *log)
             log->members[i].name += shared;
 }
 
+/* Among several logs, a file such as n2.log is named after its member. Others, such as leader.log,
+ * would mislead as a name. */
+static void give_titles(struct finder *f)
+{
+    struct log_events *log = f->log;
+    for (uint32_t name = 1; name <= log->name_count; name++) {
+        struct log_member *m = &log->members[f->names[name].member];
+        if (m == log->members)
+            continue;
+        const bool is_numbered = strpbrk(m->name, "0123456789") != NULL || strlen(m->name) == 1;
+        const bool is_file = log->path_of_label[name] != 0 && f->names[name].rank != RANK_NAME;
+        const char *path = log->names[log->path_of_label[name]];
+        const char *rest = is_file ? strstr(path, m->name) : NULL;
+        for (const char *again = rest; again != NULL; again = strstr(again + 1, m->name))
+            rest = again;
+        m->title = m->name;
+        if (rest != NULL && !(is_numbered && log->member_count > 1 && log->stretch_count > 1))
+            m->title = builder_format(log->arena, LOG_TITLE "%s", rest);
+    }
+}
+
 bool members_find(struct log_events *log)
 {
     struct finder *f = arena_take(log->arena, sizeof *f);
@@ -345,9 +386,10 @@ bool members_find(struct log_events *log)
     if (log->members == NULL || log->failure->set || !join_announced(f))
         return false;
     number_members(f);
-    if (!number_remarks(f))
+    if (!find_aliases(log) || !number_remarks(f))
         return false;
     shorten_names(log);
+    give_titles(f);
     if (f->reused != 0)
         log_note(log, "Several members used the name or address %s, and may be confused.",
                  log->names[f->reused]);

@@ -12,6 +12,7 @@ enum {
     TRAIT_ENDS = 8,     /* the writer does not lead after this line */
     TRAIT_LED = 16,     /* only a leader writes this line */
     TRAIT_CONTEXT = 32, /* makes no event; only lines that matter are searched for it */
+    TRAIT_TROUBLE = 64, /* its writer misses a leader or a peer */
     TRAIT_RESIGNS = TRAIT_ELECTION | TRAIT_ENDS | TRAIT_LED
 };
 
@@ -35,9 +36,9 @@ enum {
     X(STOPS, "stops", TRAIT_ENDS, "began to shut down")                                            \
     X(CRASHED, "crashed", TRAIT_ENDS, "found that it had not shut down cleanly")                   \
     X(RUNS, "runs", TRAIT_REPEATS, "was running")                                                  \
-    X(TIMES_OUT, "times_out", TRAIT_ELECTION, "did not hear from @")                               \
-    X(STANDS, "stands", TRAIT_ELECTION | TRAIT_ENDS, "began an election")                          \
-    X(SEEKS, "seeks", TRAIT_ELECTION | TRAIT_REPEATS, "was asking for votes")                      \
+    X(TIMES_OUT, "times_out", TRAIT_ELECTION | TRAIT_TROUBLE, "did not hear from @")               \
+    X(STANDS, "stands", TRAIT_ELECTION | TRAIT_ENDS | TRAIT_TROUBLE, "began an election")          \
+    X(SEEKS, "seeks", TRAIT_ELECTION | TRAIT_REPEATS | TRAIT_TROUBLE, "was asking for votes")      \
     X(TERM, "term", 0, "learned of a new term")                                                    \
     X(LEADS, "leads", TRAIT_ELECTION, "became leader")                                             \
     X(BEGINS, "begins", 0, "started as leader")                                                    \
@@ -45,7 +46,7 @@ enum {
     X(ABORTS, "aborts", TRAIT_ELECTION, "tried a failover, which failed")                          \
     X(BLOCKED, "blocked", TRAIT_ELECTION | TRAIT_REPEATS, "reported a problem")                    \
     X(VACANT, "vacant", TRAIT_ELECTION | TRAIT_REPEATS, "found that there was no leader")          \
-    X(LACKS, "lacks", TRAIT_ELECTION | TRAIT_REPEATS, "knew no leader")                            \
+    X(LACKS, "lacks", TRAIT_ELECTION | TRAIT_REPEATS | TRAIT_TROUBLE, "knew no leader")            \
     X(VOTER_DOWN, "voter_down", 0, "lost contact with a voter")                                    \
     X(VOTER_UP, "voter_up", 0, "reached a voter again")                                            \
     X(RIVAL, "rival", TRAIT_REPEATS, "heard a second leader")                                      \
@@ -71,9 +72,12 @@ enum {
     X(UNHEALTHY, "unhealthy", TRAIT_ELECTION | TRAIT_ENDS, "found itself unhealthy")               \
     X(TRANSFER, "transfer", TRAIT_ELECTION, "got a request for a transfer")                        \
     X(TAKEOVER, "takeover", TRAIT_ELECTION, "saw itself as the better candidate")                  \
-    X(REFUSED, "refused", TRAIT_REPEATS, "got \"connection refused\" from @")                      \
-    X(CLOSED, "closed", TRAIT_ELECTION | TRAIT_REPEATS, "lost its connection to @")                \
-    X(NO_ANSWER, "no_answer", TRAIT_REPEATS, "got no answer from @")                               \
+    X(REFUSED, "refused", TRAIT_REPEATS | TRAIT_TROUBLE, "got \"connection refused\" from @")      \
+    X(CLOSED, "closed", TRAIT_ELECTION | TRAIT_REPEATS | TRAIT_TROUBLE,                            \
+      "lost its connection to @")                                                                  \
+    X(DROPPED, "dropped", TRAIT_REPEATS, "saw @ close a connection")                               \
+    X(DIALS, "dials", TRAIT_REPEATS, "tried to connect to its leader")                             \
+    X(NO_ANSWER, "no_answer", TRAIT_REPEATS | TRAIT_TROUBLE, "got no answer from @")               \
     X(STORE_ERROR, "store_error", TRAIT_ELECTION, "logged a failed request to the store")          \
     X(SLOW_DISK, "slow_disk", 0, "waited for its disk")                                            \
     X(LATE, "late", 0, "ran late")
@@ -104,6 +108,7 @@ extern const struct line_kind_info line_kinds[LINE_KIND_COUNT];
     X(INELIGIBLE, "ineligible", "a member was not fit or not allowed to lead")                     \
     X(NO_REPLICA, "no_replica", "no follower was eligible")                                        \
     X(LAG, "lag", "a follower had too much lag")                                                   \
+    X(DEMOTION, "demotion", "the old leader kept renewing its lease during its demotion")          \
     X(NAME, "name", "a name did not resolve")
 
 #define LOG_REFUSAL_ID(id, key, sentence) REFUSAL_##id,
@@ -165,10 +170,12 @@ struct log_system {
     bool writes_alone;   /* an old leader that runs can write, because it needs no majority */
     bool quiet_timeout;  /* the winner writes no line when it gives up on the old leader */
     bool quiet_stop;     /* a process can shut down without a line about it */
+    bool quiet_start;    /* a process can start without a line about it */
     bool quick_stop;     /* a leader that shuts down ends the timeouts of its followers at once */
     bool quiet_transfer; /* only a transfer makes a member stand without a timeout */
     bool names_lost;     /* a member that times out names its leader, if it had one */
     bool any_program;    /* the logs are those of users' programs, and have their errors, too */
+    const char *store;   /* what users call the store; or NULL */
     const char *after_start; /* why a member that has started may not take part; or NULL */
 };
 

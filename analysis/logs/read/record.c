@@ -119,7 +119,7 @@ bool record_next_label(struct span *labels, const struct record_key **key, struc
     return true;
 }
 
-void record_append(struct record *r, struct span text)
+void record_append(struct export_record *r, struct span text)
 {
     const size_t room = sizeof r->message - 1 - r->length;
     const size_t length = text.length < room ? text.length : room;
@@ -128,7 +128,7 @@ void record_append(struct record *r, struct span text)
     r->message[r->length] = '\0';
 }
 
-static void set_field(struct record *r, const struct record_key *key, struct span value,
+static void set_field(struct export_record *r, const struct record_key *key, struct span value,
                       unsigned depth, bool of_platform)
 {
     const bool empty = value.length == 0 || (value.length == 1 && *value.text == '-');
@@ -153,8 +153,8 @@ static void set_field(struct record *r, const struct record_key *key, struct spa
     }
 }
 
-void record_set(struct record *r, const struct record_key *key, struct span value, unsigned depth,
-                bool of_platform)
+void record_set(struct export_record *r, const struct record_key *key, struct span value,
+                unsigned depth, bool of_platform)
 {
     struct span labels = value;
     if (key->meaning != MEANS_LABELS)
@@ -165,14 +165,14 @@ void record_set(struct record *r, const struct record_key *key, struct span valu
                 set_field(r, key, value, depth, true);
 }
 
-void record_clear(struct record *r, unsigned depth)
+void record_clear(struct export_record *r, unsigned depth)
 {
     for (unsigned i = 0; i < MEANS_LABELS; i++)
         if (r->fields[i].depth >= depth)
             r->fields[i].key = NULL;
 }
 
-static const char *text_of(const struct record *r, enum meaning meaning, bool is_own_line)
+static const char *text_of(const struct export_record *r, enum meaning meaning, bool is_own_line)
 {
     const struct record_field *f = &r->fields[meaning];
     return f->key != NULL && (f->of_platform || !is_own_line) ? f->text : "";
@@ -189,7 +189,7 @@ static bool begins_with_half_of_day(const char *at)
     return (*at == 'M' || *at == 'm') && !isalpha((unsigned char) at[1]);
 }
 
-struct wrapped record_line(struct record *r, bool is_own_line)
+struct wrapped record_line(struct export_record *r, bool is_own_line)
 {
     struct wrapped line = {.message = {r->message, r->length}};
     const char *time = text_of(r, MEANS_TIME, false);

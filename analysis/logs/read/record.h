@@ -39,7 +39,7 @@ const struct record_key *record_key_spelled(const char *spelled, size_t length);
 const struct record_key *record_key(struct span name);
 
 /* Begin with zeros. */
-struct record {
+struct export_record {
     struct record_field {
         const struct record_key *key; /* NULL: absent */
         unsigned depth;               /* of the part of a document that the field belongs to */
@@ -52,15 +52,15 @@ struct record {
 };
 
 /* Keeps the value, unless the record has a better one. */
-void record_set(struct record *r, const struct record_key *key, struct span value, unsigned depth,
-                bool of_platform);
+void record_set(struct export_record *r, const struct record_key *key, struct span value,
+                unsigned depth, bool of_platform);
 /* Appends to the message. */
-void record_append(struct record *r, struct span text);
+void record_append(struct export_record *r, struct span text);
 /* Forgets the fields of this depth, and deeper ones. */
-void record_clear(struct record *r, unsigned depth);
+void record_clear(struct export_record *r, unsigned depth);
 /* The message, the member and the time. The result points into the record. If the record is the
  * program's own line, only those fields count that a platform has added. */
-struct wrapped record_line(struct record *r, bool is_own_line);
+struct wrapped record_line(struct export_record *r, bool is_own_line);
 
 /* Takes the next pair from {a="b", c="d"}, {"a":"b"} or a:b,c:d. False: there is none. */
 bool record_next_label(struct span *labels, const struct record_key **key, struct span *value);

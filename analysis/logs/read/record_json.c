@@ -244,7 +244,7 @@ bool record_json_end_line(struct record_json *j)
 
 bool record_json_is_own_line(const struct record_json *j)
 {
-    const struct record *r = &j->record;
+    const struct export_record *r = &j->record;
     const struct record_field *message = &r->fields[MEANS_MESSAGE];
     if (message->key == NULL)
         return r->fields[MEANS_LEVEL].key != NULL;

@@ -31,7 +31,7 @@ struct record_json {
     enum { IN_SPACE, IN_WORD, IN_STRING, IN_ESCAPE } state;
     bool wants_key;
     unsigned ended; /* the depth of an element whose fields are still there; or 0 */
-    struct record record;
+    struct export_record record;
     size_t length, token_begin;
     char text[4 * LOG_LINE_MAX]; /* the open elements, without white space */
     char value[LOG_LINE_MAX + 1];

@@ -12,7 +12,7 @@ struct record_table {
     unsigned column_count, column;
     enum { AT_CELL, IN_CELL, IN_QUOTES, AFTER_QUOTE } state;
     bool damaged; /* the row has a rival quote, or another number of cells than the heading */
-    struct record record;
+    struct export_record record;
     size_t length;
     char cell[LOG_LINE_MAX + 1];
 };

@@ -155,8 +155,12 @@ bool remarks_add(struct log_remarks *r, struct patterns *p, const struct remarke
     }
     if (is_full)
         return true;
-    if (is_warning)
+    if (is_warning) {
+        struct log_remark probe = m;
+        read_concern(&probe, p, line->text, false);
+        m.is_of_election = probe.concern == CONCERN_MEMBERS && !line->is_known;
         m.is_fatal = is_fatal(p, line->text);
+    }
     if (!ARRAY_APPEND(NULL, r->list, r->count, m))
         return false;
     r->warnings += is_warning;

@@ -27,8 +27,9 @@ struct log_remark {
     uint16_t label;
     uint16_t who, target; /* members_find() sets them to numbers of members; 0: unknown */
     enum concern concern;
-    bool is_open;  /* the writer lost contact with a voter, and has not logged its return */
-    bool is_fatal; /* the writer exits with this line */
+    bool is_open;        /* the writer lost contact with a voter, and has not logged its return */
+    bool is_of_election; /* an unknown warning from a module that deals with members */
+    bool is_fatal;       /* the writer exits with this line */
     char peer[REMARK_NAME_MAX], value[REMARK_NAME_MAX]; /* only harmless characters; can be "" */
 };
 
@@ -54,6 +55,7 @@ struct remarked_line {
     uint32_t file, line, stretch;
     uint16_t pattern, label;
     bool is_event;  /* it also matches a pattern about elections */
+    bool is_known;  /* it matches any pattern */
     bool continues; /* it has no time of its own, and so belongs to the heading */
 };
 

@@ -38,12 +38,6 @@ static bool is_connection(const struct story *s, const struct log_remark *m)
     return kind_of(s, m) == MISTAKE_NAME || kind_of(s, m) == MISTAKE_UNREACHABLE;
 }
 
-/* A failover takes less. */
-static sim_ns long_time(const struct story *s)
-{
-    return 2 * s->timing.timeout > NEAR ? 2 * s->timing.timeout : NEAR;
-}
-
 /* ---- What the lines say about one error ------------------------------------------------------ */
 
 /* Until when the member took part, as far as its own lines show. */
@@ -161,7 +155,7 @@ static enum grade grade_left_out(const struct inquiry *q, const struct log_remar
         || s->system->observer != NULL)
         return GRADE_NONE;
     const bool is_out = !p->is_in && p->latest != NULL && p->latest->kind != LINE_STOPS
-                        && p->left <= m->first && p->heard > m->first + long_time(s);
+                        && p->left <= m->first && p->heard > m->first + story_long_time(s);
     return is_out && !is_healed(q, m) ? grade_by_concern(q, m) : GRADE_NONE;
 }
 
@@ -198,17 +192,6 @@ static enum grade grade_excerpt(const struct inquiry *q, const struct log_remark
 }
 
 /* ---- Blaming --------------------------------------------------------------------------------- */
-
-void member_list_add(struct member_list *l, name_id member)
-{
-    unsigned at = 0;
-    while (at < l->count && l->list[at] < member)
-        at++;
-    if (member == 0 || l->count == NAMED_MEMBERS_MAX || (at < l->count && l->list[at] == member))
-        return;
-    memmove(l->list + at + 1, l->list + at, (l->count++ - at) * sizeof *l->list);
-    l->list[at] = member;
-}
 
 void error_group_add(struct error_group *g, const struct log_remark *m)
 {
@@ -271,7 +254,7 @@ static bool enough_run(const struct inquiry *q)
     uint32_t away = 0;
     for (name_id m = 1; m <= s->log->member_count; m++)
         away += s->members[m].is_candidate && is_away(q, m);
-    const bool needs_majority = s->system->observer == NULL && !s->system->quiet_timeout;
+    const bool needs_majority = log_needs_majority(s->log);
     return needs_majority ? 2 * away < (s->log->candidates > 3 ? s->log->candidates : 3)
                           : away < s->log->candidates;
 }
@@ -281,10 +264,10 @@ static bool begin_inquiry(struct inquiry *q, const struct story *s, const struct
 {
     *q = (struct inquiry){s, .from = s->log->end, .to = s->log->end, true, true, true};
     if (p != NULL)
-        *q = (struct inquiry){s,   NULL, p->from, p->to, p->open, p->to - p->from >= long_time(s),
-                              true};
+        *q = (struct inquiry){
+            s, NULL, p->from, p->to, p->open, p->to - p->from >= story_long_time(s), true};
     /* The members join a moment before the period ends. */
-    q->members = presences_until(s->log, q->is_open ? q->to : q->to - AWHILE);
+    q->members = presences_until(s->log, &s->histories, q->is_open ? q->to : q->to - AWHILE);
     if (q->members != NULL && p != NULL)
         q->enough_run = enough_run(q);
     return q->members != NULL;
@@ -309,7 +292,7 @@ static const struct period *longest_closed(const struct story *s, enum period_st
     for (const struct period *p = s->periods; p < s->periods + s->period_count; p++)
         if (p->state == state && (best == NULL || p->to - p->from > best->to - best->from))
             best = p;
-    const sim_ns least = state == PERIOD_NO_LEADER ? long_time(s) : 0;
+    const sim_ns least = state == PERIOD_NO_LEADER ? story_long_time(s) : 0;
     return best != NULL && best->to - best->from >= least ? best : NULL;
 }
 
@@ -374,5 +357,6 @@ bool diagnosis_find(struct story *s)
         return false;
     s->diagnosis.stays_leaderless = vacancy != NULL && (q.is_long || story_changes(s) == 0);
     hints_find(s, q.members, vacancy != NULL && q.is_long && q.enough_run ? vacancy : NULL);
-    return diagnosis_list_mistakes(s);
+    warning_signs_find(s);
+    return true;
 }

@@ -21,11 +21,6 @@ enum trouble {
 #define BLAMED_MAX 3u
 #define ASIDES_MAX 2u
 
-struct member_list {
-    name_id list[NAMED_MEMBERS_MAX];
-    unsigned count;
-};
-
 /* The remarks of one pattern, taken together. */
 struct error_group {
     const struct log_remark *first;
@@ -59,15 +54,24 @@ struct diagnosis {
     const struct log_event *obstacle;   /* a second reason why no failover happened; or NULL */
     const struct log_event *lone_doubt; /* an observer gave up on the leader, and nobody agreed */
     sim_ns lone_doubt_length;
+    const struct log_event *unheard; /* it suggests that leaders do not hear each other; or NULL */
+    const struct log_remark *stranger; /* a failed connection to no member's address; or NULL */
+
+    /* Warning signs that no change explains. With any of them, all is not well. */
+    const struct log_event *store_error, *last_store_error; /* or NULL */
+    struct member_list store_error_writers;
+    const struct member_span
+        *suspicion; /* a member is unreachable or outside to the end; or NULL */
+    const struct log_remark *own_warning; /* an unknown one about the election; or NULL */
 };
 
 /* Fills in s->diagnosis. False: memory is out. */
 bool diagnosis_find(struct story *s);
 
 /* The steps of diagnosis_find(). */
-bool diagnosis_list_mistakes(struct story *s); /* with the present names of the files */
 void hints_find(struct story *s, const struct presence *members, const struct period *unexplained);
-void member_list_add(struct member_list *l, name_id member);
+
+void warning_signs_find(struct story *s);
 void error_group_add(struct error_group *g, const struct log_remark *m);
 
 #endif

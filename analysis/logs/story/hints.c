@@ -1,4 +1,5 @@
 /* Finds what the logs show about trouble beside its cause: who was away, and where to look. */
+
 #include "analysis/logs/story/story.h"
 
 #define NEAR (10 * SECOND)
@@ -101,7 +102,7 @@ static void find_lone_doubt(struct story *s)
     unsigned searched = 0;
     for (const struct log_event *e = s->log->events_end;
          e > s->log->events && searched < DOUBTS_SEARCHED;) {
-        if ((--e)->kind != LINE_TIMES_OUT || !log_pattern(s->log, e)->by_observer)
+        if ((--e)->kind != LINE_TIMES_OUT || !e->by_observer)
             continue;
         searched++;
         const sim_ns length = doubt_length(s, e);
@@ -120,18 +121,66 @@ static void find_obstacle(struct story *s, const struct period *p)
             s->diagnosis.obstacle = e;
 }
 
+/* A leader keeps hearing a second one, which has not given way. Or a member that gave way took over
+ * again and again, and no line shows that the other one had ended. */
+static void find_unheard(struct story *s)
+{
+    const struct log_event **found = &s->diagnosis.unheard;
+    uint32_t returns = 0;
+    for (const struct period *p = s->periods; p < s->periods + s->period_count; p++)
+        if (p->state == PERIOD_TWO_LEADERS && p->evidence[0]->kind == LINE_RIVAL)
+            *found = p->evidence[0];
+    if (*found == NULL && s->log->logs == 1 && s->log->events < s->log->events_end
+        && s->log->events_end[-1].kind == LINE_RIVAL)
+        *found = s->log->events_end - 1;
+    for (uint32_t i = 0; *found == NULL && i < s->leadership_count; i++) {
+        const struct leadership *c = &s->leaderships[i];
+        const bool yields = c->end != NULL && c->end->kind == LINE_YIELDS;
+        if (yields && c->predecessor == 0 && s->log->logs == 1 && ++returns == 3)
+            *found = c->end;
+    }
+}
+
+static bool asks_for_votes(const struct story *s, const struct log_remark *m)
+{
+    for (const struct log_event *e = log_seek(s->log, m->first);
+         e < s->log->events_end && e->at - m->first < SECOND; e++)
+        if (e->kind == LINE_SEEKS && e->line == m->line && e->who == m->who)
+            return true;
+    return false;
+}
+
+/* A member asks an address for votes that belongs to none of the logs. */
+static void find_stranger(struct story *s)
+{
+    const struct log_remarks *all = &s->log->remarks;
+    for (const struct log_remark *m = all->list; m < all->list + all->count; m++) {
+        const struct pattern *error = log_error(s->log, m);
+        const bool is_failed_call
+            = error != NULL && is_connection(error) && m->concern == CONCERN_MEMBERS;
+        const struct log_member *target = &s->members[m->target];
+        const bool is_nobodys = m->peer[0] != '\0' && target->last == 0 && !target->may_be_alias;
+        if (is_failed_call && is_nobodys && asks_for_votes(s, m) && s->diagnosis.stranger == NULL)
+            s->diagnosis.stranger = m;
+    }
+}
+
 void hints_find(struct story *s, const struct presence *members, const struct period *unexplained)
 {
     struct diagnosis *d = &s->diagnosis;
     const struct period *last = s->period_count > 0 ? &s->periods[s->period_count - 1] : NULL;
     const struct log_event *refusal = last != NULL ? last->refusal : NULL;
-    if (refusal == NULL)
+    const bool lacks_voters = last != NULL && last->shortage != NULL;
+    if (refusal == NULL && !lacks_voters)
         find_lone_doubt(s);
     if (d->trouble != TROUBLE_NONE)
         return;
     if (refusal != NULL)
         find_obstacle(s, last);
-    if (s->leaderless || s->log->is_excerpt)
+    find_unheard(s);
+    if (s->leaderless && s->leadership_count == 0)
+        find_stranger(s);
+    if ((s->leaderless && !lacks_voters) || s->log->is_excerpt)
         find_away(s, last != NULL ? last->from : s->log->begin);
     for (name_id m = 1; m <= s->log->member_count && s->leaderless; m++)
         if (members[m].start != NULL && members[m].start == members[m].latest

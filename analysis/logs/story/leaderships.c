@@ -7,12 +7,9 @@
 #include "analysis/base/phrase.h"
 #include "analysis/logs/story/story.h"
 
-#define LOG_CAUSE_INFO(id, name, trigger, sentence) {name, trigger, sentence},
-const struct log_cause_info log_causes[LOG_CAUSE_COUNT] = {LOG_CAUSES(LOG_CAUSE_INFO)};
-
 #define NEWS_TAKE (3 * SECOND) /* until all members know of a new leader */
+#define RENEWS_WITHIN (15 * SECOND)
 #define TERMS_SEARCHED 1000u
-#define LINES_SEARCHED 5000
 #define SKEW_NOTED (5 * MILLISECOND)
 #define SKEW_HARMFUL (500 * MILLISECOND)
 
@@ -23,6 +20,7 @@ struct state {
     const struct log_event *begins; /* its first start as leader */
     const struct log_event *gone;   /* the first line after `begins` that ends a leadership */
     const struct log_event *ended;  /* the first line of its last step down */
+    sim_ns served;                  /* its last line as leader */
     bool apart;                     /* it leads a cluster of its own */
 };
 
@@ -109,14 +107,25 @@ static bool on_second_cluster(struct walk *w, const struct log_event *e)
                                  .evidence_count = 2};
     (void) ARRAY_APPEND(s->log->arena, s->rivals, s->rival_count, rival); /* the arena tells */
     log_note(s->log, "%s and %s both won term %" PRId64 " (%s:%u), so they lead separate clusters.",
-             s->members[now->member].name, s->members[e->who].name, e->number,
+             s->members[now->member].title, s->members[e->who].title, e->number,
              log_file_name(s->log, e), e->line);
     w->states[e->who].apart = true;
     return true;
 }
 
+/* Patroni takes its lock anew if the store has lost it, and stays leader all the time. */
+static bool only_renews(const struct walk *w, const struct log_event *e)
+{
+    const struct leadership *now = w->current;
+    const bool still_leads = now != NULL && now->member == e->who && now->end == NULL;
+    return still_leads && e->number == NO_TERM && w->story->system->quiet_start
+           && e->at - w->states[e->who].served <= RENEWS_WITHIN;
+}
+
 static void on_leads(struct walk *w, const struct log_event *e)
 {
+    if (only_renews(w, e))
+        return;
     const int64_t term = take_term(w, e);
     if (w->current == NULL && w->founders == 1 && w->founder->who != e->who)
         (void) add(w, w->founder->who, w->founder, NO_TERM);
@@ -138,6 +147,7 @@ static void on_serves(struct walk *w, const struct log_event *e)
 {
     struct leadership *now = w->current;
     const struct leadership *own = w->states[e->who].leadership;
+    w->states[e->who].served = e->at;
     if (of_term(w->story, e->who, e->number) != NULL)
         return;
     if (now == NULL || now->member != e->who || (now->term != NO_TERM && e->number != NO_TERM)
@@ -191,8 +201,7 @@ static void on_loss(struct walk *w, const struct log_event *e)
     const struct log_member *peer = &w->story->members[e->peer];
     const struct leadership *now = w->current, *own = w->states[e->who].leadership;
     if (of_peer && e->peer != 0) {
-        const bool watched
-            = w->story->log->patterns->list[e->pattern].by_observer && w->story->log->logs == 0;
+        const bool watched = e->by_observer && w->story->log->logs == 0;
         const bool unseen = now != NULL && w->states[e->peer].leadership == NULL && peer->last == 0
                             && (watched || (now->end != NULL && now->end->who == e->who));
         if (now == NULL || unseen) {
@@ -249,9 +258,9 @@ static void on_forgets(struct walk *w, const struct log_event *e)
         || s->leaderships->shown->kind != LINE_TIMES_OUT || w->states[e->who].followed == e->peer
         || outage_last_sign(s, s->leaderships, e->at) != TIME_NONE)
         return;
-    log_note(s->log,
-             "%s was told to stop watching %s (%s:%u). No line shows that this address led.",
-             s->members[e->who].name, s->members[e->peer].name, log_file_name(s->log, e), e->line);
+    log_note(
+        s->log, "%s was told to stop watching %s (%s:%u). No line shows that this address led.",
+        s->members[e->who].title, s->members[e->peer].title, log_file_name(s->log, e), e->line);
     w->current = w->states[e->peer].leadership = NULL;
     s->leadership_count = 0;
 }
@@ -411,7 +420,7 @@ bool leaderships_find(struct story *s)
     if (w.states == NULL || s->leaderships == NULL)
         return false;
     for (const struct log_event *e = s->log->facts; e < s->log->events_end; e++)
-        if (s->log->patterns->list[e->pattern].by_observer && e->at != TIME_NONE) {
+        if (e->by_observer && e->at != TIME_NONE) {
             w.watched_from = w.watched_from == 0 || e->at < w.watched_from ? e->at : w.watched_from;
             w.watched_until = e->at > w.watched_until ? e->at : w.watched_until;
         }

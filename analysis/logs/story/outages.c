@@ -5,7 +5,6 @@
 
 #define LINE_DELAY (250 * MILLISECOND) /* between an event and the line about it */
 #define STOP_DELAY (500 * MILLISECOND) /* a process stops serving before it says that it stops */
-#define LINES_SEARCHED 5000
 
 /* When the leader was lost. `earliest` is TIME_NONE if nothing limits it. */
 struct window {
@@ -49,7 +48,7 @@ bool timed_out_add(struct timed_out *d, const struct story *s, name_id leader,
                && i < sizeof d->timeouts / sizeof d->timeouts[0]) {
         d->timeouts[d->count++] = e;
     } else if (e->kind == LINE_LEAVES && i < d->count && about_leader) {
-        d->agreed |= log_pattern(s->log, e)->by_observer;
+        d->agreed |= e->by_observer;
     }
     return d->agreed || (d->count > 0 && d->count + d->stopped >= voters - voters / 2);
 }
@@ -99,8 +98,8 @@ const struct log_event *outage_closing(const struct story *s, const struct leade
 static sim_ns last_listing(const struct story *s, const struct leadership *c, sim_ns until)
 {
     for (const struct log_event *e = s->log->events; c == s->leaderships && e > s->log->facts; e--)
-        if (e[-1].kind == LINE_MEMBER && log_pattern(s->log, e - 1)->by_observer
-            && e[-1].at < until - SECOND && (c->exact || e[-1].at < c->at))
+        if (e[-1].kind == LINE_MEMBER && e[-1].by_observer && e[-1].at < until - SECOND
+            && (c->exact || e[-1].at < c->at))
             return e[-1].at;
     return TIME_NONE;
 }
@@ -111,8 +110,7 @@ sim_ns outage_last_sign(const struct story *s, const struct leadership *c, sim_n
     for (const struct log_event *e = end;
          e > s->log->events && e[-1].at >= c->at && end - e < LINES_SEARCHED; e--)
         if ((e[-1].kind == LINE_SERVES && e[-1].who == c->member)
-            || (e[-1].kind == LINE_FOLLOWS && e[-1].peer == c->member
-                && log_pattern(s->log, e - 1)->by_observer
+            || (e[-1].kind == LINE_FOLLOWS && e[-1].peer == c->member && e[-1].by_observer
                 && e[-1].at < until - s->system->patience))
             return e[-1].at;
     const sim_ns listed = last_listing(s, c, until);
@@ -234,8 +232,7 @@ static sim_ns find_ready(const struct story *s, const struct leadership *c)
          e++) {
         if (e->kind == LINE_SERVES && e->who == c->member)
             return e->number != NO_TERM ? e->at : c->at;
-        if (e->kind == LINE_ANNOUNCES && e->peer == c->member
-            && log_pattern(s->log, e)->by_observer)
+        if (e->kind == LINE_ANNOUNCES && e->peer == c->member && e->by_observer)
             return e->at - c->at < s->system->patience ? e->at : c->at;
     }
     return c->at;

@@ -88,8 +88,7 @@ static void add_obstacle(struct troubles *t, const struct leadership *c, sim_ns 
     const struct log_event *first = NULL, *last = NULL;
     for (const struct log_event *e = log_seek(s->log, c->at); e < s->log->events_end && e->at <= to;
          e++)
-        if (log_pattern(s->log, e)->by_observer
-            && log_pattern(s->log, e)->refusal != REFUSAL_NONE) {
+        if (e->by_observer && log_pattern(s->log, e)->refusal != REFUSAL_NONE) {
             first = last == NULL || e->at - last->at > s->system->patience ? e : first;
             last = e;
         }
@@ -129,7 +128,7 @@ static bool is_search_over(const struct story *s, const struct leadership *c)
 static bool is_vacant(const struct story *s, const struct leadership *c)
 {
     const bool complete = !s->partial && s->log->listed > 0;
-    const bool by_majority = s->system->observer == NULL && !s->system->quiet_timeout;
+    const bool by_majority = log_needs_majority(s->log);
     if (c->outage.estimate == TIME_NONE || c->member != 0)
         return c->outage.estimate != TIME_NONE;
     if (!is_witnessed(s, c) || is_search_over(s, c))
@@ -280,7 +279,7 @@ static void add_overlap(struct troubles *t, struct leadership *c, sim_ns to)
     for (const struct log_event *e = log_seek(s->log, c->at + 1);
          e < s->log->events_end && e->at <= to && end == NULL; e++) {
         const bool own = e->who == old->member;
-        const bool heard = e->peer == old->member && log_pattern(s->log, e)->by_observer
+        const bool heard = e->peer == old->member && e->by_observer
                            && (e->kind == LINE_RETURNS || e->kind == LINE_FOLLOWS);
         if (own && e->kind == LINE_CLOSED)
             return; /* it is a follower, so the line about its step down is missing */
@@ -350,8 +349,7 @@ static void add_older_rival(struct troubles *t, const struct leadership *c,
 static void add_leadership(struct troubles *t, struct leadership *c)
 {
     const struct story *s = t->story;
-    const struct leadership *next
-        = c + 1 < s->leaderships + s->leadership_count ? c + 1 : &s->ending;
+    const struct leadership *next = story_after(s, c);
     const sim_ns to = find_loss(s, next);
     add_lapses(t, c, earlier(to, c->end != NULL ? c->end->at : to) + (to == s->log->end));
     if (s->system->writes_alone) {
@@ -439,10 +437,38 @@ static void add_harm(struct harm *h, const struct period *p)
         h->longest = length;
 }
 
+static void find_shortages(struct story *s)
+{
+    for (struct period *p = s->periods; p < s->periods + s->period_count; p++) {
+        const bool follows_leader
+            = p->kind == PERIOD_OF_CHANGE && p->leadership->cause != LOG_CAUSE_STARTUP;
+        if (follows_leader && (p->open || p->state == PERIOD_NO_LEADER))
+            p->shortage = absences_find_shortage(s, p);
+        if (p->shortage != NULL) /* the arena tells */
+            (void) ARRAY_APPEND(s->log->arena, s->short_periods, s->short_count, p);
+    }
+}
+
+/* Many programs exit when they lose their lease, and many excerpts end with that line. */
+static bool ends_in_change(const struct story *s)
+{
+    const struct leadership *end = &s->ending, *old = story_before(s, end);
+    if (!s->leaderless || old == NULL || end->decisive != old->end || old->end == NULL)
+        return false;
+    const struct period *last = &s->periods[s->period_count - 1];
+    const bool is_stuck = last->shortage != NULL || last->refusal != NULL;
+    const bool is_lost = end->cause != LOG_CAUSE_UNKNOWN && end->cause != LOG_CAUSE_STOP
+                         && end->cause != LOG_CAUSE_TAKEOVER;
+    return is_lost && !end->inferred && !is_stuck
+           && s->log->end - end->noticed < story_long_time(s);
+}
+
 /* No line shows that writes were lost, or that waiting would not have helped. */
 static void add_up(struct story *s)
 {
     struct outage *total = &s->total;
+    find_shortages(s);
+    s->ends_in_change = ends_in_change(s);
     s->harms.runs = 1;
     for (const struct period *p = s->periods; p < s->periods + s->period_count; p++) {
         if (p->state == PERIOD_TWO_LEADERS)

@@ -17,10 +17,43 @@ const struct leadership *story_before(const struct story *s, const struct leader
     return place > s->leaderships ? place - 1 : NULL;
 }
 
+const struct leadership *story_after(const struct story *s, const struct leadership *c)
+{
+    return c + 1 < s->leaderships + s->leadership_count ? c + 1 : &s->ending;
+}
+
+const struct leadership *story_leadership_at(const struct story *s, sim_ns at)
+{
+    const struct leadership *low = s->leaderships, *high = low + s->leadership_count;
+    while (low < high) {
+        const struct leadership *middle = low + (high - low) / 2;
+        if (middle->at <= at)
+            low = middle + 1;
+        else
+            high = middle;
+    }
+    return low > s->leaderships ? low - 1 : NULL;
+}
+
+const struct shortage_of_voters *story_shortage_before(const struct story *s,
+                                                       const struct leadership *c)
+{
+    for (uint32_t i = 0; i < s->short_count; i++)
+        if (s->short_periods[i]->leadership == c)
+            return s->short_periods[i]->shortage;
+    return NULL;
+}
+
+bool story_was_running(const struct story *s, const struct member_span *span)
+{
+    const struct leadership *c = story_leadership_at(s, span->from);
+    return history_was_running(span)
+           || (c != NULL && (c->cut == span || story_after(s, c)->cut == span));
+}
+
 sim_ns story_end_of(const struct story *s, const struct leadership *c)
 {
-    const struct leadership *next
-        = c + 1 < s->leaderships + s->leadership_count ? c + 1 : &s->ending;
+    const struct leadership *next = story_after(s, c);
     sim_ns end = next->vacant != TIME_NONE ? next->vacant : next->at;
     if (c->end != NULL && c->end->at < end)
         end = c->end->at;
@@ -40,7 +73,7 @@ bool story_is_restart(const struct story *s, const struct leadership *c)
 
 uint32_t story_changes(const struct story *s)
 {
-    uint32_t count = 0;
+    uint32_t count = s->ends_in_change;
     for (const struct leadership *c = s->leaderships; c < s->leaderships + s->leadership_count; c++)
         count += story_is_change(s, c) && !story_is_restart(s, c);
     return count;
@@ -101,7 +134,7 @@ static void note_gaps(struct story *s)
     struct listing absent = {0}, damaged = {0};
     for (uint32_t i = 1; i <= s->log->member_count; i++)
         if (s->members[i].is_candidate && s->members[i].last == 0)
-            listing_add(&absent, s->members[i].name, NAMED_MAX);
+            listing_add(&absent, s->members[i].title, NAMED_MAX);
     s->partial = absent.count > 0 || s->log->logs <= 1 || s->log->writers_unknown;
     for (uint32_t i = 1; i < s->leadership_count; i++)
         s->partial |= s->leaderships[i].predecessor == 0;
@@ -147,9 +180,9 @@ static void note_returns(struct story *s)
             gap = &s->leaderships[i];
     if (gap != NULL)
         log_note(s->log,
-                 "A log can be missing: another member may have led between %s and %s (%s:%u).",
-                 s->members[gap[-1].member].name, s->members[gap->member].name,
-                 log_file_name(s->log, gap->shown), gap->shown->line);
+                 "A log can be missing: another member may have led before %s took over (%s:%u).",
+                 s->members[gap->member].title, log_file_name(s->log, gap->shown),
+                 gap->shown->line);
     if (returns > 0)
         log_note(s->log, "In %u of the changes, the same member led again.", returns);
     if (restarts > 0)
@@ -221,7 +254,7 @@ static bool tell_elections(struct story *s)
 {
     if (!leaderships_find(s))
         return false;
-    causes_find(s);
+    changes_explain(s);
     note_returns(s);
     note_gaps(s);
     if (!timing_find(s))
@@ -229,6 +262,8 @@ static bool tell_elections(struct story *s)
     outages_estimate(s);
     if (!periods_find(s))
         return false;
+    for (uint32_t i = 0; i <= s->leadership_count; i++)
+        possible_faults_find(s, i < s->leadership_count ? &s->leaderships[i] : &s->ending);
     note_timing(s);
     return true;
 }
@@ -237,13 +272,14 @@ bool story_make(struct story *s, struct log_events *log, const struct story_requ
 {
     bool good = log_prepare(log, request->group);
     *s = (struct story){log, log->system, .members = log->members};
-    good = good && read_config(s, request)
+    good = good && histories_find(&s->histories, log) && read_config(s, request)
            && (s->log->is_excerpt ? tell_excerpt : tell_elections)(s) && diagnosis_find(s);
     return (good && !log->arena->failed) || failure_set(log->failure, "out of memory");
 }
 
 void story_close(struct story *s)
 {
+    histories_close(&s->histories);
     cluster_free(s->config);
     diagnostics_clear(&s->config_notes);
 }

@@ -4,6 +4,7 @@
 
 #include "analysis/harm/harms.h"
 #include "analysis/logs/story/diagnosis.h"
+#include "scenarios/language/read/assumed.h"
 
 /* X(IDENTIFIER, name, trigger in the database, sentence). @ stands for the previous leader. */
 #define LOG_CAUSES(X)                                                                              \
@@ -32,6 +33,21 @@ struct log_cause_info {
 };
 extern const struct log_cause_info log_causes[LOG_CAUSE_COUNT];
 
+/* X(name, sentence). The first rule that applies gives the cause. */
+#define CAUSE_RULES(X)                                                                             \
+    X(own_words, "the old leader's line states why it gave up, before its successor began")        \
+    X(expired_session, "the old leader learned later that the store had ended its session")        \
+    X(request, "somebody asked for a transfer, or the winner saw itself as the better candidate")  \
+    X(unprompted_candidacy, "the winner stood without a timeout, so the leader handed over")       \
+    X(first_start, "the first leader had just started")                                            \
+    X(leader_down, "the old leader's history says that it went down, and it did not hang before")  \
+    X(refused_port, "the old leader's port refused connections, and no line of it contradicts")    \
+    X(restart, "the old leader started again without a line about the end of its leadership")      \
+    X(higher_term, "the old leader learned of a higher term that was not the winner's")            \
+    X(step_down, "the old leader stepped down before anybody timed out")                           \
+    X(silence, "the winner, or a majority, had a leader and timed out")
+extern const struct log_rule cause_rules[]; /* ends with a NULL name */
+
 #define EVIDENCE_MAX 6u
 
 /* The time from the loss of a leader until the next one was usable. Each length is TIME_NONE if
@@ -42,6 +58,12 @@ struct outage {
     bool guessed;   /* the estimate rests on a timeout that is not known */
     bool ambiguous; /* a lone member timed out long before; the estimate leaves that time out */
 };
+
+/* Whether the estimate can stand without a condition. */
+static inline bool outage_is_sound(const struct outage *outage)
+{
+    return !outage->guessed && !outage->ambiguous;
+}
 
 /* A leadership, and the change that led to it. Pointers to events can be NULL. */
 struct leadership {
@@ -54,7 +76,9 @@ struct leadership {
 
     name_id predecessor; /* 0: unknown, because logs are missing */
     enum log_cause cause;
-    bool inferred; /* false: a line states the cause */
+    const char *rule;               /* that gave the cause; or NULL */
+    const struct member_span *down; /* in the old leader's history, if that is the cause */
+    bool inferred;                  /* false: a line states the cause */
     const struct log_event *evidence[EVIDENCE_MAX];
     const struct log_event *decisive; /* the most important line of the evidence */
     unsigned evidence_count;
@@ -68,6 +92,11 @@ struct leadership {
     const struct log_event *stall; /* the old leader's line that measures its stall */
     struct outage outage;
     bool overlaps; /* the old leader ran on, so there was no outage */
+
+    /* If the lines show only that members lost contact. */
+    unsigned possible; /* a bit for each enum possible_fault */
+    enum possible_fault likeliest;
+    const struct member_span *cut; /* the old leader was unreachable although it ran; or NULL */
 };
 
 enum timing_origin {
@@ -116,6 +145,13 @@ enum period_kind {
     PERIOD_OF_OBSTACLE /* lines show a refusal, but not whether there was a leader */
 };
 
+/* So many voters were away that the rest was no majority. */
+struct shortage_of_voters {
+    const struct member_span *absent[NAMED_MEMBERS_MAX]; /* the earliest first */
+    uint32_t count, voters;
+    bool is_guess; /* no line lists the voters */
+};
+
 /* The periods of a story follow each other without gaps. Those without a leader have their
  * estimated length, so the first one can begin before the first line. */
 struct period {
@@ -128,6 +164,7 @@ struct period {
     name_id other;                       /* the second leader; 0: none, or no line names it */
     struct outage outage;                /* of PERIOD_NO_LEADER */
 
+    const struct shortage_of_voters *shortage; /* or NULL */
     const struct log_event *refusal; /* its pattern has the reason why a failover failed; or NULL */
     uint32_t failures;               /* failovers or elections that lines call failed */
     uint32_t voters_down;            /* that the writer of `refusal` did not reach */
@@ -136,6 +173,13 @@ struct period {
     unsigned evidence_count;
 };
 
+/* Whether the period tells something that no change does. */
+static inline bool story_period_is_remarkable(const struct period *p)
+{
+    return p->kind == PERIOD_OF_LAPSE || p->kind == PERIOD_OF_OVERLAP || p->refusal != NULL
+           || p->shortage != NULL;
+}
+
 struct story {
     struct log_events *log;
     const struct log_system *system;  /* of the log */
@@ -143,10 +187,13 @@ struct story {
     struct cluster *config;           /* the files of --config; or NULL */
     struct diagnostics config_notes;  /* nobody prints them */
 
+    struct histories histories;
+
     struct leadership *leaderships;
     uint32_t leadership_count;
     struct leadership ending; /* how the last leader was lost, if `leaderless` */
     bool leaderless;          /* the logs end without a leader */
+    bool ends_in_change;      /* they end so soon after the loss that it counts as a change */
     bool partial;             /* the logs of some members are missing */
     bool clocks_differ;       /* by so much that the order of lines means nothing */
 
@@ -157,6 +204,8 @@ struct story {
     uint32_t rival_count;
     struct period *periods;
     uint32_t period_count;
+    const struct period **short_periods; /* those with a shortage of voters */
+    uint32_t short_count;
     struct harms harms;  /* the sums of the periods, and the changes */
     struct outage total; /* of all periods without a leader */
     uint32_t untimed;    /* changes whose outage is unknown, and so is not in the total */
@@ -177,10 +226,26 @@ void story_close(struct story *s);
 
 /* The steps of story_make(). Those that return false lack memory, or have set a failure. */
 bool leaderships_find(struct story *s);
-void causes_find(struct story *s);
+void changes_explain(struct story *s);
 bool timing_find(struct story *s);
 void outages_estimate(struct story *s);
 bool periods_find(struct story *s);
+void possible_faults_find(const struct story *s, struct leadership *c);
+
+/* For a period without a known leader. NULL: enough voters ran, or the histories do not tell. */
+const struct shortage_of_voters *absences_find_shortage(const struct story *s,
+                                                        const struct period *p);
+/* Whether the span is worth a sentence: not a moment, and not the effect of a witness's fault. */
+bool absence_matters(const struct story *s, const struct member_span *span);
+/* Whether its member led, so that the next change tells about it. */
+bool absence_ends_leadership(const struct story *s, const struct member_span *span);
+
+/* The candidacies of the last follower that stood before the leader learned of a higher term. */
+struct campaign {
+    const struct log_event *first; /* its first timeout or candidacy; NULL: no line shows one */
+    uint32_t candidacies;
+};
+struct campaign campaign_before(const struct story *s, const struct leadership *c);
 
 /* Both are about the time from the leadership before `c`, which must exist, until `c`. The
  * first one:
@@ -228,13 +293,33 @@ void story_cite(const struct log_event *evidence[EVIDENCE_MAX], unsigned *count,
                 const struct log_event *e);
 /* The leadership before this one, which can be the ending; or NULL. */
 const struct leadership *story_before(const struct story *s, const struct leadership *c);
+/* The last leadership that began at or before this time; or NULL. */
+const struct leadership *story_leadership_at(const struct story *s, sim_ns at);
+/* Of the period before this leadership; or NULL. */
+const struct shortage_of_voters *story_shortage_before(const struct story *s,
+                                                       const struct leadership *c);
+/* Whether an unreachable member was neither paused nor down. */
+bool story_was_running(const struct story *s, const struct member_span *span);
+/* Whether the old leader stepped down because it missed its majority or its store. */
+static inline bool story_gave_up(const struct leadership *c)
+{
+    return c->cause == LOG_CAUSE_QUORUM || c->cause == LOG_CAUSE_LEASE;
+}
+/* The leadership after this one, or else the ending. */
+const struct leadership *story_after(const struct story *s, const struct leadership *c);
 /* When the leader stopped leading, was lost, or was replaced: the first of these. */
 sim_ns story_end_of(const struct story *s, const struct leadership *c);
 /* False for a first leader that replaced nobody, as far as the logs show. */
 bool story_is_change(const struct story *s, const struct leadership *c);
 /* True for a master that restarted before anybody replaced it. It had no election. */
 bool story_is_restart(const struct story *s, const struct leadership *c);
-/* Without the restarts. */
+/* Without the restarts, but with a change in which the logs end. */
 uint32_t story_changes(const struct story *s);
+
+/* A failover takes less. */
+static inline sim_ns story_long_time(const struct story *s)
+{
+    return later(2 * s->timing.timeout, 10 * SECOND);
+}
 
 #endif

@@ -11,7 +11,7 @@
 
 #define SETTINGS_MAX 64u
 #define NUMBER_MAX 10000
-#define LINES_SEARCHED 500
+#define LINES_NEARBY 500
 #define LINE_DELAY (100 * MILLISECOND) /* a process notices a closed connection so late */
 
 struct settings {
@@ -160,7 +160,7 @@ static void add_wait(struct waits *w, const struct story *s, const struct leader
 static bool has_other_switch(const struct story *s, const struct log_event *e)
 {
     const struct log_event *n = log_seek(s->log, e->at - s->system->patience);
-    for (n = e - n > LINES_SEARCHED ? e - LINES_SEARCHED : n; n < e; n++)
+    for (n = e - n > LINES_NEARBY ? e - LINES_NEARBY : n; n < e; n++)
         if (n->pattern == e->pattern && n->who == e->who && n->peer == e->peer)
             return true;
     return false;
@@ -175,7 +175,7 @@ static void add_new_watches(struct waits *w, const struct story *s)
         if (e->kind != LINE_LEAVES || e[1].kind != LINE_ANNOUNCES || e[1].line != e->line)
             continue;
         const struct log_event *n = e;
-        while (n + 1 < s->log->events_end && n - e < LINES_SEARCHED
+        while (n + 1 < s->log->events_end && n - e < LINES_NEARBY
                && (n->kind != LINE_MISSES || n->stretch != e->stretch || n->peer != e->peer))
             n++;
         const sim_ns wait = n->at - e->at + blur;
@@ -232,11 +232,11 @@ static const char *value_at(const struct story *s, const struct known *k, name_i
         else
             high = middle;
     }
-    for (uint32_t i = after; i-- > 0 && after - i <= LINES_SEARCHED;)
+    for (uint32_t i = after; i-- > 0 && after - i <= LINES_NEARBY;)
         if (k->logged[i]->who == member)
             return s->log->names[k->logged[i]->parts[PART_VALUE]];
     /* People change a timeout after an incident, and then the configuration has the new one. */
-    for (uint32_t i = after; i < k->logged_count && i - after < LINES_SEARCHED; i++)
+    for (uint32_t i = after; i < k->logged_count && i - after < LINES_NEARBY; i++)
         if (k->logged[i]->who == member)
             return NULL;
     return k->configured;

@@ -1,15 +1,16 @@
 #include "analysis/logs/tell/fit.h"
 
 #include "analysis/base/builder.h"
+#include "analysis/base/observed.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/shell.h"
+#include "analysis/logs/tell/narrate.h"
 #include "analysis/runner/batch.h"
 #include "scenarios/language/text/wording.h"
 
 #define EVENTS_PER_SEED UINT64_C(200000) /* no further run begins after so many for all seeds */
 #define RUN_EVENTS UINT64_C(100000000)   /* a few seconds */
 #define CHANGES_SHARE 5                  /* a run may differ by one of so many changes */
-#define LENGTH_FACTOR 2.5                /* and its harms may be so much shorter */
 
 struct comparison {
     const struct story *story;
@@ -33,12 +34,25 @@ static uint32_t count_restarts(const struct run_result *r, sim_ns from, sim_ns u
     return restarts;
 }
 
+/* A simulation counts no change when a second leader gives way to one that never stepped down. */
+uint32_t fit_changes(const struct story *s)
+{
+    uint32_t count = story_changes(s);
+    for (uint32_t i = 2; i < s->leadership_count && s->system->writes_alone; i++) {
+        const struct leadership *c = &s->leaderships[i];
+        const bool never_left = c[-2].member == c->member && c[-2].end == NULL;
+        count -= never_left && !c->exact && c->cause == LOG_CAUSE_TAKEOVER;
+    }
+    return count;
+}
+
 /* The start of a run is no part of the comparison. Nor is the end of a trouble in which the logs
  * end: the successor of a lost leader, or the last of two leaders. */
 static uint32_t count_changes(const struct comparison *w, const struct run_record *record)
 {
     const struct story *s = w->story;
-    const sim_ns end = s->ending.noticed != TIME_NONE                 ? s->ending.noticed
+    const bool ends_in_outage = s->ending.noticed != TIME_NONE && !s->ends_in_change;
+    const sim_ns end = ends_in_outage                                 ? s->ending.noticed
                        : s->harms.of[HARM_TWO_WRITERS].unfinished > 0 ? s->log->end - SECOND
                                                                       : TIME_NONE;
     const sim_ns until = end != TIME_NONE ? end - w->zero : record->result.ended_at + 1;
@@ -56,12 +70,12 @@ static enum fit_verdict compare(const struct story *s, const struct harms *run, 
 {
     if (s->diagnosis.stays_leaderless && !ends_in_outage)
         return FIT_ENDING;
-    if (LENGTH_FACTOR * run->of[HARM_TWO_WRITERS].seconds < s->harms.of[HARM_TWO_WRITERS].seconds)
+    if (OBSERVED_FACTOR * run->of[HARM_TWO_WRITERS].seconds < s->harms.of[HARM_TWO_WRITERS].seconds)
         return FIT_TWO_LEADERS;
     if (distance > story_changes(s) / CHANGES_SHARE)
         return FIT_CHANGES;
     if (harms_have(&s->harms, HARM_OUTAGE)
-        && LENGTH_FACTOR * harms_time_down(run) + 1 < (double) s->total.min / 1e9)
+        && OBSERVED_FACTOR * harms_time_down(run) + 1 < (double) s->total.min / 1e9)
         return FIT_OUTAGE;
     return FIT_SAME;
 }
@@ -72,7 +86,7 @@ static bool add_run(void *context, const struct run_record *record)
     struct fit_runs *t = w->trial;
     if (!run_record_is_complete(record))
         return false;
-    const uint32_t changes = count_changes(w, record), logged = story_changes(w->story);
+    const uint32_t changes = count_changes(w, record), logged = fit_changes(w->story);
     const uint32_t distance = changes > logged ? changes - logged : logged - changes;
     const struct harms harms = harms_of(record, 0);
     const enum fit_verdict verdict
@@ -114,9 +128,10 @@ const struct log_event *fit_foreign_refusal(const struct story *s)
         if (p->refusal == NULL)
             continue;
         const enum log_refusal reason = log_pattern(s->log, p->refusal)->refusal;
-        if (p->open
-            || (reason != REFUSAL_NONE && reason != REFUSAL_VOTES && reason != REFUSAL_MAJORITY
-                && p->to - p->from > s->system->patience))
+        const bool is_about_votes = reason == REFUSAL_VOTES || reason == REFUSAL_MAJORITY;
+        const bool has_faults = p->shortage != NULL && s->system->observer == NULL;
+        const bool is_long = p->to - p->from > s->system->patience;
+        if (is_about_votes ? p->open && !has_faults : p->open || is_long)
             return p->refusal;
     }
     return NULL;
@@ -168,15 +183,17 @@ const char *fit_describe(const struct story *s, const struct fit *fit)
         wording_print(
             out, &s->log->wording, "The scenario does not reproduce the incident: %s.",
             wording_text((char[WORDING_TEXT_MAX]){0}, &s->log->wording, differences[verdict]));
+    else if (harms_worst(&s->harms) == HARM_COUNT && *narrate_warning_signs(s) != '\0')
+        fputs("The scenario has no fault for the warning signs in these logs.", out);
     else if (harms_worst(&s->harms) == HARM_COUNT && !s->leaderless)
-        fputs("The logs show no incident that a scenario could reproduce.", out);
+        fputs("The logs show no change and no outage that a scenario could reproduce.", out);
     else
         fprintf(out, "The scenario reproduces the incident in %u of %s.", t->same,
                 phrase_counted(t->seeds, "run").text);
     if (t->seeds > 0
         && (verdict == FIT_CHANGES || (verdict != FIT_MISTAKE && story_changes(s) + t->most > 0))) {
         fprintf(out, " The logs show %s; the simulation gives %u",
-                phrase_counted(story_changes(s), "change").text, t->least);
+                phrase_counted(fit_changes(s), "change").text, t->least);
         if (t->most > t->least)
             fprintf(out, " to %u", t->most);
         fprintf(out, " (%s).", phrase_counted(t->seeds, "seed").text);
@@ -186,19 +203,21 @@ const char *fit_describe(const struct story *s, const struct fit *fit)
 
 const char *fit_describe_guesses(const struct story *s, const struct fit *fit)
 {
-#define READING_WORDS(id, words) words,
-    static const char *const words[] = {READINGS(READING_WORDS)};
-#undef READING_WORDS
+    static const char *const words[POSSIBLE_FAULT_COUNT]
+        = {[POSSIBLE_PAUSE] = "a paused leader",
+           [POSSIBLE_CUT] = "a leader that was cut off",
+           [POSSIBLE_FOLLOWER_CUT] = "a follower that was cut off",
+           [POSSIBLE_STORE] = "a store outage"};
     struct builder b;
     FILE *out = builder_open(&b, s->log->arena);
     const char *before = "It assumes ";
     unsigned count = 0;
-    for (unsigned r = 0; r < READING_COUNT; r++) {
-        if (fit->readings[r] == 0)
+    for (unsigned r = 0; r < POSSIBLE_FAULT_COUNT; r++) {
+        if (fit->assumed[r] == 0)
             continue;
         fputs(count++ == 0 ? before : "; ", out);
         wording_put(out, &s->log->wording, words[r]);
-        fprintf(out, " (%s)", phrase_counted(fit->readings[r], "time").text);
+        fprintf(out, " (%s)", phrase_counted(fit->assumed[r], "time").text);
     }
     if (fit->no_pre_vote)
         fprintf(out, "%sthat pre-vote is off, because a lone member raised its term",
@@ -209,6 +228,11 @@ const char *fit_describe_guesses(const struct story *s, const struct fit *fit)
     else if (fit->defaults)
         fprintf(out, "%sthe default timeouts", count++ == 0 ? before : "; ");
     fputs(count > 0 ? "." : "", out);
+    if (__builtin_popcount(fit->possible) > 1) {
+        fputs(" The lines allow ", out);
+        possible_faults_write(out, fit->possible, " or ");
+        fputs(", and a good fit does not tell them apart.", out);
+    }
     if (fit->guessed > 0)
         fprintf(out,
                 "%sThe length of %s is an estimate from the election itself. So a good fit proves "

@@ -29,19 +29,22 @@ struct fit_runs {
 
 struct fit {
     struct fit_runs runs;
-    uint32_t readings[READING_COUNT]; /* the changes that the scenario explains in each way */
-    uint32_t guessed;                 /* stalls whose length is an estimate */
-    uint32_t left_out;                /* changes for which the scenario has no fault */
-    bool defaults;                    /* neither the logs nor --config gave all timeouts */
-    bool no_pre_vote;                 /* guessed from the behaviour */
-    const char *fitted;               /* the guessed value of the story's timeout; or NULL */
-    const char *cure;                 /* a sentence; NULL: none was sought, or none was found */
+    unsigned possible;                      /* a bit for each fault that the lines allow */
+    uint32_t assumed[POSSIBLE_FAULT_COUNT]; /* the changes that the scenario explains in each way */
+    uint32_t guessed;                       /* stalls whose length is an estimate */
+    uint32_t left_out;                      /* changes for which the scenario has no fault */
+    bool defaults;                          /* neither the logs nor --config gave all timeouts */
+    bool no_pre_vote;                       /* guessed from the behaviour */
+    const char *fitted;                     /* the guessed value of the story's timeout; or NULL */
+    const char *cure; /* a sentence; NULL: none was sought, or none was found */
 };
 
 /* The scenario begins at the instant `zero`, and its start is over after the time `from`. False:
  * the failure of the story's log says why. */
 bool fit_measure(struct fit_runs *trial, const struct story *s, const struct scenario *scenario,
                  sim_ns zero, sim_ns from, uint32_t seeds);
+/* The changes of the story, as a simulation would count them. */
+uint32_t fit_changes(const struct story *s);
 bool fit_is_nearer(const struct fit_runs *a, const struct fit_runs *b);
 
 /* The line about a failed failover whose reason no scenario has; or NULL. */

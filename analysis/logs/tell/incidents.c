@@ -18,26 +18,7 @@ static void add(struct incidents *found, struct incident incident)
         found->list[found->count++] = incident;
 }
 
-/* How long a member stayed away after `at`; 0 if the logs do not show its return. */
-static sim_ns absence(const struct story *s, name_id member, sim_ns at)
-{
-    for (const struct log_event *e = log_seek(s->log, at + 1); e < s->log->events_end; e++)
-        if (e->who == member
-            && (e->kind == LINE_STARTS || e->kind == LINE_CRASHED
-                || (e->at - at > 3 * SECOND
-                    && (e->kind == LINE_FOLLOWS || e->kind == LINE_STEPS_DOWN))))
-            return e->at - at;
-    return 0;
-}
-
-static bool others_miss_the_store(const struct story *s, const struct log_event *loss, sim_ns reach)
-{
-    for (const struct log_event *e = log_seek(s->log, loss->at - reach);
-         e < s->log->events_end && e->at <= loss->at + reach / 2; e++)
-        if (e->kind == LINE_STORE_ERROR && e->who != loss->who)
-            return true;
-    return false;
-}
+/* ---- Stalls and cuts ------------------------------------------------------------------------- */
 
 /* The first line in which an observer hears an old leader again; or NULL. */
 static const struct log_event *heard_again(const struct story *s, const struct leadership *old,
@@ -50,34 +31,6 @@ static const struct log_event *heard_again(const struct story *s, const struct l
     return old->end != NULL && old->end->kind == LINE_STARTS ? old->end : NULL;
 }
 
-/* The candidacies of the last follower that stood before the leader learned of a higher term. */
-struct campaign {
-    const struct log_event *first; /* its first timeout or candidacy; NULL: no line shows one */
-    uint32_t candidacies;
-};
-
-static struct campaign campaign_before(const struct story *s, const struct leadership *c)
-{
-    const struct leadership *old = story_before(s, c);
-    struct campaign found = {0};
-    if (old == NULL || c->cause != LOG_CAUSE_OUTBID)
-        return found;
-    const sim_ns until = old->end != NULL && old->end->at < c->at ? old->end->at : c->at;
-    for (const struct log_event *e = log_seek(s->log, until);
-         e > s->log->events && e[-1].at > old->at;) {
-        e--;
-        if (e->who == old->member || (found.first != NULL && e->who != found.first->who))
-            continue;
-        if (found.first != NULL
-            && (e->kind == LINE_FOLLOWS || found.first->at - e->at > s->system->patience))
-            break;
-        if (e->kind == LINE_STANDS || e->kind == LINE_TIMES_OUT)
-            found.first = e;
-        found.candidacies += e->kind == LINE_STANDS;
-    }
-    return found;
-}
-
 bool incidents_rule_out_pre_vote(const struct story *s)
 {
     for (const struct leadership *c = s->leaderships; c < s->leaderships + s->leadership_count; c++)
@@ -86,28 +39,15 @@ bool incidents_rule_out_pre_vote(const struct story *s)
     return false;
 }
 
-/* The reading that is asked for if the lines allow it, and else the likeliest one. */
-static enum reading choose(struct incidents *found, const struct story *s,
-                           const struct leadership *c)
+/* The fault that is asked for if the lines allow it, and else the likeliest one. */
+static enum possible_fault choose(struct incidents *found, const struct leadership *c)
 {
-    const struct leadership *old = story_before(s, c);
-    enum reading likely = READING_CUT;
-    bool allowed[READING_COUNT] = {[READING_PAUSE] = !c->overlaps, [READING_CUT] = true};
-    if (c->cause == LOG_CAUSE_OUTBID) {
-        likely = READING_FOLLOWER;
-        allowed[READING_PAUSE] = allowed[READING_CUT] = campaign_before(s, c).candidacies < 2;
-    } else if (c->cause == LOG_CAUSE_LEASE) {
-        allowed[READING_STORE] = found->has_store;
-        if (found->has_store && old != NULL && old->end != NULL
-            && (s->log->store_stall.number > 0
-                || others_miss_the_store(s, old->end, found->lease_timeout)))
-            likely = READING_STORE;
-    } else if (c->cause == LOG_CAUSE_SILENCE && !c->overlaps) {
-        likely = READING_PAUSE;
-    }
-    for (unsigned r = 0; r < READING_COUNT; r++)
-        found->allowed[r] |= allowed[r] && r != likely;
-    const enum reading chosen = allowed[found->reading] ? found->reading : likely;
+    const unsigned allowed = c->possible & found->playable;
+    const enum possible_fault likely
+        = (allowed >> c->likeliest & 1) != 0 ? c->likeliest : POSSIBLE_CUT;
+    const enum possible_fault chosen = (allowed >> found->wanted & 1) != 0 ? found->wanted : likely;
+    found->alternatives |= allowed & ~(1u << likely);
+    found->possible |= c->possible;
     found->guesses[chosen]++;
     return chosen;
 }
@@ -138,11 +78,13 @@ static sim_ns stall_end(const struct story *s, const struct leadership *c, bool 
     const struct leadership *old = story_before(s, c);
     const struct log_event *end = old != NULL ? old->end : NULL;
     sim_ns until = lease || c->member == 0 ? c->noticed : c->at;
+    if (c->cut != NULL)
+        return c->cut->to;
     if (s->system->observer != NULL && old != NULL) /* a master is demoted long after its return */
         end = heard_again(s, old, until);
-    if (end != NULL && end->at > until) /* only then did the old leader notice */
-        until = end->at;
-    for (uint32_t i = 0; c->overlaps && end == NULL && i < s->period_count; i++)
+    if (end != NULL) /* only then did the old leader notice */
+        return later(until, end->at);
+    for (uint32_t i = 0; c->overlaps && i < s->period_count; i++)
         if (s->periods[i].state == PERIOD_TWO_LEADERS && s->periods[i].leadership == c)
             until = s->periods[i].to;
     return until;
@@ -151,12 +93,8 @@ static sim_ns stall_end(const struct story *s, const struct leadership *c, bool 
 static struct incident stall_of(struct incidents *found, const struct story *s,
                                 const struct leadership *c)
 {
-    if (c->stall != NULL)
-        return (struct incident){INCIDENT_LEADER,  NULL,
-                                 STALL_WAKE,       c->stall->at - c->stall->number,
-                                 c->stall->number, .evidence = c->stall};
-    const enum reading reading = choose(found, s, c);
-    if (reading == READING_FOLLOWER)
+    const enum possible_fault fault = choose(found, c);
+    if (fault == POSSIBLE_FOLLOWER_CUT)
         return cut_of_follower(found, s, c);
     const struct outage *o = &c->outage;
     const bool lease = c->cause == LOG_CAUSE_LEASE;
@@ -166,19 +104,19 @@ static struct incident stall_of(struct incidents *found, const struct story *s,
     sim_ns begin = bounded ? o->end - o->estimate
                            : noticed - (lease ? found->lease_timeout : found->timeout);
     begin -= found->stretch * found->timeout / 2;
-    if (bounded && o->max != TIME_NONE && begin < o->end - o->max)
-        begin = o->end - o->max;
+    if (bounded && o->max != TIME_NONE)
+        begin = later(begin, o->end - o->max);
     /* The leader can have been back at any time after the others gave up on it. */
-    const sim_ns least = bounded ? o->min - (c->at - noticed) : 0;
+    const sim_ns least = bounded && c->member != 0 ? o->min - (c->at - noticed) : 0;
     return (struct incident){
-        .kind = reading == READING_STORE ? INCIDENT_STORE : INCIDENT_LEADER,
-        .stall = reading == READING_CUT ? STALL_CUT : STALL_WAKE,
+        .kind = fault == POSSIBLE_STORE ? INCIDENT_STORE : INCIDENT_LEADER,
+        .stall = fault == POSSIBLE_CUT ? STALL_CUT : STALL_WAKE,
         .at = begin,
         .length = until > begin ? until - begin : found->timeout,
         .estimated = true,
-        .least = least > 0 && c->member != 0 ? least : 0,
+        .least = later(least, 0),
         .evidence = c->decisive,
-        .guess = "kind and length",
+        .guess = c->possible == 1u << fault ? "length" : "kind and length",
     };
 }
 
@@ -192,64 +130,115 @@ static void add_lapses(struct incidents *found, const struct story *s)
                                          .evidence = p->evidence[0], .guess = "kind and length"});
 }
 
-static void add_change(struct incidents *found, const struct story *s, const struct leadership *c)
+/* Most slow syncs of leaders change nothing with today's settings, but they can with others. */
+static void add_slow_syncs(struct incidents *found, const struct story *s)
+{
+    for (const struct log_event *e = s->log->events; e < s->log->events_end; e++) {
+        if (e->kind != LINE_SLOW_DISK || e->number <= 0)
+            continue;
+        const struct leadership *c
+            = story_leadership_at(s, later(e->at - e->number, s->leaderships->at));
+        if (c->member == e->who)
+            add(found, (struct incident){INCIDENT_LEADER, NULL, STALL_FSYNC, e->at - e->number,
+                                         e->number, .evidence = e});
+    }
+}
+
+/* ---- Members that were away ------------------------------------------------------------------ */
+
+/* When the old leader's own lines show it at work again; TIME_NONE if they never do. */
+static sim_ns return_after(const struct story *s, name_id member, sim_ns at)
+{
+    for (const struct log_event *e = log_seek(s->log, at + 1); e < s->log->events_end; e++) {
+        const bool follows = e->kind == LINE_FOLLOWS || e->kind == LINE_STEPS_DOWN;
+        if (e->who == member && (event_is_start(e) || (follows && e->at - at > 3 * SECOND)))
+            return e->at;
+    }
+    return TIME_NONE;
+}
+
+static struct incident loss_of_leader(const struct incidents *found, const struct story *s,
+                                      const struct leadership *c, struct incident i)
 {
     const struct leadership *old = story_before(s, c);
+    const bool is_dated = c->down != NULL && c->down->first->kind == SEEN_CLOSING;
+    if (c->inferred && is_dated) {
+        i.guess = c->cause == LOG_CAUSE_EXIT ? "kind" : NULL;
+    } else if (c->inferred) {
+        i.guess = c->cause == LOG_CAUSE_EXIT ? "kind and time" : "time";
+        i.at -= i.evidence->kind == LINE_REFUSED ? 0 : SECOND;
+        if (c->at - found->timeout > old->at + found->timeout)
+            i.at = earlier(i.at, c->at - found->timeout);
+    }
+    const sim_ns back = return_after(s, old->member, c->noticed - c->inferred);
+    if (back != TIME_NONE) {
+        i.length = back - i.at;
+    } else if (s->members[old->member].last == 0 && story_shortage_before(s, c) == NULL) {
+        i.length = s->system->patience;
+        i.guess = "kind, time and length";
+    }
+    return i;
+}
+
+static void add_change(struct incidents *found, const struct story *s, const struct leadership *c)
+{
     struct incident i
         = {INCIDENT_FAULT, incident_faults[c->cause], .at = c->noticed, .evidence = c->decisive};
-    if (c->cause == LOG_CAUSE_DISK) /* add_measured() has its stall */
-        return;
-    if (c->cause == LOG_CAUSE_SILENCE || c->cause == LOG_CAUSE_QUORUM || c->cause == LOG_CAUSE_LEASE
-        || c->cause == LOG_CAUSE_OUTBID) {
+    const bool is_planned = c->cause == LOG_CAUSE_TRANSFER || c->cause == LOG_CAUSE_REMOVED;
+    if (c->possible != 0)
         i = stall_of(found, s, c);
-    } else if (!found->possible[c->cause]) {
-        i.kind = INCIDENT_LEFT_OUT;
-        i.fault = log_causes[c->cause].name;
-        i.at = c->at;
-    } else if (c->cause != LOG_CAUSE_TRANSFER && c->cause != LOG_CAUSE_REMOVED && old != NULL) {
-        if (c->inferred) {
-            i.guess = c->cause == LOG_CAUSE_EXIT ? "kind and time" : "time";
-            i.at -= i.evidence->kind == LINE_REFUSED ? 0 : SECOND;
-            if (i.at > c->at - found->timeout && c->at - found->timeout > old->at + found->timeout)
-                i.at = c->at - found->timeout;
-        }
-        i.length = absence(s, old->member, c->noticed - c->inferred);
-        if (i.length > 0) {
-            i.length += c->noticed - i.at;
-        } else if (s->members[old->member].last == 0) {
-            i.length = s->system->patience;
-            i.guess = "kind, time and length";
-        }
-    }
+    else if (c->cause == LOG_CAUSE_DISK || c->cause == LOG_CAUSE_QUORUM)
+        return; /* a slow sync, or the absences of followers, have their own faults */
+    else if (c->stall != NULL)
+        i = (struct incident){INCIDENT_LEADER,  NULL,
+                              STALL_WAKE,       c->stall->at - c->stall->number,
+                              c->stall->number, .evidence = c->stall};
+    else if (!found->accepted[c->cause])
+        i = (struct incident){INCIDENT_LEFT_OUT, log_causes[c->cause].name, .at = c->at,
+                              .evidence = c->decisive};
+    else if (!is_planned && story_before(s, c) != NULL)
+        i = loss_of_leader(found, s, c, i);
     add(found, i);
 }
 
-/* Slow syncs of leaders, and stops of followers. Most of them change nothing with today's settings,
- * but they can with others. */
-static void add_measured(struct incidents *found, const struct story *s)
+static bool takes_majority(const struct story *s, const struct member_span *span)
 {
-    const struct leadership *c = s->leaderships, *last = c + s->leadership_count - 1;
-    const struct log_event *stop = NULL;
-    for (const struct log_event *e = s->log->events;
-         e < s->log->events_end && found->count < found->room; e++) {
-        while (c < last && c[1].at <= e->at)
-            c++;
-        const struct leadership *then = c;
-        if (e->kind == LINE_SLOW_DISK && e->number > 0) {
-            while (then > s->leaderships && then->at > e->at - e->number)
-                then--;
-            if (then->member == e->who)
-                add(found, (struct incident){INCIDENT_LEADER, NULL, STALL_FSYNC, e->at - e->number,
-                                             e->number, .evidence = e});
-        } else if (e->kind == LINE_STOPS && !s->system->quiet_stop) {
-            const bool again
-                = stop != NULL && stop->who == e->who && e->at - stop->at < s->system->patience;
-            if (!again && e->who != c->member && e->who != 0)
-                add(found, (struct incident){INCIDENT_FAULT, "stop: follower", .at = e->at,
-                                             .length = absence(s, e->who, e->at), .evidence = e});
-            stop = e;
-        }
-    }
+    for (uint32_t k = 0; k < s->short_count; k++)
+        for (unsigned i = 0; i < s->short_periods[k]->shortage->count; i++)
+            if (s->short_periods[k]->shortage->absent[i] == span)
+                return true;
+    return false;
+}
+
+/* An unreachable follower gets a fault only if the majority depended on it: the cut can also have
+ * been that of its witness. */
+static void add_absence(struct incidents *found, const struct story *s,
+                        const struct member_span *span)
+{
+    const bool is_cut = span->state == MEMBER_UNREACHABLE;
+    if (!s->members[span->member].is_candidate || span->state <= MEMBER_UP
+        || span->first->event == NULL)
+        return;
+    const bool counts = is_cut ? takes_majority(s, span) : absence_matters(s, span);
+    if (!counts || absence_ends_leadership(s, span))
+        return;
+    const sim_ns back
+        = span->state == MEMBER_NEVER_JOINED && span->to < s->log->end - s->system->patience / 4
+              ? span->to
+              : history_return(&s->histories.of[span->member], span);
+    struct incident i
+        = {INCIDENT_FAULT, "kill: follower", .at = span->from, .evidence = span->first->event};
+    if (back != TIME_NONE)
+        i.length = later(back - span->from, MILLISECOND);
+    if (span->first->kind == SEEN_EXIT)
+        i.fault = "stop: follower";
+    else if (is_cut && span->first->kind == SEEN_SILENCE)
+        i.fault = "isolate: follower";
+    if (span->state != MEMBER_DOWN)
+        i.guess = "kind and time";
+    else if (span->first->kind != SEEN_EXIT && span->first->kind != SEEN_CLOSING)
+        i.guess = "time";
+    add(found, i);
 }
 
 static int by_time(const void *left, const void *right)
@@ -275,8 +264,11 @@ bool incidents_find(struct incidents *found, const struct story *s)
     if (s->ending.cause != LOG_CAUSE_UNKNOWN)
         add_change(found, s, &s->ending);
     add_lapses(found, s);
-    if (s->leadership_count > 0)
-        add_measured(found, s);
+    if (s->leadership_count > 0 && !s->clocks_differ) {
+        add_slow_syncs(found, s);
+        for (uint32_t i = 0; i < s->histories.count && found->count < found->room; i++)
+            add_absence(found, s, &s->histories.spans[i]);
+    }
     qsort(found->list, found->count, sizeof *found->list, by_time);
     return true;
 }

@@ -22,31 +22,21 @@ struct incident {
 
 extern const char *const incident_faults[LOG_CAUSE_COUNT]; /* NULL: a stall, or no fault */
 
-/* What lines can mean if they only show that members lost contact: X(IDENTIFIER, words). */
-#define READINGS(X)                                                                                \
-    X(LIKELY, "the likeliest faults")                                                              \
-    X(PAUSE, "a paused leader")                                                                    \
-    X(CUT, "a leader that was cut off")                                                            \
-    X(FOLLOWER, "a follower that was cut off")                                                     \
-    X(STORE, "a store outage")
-#define READING_ID(id, words) READING_##id,
-enum reading { READINGS(READING_ID) READING_COUNT };
-#undef READING_ID
-
-#define STRETCH_MAX 2u
+#define STRETCHES 3u
 
 struct incidents {
     sim_ns timeout;       /* the usual time from a leader's last sign until followers give up */
     sim_ns lease_timeout; /* the usual time until a leader without its store gives up */
-    bool possible[LOG_CAUSE_COUNT]; /* the algorithm accepts the fault of this cause */
-    bool has_store;
-    enum reading reading; /* counts for each change whose lines allow it */
+    bool accepted[LOG_CAUSE_COUNT]; /* the algorithm accepts the fault of this cause */
+    unsigned playable;          /* a bit for each enum possible_fault that the scenario can have */
+    enum possible_fault wanted; /* for each change that allows it; the count: the likeliest */
     unsigned stretch; /* estimated stalls begin so many half timeouts earlier, within the bounds */
 
     struct incident *list; /* in the order of time */
     uint32_t count, room;
-    uint32_t guesses[READING_COUNT]; /* the stalls and cuts that got each reading */
-    bool allowed[READING_COUNT];     /* some change that got another reading allows this one */
+    uint32_t guesses[POSSIBLE_FAULT_COUNT]; /* the stalls and cuts that got each fault */
+    unsigned possible;                      /* a bit for each fault that some change allows */
+    unsigned alternatives; /* the same for the playable ones beside the likeliest */
 };
 
 /* Set the first six fields before. A further call replaces the result. False: memory is out. */

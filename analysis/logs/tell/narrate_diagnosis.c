@@ -15,19 +15,19 @@ static const char *place_of(const struct story *s, uint32_t file, uint32_t line)
     return builder_format(s->log->arena, "%s:%u", s->log->files[file].name, line);
 }
 
-static const char *separator(unsigned index, unsigned count)
+const char *narrate_separator(unsigned index, unsigned count)
 {
     if (index == 0)
         return "";
     return index + 1 == count ? " and " : ", ";
 }
 
-static void put_members(FILE *out, const struct story *s, const struct member_list *l)
+void narrate_put_members(FILE *out, const struct story *s, const struct member_list *l)
 {
     if (l->count == 0)
-        fputs(s->members[0].name, out);
+        fputs(s->members[0].title, out);
     for (unsigned i = 0; i < l->count; i++)
-        fprintf(out, "%s%s", separator(i, l->count), s->members[l->list[i]].name);
+        fprintf(out, "%s%s", narrate_separator(i, l->count), s->members[l->list[i]].title);
 }
 
 /* Whether there are several of `some`, and `all` has each of them. */
@@ -46,7 +46,7 @@ static const char *clause_of(const struct story *s, const struct error_group *g)
     const size_t before = strcspn(says, "@");
     struct builder b;
     FILE *out = builder_open(&b, s->log->arena);
-    put_members(out, s, &g->writers);
+    narrate_put_members(out, s, &g->writers);
     fprintf(out, " %.*s", (int) before, says);
     if (says[before] == '\0')
         return builder_close(&b);
@@ -55,7 +55,7 @@ static const char *clause_of(const struct story *s, const struct error_group *g)
     else if (are_among(&g->targets, &g->writers))
         fputs("each other", out);
     else if (g->targets.count > 0)
-        put_members(out, s, &g->targets);
+        narrate_put_members(out, s, &g->targets);
     else
         fputs(g->first->peer[0] != '\0' ? g->first->peer : "another host", out);
     fputs(says + before + 1, out);
@@ -71,6 +71,15 @@ static void put_lines(FILE *out, const struct story *s, const struct error_group
         fprintf(out, " (%" PRIu64 " lines, the first at %s)", g->lines, place);
 }
 
+const char *narrate_errors(const struct story *s, const struct error_group *g)
+{
+    struct builder b;
+    FILE *out = builder_open(&b, s->log->arena);
+    fputs(clause_of(s, g), out);
+    put_lines(out, s, g);
+    return builder_close(&b);
+}
+
 /* ---- Mistakes -------------------------------------------------------------------------------- */
 
 static bool list_shared_id(const struct story *s, struct mistake *m)
@@ -84,7 +93,7 @@ static bool list_shared_id(const struct story *s, struct mistake *m)
     for (unsigned i = 0; i < t->count; i++) {
         names[i] = s->members[t->list[i].member].name;
         names[t->count + i] = place_of(s, t->list[i].file, t->list[i].line);
-        fprintf(out, "%s%s", separator(i, t->count), names[i]);
+        fprintf(out, "%s%s", narrate_separator(i, t->count), s->members[t->list[i].member].title);
     }
     fputs(" have the same id", out);
     *m = (struct mistake){MISTAKE_IDENTITY,
@@ -112,7 +121,7 @@ static bool list_error(const struct story *s, const struct error_group *g, struc
     return true;
 }
 
-bool diagnosis_list_mistakes(struct story *s)
+bool narrate_list_mistakes(struct story *s)
 {
     struct diagnosis *d = &s->diagnosis;
     const struct mistakes *configured = &d->configured;
@@ -221,7 +230,7 @@ static void put_lone_doubt(FILE *out, const struct story *s)
     const struct log_event *e = s->diagnosis.lone_doubt;
     const char *hint = log_pattern(s->log, e)->hint;
     wording_print(out, &s->log->wording, " %s held the leader for down for %s",
-                  s->members[e->who].name,
+                  s->members[e->who].title,
                   phrase_estimate((double) s->diagnosis.lone_doubt_length / 1e9, ROUND_DOWN).text);
     fprintf(out, " (%s), but too few %ss agreed, so no failover began.", narrate_place(s, e).text,
             s->system->observer);
@@ -232,15 +241,21 @@ static void put_lone_doubt(FILE *out, const struct story *s)
 static void put_members_away(FILE *out, const struct story *s)
 {
     const struct diagnosis *d = &s->diagnosis;
-    if (d->away.first != NULL) {
-        fprintf(out, " %s could not reach ", s->members[d->away.first->who].name);
-        put_members(out, s, &d->away.targets);
+    if (d->stranger != NULL)
+        fprintf(out,
+                " %s asked %s for its vote in vain (%s). No log belongs to this address. If no "
+                "server has it, the stored list of members is out of date.",
+                s->members[d->stranger->who].title, d->stranger->peer,
+                place_of(s, d->stranger->file, d->stranger->line));
+    if (d->away.first != NULL && d->stranger == NULL && *narrate_members(s) == '\0') {
+        fprintf(out, " %s could not reach ", s->members[d->away.first->who].title);
+        narrate_put_members(out, s, &d->away.targets);
         put_lines(out, s, &d->away);
         fputs("; that tells who was away, but not why.", out);
     }
     if (d->idle.count > 0) {
         fputc(' ', out);
-        put_members(out, s, &d->idle);
+        narrate_put_members(out, s, &d->idle);
         fputs(" started again, but no later line shows that ", out);
         fputs(plural(d->idle.count, "it took part.", "they took part."), out);
         if (s->system->after_start != NULL)
@@ -258,24 +273,61 @@ const char *narrate_hints(const struct story *s)
     if (d->obstacle != NULL)
         fprintf(out, " Also, %s (%s). %s", narrate_event(s, d->obstacle).text,
                 narrate_place(s, d->obstacle).text, log_pattern(s->log, d->obstacle)->hint);
+    if (d->unheard != NULL)
+        fprintf(out,
+                " At %s, %s (%s). If the other one ran all the time, they do not hear each other "
+                "reliably: check the firewalls and the network between them.",
+                narrate_second(s, d->unheard->at).text, narrate_event(s, d->unheard).text,
+                narrate_place(s, d->unheard).text);
     put_members_away(out, s);
     if (d->exit != NULL)
         fprintf(out, " %s exited with an error that Conclave does not know; read %s.",
-                s->members[d->exit->who].name, place_of(s, d->exit->file, d->exit->line));
+                s->members[d->exit->who].title, place_of(s, d->exit->file, d->exit->line));
     if (d->warning != NULL)
         fprintf(out,
                 " A warning that Conclave does not know began with the trouble, and need not be "
                 "its cause; read %s.",
                 place_of(s, d->warning->file, d->warning->line));
     for (unsigned i = 0; i < d->aside_count; i++) {
-        fprintf(out, " %s", clause_of(s, &d->asides[i]));
-        put_lines(out, s, &d->asides[i]);
-        fputs("; the logs do not tell whether that mattered.", out);
+        const struct log_remark *first = d->asides[i].first;
+        if (first == d->stranger)
+            continue;
+        fprintf(out, " %s", narrate_errors(s, &d->asides[i]));
+        if (first->is_open && log_error(s->log, first)->hint != NULL)
+            fprintf(out, ", to the end of the logs. %s", log_error(s->log, first)->hint);
+        else
+            fputs("; the logs do not tell whether that mattered.", out);
     }
     for (uint32_t i = 0; d->trouble == TROUBLE_NONE && i < d->configured.count; i++) {
         fputs(" The logs do not show its effect, but the configuration has a mistake: ", out);
         mistake_write(out, &d->configured.list[i]);
     }
+    return builder_close(&b);
+}
+
+const char *narrate_warning_signs(const struct story *s)
+{
+    const struct diagnosis *d = &s->diagnosis;
+    struct builder b;
+    FILE *out = builder_open(&b, s->log->arena);
+    if (d->store_error != NULL) {
+        fputs("Requests of ", out);
+        narrate_put_members(out, s, &d->store_error_writers);
+        fprintf(out, " to %s failed from %s to %s (%s). ",
+                s->system->store != NULL ? s->system->store : "the store",
+                narrate_second(s, d->store_error->at).text,
+                narrate_second(s, d->last_store_error->at).text,
+                narrate_place(s, d->store_error).text);
+    }
+    if (d->suspicion != NULL)
+        fprintf(out, "%s, and no later line shows its return. ", narrate_span(s, d->suspicion));
+    if (d->own_warning != NULL)
+        fprintf(
+            out,
+            "%s wrote %s about its peers or its election that Conclave does not know; read %s. ",
+            s->members[d->own_warning->who].title,
+            phrase_counted(d->own_warning->count, "warning").text,
+            place_of(s, d->own_warning->file, d->own_warning->line));
     return builder_close(&b);
 }
 
@@ -306,7 +358,8 @@ static void put_facts(FILE *out, const struct story *s)
     const struct log_remarks *all = &s->log->remarks;
     struct facts f = {0};
     for (const struct log_event *e = s->log->events; e < s->log->events_end && !f.has_more; e++)
-        if (e->kind != LINE_RUNS && (s->diagnosis.away.first == NULL || e->peer == 0))
+        if (e->kind != LINE_RUNS && e->kind != LINE_DIALS
+            && (s->diagnosis.away.first == NULL || e->peer == 0))
             put_fact(out, &f, s, e, narrate_place(s, e).text);
     for (const struct log_remark *m = all->list; m < all->list + all->count && !f.has_more; m++)
         if (log_is_untimed_event(s->log, m)) {

@@ -16,6 +16,12 @@ static void write_cause(struct json *j, const struct story *s, const struct lead
 {
     json_text(j, "cause", log_causes[c->cause].name);
     json_bool(j, "inferred", c->inferred);
+    json_text(j, "rule", c->rule);
+    json_begin(j, "possible_faults", '[');
+    for (unsigned f = 0; f < POSSIBLE_FAULT_COUNT; f++)
+        if ((c->possible >> f & 1) != 0)
+            json_text(j, NULL, possible_faults[f].key);
+    json_end(j, ']');
     write_places(j, s, c->evidence, c->evidence_count);
 }
 
@@ -52,6 +58,28 @@ static void write_period(struct json *j, const struct story *s, const struct per
     if (p->state == PERIOD_NO_LEADER)
         write_outage(j, &p->outage);
     write_places(j, s, p->evidence, p->evidence_count);
+    json_end(j, '}');
+}
+
+static void write_span(struct json *j, const struct story *s, const struct member_span *span)
+{
+    char time[STAMP_TEXT_MAX];
+    json_begin(j, NULL, '{');
+    json_text(j, "member", s->members[span->member].name);
+    json_text(j, "state", member_states[span->state]);
+    json_text(j, "from", stamp_write(time, span->from));
+    json_text(j, "to", stamp_write(time, span->to));
+    json_text(j, "rule", history_rules[span->rule].name);
+    json_begin(j, "peers", '[');
+    for (unsigned i = 0; i < span->witnesses.count; i++)
+        json_text(j, NULL, s->members[span->witnesses.list[i]].name);
+    json_end(j, ']');
+    json_begin(j, "evidence", '[');
+    if (span->first != NULL)
+        json_text(j, NULL, narrate_line(s, span->first->file, span->first->line).text);
+    if (span->last != span->first)
+        json_text(j, NULL, narrate_line(s, span->last->file, span->last->line).text);
+    json_end(j, ']');
     json_end(j, '}');
 }
 
@@ -116,6 +144,10 @@ void narrate_json(struct json *j, const struct story *s)
         write_cause(j, s, &s->ending);
         json_end(j, '}');
     }
+    json_begin(j, "member_states", '[');
+    for (uint32_t i = 0; i < s->histories.count; i++)
+        write_span(j, s, &s->histories.spans[i]);
+    json_end(j, ']');
     write_timing(j, &s->timing);
     write_warnings(j, s->log);
     json_begin(j, "notes", '[');

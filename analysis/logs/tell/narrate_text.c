@@ -10,6 +10,7 @@
 #define ROWS_SHOWN 40u
 #define LEADERSHIPS_SHOWN 8u
 #define PERIODS_SHOWN 2u
+#define ABSENCES_SHOWN 12u
 
 static void write_table(FILE *out, const struct story *s, uint32_t rows, int columns)
 {
@@ -47,8 +48,7 @@ static bool write_periods(FILE *out, const struct story *s, bool all)
     bool shortened = false;
     for (const struct period *p = s->periods; p < s->periods + s->period_count; p++) {
         const bool ends = p->kind == PERIOD_OF_CHANGE && p->open && p->state == PERIOD_NO_LEADER;
-        if (p->kind != PERIOD_OF_LAPSE && p->kind != PERIOD_OF_OVERLAP && p->refusal == NULL
-            && !ends)
+        if (!ends && !story_period_is_remarkable(p))
             continue;
         if (!all && !p->open && told[p->state]++ >= PERIODS_SHOWN) {
             shortened = true;
@@ -70,10 +70,27 @@ static void narrate_leadership(FILE *out, const struct story *s, const struct le
         wording_put(out, &s->log->wording, "\nThe logs end without a known leader. ");
     else
         wording_print(out, &s->log->wording, "\n%s is the leader %s%s. ",
-                      s->members[c->member].name, c->exact ? "from " : "",
+                      narrate_sentences(s->members[c->member].title).text, c->exact ? "from " : "",
                       narrate_begin(s, c).text);
-    fprintf(out, "%s\n", narrate_cause(s, c).text);
+    const char *possible = narrate_possible_faults(s, c);
+    fprintf(out, "%s%s%s\n", narrate_cause(s, c).text, *possible != '\0' ? " " : "", possible);
     write_evidence(out, s, c->evidence, c->evidence_count);
+}
+
+/* True: some absences are left out. */
+static bool write_absences(FILE *out, const struct story *s, bool all)
+{
+    unsigned count = 0;
+    for (uint32_t i = 0; i < s->histories.count && !s->clocks_differ; i++) {
+        const struct member_span *span = &s->histories.spans[i];
+        if (!absence_matters(s, span))
+            continue;
+        if (count++ == 0)
+            fputs("\nMembers that were away:\n", out);
+        if (all || count <= ABSENCES_SHOWN)
+            fprintf(out, "  %s\n", narrate_span(s, span));
+    }
+    return !all && count > ABSENCES_SHOWN;
 }
 
 void narrate_story(FILE *out, const struct story *s, bool all, int columns)
@@ -102,8 +119,9 @@ void narrate_story(FILE *out, const struct story *s, bool all, int columns)
         told[c->cause] = true;
     }
     const struct period *last = s->leaderless ? &s->periods[s->period_count - 1] : NULL;
-    if (last != NULL && last->state != PERIOD_NO_LEADER && last->refusal == NULL)
+    if (last != NULL && last->state != PERIOD_NO_LEADER && !story_period_is_remarkable(last))
         narrate_leadership(out, s, &s->ending);
+    shortened |= write_absences(out, s, all);
     if (shortened || s->log->note_count > 0)
         fputc('\n', out);
     if (shortened)
@@ -111,5 +129,5 @@ void narrate_story(FILE *out, const struct story *s, bool all, int columns)
               "and period.\n",
               out);
     for (unsigned i = 0; i < s->log->note_count; i++)
-        fprintf(out, "%s\n", s->log->notes[i]);
+        fprintf(out, "%s\n", narrate_sentences(s->log->notes[i]).text);
 }

@@ -66,11 +66,6 @@ static const char *words(const struct writer *p, const char *text)
                           wording_text(buffer, &p->story->log->wording, text));
 }
 
-static struct phrase length_of(sim_ns time)
-{
-    return phrase_estimate((double) time / 1e9, ROUND_NEAREST);
-}
-
 static const char *title_of(const struct writer *p)
 {
     const struct story *s = p->story;
@@ -140,23 +135,27 @@ static uint32_t put_cause(const struct writer *p, enum log_cause cause)
     return count;
 }
 
-/* Whether the period tells something that no change does. */
 static bool is_remarkable(const struct period *t)
 {
-    return t->kind == PERIOD_OF_LAPSE || t->kind == PERIOD_OF_OVERLAP || t->refusal != NULL
-           || (t->open && t->kind == PERIOD_OF_CHANGE);
+    return story_period_is_remarkable(t) || (t->open && t->kind == PERIOD_OF_CHANGE);
 }
 
 static void put_causes(const struct writer *p)
 {
     const struct story *s = p->story;
     uint32_t told = 0, reasons = 0;
-    const char *blamed = narrate_mistakes(s), *hints = narrate_hints(s);
+    const char *blamed = narrate_mistakes(s), *signs = narrate_warning_signs(s);
+    const char *hints
+        = builder_format(p->sheet.arena, "%s%s", narrate_members(s), narrate_hints(s));
     sheet_put(&p->sheet, SHEET_HEADING, "Cause");
     if (*blamed != '\0')
         sheet_put(&p->sheet, SHEET_HARM, "%.*s", (int) strlen(blamed) - 1, blamed);
+    if (*signs != '\0')
+        sheet_put(&p->sheet, SHEET_HARM, "%.*s", (int) strlen(signs) - 1,
+                  narrate_sentences(signs).text);
     for (const struct period *t = s->periods; t < s->periods + s->period_count; t++)
-        if (is_remarkable(t) && (t->open || (t->refusal != NULL && reasons++ < REASONS_MAX))) {
+        if (is_remarkable(t)
+            && (t->open || (t->kind == PERIOD_OF_CHANGE && reasons++ < REASONS_MAX))) {
             sheet_put(&p->sheet, SHEET_PARAGRAPH, "%s from %s to %s. %s", narrate_state(s, t).text,
                       narrate_start(s, t).text, t->open ? "the end" : narrate_time(s, t->to).text,
                       narrate_reason(s, t).text);
@@ -167,7 +166,8 @@ static void put_causes(const struct writer *p)
     if (told == 0)
         sheet_put(&p->sheet, SHEET_PARAGRAPH, "The logs show no failover.");
     if (*hints != '\0')
-        sheet_put(&p->sheet, SHEET_PARAGRAPH, "%s", hints + 1);
+        sheet_put(&p->sheet, SHEET_PARAGRAPH, "%s",
+                  narrate_sentences(hints + (*hints == ' ')).text);
 }
 
 static void put_cure(const struct writer *p, const struct fit *fit)
@@ -225,7 +225,7 @@ static void put_periods(const struct writer *p)
         grid_add(&g, "%s", narrate_state(s, t).text);
         grid_add(&g, "%s%s",
                  t->state == PERIOD_NO_LEADER ? narrate_bounds(&t->outage).text
-                                              : length_of(t->to - t->from).text,
+                                              : narrate_length(t->to - t->from, ROUND_NEAREST).text,
                  t->open ? ", to the end" : "");
         grid_add(&g, "%s", narrate_reason(s, t).text);
         add_evidence(p, &g, t->evidence, t->evidence_count);
@@ -307,8 +307,8 @@ void page_write(FILE *out, const struct page *page)
     struct log_file *const files = s->log->files, *const shortened = narrate_short_files(s->log);
     if (shortened == NULL)
         return;
-    s->log->files = shortened;         /* every sentence takes the names from there */
-    (void) diagnosis_list_mistakes(s); /* the arena tells */
+    s->log->files = shortened;       /* every sentence takes the names from there */
+    (void) narrate_list_mistakes(s); /* the arena tells */
     sheet_begin(&p.sheet, narrate_scope(s).text, style);
     put_impact(&p);
     if (!page->markdown && !s->clocks_differ)

@@ -15,7 +15,7 @@
 #define SETTINGS_MAX 32u
 #define FIT_SEEDS 50u
 #define TRIAL_SEEDS 8u
-#define TRIAL_EVENTS UINT64_C(20000000) /* no further reading is tried after so many */
+#define TRIAL_EVENTS UINT64_C(20000000) /* no further fault is tried after so many */
 
 static const char *const recorded_of[INCIDENT_RECORDINGS] = {"leader", "store"};
 
@@ -175,6 +175,38 @@ static uint32_t count_stalls(const struct story *s)
     return count;
 }
 
+static void write_fault_set(FILE *out, const char *key, unsigned set)
+{
+    fprintf(out, "%s: [", key);
+    for (unsigned f = 0; f < POSSIBLE_FAULT_COUNT; f++)
+        if ((set >> f & 1) != 0)
+            fprintf(out, "%s%s", possible_faults[f].key, set >> (f + 1) != 0 ? ", " : "");
+    fputc(']', out);
+}
+
+static void write_doubts(FILE *out, const struct writer *w)
+{
+    const struct incidents *found = &w->incidents;
+    const char *signs = narrate_warning_signs(w->story);
+    unsigned assumed = 0;
+    sim_ns silence = 0;
+    for (unsigned f = 0; f < POSSIBLE_FAULT_COUNT; f++)
+        assumed |= (unsigned) (found->guesses[f] > 0) << f;
+    for (uint32_t i = 0; i < found->count; i++)
+        silence = later(silence, found->list[i].estimated ? found->list[i].length : 0);
+    if (__builtin_popcount(found->possible) > 1) {
+        write_fault_set(out, ",\n  possible_faults", found->possible);
+        write_fault_set(out, ", assumed_faults", assumed);
+        if (silence > 0)
+            fprintf(out, ", silence: %s", time_text(silence).text);
+    }
+    if (*signs != '\0') {
+        fputs(",\n  unexplained: ", out);
+        yaml_write_text(out, builder_format(w->arena, "%.*s", (int) strlen(signs) - 1,
+                                            narrate_sentences(signs).text));
+    }
+}
+
 static void write_observed(struct draft *d, const struct writer *w)
 {
     const struct story *s = w->story;
@@ -183,7 +215,7 @@ static void write_observed(struct draft *d, const struct writer *w)
     const sim_ns none = harms_have(&s->harms, HARM_OUTAGE) ? s->total.min : 0;
     struct builder b;
     FILE *out = builder_open(&b, w->arena);
-    fprintf(out, "changes: %u", story_changes(s));
+    fprintf(out, "changes: %u", fit_changes(s));
     if (none > 0)
         fprintf(out, ", no_leader: %s", time_text(none).text);
     if (two > 0)
@@ -192,6 +224,7 @@ static void write_observed(struct draft *d, const struct writer *w)
         fputs(", ends_without_leader: true", out);
     if (count_stalls(s) > 0)
         fprintf(out, ", stalls: %u", count_stalls(s));
+    write_doubts(out, w);
     if (refusal != NULL) {
         fputs(",\n  failed_failover: ", out);
         yaml_write_text(out, narrate_refusal(s, refusal).text);
@@ -268,9 +301,11 @@ static bool make_first_draft(struct writer *w)
     if (request.nodes > 0 || w->wrong->out_of_memory
         || (w->cluster != NULL && w->cluster->arena.failed))
         return false;
-    const bool guess = s->partial && s->log->candidates < 3;
+    /* Two members are likely only if the loss of one took the majority away. */
+    const bool may_lack_third = s->partial || (s->log->listed == 0 && log_needs_majority(s->log));
+    const bool guess = may_lack_third && s->log->candidates < 3 && s->short_count == 0;
     w->nodes_origin = guess ? "a guess; give --nodes" : "as many as the logs show";
-    w->nodes_guessed = guess || (s->partial && s->log->listed == 0);
+    w->nodes_guessed = guess || s->log->listed < s->log->candidates;
     request.nodes = guess ? 3 : s->log->candidates;
     return try_cluster(w, &request);
 }
@@ -345,18 +380,20 @@ static bool prepare_incidents(struct writer *w)
     const struct story *s = w->story;
     struct incidents *found = &w->incidents;
     for (unsigned cause = 0; cause < LOG_CAUSE_COUNT; cause++)
-        found->possible[cause]
+        found->accepted[cause]
             = incident_faults[cause] != NULL && accepts(w, incident_faults[cause]);
-    found->has_store = accepts(w, "for: 1s, pause: store");
+    found->playable = 1u << POSSIBLE_PAUSE | 1u << POSSIBLE_CUT | 1u << POSSIBLE_FOLLOWER_CUT;
+    if (accepts(w, "for: 1s, pause: store"))
+        found->playable |= 1u << POSSIBLE_STORE;
     return evaluate(w, s->system->timeout, &found->timeout)
            && evaluate(w, s->system->lease_timeout, &found->lease_timeout);
 }
 
-static bool find_incidents(struct writer *w, enum reading reading, unsigned stretch)
+static bool find_incidents(struct writer *w, enum possible_fault wanted, unsigned stretch)
 {
     const struct story *s = w->story;
     struct incidents *found = &w->incidents;
-    found->reading = reading;
+    found->wanted = wanted;
     found->stretch = stretch;
     if (!incidents_find(found, s))
         return false;
@@ -370,7 +407,8 @@ static bool find_incidents(struct writer *w, enum reading reading, unsigned stre
         w->zero = (found->list[0].at - margin) / SECOND * SECOND;
     w->duration = (s->log->end + margin - w->zero) / SECOND * SECOND;
     w->fit->guessed = w->fit->left_out = 0;
-    memcpy(w->fit->readings, found->guesses, sizeof found->guesses);
+    memcpy(w->fit->assumed, found->guesses, sizeof found->guesses);
+    w->fit->possible = found->possible;
     for (const struct incident *i = found->list; i < found->list + found->count; i++) {
         w->fit->guessed += i->estimated;
         w->fit->left_out += i->kind == INCIDENT_LEFT_OUT;
@@ -410,37 +448,37 @@ static bool measure(struct writer *w, uint32_t seeds, struct fit_runs *trial)
     return fit_measure(trial, w->story, w->cluster->scenario, w->zero, w->margin, seeds);
 }
 
-/* Keeps the first reading whose runs nearly all tell the story, or else the nearest one. */
-static bool choose_reading(struct writer *w)
+/* Keeps the first faults whose runs nearly all tell the story, or else the nearest ones. The
+ * likeliest faults come first. */
+static bool choose_faults(struct writer *w)
 {
     const struct incidents *found = &w->incidents;
     struct fit_runs best = {0}, trial;
-    unsigned chosen = 0;
+    enum possible_fault chosen = POSSIBLE_FAULT_COUNT;
+    unsigned chosen_stretch = 0;
     uint64_t events = 0;
-    for (unsigned n = 0; n < READING_COUNT * (STRETCH_MAX + 1) && events < TRIAL_EVENTS; n++) {
-        const enum reading reading = n / (STRETCH_MAX + 1);
-        if (reading != READING_LIKELY && !found->allowed[reading])
+    for (unsigned n = 0; n < (POSSIBLE_FAULT_COUNT + 1) * STRETCHES && events < TRIAL_EVENTS; n++) {
+        const enum possible_fault fault = n < STRETCHES ? POSSIBLE_FAULT_COUNT : n / STRETCHES - 1;
+        if (n >= STRETCHES && (found->alternatives >> fault & 1) == 0)
             continue;
-        if (!find_incidents(w, reading, n % (STRETCH_MAX + 1)))
+        if (!find_incidents(w, fault, n % STRETCHES))
             return false;
-        uint32_t guesses = 0;
-        for (unsigned r = 0; r < READING_COUNT; r++)
-            guesses += found->guesses[r];
-        if (guesses == 0)
+        if (found->possible == 0)
             break;
         if (!make_draft(w))
-            return forgive(w) && find_incidents(w, READING_LIKELY, 0);
+            return forgive(w) && find_incidents(w, POSSIBLE_FAULT_COUNT, 0);
         if (!measure(w, TRIAL_SEEDS, &trial))
             return false;
         if (n == 0 || fit_is_nearer(&trial, &best)) {
             best = trial;
-            chosen = n;
+            chosen = fault;
+            chosen_stretch = n % STRETCHES;
         }
         events += trial.events;
         if (trial.seeds == 0 || (trial.same == trial.seeds && 4 * trial.distance <= trial.seeds))
             break;
     }
-    return find_incidents(w, chosen / (STRETCH_MAX + 1), chosen % (STRETCH_MAX + 1));
+    return find_incidents(w, chosen, chosen_stretch);
 }
 
 static bool make_scenario(struct writer *w)
@@ -449,7 +487,7 @@ static bool make_scenario(struct writer *w)
     if (story_changes(w->story) > limit_infos[LIMIT_LOG_FAULTS].most)
         return failure_set_user(w->story->log->failure, "-o: %s; give the logs of a shorter time",
                                 limit_write(limit, LIMIT_LOG_FAULTS));
-    if (!make_first_draft(w) || !guess_settings(w) || !prepare_incidents(w) || !choose_reading(w))
+    if (!make_first_draft(w) || !guess_settings(w) || !prepare_incidents(w) || !choose_faults(w))
         return false;
     w->records = true;
     if (!add_recording(w, INCIDENT_LEADER) || !add_recording(w, INCIDENT_STORE))

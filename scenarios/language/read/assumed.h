@@ -20,6 +20,24 @@ struct guess {
     const struct setting *setting; /* of the scenario's system; or NULL */
 };
 
+/* Faults that can leave the same lines in logs: X(IDENTIFIER, key, words) */
+#define POSSIBLE_FAULTS(X)                                                                         \
+    X(PAUSE, "pause", "a pause")                                                                   \
+    X(CUT, "cut", "a cut")                                                                         \
+    X(FOLLOWER_CUT, "follower_cut", "a cut of another member")                                     \
+    X(STORE, "store", "an outage of the store")                                                    \
+    X(DISK_STALL, "disk_stall", "a slow disk")                                                     \
+    X(OTHERS_LOST, "others_lost", "the loss of the other members")                                 \
+    X(CRASH, "crash", "a lost machine")
+#define POSSIBLE_FAULT_ID(id, key, words) POSSIBLE_##id,
+enum possible_fault { POSSIBLE_FAULTS(POSSIBLE_FAULT_ID) POSSIBLE_FAULT_COUNT };
+#undef POSSIBLE_FAULT_ID
+
+struct possible_fault_info {
+    const char *key, *words;
+};
+extern const struct possible_fault_info possible_faults[POSSIBLE_FAULT_COUNT];
+
 struct observed {
     bool has_changes;
     uint32_t changes; /* of leader */
@@ -30,6 +48,10 @@ struct observed {
     const char
         *failed_failover; /* why one failed, if no fault of a scenario stands for it; or NULL */
     struct mistakes mistakes;
+    /* With a bit for each enum possible_fault: what the lines allow, and what the scenario has. */
+    unsigned possible_faults, assumed_faults;
+    sim_ns silence;          /* the longest of these faults lasted about so long; or 0 */
+    const char *unexplained; /* warning signs for which the scenario has no fault; or NULL */
 };
 
 struct provenance {

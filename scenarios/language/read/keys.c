@@ -313,6 +313,7 @@ static const struct key mistake_array[] = {
 };
 const struct key_map mistake_keys = KEYS(mistake_array);
 
+#define POSSIBLE_FAULT_WORD(id, key, words) " " key
 static const struct key observed_array[] = {
     READ("changes", read_observed_changes, "", "count", COUNT_SCHEMA,
          "number of changes of leader in the logs"),
@@ -326,6 +327,15 @@ static const struct key observed_array[] = {
              "number of stalls of a disk or a process that the logs report"),
     READ("failed_failover", read_failed_failover, "", "text", TEXT_SCHEMA,
          "why a failover failed, if no fault of the scenario stands for that reason"),
+    READ("possible_faults", read_possible_faults, "",
+         "list of:" POSSIBLE_FAULTS(POSSIBLE_FAULT_WORD), LIST_SCHEMA,
+         "the faults that the lines allow, if they do not tell which one it was"),
+    READ("assumed_faults", read_assumed_faults, "", "list, as for possible_faults", LIST_SCHEMA,
+         "those of them that this scenario has"),
+    OBSERVED(silence, FIELD_DURATION, "duration", TIME_SCHEMA,
+             "the longest of these faults lasted about so long"),
+    READ("unexplained", read_unexplained, "", "text", TEXT_SCHEMA,
+         "warning signs for which the scenario has no fault. With them, `tune` never says Keep"),
     LIST_OF(
         "mistakes", read_mistakes, mistake_keys, "list of mistakes",
         "mistakes in the real cluster's set-up, such as a wrong certificate. While the list has "

@@ -2,10 +2,15 @@
 #include <string.h>
 
 #include "scenarios/language/read/reader.h"
+#include "scenarios/language/text/characters.h"
 
 #define MISTAKE_KIND_INFO(id, key, about, check) {key, about, check},
 const struct mistake_kind_info mistake_kinds[MISTAKE_KIND_COUNT]
     = {MISTAKE_KINDS(MISTAKE_KIND_INFO)};
+
+#define POSSIBLE_FAULT_INFO(id, key, words) {key, words},
+const struct possible_fault_info possible_faults[POSSIBLE_FAULT_COUNT]
+    = {POSSIBLE_FAULTS(POSSIBLE_FAULT_INFO)};
 
 void read_observed_changes(struct reader *r, const struct yaml *value, void *base)
 {
@@ -28,6 +33,56 @@ void read_failed_failover(struct reader *r, const struct yaml *value, void *base
     (void) base;
     if (need_scalar(r, value, "a reason"))
         r->provenance.observed.failed_failover = value->text;
+}
+
+void read_unexplained(struct reader *r, const struct yaml *value, void *base)
+{
+    (void) base;
+    if (!need_scalar(r, value, "a text"))
+        return;
+    const unsigned char *text = (const unsigned char *) value->text;
+    for (size_t i = 0; i < value->length; i++)
+        if (text[i] < ' ' || is_control_character(text + i, value->length - i)) {
+            complain(r, value, NULL, "this text has a control character");
+            return;
+        }
+    r->provenance.observed.unexplained = value->text;
+}
+
+static unsigned read_fault_set(struct reader *r, const struct yaml *value)
+{
+    struct names names = {0};
+    unsigned set = 0;
+    for (unsigned f = 0; f < POSSIBLE_FAULT_COUNT; f++)
+        names_add(&names, possible_faults[f].key);
+    if (!need_kind(r, value, YAML_LIST, "a list like [pause, cut]"))
+        return 0;
+    for (uint32_t i = 0; i < value->count; i++) {
+        const struct yaml *entry = value->entries[i].value;
+        unsigned f = 0;
+        if (!need_scalar(r, entry, "a kind of fault"))
+            continue;
+        while (f < POSSIBLE_FAULT_COUNT && strcmp(entry->text, possible_faults[f].key) != 0)
+            f++;
+        if (f < POSSIBLE_FAULT_COUNT)
+            set |= 1u << f;
+        else
+            complain(r, entry, did_you_mean(r, entry->text, entry->length, &names),
+                     "unknown kind of fault `%.80s`", entry->text);
+    }
+    return set;
+}
+
+void read_possible_faults(struct reader *r, const struct yaml *value, void *base)
+{
+    (void) base;
+    r->provenance.observed.possible_faults = read_fault_set(r, value);
+}
+
+void read_assumed_faults(struct reader *r, const struct yaml *value, void *base)
+{
+    (void) base;
+    r->provenance.observed.assumed_faults = read_fault_set(r, value);
 }
 
 void read_mistakes(struct reader *r, const struct yaml *value, void *base)

@@ -1,0 +1,57 @@
+#include "analysis/explain/why_logs.h"
+
+#include "analysis/base/observed.h"
+#include "analysis/harm/harms.h"
+#include "analysis/runner/assumptions.h"
+#include "scenarios/language/text/wording.h"
+
+/* What the logs have, and the run lacks; or NULL. */
+static const char *find_lack(const struct run_record *record, const struct observed *logs)
+{
+    const struct harms harms = harms_of(record, 0);
+    const struct simulated_harms run
+        = {(double) harms.of[HARM_LEADER_CHANGES].count, harms_time_down(&harms),
+           harms.of[HARM_TWO_WRITERS].seconds, harms_end_in_outage(record)};
+    if (logs->failed_failover != NULL)
+        return "it lacks their reason why no failover succeeded";
+    if (logs->ends_without_leader && !run.stays_down)
+        return "they end without a leader, and the run does not";
+    if (observed_harms_are_missing(logs, &run))
+        return "it lacks their changes of leader, their outage or their second leader";
+    return logs->unexplained != NULL && harms_worst(&harms) == HARM_COUNT
+               ? "it has no fault for their warning signs"
+               : NULL;
+}
+
+void why_logs_print(FILE *out, const struct run_record *record)
+{
+    const struct scenario *s = record->scenario;
+    const struct observed *logs = &scenario_provenance(s)->observed;
+    const char *lack = logs->mistakes.count == 0 ? find_lack(record, logs) : NULL;
+    if (lack != NULL) {
+        fputs("This run does not reproduce the incident in your logs: ", out);
+        wording_put(out, &s->wording, lack);
+        fputs(". What follows explains only the simulation.\n", out);
+    }
+    if (observed_write_doubt(out, s)) {
+        fputc('\n', out);
+    } else if (has_guessed_fault(s)) {
+        fputs("The logs do not tell whether the faults had exactly these kinds, times and lengths; "
+              "this scenario assumes those under `assumed:`.\n",
+              out);
+    }
+    if (lack != NULL || has_guessed_fault(s))
+        fputc('\n', out);
+}
+
+void why_logs_json(struct json *j, const struct scenario *scenario)
+{
+    struct arena arena = {0};
+    struct assumptions list = {0};
+    assumptions_add(&list, &arena, scenario, COVERS_FAULTS | COVERS_TIMEOUTS);
+    if (arena.failed) /* an empty list would say that nothing is a guess */
+        json_text(j, "assumptions", NULL);
+    else
+        assumptions_json(j, &list);
+    arena_free(&arena);
+}

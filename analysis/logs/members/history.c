@@ -1,0 +1,439 @@
+/* Each rule looks at one process of a member at a time, and claims some spans. The claims of a rule
+ * then cover those of the rules before it. */
+#include "analysis/logs/members/history.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "analysis/base/array.h"
+
+#define STARTING SECOND      /* a process writes some lines before the one about its start */
+#define GAP (15 * SECOND)    /* a witness that keeps failing writes its next line sooner */
+#define STALE (12 * SECOND)  /* a witness can repeat an old error for so long after an answer */
+#define RETRY (6 * SECOND)   /* most witnesses try again so soon */
+#define PROBE (35 * SECOND)  /* the slowest ones do */
+#define SEARCH (10 * SECOND) /* a member finds a leader that it can reach sooner */
+#define CANDIDACIES 3u
+
+const char *const member_states[] = {"unknown", "up", "unreachable", "never_joined", "down"};
+
+#define HISTORY_RULE_INFO(id, name, state, sentence) {#name, sentence},
+const struct log_rule history_rules[HISTORY_NO_RULE + 1] = {HISTORY_RULES(HISTORY_RULE_INFO)};
+
+/* The sightings of a member from one start to the next. */
+struct process {
+    const struct sighting *begin, *end;
+    const struct sighting *next_start;             /* or NULL */
+    const struct sighting *first_line, *last_line; /* NULL: it has no line */
+    const struct sighting *after_life; /* the first one after all that shows the process alive */
+};
+
+struct span_list {
+    struct member_span *list; /* owned */
+    uint32_t count;
+};
+
+struct walk {
+    const struct log_events *log;
+    struct span_list claims;
+    bool has_joined; /* in an earlier process */
+    bool failed;     /* memory is out */
+};
+
+void member_list_add(struct member_list *l, name_id member)
+{
+    unsigned at = 0;
+    while (at < l->count && l->list[at] < member)
+        at++;
+    if (member == 0 || l->count == NAMED_MEMBERS_MAX || (at < l->count && l->list[at] == member))
+        return;
+    memmove(l->list + at + 1, l->list + at, (l->count++ - at) * sizeof *l->list);
+    l->list[at] = member;
+}
+
+/* ---- Processes ------------------------------------------------------------------------------- */
+
+/* Whether the next process can have written this line while it started. */
+static bool may_be_of_next(const struct walk *w, const struct process *p, const struct sighting *s)
+{
+    const sim_ns before = p->next_start != NULL ? p->next_start->at - s->at : INT64_MAX;
+    if (s->kind == SEEN_TRACE)
+        return before < w->log->system->patience;
+    return s->kind == SEEN_LINE && before < STARTING;
+}
+
+static struct process process_at(const struct walk *w, const struct sighting *begin,
+                                 const struct sighting *end)
+{
+    struct process p = {begin, begin + 1, .after_life = begin};
+    while (p.end < end && p.end->kind != SEEN_START)
+        p.end++;
+    p.next_start = p.end < end ? p.end : NULL;
+    for (const struct sighting *s = begin; s < p.end; s++) {
+        if (s->kind > SEEN_ANSWER || may_be_of_next(w, &p, s))
+            continue;
+        p.after_life = s + 1;
+        if (s->kind < SEEN_TRACE) {
+            p.first_line = p.first_line != NULL ? p.first_line : s;
+            p.last_line = s;
+        }
+    }
+    return p;
+}
+
+/* Of equal lines in a row, only the first and the last one are events. */
+static bool continues(sim_ns last, const struct sighting *s)
+{
+    return s->at - last <= GAP || (s->event != NULL && s->event->repeats > 0);
+}
+
+/* Whether the witness may only repeat an error from before the member came back. */
+static bool is_stale(const struct process *p, const struct sighting *failure)
+{
+    if (failure->until > failure->at)
+        return false;
+    for (const struct sighting *s = failure; s > p->begin && failure->at - s[-1].at < STALE;) {
+        const bool same_witness = (--s)->witness == failure->witness;
+        if (s->kind == SEEN_START || (same_witness && s->event->kind == LINE_RETURNS))
+            return true;
+        if (same_witness && s->kind == SEEN_CLOSING)
+            return false;
+    }
+    return false;
+}
+
+/* The first of the last closings before this sighting, if they are recent; or else the sighting. */
+static const struct sighting *closing_before(const struct process *p, const struct sighting *s)
+{
+    const struct sighting *found = s;
+    for (const struct sighting *c = s; c > p->after_life;) {
+        const sim_ns reach = found->kind == SEEN_CLOSING ? SECOND : PROBE;
+        if (found->at - (--c)->at > reach)
+            break;
+        if (c->kind == SEEN_CLOSING)
+            found = c;
+    }
+    return found;
+}
+
+/* ---- The rules ------------------------------------------------------------------------------- */
+
+static void claim(struct walk *w, const struct sighting *first, const struct sighting *last,
+                  sim_ns from, sim_ns to)
+{
+    const struct member_span span = {.from = from, .to = to, .first = first, .last = last};
+    w->failed |= !ARRAY_APPEND(NULL, w->claims.list, w->claims.count, span);
+}
+
+static void own_lines(struct walk *w, const struct process *p)
+{
+    const struct sighting *first = p->first_line, *last = first;
+    if (first == NULL)
+        return;
+    for (const struct sighting *s = first; s <= p->last_line; s++) {
+        if (s->kind >= SEEN_TRACE)
+            continue;
+        if (w->log->system->quiet_start && !continues(last->at, s)) {
+            claim(w, first, last, first->at, last->at);
+            first = s;
+        }
+        last = s;
+    }
+    claim(w, first, last, first->at, last->at);
+}
+
+static sim_ns first_own_line(const struct process *p, const struct member_span *span)
+{
+    for (const struct sighting *s = span->first; s < p->end && s->at <= span->to; s++)
+        if (s->kind < SEEN_TRACE)
+            return s->at;
+    return span->to;
+}
+
+static bool goes_on(const struct member_span *span, const struct sighting *failure,
+                    bool returns_are_logged)
+{
+    if (span->last->kind == SEEN_ANSWER)
+        return failure->at <= span->to;
+    return continues(span->to, failure) || (returns_are_logged && failure->at - span->to <= PROBE);
+}
+
+static void failed_contact(struct walk *w, const struct process *p)
+{
+    const uint32_t before = w->claims.count;
+    const sim_ns end = p->next_start != NULL ? p->next_start->at : w->log->end;
+    struct member_span *span = NULL;
+    bool returns_are_logged = false;
+    for (const struct sighting *s = p->begin; s < p->end; s++) {
+        returns_are_logged |= s->kind == SEEN_ANSWER && s->event->kind == LINE_RETURNS;
+        if (s->kind == SEEN_ANSWER && span != NULL && span->last->kind != SEEN_ANSWER) {
+            const bool had_failed = s->at - span->to <= GAP || s->event->kind == LINE_RETURNS;
+            if (had_failed && s->witness == span->last->witness) {
+                span->to = later(span->to, s->at);
+                span->last = s;
+            }
+        }
+        if (s->kind < SEEN_REFUSAL || is_stale(p, s))
+            continue;
+        if (span == NULL || !goes_on(span, s, returns_are_logged))
+            claim(w, s, s, s->at, s->at);
+        if (w->failed)
+            return;
+        span = &w->claims.list[w->claims.count - 1];
+        span->to = later(span->to, earlier(s->until, end));
+        span->last = s;
+        member_list_add(&span->witnesses, s->witness);
+    }
+    for (uint32_t i = before; i < w->claims.count; i++)
+        w->claims.list[i].quiet_until = first_own_line(p, &w->claims.list[i]);
+}
+
+/* Whether the latest line of another member about its part says that it leads or follows. */
+static bool others_take_part(const struct log_events *log, name_id member, sim_ns at)
+{
+    const struct log_event *end = log_seek(log, at);
+    for (const struct log_event *e = end; e > log->events && end - e < LINES_SEARCHED;)
+        if ((--e)->who != member && (event_joins(e->kind) || event_has(e, TRAIT_ENDS)))
+            return event_joins(e->kind);
+    return false;
+}
+
+static void lone_search(struct walk *w, const struct process *p)
+{
+    const struct sighting *start = p->begin, *last = start;
+    unsigned candidacies = 0;
+    for (const struct sighting *s = start; s < p->end && !w->has_joined; s++) {
+        /* A member that wins an election but finds no follower has not joined. */
+        w->has_joined = s->kind == SEEN_JOIN && s->event->kind != LINE_LEADS;
+        if (s->kind != SEEN_CANDIDACY)
+            continue;
+        /* Some followers join without a line. Then they pause, or later name the lost leader. */
+        w->has_joined = s->at - last->at > w->log->system->patience || s->event->peer != 0;
+        candidacies += !w->has_joined;
+        last = w->has_joined ? last : s;
+    }
+    const bool is_long = candidacies >= CANDIDACIES && last->at - start->at > SEARCH;
+    if (start->kind == SEEN_START && is_long
+        && others_take_part(w->log, start->member, start->at + SEARCH))
+        claim(w, start, last, start->at, last->at);
+    w->has_joined
+        |= start->kind != SEEN_START && p->last_line != NULL; /* the log begins too late to tell */
+}
+
+/* Whether the witness of this refusal had reached the member before. */
+static bool port_worked(const struct process *p, const struct sighting *refusal)
+{
+    if (closing_before(p, refusal) != refusal)
+        return true;
+    for (const struct sighting *s = p->last_line; s > p->begin && p->last_line->at - s->at < GAP;
+         s--)
+        if (s->witness == refusal->witness && s->kind != SEEN_SILENCE)
+            return s->kind != SEEN_REFUSAL || is_stale(p, s);
+    return !refusal->is_first_try;
+}
+
+/* Without a later start, the log can simply end too early. So only refusals count as proof. */
+static void dead_port(struct walk *w, const struct process *p)
+{
+    struct member_span *span = NULL;
+    if (p->last_line == NULL || p->next_start != NULL)
+        return;
+    for (const struct sighting *s = p->after_life; s < p->end; s++) {
+        if (s->kind != SEEN_REFUSAL || is_stale(p, s))
+            continue;
+        if (span == NULL && !port_worked(p, s))
+            return;
+        if (span == NULL || !continues(span->to, s))
+            claim(w, closing_before(p, s), s, closing_before(p, s)->at, s->at);
+        if (w->failed)
+            return;
+        span = &w->claims.list[w->claims.count - 1];
+        span->last = s;
+        span->to = w->log->end - s->at <= RETRY ? w->log->end : s->at;
+    }
+}
+
+/* A member that hangs, or is cut off, can be killed much later. So silence dates no end. */
+static void later_start(struct walk *w, const struct process *p)
+{
+    const struct sighting *refusal = NULL, *closing = NULL;
+    sim_ns refused = 0;
+    bool was_silent = false;
+    if (p->next_start == NULL)
+        return;
+    for (const struct sighting *s = p->after_life; s < p->end; s++) {
+        was_silent |= s->kind == SEEN_SILENCE;
+        if (s->kind == SEEN_CLOSING && !was_silent)
+            closing = s;
+        if (s->kind != SEEN_REFUSAL || is_stale(p, s))
+            continue;
+        /* Before the member's log begins, it can have run between two refusals. */
+        if (refusal == NULL || (p->last_line == NULL && !continues(refused, s)))
+            refusal = s;
+        refused = s->at;
+    }
+    const struct sighting *sign = refusal != NULL ? refusal : closing;
+    if (p->last_line == NULL && (refusal == NULL || p->next_start->at - refused > GAP))
+        return;
+    sign = sign != NULL ? closing_before(p, sign) : p->next_start;
+    claim(w, sign, p->next_start, sign->at, p->next_start->at);
+}
+
+static void logged_exit(struct walk *w, const struct process *p)
+{
+    const struct sighting *exit = NULL, *last = p->last_line;
+    for (const struct sighting *s = p->begin; last != NULL && s <= last; s++) {
+        const bool is_old = exit != NULL && s->at - exit->at > w->log->system->patience;
+        if (is_old && s->kind < SEEN_TRACE)
+            exit = NULL;
+        if (exit == NULL && s->kind == SEEN_EXIT)
+            exit = s;
+    }
+    if (exit == NULL)
+        return;
+    if (p->next_start != NULL)
+        claim(w, exit, p->next_start, last->at, p->next_start->at);
+    else if (p->after_life[-1].at - last->at <= w->log->system->patience)
+        claim(w, exit, exit, p->after_life[-1].at, w->log->end);
+}
+
+/* ---- The history of one member --------------------------------------------------------------- */
+
+static void append(struct walk *w, struct span_list *to, struct member_span span, sim_ns from)
+{
+    span.from = from;
+    w->failed |= !ARRAY_APPEND(NULL, to->list, to->count, span);
+}
+
+/* Lays the claims over the spans. Both are in the order of time. */
+static void cover(struct walk *w, struct span_list *spans)
+{
+    struct span_list result = {0};
+    const struct member_span *c = w->claims.list, *claims_end = c + w->claims.count;
+    sim_ns now = w->log->begin;
+    for (const struct member_span *old = spans->list; old < spans->list + spans->count; old++) {
+        for (; c < claims_end && c->from <= old->to; c++) {
+            struct member_span before = *old, claimed = *c;
+            before.to = c->from;
+            if (now < before.to)
+                append(w, &result, before, now);
+            now = later(now, c->from);
+            claimed.to = later(now, earlier(c->to, w->log->end));
+            append(w, &result, claimed, now);
+            now = claimed.to;
+        }
+        const bool is_news = result.count == 0 || result.list[result.count - 1].state != old->state;
+        const bool is_instant = old->from == old->to && is_news;
+        if (now < old->to || (is_instant && now == old->to))
+            append(w, &result, *old, now);
+        now = later(now, old->to);
+    }
+    free(spans->list);
+    *spans = result;
+}
+
+static bool add_history(struct histories *all, struct walk *w, name_id member,
+                        const struct sighting *begin, const struct sighting *end)
+{
+#define HISTORY_RULE_ROW(id, name, state, sentence) {name, MEMBER_##state},
+    static const struct {
+        void (*apply)(struct walk *w, const struct process *p);
+        enum member_state state;
+    } rules[] = {HISTORY_RULES(HISTORY_RULE_ROW)};
+    struct span_list spans = {0};
+    append(w, &spans, (struct member_span){.rule = HISTORY_NO_RULE, .to = w->log->end},
+           w->log->begin);
+    w->has_joined = false;
+    for (enum history_rule r = 0; r < HISTORY_NO_RULE && !w->failed; r++) {
+        w->claims.count = 0;
+        for (struct process p = {.end = begin}; p.end < end;) {
+            p = process_at(w, p.end, end);
+            rules[r].apply(w, &p);
+        }
+        for (uint32_t i = 0; i < w->claims.count; i++) {
+            w->claims.list[i].rule = r;
+            w->claims.list[i].state = rules[r].state;
+        }
+        if (w->claims.count > 0)
+            cover(w, &spans);
+    }
+    for (uint32_t i = 0; i < spans.count && !w->failed; i++) {
+        spans.list[i].member = member;
+        w->failed = !ARRAY_APPEND(NULL, all->spans, all->count, spans.list[i]);
+    }
+    free(spans.list);
+    return !w->failed;
+}
+
+bool histories_find(struct histories *all, const struct log_events *log)
+{
+    struct walk w = {.log = log};
+    all->of = arena_array(log->arena, log->member_count + 1, sizeof *all->of);
+    bool good = all->of != NULL && sightings_find(&all->sightings, log)
+                && array_make_room(NULL, &all->spans, 0, sizeof *all->spans);
+    const struct sighting *s = all->sightings.list;
+    for (uint32_t m = 1; good && m <= log->member_count; m++) {
+        const struct sighting *begin = s;
+        for (; s < all->sightings.list + all->sightings.count && s->member == m; s++)
+            if (s->kind <= SEEN_TRACE)
+                all->of[m].last_line = s->at;
+        if (log->end != 0 && (s > begin || log->members[m].is_candidate))
+            good = add_history(all, &w, (name_id) m, begin, s);
+    }
+    free(w.claims.list);
+    const struct member_span *span = all->spans;
+    for (uint32_t m = 0; good && m <= log->member_count; m++) {
+        all->of[m].spans = span;
+        while (span < all->spans + all->count && span->member == m)
+            span++;
+        all->of[m].spans_end = span;
+    }
+    return good;
+}
+
+void histories_close(struct histories *all)
+{
+    free(all->spans);
+    free(all->sightings.list);
+}
+
+/* ---- Questions ------------------------------------------------------------------------------- */
+
+const struct member_span *history_seek(const struct history *h, sim_ns at)
+{
+    const struct member_span *low = h->spans, *high = h->spans_end;
+    while (low < high) {
+        const struct member_span *middle = low + (high - low) / 2;
+        if (middle->to < at)
+            low = middle + 1;
+        else
+            high = middle;
+    }
+    return low;
+}
+
+const struct member_span *history_span_in(const struct history *h, enum member_state state,
+                                          sim_ns from, sim_ns to)
+{
+    for (const struct member_span *s = history_seek(h, from); s < h->spans_end && s->from <= to;
+         s++)
+        if (s->state == state)
+            return s;
+    return NULL;
+}
+
+/* A paused member writes again when it wakes up, and witnesses go on for a while after that. */
+bool history_was_running(const struct member_span *span)
+{
+    return span->state == MEMBER_UNREACHABLE && span->quiet_until + STALE < span->to;
+}
+
+sim_ns history_return(const struct history *h, const struct member_span *span)
+{
+    if (span->last->kind == SEEN_START || span->last->kind == SEEN_ANSWER)
+        return span->to;
+    while (++span < h->spans_end)
+        if (span->state == MEMBER_UP || span->state == MEMBER_NEVER_JOINED)
+            return span->from;
+    return TIME_NONE;
+}

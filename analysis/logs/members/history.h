@@ -1,0 +1,81 @@
+/* The second step: when each member was up, down, or out of reach. It knows nothing of leaders. */
+#ifndef CONCLAVE_LOGS_HISTORY_H
+#define CONCLAVE_LOGS_HISTORY_H
+
+#include "analysis/logs/read/sightings.h"
+
+enum member_state {
+    MEMBER_UNKNOWN,
+    MEMBER_UP,
+    MEMBER_UNREACHABLE,
+    MEMBER_NEVER_JOINED,
+    MEMBER_DOWN
+};
+extern const char *const member_states[]; /* for JSON */
+
+/* X(IDENTIFIER, name, state, sentence). Where two rules apply, the later one counts. The names are
+ * also those of their functions. */
+#define HISTORY_RULES(X)                                                                           \
+    X(OWN_LINES, own_lines, UP, "a member runs between two lines of one process")                  \
+    X(FAILED_CONTACT, failed_contact, UNREACHABLE,                                                 \
+      "a member is unreachable for the peers that it refuses, or does not answer")                 \
+    X(LONE_SEARCH, lone_search, NEVER_JOINED,                                                      \
+      "a member never joined while it keeps asking for votes, and others lead or follow")          \
+    X(DEAD_PORT, dead_port, DOWN,                                                                  \
+      "a member is down while a port that worked refuses connections after its last line")         \
+    X(LATER_START, later_start, DOWN,                                                              \
+      "a member that starts was down, since its connections closed or its port began to refuse")   \
+    X(LOGGED_EXIT, logged_exit, DOWN,                                                              \
+      "a member is down from its last line after it logged its exit")
+#define HISTORY_RULE_ID(id, name, state, sentence) HISTORY_##id,
+enum history_rule { HISTORY_RULES(HISTORY_RULE_ID) HISTORY_NO_RULE };
+#undef HISTORY_RULE_ID
+extern const struct log_rule history_rules[HISTORY_NO_RULE + 1];
+
+/* Members in the order of their numbers. Further ones are left out. */
+struct member_list {
+    name_id list[NAMED_MEMBERS_MAX];
+    unsigned count;
+};
+void member_list_add(struct member_list *l, name_id member);
+
+/* A time in one state. It can have no length: a restart proves only that a process had ended. */
+struct member_span {
+    name_id member;
+    enum member_state state;
+    enum history_rule rule;
+    sim_ns from, to;
+    const struct sighting *first, *last; /* the evidence; NULL in the state MEMBER_UNKNOWN */
+    /* Of MEMBER_UNREACHABLE. */
+    struct member_list witnesses;
+    sim_ns quiet_until; /* its first own line meanwhile, or else the end */
+};
+
+/* The spans of a member follow each other without gaps, from the begin to the end of the logs. */
+struct history {
+    const struct member_span *spans, *spans_end;
+    sim_ns last_line; /* in its log, also an unknown one; 0: there is no log */
+};
+
+struct histories {
+    struct history *of;        /* for each member, from 1; the one at 0 has no spans */
+    struct member_span *spans; /* of all members */
+    uint32_t count;
+    struct sightings sightings;
+};
+
+/* Fills zeroed memory. False: memory is out. Call histories_close() in any case. */
+bool histories_find(struct histories *all, const struct log_events *log);
+void histories_close(struct histories *all);
+
+/* The first span that ends at or after this time; or `spans_end`. */
+const struct member_span *history_seek(const struct history *h, sim_ns at);
+/* The first span in this state that touches the time from `from` to `to`; or NULL. */
+const struct member_span *history_span_in(const struct history *h, enum member_state state,
+                                          sim_ns from, sim_ns to);
+/* Whether an unreachable member wrote lines meanwhile, and so was neither paused nor down. */
+bool history_was_running(const struct member_span *span);
+/* When lines show the member up again after this span; TIME_NONE if they never do. */
+sim_ns history_return(const struct history *h, const struct member_span *span);
+
+#endif

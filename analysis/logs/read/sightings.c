@@ -1,0 +1,130 @@
+#include "analysis/logs/read/sightings.h"
+
+#include <stdlib.h>
+
+#include "analysis/base/array.h"
+
+static const uint8_t of_writer[LINE_KIND_COUNT] = {
+    [LINE_STARTS] = SEEN_START,       [LINE_STOPS] = SEEN_EXIT,       [LINE_LEADS] = SEEN_JOIN,
+    [LINE_SERVES] = SEEN_JOIN,        [LINE_FOLLOWS] = SEEN_JOIN,     [LINE_REJOINS] = SEEN_JOIN,
+    [LINE_ANNOUNCES] = SEEN_JOIN,     [LINE_STANDS] = SEEN_CANDIDACY, [LINE_SEEKS] = SEEN_CANDIDACY,
+    [LINE_TIMES_OUT] = SEEN_CANDIDACY};
+
+static const uint8_t of_peer[LINE_KIND_COUNT] = {
+    [LINE_FOLLOWS] = SEEN_ANSWER,  [LINE_RETURNS] = SEEN_ANSWER,    [LINE_VOTER_UP] = SEEN_ANSWER,
+    [LINE_RETRACTS] = SEEN_ANSWER, [LINE_CLOSED] = SEEN_CLOSING,    [LINE_DROPPED] = SEEN_CLOSING,
+    [LINE_REFUSED] = SEEN_REFUSAL, [LINE_NO_ANSWER] = SEEN_SILENCE, [LINE_TIMES_OUT] = SEEN_SILENCE,
+    [LINE_MISSES] = SEEN_SILENCE,  [LINE_VOTER_DOWN] = SEEN_SILENCE};
+
+struct witness {
+    name_id dialled; /* the peer of its lines that name none */
+    sim_ns started;  /* 0: it has joined since, or no line shows its start */
+};
+
+bool event_joins(enum line_kind kind)
+{
+    return of_writer[kind] == SEEN_JOIN;
+}
+
+static bool add(struct sightings *all, struct sighting s)
+{
+    s.until = later(s.until, s.at);
+    return s.member == 0 || s.at == TIME_NONE || ARRAY_APPEND(NULL, all->list, all->count, s);
+}
+
+/* An observer writes one line when it misses a member. The suspicion ends when the member answers,
+ * or when the observer begins to watch all servers anew. */
+static sim_ns end_of_suspicion(const struct log_events *log, const struct log_event *miss)
+{
+    for (const struct log_event *e = miss + 1; e < log->events_end; e++) {
+        if (e - miss == LINES_SEARCHED)
+            return miss->at;
+        const bool answers = of_peer[e->kind] == SEEN_ANSWER && e->peer == miss->peer;
+        const bool watches_anew = e->kind == LINE_ANNOUNCES && miss->kind != LINE_VOTER_DOWN;
+        const bool ends = answers || watches_anew || e->kind == LINE_FORGETS;
+        if (ends && e->who == miss->who)
+            return e->at;
+    }
+    return log->end;
+}
+
+static bool add_event(struct sightings *all, const struct log_events *log,
+                      const struct log_event *e, struct witness *w)
+{
+    const bool observes = e->by_observer;
+    struct sighting s
+        = {e->at, e->at, e, log->stretches[e->stretch].file, e->line, .member = e->who};
+    s.kind = of_writer[e->kind];
+    if (s.kind == SEEN_START || s.kind == SEEN_JOIN)
+        w->started = s.kind == SEEN_START ? e->at : 0;
+    if (e->kind == LINE_DIALS)
+        w->dialled = e->peer;
+    if (s.kind == SEEN_NOTHING || observes || (s.kind == SEEN_EXIT && log->system->quiet_start))
+        s.kind = SEEN_LINE;
+    /* A sentinel can share its log with a server, and says nothing about that server's process. */
+    if (!(observes && log->members[e->who].is_candidate) && !add(all, s))
+        return false;
+
+    s.kind = of_peer[e->kind];
+    s.member = e->peer != 0 || observes ? e->peer : w->dialled;
+    s.witness = e->who;
+    s.is_first_try = w->started != 0 && e->at - w->started < log->system->patience;
+    if (observes && s.kind == SEEN_SILENCE)
+        s.until = end_of_suspicion(log, e);
+    return s.kind == SEEN_NOTHING || s.member == s.witness || add(all, s);
+}
+
+static bool add_remark(struct sightings *all, const struct log_remark *m)
+{
+    struct sighting s = {m->first, .file = m->file, .line = m->line, .member = m->who};
+    s.kind = m->is_fatal ? SEEN_EXIT : SEEN_TRACE;
+    if (!add(all, s))
+        return false;
+    s.at = m->last;
+    return m->count == 1 || add(all, s);
+}
+
+/* The end of a file tells about a member only if no other member writes into that file. */
+static bool add_file_ends(struct sightings *all, const struct log_events *log)
+{
+    enum { SEVERAL = UINT16_MAX };
+    name_id *writers = arena_array(log->arena, log->file_count + 1, sizeof *writers);
+    bool good = writers != NULL;
+    for (const struct log_event *e = log->facts; good && e < log->events_end; e++) {
+        name_id *writer = &writers[log->stretches[e->stretch].file];
+        *writer = *writer == 0 || *writer == e->who ? e->who : SEVERAL;
+    }
+    for (uint32_t i = 0; good && i < log->file_count; i++)
+        if (writers[i] != SEVERAL && log->files[i].end <= log->end)
+            good = add(all, (struct sighting){log->files[i].end, .file = i, .member = writers[i],
+                                              .kind = SEEN_TRACE});
+    return good;
+}
+
+static int by_member_and_time(const void *left, const void *right)
+{
+    const struct sighting *a = left, *b = right;
+    if (a->member != b->member)
+        return a->member - b->member;
+    if (a->at != b->at)
+        return a->at < b->at ? -1 : 1;
+    if (a->witness != b->witness)
+        return (name_id) (a->witness - 1) - (name_id) (b->witness - 1); /* own lines come last */
+    if (a->line != b->line)
+        return a->line < b->line ? -1 : 1;
+    return a->file != b->file ? (int) a->file - (int) b->file : a->kind - b->kind;
+}
+
+bool sightings_find(struct sightings *all, const struct log_events *log)
+{
+    struct witness *witnesses = arena_array(log->arena, log->member_count + 1, sizeof *witnesses);
+    bool good = witnesses != NULL && array_make_room(NULL, &all->list, 0, sizeof *all->list);
+    for (const struct log_event *e = log->events; good && e < log->events_end; e++)
+        good = add_event(all, log, e, &witnesses[e->who]);
+    for (uint32_t i = 0; good && i < log->remarks.count; i++)
+        good = add_remark(all, &log->remarks.list[i]);
+    if (!good || !add_file_ends(all, log))
+        return false;
+    qsort(all->list, all->count, sizeof *all->list, by_member_and_time);
+    return true;
+}
