@@ -353,7 +353,7 @@ bool run_find_outlook(struct run_record *record, struct failure *failure)
         record->outlook = OUTLOOK_SERVES;
         return true;
     }
-    if (record->scenario->step_count > 0)
+    if (record->scenario->step_count > 0 || record->scenario->campaigns == CAMPAIGNS_MANUAL)
         return true; /* a story ends where its author ends it */
     struct run_record longer = {0};
     struct worker *worker = worker_create_waiting(record->scenario, MEMORY_MAX_DEFAULT, 0);

@@ -50,6 +50,11 @@ if in_ci; then
     finds log_length older-log
 fi
 
+# ---- Without campaigns, a cluster is no subject for advice ----
+printf 'duration: 3s\nalgorithm: raft\ncluster: {nodes: 3}\ncampaigns: manual\n' >manual.yaml
+refuses 'nobody would campaign' survive manual.yaml
+ends_with 0 run manual.yaml && omits 'stays down'
+
 # ---- A suite ----
 mkdir -p suite/deep suite/.hidden empty
 story() { printf 'scenario: %s\nalgorithm: raft\ncluster: {nodes: 3}\n%s\nsteps: [%s]\n' "$1" "${3:-}" "$2"; }

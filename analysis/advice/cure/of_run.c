@@ -12,7 +12,7 @@ static bool is_worth_a_search(const struct run_record *record, const struct harm
     const bool is_start = record->result.fault_count == 0 && harms_worst(harms) >= HARM_OUTAGE
                           && harms->of[HARM_LEADER_CHANGES].count <= 1;
     return harms_worst(harms) != HARM_COUNT && !is_start && record->result.status == WORLD_ENDED
-           && record->scenario->step_count == 0
+           && record->scenario->step_count == 0 && record->scenario->campaigns != CAMPAIGNS_MANUAL
            && plugin_file_of_scenario(record->scenario) == NULL;
 }
 

@@ -161,6 +161,9 @@ static struct scenario *with_own_faults(const struct scenario *source, struct di
 
 bool testbed_accepts(const struct scenario *scenario, struct failure *failure)
 {
+    if (scenario->step_count == 0 && scenario->campaigns == CAMPAIGNS_MANUAL)
+        return failure_set_user(failure, "this command makes its own experiments, in which nobody "
+                                         "would campaign; add --set campaigns=automatic");
     return scenario->step_count == 0
            || failure_set_user(failure,
                                "this command makes its own experiments, and cannot follow `steps`; "
