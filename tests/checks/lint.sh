@@ -51,7 +51,7 @@ lint_python() {
         files=() strict=()
         [[ $folder != */program* ]] || strict=(--strict) # users check their own code against these types
         for file in "$@"; do [ "${file%/*}" != "$folder" ] || files+=("$file"); done
-        MYPYPATH=analysis/program/python mypy --cache-dir "build-lint/mypy${strict[*]}" --scripts-are-modules \
+        MYPYPATH=analysis/program/python:analysis/program/examples mypy --cache-dir "build-lint/mypy${strict[*]}" --scripts-are-modules \
             --ignore-missing-imports --no-error-summary "${strict[@]}" "${files[@]}" || status=1
     done < <(dirname "$@" | sort -u)
     return $status
