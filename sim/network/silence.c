@@ -1,4 +1,6 @@
-#include "sim/engine/world_state.h"
+#include <string.h>
+
+#include "sim/network/connection_table.h"
 
 #define CERTAIN (UINT64_C(1) << 32)
 /* A look at a link reads all faults that last. If more than CROWD overlap, the links are not looked
@@ -82,6 +84,11 @@ bool silence_covers(const struct world *w, node_id from, node_id to)
 
 /* ---- A look at the links --------------------------------------------------------------------- */
 
+static sim_ns soon(const struct world *w)
+{
+    return sim_add(w->now, w->silence.shortest_patience / LOOKS + 1);
+}
+
 static void look_again_at(struct world *w, sim_ns at)
 {
     if (at <= w->now || at >= w->silence.due || at > w->end)
@@ -90,17 +97,44 @@ static void look_again_at(struct world *w, sim_ns at)
     world_push(w, at, EVENT_REQUESTS, SLOT_OF_SILENCE);
 }
 
-static void fill_table(struct world *w)
+/* When the last message arrives that is on its way, if later ones cannot overtake it; or 0. */
+static sim_ns backlog_ends(const struct world *w, node_id from, node_id to)
 {
+    const size_t link = (size_t) from * w->total + to;
+    const struct connections *c = w->connections;
+    if (c == NULL)
+        return w->last_delivery == NULL ? 0 : w->last_delivery[link];
+    if (c->by_link == NULL || c->by_link[link] == NO_SLOT)
+        return 0;
+    const struct connection_end *end = connection_end(c, c->by_link[link]);
+    return end->state == END_OPEN ? end->arrives : 0;
+}
+
+/* Late messages keep a link silent after their fault, because new ones wait behind them. A
+ * connection can close and drop them at any time, so the link needs another look soon. */
+static sim_ns jammed_until(const struct world *w, node_id from, node_id to)
+{
+    const sim_ns until = backlog_ends(w, from, to) - patience_of(w, to);
+    return w->connections != NULL && until > soon(w) ? soon(w) : until;
+}
+
+/* Returns whether any link is silent. */
+static bool fill_table(struct world *w)
+{
+    uint64_t any = 0;
     for (node_id from = 0; from < w->total; from++) {
         uint64_t receivers = 0;
         for (node_id to = 0; to < w->total; to++) {
-            const sim_ns until = from == to ? 0 : silent_until(w, from, to);
+            sim_ns until = from == to ? 0 : silent_until(w, from, to);
+            if (until == 0 && silence_covers(w, from, to))
+                until = jammed_until(w, from, to);
             receivers |= (uint64_t) (w->now < until) << to;
             look_again_at(w, until);
         }
         w->silence.receivers[from] = receivers;
+        any |= receivers;
     }
+    return any != 0;
 }
 
 /* A large cluster has too many links. Observers hear only of those of the newest leader in time. */
@@ -150,18 +184,23 @@ static void look(struct world *w)
         s->of_faults.latency = 0;
     if (w->slows.count == 0)
         s->slowness = 1000;
-    s->is_possible
+    const bool has_cause
         = may_be_late(s) || w->hold_count > 0 || s->of_table.loses_all || s->of_faults.loses_all;
     s->has_changed = false;
-    if (s->is_possible && w->total <= SILENCE_TABLE_NODES)
-        fill_table(w);
-    else if (may_be_late(s))
+    if (w->total <= SILENCE_TABLE_NODES) {
+        s->is_possible = (has_cause || s->is_possible) && fill_table(w);
+        return;
+    }
+    s->is_possible = has_cause;
+    if (may_be_late(s))
         look_at_leader(w);
 }
 
 void silence_reset(struct world *w)
 {
     w->silence.due = SIM_FOREVER;
+    w->silence.is_possible = false;
+    memset(w->silence.receivers, 0, sizeof w->silence.receivers);
     look(w);
 }
 
@@ -204,7 +243,7 @@ void silence_review(struct world *w)
     if (!w->silence.has_changed)
         return;
     if (is_crowded(w))
-        look_again_at(w, sim_add(w->now, w->silence.shortest_patience / LOOKS + 1));
+        look_again_at(w, soon(w));
     else
         look_and_tell(w);
 }

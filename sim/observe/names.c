@@ -12,11 +12,11 @@ _Static_assert(RECORD_KIND_COUNT < 64, "an observer's interest has a bit for eac
 const char *const election_trigger_names[] = {TRIGGER_NAMES};
 const char *const outage_cause_names[] = {TRIGGER_NAMES, "store", "lease", "unhealthy", "members"};
 const char *const outage_cause_abouts[]
-    = {"the cluster starts, and has had no leader yet",
+    = {"the cluster starts, and has not agreed on its first leader yet",
        "the leader crashed, or nodes that the leader needs crashed",
        "an operator stopped the leader, or nodes that the leader needs",
        "the leader was paused, or nodes that the leader needs were paused",
-       "a cut separated the leader from nodes that the leader needs",
+       "a cut, total loss, a hold or a long delay separated the leader from nodes that it needs",
        "no fault removed the leader: a node became a candidate, or the leader gave up",
        "the leader handed its leadership over",
        "a node with a better claim took over",

@@ -44,6 +44,14 @@ Test(silence, a_delay_cuts_for_one_round_trip_unless_clients_give_up_sooner)
     cr_expect_float_eq(time_down(STUBBORN CLIENTS FAULT("latency: 2s")), 30, 1e-6);
 }
 
+Test(silence, a_link_stays_cut_while_its_messages_wait_behind_delayed_ones)
+{
+#define JAM "faults: [{at: 10s, for: 5s, latency: 40s}]\n"
+    cr_expect_float_eq(time_down(STUBBORN JAM), 5, 0.5);
+    cr_expect_float_eq(time_down(STUBBORN "network: {order: fifo}\n" JAM), 45, 1);
+    cr_expect_float_eq(time_down(STUBBORN "network: {transport: tcp}\n" JAM), 45, 1);
+}
+
 Test(silence, the_receivers_own_timeout_decides)
 {
     cr_expect_float_eq(

@@ -78,6 +78,7 @@ def second_witness(program: Program, algorithm: Algorithm, random: Random) -> li
         choices += [[{**when, kind: random.choice(["leader", "majority", "all"])}] for kind in ("crash", "pause")]
         choices.append([{**when, "slow": random.choice(["leader", "all"]), "by": "100000x"}])
         choices.append([{**when, "latency": time(random.uniform(3, 10) * unit)}])
+        choices.append([{**when, "for": time(3 * unit), "latency": NEVER}])  # TCP stays jammed afterwards
     scenario["faults"] = random.choice(choices)
     run = program.run(scenario)
     without_writes, down = run["metrics"]["write_outage.max"] or 0, time_down(run, 0, 60 * unit)
