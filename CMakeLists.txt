@@ -176,6 +176,8 @@ endif()
 
 file(GLOB_RECURSE analysis_sources CONFIGURE_DEPENDS analysis/*.c)
 list(FILTER analysis_sources EXCLUDE REGEX "/cli/main\\.c$|/playground/wasm/")
+list(FILTER analysis_sources EXCLUDE REGEX "/program/native/([a-z]+/[a-z]+|preload)\\.c$")
+include(cmake/native.cmake)
 # Algorithms from foreign libraries. If a library is not installed, the program reports that.
 pkg_check_modules(LIBRAFT IMPORTED_TARGET raft)
 if(NOT LIBRAFT_FOUND)
@@ -255,6 +257,9 @@ target_compile_definitions(conclave PRIVATE CONCLAVE_VERSION="${PROJECT_VERSION}
 target_link_libraries(conclave PRIVATE conclave_options conclave_analysis conclave_language
   conclave_algorithms conclave_sim conclave_algorithms)
 set_target_properties(conclave PROPERTIES ENABLE_EXPORTS ON) # for plug-ins (--plugin)
+if(NATIVE_FOUND)
+  add_dependencies(conclave conclave_native conclave_launch)
+endif()
 if(CONCLAVE_PROFILE) # the same program, but with the engine that writes the profile
   add_executable(conclave_training EXCLUDE_FROM_ALL analysis/cli/main.c)
   target_compile_definitions(conclave_training PRIVATE CONCLAVE_VERSION="${PROJECT_VERSION}")

@@ -103,6 +103,9 @@ if(NOT CMAKE_C_FLAGS MATCHES "-fsanitize|--coverage")
   conclave_test_script(hostile machine/hostile.sh ${program})
   conclave_test_script(pure_line tidy/objects.sh $<TARGET_FILE:conclave_sim> $<TARGET_FILE:conclave_algorithms>)
 endif()
+foreach(name calls confined machine examples tutorial)
+  conclave_test_script(native_${name} native/${name}.sh ${program})
+endforeach()
 find_program(PYTHON python3)
 if(PYTHON)
   add_test(NAME real_clusters COMMAND ${PYTHON} -B ${CMAKE_CURRENT_SOURCE_DIR}/cluster/real.py)
@@ -146,7 +149,7 @@ function(conclave_label label)
 endfunction()
 
 # ci: the tests of packages, of our own tools, and of planted mistakes. CI runs them, and so does `./bootstrap test --all`.
-conclave_label(ci package install subfolder without_page plugin foreign_example released mutants_apply real_clusters
+conclave_label(ci native_tutorial package install subfolder without_page plugin foreign_example released mutants_apply real_clusters
   planted)
 # advice: CI runs all their cases, and only once.
 set(advice findings review survive tune tune_advice transcripts)
@@ -155,7 +158,7 @@ conclave_label(advice ${advice})
 conclave_label(sampled analysis scenarios foreign_scenarios foreign_sweep released package install agreement
   measured program stories words locks logs_damage witnesses)
 # once: these tests read sources, or run much that the compiler cannot change. So one build is enough.
-conclave_label(once tidy mutants_apply without_page subfolder papers real_clusters playground planted)
+conclave_label(once native_examples native_tutorial tidy mutants_apply without_page subfolder papers real_clusters playground planted)
 # slow: with sanitizers, only `./bootstrap release` runs these. They simulate many runs, or mostly run other tools.
 conclave_label(slow ${advice} scenarios foreign_scenarios foreign_sweep foreign_example measured advice alarms tuning
   agreement verdict words regressions sweep mistakes examples install package released report review_alerts schema

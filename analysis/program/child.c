@@ -201,7 +201,7 @@ bool child_ask(struct child *c, const char *line, size_t length, double timeout,
                struct failure *failure)
 {
     char limit[LIMIT_TEXT_MAX], *end = NULL;
-    double waited = 0;
+    double waited = 0, timeout_after_signal = 0;
     size_t written = 0;
     bool ended = false;
     c->answer.length = c->printed.length = 0;
@@ -210,7 +210,12 @@ bool child_ask(struct child *c, const char *line, size_t length, double timeout,
             return failure_set(failure, "interrupted");
         if (c->answers[READ] < 0)
             return explain_end(c, failure);
-        if (waited >= timeout)
+        if (waited >= timeout && c->names_spinner) {
+            c->names_spinner = false;
+            (void) kill(-c->guard, SIGURG);
+            timeout_after_signal = timeout + 1;
+        }
+        if (waited >= timeout && waited >= timeout_after_signal)
             return failure_set_user(
                 failure, "%s within %g s (--program-timeout)",
                 c->answer.length > 0 ? "did not end its line" : "did not answer", timeout);

@@ -39,23 +39,26 @@ static bool is_line(const struct bytes *line, const char *text, size_t length)
     return line->length == length && memcmp(line->at, text, length) == 0;
 }
 
-static const char *script_of(const struct hosting *h)
+/* NULL: the program is no server. */
+static const struct server_part *part_of(const struct hosting *h)
 {
     const struct server *s = h->program->server;
     if (s == NULL)
-        return h->program->command;
-    return (h->turn.node < world_scenario(h->run->world)->nodes ? s->members : s->services).script;
+        return NULL;
+    return h->turn.node < world_scenario(h->run->world)->nodes ? &s->members : &s->services;
 }
 
 static bool replace_child(struct hosting *h, struct child **child)
 {
     const struct program *p = h->program;
+    const struct server_part *part = part_of(h);
     core_release();
     child_free(*child);
-    h->asked = *child = child_start(script_of(h), &h->failure);
+    h->asked = *child = child_start(part != NULL ? part->script : p->command, &h->failure);
     if (*child == NULL || !child_ask(*child, "", 0, p->start_timeout, &h->failure))
         return false;
-    (*child)->keeps_prints = p->server != NULL;
+    (*child)->keeps_prints = part != NULL;
+    (*child)->names_spinner = part != NULL && part->is_native;
     return is_line(&(*child)->answer, p->first_line.at, p->first_line.length)
            || failure_set_user(&h->failure, "began with another first line than before");
 }

@@ -214,5 +214,14 @@ void placeholders_write(const struct placeholders *p, const struct server_part *
     add_entries(p, part->environment, out);
     bytes_add_text(out, "},\"files\":{");
     add_entries(p, part->files, out);
-    bytes_add_text(out, "}}");
+    bytes_add_text(out, "}");
+    if (part->start_spread > 0)
+        bytes_add_number(out, ",\"start_spread\":", part->start_spread);
+    if (part->is_native) {
+        bytes_add_text(out, ",\"program\":");
+        bytes_add_string(out, part->path, strlen(part->path));
+        bytes_add_text(out, ",\"here\":");
+        bytes_add_string(out, p->here, strlen(p->here));
+    }
+    bytes_add_text(out, "}");
 }

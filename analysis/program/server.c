@@ -5,18 +5,25 @@
 #include <libgen.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/stat.h>
+#include <unistd.h>
 
 #include "analysis/base/builder.h"
 #include "analysis/base/json.h"
+#include "analysis/program/launcher.h"
+#include "analysis/program/native/executable.h"
 #include "analysis/program/placeholders.h"
+#include "scenarios/language/text/units.h"
 
 #define FILE_MAX ((size_t) 1 << 20)
 #define MARK " conclave-server-1 " /* gobuild puts it into each server */
+/* Servers that start together tick together. Most tick at least ten times in a second. */
+#define NATIVE_START_SPREAD (100 * MILLISECOND)
 
 /* These keys go into a first line. Each one depends only on those before it. */
 static const char *const declarations[]
     = {"name", "options", "patience", "needs", "assumes", "drift_bound", "promises", NULL};
-static const char *const part_keys[] = {"command", "environment", "files", NULL};
+static const char *const part_keys[] = {"command", "environment", "files", "start_spread", NULL};
 static const char *const file_keys[] = {"logs", "service", NULL};
 static const char *const service_keys[] = {"count", NULL};
 
@@ -172,37 +179,69 @@ static bool has_mark(const struct bytes *text)
     return false;
 }
 
-/* Any other program would start as the real server, with real sockets and files. */
-static bool is_built_as_server(struct reader *r, const struct yaml *at, const char *path)
+static bool is_runnable(const char *path)
 {
-    struct bytes text = {0};
-    const int error = read_whole(path, SIZE_MAX, &text);
-    const bool good = error == 0 && has_mark(&text);
-    bytes_free(&text);
-    r->arena->failed |= error == ENOMEM;
-    if (error != 0)
-        complain(r, at, "the path is relative to this file", "cannot read the program %s: %s", path,
-                 strerror(error));
-    else if (!good)
-        complain(r, at,
-                 "build a main package that does not import conclave, with "
-                 "`go run conclave/gobuild`",
-                 "%s is not built as a server", path);
-    return good;
+    struct stat facts;
+    return stat(path, &facts) == 0 && S_ISREG(facts.st_mode) && access(path, X_OK) == 0;
 }
 
-static const char *script_for(struct arena *arena, const char *path)
+/* A name without a slash that is not beside the server file comes from the PATH. NULL: it is in
+ * neither. */
+static const char *find_program(const struct server *s, struct arena *arena, const char *name)
 {
-    struct builder b;
-    FILE *out = builder_open(&b, arena);
-    fputs("exec '", out);
-    for (; *path != '\0'; path++)
-        if (*path == '\'')
-            fputs("'\\''", out);
-        else
-            fputc(*path, out);
-    fputc('\'', out);
-    return builder_close(&b);
+    const char *beside = builder_format(arena, "%s/%s", s->folder, name);
+    if (strchr(name, '/') != NULL || is_runnable(beside))
+        return *name == '/' ? name : beside;
+    for (const char *at = getenv("PATH"); at != NULL && *at != '\0'; at += strspn(at, ":")) {
+        const size_t length = strcspn(at, ":");
+        const char *path = builder_format(arena, "%.*s/%s", (int) length, at, name);
+        if (*path == '/' && length > 0 && is_runnable(path))
+            return path;
+        at += length;
+    }
+    return NULL;
+}
+
+/* Any other program would start as the real server, with real sockets and files. */
+static void choose_native(const struct server *s, struct reader *r, const struct yaml *at,
+                          enum executable_kind kind, struct server_part *part)
+{
+    const char *missing = NULL;
+    part->is_native = true;
+    part->start_spread = NATIVE_START_SPREAD;
+    if (executable_obstacle(kind) != NULL)
+        complain(r, at,
+                 kind == EXECUTABLE_GO ? "build a main package that does not import conclave, with "
+                                         "`go run conclave/gobuild`"
+                                       : "name a dynamically linked program, such as python3",
+                 "%s %s", part->path, executable_obstacle(kind));
+    else if (strcmp(s->folder, "/tmp") == 0)
+        complain(r, at, "move this file and the program into a folder of their own",
+                 "each node has its own /tmp, so it would not see the files beside this one");
+    else if ((part->script = launcher_script(r->arena, &missing)) == NULL)
+        complain(r, at, "see program-unchanged.md", "this machine cannot simulate %s: %s",
+                 part->path, missing);
+}
+
+static bool read_program(const struct server *s, struct reader *r, const struct yaml *at,
+                         const char *name, struct server_part *part)
+{
+    struct bytes text = {0};
+    part->path = find_program(s, r->arena, name);
+    const int error = part->path != NULL ? read_whole(part->path, SIZE_MAX, &text) : 0;
+    r->arena->failed |= error == ENOMEM;
+    if (part->path == NULL)
+        complain(r, at, NULL, "the program `%.80s` is neither beside this file nor in the PATH",
+                 name);
+    else if (error != 0)
+        complain(r, at, "the path is relative to this file", "cannot read the program %s: %s",
+                 part->path, strerror(error));
+    else if (has_mark(&text))
+        part->script = launcher_script_for(r->arena, part->path, NULL);
+    else
+        choose_native(s, r, at, executable_kind_of(text.at, text.length), part);
+    bytes_free(&text);
+    return !diagnostics_any(r->diagnostics);
 }
 
 static bool has_texts(struct reader *r, const struct yaml *all, enum yaml_kind kind,
@@ -219,6 +258,16 @@ static bool has_texts(struct reader *r, const struct yaml *all, enum yaml_kind k
         else
             placeholders_check(sample, r, value);
     }
+    return !diagnostics_any(r->diagnostics);
+}
+
+static bool read_spread(struct reader *r, const struct yaml *value, sim_ns *spread)
+{
+    const char *why = NULL;
+    if (!need_scalar(r, value, "a duration, such as 2s"))
+        return false;
+    if (!read_duration(value->text, value->length, spread, &why))
+        complain(r, value, why, "expected a duration, such as 2s, but found `%.80s`", value->text);
     return !diagnostics_any(r->diagnostics);
 }
 
@@ -243,11 +292,10 @@ static bool read_part(struct server *s, struct reader *r, const struct yaml *map
     if (diagnostics_any(r->diagnostics))
         return false;
     const size_t length = first == part->command ? strcspn(first->text, " \t\n") : first->length;
-    const bool is_absolute = *first->text == '/';
-    part->path = builder_format(r->arena, "%s%s%.*s", is_absolute ? "" : s->folder,
-                                is_absolute ? "" : "/", (int) length, first->text);
-    part->script = script_for(r->arena, part->path);
-    return is_built_as_server(r, first, part->path);
+    const struct yaml *spread = yaml_find(map, "start_spread", NULL);
+    return read_program(s, r, first, builder_format(r->arena, "%.*s", (int) length, first->text),
+                        part)
+           && (spread == NULL || read_spread(r, spread, &part->start_spread));
 }
 
 static bool has_service_shape(struct reader *r, const struct yaml *service)

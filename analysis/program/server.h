@@ -1,4 +1,4 @@
-/* A server file: it tells how to start an unchanged Go program as each node, and which lines of its
+/* A server file: it tells how to start an unchanged program as each node, and which lines of its
  * output show its role. analysis/manual/program-servers.md describes it. */
 #ifndef CONCLAVE_PROGRAM_SERVER_H
 #define CONCLAVE_PROGRAM_SERVER_H
@@ -14,6 +14,8 @@ struct server_part {
     const char *path;   /* of the executable file; NULL: no such part */
     const char *script; /* starts it in a shell */
     const struct yaml *command, *environment, *files; /* the last two can be NULL */
+    bool is_native; /* it runs under the simulated kernel of native/; else gobuild has built it */
+    sim_ns start_spread; /* each start waits for a random time below this */
 };
 
 struct server {

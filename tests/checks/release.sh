@@ -30,6 +30,7 @@ parts=(
     "drills: ./bootstrap drills"
     "etcd: ./bootstrap servers etcd"
     "servers: ./bootstrap servers others"
+    "native: ./bootstrap servers native"
     "go-tutorials: ./bootstrap servers tutorials"
     "allocations: ./bootstrap allocations$sample"
     "sanitizers: ./bootstrap sanitizers --rest"

@@ -1,15 +1,16 @@
 #!/usr/bin/env bash
-# servers etcd|others|tutorials: build real Go servers, and check them under the simulator
+# servers etcd|others|tutorials|native: check real servers under the simulator
 # etcd: compare it with our model, repeat 200 seeds, measure the speed, and let `logs` read 50 drawn incidents.
 # others: repeat 200 seeds of the other examples, and
 # find the bugs of results/bugs.md again. tutorials: follow the manual's pages about Go from an empty folder.
+# native: repeat 100 seeds of each example that is not written in Go, and print its speed.
 source tests/checks/library
 source tests/go/library
 
 need "python3:the tests of programs"
 need_program
 conclave=$PWD/build/conclave programs=$PWD/build-go
-use_any_go
+[ "${1:-}" = native ] || use_any_go
 
 breaks() { # promise, scenario, server, then options
     local said
@@ -43,5 +44,9 @@ case ${1:-} in
         bash tests/go/tutorial.sh "$conclave" analysis/manual/program-servers.md 'Switching to leader' 'became leader at term'
         bash tests/go/tutorial.sh "$conclave" analysis/manual/program-go.md 'broken in 20 of 20'
         ;;
-    *) die "this check needs one of etcd, others and tutorials" ;;
+    native)
+        need "python3-pysyncobj:PySyncObj" "redis-server:Redis" "redis-sentinel:Redis"
+        bash tests/native/examples.sh "$conclave" bully syncobj sentinel redis-cluster
+        ;;
+    *) die "this check needs one of etcd, others, tutorials and native" ;;
 esac

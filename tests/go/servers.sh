@@ -108,7 +108,7 @@ refuses '/^logs/,$c logs: etdc' 'did you mean `etcd`'
 refuses 's/^service: {/&count: 0, /' 'expected a count from 1 to 9'
 refuses 's/^service.*/needs: store/' 'requires a `service`'
 refuses 's|\[./server|[./missing|' 'cannot read the program'
-refuses 's|\[./server|[/bin/true|' 'is not built as a server'
+refuses "s|\[./server|[$(go env GOROOT)/bin/gofmt|" 'is not built as a server'
 ends_with 2 run two.yaml --program missing.yaml && says 'cannot read the server file missing.yaml'
 ends_with 2 run two.yaml --program ./server && says 'Name it in a server file'
 cp "$conclave" moved

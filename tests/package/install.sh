@@ -21,6 +21,11 @@ works() { # prefix
         include/conclave/scenarios/language/simulation.h; do
         compgen -G "$prefix/$file" > /dev/null || fail "$prefix lacks $file"
     done
+    if [ -d "$(dirname "$conclave")/native" ]; then # a machine may forbid the launcher, but the program must find it
+        "$prefix/bin/conclave" run quickstart --program "$prefix/share/conclave/program/servers/bully.yaml" --set duration=1ms \
+            >"$work/run" 2>&1 || true
+        inside "$work/run" omits 'is neither in' 'cannot be read' 'cannot read the server file'
+    fi
     [ ! -f "$page" ] || (cd / && "$prefix/bin/conclave" playground quickstart -o "$work/page.html") \
         || fail "$prefix lacks the finished page of the playground"
 }

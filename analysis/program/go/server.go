@@ -4,9 +4,11 @@ import (
 	"context"
 	"encoding/json"
 	"maps"
+	"math/rand/v2"
 	"os"
 	"path"
 	"slices"
+	"time"
 	_ "unsafe"
 
 	"conclave/internal/machine"
@@ -29,6 +31,7 @@ type serverStart struct {
 	Command     []string          `json:"command"`
 	Environment map[string]string `json:"environment"`
 	Files       map[string]string `json:"files"`
+	StartSpread time.Duration     `json:"start_spread"`
 }
 
 // serveUnchanged hosts one life. The function has the server's init functions and its main.main.
@@ -43,7 +46,11 @@ func serveUnchanged(main func()) {
 		for _, name := range slices.Sorted(maps.Keys(s.Environment)) {
 			os.Setenv(name, s.Environment[name])
 		}
-		return &Program{Main: func(context.Context, *Node) error {
+		return &Program{Main: func(_ context.Context, n *Node) error {
+			if s.StartSpread > 0 {
+				time.Sleep(rand.N(s.StartSpread))
+				n.began = n.now
+			}
 			if err := writeFiles(s.Files); err != nil {
 				return err
 			}

@@ -8,6 +8,8 @@ import (
 	"time"
 )
 
+// native/network/stream.c has the same rules for other programs: change both.
+//
 // The numbers are the defaults of Linux. Differs from Linux: there is no window of the receiver, a
 // packet has up to 64 KiB, and the congestion window matters only after a timeout.
 const (

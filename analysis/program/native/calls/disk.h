@@ -1,0 +1,39 @@
+/* Open files of the disk. They are real, and their calls take no simulated time. Only a sync does,
+ * and it never reaches the real disk. Each change of a file's bytes passes disk_changed(), and each
+ * sync passes disk_sync(). */
+#ifndef CONCLAVE_NATIVE_DISK_H
+#define CONCLAVE_NATIVE_DISK_H
+
+#include <fcntl.h>
+
+#include "analysis/program/native/calls/descriptors.h"
+
+struct disk_file {
+    struct file file;
+    bool is_own; /* else it is read-only */
+    bool is_listed;
+    struct buffer listing; /* of a folder, as getdents64() gives it */
+    long listed;           /* bytes of that */
+};
+
+/* Takes a real descriptor. Returns the program's descriptor, or minus an error. */
+long disk_adopt(int real_fd, int flags, bool is_own);
+void disk_close_real(int fd);
+/* Gives a file of the node the simulated date: by its real path, or by `fd` if that is NULL. */
+void disk_changed(int fd, const char *real_path);
+/* A new file can have the real number of a removed one. */
+void disk_created(const struct stat *real_facts);
+/* The number of a real inode, which is the same in each run. */
+long disk_inode(unsigned long real_inode);
+/* Replaces the facts that differ from run to run. */
+void disk_disguise(struct stat *facts, bool is_own);
+/* For fcntl(). */
+long disk_lock_range(int fd, int command, struct flock *range);
+
+/* disk.c and files.c need these calls of each other. */
+long sys_fstat(int fd, struct stat *facts);
+long sys_access(const char *path, int mode);
+/* 0 if the descriptor is a file that the node may change; else minus an error. */
+long disk_check_own(int fd);
+
+#endif

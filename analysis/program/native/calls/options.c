@@ -1,0 +1,216 @@
+/* The options of sockets, and what a socket tells about the node's two interfaces. */
+#include <linux/sockios.h>
+#include <net/if.h>
+#include <netinet/in.h>
+#include <netinet/tcp.h>
+#include <string.h>
+
+#include "analysis/program/native/calls/clocks.h"
+#include "analysis/program/native/calls/sockets.h"
+#include "analysis/program/native/calls/transfers.h"
+#include "analysis/program/native/core/trap.h"
+
+/* ---- Options --------------------------------------------------------------------------------- */
+
+/* Those with one number. The place in this table is the place in a socket's `options`. */
+static const struct {
+    int level, name, first_value;
+    bool is_flag;
+} numbers[OPTION_COUNT] = {
+    [OPTION_REUSE_ADDRESS] = {SOL_SOCKET, SO_REUSEADDR, 0, true},
+    [OPTION_REUSE_PORT] = {SOL_SOCKET, SO_REUSEPORT, 0, true},
+    [OPTION_BROADCAST] = {SOL_SOCKET, SO_BROADCAST, 0, true},
+    [OPTION_KEEP_ALIVE] = {SOL_SOCKET, SO_KEEPALIVE, 0, true},
+    [OPTION_KEEP_IDLE] = {IPPROTO_TCP, TCP_KEEPIDLE, 7200, false},
+    [OPTION_KEEP_INTERVAL] = {IPPROTO_TCP, TCP_KEEPINTVL, 75, false},
+    [OPTION_KEEP_COUNT] = {IPPROTO_TCP, TCP_KEEPCNT, 9, false},
+    [OPTION_USER_TIMEOUT] = {IPPROTO_TCP, TCP_USER_TIMEOUT, 0, false},
+    /* These tune what the simulated network lacks: windows, Nagle's algorithm, routers. */
+    [OPTION_FIRST_REMEMBERED] = {SOL_SOCKET, SO_SNDBUF, 212992, false},
+    {SOL_SOCKET, SO_RCVBUF, 212992, false},
+    {SOL_SOCKET, SO_PRIORITY, 0, false},
+    {SOL_SOCKET, SO_OOBINLINE, 0, true},
+    {IPPROTO_TCP, TCP_NODELAY, 0, true},
+    {IPPROTO_TCP, TCP_CORK, 0, true},
+    {IPPROTO_TCP, TCP_QUICKACK, 1, true},
+    {IPPROTO_IP, IP_TOS, 0, false},
+    {IPPROTO_IP, IP_TTL, 64, false},
+    {IPPROTO_IP, IP_MULTICAST_ALL, 1, true},
+    {IPPROTO_IP, IP_MULTICAST_TTL, 1, false},
+    {IPPROTO_IP, IP_MULTICAST_LOOP, 1, true},
+    {IPPROTO_IP, IP_BIND_ADDRESS_NO_PORT, 0, true},
+    {IPPROTO_IP, IP_MTU_DISCOVER, IP_PMTUDISC_WANT, false},
+    {IPPROTO_IP, IP_RECVERR, 0, true},
+};
+
+void socket_set_defaults(struct socket *s)
+{
+    for (int i = 0; i < OPTION_COUNT; i++)
+        s->options[i] = numbers[i].first_value;
+}
+
+/* Returns the place in `numbers`, or the error of a kernel that lacks the option. */
+static long find_number(int level, int name)
+{
+    for (int i = 0; i < OPTION_COUNT; i++)
+        if (numbers[i].level == level && numbers[i].name == name && name != 0)
+            return i;
+    note("the socket option %d of level %d is not simulated, so it fails with ENOPROTOOPT", name,
+         level);
+    return -ENOPROTOOPT;
+}
+
+static bool is_timeout(int level, int name)
+{
+    return level == SOL_SOCKET && (name == SO_RCVTIMEO || name == SO_SNDTIMEO);
+}
+
+static long *timeout_of(int fd, int name)
+{
+    return &descriptor_file(fd)->timeouts[name == SO_RCVTIMEO ? READING : WRITING];
+}
+
+static long sys_setsockopt(int fd, int level, int name, const void *value, socklen_t size)
+{
+    struct socket unix_socket = {0}, *s = descriptor_of_kind(fd, FILE_SOCKET);
+    if (socket_type_of(fd) < 0)
+        return socket_type_of(fd);
+    if (s == NULL && level != SOL_SOCKET)
+        return -EOPNOTSUPP;
+    s = s != NULL ? s : &unix_socket;
+    if (is_timeout(level, name)) {
+        const struct timeval *t = value;
+        if (size < sizeof *t)
+            return -EINVAL;
+        *timeout_of(fd, name)
+            = clocks_join(&(struct timespec){t->tv_sec, t->tv_usec * MICROSECOND});
+        return 0;
+    }
+    if (level == SOL_SOCKET && name == SO_LINGER) {
+        const struct linger *linger = value;
+        if (size < sizeof *linger)
+            return -EINVAL;
+        s->options[OPTION_LINGERS] = linger->l_onoff != 0;
+        s->options[OPTION_LINGER_TIME] = linger->l_linger;
+        return 0;
+    }
+    const long place = find_number(level, name);
+    if (place < 0 || size < (level == IPPROTO_IP ? 1 : sizeof(int)))
+        return place < 0 ? place : -EINVAL;
+    const int number = size < sizeof(int) ? *(const unsigned char *) value : *(const int *) value;
+    const bool is_buffer = level == SOL_SOCKET && (name == SO_SNDBUF || name == SO_RCVBUF);
+    if (place >= OPTION_KEEP_IDLE && place <= OPTION_KEEP_COUNT && number < 1)
+        return -EINVAL;
+    s->options[place] = numbers[place].is_flag ? number != 0
+                        : is_buffer            ? 2L * MIN(number, 212992)
+                                               : number;
+    return 0;
+}
+
+static long give(const void *value, socklen_t size, void *into, socklen_t *room)
+{
+    *room = MIN(*room, size);
+    memcpy(into, value, *room);
+    return 0;
+}
+
+/* A fact that a program cannot set; or -1. */
+static int fact_of(int fd, struct socket *s, int name)
+{
+    const bool is_ip = descriptor_file(fd)->kind == FILE_SOCKET;
+    switch (name) {
+    case SO_ERROR:
+        return -socket_take_error(s);
+    case SO_TYPE:
+        return socket_type_of(fd);
+    case SO_DOMAIN:
+        return is_ip ? AF_INET : AF_UNIX;
+    case SO_PROTOCOL:
+        return !is_ip ? 0 : s->is_stream ? IPPROTO_TCP : IPPROTO_UDP;
+    case SO_ACCEPTCONN:
+        return s->listens;
+    default:
+        return -1;
+    }
+}
+
+static long sys_getsockopt(int fd, int level, int name, void *into, socklen_t *room)
+{
+    struct socket unix_socket = {0}, *s = descriptor_of_kind(fd, FILE_SOCKET);
+    if (socket_type_of(fd) < 0)
+        return socket_type_of(fd);
+    if (s == NULL)
+        socket_set_defaults(s = &unix_socket);
+    if (is_timeout(level, name)) {
+        const struct timespec t = clocks_split(*timeout_of(fd, name));
+        return give(&(struct timeval){t.tv_sec, t.tv_nsec / MICROSECOND}, sizeof t, into, room);
+    }
+    if (level == SOL_SOCKET && name == SO_LINGER)
+        return give(&(struct linger){s->options[OPTION_LINGERS], s->options[OPTION_LINGER_TIME]},
+                    sizeof(struct linger), into, room);
+    const int fact = level == SOL_SOCKET ? fact_of(fd, s, name) : -1;
+    if (fact >= 0)
+        return give(&fact, sizeof fact, into, room);
+    const long place = find_number(level, name);
+    return place < 0 ? place : give(&(int){s->options[place]}, sizeof(int), into, room);
+}
+
+const struct call option_calls[] = {CALL(setsockopt), CALL(getsockopt), CALLS_END};
+
+/* ---- Interfaces ------------------------------------------------------------------------------ */
+
+static const char *const interfaces[] = {"lo", "eth0"};
+
+static long describe_interface(unsigned command, struct ifreq *r)
+{
+    const bool is_loopback = strcmp(r->ifr_name, interfaces[0]) == 0;
+    uint32_t address = is_loopback ? ADDRESS_LOOPBACK : machine->address;
+    if (!is_loopback && strcmp(r->ifr_name, interfaces[1]) != 0)
+        return -ENODEV;
+    memset(&r->ifr_ifru, 0, sizeof r->ifr_ifru);
+    if (command == SIOCGIFFLAGS) {
+        r->ifr_flags = IFF_UP | IFF_RUNNING | (is_loopback ? IFF_LOOPBACK : IFF_BROADCAST);
+    } else if (command == SIOCGIFINDEX) {
+        r->ifr_ifindex = is_loopback ? 1 : 2;
+    } else if (command == SIOCGIFMTU) {
+        r->ifr_mtu = is_loopback ? 65536 : 1500;
+    } else if (command == SIOCGIFHWADDR) {
+        memcpy(r->ifr_hwaddr.sa_data + 2, &(uint32_t){is_loopback ? 0 : htonl(address)}, 4);
+    } else if (command == SIOCGIFADDR || command == SIOCGIFNETMASK || command == SIOCGIFBRDADDR) {
+        if (command != SIOCGIFADDR)
+            address = command == SIOCGIFNETMASK ? 0xff000000 : is_loopback ? 0 : ADDRESS_BROADCAST;
+        memcpy(&r->ifr_addr, &(struct sockaddr_in){AF_INET, 0, {htonl(address)}, {0}},
+               sizeof r->ifr_addr);
+    } else {
+        trap_unsupported("the command", command);
+    }
+    return 0;
+}
+
+static long list_interfaces(struct ifconf *list)
+{
+    const long room
+        = list->ifc_req == NULL ? LONG_MAX : list->ifc_len / (long) sizeof(struct ifreq);
+    const long count = MIN(room, COUNT_OF(interfaces));
+    for (int i = 0; i < count && list->ifc_req != NULL; i++) {
+        strcpy(list->ifc_req[i].ifr_name, interfaces[i]);
+        (void) describe_interface(SIOCGIFADDR, &list->ifc_req[i]);
+    }
+    list->ifc_len = count * sizeof(struct ifreq);
+    return 0;
+}
+
+long socket_control(struct file *f, unsigned command, void *argument)
+{
+    const struct stream *stream = ((struct socket *) f)->stream;
+    if (command == 0x5411) { /* SIOCOUTQ */
+        *(int *) argument = stream != NULL ? stream->out.length : 0;
+        return 0;
+    }
+    if (command >> 8 != SOCK_IOC_TYPE)
+        return -ENOTTY;
+    if (command < SIOCGIFCONF)
+        trap_unsupported("the command", command);
+    return command == SIOCGIFCONF ? list_interfaces(argument)
+                                  : describe_interface(command, argument);
+}

@@ -1,0 +1,139 @@
+#include "analysis/program/native/calls/pipes.h"
+
+#include <fcntl.h>
+#include <poll.h>
+#include <string.h>
+#include <sys/socket.h>
+
+#include "analysis/program/native/core/trap.h"
+
+static long room_in(const struct pipe_end *e)
+{
+    return (e->socket_type == 0 ? 65536 : 212992) - e->in.length;
+}
+
+static bool keeps_messages(const struct pipe_end *e)
+{
+    return e->socket_type == SOCK_DGRAM || e->socket_type == SOCK_SEQPACKET;
+}
+
+static long unread(struct file *f)
+{
+    const struct pipe_end *e = (struct pipe_end *) f;
+    long length = e->in.length;
+    if (length > 0 && keeps_messages(e))
+        memcpy(&length, e->in.at, sizeof length);
+    return length;
+}
+
+static long read_pipe(struct file *f, char *into, long size, struct transfer *t)
+{
+    struct pipe_end *e = (struct pipe_end *) f;
+    if (e->in.length == 0)
+        return e->reads_no_more || size == 0 ? 0 : -EAGAIN;
+    t->is_message = keeps_messages(e);
+    t->whole_length = unread(f);
+    const long header = t->is_message ? sizeof(long) : 0, count = MIN(size, t->whole_length);
+    const bool was_full = room_in(e) < PIPE_BUF;
+    memcpy(into, e->in.at + header, count);
+    if ((t->flags & MSG_PEEK) == 0)
+        buffer_drop(&e->in, t->is_message ? header + t->whole_length : count);
+    if (e->peer != NULL && was_full)
+        file_changed(&e->peer->file);
+    return count;
+}
+
+static long write_pipe(struct file *f, const char *bytes, long length, struct transfer *t)
+{
+    (void) t;
+    struct pipe_end *e = (struct pipe_end *) f, *peer = e->peer;
+    if (peer == NULL || e->writes_no_more)
+        return peer == NULL && e->socket_type == SOCK_DGRAM ? -ECONNREFUSED : -EPIPE;
+    if (room_in(peer) < MIN(length, PIPE_BUF))
+        return -EAGAIN;
+    if (keeps_messages(e))
+        buffer_add(&peer->in, &length, sizeof length);
+    else
+        length = MIN(length, room_in(peer));
+    buffer_add(&peer->in, bytes, length);
+    file_changed(&peer->file);
+    return length;
+}
+
+static int readiness(struct file *f)
+{
+    const struct pipe_end *e = (struct pipe_end *) f;
+    const int in = e->in.length > 0 ? POLLIN : 0;
+    const int out = e->peer == NULL || room_in(e->peer) >= PIPE_BUF ? POLLOUT : 0;
+    if (e->socket_type != 0)
+        return in | out | (e->reads_no_more ? POLLIN | POLLRDHUP : 0)
+               | (e->reads_no_more && e->writes_no_more ? POLLHUP : 0);
+    if ((f->flags & O_ACCMODE) == O_RDONLY)
+        return in | (e->peer == NULL ? POLLHUP : 0);
+    return out | (e->peer == NULL ? POLLERR : 0);
+}
+
+static void describe(const struct file *f, struct stat *facts)
+{
+    facts->st_mode
+        = ((const struct pipe_end *) f)->socket_type == 0 ? S_IFIFO | 0600 : S_IFSOCK | 0777;
+}
+
+void pipe_shut_down(struct pipe_end *e, bool reading, bool writing)
+{
+    e->reads_no_more |= reading;
+    e->writes_no_more |= writing;
+    file_changed(&e->file);
+    if (e->peer == NULL || e->socket_type == SOCK_DGRAM)
+        return;
+    e->peer->reads_no_more |= writing;
+    e->peer->writes_no_more |= reading;
+    file_changed(&e->peer->file);
+}
+
+static void close_pipe(struct file *f)
+{
+    struct pipe_end *e = (struct pipe_end *) f;
+    pipe_shut_down(e, true, true);
+    if (e->peer != NULL)
+        e->peer->peer = NULL;
+    buffer_free(&e->in);
+    memory_give(e);
+}
+
+const struct file_type pipe_type = {read_pipe, write_pipe, readiness, unread, describe, close_pipe};
+
+static long make_pair(int socket_type, int flags, int fds[2])
+{
+    struct pipe_end *first = file_make(FILE_PIPE, sizeof *first, socket_type ? O_RDWR : O_RDONLY);
+    struct pipe_end *second = file_make(FILE_PIPE, sizeof *second, socket_type ? O_RDWR : O_WRONLY);
+    first->peer = second;
+    second->peer = first;
+    first->socket_type = second->socket_type = socket_type;
+    return descriptor_add_pair(&first->file, &second->file, flags, fds);
+}
+
+static long sys_pipe2(int fds[2], int flags)
+{
+    if ((flags & ~(O_CLOEXEC | O_NONBLOCK)) != 0)
+        trap_unsupported("the flags", flags);
+    return make_pair(0, flags, fds);
+}
+
+static long sys_pipe(int fds[2])
+{
+    return make_pair(0, 0, fds);
+}
+
+static long sys_socketpair(int family, int type, int protocol, int fds[2])
+{
+    (void) protocol;
+    const int kind = type & ~(SOCK_CLOEXEC | SOCK_NONBLOCK);
+    if (family != AF_UNIX)
+        return -EOPNOTSUPP;
+    if (kind != SOCK_STREAM && kind != SOCK_DGRAM && kind != SOCK_SEQPACKET)
+        return -ESOCKTNOSUPPORT;
+    return make_pair(kind, type, fds);
+}
+
+const struct call pipe_calls[] = {CALL(pipe), CALL(pipe2), CALL(socketpair), CALLS_END};

@@ -1,0 +1,19 @@
+/* The processes of a node. The node ends with its first process, as a container does. */
+#ifndef CONCLAVE_NATIVE_PROCESSES_H
+#define CONCLAVE_NATIVE_PROCESSES_H
+
+#include "analysis/program/native/core/machine.h"
+
+/* Adds a copy of the present process, or the first process. Returns its only thread. */
+struct thread *process_add(void);
+long process_clone(unsigned long flags, long *stack, int *parent_id, int *child_id);
+/* Whether the process is one that kill() or waitpid() means by this number. */
+bool process_matches(const struct process *p, int target);
+/* Fails the run if a thread ends while it holds a robust mutex. */
+void process_check_locks(const struct thread *t);
+/* For execve: ends the other threads, and lets a parent go on that waits in vfork(). */
+void process_leave_program(void);
+/* Ends the present process. `status` is what wait() gives. */
+_Noreturn void process_end(int status);
+
+#endif

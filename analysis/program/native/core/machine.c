@@ -1,0 +1,74 @@
+#include "analysis/program/native/core/machine.h"
+
+#include <stdarg.h>
+#include <stdio.h>
+#include <string.h>
+#include <sys/mman.h>
+
+#include "analysis/program/native/core/events.h"
+
+struct thread *self;
+
+static _Noreturn void answer_error(char *reason)
+{
+    char line[600];
+    for (char *at = reason; *at != '\0'; at++)
+        if (*at < ' ' || *at == '"' || *at == '\\')
+            *at = '?';
+    real(write, REAL_ANSWERS, line, snprintf(line, sizeof line, "{\"error\":\"%s\"}\n", reason));
+    for (;;)
+        real(exit_group, REAL_EXIT_STATUS);
+}
+
+void machine_map(void)
+{
+    if (real(mmap, machine, MACHINE_BYTES, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_FIXED_NOREPLACE,
+             REAL_MEMORY, 0)
+        != (long) machine)
+        answer_error((char[]){"cannot map the memory of the simulated kernel"});
+}
+
+/* SplitMix64 */
+uint64_t machine_draw(void)
+{
+    uint64_t z = machine->random += 0x9e3779b97f4a7c15;
+    z = (z ^ z >> 30) * 0xbf58476d1ce4e5b9;
+    z = (z ^ z >> 27) * 0x94d049bb133111eb;
+    return z ^ z >> 31;
+}
+
+void machine_draw_bytes(void *into, long size)
+{
+    for (long done = 0; done < size; done += 8) {
+        const uint64_t word = machine_draw();
+        memcpy((char *) into + done, &word, MIN(8, size - done));
+    }
+}
+
+void fail(const char *format, ...)
+{
+    char reason[512];
+    va_list arguments;
+    va_start(arguments, format);
+    (void) vsnprintf(reason, sizeof reason, format, arguments);
+    va_end(arguments);
+    events_flush_output(true);
+    answer_error(reason);
+}
+
+void note(const char *format, ...)
+{
+    char line[256] = "conclave: ";
+    va_list arguments;
+    va_start(arguments, format);
+    (void) vsnprintf(line + strlen(line), sizeof line - strlen(line) - 1, format, arguments);
+    va_end(arguments);
+    strcat(line, "\n");
+    struct buffer *notes = &machine->notes;
+    if (notes->length > 0 && memmem(notes->at, notes->length, line, strlen(line)) != NULL)
+        return;
+    buffer_add_text(notes, line);
+    if (machine->output.length > 0 && machine->output.at[machine->output.length - 1] != '\n')
+        events_print("\n", 1);
+    events_print(line, strlen(line));
+}

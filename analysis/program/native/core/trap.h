@@ -1,0 +1,60 @@
+/* Linux turns each system call of the program into a signal (syscall user dispatch). This file
+ * catches it, and calls the function that simulates the call. */
+#ifndef CONCLAVE_NATIVE_TRAP_H
+#define CONCLAVE_NATIVE_TRAP_H
+
+#include <ucontext.h>
+
+#include "analysis/program/native/core/machine.h"
+
+/* A function for a call has the arguments of that call, and returns a long: the result, or minus
+ * the number of the error. On x86-64, it can ignore further arguments, and the upper half of an
+ * int. */
+struct call {
+    int number;
+    void (*function)(void); /* NULL: the call goes to Linux as it is */
+};
+#define CALL(name)                                                                                 \
+    {                                                                                              \
+        SYS_##name, (void (*)(void)) sys_##name                                                    \
+    }
+#define CALL_AS(name, function)                                                                    \
+    {                                                                                              \
+        SYS_##name, (void (*)(void))(function)                                                     \
+    }
+#define CALL_REAL(name)                                                                            \
+    {                                                                                              \
+        SYS_##name, NULL                                                                           \
+    }
+#define CALLS_END                                                                                  \
+    {                                                                                              \
+        -1, NULL                                                                                   \
+    }
+
+/* A result for a call that a signal has interrupted, and that SA_RESTART begins again. */
+#define ERESTART_CALL 512
+
+/* Each file in calls/ has one table. */
+#define CALL_FAMILIES(X)                                                                           \
+    X(clock)                                                                                       \
+    X(counter) X(descriptor) X(disk) X(exec) X(file) X(listing) X(option) X(pipe) X(poll)          \
+        X(process) X(signal) X(socket) X(system) X(thread) X(transfer)
+#define DECLARE_FAMILY(name) extern const struct call name##_calls[];
+CALL_FAMILIES(DECLARE_FAMILY)
+
+/* The registers of the present call. Valid until the thread waits. */
+extern greg_t *trap_registers;
+
+/* From now on, no system call of this process reaches Linux. */
+void trap_begin(void);
+/* The same after a real fork. */
+void trap_continue(void);
+/* Fails the run: "CALL with WHAT NUMBER is not simulated". Valid until the thread waits. */
+_Noreturn void trap_unsupported(const char *what, long number);
+
+/* Functions for calls that always have the same result. */
+long call_succeeds(void);
+long call_is_missing(void); /* as in an older kernel; programs then take another way */
+long call_is_forbidden(void);
+
+#endif

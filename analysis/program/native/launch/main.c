@@ -1,0 +1,224 @@
+/* The program that Conclave starts for each life of a node. It reads the event `start`, makes the
+ * simulated kernel and the node's folders, and becomes the first process. From there on it runs
+ * inside the simulation: it writes the node's files, waits for its turn, and runs the command.
+ *
+ * Its only argument is the path of the library. */
+#include <fcntl.h>
+#include <stdio.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/file.h>
+#include <sys/mman.h>
+#include <sys/resource.h>
+#include <unistd.h>
+
+#include "analysis/program/native/calls/clocks.h"
+#include "analysis/program/native/calls/paths.h"
+#include "analysis/program/native/calls/processes.h"
+#include "analysis/program/native/core/events.h"
+#include "analysis/program/native/core/trap.h"
+#include "analysis/program/native/launch/confine.h"
+
+#define FIRST_LINE "{\"protocol\":1,\"server\":true}\n"
+
+static const char *const variables[][2] = {
+    {"HOME", "/conclave"},
+    {"TMPDIR", "/tmp"},
+    {"PATH", "/usr/local/bin:/usr/bin:/bin"},
+    {"TZ", "UTC"},
+    {"PYTHONUNBUFFERED", "1"},
+    /* For processors whose cpuid cannot fault: OpenSSL must not use rdrand and rdseed. */
+    {"OPENSSL_ia32cap", "~0x4000000000000000:~0x40000"},
+};
+
+static void need(bool succeeded, const char *what)
+{
+    if (!succeeded)
+        fail("cannot prepare %s: %s", what, strerror(errno));
+}
+
+/* Decodes a string as bytes_add_string() writes it. The text lives until execve. */
+static char *text_of(struct json_span value)
+{
+    char *text = memory_take(value.length), *end = text;
+    for (const char *at = value.at + 1; *at != '"'; at++)
+        if (*at != '\\') {
+            *end++ = *at;
+        } else {
+            *end++ = strtol((char[]){at[4], at[5], '\0'}, NULL, 16);
+            at += 5;
+        }
+    return text;
+}
+
+static void write_file(char *path, const char *text)
+{
+    for (char *slash = strchr(path + 1, '/'); slash != NULL; slash = strchr(slash + 1, '/')) {
+        *slash = '\0';
+        (void) mkdir(path, 0755);
+        *slash = '/';
+    }
+    FILE *file = fopen(path, "w");
+    need(file != NULL && fputs(text, file) >= 0 && fclose(file) == 0, path);
+}
+
+/* ---- Outside the simulation ------------------------------------------------------------------ */
+
+/* Returns what is missing, or NULL. */
+static const char *arrange_descriptors(const char *library)
+{
+    const int memory = memfd_create("conclave", 0);
+    if (memory < 0 || ftruncate(memory, MACHINE_BYTES) != 0 || dup2(memory, REAL_MEMORY) < 0)
+        return "memfd_create is forbidden";
+    if (dup2(open(library, O_RDONLY), REAL_LIBRARY) < 0)
+        return "the library conclave-native.so cannot be read";
+    if (dup2(0, REAL_EVENTS) < 0 || dup2(1, REAL_OUTPUT) < 0 || dup2(3, REAL_ANSWERS) < 0)
+        return "only `conclave --program SERVER_FILE` can start this program";
+    real(close_range, 3, REAL_LOCK, 0);
+    real(close_range, REAL_DESCRIPTORS_END, ~0u, 0);
+    return NULL;
+}
+
+static void describe_node(struct json_span start)
+{
+    const struct json_span lists[]
+        = {events_field(start, "nodes"), events_field(start, "services")};
+    struct buffer hosts = {0};
+    for (int i = 0; i < COUNT_OF(lists); i++)
+        for (struct json_span name = {0};
+             lists[i].at != NULL && json_span_next(lists[i], NULL, &name);)
+            buffer_add(&hosts, &(uint32_t){address_of(name.at + 1)}, sizeof(uint32_t));
+    machine->hosts = (uint32_t *) hosts.at;
+    machine->host_count = hosts.length / sizeof(uint32_t);
+    machine->address = address_of(events_field(start, "node").at + 1);
+    (void) address_name(machine->address, machine->name);
+    /* Programs take their random numbers from the time and their process number. If all nodes had
+     * the same ones, they would run in step. */
+    machine->random = events_number(events_field(start, "seed"));
+    machine->last_id = 1000 + machine_draw() % 30000;
+    machine->uptime = 1000 * SECOND + machine_draw() % (1000 * SECOND);
+    clocks_set(events_number(events_field(start, "now")),
+               events_number(events_field(start, "wall_offset")));
+}
+
+/* The end of the run removes all, so it is enough to move a folder out of sight. */
+static void empty_folder(const char *name, mode_t mode)
+{
+    char aside[] = "old-XXXXXX";
+    if (access(name, F_OK) == 0)
+        need(chmod(name, 0700) == 0 && mkdtemp(aside) != NULL && rename(name, aside) == 0, name);
+    need(mkdir(name, mode) == 0, name);
+}
+
+static void write_settings(void)
+{
+    struct buffer hosts = {0};
+    char name[8], line[64];
+    buffer_add_text(&hosts, "127.0.0.1 localhost\n");
+    for (int i = 0; i < machine->host_count; i++) {
+        const uint32_t a = machine->hosts[i];
+        (void) snprintf(line, sizeof line, "10.%u.%u.%u %s\n", a >> 16 & 255, a >> 8 & 255, a & 255,
+                        address_name(a, name));
+        buffer_add_text(&hosts, line);
+    }
+    buffer_add(&hosts, "", 1);
+    (void) snprintf(line, sizeof line, "%s\n", machine->name);
+    write_file((char[]){"etc/hosts"}, hosts.at);
+    write_file((char[]){"etc/hostname"}, line);
+    write_file((char[]){"etc/nsswitch.conf"}, "hosts: files\npasswd: files\ngroup: files\n");
+    write_file((char[]){"etc/resolv.conf"}, "");
+}
+
+static void make_folders(struct json_span start)
+{
+    (void) umask(022);
+    need(chdir(text_of(events_field(start, "folder"))) == 0, "the folder of the run");
+    machine->is_first_life = mkdir(machine->name, 0700) == 0;
+    need(chdir(machine->name) == 0 && getcwd(machine->root, sizeof machine->root) != NULL,
+         "the node's folder");
+    /* Processes of the last life may still be dying, and hold locks on files. */
+    const int lock = open(".", O_RDONLY);
+    need(dup2(lock, REAL_LOCK) >= 0 && close(lock) == 0 && flock(REAL_LOCK, LOCK_EX) == 0,
+         "the node's lock");
+    if (machine->is_first_life) {
+        write_settings();
+        (void) mkdir("dev", 0755);
+    }
+    if (json_span_is_null(events_field(start, "stored"))) {
+        empty_folder("conclave", 0755);
+        empty_folder("tmp", 0777);
+        machine->wants_sync = true;
+    }
+    empty_folder("dev/shm", 0777);
+    confine_writes(machine->root);
+    need(chdir("conclave") == 0, "the node's folder");
+}
+
+static void make_first_process(void)
+{
+    self = machine->running = process_add();
+    struct process *p = machine->first = self->process;
+    strcpy(p->program, "/launcher");
+    for (int i = 0; i < LIMIT_COUNT; i++)
+        p->limits[i] = (struct limit){RLIM_INFINITY, RLIM_INFINITY};
+    p->limits[RLIMIT_NOFILE] = (struct limit){DESCRIPTORS_MAX, DESCRIPTORS_MAX};
+    p->limits[RLIMIT_STACK].soft = 8 << 20;
+    p->limits[RLIMIT_CORE].soft = 0;
+    (void) device_open(DEVICE_KEYBOARD, O_RDONLY);
+    (void) device_open(DEVICE_OUTPUT, O_WRONLY);
+    (void) descriptor_duplicate(1, 0, 0);
+}
+
+/* ---- Inside the simulation ------------------------------------------------------------------- */
+
+static _Noreturn void run_command(struct json_span server)
+{
+    const char *program = text_of(events_field(server, "program"));
+    const struct json_span command = events_field(server, "command"),
+                           files = events_field(server, "files");
+    const struct json_span environment = events_field(server, "environment");
+    const long spread = events_number(events_field(server, "start_spread"));
+    struct buffer words = {0};
+    for (struct json_span word = {0}; json_span_next(command, NULL, &word);)
+        buffer_add(&words, &(const char *){words.length == 0 ? program : text_of(word)},
+                   sizeof(char *));
+    buffer_add(&words, &(char *){NULL}, sizeof(char *));
+    (void) clearenv();
+    for (int i = 0; i < COUNT_OF(variables); i++)
+        (void) setenv(variables[i][0], variables[i][1], 1);
+    (void) setenv("HOSTNAME", machine->name, 1);
+    for (struct json_span name = {0}, value = {0}; json_span_next(environment, &name, &value);)
+        need(setenv(text_of(name), text_of(value), 1) == 0, "the environment");
+    for (struct json_span name = {0}, value = {0}; json_span_next(files, &name, &value);)
+        write_file(text_of(name), text_of(value));
+    const struct timespec delay = clocks_split(spread > 0 ? machine_draw() % spread : 0);
+    if (spread > 0)
+        (void) nanosleep(&delay, NULL);
+    machine->began_at = machine->now;
+    (void) execv(program, (char **) words.at);
+    fail("cannot run %s: %s", program, strerror(errno));
+}
+
+int main(int count, char **words)
+{
+    const char *missing = confine_process();
+    if (missing == NULL)
+        missing = arrange_descriptors(count == 2 ? words[1] : "");
+    if (missing != NULL) {
+        fputs(missing, stderr);
+        return 1;
+    }
+    machine_map();
+    real(write, REAL_ANSWERS, FIRST_LINE, strlen(FIRST_LINE));
+    const struct json_span read = events_read();
+    const struct json_span start
+        = {memcpy(memory_take(read.length + 1), read.at, read.length), read.length};
+    const struct json_span server = events_field(start, "server");
+    describe_node(start);
+    make_folders(start);
+    path_open_window(0, text_of(events_field(server, "here")));
+    path_open_window(1, text_of(events_field(server, "program")));
+    make_first_process();
+    trap_begin();
+    run_command(server);
+}

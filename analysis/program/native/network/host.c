@@ -1,0 +1,270 @@
+#include "analysis/program/native/network/host.h"
+
+#include <fcntl.h>
+#include <string.h>
+
+#include "analysis/program/native/core/events.h"
+
+#define FIRST_PORT 32768 /* of sockets that name none */
+#define PORT_COUNT 28232
+#define QUEUE_MAX 1024 /* datagrams that nobody has read */
+/* Without it, time would stand while a program talks to itself. */
+#define LOOPBACK_DELAY (50 * MICROSECOND)
+
+/* ---- Addresses ------------------------------------------------------------------------------- */
+
+bool host_owns(uint32_t address)
+{
+    return address == machine->address || address_is_loopback(address);
+}
+
+static bool is_broadcast(uint32_t address)
+{
+    return address == ADDRESS_BROADCAST || address == UINT32_MAX;
+}
+
+static bool exists(uint32_t address)
+{
+    for (int i = 0; i < machine->host_count; i++)
+        if (machine->hosts[i] == address)
+            return true;
+    return false;
+}
+
+static bool is_at(const struct socket *s, bool is_stream, struct endpoint e)
+{
+    const bool overlaps = s->local.address == e.address || s->local.address == ADDRESS_ANY
+                          || e.address == ADDRESS_ANY;
+    return s->is_bound && s->is_stream == is_stream && s->local.port == e.port && overlaps;
+}
+
+static bool both_have(const struct socket *a, const struct socket *b, enum socket_option option)
+{
+    return a->options[option] != 0 && b->options[option] != 0;
+}
+
+static bool is_free_for(const struct socket *s, struct endpoint e, bool may_share)
+{
+    FOR_EACH (other, machine->sockets) {
+        const bool shares = both_have(s, other, OPTION_REUSE_PORT)
+                            || (both_have(s, other, OPTION_REUSE_ADDRESS) && !other->listens);
+        if (other != s && is_at(other, s->is_stream, e) && !(may_share && shares))
+            return false;
+    }
+    return true;
+}
+
+bool host_has_listener(const struct socket *s)
+{
+    return !is_free_for(s, s->local, true);
+}
+
+long host_bind(struct socket *s, struct endpoint local)
+{
+    const bool is_chosen = local.port != 0;
+    if (s->local.port != 0)
+        return -EINVAL;
+    if (local.address != ADDRESS_ANY && !host_owns(local.address) && !is_broadcast(local.address))
+        return -EADDRNOTAVAIL;
+    const int start = machine_draw() % PORT_COUNT;
+    for (int i = 0; i < (is_chosen ? 1 : PORT_COUNT); i++) {
+        local.port = is_chosen ? local.port : FIRST_PORT + (start + i) % PORT_COUNT;
+        if (is_free_for(s, local, is_chosen)) {
+            s->local = local;
+            s->bound_address = local.address;
+            s->is_bound = true;
+            return 0;
+        }
+    }
+    return -EADDRINUSE;
+}
+
+long host_route(const struct socket *s, struct endpoint *from, struct endpoint *to)
+{
+    *from = s->local;
+    if (to->address == ADDRESS_ANY)
+        to->address = ADDRESS_LOOPBACK;
+    if (is_broadcast(to->address) && !s->is_stream) {
+        from->address = machine->address;
+        return s->options[OPTION_BROADCAST] != 0 ? 0 : -EACCES;
+    }
+    if (!host_owns(to->address) && (address_is_loopback(from->address) || !exists(to->address)))
+        return -ENETUNREACH;
+    if (from->address == ADDRESS_ANY || is_broadcast(from->address))
+        from->address = address_is_loopback(to->address) ? ADDRESS_LOOPBACK : machine->address;
+    return 0;
+}
+
+/* ---- Sockets --------------------------------------------------------------------------------- */
+
+struct socket *host_add_socket(bool is_stream)
+{
+    struct socket *s = file_make(FILE_SOCKET, sizeof *s, O_RDWR);
+    s->is_stream = is_stream;
+    LIST_APPEND(machine->sockets, s);
+    return s;
+}
+
+static void free_socket(struct socket *s)
+{
+    if (s->stream != NULL)
+        stream_free(s->stream);
+    LIST_REMOVE(machine->sockets, s);
+    packets_free(&s->datagrams);
+    memory_give(s);
+}
+
+void host_close_socket(struct socket *s)
+{
+    s->is_closed = true;
+    s->is_bound = false;
+    FOR_EACH (waiting, machine->sockets)
+        if (waiting->listener == s) {
+            waiting->listener = NULL;
+            waiting->is_closed = true;
+            stream_abort(waiting->stream, 0);
+        }
+    if (s->stream != NULL)
+        stream_close(s->stream);
+    else
+        free_socket(s);
+}
+
+/* Of several sockets on one port, the source decides which one gets a packet. */
+static struct socket *receiver_of(const struct packet *p)
+{
+    const bool is_stream = p->kind != PACKET_DATAGRAM;
+    struct socket *chosen = NULL;
+    unsigned count = 0;
+    FOR_EACH (s, machine->sockets) {
+        if (!is_at(s, is_stream, p->to) || (is_stream && !s->listens))
+            continue;
+        if (s->is_connected && endpoints_are_equal(s->remote, p->from))
+            return s;
+        if (s->is_connected)
+            continue;
+        count++;
+        if (s->options[OPTION_REUSE_PORT] == 0 || p->from.port % count == 0)
+            chosen = s;
+    }
+    return chosen;
+}
+
+/* ---- Packets --------------------------------------------------------------------------------- */
+
+/* A plain acknowledgement changes nothing that a program could answer, so it needs no delay. */
+void host_emit(const struct packet *p)
+{
+    if (!host_owns(p->to.address)) {
+        events_send(p);
+        return;
+    }
+    struct packet **link = &machine->loopback, *copy = packet_copy(p);
+    const bool is_plain_ack = p->kind == PACKET_DATA && p->length == 0 && !p->fin;
+    copy->due = machine->now + (is_plain_ack ? 0 : LOOPBACK_DELAY);
+    while (*link != NULL && (*link)->due <= copy->due)
+        link = &(*link)->next;
+    copy->next = *link;
+    *link = copy;
+}
+
+/* Only a node's own kernel reports a closed port: there is no ICMP between nodes. */
+void host_send_datagram(struct socket *s, struct packet p)
+{
+    if (is_broadcast(p.to.address)) {
+        for (int i = 0; i < machine->host_count; i++) {
+            p.to.address = machine->hosts[i];
+            host_emit(&p);
+        }
+        return;
+    }
+    if (s->is_connected && host_owns(p.to.address) && receiver_of(&p) == NULL) {
+        s->error = ECONNREFUSED;
+        file_changed(&s->file);
+    }
+    host_emit(&p);
+}
+
+static void take_datagram(const struct packet *p)
+{
+    struct socket *s = receiver_of(p);
+    /* A packet does not tell whether it was a broadcast. */
+    FOR_EACH (other, machine->sockets)
+        if (s == NULL && other->local.port == p->to.port && is_broadcast(other->local.address))
+            s = other;
+    if (s == NULL || s->datagram_count == QUEUE_MAX)
+        return;
+    LIST_APPEND(s->datagrams, packet_copy(p));
+    s->datagram_count++;
+    file_changed(&s->file);
+}
+
+static void take_connection(struct socket *listener, const struct packet *p)
+{
+    struct socket *s = host_add_socket(true);
+    s->listener = listener;
+    s->local = p->to;
+    s->remote = p->from;
+    s->is_connected = true;
+    memcpy(s->options, listener->options, sizeof s->options);
+    memcpy(s->file.timeouts, listener->file.timeouts, sizeof s->file.timeouts);
+    stream_open(s, p->connection, STREAM_ACCEPTING);
+}
+
+void host_receive(const struct packet *p)
+{
+    if (p->kind == PACKET_DATAGRAM) {
+        take_datagram(p);
+        return;
+    }
+    FOR_EACH (s, machine->streams)
+        if (s->connection == p->connection && s->state != STREAM_ENDED
+            && endpoints_are_equal(s->socket->local, p->to)
+            && endpoints_are_equal(s->socket->remote, p->from)) {
+            stream_receive(s, p);
+            return;
+        }
+    struct socket *listener = p->kind == PACKET_SYN ? receiver_of(p) : NULL;
+    if (listener != NULL)
+        take_connection(listener, p);
+    else if (p->kind != PACKET_RESET)
+        host_emit(&(struct packet){
+            .kind = PACKET_RESET, .from = p->to, .to = p->from, .connection = p->connection});
+}
+
+void host_disconnect(uint32_t peer)
+{
+    FOR_EACH (s, machine->streams)
+        if (s->socket->remote.address == peer && s->state != STREAM_ENDED)
+            stream_receive(s, &(struct packet){.kind = PACKET_RESET});
+}
+
+static bool deliver_loopback(void)
+{
+    bool has_delivered = false;
+    for (struct packet *p; (p = machine->loopback) != NULL && p->due <= machine->now;) {
+        machine->loopback = p->next;
+        host_receive(p);
+        memory_give(p);
+        has_delivered = true;
+    }
+    return has_delivered;
+}
+
+long host_flush(void)
+{
+    do {
+        FOR_EACH (s, machine->streams)
+            stream_flush(s);
+    } while (deliver_loopback());
+    long next = machine->loopback != NULL ? machine->loopback->due : NEVER;
+    for (struct stream *s = machine->streams, *after; s != NULL; s = after) {
+        const long timer = stream_next_timer(s);
+        const bool never_opened = s->socket->listener != NULL && s->socket->established_as == 0;
+        after = s->next;
+        next = MIN(next, timer);
+        if (s->state == STREAM_ENDED && (s->socket->is_closed || never_opened))
+            free_socket(s->socket);
+    }
+    return next;
+}

@@ -1,0 +1,22 @@
+/* The loader runs this before any other code of a program, after each execve of a node. */
+#include "analysis/program/native/calls/exec.h"
+#include "analysis/program/native/core/processor.h"
+#include "analysis/program/native/core/trap.h"
+
+__attribute__((constructor)) static void join_machine(int count, char **words, char **environment)
+{
+    (void) count;
+    (void) words;
+    machine_map();
+    self = machine->running;
+    exec_finish();
+    while (*environment++ != NULL)
+        continue;
+    for (const Elf64_auxv_t *fact = (void *) environment; fact->a_type != AT_NULL; fact++)
+        if (fact->a_type == AT_SYSINFO_EHDR)
+            processor_patch_vdso((const Elf64_Ehdr *) fact->a_un.a_val);
+        else if (fact->a_type == AT_RANDOM)
+            machine_draw_bytes((void *) fact->a_un.a_val, 16);
+    trap_begin();
+    processor_set_faults(true);
+}

@@ -1,0 +1,29 @@
+# Redis Cluster. The nodes are one shard, and the services are the primaries of two more, which vote on a failover.
+# Debian's package is redis-server.
+name: real_redis_cluster
+options: {node_timeout: 5s}
+command: sh start.sh
+files:
+  join.sh: |
+    sleep 1
+    if [ ${number} = 1 ]; then
+        exec redis-cli --cluster create 10.0.0.1:6379 10.1.0.1:6379 10.1.0.2:6379 --cluster-yes
+    fi
+    sleep 5
+    redis-cli cluster meet 10.0.0.1 6379
+    sleep 2
+    redis-cli cluster replicate "$(redis-cli -h n1 cluster myid)"
+  start.sh: |
+    if [ ! -f nodes.conf ]; then sh join.sh & fi
+    exec redis-server --protected-mode no --cluster-enabled yes --cluster-node-timeout ${node_timeout:ms}
+service:
+  count: 2
+  command: redis-server --protected-mode no --cluster-enabled yes --cluster-node-timeout ${node_timeout:ms}
+needs: nobody
+promises: []
+logs:
+  - leads: '\d:M .* Cluster state changed: ok'
+  - leads: 'Failover election won'
+  - steps_down: '\d:M .* Cluster state changed: fail'
+  - stands: 'Starting a failover election'
+  - follows: 'Connecting to MASTER {peer}:'

@@ -1,0 +1,8 @@
+# PySyncObj, a Raft library in Python. Debian's package is python3-pysyncobj.
+name: pysyncobj
+command: /usr/bin/python3 ${here}/syncobj.py ${node}:4321 ${peers:${node}:4321}
+promises: [election_safety]
+logs:
+  - stands: '^candidate in term {term}'
+  - leads: '^leader in term {term}'
+  - steps_down: '^follower in term {term}'

@@ -1,0 +1,24 @@
+# ZooKeeper with three nodes. Debian's package is zookeeper.
+name: real_zookeeper
+options: {tick_time: 2s}
+command: >
+  java -Xint -Xmx128m -XX:-UsePerfData -Dzookeeper.jmx.log4j.disable=true
+  -cp /usr/share/java/zookeeper.jar:/usr/share/java/slf4j-simple.jar
+  org.apache.zookeeper.server.quorum.QuorumPeerMain zoo.cfg
+files:
+  myid: "${number}"
+  zoo.cfg: |
+    tickTime=${tick_time:ms}
+    initLimit=10
+    syncLimit=5
+    dataDir=${folder}
+    clientPort=2181
+    admin.enableServer=false
+    server.1=n1:2888:3888
+    server.2=n2:2888:3888
+    server.3=n3:2888:3888
+promises: []
+logs:
+  - stands: ' - LOOKING$'
+  - leads: 'Have quorum of supporters'
+  - steps_down: 'FOLLOWING - LEADER ELECTION TOOK'

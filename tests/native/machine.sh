@@ -1,0 +1,75 @@
+#!/usr/bin/env bash
+# An unchanged program never meets a silent difference, and all faults reach it.
+source "$(dirname "$0")/library"
+needs cc
+runs_script() { serves 'sh start.sh' "files: {start.sh: '$1'}" "${@:2}"; } # TEXT [LINE…]
+printed() { sed -n "s/^[0-9.]* n[0-9] prints $1 //p" out; }         # WORD: what follows it
+three=(--set cluster.nodes=3)
+
+# ---- What cannot run ----
+cat >odd.c <<'EOF'
+#include <pthread.h>
+#include <stdio.h>
+#include <sys/shm.h>
+#include <unistd.h>
+static void *spin(void *flag) { while (!*(volatile char *) flag) continue; return flag; }
+int main(int count, char **words)
+{
+    pthread_t thread;
+    if (count == 1) return shmget(IPC_PRIVATE, 0, 0);
+    printf("I lead\n");
+    if (*words[1] == 's') pthread_create(&thread, NULL, spin, "");
+    return pause();
+}
+EOF
+cc -o odd odd.c -pthread
+echo 'void _start(void) { for (;;) continue; }' | cc -x c -static -nostdlib -o static -
+refuses_server() { serves "${@:2}" && tries 2 && says "$1"; } # TEXT COMMAND [LINE…]
+refuses_server 'static is linked statically' ./static
+refuses_server 'trial.yaml:2:10: the program `no-such-program` is neither beside this file nor in the PATH' no-such-program
+refuses_server 'nor a script that begins with #!' ./bully.py
+refuses_server 'expected a duration, such as 2s, but found `soon`' ./odd 'start_spread: soon'
+serves "[sh, -c, 'sleep 2; $work/static']"
+tries 1
+says 'static is linked statically'
+serves ./odd
+tries 1
+says 'the system call shmget (29) is not simulated'
+serves './odd spins'
+ends_with 1 run one.yaml --program trial.yaml --program-timeout 1s
+says 'thread 2 (odd) of' 'spins in'
+runs_script 'sleep 0.5; exit 3'
+tries 1
+says 'n1 exited at its start with status 3'
+runs_script 'echo I lead; sleep 2; exit 3'
+tries 0,1
+says 'the process exits with status 3'
+omits 'at its start'
+
+# The C library does not hold a line back.
+serves './odd prints'
+tries 0
+says 'n1 leads'
+
+# ---- Starts ----
+runs_script 'echo facts $$ $(date +%s.%N) $(od -An -N8 -tx8 /dev/urandom) $(uname -n); sleep 99' 'start_spread: 5s'
+tries 0,1 "${three[@]}"
+printed facts >first
+for column in 1 2 3 4; do
+    [ "$(cut -d' ' -f$column first | sort -u | wc -l)" = 3 ] || fail "two nodes have the same fact $column" first
+done
+grep -qE ' 94668480[1-4]\.' first || fail 'the starts are not spread' first
+tries 0,1 "${three[@]}"
+printed facts | cmp -s - first || fail 'the same seed gives other facts'
+runs_script 'echo started $(date +%s); sleep 99'
+tries 0,1 --set 'faults=[{at: 0s, for: 4s, crash: n1}]'
+[ "$(printed started)" = 946684804 ] || fail 'the crash at 0 s has not hit'
+
+# ---- Faults ----
+runs_script 'echo x | tee -a lives /tmp/lives >>/dev/shm/lives; sync lives; echo lives $(grep -hc x lives /tmp/lives /dev/shm/lives); sleep 99'
+tries 0,1 --set 'faults=[{at: 2s, for: 1s, crash: n1}, {at: 5s, wipe: n1}]'
+[ "$(printed lives | paste -sd,)" = '1 1 1,2 2 1,1 1 1' ] || fail 'a crash must keep the files, and a wipe must not'
+runs_script 'sleep 1; sync .; echo synced $(date +%s.%N); trap "echo stopping; exit 0" TERM; sleep 99 & wait' 'start_spread: 0s'
+tries 0,1 --set 'faults=[{at: 5s, stop: n1}]'
+says 'synced 946684801.003' '5.000000000 n1 prints stopping' 'exits with status 0'
+echo 'the simulated machine works'
