@@ -1,6 +1,7 @@
 #include "analysis/plot/legend.h"
 
 #include <math.h>
+#include <string.h>
 
 #include "analysis/plot/caveats.h"
 #include "analysis/plot/names.h"
@@ -91,13 +92,20 @@ static enum overlap overlap_of(const double *a, const double *b, unsigned points
     return stretches > 0 && 8 * stretches >= points - 1 ? OVERLAP_PARTLY : OVERLAP_NONE;
 }
 
+/* A name with a comma would look like two names. */
+static const char *listed_name(struct chart *chart, const struct plot_runs *runs, unsigned series)
+{
+    const char *name = names_of_series(chart, runs, series);
+    return strchr(name, ',') == NULL ? name : builder_format(&chart->arena, "“%s”", name);
+}
+
 void legend_note_overlaps(struct chart *chart, const struct plot_runs *runs, const double *places,
                           unsigned points)
 {
     bool *told = arena_array(&chart->arena, runs->series_count, sizeof *told);
     for (unsigned i = 0; told != NULL && i < runs->series_count; i++) {
         const char *names = NULL;
-        const char *last = names_of_series(chart, runs, i);
+        const char *last = listed_name(chart, runs, i);
         bool wholly = true;
         for (unsigned k = i + 1; k < runs->series_count; k++) {
             const enum overlap o
@@ -105,7 +113,7 @@ void legend_note_overlaps(struct chart *chart, const struct plot_runs *runs, con
             if (o == OVERLAP_NONE || (told[i] && told[k]))
                 continue;
             names = names == NULL ? last : builder_format(&chart->arena, "%s, %s", names, last);
-            last = names_of_series(chart, runs, k);
+            last = listed_name(chart, runs, k);
             wholly = wholly && o == OVERLAP_WHOLLY;
             told[k] = true;
         }

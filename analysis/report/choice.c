@@ -92,7 +92,8 @@ static void write_changes(struct report *r, const struct column_tables *tables, 
     static const char *const remarks[]
         = {[FLATTERY_NONE] = "",
            [FLATTERY_TWO_WRITERS] = " with two writers",
-           [FLATTERY_OPEN_OUTAGE] = " with an outage that did not end"};
+           [FLATTERY_OPEN_OUTAGE] = " with an outage that did not end",
+           [FLATTERY_UNTESTED] = " in runs that did not test everything"};
     bool any = false;
     fputs(gains ? "<dt class=\"best\"><b>Gain</b></dt>" : "<dt class=\"worst\"><b>Cost</b></dt>",
           r->out);

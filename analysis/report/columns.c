@@ -1,9 +1,13 @@
 #include "analysis/report/columns.h"
 
+#include <math.h>
 #include <string.h>
 
 #include "analysis/compare/flaws.h"
 #include "analysis/compare/sample.h"
+#include "analysis/store/stored_untested.h"
+
+#define UNTESTED_SLACK 0.05 /* a variant with a few more untested runs is still comparable */
 
 const struct column columns[COLUMN_COUNT] = {
     {"safety_violations", "broken promises", "broken promises per run", PART_PROBLEMS,
@@ -54,10 +58,28 @@ static bool leave_out_handovers(struct report *r, struct table *t)
     return true;
 }
 
+static bool read_untested(struct report *r, struct column_tables *tables)
+{
+    const struct run_groups *groups = &r->groups;
+    struct stored_untested reader = {0};
+    tables->untested = arena_array(&r->arena, groups->count, sizeof *tables->untested);
+    const bool good
+        = tables->untested != NULL && stored_untested_open(&reader, r->database, r->failure);
+    for (size_t i = 0; good && i < groups->run_count; i++) {
+        const struct untested one = stored_untested_next(&reader, groups->runs[i].id);
+        tables->untested[groups->runs[i].group] += untested_skips(&one);
+    }
+    tables->usual_untested = 1;
+    for (uint32_t i = 0; good && i < groups->count; i++)
+        tables->usual_untested = fmin(
+            tables->usual_untested, (double) tables->untested[i] / (double) groups->groups[i].runs);
+    return stored_untested_close(&reader, r->failure) && good;
+}
+
 bool columns_read(struct report *r, struct column_tables *tables)
 {
     *tables = (struct column_tables){.harms = r->harms};
-    bool good = true;
+    bool good = read_untested(r, tables);
     for (size_t i = 0; good && i < COLUMN_COUNT; i++) {
         const uint32_t metric = metric_find(columns[i].metric, strlen(columns[i].metric));
         good = table_read(r->database, &metric_infos[metric], &r->groups, &tables->of[i],
@@ -90,6 +112,9 @@ enum flattery columns_flattery(const struct column_tables *tables, size_t figure
     if (harms_have(&tables->harms[variant], HARM_TWO_WRITERS)
         && metric_is_flattered(tables->of[figure].metric))
         return FLATTERY_TWO_WRITERS;
+    const double runs = (double) tables->of[figure].rows[variant].runs;
+    if ((double) tables->untested[variant] > (tables->usual_untested + UNTESTED_SLACK) * runs)
+        return FLATTERY_UNTESTED;
     /* A cluster that stays down loses more time after its run, and holds no elections. */
     const bool down
         = flaws_stay_down(&tables->harms[variant]) && columns[figure].part != PART_PROBLEMS;

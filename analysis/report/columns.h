@@ -27,6 +27,8 @@ struct column_tables {
     struct table of[COLUMN_COUNT];
     bool replaced[COLUMN_COUNT]; /* by a better figure that the runs have */
     const struct harms *harms; /* of each variant; borrowed */
+    uint64_t *untested; /* the runs of each variant that skipped something; in the report's arena */
+    double usual_untested; /* the lowest share of such runs in any variant */
 };
 
 /* False: the report has failed. Call columns_free() in any case. */
@@ -34,7 +36,7 @@ bool columns_read(struct report *r, struct column_tables *tables);
 void columns_free(struct column_tables *tables);
 
 /* Why a variant's figure looks better than the truth. */
-enum flattery { FLATTERY_NONE, FLATTERY_TWO_WRITERS, FLATTERY_OPEN_OUTAGE };
+enum flattery { FLATTERY_NONE, FLATTERY_TWO_WRITERS, FLATTERY_OPEN_OUTAGE, FLATTERY_UNTESTED };
 enum flattery columns_flattery(const struct column_tables *tables, size_t figure, size_t variant);
 
 /* Whether the variant has a value. It can be a lower bound. */

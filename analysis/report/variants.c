@@ -108,7 +108,7 @@ static void write_table(struct report *r, const struct column_tables *tables, co
                      .heading_count = 1,
                      .sortable = true,
                      .labelled = true};
-    grid_add(&g, "variant");
+    grid_add(&g, *r->groups.shared != '\0' ? r->groups.shared : "variant");
     grid_add(&g, "runs");
     for (size_t c = 0; c < COLUMN_COUNT; c++) {
         if (!is_shown(tables, c, part))
@@ -120,9 +120,11 @@ static void write_table(struct report *r, const struct column_tables *tables, co
         alignment[strlen(alignment)] = 'l';
     }
     for (size_t i = 0; i < r->groups.count; i++) {
-        GRID_CELL(&g, .text = report_name(r->groups.groups[i].name));
+        GRID_CELL(&g, .text = report_name(r->groups.groups[i].short_name));
+        const char *untested
+            = builder_format(&r->arena, "%" PRIu64 " not fully tested", tables->untested[i]);
         GRID_CELL(&g, .text = builder_format(&r->arena, "%" PRIu64, r->groups.groups[i].runs),
-                  .bold = true);
+                  .bold = true, .note = tables->untested[i] > 0 ? untested : NULL);
         for (size_t c = 0; c < COLUMN_COUNT; c++)
             if (is_shown(tables, c, part))
                 add_figure(&g, tables, c, i);
