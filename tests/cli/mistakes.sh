@@ -43,8 +43,8 @@ expect 2 "remove --shard and --resume" "$conclave" sweep $quick --until "downtim
 expect 2 '`x` is not a run' "$conclave" replay "$work/a.db" x
 expect 2 "No such file" "$conclave" compare "$work/none.db"
 expect 2 "No such file" "$conclave" shrink "$work/none.yaml"
-expect 2 "bad.png: unknown file type; use .svg, .txt, .json or .log" "$conclave" timeline $quick -o "$work/bad.png"
-[ ! -e "$work/bad.png" ] || fail "drew SVG into a .png"
+expect 2 "bad.jpg: unknown file type; use .svg, .png, .pdf, .txt, .json or .log" "$conclave" timeline $quick -o "$work/bad.jpg"
+[ ! -e "$work/bad.jpg" ] || fail "drew SVG into a .jpg"
 expect 2 "is a directory" "$conclave" compare "$work"
 expect 0 "" "$conclave" run $quick --quiet --set ' network.loss = 1%'
 expect 0 "" "$conclave" sweep $quick --quiet --seeds 1..1 --vary 'raft.pre_vote = true, false' --db "$work/blanks.db"
