@@ -1,7 +1,7 @@
 scenario: With manual campaigns, no node campaigns unasked
 about: No rule of Raft, but many other stories depend on it.
 algorithm: raft
-requires: [leader_has_quorum]
+requires: [vote_once]
 cluster: {nodes: 3}
 campaigns: manual
 steps:

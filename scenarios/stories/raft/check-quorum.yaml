@@ -1,7 +1,7 @@
 scenario: With check-quorum, a leader without a majority steps down
 about: Raft thesis, 6.2. The leader can still send, but hears nothing.
 algorithm: raft
-requires: [leader_has_quorum, check_quorum]
+requires: [vote_once, check_quorum]
 cluster: {nodes: 3}
 steps:
   - wait: all.leader == leader

@@ -1,7 +1,7 @@
 scenario: A vote that arrives twice counts once
 about: Raft paper, 5.2. A candidate counts nodes, not messages.
 algorithm: raft
-requires: [leader_has_quorum]
+requires: [vote_once]
 cluster: {nodes: 5}
 campaigns: manual
 steps:

@@ -1,7 +1,7 @@
 scenario: A cluster elects one leader, and keeps it
 about: Raft paper, 5.2. Heartbeats must come often enough to prevent new elections.
 algorithm: raft
-requires: [leader_has_quorum]
+requires: [vote_once]
 cluster: {nodes: 3}
 steps:
   - wait: all.leader == leader

@@ -1,7 +1,7 @@
 scenario: After a crash of the leader, another node leads in a later term
 about: Raft paper, 5.2. The old leader returns as a follower.
 algorithm: raft
-requires: [leader_has_quorum]
+requires: [vote_once]
 cluster: {nodes: 3}
 steps:
   - wait: all.leader == leader

@@ -1,7 +1,7 @@
 scenario: A candidate that loses keeps its vote
 about: Raft paper, 5.2. n2 follows the winner of its own term, and must not vote again in it.
 algorithm: raft
-requires: [leader_has_quorum]
+requires: [vote_once]
 cluster: {nodes: 3}
 campaigns: manual
 steps:

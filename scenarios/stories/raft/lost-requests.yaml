@@ -1,7 +1,7 @@
 scenario: A candidate that gets no answer tries again
 about: Raft paper, 5.2. Each new attempt has a later term.
 algorithm: raft
-requires: [leader_has_quorum]
+requires: [vote_once]
 cluster: {nodes: 3}
 steps:
   - {block: {from: all, to: all, only: RequestVote}, as: lost}

@@ -1,7 +1,7 @@
 scenario: A candidate of an earlier term gets no vote
 about: Raft paper, 5.1. n1 has missed several terms.
 algorithm: raft
-requires: [leader_has_quorum]
+requires: [vote_once]
 cluster:
   nodes: 3
   initial: {all: {term: 5}, n1: {term: 2}}

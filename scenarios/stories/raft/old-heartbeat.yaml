@@ -1,7 +1,7 @@
 scenario: A follower ignores the leader of an earlier term
 about: Raft paper, 5.1. The heartbeats of n1 reach n3 after the election of n2.
 algorithm: raft
-requires: [leader_has_quorum]
+requires: [vote_once]
 cluster: {nodes: 3}
 campaigns: manual
 steps:

@@ -1,7 +1,7 @@
 scenario: A leader that was cut off gives way when it returns
 about: Raft paper, 5.1. It learns of the later term, and follows.
 algorithm: raft
-requires: [leader_has_quorum]
+requires: [vote_once]
 cluster: {nodes: 3}
 steps:
   - wait: all.leader == leader

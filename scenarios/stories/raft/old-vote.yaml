@@ -1,7 +1,7 @@
 scenario: A vote of an earlier term does not count
 about: Raft paper, 5.1. The vote of n2 arrives when n1 is a candidate for the second time.
 algorithm: raft
-requires: [leader_has_quorum]
+requires: [vote_once]
 cluster: {nodes: 3}
 campaigns: manual
 steps:

@@ -1,7 +1,7 @@
 scenario: A later last term wins over a longer log
 about: Raft paper, 5.4.1. n1 has more entries, but they are older.
 algorithm: raft
-requires: [leader_has_quorum]
+requires: [vote_once]
 cluster:
   nodes: 3
   initial: {all: {log: [1, 2]}, n1: {log: [1, 1, 1]}}

@@ -1,7 +1,7 @@
 scenario: A node votes for one candidate in a term
 about: Raft paper, 5.2. n1 and n3 ask n2 in the same term, and n1 is first.
 algorithm: raft
-requires: [leader_has_quorum]
+requires: [vote_once]
 cluster: {nodes: 3}
 campaigns: manual
 steps:

@@ -1,7 +1,7 @@
 scenario: Nodes in an earlier term can grant a pre-vote
 about: Raft thesis, 9.6. The candidate must not drop their answers as outdated.
 algorithm: raft
-requires: [leader_has_quorum, pre_vote]
+requires: [vote_once, pre_vote]
 cluster:
   nodes: 3
   initial: {all: {term: 1}, n1: {term: 5}}

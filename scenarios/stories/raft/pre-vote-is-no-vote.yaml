@@ -1,7 +1,7 @@
 scenario: A late pre-vote does not count as a vote
 about: Raft thesis, 9.6. The pre-vote of n3 arrives when n1 is a candidate already.
 algorithm: raft
-requires: [leader_has_quorum, pre_vote]
+requires: [vote_once, pre_vote]
 cluster: {nodes: 3}
 campaigns: manual
 steps:

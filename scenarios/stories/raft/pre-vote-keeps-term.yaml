@@ -1,7 +1,7 @@
 scenario: With pre-vote, a node that is cut off keeps its term
 about: Raft thesis, 9.6. So it cannot depose the leader when it returns.
 algorithm: raft
-requires: [leader_has_quorum, pre_vote]
+requires: [vote_once, pre_vote]
 cluster: {nodes: 3}
 steps:
   - wait: all.leader == leader

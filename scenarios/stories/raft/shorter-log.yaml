@@ -1,7 +1,7 @@
 scenario: A node with a shorter log does not win
 about: Raft paper, 5.4.1. If the last terms are equal, the longer log is newer.
 algorithm: raft
-requires: [leader_has_quorum]
+requires: [vote_once]
 cluster:
   nodes: 3
   initial: {all: {log: [1, 1]}, n1: {log: [1]}}

@@ -1,7 +1,7 @@
 scenario: A node remembers its term after a crash
 about: Raft paper, figure 2. No message can remind the node.
 algorithm: raft
-requires: [leader_has_quorum]
+requires: [vote_once]
 cluster: {nodes: 3}
 steps:
   - wait: all.leader == leader

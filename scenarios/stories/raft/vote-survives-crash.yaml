@@ -1,7 +1,7 @@
 scenario: A node remembers its vote after a crash
 about: Raft paper, figure 2. n2 votes for n1 and restarts, and then n3 asks in the same term.
 algorithm: raft
-requires: [leader_has_quorum]
+requires: [vote_once]
 cluster: {nodes: 3}
 campaigns: manual
 steps:

@@ -1,7 +1,7 @@
 scenario: A vote leaves only when the disk has it
 about: Raft paper, figure 2. The disk of the only voter stalls.
 algorithm: raft
-requires: [leader_has_quorum]
+requires: [vote_once]
 cluster: {nodes: 3}
 campaigns: manual
 steps:
