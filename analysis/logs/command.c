@@ -167,8 +167,8 @@ static bool check_outputs(struct work *w)
     const struct logs_request *r = w->request;
     const struct story *s = &w->story;
     const bool carries_mistake = s->diagnosis.mistakes.count > 0 && log_system_name(s->log) != NULL;
-    if (!s->log->is_excerpt
-        || (r->database == NULL && (r->output == NULL || (wants_scenario(r) && carries_mistake))))
+    const bool can_write = r->output == NULL || (wants_scenario(r) && carries_mistake);
+    if (!s->log->is_excerpt || (r->database == NULL && can_write))
         return true;
     return failure_set_user(&w->failure,
                             "%s: these lines are too few for that, because no line with a time is "
@@ -183,8 +183,9 @@ static bool run(struct work *w)
         return false;
     if (r->database != NULL && (w->store = store_open(r->database, &w->failure)) == NULL)
         return false;
-    if ((wants_page(r) && !write_page(w))
-        || (wants_scenario(r) && !story_write_scenario(&w->story, r, &w->fit, &w->wrong))
+    if (wants_page(r) && !write_page(w))
+        return false;
+    if ((wants_scenario(r) && !story_write_scenario(&w->story, r, &w->fit, &w->wrong))
         || (w->store != NULL && !story_store(&w->story, w->store)))
         return false;
     if (r->json) {

@@ -67,6 +67,12 @@ static bool is_noise(const struct inquiry *q, const struct log_remark *m)
     return m->concern != CONCERN_MEMBERS && !m->is_fatal && in_until(q, m->who) > m->first + NEAR;
 }
 
+static bool comes_soon_after(const struct log_remark *next, const struct log_remark *m)
+{
+    return next->who == m->who && next->file == m->file && next->last >= m->last
+           && next->last <= m->last + NEAR;
+}
+
 static bool ends_process(const struct inquiry *q, const struct log_remark *m)
 {
     const struct log_remarks *all = &q->story->log->remarks;
@@ -75,8 +81,7 @@ static bool ends_process(const struct inquiry *q, const struct log_remark *m)
     if (!m->is_fatal && (kind_of(q->story, m) == MISTAKE_UNREACHABLE || m->target != 0))
         return false;
     for (const struct log_remark *end = all->list; end < all->list + all->count; end++)
-        if (end->is_fatal && end->who == m->who && end->file == m->file && end->last >= m->last
-            && end->last <= m->last + NEAR)
+        if (end->is_fatal && comes_soon_after(end, m))
             return p->joined <= end->last && (p->start == NULL || p->start->at <= end->last)
                    && !is_noise(q, m);
     return false;
@@ -94,15 +99,17 @@ static bool blames_connection(const struct inquiry *q, const struct log_remark *
     const struct presence *writer = &q->members[m->who], *target = &q->members[m->target];
     const sim_ns from = m->first > q->from ? m->first : q->from,
                  last = m->is_open ? q->to : m->last;
-    if (!q->is_open || !q->is_long || !(m->is_open || lasts_until(m, q->to))
-        || last < from + AWHILE)
+    const bool lasts = m->is_open || lasts_until(m, q->to);
+    if (!q->is_open || !q->is_long || !lasts || last < from + AWHILE)
         return false;
+    const bool had_started = target->start == NULL || target->start->at + NEAR < last;
     if (m->target != 0 && m->target != m->who && target->heard != 0)
-        return target->heard + NEAR >= writer->heard && target->heard >= from + AWHILE / 2
-               && (target->start == NULL || target->start->at + NEAR < last);
+        return had_started && target->heard + NEAR >= writer->heard
+               && target->heard >= from + AWHILE / 2;
     const sim_ns begin = writer->start != NULL ? writer->start->at : s->log->begin;
-    return kind_of(s, m) == MISTAKE_NAME && m->concern == CONCERN_MEMBERS && writer->joined < begin
-           && (writer->start != NULL || s->leadership_count == 0)
+    const bool never_joined
+        = writer->joined < begin && (writer->start != NULL || s->leadership_count == 0);
+    return kind_of(s, m) == MISTAKE_NAME && m->concern == CONCERN_MEMBERS && never_joined
            && m->first <= begin + s->system->patience;
 }
 
@@ -112,16 +119,28 @@ static enum grade grade_by_concern(const struct inquiry *q, const struct log_rem
         return GRADE_CERTAIN;
     /* A member that is killed causes single errors in the others. */
     const bool repeats = m->count > 1 || m->concern == CONCERN_UNKNOWN;
-    return q->is_long && q->enough_run && repeats && !is_noise(q, m) ? GRADE_GENERAL : GRADE_NONE;
+    const bool is_unexplained = q->is_long && q->enough_run;
+    return is_unexplained && repeats && !is_noise(q, m) ? GRADE_GENERAL : GRADE_NONE;
 }
 
 /* ---- The kinds of trouble -------------------------------------------------------------------- */
 
+/* Whether the error began before the trouble ended, and ended with it. */
+static bool fits_period(const struct inquiry *q, const struct log_remark *m)
+{
+    return m->first != TIME_NONE && m->first <= q->to && (q->is_open || m->last <= q->to + NEAR);
+}
+
+/* Whether the error concerns members, and tells more than that one of them was away. */
+static bool is_among_members(const struct story *s, const struct log_remark *m)
+{
+    return m->concern == CONCERN_MEMBERS && !is_connection(s, m);
+}
+
 static enum grade grade_no_leader(const struct inquiry *q, const struct log_remark *m)
 {
     const struct story *s = q->story;
-    if (m->first == TIME_NONE || m->first > q->to || is_healed(q, m)
-        || (!q->is_open && m->last > q->to + NEAR))
+    if (!fits_period(q, m) || is_healed(q, m))
         return GRADE_NONE;
     const bool is_during = q->is_open ? m->last + NEAR >= q->from : lasts_until(m, q->to);
     if (ends_process(q, m))
@@ -134,9 +153,7 @@ static enum grade grade_no_leader(const struct inquiry *q, const struct log_rema
 
 static enum grade grade_two_leaders(const struct inquiry *q, const struct log_remark *m)
 {
-    return m->first != TIME_NONE && m->first <= q->to && lasts_until(m, q->to)
-                   && (q->is_open || m->last <= q->to + NEAR) && m->concern == CONCERN_MEMBERS
-                   && !is_connection(q->story, m)
+    return fits_period(q, m) && lasts_until(m, q->to) && is_among_members(q->story, m)
                ? GRADE_CERTAIN
                : GRADE_NONE;
 }
@@ -151,11 +168,11 @@ static enum grade grade_left_out(const struct inquiry *q, const struct log_remar
     const struct story *s = q->story;
     const struct presence *p = &q->members[m->who];
     /* Standbys of a lease and replicas of Redis write nothing when they take part. */
-    if (m->first == TIME_NONE || is_connection(s, m) || s->system->quiet_timeout
-        || s->system->observer != NULL)
+    if (m->first == TIME_NONE || is_connection(s, m) || !log_needs_majority(s->log))
         return GRADE_NONE;
-    const bool is_out = !p->is_in && p->latest != NULL && p->latest->kind != LINE_STOPS
-                        && p->left <= m->first && p->heard > m->first + story_long_time(s);
+    const bool runs = p->latest != NULL && p->latest->kind != LINE_STOPS;
+    const bool is_out
+        = runs && !p->is_in && p->left <= m->first && p->heard > m->first + story_long_time(s);
     return is_out && !is_healed(q, m) ? grade_by_concern(q, m) : GRADE_NONE;
 }
 
@@ -166,19 +183,22 @@ static enum grade grade_lasting(const struct inquiry *q, const struct log_remark
     const bool is_leading = s->system->any_program && q->members[m->who].is_in;
     const bool is_over
         = s->leadership_count > 0 && s->leaderships[s->leadership_count - 1].at > m->last;
-    const bool lasts = !is_over && !is_leading && m->first != TIME_NONE && m->count >= LASTING_LINES
+    if (is_over || is_leading)
+        return GRADE_NONE;
+    const bool lasts = m->first != TIME_NONE && m->count >= LASTING_LINES
                        && m->last >= m->first + AWHILE && lasts_until(m, q->to);
-    return lasts && m->concern == CONCERN_MEMBERS && !is_connection(s, m) ? GRADE_CERTAIN
-                                                                          : GRADE_NONE;
+    return lasts && is_among_members(s, m) ? GRADE_CERTAIN : GRADE_NONE;
 }
 
 static bool joins_later(const struct story *s, const struct log_remark *m)
 {
     const struct log_remarks *all = &s->log->remarks;
-    for (const struct log_remark *n = all->list; n < all->list + all->count; n++)
-        if (n->pattern != NO_PATTERN && n->who == m->who && n->file == m->file && n->line > m->line
+    for (const struct log_remark *n = all->list; n < all->list + all->count; n++) {
+        const bool is_later = n->who == m->who && n->file == m->file && n->line > m->line;
+        if (is_later && n->pattern != NO_PATTERN
             && event_joins(s->log->patterns->list[n->pattern].kind))
             return true;
+    }
     return false;
 }
 
@@ -187,8 +207,7 @@ static enum grade grade_excerpt(const struct inquiry *q, const struct log_remark
     const struct story *s = q->story;
     if ((!s->log->is_excerpt && m->first != TIME_NONE) || is_healed(q, m) || joins_later(s, m))
         return GRADE_NONE;
-    return m->is_fatal || (m->concern == CONCERN_MEMBERS && !is_connection(s, m)) ? GRADE_CERTAIN
-                                                                                  : GRADE_NONE;
+    return m->is_fatal || is_among_members(s, m) ? GRADE_CERTAIN : GRADE_NONE;
 }
 
 /* ---- Blaming --------------------------------------------------------------------------------- */
@@ -342,9 +361,9 @@ static bool find_blamed(struct story *s)
         }
     }
     /* Errors follow from equal ids, and failed connections from any mistake in the files. */
-    if (d->blames_shared_id
-        || (d->blamed_count > 0 && d->configured.count > 0 && d->period != NULL
-            && is_connection(s, d->blamed->first) && d->blamed->first->target != 0))
+    const bool blames_link = d->blamed_count > 0 && is_connection(s, d->blamed->first)
+                             && d->blamed->first->target != 0;
+    if (d->blames_shared_id || (blames_link && d->configured.count > 0 && d->period != NULL))
         d->blamed_count = 0;
     return true;
 }

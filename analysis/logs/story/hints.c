@@ -10,6 +10,12 @@ static bool is_connection(const struct pattern *error)
     return error->mistake == MISTAKE_NAME || error->mistake == MISTAKE_UNREACHABLE;
 }
 
+static bool is_failed_call(const struct story *s, const struct log_remark *m)
+{
+    const struct pattern *error = log_error(s->log, m);
+    return error != NULL && is_connection(error) && m->concern == CONCERN_MEMBERS;
+}
+
 /* Of the writer that failed to reach another member last. */
 static void find_away(struct story *s, sim_ns from)
 {
@@ -17,9 +23,8 @@ static void find_away(struct story *s, sim_ns from)
     const struct log_remark *latest = NULL;
     for (unsigned pass = 0; pass < 2; pass++)
         for (const struct log_remark *m = all->list; m < all->list + all->count; m++) {
-            const struct pattern *error = log_error(s->log, m);
-            if (error == NULL || !is_connection(error) || m->concern != CONCERN_MEMBERS
-                || m->target == 0 || m->target == m->who || (m->last < from && !s->log->is_excerpt))
+            const bool is_recent = m->last >= from || s->log->is_excerpt;
+            if (!is_failed_call(s, m) || m->target == 0 || m->target == m->who || !is_recent)
                 continue;
             if (pass == 0 && (latest == NULL || m->last > latest->last))
                 latest = m;
@@ -41,12 +46,17 @@ static void find_warning(struct story *s, const struct period *p)
 {
     const struct log_remarks *all = &s->log->remarks;
     const struct log_remark **best = &s->diagnosis.warning;
-    for (const struct log_remark *m = all->list; m < all->list + all->count; m++)
-        if (m->pattern == NO_PATTERN && m->first != TIME_NONE && m->first + NEAR >= p->from
-            && m->first <= p->from + s->system->patience && m->last >= m->first + REPEATS_FOR
-            && m->last + 2 * m->gap + NEAR >= p->to && (*best == NULL || m->first < (*best)->first)
-            && !is_older(all, m, p->from - NEAR))
+    for (const struct log_remark *m = all->list; m < all->list + all->count; m++) {
+        if (m->pattern != NO_PATTERN || m->first == TIME_NONE)
+            continue;
+        const bool begins_with_it
+            = m->first + NEAR >= p->from && m->first <= p->from + s->system->patience;
+        const bool goes_on
+            = m->last >= m->first + REPEATS_FOR && m->last + 2 * m->gap + NEAR >= p->to;
+        const bool is_first = *best == NULL || m->first < (*best)->first;
+        if (begins_with_it && goes_on && is_first && !is_older(all, m, p->from - NEAR))
             *best = m;
+    }
 }
 
 /* A program that loses its lease exits by design. */
@@ -55,8 +65,9 @@ static void find_exit(struct story *s, const struct presence *members)
     const struct log_remarks *all = &s->log->remarks;
     for (const struct log_remark *m = all->list; m < all->list + all->count; m++) {
         const struct presence *p = &members[m->who];
-        if (m->pattern == NO_PATTERN && m->is_fatal && !s->system->any_program
-            && s->diagnosis.exit == NULL && (p->latest == NULL || p->latest->at <= m->last + NEAR))
+        const bool is_final = m->is_fatal && (p->latest == NULL || p->latest->at <= m->last + NEAR);
+        if (is_final && m->pattern == NO_PATTERN && !s->system->any_program
+            && s->diagnosis.exit == NULL)
             s->diagnosis.exit = m;
     }
 }
@@ -68,9 +79,10 @@ static void find_asides(struct story *s, const struct presence *members, bool na
     const struct log_remarks *all = &s->log->remarks;
     for (const struct log_remark *m = all->list; m < all->list + all->count; m++) {
         const struct pattern *error = log_error(s->log, m);
-        if (error == NULL || (presence_joins_after(&members[m->who], m->last) && !m->is_fatal)
-            || (is_connection(error) && (m->target != 0 || names_are_told))
-            || (error->mistake == MISTAKE_UNREACHABLE && !s->log->is_excerpt))
+        if (error == NULL || (presence_joins_after(&members[m->who], m->last) && !m->is_fatal))
+            continue;
+        const bool is_told = is_connection(error) && (m->target != 0 || names_are_told);
+        if (is_told || (error->mistake == MISTAKE_UNREACHABLE && !s->log->is_excerpt))
             continue;
         unsigned i = 0;
         while (i < d->aside_count && d->asides[i].first->pattern != m->pattern)
@@ -155,12 +167,11 @@ static void find_stranger(struct story *s)
 {
     const struct log_remarks *all = &s->log->remarks;
     for (const struct log_remark *m = all->list; m < all->list + all->count; m++) {
-        const struct pattern *error = log_error(s->log, m);
-        const bool is_failed_call
-            = error != NULL && is_connection(error) && m->concern == CONCERN_MEMBERS;
+
         const struct log_member *target = &s->members[m->target];
         const bool is_nobodys = m->peer[0] != '\0' && target->last == 0 && !target->may_be_alias;
-        if (is_failed_call && is_nobodys && asks_for_votes(s, m) && s->diagnosis.stranger == NULL)
+        if (is_failed_call(s, m) && is_nobodys && asks_for_votes(s, m)
+            && s->diagnosis.stranger == NULL)
             s->diagnosis.stranger = m;
     }
 }

@@ -36,6 +36,16 @@ struct walk {
     const struct log_event *early, *late; /* the worst pair: `early` must come after `late` */
 };
 
+static bool is_in_office(const struct leadership *c)
+{
+    return c != NULL && c->end == NULL;
+}
+
+static bool is_of(const struct leadership *c, name_id member)
+{
+    return c != NULL && c->member == member;
+}
+
 static void require_order(struct walk *w, const struct log_event *first,
                           const struct log_event *second)
 {
@@ -63,8 +73,8 @@ static struct leadership *add(struct walk *w, name_id member, const struct log_e
     struct leadership *c = &w->story->leaderships[w->story->leadership_count++];
     const struct log_event *begins = w->states[member].begins;
     *c = (struct leadership){.member = member, .term = term, .at = e->at, .shown = e};
-    if (w->current == NULL && begins != NULL && e->kind != LINE_LEADS
-        && (e->kind != LINE_LEAVES || e->at - begins->at > NEWS_TAKE)) {
+    const bool is_founder = w->current == NULL && begins != NULL && e->kind != LINE_LEADS;
+    if (is_founder && (e->kind != LINE_LEAVES || e->at - begins->at > NEWS_TAKE)) {
         c->shown = begins;
         c->at = begins->at;
         c->exact = true;
@@ -85,12 +95,11 @@ static bool on_second_cluster(struct walk *w, const struct log_event *e)
 {
     struct story *s = w->story;
     const struct leadership *now = w->current;
-    if (now == NULL || !now->exact || now->end != NULL || now->member == e->who
-        || e->number == NO_TERM || e->number != now->term || s->log->writers_unknown)
+    if (!is_in_office(now) || !now->exact || now->member == e->who || s->log->writers_unknown)
         return false;
-    sim_ns to = log_file_end(s->log, e) < log_file_end(s->log, now->shown)
-                    ? log_file_end(s->log, e)
-                    : log_file_end(s->log, now->shown);
+    if (e->number == NO_TERM || e->number != now->term)
+        return false;
+    sim_ns to = earlier(log_file_end(s->log, e), log_file_end(s->log, now->shown));
     for (const struct log_event *n = e; n < s->log->events_end && n->at < to; n++)
         if (n - e == LINES_SEARCHED
             || (event_has(n, TRAIT_ENDS) && (n->who == e->who || n->who == now->member)))
@@ -117,7 +126,7 @@ static bool on_second_cluster(struct walk *w, const struct log_event *e)
 static bool only_renews(const struct walk *w, const struct log_event *e)
 {
     const struct leadership *now = w->current;
-    const bool still_leads = now != NULL && now->member == e->who && now->end == NULL;
+    const bool still_leads = is_of(now, e->who) && is_in_office(now);
     return still_leads && e->number == NO_TERM && w->story->system->quiet_start
            && e->at - w->states[e->who].served <= RENEWS_WITHIN;
 }
@@ -130,10 +139,12 @@ static void on_leads(struct walk *w, const struct log_event *e)
     if (w->current == NULL && w->founders == 1 && w->founder->who != e->who)
         (void) add(w, w->founder->who, w->founder, NO_TERM);
     struct leadership *c = of_term(w->story, e->who, term), *now = w->current;
+    /* The line of a follower can come a moment before the winner's own one. */
+    const bool was_reported
+        = is_of(now, e->who) && !now->exact && is_in_office(now) && now->term == NO_TERM;
     if (c != NULL && !c->exact)
         require_order(w, e, c->shown);
-    else if (now != NULL && now->member == e->who && !now->exact && now->end == NULL
-             && now->term == NO_TERM && e->at - now->at < NEWS_TAKE)
+    else if (was_reported && e->at - now->at < NEWS_TAKE)
         c = now;
     else
         c = add(w, e->who, e, term);
@@ -150,8 +161,9 @@ static void on_serves(struct walk *w, const struct log_event *e)
     w->states[e->who].served = e->at;
     if (of_term(w->story, e->who, e->number) != NULL)
         return;
-    if (now == NULL || now->member != e->who || (now->term != NO_TERM && e->number != NO_TERM)
-        || (now->end != NULL && now->end->kind != LINE_STOPS)) {
+    const bool still_leads
+        = is_of(now, e->who) && (now->end == NULL || now->end->kind == LINE_STOPS);
+    if (!still_leads || (now->term != NO_TERM && e->number != NO_TERM)) {
         /* A leader that is shutting down, or that began in the same second, is no news. */
         if (own == NULL || e->at - (own->end != NULL ? own->end->at : own->at) > SECOND)
             (void) add(w, e->who, e, e->number);
@@ -162,35 +174,50 @@ static void on_serves(struct walk *w, const struct log_event *e)
         now->term = e->number;
 }
 
-static void on_follows(struct walk *w, const struct log_event *e)
+static void on_follows_in_term(struct walk *w, const struct log_event *e)
+{
+    struct leadership *now = w->current;
+    /* A leader that has resigned still has followers for a moment. */
+    const bool has_resigned
+        = is_of(now, e->peer) && now->end != NULL && now->end->kind == LINE_RESIGNS;
+    if (has_resigned && now->term == NO_TERM && e->at - now->end->at < SECOND)
+        now->term = e->number;
+    if (of_term(w->story, e->peer, e->number) == NULL)
+        (void) add(w, e->peer, e, e->number);
+}
+
+/* Whether a line without a term shows a leader that the story does not have yet. */
+static bool names_new_leader(const struct walk *w, const struct log_event *e)
 {
     const struct story *s = w->story;
     const struct log_member *leader = &s->members[e->peer];
     const struct leadership *now = w->current;
-    const bool news = w->states[e->who].followed != e->peer;
+    const bool log_covers = leader->first <= e->at && e->at <= leader->last;
+    if (log_covers && !s->log->writers_unknown && e->peer != e->who)
+        return false; /* the leader's own lines tell */
+    /* Right after a victory, a line can name the leader before, or the winner by another name. */
+    const bool names_old = is_of(story_before(s, now), e->peer);
+    const bool may_be_alias = now->exact && now->end == NULL && leader->last == 0;
+    if (e->at - now->at < NEWS_TAKE && (names_old || may_be_alias))
+        return false;
+    /* The member's log can end before it wins again. */
+    const bool had_ended = now->end != NULL && e->at - now->end->at > SECOND;
+    return now->member != e->peer
+           || (had_ended && e->peer != e->who && s->system->observer == NULL);
+}
+
+static void on_follows(struct walk *w, const struct log_event *e)
+{
+    const bool is_news = w->states[e->who].followed != e->peer;
     w->states[e->who].followed = e->peer;
     if (e->number != NO_TERM) {
-        /* A leader that has resigned still has followers for a moment. */
-        if (now != NULL && now->member == e->peer && now->term == NO_TERM && now->end != NULL
-            && now->end->kind == LINE_RESIGNS && e->at - now->end->at < SECOND)
-            w->current->term = e->number;
-        if (of_term(s, e->peer, e->number) == NULL)
-            (void) add(w, e->peer, e, e->number);
+        on_follows_in_term(w, e);
         return;
     }
     /* Most sentinels learn the epoch only after the promotion. */
-    if (e->kind == LINE_ANNOUNCES && now != NULL && now->member == e->peer && now->term == NO_TERM)
+    if (e->kind == LINE_ANNOUNCES && is_of(w->current, e->peer) && w->current->term == NO_TERM)
         w->current->term = take_term(w, e);
-    const bool own_log_tells = !s->log->writers_unknown && e->peer != e->who
-                               && leader->first <= e->at && e->at <= leader->last;
-    /* Right after a victory, a line can name the leader before, or the winner by another name. */
-    const bool stale = now != NULL && e->at - now->at < NEWS_TAKE
-                       && ((now != s->leaderships && now[-1].member == e->peer)
-                           || (now->exact && now->end == NULL && leader->last == 0));
-    /* The member's log can end before it wins again. */
-    const bool again = now != NULL && now->end != NULL && e->at - now->end->at > SECOND
-                       && e->peer != e->who && s->system->observer == NULL;
-    if (now == NULL || (news && (now->member != e->peer || again) && !own_log_tells && !stale))
+    if (w->current == NULL || (is_news && names_new_leader(w, e)))
         (void) add(w, e->peer, e, e->kind == LINE_ANNOUNCES ? take_term(w, e) : NO_TERM);
 }
 
@@ -202,9 +229,9 @@ static void on_loss(struct walk *w, const struct log_event *e)
     const struct leadership *now = w->current, *own = w->states[e->who].leadership;
     if (of_peer && e->peer != 0) {
         const bool watched = e->by_observer && w->story->log->logs == 0;
-        const bool unseen = now != NULL && w->states[e->peer].leadership == NULL && peer->last == 0
-                            && (watched || (now->end != NULL && now->end->who == e->who));
-        if (now == NULL || unseen) {
+        const bool is_unseen = w->states[e->peer].leadership == NULL && peer->last == 0;
+        const bool has_given_way = now != NULL && now->end != NULL && now->end->who == e->who;
+        if (now == NULL || (is_unseen && (watched || has_given_way))) {
             const struct log_event *end = w->states[e->peer].ended;
             const bool stopped = end != NULL && end->kind == LINE_STOPS
                                  && e->at - end->at <= w->story->system->patience;
@@ -230,12 +257,13 @@ static void on_end(struct walk *w, const struct log_event *e)
         *ended = e;
     if (w->states[e->who].begins != NULL && w->states[e->who].gone == NULL)
         w->states[e->who].gone = e;
+    if (c == NULL)
+        return;
     /* Another thread can give the reason a moment after the member became a follower. */
-    if (c != NULL
-        && (c->end == NULL
-            || ((c->end->kind == LINE_STEPS_DOWN || c->end->kind == LINE_RESIGNS)
-                && (event_has(e, TRAIT_LED) || e->kind == LINE_STARTS)
-                && e->at - c->end->at < 50 * MILLISECOND)))
+    const bool lacks_reason
+        = c->end != NULL && (c->end->kind == LINE_STEPS_DOWN || c->end->kind == LINE_RESIGNS);
+    const bool gives_reason = event_has(e, TRAIT_LED) || e->kind == LINE_STARTS;
+    if (c->end == NULL || (lacks_reason && gives_reason && e->at - c->end->at < 50 * MILLISECOND))
         c->end = e;
 }
 
@@ -254,8 +282,9 @@ static void on_retracts(struct walk *w, const struct log_event *e)
 static void on_forgets(struct walk *w, const struct log_event *e)
 {
     struct story *s = w->story;
-    if (s->leadership_count != 1 || s->leaderships->member != e->peer
-        || s->leaderships->shown->kind != LINE_TIMES_OUT || w->states[e->who].followed == e->peer
+    const bool was_only_missed = s->leadership_count == 1 && is_of(s->leaderships, e->peer)
+                                 && s->leaderships->shown->kind == LINE_TIMES_OUT;
+    if (!was_only_missed || w->states[e->who].followed == e->peer
         || outage_last_sign(s, s->leaderships, e->at) != TIME_NONE)
         return;
     log_note(
@@ -304,9 +333,10 @@ static void on_steps_down(struct walk *w, const struct log_event *e)
 {
     struct story *s = w->story;
     const struct leadership *now = w->current;
-    if (s->system->observer == NULL || now == NULL || now == s->leaderships || now->member != e->who
-        || now->term != NO_TERM || now[-1].end != NULL || w->announced >= now->at)
+    if (s->system->observer == NULL || !is_of(now, e->who) || !is_in_office(story_before(s, now)))
         return;
+    if (now->term != NO_TERM || w->announced >= now->at)
+        return; /* the observers promoted it */
     if (s->members[now[-1].member].last <= e->at
         && !(is_watched(w, now->at) && is_watched(w, e->at)))
         return;
@@ -332,9 +362,9 @@ static void on_event(struct walk *w, const struct log_event *e)
     if (e->kind == LINE_VACANT || (e->kind == LINE_ANNOUNCES && w->story->system->observer == NULL))
         state->followed = 0;
     /* Without a term or the name of the writer, the line may only repeat an old leader's claim. */
-    if (event_has(e, TRAIT_ENDS)
-        || (follows && e->kind == LINE_FOLLOWS && e->peer != e->who
-            && (e->parts[PART_MY_NAME] != 0 || e->number != NO_TERM)))
+    const bool is_fresh = e->parts[PART_MY_NAME] != 0 || e->number != NO_TERM;
+    const bool follows_other = follows && e->kind == LINE_FOLLOWS && e->peer != e->who;
+    if (event_has(e, TRAIT_ENDS) || (follows_other && is_fresh))
         on_end(w, e);
     if (follows)
         on_follows(w, e);
@@ -356,7 +386,7 @@ static void on_event(struct walk *w, const struct log_event *e)
         on_begins(w, e);
     else if (e->kind == LINE_STEPS_DOWN)
         on_steps_down(w, e);
-    else if (e->kind == LINE_FAILS && state->leadership != NULL && state->leadership->end == NULL)
+    else if (e->kind == LINE_FAILS && is_in_office(state->leadership))
         state->leadership->end = e;
 }
 

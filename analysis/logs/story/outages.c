@@ -22,12 +22,13 @@ static void not_before(struct window *w, sim_ns at)
 static const struct log_event *first(const struct story *s, const struct leadership *c,
                                      enum line_kind kind, sim_ns from)
 {
-    const struct log_event *begin = log_seek(s->log, from);
-    for (const struct log_event *e = begin;
-         e < s->log->events_end && e->at <= c->at && e - begin < LINES_SEARCHED; e++)
-        if (e->kind == kind && (e->who != c->predecessor || e->who == 0)
-            && (kind == LINE_TIMES_OUT || e->peer == 0 || e->peer == c->predecessor))
+    const struct log_event *begin = log_seek(s->log, from), *end = log_seek(s->log, c->at + 1);
+    for (const struct log_event *e = begin; e < end && e - begin < LINES_SEARCHED; e++) {
+        const bool is_about_it
+            = kind == LINE_TIMES_OUT || e->peer == 0 || e->peer == c->predecessor;
+        if (e->kind == kind && is_about_it && (e->who != c->predecessor || e->who == 0))
             return e;
+    }
     return NULL;
 }
 
@@ -39,9 +40,9 @@ bool timed_out_add(struct timed_out *d, const struct story *s, name_id leader,
     uint32_t i = 0;
     while (i < d->count && d->timeouts[i]->who != e->who)
         i++;
-    if (i < d->count
-        && (e->kind == LINE_STEPS_DOWN || e->kind == LINE_REJOINS
-            || (e->kind == LINE_FOLLOWS && about_leader))) {
+    const bool returns = e->kind == LINE_STEPS_DOWN || e->kind == LINE_REJOINS
+                         || (e->kind == LINE_FOLLOWS && about_leader);
+    if (i < d->count && returns) {
         d->timeouts[i] = d->timeouts[--d->count];
         d->agreed = false;
     } else if (e->kind == LINE_TIMES_OUT && i == d->count
@@ -53,10 +54,14 @@ bool timed_out_add(struct timed_out *d, const struct story *s, name_id leader,
     return d->agreed || (d->count > 0 && d->count + d->stopped >= voters - voters / 2);
 }
 
+static bool has_ended(const struct leadership *c)
+{
+    return c->cause == LOG_CAUSE_CRASH || c->cause == LOG_CAUSE_EXIT;
+}
+
 static bool is_unannounced(const struct leadership *c)
 {
-    return c->cause == LOG_CAUSE_SILENCE || c->cause == LOG_CAUSE_DISK
-           || c->cause == LOG_CAUSE_CRASH || c->cause == LOG_CAUSE_EXIT
+    return has_ended(c) || c->cause == LOG_CAUSE_SILENCE || c->cause == LOG_CAUSE_DISK
            || c->cause == LOG_CAUSE_UNKNOWN;
 }
 
@@ -88,31 +93,30 @@ const struct log_event *outage_closing(const struct story *s, const struct leade
 {
     const struct log_event *timeout = first(s, c, LINE_TIMES_OUT, c->trouble);
     const struct log_event *e = c->cause == LOG_CAUSE_STOP ? c->decisive
-                                : c->cause == LOG_CAUSE_CRASH || c->cause == LOG_CAUSE_EXIT
-                                    ? first(s, c, LINE_CLOSED, c->trouble)
-                                    : NULL;
+                                : has_ended(c)             ? first(s, c, LINE_CLOSED, c->trouble)
+                                                           : NULL;
     return e != NULL && (timeout == NULL || e->at <= timeout->at) ? e : NULL;
 }
 
 /* Observers learn of followers from the leader. After a change, they also list those they knew. */
 static sim_ns last_listing(const struct story *s, const struct leadership *c, sim_ns until)
 {
-    for (const struct log_event *e = s->log->events; c == s->leaderships && e > s->log->facts; e--)
-        if (e[-1].kind == LINE_MEMBER && e[-1].by_observer && e[-1].at < until - SECOND
-            && (c->exact || e[-1].at < c->at))
-            return e[-1].at;
+    const sim_ns before = c->exact ? until - SECOND : earlier(until - SECOND, c->at);
+    for (const struct log_event *e = s->log->events; c == s->leaderships && e > s->log->facts;)
+        if ((--e)->kind == LINE_MEMBER && e->by_observer && e->at < before)
+            return e->at;
     return TIME_NONE;
 }
 
 sim_ns outage_last_sign(const struct story *s, const struct leadership *c, sim_ns until)
 {
-    const struct log_event *end = log_seek(s->log, until);
-    for (const struct log_event *e = end;
-         e > s->log->events && e[-1].at >= c->at && end - e < LINES_SEARCHED; e--)
-        if ((e[-1].kind == LINE_SERVES && e[-1].who == c->member)
-            || (e[-1].kind == LINE_FOLLOWS && e[-1].peer == c->member && e[-1].by_observer
-                && e[-1].at < until - s->system->patience))
-            return e[-1].at;
+    const struct log_event *begin = log_seek(s->log, c->at), *end = log_seek(s->log, until);
+    for (const struct log_event *e = end; e > begin && end - e < LINES_SEARCHED;) {
+        const bool serves = (--e)->kind == LINE_SERVES && e->who == c->member;
+        const bool is_heard = e->kind == LINE_FOLLOWS && e->peer == c->member && e->by_observer;
+        if (serves || (is_heard && e->at < until - s->system->patience))
+            return e->at;
+    }
     const sim_ns listed = last_listing(s, c, until);
     return c->exact && c->at <= until && c->at > listed ? c->at : listed;
 }
@@ -149,8 +153,7 @@ static void narrow_unannounced(struct window *w, const struct story *s, const st
 {
     const struct leadership *old = story_before(s, c);
     const struct log_event *timeout = outage_timeout(s, c), *closing = outage_closing(s, c);
-    const bool ended = c->cause == LOG_CAUSE_CRASH || c->cause == LOG_CAUSE_EXIT;
-    if (ended && old != NULL)
+    if (has_ended(c) && old != NULL)
         not_before(w, last_line(s, old, w->latest));
     if (timeout != NULL) {
         /* A lone follower can have timed out long before the others lost the leader. */
@@ -250,7 +253,7 @@ static struct outage outage_of(const struct story *s, const struct leadership *c
         not_before(&w, shown - (c->cause == LOG_CAUSE_STOP ? STOP_DELAY : LINE_DELAY));
     else if (is_unannounced(c))
         narrow_unannounced(&w, s, c);
-    else if (c->cause == LOG_CAUSE_QUORUM || c->cause == LOG_CAUSE_LEASE)
+    else if (story_gave_up(c))
         narrow_given_up(&w, s, c);
     if (old != NULL && old->exact && w.likely < old->outage.end)
         w.likely = old->outage.end;
@@ -270,4 +273,12 @@ void outages_estimate(struct story *s)
     for (struct leadership *c = s->leaderships; c < s->leaderships + s->leadership_count; c++)
         c->outage = outage_of(s, c);
     s->ending.outage = outage_of(s, &s->ending);
+    /* An overlap ends with the next outage at the latest, and can show that there was none before. */
+    for (uint32_t i = 0; i < s->leadership_count && !s->clocks_differ; i++) {
+        struct leadership *c = &s->leaderships[i];
+        c->overlap = overlap_find(s, c);
+        if (c->overlap.prevents_outage)
+            c->outage = (struct outage){0, 0, c->outage.max, c->outage.end,
+                                        .ambiguous = c->outage.ambiguous};
+    }
 }

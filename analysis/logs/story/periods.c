@@ -8,8 +8,7 @@
 #define PERIOD_STATE_NAME(id, name) name,
 const char *const period_states[PERIOD_STATE_COUNT] = {PERIOD_STATES(PERIOD_STATE_NAME)};
 
-#define HANDOVER (2 * SECOND) /* two leaders settle their conflict within this time */
-#define DELAY (2 * SECOND)    /* a refusal matters if the next leader came later than this */
+#define DELAY (2 * SECOND) /* a refusal matters if the next leader came later than this */
 #define VOTERS_MAX 64u
 
 struct troubles {
@@ -128,7 +127,7 @@ static bool is_search_over(const struct story *s, const struct leadership *c)
 static bool is_vacant(const struct story *s, const struct leadership *c)
 {
     const bool complete = !s->partial && s->log->listed > 0;
-    const bool by_majority = log_needs_majority(s->log);
+
     if (c->outage.estimate == TIME_NONE || c->member != 0)
         return c->outage.estimate != TIME_NONE;
     if (!is_witnessed(s, c) || is_search_over(s, c))
@@ -136,7 +135,8 @@ static bool is_vacant(const struct story *s, const struct leadership *c)
     for (unsigned i = 0; i < c->evidence_count; i++)
         if (c->evidence[i]->kind == LINE_FAILS && c->proven)
             return true;
-    return complete || (c->proven && (!by_majority || s->log->listed > 0 || !s->partial));
+    const bool knows_voters = !log_needs_majority(s->log) || s->log->listed > 0 || !s->partial;
+    return complete || (c->proven && knows_voters);
 }
 
 /* The last instant at which lines show that the leader before `c` leads. */
@@ -146,9 +146,9 @@ static sim_ns find_last_sign(const struct story *s, const struct leadership *c)
     if (old == NULL)
         return s->log->begin;
     /* A leader that wakes up steps down when it hears of a successor that began long ago. */
-    const bool woke = old->end != NULL && c->member != 0 && !c->exact
-                      && c->at - old->end->at < HANDOVER
-                      && (c->cause == LOG_CAUSE_UNKNOWN || c->cause == LOG_CAUSE_QUORUM);
+    const bool is_hearsay = c->member != 0 && !c->exact;
+    const bool is_vague = c->cause == LOG_CAUSE_UNKNOWN || c->cause == LOG_CAUSE_QUORUM;
+    const bool woke = is_hearsay && is_vague && old->end != NULL && c->at - old->end->at < HANDOVER;
     if (old->end != NULL && old->end->at <= c->at && old->end->kind != LINE_STARTS && !woke)
         return old->end->at;
     if (c->member == 0 && c->trouble < c->at)
@@ -162,8 +162,8 @@ static sim_ns find_loss(const struct story *s, const struct leadership *c)
 {
     if (c->outage.estimate != TIME_NONE)
         return c->outage.end - c->outage.estimate;
-    if (story_before(s, c) != NULL
-        && (c->timed || (c->member == 0 && !s->leaderless) || s->clocks_differ))
+    const bool has_no_loss = c->member == 0 && !s->leaderless;
+    if (story_before(s, c) != NULL && (c->timed || has_no_loss || s->clocks_differ))
         return c->at; /* the old leader stayed until its successor began */
     return find_last_sign(s, c);
 }
@@ -259,75 +259,29 @@ static void add_rivals(struct troubles *t, const struct leadership *c, sim_ns to
     }
 }
 
-static bool is_restart(const struct log_event *e)
+static void add_overlap(struct troubles *t, const struct leadership *c)
 {
-    return e->kind == LINE_STARTS || e->kind == LINE_CRASHED;
-}
-
-/* Whether the old leader ran beside its successor `c`. A line from the moment in which it gave way
- * does not show that: it may have just woken up. */
-static void add_overlap(struct troubles *t, struct leadership *c, sim_ns to)
-{
-    const struct story *s = t->story;
-    const struct leadership *old = story_before(s, c);
-    const struct log_event *first = NULL, *last = NULL, *end = NULL;
-    if (old == NULL || c->predecessor == 0 || old->member == c->member || !c->exact)
-        return;
-    bool leads = (old->end == NULL || old->end->at > c->at) && c->cause != LOG_CAUSE_CRASH
-                 && c->cause != LOG_CAUSE_EXIT;
-    bool interrupted = !leads;
-    for (const struct log_event *e = log_seek(s->log, c->at + 1);
-         e < s->log->events_end && e->at <= to && end == NULL; e++) {
-        const bool own = e->who == old->member;
-        const bool heard = e->peer == old->member && e->by_observer
-                           && (e->kind == LINE_RETURNS || e->kind == LINE_FOLLOWS);
-        if (own && e->kind == LINE_CLOSED)
-            return; /* it is a follower, so the line about its step down is missing */
-        if (own && (is_restart(e) || e->kind == LINE_BEGINS || e->kind == LINE_LATE)) {
-            leads = e->kind == LINE_LATE ? leads
-                                         : e->kind == LINE_BEGINS; /* Redis starts as master */
-            interrupted = true;
-            first = last = e->kind == LINE_BEGINS ? e : NULL;
-        } else if (own && leads
-                   && (event_has(e, TRAIT_ENDS) || e->kind == LINE_SERVES
-                       || e->kind == LINE_FOLLOWS)) {
-            end = e;
-        } else if (leads && (own || (heard && s->members[old->member].last > e->at))) {
-            first = first != NULL ? first : e;
-            last = e;
-        }
-    }
-    const bool observed = s->system->observer != NULL;
-    struct period p = {PERIOD_TWO_LEADERS, PERIOD_OF_OVERLAP, c->outage.end, .leadership = c,
-                       .other = old->member};
-    if (first != NULL && (observed || interrupted) && first->at > p.from)
-        p.from = first->at;
-    p.to = end != NULL    ? end->at
-           : last == NULL ? p.from
-           : observed     ? last->at
-                          : earlier(last->at, s->members[c->member].last);
-    p.open = end == NULL && p.to == s->log->end;
-    if (first == NULL || s->timing.fenced || (end != NULL && end->at - first->at <= HANDOVER)) {
-        p.state = PERIOD_UNKNOWN;
-        p.from = c->outage.end;
-    }
+    const struct overlap *o = &c->overlap;
+    struct period p = {o->is_proven ? PERIOD_TWO_LEADERS : PERIOD_UNKNOWN,
+                       PERIOD_OF_OVERLAP,
+                       o->from,
+                       o->to,
+                       .leadership = c,
+                       .other = c->predecessor};
+    const bool begins_late = o->from > c->outage.end;
+    p.open = !o->has_end && o->to == t->story->log->end;
+    p.at_least = !o->has_end || (begins_late && o->first->kind != LINE_BEGINS);
     cite(&p, c->shown);
-    cite(&p, first);
-    cite(&p, end != NULL ? end : last);
-    if (p.to - p.from <= HANDOVER || (p.state == PERIOD_UNKNOWN && interrupted))
-        return;
-    p.at_least = end == NULL || (p.from > c->outage.end && first->kind != LINE_BEGINS);
+    cite(&p, o->first);
+    struct period before = p;
+    cite(&p, o->last);
     add(t, &p);
-    if (p.state == PERIOD_TWO_LEADERS && !interrupted && p.from - c->outage.end > HANDOVER)
-        add(t, &(struct period){PERIOD_UNKNOWN, PERIOD_OF_OVERLAP, c->outage.end, p.from,
-                                .leadership = c, .other = old->member,
-                                .evidence = {c->shown, first}, .evidence_count = 2});
-    if (p.state == PERIOD_TWO_LEADERS && !observed && !interrupted
-        && c->outage.estimate != TIME_NONE) {
-        c->outage.min = c->outage.estimate = 0; /* the old leader never left */
-        c->outage.guessed = false;
-        c->overlaps = true;
-    }
+    before.state = PERIOD_UNKNOWN;
+    before.from = c->outage.end;
+    before.to = o->from;
+    before.open = false;
+    if (o->is_proven && !o->was_interrupted && before.to - before.from > HANDOVER)
+        add(t, &before);
 }
 
 /* The next leader began without a line, and shows only when it hears `c`. So it can have led
@@ -336,24 +290,26 @@ static void add_older_rival(struct troubles *t, const struct leadership *c,
                             const struct leadership *next)
 {
     const struct story *s = t->story;
-    const struct leadership *old = c->predecessor != 0 ? story_before(s, c) : NULL;
+
     const struct log_event *e = next->shown;
-    if (next->member == 0 || !c->exact || (old != NULL && old->member == next->member)
-        || e->kind != LINE_SERVES || e + 1 == s->log->events_end || e[1].kind != LINE_RIVAL
-        || e->at - c->at <= HANDOVER)
+    if (next->member == 0 || !c->exact || c->predecessor == next->member)
+        return;
+    const bool hears_rival
+        = e->kind == LINE_SERVES && e + 1 < s->log->events_end && e[1].kind == LINE_RIVAL;
+    if (!hears_rival || e->at - c->at <= HANDOVER)
         return;
     add(t, &(struct period){PERIOD_UNKNOWN, PERIOD_OF_OVERLAP, c->at, e->at, .leadership = c,
                             .other = next->member, .evidence = {c->shown, e}, .evidence_count = 2});
 }
 
-static void add_leadership(struct troubles *t, struct leadership *c)
+static void add_leadership(struct troubles *t, const struct leadership *c)
 {
     const struct story *s = t->story;
     const struct leadership *next = story_after(s, c);
     const sim_ns to = find_loss(s, next);
     add_lapses(t, c, earlier(to, c->end != NULL ? c->end->at : to) + (to == s->log->end));
     if (s->system->writes_alone) {
-        add_overlap(t, c, next->outage.estimate == TIME_NONE ? next->at : to);
+        add_overlap(t, c);
         add_rivals(t, c, to);
         add_older_rival(t, c, next);
     }
@@ -499,9 +455,10 @@ bool periods_find(struct story *s)
         add(&t, &(struct period){PERIOD_UNKNOWN, PERIOD_OF_OBSTACLE, s->log->begin, s->log->end,
                                  .open = true});
     } else {
-        for (struct leadership *c = s->leaderships; c < s->leaderships + s->leadership_count; c++) {
+        for (const struct leadership *c = s->leaderships; c < s->leaderships + s->leadership_count;
+             c++) {
             add_leadership(&t, c);
-            if (!c->overlaps)
+            if (!c->overlap.prevents_outage)
                 add_change(&t, c);
         }
         if (s->leaderless)

@@ -67,7 +67,7 @@ void possible_faults_find(const struct story *s, struct leadership *c)
     if (!is_silence && !story_gave_up(c) && c->cause != LOG_CAUSE_OUTBID)
         return;
     c->cut = c->cause != LOG_CAUSE_LEASE ? find_cut(s, c) : NULL;
-    const bool may_stall = may_be_leader && c->cut == NULL && !c->overlaps;
+    const bool may_stall = may_be_leader && c->cut == NULL && !c->overlap.prevents_outage;
     const bool lease = c->cause == LOG_CAUSE_LEASE;
     allow(c, POSSIBLE_FOLLOWER_CUT, c->cause == LOG_CAUSE_OUTBID);
     allow(c, POSSIBLE_STORE, lease && old->end != NULL && others_miss_the_store(s, old->end));

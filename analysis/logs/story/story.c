@@ -272,8 +272,8 @@ bool story_make(struct story *s, struct log_events *log, const struct story_requ
 {
     bool good = log_prepare(log, request->group);
     *s = (struct story){log, log->system, .members = log->members};
-    good = good && histories_find(&s->histories, log) && read_config(s, request)
-           && (s->log->is_excerpt ? tell_excerpt : tell_elections)(s) && diagnosis_find(s);
+    good = good && histories_find(&s->histories, log) && read_config(s, request);
+    good = good && (s->log->is_excerpt ? tell_excerpt : tell_elections)(s) && diagnosis_find(s);
     return (good && !log->arena->failed) || failure_set(log->failure, "out of memory");
 }
 

@@ -65,6 +65,16 @@ static inline bool outage_is_sound(const struct outage *outage)
     return !outage->guessed && !outage->ambiguous;
 }
 
+#define HANDOVER (2 * SECOND) /* two leaders settle their conflict within this time */
+
+/* The time in which the old leader ran, or may have run, beside its successor. Zero: none. */
+struct overlap {
+    sim_ns from, to;
+    const struct log_event *first, *last; /* can be NULL */
+    bool is_proven, has_end, was_interrupted;
+    bool prevents_outage; /* the old leader never left */
+};
+
 /* A leadership, and the change that led to it. Pointers to events can be NULL. */
 struct leadership {
     name_id member; /* 0 in the story's `ending` */
@@ -91,7 +101,7 @@ struct leadership {
     bool proven;      /* a majority, or the store, had no leader */
     const struct log_event *stall; /* the old leader's line that measures its stall */
     struct outage outage;
-    bool overlaps; /* the old leader ran on, so there was no outage */
+    struct overlap overlap;
 
     /* If the lines show only that members lost contact. */
     unsigned possible; /* a bit for each enum possible_fault */
@@ -229,6 +239,7 @@ bool leaderships_find(struct story *s);
 void changes_explain(struct story *s);
 bool timing_find(struct story *s);
 void outages_estimate(struct story *s);
+struct overlap overlap_find(const struct story *s, const struct leadership *c);
 bool periods_find(struct story *s);
 void possible_faults_find(const struct story *s, struct leadership *c);
 

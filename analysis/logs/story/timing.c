@@ -166,6 +166,11 @@ static bool has_other_switch(const struct story *s, const struct log_event *e)
     return false;
 }
 
+static bool misses_again(const struct log_event *n, const struct log_event *e)
+{
+    return n->kind == LINE_MISSES && n->stretch == e->stretch && n->peer == e->peer;
+}
+
 /* An observer that switches to a new leader watches all followers anew, and the old leader among
  * them. So it waits for a whole timeout before it misses one. */
 static void add_new_watches(struct waits *w, const struct story *s)
@@ -175,13 +180,12 @@ static void add_new_watches(struct waits *w, const struct story *s)
         if (e->kind != LINE_LEAVES || e[1].kind != LINE_ANNOUNCES || e[1].line != e->line)
             continue;
         const struct log_event *n = e;
-        while (n + 1 < s->log->events_end && n - e < LINES_NEARBY
-               && (n->kind != LINE_MISSES || n->stretch != e->stretch || n->peer != e->peer))
+        while (n + 1 < s->log->events_end && n - e < LINES_NEARBY && !misses_again(n, e))
             n++;
         const sim_ns wait = n->at - e->at + blur;
         /* In a file of several observers, the two lines can have different writers. */
-        if (n->kind != LINE_MISSES || n->stretch != e->stretch || n->peer != e->peer
-            || has_other_switch(s, e) || (w->after_sign > 0 && wait >= w->after_sign))
+        if (!misses_again(n, e) || has_other_switch(s, e)
+            || (w->after_sign > 0 && wait >= w->after_sign))
             continue;
         w->after_sign = wait;
         w->measured = true;

@@ -143,8 +143,9 @@ static bool write_rows(struct rows *rows, const void *story)
          good && c < s->leaderships + s->leadership_count; c++) {
         const bool change = story_is_change(s, c);
         const bool elected = (change || c->exact) && !story_is_restart(s, c);
-        good = write_leadership(rows, s, c) && (!elected || write_election(rows, s, c, ++elections))
-               && (!change || write_outage(rows, s, c, ++outages));
+        good
+            = write_leadership(rows, s, c) && (!elected || write_election(rows, s, c, ++elections));
+        good = good && (!change || write_outage(rows, s, c, ++outages));
     }
     return good;
 }

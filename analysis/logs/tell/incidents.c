@@ -84,7 +84,7 @@ static sim_ns stall_end(const struct story *s, const struct leadership *c, bool 
         end = heard_again(s, old, until);
     if (end != NULL) /* only then did the old leader notice */
         return later(until, end->at);
-    for (uint32_t i = 0; c->overlaps && i < s->period_count; i++)
+    for (uint32_t i = 0; c->overlap.prevents_outage && i < s->period_count; i++)
         if (s->periods[i].state == PERIOD_TWO_LEADERS && s->periods[i].leadership == c)
             until = s->periods[i].to;
     return until;
@@ -98,7 +98,8 @@ static struct incident stall_of(struct incidents *found, const struct story *s,
         return cut_of_follower(found, s, c);
     const struct outage *o = &c->outage;
     const bool lease = c->cause == LOG_CAUSE_LEASE;
-    const bool bounded = !lease && c->vacant_late && !c->overlaps && o->estimate != TIME_NONE;
+    const bool bounded
+        = !lease && c->vacant_late && !c->overlap.prevents_outage && o->estimate != TIME_NONE;
     const sim_ns noticed = c->vacant != TIME_NONE ? c->vacant : c->noticed;
     const sim_ns until = stall_end(s, c, lease);
     sim_ns begin = bounded ? o->end - o->estimate

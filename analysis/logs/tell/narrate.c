@@ -243,7 +243,7 @@ struct sentence narrate_begin(const struct story *s, const struct leadership *c)
 
 bool narrate_is_estimated(const struct leadership *c)
 {
-    return !c->overlaps && (c->vacant_late || c->outage.end != c->at);
+    return !c->overlap.prevents_outage && (c->vacant_late || c->outage.end != c->at);
 }
 
 struct sentence narrate_outage(const struct story *s, const struct leadership *c)
@@ -253,7 +253,7 @@ struct sentence narrate_outage(const struct story *s, const struct leadership *c
     const bool coarse = (s->log->lacks & STAMP_WHOLE_SECONDS) != 0;
     if (!narrate_has_estimate(s, &c->outage) || c->member == 0)
         sentence_add(&t, "%s", c->cause == LOG_CAUSE_STARTUP ? "" : "?");
-    else if (c->overlaps)
+    else if (c->overlap.prevents_outage)
         sentence_add(&t, "none");
     else if (coarse && estimate < SECOND)
         sentence_add(&t, "%s", c->vacant_late ? "~ 1 s" : "< 1 s");

@@ -15,8 +15,8 @@ static name_id challenger(const struct story *s)
         if (c->cause != LOG_CAUSE_OUTBID)
             continue;
         const struct log_event *e = c->evidence[0];
-        if (e->kind != LINE_STANDS || e->who == c->predecessor || e->who == 0
-            || (found != 0 && found != e->who))
+        const bool is_follower = e->who != c->predecessor && e->who != 0;
+        if (e->kind != LINE_STANDS || !is_follower || (found != 0 && found != e->who))
             return 0;
         found = e->who;
     }
@@ -30,8 +30,9 @@ static void add_causes(struct sentence *t, const struct story *s)
     for (uint32_t i = 0; i < s->leadership_count + s->ends_in_change; i++) {
         const struct leadership *c = i < s->leadership_count ? &s->leaderships[i] : &s->ending;
         const name_id leader = c->predecessor;
-        if (c == &s->ending || (story_is_change(s, c) && !story_is_restart(s, c)))
-            leaders[c->cause] = counts[c->cause]++ == 0 || leaders[c->cause] == leader ? leader : 0;
+        if (c != &s->ending && (!story_is_change(s, c) || story_is_restart(s, c)))
+            continue;
+        leaders[c->cause] = counts[c->cause]++ == 0 || leaders[c->cause] == leader ? leader : 0;
     }
     for (unsigned i = 1; i <= LOG_CAUSE_COUNT; i++) {
         const unsigned cause = i % LOG_CAUSE_COUNT, count = counts[cause]; /* unknown comes last */
@@ -58,13 +59,17 @@ static void add_causes(struct sentence *t, const struct story *s)
     }
 }
 
+static bool is_longer(const struct period *p, const struct period *than)
+{
+    return than == NULL || p->to - p->from > than->to - than->from;
+}
+
 /* The longest period of a state, or only of those with a refusal; or NULL. */
 static const struct period *longest(const struct story *s, enum period_state state, bool refused)
 {
     const struct period *best = NULL;
     for (const struct period *p = s->periods; p < s->periods + s->period_count; p++)
-        if (p->state == state && (!refused || p->refusal != NULL)
-            && (best == NULL || p->to - p->from > best->to - best->from))
+        if (p->state == state && (!refused || p->refusal != NULL) && is_longer(p, best))
             best = p;
     return best;
 }
@@ -88,8 +93,7 @@ static void add_possible_overlap(struct sentence *t, const struct story *s)
     const struct period *best = NULL;
     for (const struct period *p = s->periods; p < s->periods + s->period_count; p++)
         if (p->state == PERIOD_UNKNOWN && p->kind == PERIOD_OF_OVERLAP
-            && p->evidence[p->evidence_count - 1]->kind == LINE_SERVES
-            && (best == NULL || p->to - p->from > best->to - best->from))
+            && p->evidence[p->evidence_count - 1]->kind == LINE_SERVES && is_longer(p, best))
             best = p;
     if (best == NULL)
         return;
@@ -151,7 +155,7 @@ const struct period *narrate_main_shortage(const struct story *s)
     const struct period *best = NULL;
     for (uint32_t i = 0; i < s->short_count; i++) {
         const struct period *p = s->short_periods[i];
-        if (best == NULL || p->open || p->to - p->from > best->to - best->from)
+        if (p->open || is_longer(p, best))
             best = p;
     }
     return best;

@@ -200,7 +200,7 @@ static void put_changes(const struct writer *p)
             grid_add(&g, "%s", s->members[c->member].name);
         else
             grid_add(&g, "%s, %s %" PRId64, s->members[c->member].name, words(p, "term"), c->term);
-        if (c->vacant_late && !c->overlaps && c->outage.estimate != TIME_NONE)
+        if (c->vacant_late && !c->overlap.prevents_outage && c->outage.estimate != TIME_NONE)
             grid_add(&g, "%s (%s)", outage.text, narrate_bounds(&c->outage).text);
         else
             grid_add(&g, "%s", outage.text);

@@ -53,8 +53,8 @@ static void draw_member(struct picture *p, uint32_t member)
     for (const struct period *t = s->periods; t < s->periods + s->period_count; t++) {
         const bool two = t->state == PERIOD_TWO_LEADERS;
         const bool led = t->state == PERIOD_LEADER || t->kind == PERIOD_OF_OVERLAP;
-        if ((led && t->leadership != NULL && t->leadership->member == member)
-            || (two && t->other == member))
+        const bool is_own = t->leadership != NULL && t->leadership->member == member;
+        if ((led && is_own) || (two && t->other == member))
             draw_bar(p, two ? "split" : "election", t->from, t->to);
     }
     close_lane(p);

@@ -288,6 +288,12 @@ static bool try_cluster(struct writer *w, const struct cluster_request *request)
     return w->cluster != NULL && make_draft(w);
 }
 
+static bool lacks_memory(const struct writer *w)
+{
+    return w->wrong->out_of_memory || w->arena->failed
+           || (w->cluster != NULL && w->cluster->arena.failed);
+}
+
 /* The first draft has no faults. It shows the timeouts, on which the stalls depend. */
 static bool make_first_draft(struct writer *w)
 {
@@ -298,8 +304,7 @@ static bool make_first_draft(struct writer *w)
     /* The configuration may know the members. */
     if ((request.file_count > 0 || request.nodes > 0) && try_cluster(w, &request))
         return true;
-    if (request.nodes > 0 || w->wrong->out_of_memory
-        || (w->cluster != NULL && w->cluster->arena.failed))
+    if (request.nodes > 0 || lacks_memory(w))
         return false;
     /* Two members are likely only if the loss of one took the majority away. */
     const bool may_lack_third = s->partial || (s->log->listed == 0 && log_needs_majority(s->log));
@@ -313,8 +318,7 @@ static bool make_first_draft(struct writer *w)
 /* Whether the draft was refused only because it is no valid scenario. Forgets the reason. */
 static bool forgive(struct writer *w)
 {
-    if (w->wrong->out_of_memory || w->arena->failed || !diagnostics_any(w->wrong)
-        || (w->cluster != NULL && w->cluster->arena.failed))
+    if (lacks_memory(w) || !diagnostics_any(w->wrong))
         return false;
     diagnostics_clear(w->wrong);
     return true;
