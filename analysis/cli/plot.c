@@ -167,7 +167,7 @@ static enum exit_status draw(const struct cli *cli, const struct plot_kind *kind
     const char *path = cli_text(cli, &option_overlay);
     struct arena arena = {0};
     struct failure failure = {0};
-    struct overlay overlay;
+    struct overlay overlay = {0};
     request.overlay = path != NULL ? &overlay : NULL;
     const enum exit_status status = path == NULL || overlay_read(path, &arena, &overlay, &failure)
                                         ? plot_to_files(cli->arguments[0], kind, request, to)

@@ -108,7 +108,7 @@ static void write_table(struct report *r, const struct column_tables *tables, co
                      .heading_count = 1,
                      .sortable = true,
                      .labelled = true};
-    grid_add(&g, *r->groups.shared != '\0' ? r->groups.shared : "variant");
+    grid_add(&g, "%s", *r->groups.shared != '\0' ? r->groups.shared : "variant");
     grid_add(&g, "runs");
     for (size_t c = 0; c < COLUMN_COUNT; c++) {
         if (!is_shown(tables, c, part))
