@@ -120,7 +120,9 @@ void legend_note_overlaps(struct chart *chart, const struct plot_runs *runs, con
         if (names == NULL)
             continue;
         const char *how = wholly ? "overlap" : "partly overlap";
-        if (chart->panel_metric != NULL)
+        if (runs->series_count > CHART_COLOURS) /* their names would fill the picture */
+            chart_note(chart, "Some curves overlap.");
+        else if (chart->panel_metric != NULL)
             chart_note(chart, "%s: %s and %s %s.", caption_metric(chart->panel_metric).text, names,
                        last, how);
         else
