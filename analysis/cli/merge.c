@@ -16,7 +16,8 @@ static enum exit_status run(struct cli *cli)
                      &missing, &failure))
         return cli_fail_with(&failure);
     if (!cli_given(cli, &option_quiet))
-        text_printf("%s: %lld runs from %s\n", cli->arguments[0], (long long) runs,
+        text_printf("%s: %lld %s from %s\n", cli->arguments[0], (long long) runs,
+                    plural((uint64_t) runs, "run", "runs"),
                     phrase_counted(cli->argument_count - 1, "database").text);
     enum exit_status status = missing == NULL ? EXIT_WELL : cli_fail(EXIT_FAILED, "%s", missing);
     free(missing);

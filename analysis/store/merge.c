@@ -156,7 +156,7 @@ static void close_all(struct merge *m)
 static char *left_out_sql(int version, const struct names *names)
 {
     static const char columns[] = " UNION ALL SELECT 'column', '%q.' || name"
-                                  " FROM pragma_table_xinfo(%Q, 'main') WHERE cid >= ";
+                                  " FROM pragma_table_xinfo(%Q, 'main') WHERE ";
     char *additions = earlier_additions_sql(version, names);
     if (additions == NULL)
         return NULL;
@@ -171,15 +171,16 @@ static char *left_out_sql(int version, const struct names *names)
         if (schema_tables[i].since > version)
             continue;
         sqlite3_str_appendf(sql, columns, names->table[i], names->table[i]);
-        sqlite3_str_appendall(sql, "0 AND name NOT IN (''");
-        for (unsigned k = 0; k < earlier_column_count(i, version); k++)
-            sqlite3_str_appendf(sql, ", '%s%s'", names_column_prefix(names, i, k),
-                                schema_tables[i].columns[k].name);
+        sqlite3_str_appendall(sql, "name NOT IN (''");
+        for (unsigned k = 0; k < schema_tables[i].column_count; k++)
+            if (schema_tables[i].columns[k].since <= version)
+                sqlite3_str_appendf(sql, ", '%s%s'", names_column_prefix(names, i, k),
+                                    schema_tables[i].columns[k].name);
         sqlite3_str_appendall(sql, ")");
     }
     for (unsigned i = 0; version == STORE_VERSION_COMPACT && i < COMPACT_TABLE_COUNT; i++) {
         sqlite3_str_appendf(sql, columns, compact_tables[i].name, compact_tables[i].name);
-        sqlite3_str_appendall(sql, compact_tables[i].column_count);
+        sqlite3_str_appendf(sql, "cid >= %s", compact_tables[i].column_count);
     }
     sqlite3_str_appendall(sql, ")");
     return sqlite3_str_finish(sql);

@@ -138,7 +138,7 @@ static const struct schema_column expectation_columns[] = {
     RUN_ID,
     {"text", COLUMN_TEXT, .about = "the expectation as written", .required = true},
     {"value", COLUMN_REAL, .about = "left side of its comparison, or NULL"},
-    {"passed", COLUMN_INTEGER, .about = "1, 0, or NULL if the end of the run left it undecided"},
+    {"passed", COLUMN_INTEGER, .about = "1, 0, or NULL if the run left it undecided"},
     {"measured", COLUMN_INTEGER,
      .about = "1, or 0 if its outcome rests on a metric without a value", .since = 5},
 };

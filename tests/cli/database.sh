@@ -106,9 +106,9 @@ done
 from 0.5.0 'ALTER TABLE metric ADD COLUMN at_least; UPDATE metric SET at_least = 7' sweep.db
 convert
 sql 'DELETE FROM run WHERE id < (SELECT max(id) FROM run); UPDATE metric SET at_least = 7'
-"$conclave" merge usual.db x.db >out 2>err
-says 'its column "metric.at_least"'
-omits conclave_at_least
+ends_with 1 merge usual.db x.db
+inside err says 'its column "metric.at_least"' '12 of 12 runs of the sweep are missing'
+inside err omits conclave_at_least
 [ "$(sqlite3 usual.db 'SELECT DISTINCT at_least FROM metric')" = 0 ] || fail "merge has taken the user's column for ours"
 
 # A new run does not inherit what a deleted run of 0.1.0 left behind.
