@@ -186,13 +186,20 @@ static void write_miss(FILE *out, const struct untested *u, const struct missed_
     fputc('\n', out);
 }
 
-static void write_misses(FILE *out, const struct untested *u)
+/* A fault that an early end has prevented needs no sentence of its own. False: there was none. */
+static bool write_misses(FILE *out, const struct untested *u)
 {
-    for (uint32_t i = 0; i < u->entry_count; i++)
-        if (is_mentioned(u, &u->entries[i]))
-            write_miss(out, u, &u->entries[i]);
-    if (u->has_more_entries)
+    bool any = false;
+    for (const struct missed_entry *e = u->entries; e < u->entries + u->entry_count; e++) {
+        const bool was_cut_off = e->reason == MISS_TOO_LATE && e->runs <= u->ended_early;
+        if (!is_mentioned(u, e) || was_cut_off)
+            continue;
+        write_miss(out, u, e);
+        any = true;
+    }
+    if (any && u->has_more_entries)
         fputs("More faults missed; the table `conclave_miss` of a database lists them all.\n", out);
+    return any;
 }
 
 static void write_fact(FILE *out, const struct untested *u, uint64_t runs, const char *fact,
@@ -210,7 +217,7 @@ const char *untested_words(struct arena *arena, const struct untested *u, unsign
     struct builder b;
     FILE *out = builder_open(&b, arena);
     if ((topics & UNTESTED_MISSES) != 0)
-        write_misses(out, u);
+        (void) write_misses(out, u);
     if ((topics & UNTESTED_NEVER_LED) != 0)
         write_fact(out, u, u->never_led, "The cluster never had a usable leader",
                    ", so no failover was tested. Check the timeouts, or increase `duration`.");
@@ -228,8 +235,7 @@ const char *untested_words(struct arena *arena, const struct untested *u, unsign
 bool untested_print_misses(FILE *out, const struct run_record *record)
 {
     const struct untested one = untested_of(record);
-    write_misses(out, &one);
-    return untested_has_misses(&one);
+    return write_misses(out, &one);
 }
 
 void untested_put(struct json *j, const struct untested *u)

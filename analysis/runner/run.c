@@ -49,7 +49,7 @@ static bool tell(const struct run_request *request, const struct run_record *rec
 {
     bool json = request->json, quiet = request->quiet, whole = true;
     if (json)
-        summary_print_json(record, endings, stdout);
+        summary_print_json(record, endings, request->strict, stdout);
     else if (quiet)
         summary_print_failures(record, text_err());
     else if (request->all)
@@ -61,28 +61,14 @@ static bool tell(const struct run_request *request, const struct run_record *rec
     return whole;
 }
 
-/* The summary, or the list of failures, has named the misses and an early end. */
-static enum exit_status judge_strictly(const struct run_request *request,
-                                       const struct run_record *record)
+/* The summary, or the list of failures, has named the misses. */
+static void tell_strictly(const struct run_request *request, const struct run_record *record)
 {
-    const struct untested untested = untested_of(record);
-    bool skips = false;
-    (void) fflush(text_out());
-    for (uint32_t i = 0; i < record->scenario->expectation_count; i++) {
-        const char *reason = summary_skipped_text(record, i);
-        if (reason != NULL)
-            fprintf(text_err(), "`%s`: %s.\n", record->scenario->expectations[i].text, reason);
-        skips |= reason != NULL;
-    }
-    if (!untested_any(&untested) && !skips)
-        return EXIT_WELL;
     struct arena arena = {0};
-    const unsigned topics = request->json ? UNTESTED_ALL : UNTESTED_NEVER_LED | UNTESTED_OPEN;
-    const char *words = untested_words(&arena, &untested, topics);
-    fprintf(text_err(), "%s%s--strict: the run fails, because it left something untested.\n", words,
-            *words == '\0' ? "" : "\n");
+    (void) fflush(text_out());
+    summary_print_strict(record, request->json ? UNTESTED_ALL : UNTESTED_NEVER_LED | UNTESTED_OPEN,
+                         &arena, text_err());
     arena_free(&arena);
-    return EXIT_FAILED;
 }
 
 /* The database is written last, because all other steps can fail and must leave nothing behind. */
@@ -115,9 +101,11 @@ static enum exit_status finish(const struct run_request *request, struct run_rec
         return cli_fail_with(&failure);
     if (!tell(request, record, endings, id))
         return cli_fail(EXIT_MACHINE, "out of memory");
-    if (run_record_failed(record))
-        return EXIT_FAILED;
-    return request->strict ? judge_strictly(request, record) : EXIT_WELL;
+    if (summary_passes(record, request->strict))
+        return EXIT_WELL;
+    if (!run_record_failed(record))
+        tell_strictly(request, record);
+    return EXIT_FAILED;
 }
 
 /* Shows the progress if standard error is a terminal. */

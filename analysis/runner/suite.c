@@ -64,18 +64,15 @@ static void note_failure(struct suite *s, const struct run_record *record, struc
     struct builder b;
     FILE *out = builder_open(&b, &s->arena);
     summary_print_failures(record, out);
-    if (!run_record_failed(record)) {
-        const struct untested untested = untested_of(record);
-        fprintf(out, "%s\n--strict: the run left something untested.",
-                untested_words(&s->arena, &untested, UNTESTED_NEVER_LED | UNTESTED_OPEN));
-    }
+    if (!run_record_failed(record))
+        summary_print_strict(record, UNTESTED_NEVER_LED | UNTESTED_OPEN, &s->arena, out);
     c->outcome = SUITE_FAILED;
     c->detail = builder_close(&b);
     c->command = repeat_command(&s->arena, record->scenario, record->result.seed);
 }
 
 static bool take_run(struct suite *s, struct run_record *record, struct untested *sum,
-                     struct suite_case *c)
+                     uint64_t *skipping, struct suite_case *c)
 {
     int64_t id;
     if (record->result.status == WORLD_OUT_OF_MEMORY)
@@ -85,8 +82,10 @@ static bool take_run(struct suite *s, struct run_record *record, struct untested
     untested_add(sum, &untested);
     c->runs++;
     c->seconds += record->took;
-    const bool fails = run_record_failed(record) || (s->strict && untested_any(&untested));
-    if (fails && c->failed_runs++ == 0)
+    /* As in a sweep, one run that measures an expectation is enough. */
+    *skipping += !summary_passes(record, true);
+    const bool strict = s->strict && (untested_any(&untested) || *skipping == s->seed_count);
+    if (!summary_passes(record, strict) && c->failed_runs++ == 0)
         note_failure(s, record, c);
     return s->store == NULL
            || (run_find_outlook(record, &s->failure)
@@ -97,6 +96,7 @@ static bool run_seeds(struct suite *s, const struct scenario *scenario, struct s
 {
     struct worker *worker = worker_create(scenario, s->run->memory_max, NULL, 0);
     struct untested untested = {0};
+    uint64_t skipping = 0;
     bool good
         = worker != NULL
           || failure_set(&s->failure, "%s: the cluster needs more memory than --max-memory allows",
@@ -106,7 +106,7 @@ static bool run_seeds(struct suite *s, const struct scenario *scenario, struct s
         good = (worker_run(worker, load_seed(&s->run->load, scenario) + i, s->run->events_max,
                            &record)
                 || run_failed(&s->failure))
-               && take_run(s, &record, &untested, c);
+               && take_run(s, &record, &untested, &skipping, c);
         run_record_free(&record);
     }
     worker_free(worker);

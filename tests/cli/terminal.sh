@@ -16,12 +16,15 @@ grep -q '^  term_growth ' "$work/said" || fail "the metric of an expectation is 
 begins 'kept its first leader' --set 'faults=[]' --all
 grep -q '^  term_growth ' "$work/said" || fail "--all lacks a metric"
 ! grep -q ' -$' "$work/said" || fail "a figure without a value is shown"
-begins 'never had a usable leader' --set network.loss=100% --set settle=0s
+begins '^The cluster stays down: it never had a usable leader' --set network.loss=100% --set settle=0s --set 'faults=[]'
+begins '^The crash at 5 s hit nobody' --set network.loss=100% --set settle=0s
+grep -q '^The cluster stays down: it never had a usable leader' "$work/said" || fail "the misses hide the answer"
 begins '^The run ended after 10 ms, before the cluster had' --set duration=10ms --set 'faults=[]' --set settle=0s
 begins 'did not recover in the remaining 1 ms' --set 'faults=[{at: 5s, crash: leader}]' --set duration=5001ms --set settle=0s
 begins '^The cluster stays down: it did not recover in the remaining' --set 'faults=[{at: 5s, crash: all}]' --set settle=0s
 begins '^Two leaders could write' --set algorithm=bully --set workload.guard=none
 begins 'the run ended early' --max-events 500
+! grep -q 'begin sooner' "$work/said" || fail "a fault is blamed for the limit"
 
 # Only a command for copying and quoted source may be longer.
 fits() {

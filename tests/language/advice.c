@@ -67,7 +67,7 @@ Test(advice, an_expectation_about_clients_needs_a_workload)
 {
     expect_advice(HEAD "expect: [downtime.max < 5s, write_outage.p99 < 2s]\n",
                   "4:29: warning: `write_outage.p99` has no value without a `workload`, so this "
-                  "always passes");
+                  "tests nothing");
     expect_no_advice(HEAD "workload: {interval: 100ms}\nexpect: [write_outage.p99 < 2s]\n");
 }
 

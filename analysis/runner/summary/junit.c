@@ -14,14 +14,6 @@ static const char *failure_of(const struct run_record *record, uint32_t i)
     return truth == TRUTH_FALSE ? "the expectation failed" : summary_undecided_text(record, i);
 }
 
-const char *summary_skipped_text(const struct run_record *record, uint32_t i)
-{
-    const struct expectation_outcome *o = &record->expectations[i];
-    if (o->truth == TRUTH_TRUE)
-        return o->measured ? NULL : "the run had nothing to measure";
-    return record->scenario->expectations[i].sometimes ? "this run did not show it" : NULL;
-}
-
 /* What a failed step has cut short is no second failure. */
 static void judge_after_failed_step(const struct run_record *record, uint32_t i,
                                     struct arena *arena, struct junit_case *c)

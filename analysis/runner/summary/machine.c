@@ -172,7 +172,8 @@ static void add_expectations(struct json *j, const struct run_record *record)
     json_end(j, ']');
 }
 
-void summary_print_json(const struct run_record *record, const struct endings *endings, FILE *out)
+void summary_print_json(const struct run_record *record, const struct endings *endings, bool strict,
+                        FILE *out)
 {
     const struct scenario *s = record->scenario;
     const struct run_result *r = &record->result;
@@ -193,7 +194,7 @@ void summary_print_json(const struct run_record *record, const struct endings *e
     json_unsigned(&j, "events", r->events);
     json_unsigned(&j, "messages", r->messages);
     json_text(&j, "trace_hash", phrase_format("%016" PRIx64, run_record_hash(record)).text);
-    json_bool(&j, "passed", !run_record_failed(record));
+    json_bool(&j, "passed", summary_passes(record, strict));
     const struct harms harms = harms_of(record, 0);
     harms_write_json(&j, &harms);
     const struct untested untested = untested_of(record);

@@ -56,6 +56,37 @@ const char *summary_undecided_text(const struct run_record *record, uint32_t exp
            "`settle`";
 }
 
+const char *summary_skipped_text(const struct run_record *record, uint32_t i)
+{
+    const struct expectation_outcome *o = &record->expectations[i];
+    if (o->truth == TRUTH_TRUE)
+        return o->measured ? NULL : "the run had nothing to measure";
+    return record->scenario->expectations[i].sometimes ? "this run did not show it" : NULL;
+}
+
+bool summary_passes(const struct run_record *record, bool strict)
+{
+    const struct untested untested = untested_of(record);
+    bool skips = untested_any(&untested);
+    for (uint32_t i = 0; i < record->scenario->expectation_count; i++)
+        skips |= summary_skipped_text(record, i) != NULL;
+    return !run_record_failed(record) && !(strict && skips);
+}
+
+void summary_print_strict(const struct run_record *record, unsigned topics, struct arena *arena,
+                          FILE *out)
+{
+    const struct untested untested = untested_of(record);
+    const char *words = untested_words(arena, &untested, topics);
+    for (uint32_t i = 0; i < record->scenario->expectation_count; i++) {
+        const char *reason = summary_skipped_text(record, i);
+        if (reason != NULL)
+            fprintf(out, "`%s`: %s.\n", record->scenario->expectations[i].text, reason);
+    }
+    fprintf(out, "%s%s--strict: the run fails, because it left something untested.\n", words,
+            *words == '\0' ? "" : "\n");
+}
+
 static void print_header(const struct run_record *record, struct palette p, FILE *out)
 {
     const struct scenario *s = record->scenario;

@@ -17,7 +17,15 @@ bool summary_print_brief(const struct run_record *record, const struct endings *
                          bool colour, FILE *out);
 /* Prints only problems: an early end, broken promises, and expectations that did not pass. */
 void summary_print_failures(const struct run_record *record, FILE *out);
-void summary_print_json(const struct run_record *record, const struct endings *endings, FILE *out);
+void summary_print_json(const struct run_record *record, const struct endings *endings, bool strict,
+                        FILE *out);
+
+/* Whether the run passes. With `strict`, it must also have tested everything. */
+bool summary_passes(const struct run_record *record, bool strict);
+/* Says why a run that has not failed does not pass with --strict. `topics` are those of untested.h
+ * that the user has not seen yet. */
+void summary_print_strict(const struct run_record *record, unsigned topics, struct arena *arena,
+                          FILE *out);
 
 /* Writes JUnit's XML: one test for the promises of the algorithm, and one for each expectation.
  * `command` repeats the run. */

@@ -1,5 +1,5 @@
-/* Advice about expectations whose metric the scenario cannot have. Such an expectation passes, so a
- * forgotten workload looks like success. */
+/* Advice about expectations whose metric the scenario cannot have. Such an expectation fails only
+ * with --strict, so a forgotten workload looks like success. */
 #include <string.h>
 
 #include "scenarios/language/advice/look.h"
@@ -42,7 +42,6 @@ static bool has_hiccups(const struct scenario *s)
 }
 
 #define PREFIXES_MAX 4
-#define PASSES ", so this always passes"
 
 static const struct need {
     const char *prefixes[PREFIXES_MAX]; /* of the names of metrics */
@@ -51,19 +50,17 @@ static const struct need {
 } needs[] = {
     {{"client_availability", "write_outage", "lost_writes"},
      has_workload,
-     "has no value without a `workload`" PASSES},
-    {{"stale_writes"}, has_workload, "is always 0 without a `workload`, so it tests nothing"},
-    {{"lost_writes"},
-     replicates,
-     "has no value with an algorithm that replicates no writes" PASSES},
+     "has no value without a `workload`"},
+    {{"stale_writes"}, has_workload, "is always 0 without a `workload`"},
+    {{"lost_writes"}, replicates, "has no value with an algorithm that replicates no writes"},
     {{"lock_grants", "double_grant", "stale_lock_writes", "fenced_lock_writes"},
      has_lock,
-     "has no value without a `workload` of `kind: lock`" PASSES},
-    {{"recovery_time"}, heals, "has no value without `settle` or a fault with `for`" PASSES},
+     "has no value without a `workload` of `kind: lock`"},
+    {{"recovery_time"}, heals, "has no value without `settle` or a fault with `for`"},
     {{"messages_between_regions", "wide_area_"},
      has_regions,
-     "has no value without two or more `cluster.regions`" PASSES},
-    {{"harmless_hiccups"}, has_hiccups, "has no value without `hiccups`" PASSES},
+     "has no value without two or more `cluster.regions`"},
+    {{"harmless_hiccups"}, has_hiccups, "has no value without `hiccups`"},
 };
 
 /* The first need of the metric that the scenario does not meet, or NULL. */
@@ -90,7 +87,8 @@ void look_at_unmeasured(struct look *l)
         const char *metric = expression_undefined(s->expectations[i].expression, values);
         const struct yaml *at = i < expect->count ? expect->entries[i].value : expect;
         if (metric != NULL)
-            tell_idle(l, at, "`%s` %s", metric, unmet_need(s, metric)->otherwise);
+            tell_idle(l, at, "`%s` %s, so this tests nothing", metric,
+                      unmet_need(s, metric)->otherwise);
         else
             is_used(l, at);
     }
