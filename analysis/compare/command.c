@@ -166,7 +166,7 @@ static enum exit_status print_curves(struct comparison *c, const struct verdict 
     return read && arena_check(&c->arena, &failure) ? EXIT_WELL : cli_fail_with(&failure);
 }
 
-static enum exit_status print_overview(struct comparison *c)
+static enum exit_status print_overview(struct comparison *c, const struct verdict *verdict)
 {
     struct failure failure = {0};
     struct table lost_time = {0}, availability = {0}, startup = {0}, lost_writes = {0}, moves = {0};
@@ -177,10 +177,10 @@ static enum exit_status print_overview(struct comparison *c)
                       && read_table(c, "lost_writes", &lost_writes, &failure)
                       && read_table(c, "leader_moves", &moves, &failure);
     if (read)
-        overview_print(
-            markdown ? stdout : text_out(), &c->arena,
-            &(struct overview){c->harms, &lost_time, &availability, &startup, &lost_writes, &moves},
-            markdown);
+        overview_print(markdown ? stdout : text_out(), &c->arena,
+                       &(struct overview){c->harms, &lost_time, &availability, &startup,
+                                          &lost_writes, &moves, verdict->missed},
+                       markdown);
     table_free(&lost_time);
     table_free(&availability);
     table_free(&startup);
@@ -241,7 +241,8 @@ static enum exit_status print_verdict(struct comparison *c)
     }
     const enum exit_status status
         = verdict.curves.count > 0 ? print_curves(c, &verdict) : EXIT_WELL;
-    return status == EXIT_WELL && c->request->metrics.count == 0 ? print_overview(c) : status;
+    return status == EXIT_WELL && c->request->metrics.count == 0 ? print_overview(c, &verdict)
+                                                                 : status;
 }
 
 static enum exit_status print_all(struct comparison *c)

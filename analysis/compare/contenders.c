@@ -241,7 +241,9 @@ static void add_fault(struct gathering *g, const struct database_row *row, struc
 static const char *trial_of(const struct gathering *g)
 {
     const bool crashes = (g->effects & FAULT_CRASHES) != 0;
-    const bool partitions = (g->effects & (FAULT_CUTS | FAULT_HOLDS)) != 0;
+    bool partitions = (g->effects & (FAULT_CUTS | FAULT_HOLDS)) != 0;
+    for (size_t i = 0; g->any_fault && i < g->into->count; i++)
+        partitions |= g->into->all[i].traits.silences;
     if (crashes)
         return partitions ? NULL : "after crashes; no partition was tried";
     if (partitions)

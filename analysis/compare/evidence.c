@@ -131,16 +131,34 @@ static bool voids_promises(const struct scenario *s)
            && (s->algorithm->assumptions & ASSUMES_DURABLE_STORAGE) != 0;
 }
 
+/* Follows sim/network/silence.h, as far as the scenario tells without a run. */
+static bool silences(const struct scenario *s, sim_ns patience)
+{
+    for (uint32_t i = 0; i < s->fault_count; i++) {
+        const struct fault_arguments *a = &s->faults[i].arguments;
+        const uint32_t effects = fault_kinds[s->faults[i].kind]->effects;
+        const sim_ns delay
+            = (effects & FAULT_DELAYS) != 0
+                  ? distribution_lower(&a->latency)
+                  : sim_times(distribution_lower(&s->network.latency), a->factor) / 1000;
+        const bool loses_all = (effects & FAULT_LOSES) != 0 && a->rate >> 32 != 0;
+        if (loses_all || (patience > 0 && delay > patience))
+            return true;
+    }
+    return false;
+}
+
 struct traits traits_of(const struct scenario *s)
 {
     const struct algorithm *a = s->algorithm;
     const bool writes = s->workload.interval > 0, fenced = s->workload.guard == GUARD_FENCING;
+    const sim_ns patience = a->patience == NULL ? 0 : a->patience(s->config, s->nodes);
     return (struct traits){.nodes = scenario_first_members(s),
                            .tolerates = tolerated_failures(s),
                            .duration = seconds(scenario_end(s)),
                            .ends_with_steps = s->ends_with_steps,
-                           .patience
-                           = a->patience == NULL ? 0 : seconds(a->patience(s->config, s->nodes)),
+                           .patience = seconds(patience),
+                           .silences = silences(s, patience),
                            .handover = seconds(times_handover(s)),
                            .interval = seconds(s->workload.interval),
                            .asynchronous = !workload_asks_majority(&s->workload),

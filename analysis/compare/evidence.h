@@ -60,6 +60,7 @@ struct traits {
     /* The workload has no guard only because the scenario names none: the algorithm has one. */
     bool guard_left_out;
     bool voids_promises; /* a fault erases a disk, and the algorithm assumes durable storage */
+    bool silences;       /* a fault cuts links in other words: by total loss, or by a huge delay */
     bool ends_with_steps; /* so each run has its own length */
 };
 

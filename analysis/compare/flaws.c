@@ -29,6 +29,29 @@ bool flaws_stay_down(const struct harms *harms)
     return harms_have(harms, HARM_STAYS_DOWN) && !harms_are_restless(harms);
 }
 
+bool flaws_lack_failover(const struct contender *c)
+{
+    return c->untested.missed > 0 && contender_lost_time(c) == 0
+           && contender_mean(c, SCORE_CHANGES) == 0;
+}
+
+static bool is_worse_off(const struct contender *a, const struct contender *b)
+{
+    const enum harm_kind kind = harms_worst(&a->harms), other = harms_worst(&b->harms);
+    if (kind != other || kind == HARM_COUNT)
+        return kind < other;
+    const struct harm *x = &a->harms.of[kind], *y = &b->harms.of[kind];
+    return x->runs != y->runs ? x->runs > y->runs : x->seconds > y->seconds;
+}
+
+const struct contender *flaws_worst_off(const struct contenders *all)
+{
+    const struct contender *worst = all->all;
+    for (size_t i = 1; i < all->count; i++)
+        worst = is_worse_off(&all->all[i], worst) ? &all->all[i] : worst;
+    return worst;
+}
+
 static struct phrase how_often(const struct contender *c, enum score score)
 {
     return flaws_in_runs(contender_runs_with(c, score), c->run_count);
@@ -165,6 +188,10 @@ void flaws_write_losses(FILE *out, const struct contenders *all, const struct co
                         bool briefly)
 {
     const double won = contender_mean(c, SCORE_CHANGES);
+    if (flaws_lack_failover(c)) {
+        SAY("had no failover to measure");
+        return;
+    }
     const struct phrase elections = flaws_number(won);
     const struct phrase changes = flaws_number(fmax(won - contender_mean(c, SCORE_UNMOVED), 0));
     SAY("has %s", phrase_seconds(contender_mean(c, SCORE_OUTAGES)).text);

@@ -15,6 +15,10 @@ size_t flaws_more_seeds(size_t runs);
 
 /* Whether a run stayed down, and not only in a storm that did not end. */
 bool flaws_stay_down(const struct harms *harms);
+/* The variant with the worst harm. */
+const struct contender *flaws_worst_off(const struct contenders *all);
+/* Whether a fault missed and nothing else happened, so that a figure of 0 would mislead. */
+bool flaws_lack_failover(const struct contender *c);
 
 /* What a variant can fail, each with a bit in a set. The harms have their own numbers. */
 enum { FLAW_DEFECT = HARM_COUNT, FLAW_EXPECTATION, FLAW_STALE_WRITES };

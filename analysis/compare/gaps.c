@@ -1,18 +1,12 @@
 #include "analysis/compare/gaps.h"
 
+#include <ctype.h>
 #include <string.h>
 
 #include "analysis/base/phrase.h"
 #include "analysis/store/stored_untested.h"
 
 #define VARIANTS_MAX 2u /* that get sentences of their own */
-
-/* If every run ended early, that is why later faults did not happen. */
-static const char *words_of(struct arena *arena, const struct untested *u, unsigned topics)
-{
-    return untested_words(
-        arena, u, u->ended_early == u->runs ? topics & ~(unsigned) UNTESTED_MISSES : topics);
-}
 
 static void put_sentences(FILE *out, const char *lines)
 {
@@ -25,22 +19,23 @@ const char *gaps_words(struct arena *arena, const struct gap *gaps, size_t count
     struct builder b;
     FILE *out = builder_open(&b, arena);
     struct untested all = {0};
-    const char *first = count == 0 ? "" : words_of(arena, &gaps[0].untested, topics);
+    const char *first = count == 0 ? "" : untested_words(arena, &gaps[0].untested, topics);
     size_t alike = 0, affected = 0;
     for (; alike < count; alike++) {
-        if (strcmp(words_of(arena, &gaps[alike].untested, topics), first) != 0)
+        if (strcmp(untested_words(arena, &gaps[alike].untested, topics), first) != 0)
             break;
         untested_add(&all, &gaps[alike].untested);
     }
     if (alike == count)
-        put_sentences(out, words_of(arena, &all, topics));
+        put_sentences(out, untested_words(arena, &all, topics));
     for (size_t i = 0; alike < count && i < count; i++) {
-        const char *words = words_of(arena, &gaps[i].untested, topics);
+        const char *words = untested_words(arena, &gaps[i].untested, topics);
         if (*words == '\0' || affected++ >= VARIANTS_MAX)
             continue;
         const size_t length = strcspn(words, "\n"); /* the rest would bury the answer */
-        fprintf(out, "%sWith %s: %.*s%s", affected > 1 ? " " : "", gaps[i].variant, (int) length,
-                words, words[length] == '\0' ? "" : " More went untested there.");
+        fprintf(out, "%sWith %s, %c%.*s%s", affected > 1 ? " " : "", gaps[i].variant,
+                tolower((unsigned char) *words), (int) length - 1, words + 1,
+                words[length] == '\0' ? "" : " That variant left more untested.");
     }
     if (affected > VARIANTS_MAX)
         fprintf(out, " %s did not test everything, either.",

@@ -153,11 +153,14 @@ static void say_remedy(FILE *out, const struct lineup *f, struct placing r)
 static void say_missing(FILE *out, const struct table *t, const struct run_groups *groups)
 {
     size_t missing = 0, told = 0;
-    for (size_t i = 0; i < t->count; i++)
+    bool had_no_outage = metric_is_outage(t->metric);
+    for (size_t i = 0; i < t->count; i++) {
         missing += t->rows[i].count == 0;
+        had_no_outage = had_no_outage && t->rows[i].runs > 0;
+    }
     if (missing == 0 || missing == t->count)
         return;
-    fputs(metric_is_outage(t->metric) ? " There was no outage with" : " It has no value with", out);
+    fputs(had_no_outage ? " There was no outage with" : " It has no value with", out);
     for (size_t i = 0; i < t->count && told < NAMES_MAX; i++)
         if (t->rows[i].count == 0)
             fprintf(out, "%s %s", told++ == 0 ? "" : " or", groups->groups[i].spoken_name);
@@ -233,6 +236,9 @@ const char *metric_answer(struct arena *arena, const struct table *t,
                           const struct run_groups *groups, const struct curves *curves)
 {
     const struct table_row *only = t->rows;
+    if (!table_is_stored(t))
+        return builder_format(arena, "The version that made these runs did not measure %s.",
+                              t->metric->name);
     if (t->count == 1 && only->count > 0) {
         const struct quantile q = {only->estimate, only->low, only->high, only->at_least};
         return builder_format(arena, "%s is %s.", t->metric->name,

@@ -73,13 +73,14 @@ static struct phrase moves_of(const struct overview *o, size_t row)
 
 /* The columns that stand only where they say something. */
 struct extras {
-    bool elections, start, two_writers, lost_writes;
+    bool missed, elections, start, two_writers, lost_writes;
 };
 
 static struct extras extras_of(const struct overview *o)
 {
     struct extras e = {.start = start_changes_order(o)};
     for (size_t i = 0; i < o->lost_time->count; i++) {
+        e.missed |= o->missed[i] > 0;
         e.elections |= strcmp(elections_of(o, i).text, moves_of(o, i).text) != 0;
         e.two_writers |= harms_have(&o->harms[i], HARM_TWO_WRITERS);
         e.lost_writes |= harms_have(&o->harms[i], HARM_LOST_WRITES);
@@ -94,6 +95,8 @@ static void add_row(struct grid *g, const struct overview *o, size_t i, struct e
     const double runs = fmax((double) h->runs, 1);
     GRID_CELL(g, .text = *name == '\0' ? "(all)" : name);
     grid_add(g, "%" PRIu64, h->runs);
+    if (extras.missed)
+        grid_add(g, "%" PRIu64, o->missed[i]);
     grid_add(g, "%s", mean_of(o->lost_time, i).text);
     grid_add(g, "%s", h->runs == 0 ? "-" : phrase_seconds(down_of(o, i)).text);
     grid_add(g, "%s", moves_of(o, i).text);
@@ -117,6 +120,7 @@ void overview_print(FILE *out, struct arena *arena, const struct overview *o, bo
     const struct extras extras = extras_of(o);
     const char *const headings[] = {o->lost_time->heading,
                                     "runs",
+                                    extras.missed ? "missed" : NULL,
                                     "lost_time",
                                     "time down",
                                     "changes",
@@ -145,6 +149,10 @@ void overview_print(FILE *out, struct arena *arena, const struct overview *o, bo
         return;
     fprintf(out, "%sPer run; lost_time is the time down, plus `leader_change_cost` for each %s.\n",
             markdown ? "\n" : "  ", extras.elections ? "election" : "change");
+    if (extras.missed)
+        fprintf(out,
+                "%sMissed: runs in which a fault did not hit. They flatter the other figures.\n",
+                markdown ? "" : "  ");
     if (extras.start)
         fprintf(out, "%sAvailability counts the start, too; the time down does not.\n",
                 markdown ? "" : "  ");

@@ -14,6 +14,7 @@ struct overview {
     const struct harms *harms;
     const struct table *lost_time, *availability; /* the first one names the variants */
     const struct table *startup, *lost_writes, *moves;
+    const uint64_t *missed; /* runs in which a fault missed */
 };
 
 /* Writes nothing if the arena fails. */

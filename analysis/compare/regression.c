@@ -7,6 +7,7 @@
 
 #include "analysis/base/array.h"
 #include "analysis/compare/chance.h"
+#include "analysis/compare/flaws.h"
 #include "analysis/compare/gaps.h"
 #include "analysis/compare/table.h"
 #include "analysis/runner/version_changes.h"
@@ -21,6 +22,9 @@ static const char *const usual[] = {"safety_violations",   "effective_split_brai
                                     "client_availability", "write_outage.max",
                                     "elections",           "needless_elections"};
 #define USUAL_COUNT ((unsigned) (sizeof usual / sizeof *usual))
+
+#define CHANCE_SUSPICIOUS 0.1 /* of both directions, so equal settings rise so much once in 20 */
+#define NOISE_RUNS_MIN 30u    /* with fewer runs, even a large rise is not suspicious */
 
 /* ---- Reading --------------------------------------------------------------------------------- */
 
@@ -161,6 +165,7 @@ static struct regression_figure figure_of(const struct pairing *p)
            .means = {mean_of(old), mean_of(new)},
            .open = {open_share(old), open_share(new)},
            .is_absent = {old->without == old->runs, new->without == new->runs},
+           .is_sporadic = 2 * new->above_zero < new->count,
            .chance = (double) NAN,
            .shift = SHIFT_NOT_COMPARED,
            .worst_run = new->worst.run};
@@ -175,6 +180,12 @@ static struct regression_figure figure_of(const struct pairing *p)
             = chance_of_difference(&(struct observations){observation_at, old->values, old->count},
                                    &(struct observations){observation_at, new->values, new->count});
     return f;
+}
+
+const struct contender *regression_contender(const struct regression *r,
+                                             const struct regression_variant *v, unsigned side)
+{
+    return v->runs[side].group == GROUP_NONE ? NULL : &r->contenders[side].all[v->runs[side].group];
 }
 
 void regression_add(struct regression *r, struct regression_variant *v,
@@ -250,8 +261,8 @@ static bool was_corrected(const struct regression *r, const struct regression_va
 /* Whether the time with two writers grew enough to explain a gain in the time down. */
 static bool has_more_writers(const struct regression *r, const struct regression_variant *v)
 {
-    const struct contender *old = &r->contenders[SIDE_OLD].all[v->runs[SIDE_OLD].group],
-                           *new = &r->contenders[SIDE_NEW].all[v->runs[SIDE_NEW].group];
+    const struct contender *old = regression_contender(r, v, SIDE_OLD),
+                           *new = regression_contender(r, v, SIDE_NEW);
     return contender_mean(new, SCORE_TWO_WRITERS) - contender_mean(old, SCORE_TWO_WRITERS)
            > REGRESSION_TOLERANCE * contender_mean(old, SCORE_OUTAGES);
 }
@@ -272,12 +283,16 @@ static const char *doubt_of_gain(const struct regression *r, const struct regres
 }
 
 /* Why it may only seem worse; or NULL. */
-static const char *doubt_of_loss(const struct regression_variant *v,
+static const char *doubt_of_loss(const struct regression *r, const struct regression_variant *v,
                                  const struct regression_figure *f)
 {
     const struct regression_runs *old = &v->runs[SIDE_OLD];
     if (old->leaderless == old->count)
         return "no old run elected a leader";
+    const bool hits_at_last = flaws_lack_failover(regression_contender(r, v, SIDE_OLD))
+                              && regression_contender(r, v, SIDE_NEW)->untested.missed == 0;
+    if (hits_at_last && f->means[SIDE_OLD] == 0 && !f->is_share)
+        return "the old runs had no failover to measure";
     const bool has_recovered = f->open[SIDE_OLD] > 0.5 && f->open[SIDE_NEW] == 0;
     return has_recovered ? "the old figure is only a lower bound" : NULL;
 }
@@ -291,9 +306,30 @@ static bool is_slight(const struct regression *r, const struct regression_varian
         return !regression_share_grew(f);
     if (r->request.metric_count > 0 || strcmp(f->name, "needless_elections") != 0)
         return false;
-    const struct contender *old = &r->contenders[SIDE_OLD].all[v->runs[SIDE_OLD].group];
+    const struct contender *old = regression_contender(r, v, SIDE_OLD);
     return f->means[SIDE_NEW] - f->means[SIDE_OLD]
            <= r->request.tolerance * contender_mean(old, SCORE_CHANGES);
+}
+
+/* Stale writes are a part of the harm of two writers. */
+static bool is_known(const struct regression *r, const struct regression_variant *v,
+                     const struct regression_figure *f)
+{
+    const struct contender *old = regression_contender(r, v, SIDE_OLD);
+    const bool of_stale_writes
+        = strcmp(f->name, "stale_writes") == 0 || strcmp(f->name, "runs_with_stale_writes") == 0;
+    return f->means[SIDE_OLD] > 0
+           || (of_stale_writes && contender_runs_with(old, SCORE_OVERLAP) > 0);
+}
+
+/* Chance often doubles a harm that only some runs have, and it takes thousands of runs to hold it
+ * within the tolerance. So the rise of a known harm leaves the answer open only if it is
+ * suspicious. */
+static bool is_usual_noise(const struct regression_variant *v, const struct regression_figure *f)
+{
+    const bool has_enough_runs
+        = v->runs[SIDE_OLD].count >= NOISE_RUNS_MIN && v->runs[SIDE_NEW].count >= NOISE_RUNS_MIN;
+    return f->is_sporadic && has_enough_runs && f->chance > CHANCE_SUSPICIOUS;
 }
 
 static void conclude(const struct regression *r, const struct regression_variant *v,
@@ -307,7 +343,12 @@ static void conclude(const struct regression *r, const struct regression_variant
         f->shift = SHIFT_SAME;
         return;
     }
-    f->reason = f->shift == SHIFT_BETTER ? doubt_of_gain(r, v, f) : doubt_of_loss(v, f);
+    if (is_known(r, v, f) && is_usual_noise(v, f)) {
+        f->shift = SHIFT_SAME;
+        f->reason = "higher, but well within chance";
+        return;
+    }
+    f->reason = f->shift == SHIFT_BETTER ? doubt_of_gain(r, v, f) : doubt_of_loss(r, v, f);
     if (f->reason != NULL)
         f->shift = SHIFT_NOT_COMPARED;
     else if (may_be_chance)
@@ -330,10 +371,9 @@ static bool note_runs(struct regression *r, struct regression_variant *v, struct
 {
     for (unsigned side = 0; side < SIDE_COUNT; side++)
         if (v->runs[side].group != GROUP_NONE)
-            v->runs[side].leaderless = contender_runs_with(
-                &r->contenders[side].all[v->runs[side].group], SCORE_NO_LEADER);
-    const struct gap gap
-        = {v->label, r->contenders[SIDE_NEW].all[v->runs[SIDE_NEW].group].untested};
+            v->runs[side].leaderless
+                = contender_runs_with(regression_contender(r, v, side), SCORE_NO_LEADER);
+    const struct gap gap = {v->label, regression_contender(r, v, SIDE_NEW)->untested};
     v->untested = gaps_words(&r->arena, &gap, 1, UNTESTED_ALL);
     return regression_compare_trials(r, v, failure);
 }

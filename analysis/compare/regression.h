@@ -39,9 +39,10 @@ struct regression_figure {
     double open[SIDE_COUNT];  /* share of the runs whose value is only a lower bound */
     bool is_absent[SIDE_COUNT]; /* no run had such an outage, and the test took that for 0 */
     bool is_share;            /* of the runs, and no metric */
+    bool is_sporadic;         /* only some of the new runs have it */
     double chance;            /* that equal settings differ so much; NAN: not tested */
     enum shift shift;
-    const char *reason; /* if a rule decided instead of the test; or NULL */
+    const char *reason; /* of the shift, if the figures do not show it; or NULL */
     int64_t worst_run;  /* of the new database; or 0 */
 };
 
@@ -96,6 +97,9 @@ bool regression_compare_trials(struct regression *r, struct regression_variant *
 bool regression_judge_shares(struct regression *r, struct failure *failure);
 /* Whether the share grew by more than the usual tolerance. */
 bool regression_share_grew(const struct regression_figure *f);
+/* The variant's runs on one side; NULL if that database lacks the variant. */
+const struct contender *regression_contender(const struct regression *r,
+                                             const struct regression_variant *v, unsigned side);
 /* The first figure of a name stays. */
 void regression_add(struct regression *r, struct regression_variant *v,
                     struct regression_figure figure);

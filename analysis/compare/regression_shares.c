@@ -40,12 +40,6 @@ static struct observation marked_at(const void *context, size_t i)
     return (struct observation){run->seed, m->marks != NULL ? m->marks[i] : run->of[m->score] > 0};
 }
 
-static const struct contender *contender_of(const struct regression *r,
-                                            const struct regression_variant *v, unsigned side)
-{
-    return v->runs[side].group == GROUP_NONE ? NULL : &r->contenders[side].all[v->runs[side].group];
-}
-
 static struct regression_figure figure_of(const char *name, const struct marked *sides)
 {
     struct regression_figure f
@@ -64,6 +58,7 @@ static struct regression_figure figure_of(const char *name, const struct marked 
     }
     const double old = f.means[SIDE_OLD], new = f.means[SIDE_NEW];
     f.shift = new > old ? SHIFT_WORSE : new < old ? SHIFT_BETTER : SHIFT_SAME;
+    f.is_sporadic = new < 1;
     if (!isnan(old))
         f.chance = chance_of_shares(&runs[SIDE_OLD], &runs[SIDE_NEW]);
     return f;
@@ -85,8 +80,8 @@ static const char *proof_of(enum score score, const struct regression_figure *f)
 
 static void add_kind(struct regression *r, struct regression_variant *v, const struct share_kind *k)
 {
-    const struct marked sides[] = {{contender_of(r, v, SIDE_OLD), k->score, NULL},
-                                   {contender_of(r, v, SIDE_NEW), k->score, NULL}};
+    const struct marked sides[] = {{regression_contender(r, v, SIDE_OLD), k->score, NULL},
+                                   {regression_contender(r, v, SIDE_NEW), k->score, NULL}};
     const struct contender *old = sides[SIDE_OLD].contender, *new = sides[SIDE_NEW].contender;
     struct regression_figure f = figure_of(k->name, sides);
     const char *proof = proof_of(k->score, &f);
@@ -170,8 +165,8 @@ static void add_unmet(struct regression *r, const struct unmet *unmet)
 {
     struct regression_variant *v = &r->variants[unmet->variant];
     const struct marked sides[]
-        = {{.contender = contender_of(r, v, SIDE_OLD), .marks = unmet->marks[SIDE_OLD]},
-           {.contender = contender_of(r, v, SIDE_NEW), .marks = unmet->marks[SIDE_NEW]}};
+        = {{.contender = regression_contender(r, v, SIDE_OLD), .marks = unmet->marks[SIDE_OLD]},
+           {.contender = regression_contender(r, v, SIDE_NEW), .marks = unmet->marks[SIDE_NEW]}};
     const bool still_expected = contenders_is_binding(
         &r->contenders[SIDE_NEW], &r->groups[SIDE_NEW], unmet->variant, unmet->text);
     if (sides[SIDE_OLD].contender != NULL && still_expected)

@@ -92,9 +92,9 @@ bool regression_compare_trials(struct regression *r, struct regression_variant *
     for (size_t i = 0; i < PART_COUNT; i++)
         if (parts[i].words != NULL && trials[SIDE_OLD].of[i] != trials[SIDE_NEW].of[i])
             add_words(r, v, parts[i].words);
-    const struct contender *before = &r->contenders[SIDE_OLD].all[old->group],
-                           *now = &r->contenders[SIDE_NEW].all[new->group];
-    /* Other seeds draw other prices and lengths, and `steps` take as long as the cluster needs. */
+    const struct contender *before = regression_contender(r, v, SIDE_OLD),
+                           *now = regression_contender(r, v, SIDE_NEW);
+    /* With `draw`, other seeds may have another price and length. */
     const bool drawn_anew
         = r->groups[SIDE_NEW].groups[new->group].drawn && before->runs[0].seed != now->runs[0].seed;
     if (drawn_anew)

@@ -165,10 +165,11 @@ static const char *change_of(const struct regression_figure *f, struct arena *ar
     return new == 0 ? "none" : "from zero";
 }
 
-/* Of the usual figures, people see only those that changed. */
+/* Of the usual figures, people see only those that changed or have a remark. */
 static bool is_shown(const struct regression *r, const struct regression_figure *f)
 {
-    return f->shift != SHIFT_SAME || (r->request.metric_count > 0 && !f->is_share);
+    const bool is_named = r->request.metric_count > 0 && !f->is_share;
+    return f->shift != SHIFT_SAME || f->reason != NULL || is_named;
 }
 
 /* Ends the line with a variant's label. Returns whether a table must follow. */

@@ -6,6 +6,7 @@
 
 #include "analysis/compare/conditions.h"
 #include "analysis/compare/flaws.h"
+#include "analysis/compare/short_names.h"
 #include "analysis/compare/slice.h"
 #include "analysis/harm/words.h"
 
@@ -27,11 +28,18 @@ struct telling {
 #define SAY(t, ...) wording_print((t)->out, &(t)->contenders->wording, __VA_ARGS__)
 
 /* If short names need their heading, the first name in the text is whole. */
-static const char *name_of(const struct telling *t, const struct contender *c)
+static const char *listed_name(const struct telling *t, const struct contender *c)
 {
     const bool is_first = !t->headline->has_name && t->contenders->have_heading;
     t->headline->has_name = true;
     return is_first || c->short_name == NULL ? c->name : c->short_name;
+}
+
+/* The same, but a verb may follow. */
+static const char *name_of(const struct telling *t, const struct contender *c)
+{
+    const char *name = listed_name(t, c);
+    return name_takes_verb(name) ? name : c->name;
 }
 
 /* Writes a colon or a full stop. The first one ends the headline. */
@@ -103,23 +111,6 @@ static void say_flaws(const struct telling *t, const struct contender *c, unsign
 
 /* ---- The worst harm -------------------------------------------------------------------------- */
 
-static bool is_worse_off(const struct contender *a, const struct contender *b)
-{
-    const enum harm_kind kind = harms_worst(&a->harms), other = harms_worst(&b->harms);
-    if (kind != other || kind == HARM_COUNT)
-        return kind < other;
-    const struct harm *x = &a->harms.of[kind], *y = &b->harms.of[kind];
-    return x->runs != y->runs ? x->runs > y->runs : x->seconds > y->seconds;
-}
-
-static const struct contender *worst_off(const struct telling *t)
-{
-    const struct contender *worst = t->contenders->all;
-    for (size_t i = 1; i < t->contenders->count; i++)
-        worst = is_worse_off(&t->contenders->all[i], worst) ? &t->contenders->all[i] : worst;
-    return worst;
-}
-
 /* If all variants lose writes by design, says so once. Writes a space before or after that. */
 static bool say_shared_loss(const struct telling *t, bool first)
 {
@@ -142,7 +133,7 @@ static bool say_shared_loss(const struct telling *t, bool first)
  * answer names anyway. */
 static void say_worst_harm(const struct telling *t, unsigned named)
 {
-    const struct contender *c = worst_off(t);
+    const struct contender *c = flaws_worst_off(t->contenders);
     const enum harm_kind kind = harms_worst(&c->harms);
     if (kind >= HARM_OUTAGE || (named & FLAW(kind)) != 0 || (flaws(t, c) & FLAW(kind)) == 0)
         return;
@@ -162,7 +153,7 @@ static void say_both_losses(const struct telling *t, const char *subject)
     SAY(t, "%s ", subject);
     flaws_write_losses(t->out, t->contenders, t->best, false);
     SAY(t, "; %s ", name_of(t, t->other));
-    flaws_write_losses(t->out, t->contenders, t->other, true);
+    flaws_write_losses(t->out, t->contenders, t->other, !flaws_lack_failover(t->best));
 }
 
 static void say_both_flaws(const struct telling *t, enum judgement_step step)
@@ -229,6 +220,10 @@ static void say_that_all_fail(const struct telling *t)
     end_clause(t, ':');
     SAY(t, " %s ", name_of(t, t->best));
     say_flaws(t, t->best, flaws_at(step));
+    if (step == STEP_WORKS && fails(t, t->other, step)) { /* else the best one looks the worst */
+        SAY(t, "; %s ", name_of(t, t->other));
+        say_flaws(t, t->other, flaws_at(step));
+    }
     SAY(t, ". ");
 }
 
@@ -242,7 +237,7 @@ static void say_names_left(const struct telling *t)
         if (t->judgement->standings[i].out_at != STEP_COUNT)
             continue;
         told++;
-        const char *name = name_of(t, &t->contenders->all[i]);
+        const char *name = listed_name(t, &t->contenders->all[i]);
         SAY(t, strchr(name, ',') != NULL ? "%s\"%s\"" : "%s%s",
             told == 1      ? ""
             : told == left ? " and "
@@ -465,7 +460,8 @@ static void say_only_variant(const struct telling *t)
         SAY(t, "An old leader can write, because `workload.guard` is not set. ");
     if (c->traits.voids_promises)
         SAY(t, VOID_PROMISES " ");
-    SAY(t, "To learn what is better, add `--vary` or `variants:`.");
+    SAY(t, flaws_lack_failover(c) ? "So these runs do not tell how it recovers."
+                                  : "To learn what is better, add `--vary` or `variants:`.");
 }
 
 /* Chooses the two variants that the answer compares. Returns the step that separates them. */

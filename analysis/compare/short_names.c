@@ -1,5 +1,6 @@
 #include "analysis/compare/short_names.h"
 
+#include <ctype.h>
 #include <string.h>
 
 #include "analysis/base/distinct.h"
@@ -140,4 +141,12 @@ bool name_stands_alone(const char *name)
                 return false;
     }
     return *name != '\0';
+}
+
+bool name_takes_verb(const char *name)
+{
+    for (const char *part = name; *part != '\0'; part = next_part(part))
+        if (isdigit((unsigned char) *part) && strcspn(part, " ") < part_length(part))
+            return false;
+    return true;
 }

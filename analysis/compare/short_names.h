@@ -17,5 +17,7 @@ const char *names_shorten(struct arena *arena, const char **names, size_t count)
 
 /* Whether a sentence can use the short name without its heading: "2" and "true" say nothing. */
 bool name_stands_alone(const char *short_name);
+/* Whether it can be the subject of "has": "3 nodes" cannot. */
+bool name_takes_verb(const char *short_name);
 
 #endif

@@ -108,7 +108,8 @@ struct phrase figure_with_interval(enum metric_unit unit, struct quantile q)
     const bool repeats_figure = q.at_least && !isfinite(q.high);
     if (repeats_figure || *interval.text == '\0')
         return figure;
-    return phrase_format("%s (%s)", figure.text, interval.text);
+    const bool is_highest = !isfinite(q.high) && q.low == q.value;
+    return phrase_format("%s (%s)", figure.text, is_highest ? "may be higher" : interval.text);
 }
 
 static struct quantile estimate_of(const struct table *t, const struct table_row *row,

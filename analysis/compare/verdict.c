@@ -9,6 +9,7 @@
 #include "analysis/compare/flaws.h"
 #include "analysis/compare/gaps.h"
 #include "analysis/compare/sentences.h"
+#include "analysis/compare/short_names.h"
 #include "analysis/store/stored_advice.h"
 
 #define WARNED_MAX 2u /* variants that are named for one harm */
@@ -162,7 +163,8 @@ static void warn_of(FILE *out, const struct contenders *c, enum harm_kind kind)
     for (const struct contender *own = c->all; own < c->all + c->count; own++) {
         if ((flaws_of(own, DEFECT_NONE) & FLAW(kind)) == 0 || count++ >= WARNED_MAX)
             continue;
-        fprintf(out, " %s ", own->short_name == NULL ? "The cluster" : own->short_name);
+        const char *name = own->short_name == NULL ? "The cluster" : own->short_name;
+        fprintf(out, " %s ", name_takes_verb(name) ? name : own->name);
         flaws_write(out, c, own, DEFECT_NONE, FLAW(kind));
         fputc('.', out);
     }
@@ -268,9 +270,13 @@ bool verdict_read(struct database *database, const struct run_groups *groups, co
         = contenders_read(database, groups, prefer, &contenders, failure)
           && (prefer != NULL || read_advice(database, groups, &contenders, arena, v, failure));
     struct harms *harms = arena_array(arena, contenders.count + 1, sizeof *harms);
-    for (size_t i = 0; harms != NULL && i < contenders.count; i++)
+    uint64_t *missed = arena_array(arena, contenders.count + 1, sizeof *missed);
+    for (size_t i = 0; harms != NULL && missed != NULL && i < contenders.count; i++) {
         harms[i] = contenders.all[i].harms;
+        missed[i] = contenders.all[i].untested.missed;
+    }
     v->harms = harms;
+    v->missed = missed;
     if (good && v->text == NULL) {
         judge_variants(groups, &contenders, baseline, arena, v);
         if (!arena->failed)

@@ -30,6 +30,7 @@ struct verdict {
      * A space stands before each sentence. */
     const char *warnings;
     const struct harms *harms; /* of each group */
+    const uint64_t *missed;    /* of each group: its runs in which a fault missed */
     /* The last sentences of `text`, which `rest` lacks: why the comparison may be unfair. */
     struct sentences doubts;
     struct curves curves;

@@ -19,17 +19,20 @@ sweep 0 gate good --strict; cases good 0 0
 # A crash that hit nobody leaves its expectation undecided, and the answer begins with that.
 sweep 1 gate missed "${late[@]}"; cases missed 1 1
 [[ $(head -1 out) == 'The crash at 1 s hit nobody in 20 of 20 runs'* ]] || fail "the miss is not first"
-ends_with 0 compare missed.db; matches '^The crash at 1 s hit nobody'
+ends_with 0 compare missed.db; matches '^The crash at 1 s hit nobody'; omits 'has 0 s'
 ends_with 0 compare missed.db --json; inside err says 'hit nobody'
 ends_with 1 run gate.yaml "${late[@]}" --junit run.xml; matches 'UNDECIDED'; cases run 1 1
 compare 1 missed good --metric downtime.max; matches 'WORSE +runs_with_missed_fault' 'downtime.max .* none '; omits '^  better'
+# The repair of such a scenario is no regression.
+compare 0 good missed; says 'the old runs had no failover to measure'
 # Without an expectation, only --strict fails; also after --resume, and if the old runs missed, too.
 sweep 0 gate lax "${late[@]}" --set 'expect=[]'; cases lax 0 1
 sweep 1 gate lax "${late[@]}" --set 'expect=[]' --resume --strict --quiet; says 'hit nobody'; cases lax 1 0
 compare 0 lax lax; matches '^Cannot tell'
 compare 1 lax lax --strict
 sweep 0 gate both --set 'expect=[]' --vary raft.election_timeout=150ms..300ms,1100ms..2s
-says 'With raft.election_timeout=1100ms..2s: The crash'; omits 'Choose raft.election_timeout=1100'
+says 'With raft.election_timeout=1100ms..2s, the crash'; omits 'Choose raft.election_timeout=1100'
+matches 'runs +missed' '^  1100ms..2s +20 +20 '
 
 # A run that a limit ends passes nothing.
 sweep 1 gate short --max-events 50; omits PASS; cases short 2 0; says '--max-events 50'
@@ -41,7 +44,9 @@ vacuous=(--set 'faults=[]' --set 'expect=[failover_time.max < 1s, downtime.max >
 sweep 0 gate empty "${vacuous[@]}"; matches 'SKIP +failover'; cases empty 0 2
 sweep 1 gate empty "${vacuous[@]}" --resume --strict; cases empty 2 0
 ends_with 0 run gate.yaml "${vacuous[@]}" --junit run.xml; cases run 0 2
-ends_with 1 run gate.yaml "${vacuous[@]}" --strict
+ends_with 1 run gate.yaml "${vacuous[@]}" --strict --json; says '"passed": false'
+ends_with 1 run gate.yaml gate.yaml "${vacuous[@]}" --strict; says 'nothing to measure'
+sweep 1 gate empty "${vacuous[@]}" --resume --strict --json; says '"passed": false'
 
 # `sometimes` names the variants that never showed it.
 some=(--set 'expect=[{sometimes: elections > 0}]' --vary 'faults.0.for=1ms,2s' --set 'faults.0={at: 1s, for: 1s, pause: leader}')
@@ -61,6 +66,17 @@ compare 0 tight tight --strict
 cp good.db rare.db
 sqlite3 rare.db "INSERT INTO harm (run_id, kind, count, time_ns) SELECT id, 'two_writers', 1, 1000 * id * id * id FROM run WHERE id <= 10"
 compare 1 rare good --metric elections --tolerance 1000%; matches 'WORSE +runs_with_two_writers'
+
+# A harm that both sides have in some runs must rise suspiciously to fail --strict. A new one need not.
+harm() { # NAME CONDITION
+    cp many.db "$1.db"
+    sqlite3 "$1.db" "INSERT INTO harm (run_id, kind, count, time_ns) SELECT id, 'two_writers', 1, 1000 FROM run WHERE $2"
+}
+ends_with 0 sweep gate.yaml --db many.db --seeds 1..40 --jobs 1
+harm two 'id <= 2'; harm four 'id BETWEEN 3 AND 6'; harm seven 'id <= 7'
+compare 0 four two --strict; matches 'same +runs_with_two_writers .* within chance'
+compare 1 seven two --strict; matches 'cannot tell +runs_with_two_writers'
+compare 1 two many --strict
 
 # One needless election in 20 runs is noise, unless the user asks for that figure.
 cp good.db noise.db

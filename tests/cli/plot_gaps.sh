@@ -44,7 +44,7 @@ ends_with 0 report down.db -o down.html
 inside down.html says 'median ≥ 7 s, longest ≥ 7 s'
 ends_with 0 report late.db -o late.html
 grep -A1 '<h1>' late.html >first
-inside first says 'did not test everything' 'The crash at 5 s hit nobody'
-[ "$(grep -c 'The crash at 5 s hit nobody' late.html)" = 1 ] || fail "the report repeats itself"
+inside first says 'did not test everything' 'the crash at 5 s hit nobody'
+[ "$(grep -ci 'The crash at 5 s hit nobody' late.html)" = 1 ] || fail "the report repeats itself"
 inside late.html says '4 not fully tested'
 ! grep '6s..9s' late.html | grep -q '<i>best' || fail "a variant whose crash hit nobody is the best" late.html

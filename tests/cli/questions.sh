@@ -25,6 +25,7 @@ sweep same 1..2 --set cluster.nodes=3 --set raft.election_timeout=2s..3s --set '
 says '0 changes of leader (1 election) per run'
 cp "$root/tests/released/0.5.0/sweep.db" old.db
 ends_with 0 compare old.db; matches '^election_time.mean' '^elections_per_hour'
+ends_with 0 compare old.db --metric leader_moves; begins 'The version that made these runs did not measure leader_moves.'
 
 # Two writers follow at once, and writes that nobody counted are not 0.
 sweep cut 1..3 --vary algorithm=raft,bully --set 'workload={interval: 50ms, guard: none}' --set 'faults=[{at: 1s, for: 2s, isolate: leader}]'
@@ -33,8 +34,14 @@ ends_with 0 compare cut.db --metric availability
 [[ $(tr '\n' ' ' <out) =~ ^availability\ is\ highest\ with\ bully:[^a-z]*against[^a-z]*with\ raft\.\ [a-z]*\ had\ two\ leaders ]] || fail "two writers do not follow"
 ends_with 0 compare cut.db --prefer lost_writes; says 'bully has no value for lost_writes'
 
+# Total loss and a huge delay are partitions, too. If all variants are down, the first sentence names more than one.
+for fault in 'loss: 100%' 'latency: 40s' 'slow: all, by: 1000x'; do
+    sweep deaf 1..5 --replace --vary raft.check_quorum=false,true --set duration=40s --set "faults=[{at: 1s, for: 30s, $fault}]"
+    [[ $(tr '\n' ' ' <out) =~ ^No\ variant\ works[^\;]*stays[^\;]*\;[^\;]*stays.*after\ partitions ]] || fail "$fault is no partition"
+done
+
 # Too few runs show no tie.
-sweep few 1..2 --vary cluster.nodes=5,7; begins 'The runs cannot tell which of 5 nodes and 7 nodes is best.'
+sweep few 1..2 --vary cluster.nodes=5,7; begins 'The runs cannot tell which of 5 nodes and 7 nodes is best. cluster.nodes=5 has'
 ends_with 0 compare few.db --metric downtime.mean; begins 'The runs cannot tell whether downtime.mean'
 sweep many 1..30 --vary raft.check_quorum=false,true; begins 'The runs show no difference that matters'
 

@@ -126,10 +126,13 @@ bool figures_read(struct sweep *s, struct figures *figures, struct failure *fail
         read = table_read(d, figures->tables[LOST_TIME].metric, &figures->groups,
                           &figures->curve_table, failure);
     figures->harms = arena_array(figures->arena, s->plan->variant_count, sizeof *figures->harms);
+    figures->missed = arena_array(figures->arena, s->plan->variant_count, sizeof *figures->missed);
     read = read && arena_check(figures->arena, failure);
     for (uint32_t i = 0; read && i < figures->groups.count; i++)
-        if (figures->variants[i] != GROUP_NONE)
+        if (figures->variants[i] != GROUP_NONE) {
             harms_add(&figures->harms[figures->variants[i]], &verdict.harms[i]);
+            figures->missed[figures->variants[i]] += verdict.missed[i];
+        }
     if (verdict.choice != GROUP_NONE)
         figures->choice = figures->groups.groups[verdict.choice].texts[GROUP_VARIANT];
     database_close(d);
@@ -159,7 +162,8 @@ void figures_print(const struct figures *figures, FILE *out)
                                       &figures->tables[AVAILABILITY],
                                       &figures->tables[STARTUP],
                                       &figures->tables[LOST_WRITES],
-                                      &figures->tables[MOVES]};
+                                      &figures->tables[MOVES],
+                                      figures->missed};
     if (figures->verdict.curves.count > 0)
         overview_print_curves(out, figures->arena, &figures->verdict, &figures->curve_table, false);
     else

@@ -17,6 +17,7 @@ struct figures {
     struct verdict verdict;
     const char *choice;                 /* the variant that wins, or NULL; borrowed */
     struct harms *harms;                /* of each variant of the plan */
+    uint64_t *missed;                   /* the same, for verdict.missed */
     struct table tables[FIGURE_TABLES]; /* with a row for each variant of the plan */
     struct table curve_table;           /* with a row for each group, if the verdict has curves */
 };
