@@ -31,6 +31,12 @@ struct builder {
     bool failed;
 };
 
+/* Nearly all letters are, so the checks of characters ask this first. */
+static bool is_plain_ascii(char c)
+{
+    return c >= ' ' && c <= '~';
+}
+
 static void find_place(const struct source *source, size_t offset, unsigned *line, unsigned *column)
 {
     *line = 1;
@@ -92,6 +98,11 @@ static bool text_is_clean(struct builder *b)
     bool indenting = true;
     for (size_t i = 0; i < source->length;) {
         unsigned char c = (unsigned char) source->text[i];
+        if (is_plain_ascii(source->text[i])) {
+            indenting = indenting && c == ' ';
+            i++;
+            continue;
+        }
         size_t bytes = utf8_length((const unsigned char *) source->text + i, source->length - i);
         if (bytes == 0)
             refuse(b, i, "invalid UTF-8; save the file as UTF-8");
@@ -103,7 +114,7 @@ static bool text_is_clean(struct builder *b)
             refuse(b, i, "YAML does not allow tabs as indentation; use spaces");
         if (b->failed)
             return false;
-        indenting = c == '\n' || (indenting && c == ' ');
+        indenting = c == '\n';
         i += bytes;
     }
     return true;
@@ -325,9 +336,12 @@ static void close_collection(struct builder *b, struct fy_event *event)
  * terminals, so these characters are refused. */
 static bool has_control_character(const char *text, size_t length)
 {
-    for (size_t i = 0; i < length; i++)
+    for (size_t i = 0; i < length; i++) {
+        if (is_plain_ascii(text[i]))
+            continue;
         if (text[i] == '\r' || is_control_character((const unsigned char *) text + i, length - i))
             return true;
+    }
     return false;
 }
 
