@@ -4,6 +4,7 @@ logs:
   - {timeout_min: election-timeout - heartbeat-interval, timeout_max: 2 * election-timeout + heartbeat-interval}
   - {interval: heartbeat-interval, lease_timeout: 3 * election-timeout / 2}
   - {bring: "the log of each server, at the level info: `journalctl -u etcd`", patience: 10s, names_lost_leader: true}
+  - slow_stop: true
   - ignore: '"msg":"(?:apply request took|request stats|trace\[)'
   - names: '"starting an etcd server".*?"name":"(?!default"){my_name}"'
   - names: 'etcdserver: name = (?!default$){my_name}'

@@ -47,6 +47,7 @@ logs:
   - {voter_down: '\+sdown sentinel (?<value>\S+) \S+ \d+ @ {group}', by: sentinel}
   - {voter_up: '-sdown sentinel (?<value>\S+) \S+ \d+ @ {group}', by: sentinel}
   - runs: '\d:M .* Background saving started'
+  - runs: '\d:[MS] .* is now ready to exit'
   - runs: '\d:M .* Connection with (?:replica|slave) \S+ lost'
   - {foreign: 'Running mode=cluster', name: Redis Cluster}
   - {foreign: 'Cluster state changed: (?:ok|fail)', name: Redis Cluster}

@@ -165,6 +165,8 @@ says 'the member in manager.log could not renew its lease at the API server'
 # The rest tunes these scenarios.
 in_ci || exit 0
 
+ends_with 0 tune killed.yaml
+says 'Two members are down at once'
 ends_with 0 tune lease.yaml --json
 holds "j ->> 'ruling' IN ('choose', 'trade')"
 says 'leader-elect-renew-deadline'

@@ -85,6 +85,7 @@ def run_server(conclave: str, server: Path, number: int) -> Files:
 class Judge:
     def __init__(self, truth: dict[str, Any], story: dict[str, Any]) -> None:
         self.truth, self.story = truth, story
+        self.has_sentinels = story["system"] == "redis_sentinel"
         faults = [Fault(kind, re.findall(r"n\d", target or ""), begin, DURATION if end in (None, begin) else end)
                   for kind, target, begin, end in truth["faults"]]
         self.faults = [fault for fault in faults if fault.members]
@@ -95,7 +96,9 @@ class Judge:
 
     def is_true(self, state: dict[str, Any], at: float) -> bool:
         member = state["member"]
-        if state["state"] == "down":
+        if at < NEAR and state["state"] != "never_joined":  # the members start one after the other
+            return True
+        if state["state"] == "down":  # also while a process shuts down
             return bool(self.of(member, at - START, at + NEAR, ENDS_PROCESS))
         if state["state"] == "up":  # a process that stops goes on for a while
             return not any(fault.begin + NEAR < at < fault.end - NEAR for fault in self.of(member, at, at, ["kill", "crash"]))
@@ -122,33 +125,38 @@ class Judge:
             yield f"{old} was lost by {own[0].kind}, which {possible} lacks"
 
     def check_leaders(self) -> Iterator[str]:
-        leaders = self.truth["leaders"]
+        old, since = None, 0.0
         for leader in self.story["leaders"]:
             at = instant(leader["at"]) - ZERO
-            found = [k for k, (node, begin, _) in enumerate(leaders) if node == leader["member"] and abs(begin - at) < NEAR]
+            found = [begin for node, begin, end in self.truth["leaders"] if node == leader["member"]
+                     and (abs(begin - at) < NEAR if leader["exact"] else begin - NEAR < at < end + LAG)]
             if not found:
                 yield f"{leader['member']} did not begin to lead at {at:.1f}"
-            elif found[0] > 0:
-                yield from self.check_cause(leader, leaders[found[0] - 1][0], leaders[found[0] - 1][1], at + START)
-        if "leaderless" in self.story:
-            yield from self.check_cause(self.story["leaderless"], leaders[-1][0], leaders[-1][1], DURATION)
+            elif old is not None:
+                yield from self.check_cause(leader, old, since, at + START)
+            old, since = leader["member"], found[-1] if found else at
+        if old is not None and "leaderless" in self.story:
+            yield from self.check_cause(self.story["leaderless"], old, since, DURATION)
 
     def check_periods(self) -> Iterator[str]:
         for period in self.story["periods"]:
             begin, end = instant(period["from"]) - ZERO, instant(period["to"]) - ZERO
             what = f"{period['state']} from {begin:.1f} to {end:.1f}"
-            if period["state"] == "two_leaders":
-                yield f"{what}: only one could write"
-            if period["state"] == "no_leader":
-                least = end - period["outage_min"] + NEAR
-                # A leader that wakes up counts for a moment, until it hears of its successor.
-                vacant = sum(max(0, min(b or DURATION, end) - max(a, least)) for a, b in self.truth["outages"])
-                if vacant < end - least - NEAR:
-                    yield f"{what}: there was a leader in its last {period['outage_min']} s"
+            spans = [(a, b) for node, a, b in self.truth["leaders"] if node in period["members"]]
+            if period["state"] == "two_leaders" and sum(a - NEAR < begin and end < b + NEAR for a, b in spans) < 2:
+                yield f"{what}: they did not both lead"
+            # A master that is cut off or shuts down still has its role, but takes no writes of clients.
+            kinds = {fault.kind for fault in self.faults if fault.touches(begin - LAG, end)}
+            is_cut = not kinds.isdisjoint(CUTS)
+            if period["state"] == "no_leader" and not (self.has_sentinels and (is_cut or "stop" in kinds)):
+                # The begin is an estimate. A leader that wakes up counts for a moment.
+                earliest = end - (period["outage_max"] or DURATION)
+                vacant = sum(max(0, min(b or DURATION, end) - max(a, earliest)) for a, b in self.truth["outages"])
+                if vacant < period["outage_min"] - NEAR:
+                    yield f"{what}: there was no leader for only {vacant:.1f} s, not {period['outage_min']} s"
             if found := re.search(r"(\d+) of (\d+) \w+ \w+ (?:left|in reach), which is no majority", period["reason"]):
                 hit = {one for fault in self.faults if fault.touches(begin - LAG, end) for one in fault.members}
-                cut = any(fault.kind in CUTS and fault.touches(begin - LAG, end) for fault in self.faults)
-                if f"nodes: {found[2]}" not in self.truth["scenario"] or (len(hit) < int(found[2]) - int(found[1]) and not cut):
+                if f"nodes: {found[2]}" not in self.truth["scenario"] or (len(hit) < int(found[2]) - int(found[1]) and not is_cut):
                     yield f"{what}: not {found[0]}"
 
     def check_answer(self) -> Iterator[str]:
@@ -179,7 +187,8 @@ def judge(conclave: str, name: str, files: Files, tally: Counter[str]) -> bool:
     """Prints what is false. True: nothing is."""
     logs = "".join(f"==> {file} <==\n{text}" for file, text in files.items() if file != "truth.json")
     run = subprocess.run([conclave, "logs", "--json"], input=logs, capture_output=True, text=True, check=True)
-    case = Judge(json.loads(files["truth.json"]), json.loads(run.stdout))
+    story = re.sub(r"10\.0\.0\.(\d):6379", r"n\1", run.stdout)  # a log of Redis need not show its address
+    case = Judge(json.loads(files["truth.json"]), json.loads(story))
     wrong = case.falsehoods()
     tally.update(stories=1, false=int(bool(wrong)), faults=len(case.faults), named=sum(map(case.is_named, case.faults)))
     for sentence in wrong:

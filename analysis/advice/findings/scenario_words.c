@@ -4,6 +4,7 @@
 #include "analysis/advice/findings/words.h"
 #include "analysis/base/phrase_node.h"
 #include "analysis/harm/words.h"
+#include "scenarios/language/read/assumed.h"
 #include "scenarios/language/text/wording.h"
 
 #define SAY(cures, out, ...) wording_print(out, &(cures)->request.scenario->wording, __VA_ARGS__)
@@ -48,7 +49,12 @@ static void write_weak_spot(FILE *out, const struct cures *cures)
                 "The trouble is the %s of %s: with a sound one, the problem is gone. So repair "
                 "that first. ",
                 parts[spot->part], phrase_node(s, spot->node).text);
-    if (cures->overlap.at > 0)
+    /* Logs show that members were down, but not that somebody restarted them. */
+    if (cures->overlap.at > 0 && scenario_provenance(s)->observed.has_changes)
+        fprintf(out, "Two members are down at once: %s goes down at %s, before %s is back. ",
+                phrase_node(s, cures->overlap.second).text, phrase_time(cures->overlap.at).text,
+                phrase_node(s, cures->overlap.first).text);
+    else if (cures->overlap.at > 0)
         fprintf(out,
                 "The restarts overlap: %s goes down at %s, before %s is back. Restart one member "
                 "at a time, and wait until it has joined again. ",

@@ -69,6 +69,8 @@ const struct log_key log_keys[] = {
     {"quiet_start", FLAG(quiet_start),
      "`true`: a process can start without a line, and `stops` need not end it"},
     {"store", TEXT(store), "what users call the store of the lease: `the API server`"},
+    {"slow_stop", FLAG(slow_stop),
+     "`true`: a leader that stops can lead on for `patience`, to hand over"},
     {"quick_stop", FLAG(quick_stop), "`true`: a leader that stops ends its followers' timeouts"},
     {"quiet_transfer", FLAG(quiet_transfer), "`true`: a transfer can happen without a line"},
     {"names_lost_leader", FLAG(names_lost), "`true`: a member that times out names its leader"},

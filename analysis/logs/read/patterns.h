@@ -171,6 +171,7 @@ struct log_system {
     bool quiet_timeout;  /* the winner writes no line when it gives up on the old leader */
     bool quiet_stop;     /* a process can shut down without a line about it */
     bool quiet_start;    /* a process can start without a line about it */
+    bool slow_stop;      /* a leader that shuts down leads on while it tries to hand over */
     bool quick_stop;     /* a leader that shuts down ends the timeouts of its followers at once */
     bool quiet_transfer; /* only a transfer makes a member stand without a timeout */
     bool names_lost;     /* a member that times out names its leader, if it had one */

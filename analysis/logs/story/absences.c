@@ -32,9 +32,10 @@ static const struct member_span *absence_at(const struct story *s, name_id membe
 static struct shortage_of_voters count_at(const struct story *s, sim_ns at)
 {
     struct shortage_of_voters found = {0};
-    for (name_id m = 1; m <= s->log->member_count; m++) {
-        const struct member_span *span = is_voter(s->log, m) ? absence_at(s, m, at) : NULL;
-        found.voters += is_voter(s->log, m);
+    for (uint32_t m = 1; m <= s->log->member_count; m++) {
+        const struct member_span *span
+            = is_voter(s->log, (name_id) m) ? absence_at(s, (name_id) m, at) : NULL;
+        found.voters += is_voter(s->log, (name_id) m);
         if (span == NULL || found.count == NAMED_MEMBERS_MAX)
             continue;
         unsigned i = found.count++;
@@ -55,10 +56,10 @@ static bool lacks_majority(const struct shortage_of_voters *v)
 static sim_ns next_change(const struct story *s, sim_ns at)
 {
     sim_ns next = INT64_MAX;
-    for (name_id m = 1; m <= s->log->member_count; m++) {
+    for (uint32_t m = 1; m <= s->log->member_count; m++) {
         const struct history *h = &s->histories.of[m];
         const struct member_span *span = history_seek(h, at + 1);
-        if (is_voter(s->log, m) && span + 1 < h->spans_end)
+        if (is_voter(s->log, (name_id) m) && span + 1 < h->spans_end)
             next = earlier(next, span->to);
     }
     return next;

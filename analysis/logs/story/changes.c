@@ -158,7 +158,7 @@ static uint32_t count_down(const struct change *c)
         return 0;
     if (!has(c, LINE_CLOSED, ANYONE, c->from) && !has(c, LINE_REFUSED, ANYONE, c->from))
         return 0;
-    for (name_id m = 1; m <= c->log->member_count; m++) {
+    for (uint32_t m = 1; m <= c->log->member_count; m++) {
         const struct member_span *down
             = history_span_in(&c->story->histories.of[m], MEMBER_DOWN, c->log->end, c->log->end);
         count += m != c->leader && down != NULL && down->from < c->from;
@@ -221,7 +221,8 @@ static void find_vacancy(const struct change *c)
         n->vacant = change_ended_before(c, n->at) ? c->end->at : TIME_NONE;
         return;
     }
-    n->vacant_late = n->cause != LOG_CAUSE_STOP && n->cause != LOG_CAUSE_OUTBID;
+    const bool may_lead_on = c->log->system->slow_stop && n->at - begin > LINE_DELAY;
+    n->vacant_late = n->cause == LOG_CAUSE_STOP ? may_lead_on : n->cause != LOG_CAUSE_OUTBID;
     n->vacant = n->vacant_late && begin >= n->at ? TIME_NONE : begin;
 }
 

@@ -271,8 +271,8 @@ static bool enough_run(const struct inquiry *q)
 {
     const struct story *s = q->story;
     uint32_t away = 0;
-    for (name_id m = 1; m <= s->log->member_count; m++)
-        away += s->members[m].is_candidate && is_away(q, m);
+    for (uint32_t m = 1; m <= s->log->member_count; m++)
+        away += s->members[m].is_candidate && is_away(q, (name_id) m);
     const bool needs_majority = log_needs_majority(s->log);
     return needs_majority ? 2 * away < (s->log->candidates > 3 ? s->log->candidates : 3)
                           : away < s->log->candidates;
@@ -319,7 +319,7 @@ static const struct period *longest_closed(const struct story *s, enum period_st
 static sim_ns trouble_begins(const struct inquiry *q, const struct period *p)
 {
     sim_ns since = p->from;
-    for (name_id m = 1; p->state == PERIOD_UNKNOWN && m <= q->story->log->member_count; m++)
+    for (uint32_t m = 1; p->state == PERIOD_UNKNOWN && m <= q->story->log->member_count; m++)
         if (q->members[m].left > since && q->members[m].joined <= p->from)
             since = q->members[m].left;
     return since;

@@ -193,10 +193,10 @@ void hints_find(struct story *s, const struct presence *members, const struct pe
         find_stranger(s);
     if ((s->leaderless && !lacks_voters) || s->log->is_excerpt)
         find_away(s, last != NULL ? last->from : s->log->begin);
-    for (name_id m = 1; m <= s->log->member_count && s->leaderless; m++)
+    for (uint32_t m = 1; m <= s->log->member_count && s->leaderless; m++)
         if (members[m].start != NULL && members[m].start == members[m].latest
             && members[m].start->at + NEAR < s->log->end)
-            member_list_add(&d->idle, m);
+            member_list_add(&d->idle, (name_id) m);
     if (unexplained != NULL && (refusal == NULL || log_pattern(s->log, refusal)->hint == NULL))
         find_warning(s, unexplained);
     find_exit(s, members);

@@ -3,7 +3,6 @@
  */
 #include "analysis/logs/story/story.h"
 
-#define LINE_DELAY (250 * MILLISECOND) /* between an event and the line about it */
 #define STOP_DELAY (500 * MILLISECOND) /* a process stops serving before it says that it stops */
 
 /* When the leader was lost. `earliest` is TIME_NONE if nothing limits it. */
@@ -251,6 +250,9 @@ static struct outage outage_of(const struct story *s, const struct leadership *c
         return (struct outage){TIME_NONE, TIME_NONE, TIME_NONE, .end = c->at};
     if (!c->vacant_late)
         not_before(&w, shown - (c->cause == LOG_CAUSE_STOP ? STOP_DELAY : LINE_DELAY));
+    else if (c->cause == LOG_CAUSE_STOP) /* the leader was lost at some time of its handover */
+        w = (struct window){shown - STOP_DELAY, shown, earlier(shown + s->system->patience, c->at),
+                            .ambiguous = true};
     else if (is_unannounced(c))
         narrow_unannounced(&w, s, c);
     else if (story_gave_up(c))

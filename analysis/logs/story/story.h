@@ -65,7 +65,8 @@ static inline bool outage_is_sound(const struct outage *outage)
     return !outage->guessed && !outage->ambiguous;
 }
 
-#define HANDOVER (2 * SECOND) /* two leaders settle their conflict within this time */
+#define LINE_DELAY (250 * MILLISECOND) /* between an event and the line about it */
+#define HANDOVER (2 * SECOND)          /* two leaders settle their conflict within this time */
 
 /* The time in which the old leader ran, or may have run, beside its successor. Zero: none. */
 struct overlap {

@@ -12,7 +12,7 @@
 #define SETTINGS_MAX 64u
 #define NUMBER_MAX 10000
 #define LINES_NEARBY 500
-#define LINE_DELAY (100 * MILLISECOND) /* a process notices a closed connection so late */
+#define CLOSE_DELAY (100 * MILLISECOND) /* a process notices a closed connection so late */
 
 struct settings {
     const struct story *story;
@@ -139,7 +139,7 @@ static void add_wait(struct waits *w, const struct story *s, const struct leader
     const struct log_event *timeout = outage_timeout(s, c), *closing = outage_closing(s, c);
     if (old == NULL || c->predecessor == 0 || !outage_has_waited(s, c))
         return;
-    const sim_ns blur = (s->log->lacks & STAMP_WHOLE_SECONDS) != 0 ? SECOND : LINE_DELAY;
+    const sim_ns blur = (s->log->lacks & STAMP_WHOLE_SECONDS) != 0 ? SECOND : CLOSE_DELAY;
     /* The first timeout can be that of a follower that never heard this leader. */
     const sim_ns until
         = c->vacant != TIME_NONE && c->vacant > timeout->at ? c->vacant : timeout->at;
@@ -175,7 +175,7 @@ static bool misses_again(const struct log_event *n, const struct log_event *e)
  * them. So it waits for a whole timeout before it misses one. */
 static void add_new_watches(struct waits *w, const struct story *s)
 {
-    const sim_ns blur = (s->log->lacks & STAMP_WHOLE_SECONDS) != 0 ? SECOND : LINE_DELAY;
+    const sim_ns blur = (s->log->lacks & STAMP_WHOLE_SECONDS) != 0 ? SECOND : CLOSE_DELAY;
     for (const struct log_event *e = s->log->events; e + 1 < s->log->events_end; e++) {
         if (e->kind != LINE_LEAVES || e[1].kind != LINE_ANNOUNCES || e[1].line != e->line)
             continue;
