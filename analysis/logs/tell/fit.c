@@ -34,18 +34,6 @@ static uint32_t count_restarts(const struct run_result *r, sim_ns from, sim_ns u
     return restarts;
 }
 
-/* A simulation counts no change when a second leader gives way to one that never stepped down. */
-uint32_t fit_changes(const struct story *s)
-{
-    uint32_t count = story_changes(s);
-    for (uint32_t i = 2; i < s->leadership_count && s->system->writes_alone; i++) {
-        const struct leadership *c = &s->leaderships[i];
-        const bool never_left = c[-2].member == c->member && c[-2].end == NULL;
-        count -= never_left && !c->exact && c->cause == LOG_CAUSE_TAKEOVER;
-    }
-    return count;
-}
-
 /* The start of a run is no part of the comparison. Nor is the end of a trouble in which the logs
  * end: the successor of a lost leader, or the last of two leaders. */
 static uint32_t count_changes(const struct comparison *w, const struct run_record *record)
@@ -86,7 +74,7 @@ static bool add_run(void *context, const struct run_record *record)
     struct fit_runs *t = w->trial;
     if (!run_record_is_complete(record))
         return false;
-    const uint32_t changes = count_changes(w, record), logged = fit_changes(w->story);
+    const uint32_t changes = count_changes(w, record), logged = story_changes(w->story);
     const uint32_t distance = changes > logged ? changes - logged : logged - changes;
     const struct harms harms = harms_of(record, 0);
     const enum fit_verdict verdict
@@ -193,7 +181,7 @@ const char *fit_describe(const struct story *s, const struct fit *fit)
     if (t->seeds > 0
         && (verdict == FIT_CHANGES || (verdict != FIT_MISTAKE && story_changes(s) + t->most > 0))) {
         fprintf(out, " The logs show %s; the simulation gives %u",
-                phrase_counted(fit_changes(s), "change").text, t->least);
+                phrase_counted(story_changes(s), "change").text, t->least);
         if (t->most > t->least)
             fprintf(out, " to %u", t->most);
         fprintf(out, " (%s).", phrase_counted(t->seeds, "seed").text);

@@ -43,8 +43,7 @@ struct fit {
  * the failure of the story's log says why. */
 bool fit_measure(struct fit_runs *trial, const struct story *s, const struct scenario *scenario,
                  sim_ns zero, sim_ns from, uint32_t seeds);
-/* The changes of the story, as a simulation would count them. */
-uint32_t fit_changes(const struct story *s);
+
 bool fit_is_nearer(const struct fit_runs *a, const struct fit_runs *b);
 
 /* The line about a failed failover whose reason no scenario has; or NULL. */

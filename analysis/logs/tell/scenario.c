@@ -215,7 +215,7 @@ static void write_observed(struct draft *d, const struct writer *w)
     const sim_ns none = harms_have(&s->harms, HARM_OUTAGE) ? s->total.min : 0;
     struct builder b;
     FILE *out = builder_open(&b, w->arena);
-    fprintf(out, "changes: %u", fit_changes(s));
+    fprintf(out, "changes: %u", story_changes(s));
     if (none > 0)
         fprintf(out, ", no_leader: %s", time_text(none).text);
     if (two > 0)
