@@ -211,7 +211,7 @@ static void renumber(struct elections *e, const struct world *w, const struct re
     sim_assert(r->node == e->leader.node);
     election_rows_at(&e->rows, e->leader.election)->term = r->term;
     candidacies_end(&e->candidacies, r->node);
-    leaderships_begin(&e->leaderships, r, e->leader.election);
+    leaderships_begin_elected(&e->leaderships, r, e->leader.election);
     look_at_leader(e, w, r);
     if (e->rows.open && e->candidacies.open_count == 0 && !e->leader.lost)
         election_rows_fail(&e->rows);
@@ -243,7 +243,8 @@ static void on_led(struct elections *e, const struct world *w, const struct reco
     }
     const bool announces_again = elections_are_without_votes(e) && leads(e, r->node);
     if (announces_again || world_returns_to_term(w, r->node, r->term)) { /* it wins no election */
-        leaderships_begin(&e->leaderships, r, leaderships_last_election(&e->leaderships, r->node));
+        leaderships_begin_elected(&e->leaderships, r,
+                                  leaderships_last_election(&e->leaderships, r->node));
         return;
     }
     if (!open_election_of_winner(e, r))
@@ -257,7 +258,7 @@ static void on_led(struct elections *e, const struct world *w, const struct reco
     newest_leader_replace(&e->leader, r->node, e->rows.count);
     newest_leader_count_voters(&e->leader, w);
     candidacies_end(&e->candidacies, r->node);
-    leaderships_begin(&e->leaderships, r, e->leader.election);
+    leaderships_begin_elected(&e->leaderships, r, e->leader.election);
     count_first_followers(e, w, r);
     look_at_leader(e, w, r);
 }

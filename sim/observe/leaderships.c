@@ -32,7 +32,7 @@ uint32_t leaderships_last_election(const struct leaderships *l, node_id node)
     return 0;
 }
 
-void leaderships_begin(struct leaderships *l, const struct record *r, uint32_t election)
+void leaderships_begin_elected(struct leaderships *l, const struct record *r, uint32_t election)
 {
     sim_assert(r->kind == RECORD_LED);
     leaderships_end(l, r->node, r->at, LEADERSHIP_HIGHER_TERM);
@@ -51,6 +51,11 @@ void leaderships_begin(struct leaderships *l, const struct record *r, uint32_t e
                                    .election = election};
     l->open[r->node] = l->count++;
     l->open_count++;
+}
+
+void leaderships_begin(struct leaderships *l, const struct record *r)
+{
+    leaderships_begin_elected(l, r, 0);
 }
 
 bool leaderships_open(struct leaderships *l, const struct sim_memory *memory, uint32_t nodes)
