@@ -85,7 +85,9 @@ static void check_metric(struct metric_check *check, const struct stored_figure 
     if (change != NULL && a->quiet)
         return;
     print_metric(check->out, name, row->value, now);
-    if (change != NULL)
+    /* Nothing tells which of several changes is the reason, so all are named. */
+    for (; change != NULL;
+         change = version_change_find(change + 1, a->stored->version, name, a->stored->algorithm))
         fprintf(check->out, "    not compared: version %s changed this metric: %s\n",
                 change->version, change->what);
 }
