@@ -97,8 +97,13 @@ static void add_row(struct grid *g, const struct overview *o, size_t i, struct e
     grid_add(g, "%" PRIu64, h->runs);
     if (extras.missed)
         grid_add(g, "%" PRIu64, o->missed[i]);
-    grid_add(g, "%s", mean_of(o->lost_time, i).text);
-    grid_add(g, "%s", h->runs == 0 ? "-" : phrase_seconds(down_of(o, i)).text);
+    const bool is_open = overview_remaining(h) > 0;
+    const struct table_row *lost = &o->lost_time->rows[i];
+    grid_add(g, "%s",
+             lost->count == 0
+                 ? "-"
+                 : figure_text(UNIT_SECONDS, lost->estimate, lost->at_least || is_open).text);
+    grid_add(g, "%s", h->runs == 0 ? "-" : figure_text(UNIT_SECONDS, down_of(o, i), is_open).text);
     grid_add(g, "%s", moves_of(o, i).text);
     if (extras.elections)
         grid_add(g, "%s", elections_of(o, i).text);
