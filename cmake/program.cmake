@@ -6,7 +6,7 @@ install(DIRECTORY scenarios/ DESTINATION ${data_dir}/scenarios
 install(PROGRAMS analysis/jobs/submit analysis/jobs/sweep.sbatch analysis/jobs/merge.sbatch
   DESTINATION ${data_dir}/jobs)
 install(DIRECTORY analysis/program/python analysis/program/node analysis/program/go
-  analysis/program/examples analysis/program/servers DESTINATION ${data_dir}/program PATTERN __pycache__ EXCLUDE)
+  analysis/program/examples analysis/program/servers DESTINATION ${data_dir}/program PATTERN __pycache__ EXCLUDE PATTERN packages EXCLUDE)
 install(FILES build-playground/playground.html DESTINATION ${data_dir} OPTIONAL) # if it was built
 install(FILES LICENSE DESTINATION ${CMAKE_INSTALL_DOCDIR} RENAME copyright)
 

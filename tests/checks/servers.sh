@@ -3,7 +3,7 @@
 # etcd: compare it with our model, repeat 200 seeds, measure the speed, and let `logs` read 50 drawn incidents.
 # others: repeat 200 seeds of the other examples, and
 # find the bugs of results/bugs.md again. tutorials: follow the manual's pages about Go from an empty folder.
-# native: repeat 100 seeds of each example that is not written in Go, and print its speed.
+# native: repeat 100 seeds of each example that is not written in Go (10 of ZooKeeper), and print its speed.
 source tests/checks/library
 source tests/go/library
 
@@ -45,8 +45,9 @@ case ${1:-} in
         bash tests/go/tutorial.sh "$conclave" analysis/manual/program-go.md 'broken in 20 of 20'
         ;;
     native)
-        need "python3-pysyncobj:PySyncObj" "redis-server:Redis" "redis-sentinel:Redis"
+        need "python3-pysyncobj:PySyncObj" "redis-server:Redis" "redis-sentinel:Redis" "zookeeper:ZooKeeper"
         bash tests/native/examples.sh "$conclave" bully syncobj sentinel redis-cluster
+        SEEDS=${SEEDS:-10} bash tests/native/examples.sh "$conclave" zookeeper
         ;;
     *) die "this check needs one of etcd, others, tutorials and native" ;;
 esac

@@ -89,6 +89,15 @@ forgets=(two.yaml --program lock.yaml --set 'faults=[{at: 1s, for: 100ms, crash:
 ends_with 1 run "${forgets[@]}" && says one_leader
 ends_with 0 why "${forgets[@]}" --violation 1 && says 'from s1' 'bytes=yours\n' 'I have the lock'
 
+# ---- Starts can be spread, and other programs speak the same TCP ----
+sed 's/^service.*/&\nstart_spread: 3s/' lock.yaml >spread.yaml
+ends_with 0 run two.yaml --program spread.yaml --trace - && omits '^0\.000000000 n. sends'
+echo 'start_spread: 3s' | cat inside.yaml - >spread.yaml
+ends_with 1 run two.yaml --program spread.yaml --set inside.test=usage && says 'exited at its start with status 2'
+sed 's|^command.*|command: [bash, -c, "sleep 1; read -r word </dev/tcp/s1/7; echo got $word; sleep 99"]|' lock.yaml >mixed.yaml
+ends_with 0,1,2 run two.yaml --program mixed.yaml --trace -
+grep -q 'this machine cannot simulate' err || says 'prints got yours'
+
 # ---- Mistakes in a server file ----
 refuses() { # COMMAND-OF-SED TEXT…
     sed "$1" lock.yaml >wrong.yaml

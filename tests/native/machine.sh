@@ -29,6 +29,7 @@ refuses_server 'static is linked statically' ./static
 refuses_server 'trial.yaml:2:10: the program `no-such-program` is neither beside this file nor in the PATH' no-such-program
 refuses_server 'nor a script that begins with #!' ./bully.py
 refuses_server 'expected a duration, such as 2s, but found `soon`' ./odd 'start_spread: soon'
+(ulimit -n 512 && refuses_server 'this machine cannot simulate' ./odd && says 'must allow 1024 open files')
 serves "[sh, -c, 'sleep 2; $work/static']"
 tries 1
 says 'static is linked statically'
@@ -64,6 +65,20 @@ printed facts | cmp -s - first || fail 'the same seed gives other facts'
 runs_script 'echo started $(date +%s); sleep 99'
 tries 0,1 --set 'faults=[{at: 0s, for: 4s, crash: n1}]'
 [ "$(printed started)" = 946684804 ] || fail 'the crash at 0 s has not hit'
+if in_ci && installed g++; then
+    cat >draws.cpp <<'END'
+#include <cstdio>
+#include <random>
+#include <unistd.h>
+int main() { sleep(2); std::printf("drew %u\nI lead\n", std::random_device()()); pause(); }
+END
+    g++ -o draws draws.cpp
+    serves ./draws
+    tries 0
+    printed drew >first
+    tries 0
+    printed drew | cmp -s - first || fail 'std::random_device gives other numbers for the same seed'
+fi
 
 # ---- Faults ----
 runs_script 'echo x | tee -a lives /tmp/lives >>/dev/shm/lives; sync lives; echo lives $(grep -hc x lives /tmp/lives /dev/shm/lives); sleep 99'

@@ -3,6 +3,15 @@
 #include "analysis/program/native/core/processor.h"
 #include "analysis/program/native/core/trap.h"
 
+/* std::random_device of C++ prefers the processor's generator, which no kernel sees. */
+__attribute__((visibility("default"))) unsigned
+draw_for_random_device(void) __asm__("_ZNSt13random_device9_M_getvalEv");
+
+unsigned draw_for_random_device(void)
+{
+    return machine_draw();
+}
+
 __attribute__((constructor)) static void join_machine(int count, char **words, char **environment)
 {
     (void) count;

@@ -97,7 +97,9 @@ static long sys_getdents64(int fd, char *into, unsigned size)
         return descriptor_file(fd) == NULL ? -EBADF : -ENOTDIR;
     long result = d->is_listed ? 0 : list(fd, d);
     d->is_listed = result == 0;
-    while (result >= 0 && d->listed < d->listing.length) {
+    if (result < 0)
+        return result;
+    while (d->listed < d->listing.length) {
         const struct dirent64 *e = (const struct dirent64 *) (d->listing.at + d->listed);
         if (result + e->d_reclen > size)
             return result > 0 ? result : -EINVAL;

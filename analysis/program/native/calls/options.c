@@ -175,7 +175,8 @@ static long describe_interface(unsigned command, struct ifreq *r)
     } else if (command == SIOCGIFMTU) {
         r->ifr_mtu = is_loopback ? 65536 : 1500;
     } else if (command == SIOCGIFHWADDR) {
-        memcpy(r->ifr_hwaddr.sa_data + 2, &(uint32_t){is_loopback ? 0 : htonl(address)}, 4);
+        address = is_loopback ? 0 : htonl(address);
+        memcpy(r->ifr_hwaddr.sa_data + 2, &address, sizeof address);
     } else if (command == SIOCGIFADDR || command == SIOCGIFNETMASK || command == SIOCGIFBRDADDR) {
         if (command != SIOCGIFADDR)
             address = command == SIOCGIFNETMASK ? 0xff000000 : is_loopback ? 0 : ADDRESS_BROADCAST;

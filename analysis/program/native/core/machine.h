@@ -143,7 +143,7 @@ uint64_t machine_draw(void);
 void machine_draw_bytes(void *into, long size);
 
 /* Ends the run with this reason. */
-_Noreturn void fail(const char *format, ...) __attribute__((format(printf, 1, 2)));
+__attribute__((noreturn, format(printf, 1, 2))) void fail(const char *format, ...);
 /* Adds a line to the node's output, unless this life has already written it. */
 void note(const char *format, ...) __attribute__((format(printf, 1, 2)));
 

@@ -10,10 +10,10 @@
 #define COUNT_OF(array) ((long) (sizeof(array) / sizeof *(array)))
 
 /* A list is a pointer to its first item, and each item has a member `next`. */
-#define FOR_EACH(item, list) for (__typeof__(list) item = (list); item != NULL; item = item->next)
+#define FOR_EACH(item, list) for (__auto_type item = (list); item != NULL; item = item->next)
 #define LIST_APPEND(list, item)                                                                    \
     do {                                                                                           \
-        __typeof__(list) *link = &(list);                                                          \
+        __auto_type link = &(list);                                                          \
         while (*link != NULL)                                                                      \
             link = &(*link)->next;                                                                 \
         *link = (item);                                                                            \
@@ -21,7 +21,7 @@
 /* The item must be in the list. It keeps its `next`, so a loop can go on. */
 #define LIST_REMOVE(list, item)                                                                    \
     do {                                                                                           \
-        __typeof__(list) *link = &(list);                                                          \
+        __auto_type link = &(list);                                                          \
         while (*link != (item))                                                                    \
             link = &(*link)->next;                                                                 \
         *link = (item)->next;                                                                      \

@@ -66,8 +66,22 @@ void processor_patch_vdso(const Elf64_Ehdr *vdso)
 
 /* ---- Instructions ---------------------------------------------------------------------------- */
 
+/* While cpuid faults, each switch between real processes is slow, above all in a virtual machine.
+ * Programs ask for the features at their start. */
+#define CPUID_FAULT_TIME SECOND
+static long cpuid_faults_until = NEVER;
+
+void processor_relax(void)
+{
+    if (machine->now < cpuid_faults_until)
+        return;
+    cpuid_faults_until = NEVER;
+    real(arch_prctl, ARCH_SET_CPUID, 1);
+}
+
 void processor_set_faults(bool on)
 {
+    cpuid_faults_until = machine->now + CPUID_FAULT_TIME;
     real(prctl, PR_SET_TSC, on ? PR_TSC_SIGSEGV : PR_TSC_ENABLE);
     real(arch_prctl, ARCH_SET_CPUID, !on);
 }

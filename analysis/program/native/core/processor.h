@@ -11,6 +11,8 @@
 void processor_patch_vdso(const Elf64_Ehdr *vdso);
 /* Lets rdtsc fault, and cpuid if the processor can do that. The loader needs both instructions. */
 void processor_set_faults(bool on);
+/* Ends the faults of cpuid, if the start of the program is over. */
+void processor_relax(void);
 /* Performs the instruction that has faulted. False: it is none of those. */
 bool processor_emulate(greg_t *registers);
 

@@ -88,6 +88,7 @@ static void on_call(int signal, siginfo_t *info, void *context)
     greg_t *registers = ((ucontext_t *) context)->uc_mcontext.gregs;
     long result;
     bool restarts;
+    processor_relax();
     do {
         result = perform(info->si_syscall, registers);
         scheduler_count_call(result == -EAGAIN);
@@ -136,7 +137,7 @@ static void catch_signal(int signal, void (*handler)(int, siginfo_t *, void *))
 void trap_continue(void)
 {
     if (real(prctl, PR_SET_SYSCALL_USER_DISPATCH, PR_SYS_DISPATCH_ON, gate_begin,
-             gate_end - gate_begin, NULL)
+             (long) gate_end - (long) gate_begin, NULL)
         != 0)
         fail("the kernel has refused syscall user dispatch");
 }

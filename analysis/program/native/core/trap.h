@@ -37,8 +37,9 @@ struct call {
 /* Each file in calls/ has one table. */
 #define CALL_FAMILIES(X)                                                                           \
     X(clock)                                                                                       \
-    X(counter) X(descriptor) X(disk) X(exec) X(file) X(listing) X(option) X(pipe) X(poll)          \
-        X(process) X(signal) X(socket) X(system) X(thread) X(transfer)
+    X(counter)                                                                                     \
+    X(descriptor) X(disk) X(exec) X(file) X(listing) X(option) X(pipe) X(poll) X(process)          \
+        X(signal) X(socket) X(system) X(thread) X(transfer)
 #define DECLARE_FAMILY(name) extern const struct call name##_calls[];
 CALL_FAMILIES(DECLARE_FAMILY)
 

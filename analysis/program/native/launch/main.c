@@ -86,8 +86,10 @@ static void describe_node(struct json_span start)
     struct buffer hosts = {0};
     for (int i = 0; i < COUNT_OF(lists); i++)
         for (struct json_span name = {0};
-             lists[i].at != NULL && json_span_next(lists[i], NULL, &name);)
-            buffer_add(&hosts, &(uint32_t){address_of(name.at + 1)}, sizeof(uint32_t));
+             lists[i].at != NULL && json_span_next(lists[i], NULL, &name);) {
+            const uint32_t address = address_of(name.at + 1);
+            buffer_add(&hosts, &address, sizeof address);
+        }
     machine->hosts = (uint32_t *) hosts.at;
     machine->host_count = hosts.length / sizeof(uint32_t);
     machine->address = address_of(events_field(start, "node").at + 1);
