@@ -7,7 +7,6 @@ import random
 import socket
 import sys
 import threading
-import time
 
 ME, HOSTS, PORT = sys.argv[1], sys.argv[2].split(","), 5000
 LOWER, HIGHER = HOSTS[: HOSTS.index(ME)], HOSTS[HOSTS.index(ME) + 1 :]
