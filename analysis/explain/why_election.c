@@ -1,0 +1,110 @@
+#include "analysis/explain/why_election.h"
+
+#include <inttypes.h>
+
+#include "analysis/base/phrase.h"
+#include "analysis/explain/refusals.h"
+
+/* A preferred member may take over soon after the start. The faults matter more. */
+static bool is_early_takeover(const struct run_result *result, uint32_t index)
+{
+    const struct election_row *row = &result->elections[index];
+    return row->trigger == TRIGGER_TAKEOVER && index + 1 < result->election_count
+           && result->fault_count > 0 && row->decided < result->faults[0].begin;
+}
+
+/* A planned handover surprises nobody. It matters less than a later loss of the leader. */
+static bool is_handover_before_trouble(const struct run_result *result, uint32_t index)
+{
+    if (result->elections[index].trigger != TRIGGER_TRANSFER)
+        return false;
+    for (uint32_t i = index + 1; i < result->election_count; i++) {
+        const struct election_row *row = &result->elections[i];
+        if (row->outcome == ELECTION_WON && row->trigger != TRIGGER_TRANSFER
+            && row->trigger != TRIGGER_TAKEOVER)
+            return true;
+    }
+    return false;
+}
+
+/* The first election after the start that has a winner; else one without; else the start itself. */
+static const struct election_row *first_change(const struct run_result *result)
+{
+    const uint32_t start = elections_of_start(result);
+    for (uint32_t i = start; i < result->election_count; i++)
+        if (result->elections[i].outcome == ELECTION_WON && !is_early_takeover(result, i)
+            && !is_handover_before_trouble(result, i))
+            return &result->elections[i];
+    return &result->elections[start % result->election_count];
+}
+
+static const struct election_row *choose(const uint64_t *asked, const struct run_result *result,
+                                         const struct storm *storm, struct failure *failure)
+{
+    uint64_t number = asked != NULL ? *asked : 0;
+    if (asked != NULL && (number == 0 || number > result->election_count))
+        failure_set_user(failure, "the run has %s, but no election %" PRIu64,
+                         phrase_counted(result->election_count, "election").text, number);
+    else if (result->election_count == 0)
+        failure_set_user(failure, "the run has no election");
+    else if (number == 0)
+        return storm->main != NULL ? &result->elections[storm->example] : first_change(result);
+    else
+        return &result->elections[number - 1];
+    return NULL;
+}
+
+/* Counts the nodes in the middle of an election that took longer than a timeout. */
+static bool find_shortage(const struct run_record *record, uint64_t events_max,
+                          const struct election_row *row, struct shortage *shortage,
+                          struct failure *failure)
+{
+    const sim_ns end = row->outcome == ELECTION_OPEN ? record->result.ended_at : row->decided;
+    *shortage = (struct shortage){.nodes = NULL};
+    if (row->vacant == TIME_NONE || end == TIME_NONE
+        || end - row->vacant <= blame_timeout(record->scenario))
+        return true;
+    return shortage_find(record, events_max, row->vacant + (end - row->vacant) / 2, shortage,
+                         failure);
+}
+
+static bool find_printed(const struct run_record *record, uint64_t events_max,
+                         const struct election_row *row, struct printed *printed,
+                         struct failure *failure)
+{
+    const sim_ns from
+        = row->vacant != TIME_NONE && row->vacant < row->started ? row->vacant : row->started;
+    const sim_ns to = row->decided != TIME_NONE ? row->decided : record->result.ended_at;
+    return printed_find(record, events_max, from, to, printed, failure);
+}
+
+bool why_election_find(const struct run_record *record, uint64_t events_max, const uint64_t *number,
+                       struct why_election *found, struct failure *failure)
+{
+    *found = (struct why_election){0};
+    const bool has_storm = number == NULL && storm_is(&record->result);
+    if (has_storm && !storm_explain(record, events_max, &found->storm, failure))
+        return false;
+    const struct election_row *row = choose(number, &record->result, &found->storm, failure);
+    if (row == NULL
+        || !explain_and_test(record, events_max, row, &found->history, &found->explanation,
+                             &found->blame, failure))
+        return false;
+    tell_election(&found->told, &found->history, record, &found->explanation);
+    return tell_refusals(&found->told, record, events_max, row, failure);
+}
+
+bool why_election_find_details(const struct run_record *record, uint64_t events_max,
+                               struct why_election *found, struct failure *failure)
+{
+    const struct election_row *row = found->explanation.election;
+    return find_shortage(record, events_max, row, &found->shortage, failure)
+           && find_printed(record, events_max, row, &found->printed, failure);
+}
+
+void why_election_clear(struct why_election *found)
+{
+    storm_clear(&found->storm);
+    told_clear(&found->told);
+    history_clear(&found->history);
+}

@@ -1,0 +1,32 @@
+/* Chooses the election that `why` explains, and makes the experiments for it. Prints nothing. */
+#ifndef CONCLAVE_EXPLAIN_WHY_ELECTION_H
+#define CONCLAVE_EXPLAIN_WHY_ELECTION_H
+
+#include "analysis/explain/blame.h"
+#include "analysis/explain/explain.h"
+#include "analysis/explain/printed.h"
+#include "analysis/explain/shortage.h"
+#include "analysis/explain/storm.h"
+#include "analysis/explain/tell.h"
+
+struct why_election {
+    struct storm storm; /* empty if the run has none, or if the user chose the election */
+    struct history history;
+    struct explanation explanation;
+    struct blame blame;
+    struct told told;
+    /* Only after why_election_find_details(). */
+    struct shortage shortage;
+    struct printed printed;
+};
+
+/* `number` counts from 1; NULL asks for the election that matters most. False: *failure says why.
+ * Call why_election_clear() in any case. */
+bool why_election_find(const struct run_record *record, uint64_t events_max, const uint64_t *number,
+                       struct why_election *found, struct failure *failure);
+/* Adds what only the text shows. It can repeat the run. */
+bool why_election_find_details(const struct run_record *record, uint64_t events_max,
+                               struct why_election *found, struct failure *failure);
+void why_election_clear(struct why_election *found);
+
+#endif

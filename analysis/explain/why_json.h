@@ -1,0 +1,12 @@
+/* Writes the results of `why` as keys of the open JSON object. Runs nothing. */
+#ifndef CONCLAVE_EXPLAIN_WHY_JSON_H
+#define CONCLAVE_EXPLAIN_WHY_JSON_H
+
+#include "analysis/base/json.h"
+#include "analysis/explain/why_election.h"
+#include "analysis/explain/why_twin.h"
+
+void why_json_election(struct json *j, const struct why_election *found);
+void why_json_twin(struct json *j, const struct why_twin *twin);
+
+#endif

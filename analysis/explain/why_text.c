@@ -1,0 +1,138 @@
+#include "analysis/explain/why_text.h"
+
+#include <inttypes.h>
+
+#include "analysis/base/phrase.h"
+#include "analysis/base/phrase_node.h"
+#include "analysis/base/text.h"
+#include "analysis/base/untested.h"
+#include "analysis/explain/headline.h"
+#include "analysis/explain/why_harm.h"
+
+static void print_heading(const struct run_record *record, const struct history *h,
+                          const struct explanation *e)
+{
+    const struct election_row *row = e->election;
+    text_printf("Election %" PRIu32 " of %" PRIu32 " happened because ", row->number,
+                record->result.election_count);
+    headline_cause(text_out(), record, e->cause, e->fault, row->vacant,
+                   root_cause_about(record->scenario, e->cause));
+    if (e->fault != NO_FAULT) {
+        fputs(" (", text_out());
+        tell_fault(text_out(), record, e->fault);
+        fputc(')', text_out());
+    }
+    fputc('.', text_out());
+    headline_settings(text_out(), "\n", h, record, e);
+    headline_two_leaders(text_out(), "\n", record, row);
+}
+
+void why_print_election(const struct run_record *record, const struct why_election *found)
+{
+    print_heading(record, &found->history, &found->explanation);
+    shortage_tell(text_out(), "\n", &found->shortage);
+    blame_tell(text_out(), "\n", record, &found->blame);
+    fputc('\n', text_out());
+    tell_text(text_out(), &found->told);
+    if (found->explanation.incomplete)
+        fputs("  the causes of that lie further back than `why` searches\n", text_out());
+    printed_tell(text_out(), record, &found->printed);
+}
+
+static void put_row(const struct run_record *record, const struct election_row *row)
+{
+    text_printf("election %" PRIu32 " (%s, first candidacy at %s, ", row->number,
+                election_trigger_names[row->trigger], phrase_instant(row->started).text);
+    if (row->decided == TIME_NONE)
+        text_printf("%s)", election_outcome_names[row->outcome]);
+    else
+        text_printf("won by %s at %s)", phrase_node(record->scenario, row->winner).text,
+                    phrase_instant(row->decided).text);
+}
+
+static void print_pairs(const struct run_record *here, const struct run_record *there,
+                        const struct twin_pair *pairs, size_t count)
+{
+    size_t counts[4] = {0};
+    for (size_t i = 0; i < count; i++) {
+        const struct twin_pair *p = &pairs[i];
+        counts[p->change]++;
+        if (p->change == TWIN_SAME)
+            continue;
+        text_printf("  %-8s  ", twin_change_names[p->change]);
+        if (p->here != NULL)
+            put_row(here, p->here);
+        if (p->change == TWIN_MOVED)
+            fputs(" becomes ", text_out());
+        if (p->there != NULL)
+            put_row(there, p->there);
+        fputc('\n', text_out());
+    }
+    text_printf("  %zu the same, %zu moved, %zu vanished, %zu appeared\n", counts[TWIN_SAME],
+                counts[TWIN_MOVED], counts[TWIN_VANISHED], counts[TWIN_APPEARED]);
+}
+
+void why_print_twin(const struct run_record *here, const struct why_twin *twin,
+                    const struct text_list *changes)
+{
+    const uint32_t elections = twin->record.result.election_count;
+    fputs("\nThe same seed with", text_out());
+    for (unsigned i = 0; i < changes->count; i++)
+        text_printf("%s %s", i == 0 ? "" : ",", changes->texts[i]);
+    text_printf(": %" PRIu32 " %s instead of %" PRIu32 "\n", elections,
+                plural(elections, "election", "elections"), here->result.election_count);
+    print_pairs(here, &twin->record, twin->pairs, twin->count);
+}
+
+void why_print_calm(const struct run_record *record)
+{
+    const struct harms harms = harms_of(record, 0);
+    const enum harm_kind worst = harms_worst(&harms);
+    if (worst < HARM_OUTAGE)
+        return;
+    if (worst != HARM_COUNT) {
+        why_harm_print(record, worst);
+        text_line("");
+        return;
+    }
+    text_printf("After the start, the run had no election and no outage");
+    uint32_t hits = 0;
+    for (uint32_t i = 0; i < record->result.fault_count; i++)
+        hits += record->result.faults[i].miss == MISS_NONE;
+    if (hits > 0)
+        text_printf(", despite %s", phrase_counted(hits, "fault").text);
+    text_printf(".\n\n");
+}
+
+/* Only a write waits for the disk of a leader that is in office. */
+void why_print_hidden_stall(const struct run_record *record, const char *before, const char *after)
+{
+    const struct scenario *s = record->scenario;
+    if (s->workload.interval > 0 || s->algorithm->on_operation == NULL)
+        return;
+    for (uint32_t fault = 0; fault < record->result.fault_count; fault++) {
+        if (!fault_does(&record->result, fault, FAULT_STALLS))
+            continue;
+        text_printf(
+            "%sThe scenario has no writes, so it cannot show whether a hung disk stops them (",
+            before);
+        tell_fault(text_out(), record, fault);
+        fputs("). Add writes with --set workload.interval=1s", text_out());
+        /* A system brings its guard, but the writes of a plain algorithm have none by default. */
+        if (s->system[0] == '\0' && s->workload.guard == GUARD_QUORUM)
+            fputs(" --set workload.guard=quorum", text_out());
+        text_printf(".\n%s", after);
+        return;
+    }
+}
+
+void why_print_untested(const struct run_record *record)
+{
+    const bool has_misses = untested_print_misses(text_out(), record);
+    const bool is_cut_short = !run_record_is_complete(record);
+    if (is_cut_short)
+        text_printf("A limit ended the run early, at %s.\n",
+                    phrase_instant(record->result.ended_at).text);
+    if (has_misses || is_cut_short)
+        text_line("");
+}

@@ -1,0 +1,21 @@
+/* Writes the results of `why` as text, to text_out(). Runs nothing. */
+#ifndef CONCLAVE_EXPLAIN_WHY_TEXT_H
+#define CONCLAVE_EXPLAIN_WHY_TEXT_H
+
+#include "analysis/explain/why_election.h"
+#include "analysis/explain/why_twin.h"
+#include "analysis/runner/load.h"
+
+/* Needs why_election_find_details(). */
+void why_print_election(const struct run_record *record, const struct why_election *found);
+/* `changes` are the values of --twin. */
+void why_print_twin(const struct run_record *here, const struct why_twin *twin,
+                    const struct text_list *changes);
+/* For a run without an election after the start, and without an outage that has a number. */
+void why_print_calm(const struct run_record *record);
+/* Warns if a disk hangs in a scenario without writes; else prints nothing. */
+void why_print_hidden_stall(const struct run_record *record, const char *before, const char *after);
+/* Names the faults that did not happen, and a limit that ended the run. */
+void why_print_untested(const struct run_record *record);
+
+#endif
