@@ -2,6 +2,7 @@
 
 #include <math.h>
 
+#include "analysis/advice/cure/judge.h"
 #include "analysis/advice/cure/layouts.h"
 #include "analysis/advice/cure/measure.h"
 #include "analysis/advice/cure/resemblance.h"
@@ -40,11 +41,11 @@ static bool examine(struct search *s, struct cure *c)
         c->is_too_costly = cures->spent = true;
     }
     /* A setting that only makes the problem smaller has not caused it. */
-    const bool is_innocent = !cures->is_normal && cure_culprits(c) != NULL && !c->verdict.is_whole
-                             && c->verdict.left > CURE_EQUAL;
+    const bool only_softens = !cures->is_normal && cure_culprits(c) != NULL && !c->verdict.is_whole
+                              && c->verdict.left > CURE_EQUAL;
     if (c->is_too_costly)
         c->verdict = (struct cure_verdict){RATING_NOTHING, .left = 1};
-    else if (is_innocent && c->verdict.rating > RATING_NOTHING)
+    else if (only_softens && c->verdict.rating > RATING_NOTHING)
         c->verdict.rating = RATING_NOTHING;
     return true;
 }
@@ -290,16 +291,14 @@ static bool search_round(struct search *s)
     list_cures(s);
     if (cures->count == 0 && !cures->spent && has_one_long_hiccup(cures)) {
         cures->weights.abnormal = 0;
-        cures->is_normal = true;
+        cures->evidence.is_one_long_hiccup = true;
     }
-    cures->ruling = cure_rule(&cures->present->impact, &cures->weights,
-                              cures->count > 0 ? &cures->list[0]->verdict : NULL);
-    if (cures->ruling == CURE_KEEP && cures->count == 0 && !cures->is_normal)
-        cures->ruling = CURE_NO_CURE;
     if (cures->spent && cures->count == 0) {
         cures->doubt = DOUBT_BUDGET;
         cures->budget->untried |= 1u << PART_CURES;
     }
+    cures->evidence.has_tried_candidates = true;
+    cures_judge(cures);
     return true;
 }
 
@@ -331,11 +330,12 @@ static bool compare_with_defaults(struct cures *cures, struct failure *failure)
         return false;
     if (c->harms.runs == 0)
         return true;
-    if (cures->problem < HARM_OUTAGE)
-        cures->is_normal = c->verdict.left > 0;
-    else
-        cures->is_normal
-            = SLOW_FAILOVER * c->verdict.left * fmax(now->timeout / c->impact.timeout, 1) > 1;
+    const double longer = fmax(now->timeout / c->impact.timeout, 1);
+    const bool are_alike = cures->problem < HARM_OUTAGE
+                               ? c->verdict.left > 0
+                               : SLOW_FAILOVER * c->verdict.left * longer > 1;
+    cures->evidence.defaults = are_alike ? DEFAULTS_ALIKE : DEFAULTS_BETTER;
+    cures_judge(cures);
     if (!cures->is_normal)
         cures->weights.at_any_price = true;
     return true;
@@ -362,6 +362,7 @@ static bool search_all(struct search *s)
         return false;
     const bool by_runs = !weighs || r->scenario->fault_count + r->scenario->chaos.faults > 0
                          || (cures->problem < HARM_OUTAGE && cures->doubt == DOUBT_NONE);
+    cures->evidence.was_in_doubt = cures->doubt != DOUBT_NONE;
     cures->doubt = DOUBT_NONE;
     if (by_runs && !search_round(s))
         return false;
@@ -369,7 +370,8 @@ static bool search_all(struct search *s)
         return true;
     if (!cure_turn_to_year(cures, s->failure) || !search_round(s))
         return false;
-    cures->is_normal = cures->is_normal && cures->ruling == CURE_KEEP && cures->count == 0;
+    cures->evidence.year_has_problem
+        = cures_ruling_by_candidates(cures) != CURE_KEEP || cures->count > 0;
     return true;
 }
 
@@ -385,8 +387,7 @@ bool cures_search(struct cures *cures, struct failure *failure)
             return false;
         cures->doubt = DOUBT_BUDGET;
     }
-    if (cures->doubt != DOUBT_NONE)
-        cures->ruling = CURE_CANNOT_TELL;
+    cures_judge(cures);
     if (cures_best(cures) == NULL || cure_culprits(cures->list[0]) == NULL)
         return true;
     return budget_forgive(cures->budget, PART_CURES,
@@ -421,9 +422,11 @@ bool cures_open(struct cures *cures, const struct cure_request *request, struct 
                                              [SUBJECT_TRIAL] = PART_CURES};
     const struct scenario *scenario = request->scenario;
     struct cure *present;
-    *cures = (struct cures){CURE_CANNOT_TELL, DOUBT_BUDGET, HARM_COUNT, .request = *request,
+    *cures = (struct cures){.doubt = DOUBT_BUDGET,
+                            .problem = HARM_COUNT,
+                            .request = *request,
                             .own_budget = budget_of(scenario, 0)};
-    cures->is_normal = request->subject != SUBJECT_TRIAL || request->tolerance != TOLERANCE_NEVER;
+    cures_judge(cures);
     cures->budget = request->payer != NULL ? request->payer : &cures->own_budget;
     cures->request.budget = (uint64_t) ((double) request->budget * budget_factor(cures->budget));
     if (request->failures == 0)
@@ -449,9 +452,9 @@ bool cures_open(struct cures *cures, const struct cure_request *request, struct 
                               false, failure);
     }
     name_problem(cures);
-    cures->is_normal = cures->is_normal && cures->weights.abnormal == 0;
+    cures->evidence.has_abnormal_harm = cures->weights.abnormal != 0;
     cures->doubt = doubt_of(cures);
-    cures->ruling = cures->doubt == DOUBT_NONE ? CURE_KEEP : CURE_CANNOT_TELL;
+    cures_judge(cures);
     return true;
 }
 

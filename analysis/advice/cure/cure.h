@@ -126,12 +126,24 @@ struct weak_spot {
 
 #define CURES_MAX 6u
 
+/* What the steps of a search have shown. judge.c derives `ruling` and `is_normal` from it. */
+struct cure_evidence {
+    bool has_abnormal_harm; /* in the runs of the present settings */
+    enum { DEFAULTS_NOT_COMPARED, DEFAULTS_ALIKE, DEFAULTS_BETTER } defaults;
+    bool is_one_long_hiccup; /* no sensible timeout rides it out */
+    bool year_has_problem;   /* a year of hiccups has a harm, or a cure */
+    bool was_in_doubt;       /* before the candidates were tried */
+    bool has_tried_candidates;
+};
+
 struct cures {
+    /* Only cures_judge() writes `ruling` and `is_normal`. */
     enum cure_ruling ruling;
     enum doubt doubt;
     enum harm_kind problem; /* the worst harm of the present settings; HARM_COUNT: none */
     bool is_measured;       /* false: the budget did not suffice for the present settings */
     bool is_normal;         /* the present settings have only harms that are to be expected */
+    struct cure_evidence evidence;
     struct weak_spot weak_spot;
     struct restart_overlap overlap;
     struct cure *present;

@@ -130,8 +130,8 @@ static void add_warning(struct findings *f, const struct warning *w)
         .is_minor = true,
         .is_about_count = w->basis == BASIS_COUNT,
         .setting = key_of(f, w->setting)};
-    one.is_normal = w->is_idle || w->kind->topic != ADVICE_ON_CLUSTER || one.is_about_count;
-    if (!one.is_normal) {
+    one.is_expected = w->is_idle || w->kind->topic != ADVICE_ON_CLUSTER || one.is_about_count;
+    if (!one.is_expected) {
         one.goal = (struct cure_goal){GOAL_WARNING, w->kind};
         one.tolerance = w->basis == BASIS_MAKERS ? TOLERANCE_BY_DEFAULTS : TOLERANCE_NEVER;
     }

@@ -32,6 +32,29 @@ void findings_close(struct findings *f)
     scenario_free(f->real);
 }
 
+static const struct finding *first_of_chain(const struct finding *one)
+{
+    while (one->follows != NULL)
+        one = one->follows;
+    return one;
+}
+
+static bool is_normal(const struct finding *one)
+{
+    if (!one->is_searched)
+        return one->is_expected;
+    if (one->follows != NULL)
+        return first_of_chain(one)->is_normal;
+    if (one->goal.kind != GOAL_NONE)
+        return one->is_goal_excused;
+    return one->has_search_result ? one->cures->is_normal : one->is_expected;
+}
+
+static void judge(struct finding *one)
+{
+    one->is_normal = is_normal(one);
+}
+
 struct finding *findings_add(struct findings *f, const struct finding *finding)
 {
     struct finding **last = &f->first;
@@ -41,8 +64,10 @@ struct finding *findings_add(struct findings *f, const struct finding *finding)
     while (*last != NULL)
         last = &(*last)->next;
     *last = arena_take(f->request.arena, sizeof **last);
-    if (*last != NULL)
-        **last = *finding;
+    if (*last == NULL)
+        return NULL;
+    **last = *finding;
+    judge(*last);
     return *last;
 }
 
@@ -51,7 +76,8 @@ struct finding *findings_add(struct findings *f, const struct finding *finding)
 static void take_result(struct finding *one)
 {
     const struct cures *cures = one->cures;
-    one->is_normal = cures->is_normal;
+    one->has_search_result = true;
+    judge(one);
     one->cure = cures_best(cures) != NULL ? cures->list[0] : NULL;
     one->is_trade = cures->ruling == CURE_TRADE;
     if (one->kind != FINDING_FAILURE && one->kind != FINDING_CHECKLIST)
@@ -99,8 +125,9 @@ static bool search_goal(struct findings *f, struct finding *one, struct failure 
                            goal_is_met_by_defaults(f->home, &one->goal, &is_the_users, failure),
                            failure))
         return false;
-    one->is_normal = one->tolerance != TOLERANCE_NEVER
-                     && (!is_the_users || budget_left_out(&f->budget, PART_DEFAULTS));
+    one->is_goal_excused = one->tolerance != TOLERANCE_NEVER
+                           && (!is_the_users || budget_left_out(&f->budget, PART_DEFAULTS));
+    judge(one);
     if (one->is_normal)
         return true;
     for (const struct finding *other = f->first; other != NULL; other = other->next)
@@ -162,10 +189,8 @@ static void sort(struct findings *f, unsigned (*key)(const struct finding *))
 
 static void follow(struct finding *one)
 {
-    const struct finding *leading = one->follows;
-    while (leading->follows != NULL)
-        leading = leading->follows;
-    one->is_normal = leading->is_normal;
+    const struct finding *leading = first_of_chain(one);
+    judge(one);
     one->cures = leading->cures;
     one->cure = leading->cure;
     one->is_trade = leading->is_trade;

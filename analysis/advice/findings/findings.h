@@ -32,6 +32,7 @@ struct finding {
     const char *text;     /* in sentences; NULL: words.c makes them from the search */
     const char *occasion; /* of a trial: "the loss of region eu" */
     bool is_minor;        /* short answers leave it out; see finding_is_told() */
+    bool is_expected;     /* its maker knows without a search that it is normal */
     bool is_optional;     /* if it is normal, the owner decides about its remedy */
     bool is_about_count;  /* the makers advise another number of members */
     bool is_of_survey;    /* `tune` alone would not have found it */
@@ -44,11 +45,13 @@ struct finding {
     enum tolerance tolerance; /* of a trial or a goal */
     const char *setting;      /* the key that a warning names; or NULL */
 
-    /* Results. A maker that needs no search sets `is_normal` itself. */
+    /* Results. findings.c derives `is_normal`; nobody else writes it. */
     bool is_normal, is_searched;
-    struct cures *cures; /* the search; or NULL */
-    struct cure *cure;   /* or NULL */
-    bool is_trade;       /* the cure has a price that the owner must weigh */
+    bool has_search_result; /* `cures` has judged this very finding */
+    bool is_goal_excused;   /* the defaults miss the goal, too, or the budget left them untried */
+    struct cures *cures;    /* the search; or NULL */
+    struct cure *cure;      /* or NULL */
+    bool is_trade;          /* the cure has a price that the owner must weigh */
 
     struct scenario *scenario; /* of the trial; owned */
     struct finding *next;

@@ -192,7 +192,7 @@ static const struct finding *worst_of(const struct findings *f, enum finding_kin
 /* A line that only sums up other findings is as normal as the worst of them. */
 static void add_summary(struct review *r, enum check check, const struct finding *worst)
 {
-    add_line(r, check, (struct finding){.harm = HARM_COUNT, .follows = worst, .is_normal = true});
+    add_line(r, check, (struct finding){.harm = HARM_COUNT, .follows = worst, .is_expected = true});
 }
 
 /* ---- All lines ------------------------------------------------------------------------------- */

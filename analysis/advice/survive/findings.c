@@ -65,7 +65,7 @@ static struct finding *add_line(struct survey *v, size_t index, const struct out
     one.is_minor = !outcome_is_defeat(line) || repeated != index
                    || (c->kind == CASE_MAINTENANCE && has_told(v, index, one.harm, c->kind));
     if (one.harm > HARM_LOST_WRITES) {
-        one.is_normal = true;
+        one.is_expected = true;
     } else if (repeated != index) {
         one.follows = v->outcomes[repeated].finding;
     } else {

@@ -96,6 +96,16 @@ static void write_crash(const struct tune *t, const struct tune_candidate *c, FI
 
 /* ---- The answer ------------------------------------------------------------------------------ */
 
+const char *tune_deposals_text(const struct tune *t)
+{
+    struct builder b;
+    SAY(t, builder_open(&b, t->request.arena),
+        "Without any fault, a healthy leader was deposed %s in %s.",
+        phrase_counted(t->now->year.deposed, "time").text,
+        phrase_seconds(t->now->year.quiet_seconds).text);
+    return builder_close(&b);
+}
+
 static void write_shorter(const struct tune *t, FILE *out)
 {
     const struct tune_candidate *c = t->shorter;
@@ -124,18 +134,6 @@ static void write_shorter(const struct tune *t, FILE *out)
     else
         fprintf(out, "save %s a year, but only if no %s lasts longer than %s.", TIME(gain),
                 hiccup_words[risk], TIME(c->ride_out.seconds[risk]));
-}
-
-/* Runs on machines that never stall cannot vouch for settings that the makers would find short.
- * Their own advice for production is no such setting. */
-bool tune_is_doubtful(const struct tune *t)
-{
-    const struct tune_candidate *now = t->now, *longer = t->longer;
-    return t->request.ride_out == 0 && t->request.scenario->hiccup_count == 0 && tune_knows_years(t)
-           && longer != NULL && (now->differs != NULL || longer->differs == NULL)
-           && ride_out_shortest(&longer->ride_out) > ride_out_shortest(&now->ride_out)
-           && *t->request.scenario->system != '\0'
-           && range_place_of(&t->cures->range, t->request.scenario) == RANGE_BELOW;
 }
 
 static void write_doubt(const struct tune *t, FILE *out)

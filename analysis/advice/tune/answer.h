@@ -26,8 +26,8 @@ struct tune_answer {
 /* Texts live in the arena of the request. */
 bool tune_answer_make(const struct tune *t, struct tune_answer *answer, struct failure *failure);
 
-/* Whether the answer keeps the settings only if the machines never stall, and names `longer`. */
-bool tune_is_doubtful(const struct tune *t);
+/* The text of the finding that TUNE_RULE_DEPOSES_LEADERS adds. */
+const char *tune_deposals_text(const struct tune *t);
 /* What the candidate changes: "heartbeat-interval 50, election-timeout 500". */
 const char *tune_name(const struct tune *t, const struct tune_candidate *c);
 /* The word before "settings": guesses are not the user's. */

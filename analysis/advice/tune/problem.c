@@ -107,7 +107,7 @@ void tune_write_no_cure(const struct tune *t, FILE *out)
 void tune_write_doubt(const struct tune *t, FILE *out)
 {
     const struct cures *cures = t->finding != NULL ? t->finding->cures : t->cures;
-    if (t->is_unexplained)
+    if (t->rule == TUNE_RULE_LOGS_UNEXPLAINED)
         fprintf(out,
                 "Cannot tell whether the settings are good, because this scenario has no fault for "
                 "the warning signs in your logs. %s When they are explained, delete "

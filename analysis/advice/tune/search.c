@@ -4,10 +4,9 @@
 
 #include "analysis/advice/cure/resemblance.h"
 #include "analysis/advice/testbed/writes.h"
+#include "analysis/advice/tune/answer.h"
 #include "analysis/advice/tune/candidate.h"
 #include "analysis/base/builder.h"
-#include "analysis/base/phrase.h"
-#include "scenarios/language/text/wording.h"
 
 #define CLEARLY_BETTER 0.05 /* of the metric of --prefer */
 #define BUDGET_FACTOR_MAX 100.0
@@ -108,8 +107,9 @@ static bool follow_preference(struct tune *t, struct tune_grid *grid, struct fai
         struct tune_candidate *leading = t->best;
         for (unsigned i = 0; i < count; i++) {
             struct tune_candidate *c = grid->all[i];
-            if (c->unmet == 0 && c->preferred_count > 0 && is_preferred(t, c, leading)
-                && (c->checked == DEPTH_FULL || !is_spent(t)))
+            const bool is_eligible = c->unmet == 0 && c->preferred_count > 0;
+            const bool is_affordable = c->checked == DEPTH_FULL || !is_spent(t);
+            if (is_eligible && is_preferred(t, c, leading) && is_affordable)
                 leading = c;
         }
         if (leading->checked == DEPTH_FULL) {
@@ -148,7 +148,8 @@ static bool shorten(struct tune *t, struct tune_grid *grid, struct failure *fail
              begin > 0 && grid->all[begin - 1]->timeout == grid->all[begin]->timeout;)
             begin--;
         struct tune_candidate *c = grid->all[begin];
-        if (c->timeout < t->best->timeout && (allowed || c->differs == NULL) && !is_spent(t)
+        const bool has_reason = allowed || c->differs == NULL;
+        if (c->timeout < t->best->timeout && has_reason && !is_spent(t)
             && !offer(t, c, &pick, failure))
             return false;
     }
@@ -164,13 +165,7 @@ static bool shorten(struct tune *t, struct tune_grid *grid, struct failure *fail
     return true;
 }
 
-/* ---- The ruling ------------------------------------------------------------------------------ */
-
-/* Whether the finding has another search than the one that has the candidates. */
-static bool is_foreign(const struct tune *t, const struct finding *finding)
-{
-    return finding != NULL && (finding->cures != t->cures || finding->goal.kind != GOAL_NONE);
-}
+/* ---- The choice ------------------------------------------------------------------------------ */
 
 /* The answer is about the first problem. But a cure for the scenario itself comes before a problem
  * that has none, or needs more machines. */
@@ -187,15 +182,15 @@ static void choose_finding(struct tune *t)
     for (struct finding *one = f->first; one != NULL; one = one->next) {
         if (one->is_of_survey || one->follows != NULL)
             continue;
-        if (!is_foreign(t, one))
+        if (!tune_is_searched_apart(t, one))
             own = one;
-        /* Of the two searches in runs, only the chosen one can speak. A trade of it that another
-         * finding needs as a cure leaves the word to that finding. */
+        /* The answer reports only one of the two searches in runs. If another finding needs its
+         * trade as a cure, the answer is about that finding. */
         const bool is_in_runs = one->kind == FINDING_CALM || one->kind == FINDING_SCENARIO;
-        const bool is_silent = is_in_runs
-                               && (one->cures != t->cures
-                                   || (finding_is_cured(one) && t->cures->ruling == CURE_TRADE));
-        if (first == NULL && !one->is_normal && !is_silent)
+        const bool is_skipped = is_in_runs
+                                && (one->cures != t->cures
+                                    || (finding_is_cured(one) && t->cures->ruling == CURE_TRADE));
+        if (first == NULL && !one->is_normal && !is_skipped)
             first = one;
     }
     const bool has_cure = first != NULL && finding_is_cured(first) && !cure_grows(first->cure);
@@ -215,56 +210,10 @@ static bool adopt_cure(struct tune *t, struct tune_candidate **candidate, struct
     return arena_check(t->request.arena, failure);
 }
 
-/* Settings are kept only if nothing speaks against them, and everything was tried. */
-static void withhold_keep(struct tune *t)
-{
-    struct findings *f = t->request.findings;
-    const bool were_excused
-        = f->calm.is_measured && f->calm.present->impact.of[HARM_LEADER_CHANGES] > 0;
-    if (t->ruling != CURE_KEEP || t->finding != NULL)
-        return;
-    if (t->now->year.deposed > 0 && !were_excused) {
-        struct builder b;
-        wording_print(builder_open(&b, t->request.arena), &t->request.scenario->wording,
-                      "Without any fault, a healthy leader was deposed %s in %s.",
-                      phrase_counted(t->now->year.deposed, "time").text,
-                      phrase_seconds(t->now->year.quiet_seconds).text);
-        t->finding = findings_add(
-            f, &(struct finding){FINDING_CALM, HARM_LEADER_CHANGES, .text = builder_close(&b)});
-        t->ruling = CURE_CANNOT_TELL;
-    }
-    if (!findings_are_complete(f) || t->is_cut)
-        t->ruling = CURE_CANNOT_TELL;
-}
-
-static void rule(struct tune *t)
-{
-    const struct tune_request *r = &t->request;
-    const bool has_preference
-        = r->ride_out > 0 || r->required.count > 0 || r->preferred != UINT32_MAX;
-    const enum cure_ruling found = t->cures->ruling;
-    if (t->best != t->now) {
-        t->ruling = t->best != NULL ? CURE_CHOOSE : CURE_NO_CURE;
-        return;
-    }
-    if (is_foreign(t, t->finding)) {
-        t->ruling = finding_is_settled(t->finding) ? CURE_NO_CURE : CURE_CANNOT_TELL;
-        if (t->other != NULL)
-            t->ruling = CURE_TRADE;
-        return;
-    }
-    t->ruling = found == CURE_CHOOSE ? CURE_TRADE : found;
-    if (t->cures->count > 0 && found != CURE_NO_CURE && found != CURE_CANNOT_TELL)
-        t->other = tune_candidate_of(t, t->cures->list[0]);
-    /* The present settings do what the user has asked for, and the harm is not grave. */
-    if (t->ruling == CURE_TRADE && has_preference && t->cures->problem >= HARM_OUTAGE)
-        t->ruling = CURE_KEEP;
-}
-
-/* The cure of a foreign finding has passed its own trials. Only the user's options can refuse
+/* The cure from a separate search has passed its own trials. Only the user's options can refuse
  * it. */
-static bool offer_foreign_cure(struct tune *t, struct tune_candidate **base,
-                               struct failure *failure)
+static bool offer_separate_cure(struct tune *t, struct tune_candidate **base,
+                                struct failure *failure)
 {
     struct tune_candidate *c;
     if (!adopt_cure(t, &c, failure) || (c != NULL && !tune_check(t, c, DEPTH_FULL, failure)))
@@ -288,15 +237,26 @@ static bool may_shorten(const struct tune *t)
     return t->best == t->now && !tune_has_problem(t);
 }
 
-static bool decide(struct tune *t, struct failure *failure)
+/* If the present settings stay, the best cure of the search is the other side of a trade. */
+static bool find_other_side(struct tune *t, struct failure *failure)
+{
+    const struct cures *cures = t->cures;
+    const bool has_cure
+        = cures->count > 0 && cures->ruling != CURE_NO_CURE && cures->ruling != CURE_CANNOT_TELL;
+    if (t->best == t->now && !tune_is_searched_apart(t, t->finding) && has_cure)
+        t->other = tune_candidate_of(t, cures->list[0]);
+    return arena_check(t->request.arena, failure);
+}
+
+static bool choose_settings(struct tune *t, struct failure *failure)
 {
     struct tune_grid *grid = arena_take(t->request.arena, sizeof *grid);
-    const bool cured = t->cures->ruling == CURE_CHOOSE && !is_foreign(t, t->finding);
+    const bool cured = t->cures->ruling == CURE_CHOOSE && !tune_is_searched_apart(t, t->finding);
     struct tune_candidate *base = cured ? tune_candidate_of(t, t->cures->list[0]) : t->now;
     if (grid == NULL || base == NULL)
         return failure_set(failure, "out of memory");
     if ((cured && !offer_cures(t, RATING_CURE, &t->best, failure))
-        || (is_foreign(t, t->finding) && !offer_foreign_cure(t, &base, failure)))
+        || (tune_is_searched_apart(t, t->finding) && !offer_separate_cure(t, &base, failure)))
         return false;
     if (t->best == NULL && (t->now->unmet & UNMET_OPTIONS) == 0)
         t->best = t->now;
@@ -311,46 +271,38 @@ static bool decide(struct tune *t, struct failure *failure)
     } else if (may_shorten(t) && !shorten(t, grid, failure)) {
         return false;
     }
-    rule(t);
-    return true;
+    return find_other_side(t, failure);
 }
 
 /* Without the budget for its own trials, `tune` can only pass on the finding's cure. It cannot tell
  * whether that meets the user's options. */
-static bool decide_without_trials(struct tune *t, struct failure *failure)
+static bool choose_without_trials(struct tune *t, struct failure *failure)
 {
-    const struct tune_request *r = &t->request;
-    const bool has_options = r->ride_out > 0 || r->required.count > 0 || r->preferred != UINT32_MAX
-                             || r->limit_count > 0;
-    struct tune_candidate *c = NULL;
     t->is_cut = true;
     t->best = t->now;
     t->other = t->relaxed = t->shorter = t->longer = NULL;
     t->row_count = 0;
     t->reason = REASON_FINDING;
-    if (t->finding != NULL && !has_options && !adopt_cure(t, &c, failure))
+    if (t->finding == NULL || tune_has_options(&t->request))
+        return true;
+    if (!adopt_cure(t, &t->unchecked, failure))
         return false;
-    t->ruling = t->finding != NULL && !has_options && finding_is_settled(t->finding)
-                    ? CURE_NO_CURE
-                    : CURE_CANNOT_TELL;
-    if (c != NULL) {
-        *(t->finding->is_trade ? &t->other : &t->best) = c;
-        t->ruling = t->finding->is_trade ? CURE_TRADE : CURE_CHOOSE;
-    }
+    if (t->unchecked != NULL)
+        *(t->finding->is_trade ? &t->other : &t->best) = t->unchecked;
     return true;
 }
 
 /* The finding must name the same cure, with the same figures. */
-static void report_back(struct tune *t)
+static void update_finding(struct tune *t)
 {
     const struct tune_candidate *named = t->ruling == CURE_CHOOSE ? t->best : t->other;
     struct finding *finding = t->finding;
     findings_share_crash(t->request.findings, &t->now->cure->crash);
     if (finding == NULL || named == NULL || t->is_cut)
         return;
-    if (t->reason == REASON_FINDING || (is_foreign(t, finding) && named == t->other)) {
+    if (t->reason == REASON_FINDING || (tune_is_searched_apart(t, finding) && named == t->other)) {
         finding->cure->crash = named->cure->crash;
-    } else if (!is_foreign(t, finding) && named->cure->verdict.rating >= RATING_TRADE) {
+    } else if (!tune_is_searched_apart(t, finding) && named->cure->verdict.rating >= RATING_TRADE) {
         finding->cure = named->cure;
         finding->is_trade = named == t->other;
     }
@@ -493,9 +445,8 @@ bool tune_fits(const struct tune_request *request, struct failure *failure)
 static bool try_settings(struct tune *t, struct failure *failure)
 {
     if (!tune_is_other_incident(t))
-        return open_present(t, failure) && decide(t, failure) && add_rows(t, failure);
+        return open_present(t, failure) && choose_settings(t, failure) && add_rows(t, failure);
     t->best = t->now;
-    t->ruling = CURE_CANNOT_TELL;
     return open_present(t, failure) && add_row(t, t->now, failure);
 }
 
@@ -518,16 +469,14 @@ bool tune_search(struct tune *t, struct failure *failure)
     else if (!try_examples(t, failure)
              || !budget_forgive(budget, PART_TIMEOUTS, try_settings(t, failure), failure))
         return false;
-    if (budget_left_out(budget, PART_TIMEOUTS) && !decide_without_trials(t, failure))
+    if (budget_left_out(budget, PART_TIMEOUTS) && !choose_without_trials(t, failure))
         return false;
-    if (resemblance_of(&r->findings->written) == RESEMBLES_NOT_MISTAKE)
-        t->ruling = CURE_NO_CURE;
-    withhold_keep(t);
-    t->is_unexplained
-        = t->ruling == CURE_KEEP && scenario_provenance(s)->observed.unexplained != NULL;
-    if (t->is_unexplained)
-        t->ruling = CURE_CANNOT_TELL;
-    report_back(t);
+    t->rule = tune_rule_of(t);
+    t->ruling = tune_ruling_of(t->rule);
+    if (t->rule == TUNE_RULE_DEPOSES_LEADERS)
+        t->finding = findings_add(r->findings, &(struct finding){FINDING_CALM, HARM_LEADER_CHANGES,
+                                                                 .text = tune_deposals_text(t)});
+    update_finding(t);
     if (!findings_cure(r->findings, failure))
         return false;
     if (t->best != NULL)

@@ -9,6 +9,7 @@
 #include "analysis/advice/findings/findings.h"
 #include "analysis/advice/testbed/requirements.h"
 #include "analysis/advice/testbed/ride_out.h"
+#include "analysis/advice/tune/ruling.h"
 #include "analysis/advice/tune/year.h"
 #include "analysis/runner/assumptions.h"
 
@@ -63,7 +64,7 @@ struct tune_request {
     struct arena *arena;       /* for the results; check it before they are used */
 };
 
-/* What decides the ruling. */
+/* Why the search has chosen `best`. */
 enum tune_reason {
     REASON_SCENARIO, /* its harms, or that it has none */
     REASON_FINDING,  /* another finding, such as a warning */
@@ -77,10 +78,10 @@ struct tune {
     struct finding *finding; /* that the answer is about; NULL: there is no problem */
     struct cures examples;   /* what would help with the faults that `import` has invented */
     bool is_cut;             /* the budget has ended, so there are no rows */
-    bool is_unexplained;     /* the runs say Keep, but the logs have warning signs */
     unsigned phases;         /* see ride_out.h; the same for all candidates */
     bool is_fast;            /* the network is one for which advice for production is meant */
 
+    enum tune_rule rule; /* that has decided */
     enum cure_ruling ruling;
     enum tune_reason reason;
     struct tune_candidate *now; /* the first of the list of all candidates */
@@ -88,6 +89,7 @@ struct tune {
     struct tune_candidate *best;                /* the one to choose, perhaps `now` */
     struct tune_candidate *other;               /* the other side of a trade */
     struct tune_candidate *relaxed;             /* would be chosen but for an expectation */
+    struct tune_candidate *unchecked;           /* with `is_cut`: the cure of the finding */
     struct tune_candidate *shorter, *longer;    /* show the trade; without `best`, the extremes */
     struct tune_candidate *rows[TUNE_ROWS_MAX]; /* the shortest timeouts first */
     unsigned row_count;
