@@ -114,13 +114,17 @@ static const char *take_heredoc(struct braces *b)
     return arena_text(b->arena, begin, (size_t) (b->at - begin));
 }
 
+static bool is_at_end_of_value(const struct braces *b)
+{
+    return strchr(",;}]#", *b->at) != NULL || starts(b, "//");
+}
+
 /* A number, a word, or a call like NumberLong(0), whose argument is the value. */
 static const char *take_bare(struct braces *b)
 {
     const char *begin = b->at, *open = NULL;
     int depth = 0;
-    while (b->at < b->end && *b->at != '\n'
-           && (depth > 0 || (strchr(",;}]#", *b->at) == NULL && !starts(b, "//")))) {
+    while (b->at < b->end && *b->at != '\n' && (depth > 0 || !is_at_end_of_value(b))) {
         if (*b->at == '(' && depth++ == 0)
             open = b->at + 1;
         depth += starts(b, "${");
@@ -207,9 +211,10 @@ static bool read_body(struct braces *b, const char *path, bool whole)
         if (inside == NULL)
             return false;
         const bool sets = b->at < b->end && (*b->at == '=' || *b->at == ':');
-        b->foreign += whole
-                      && ((*b->at != '=' && *b->at != '{') || is_capitals(name)
-                          || strchr(name, '.') != NULL || is_one_of(name, "var let const"));
+        const bool is_name_of_other_language = whole
+                                               && (is_capitals(name) || strchr(name, '.') != NULL
+                                                   || is_one_of(name, "var let const"));
+        b->foreign += whole && ((*b->at != '=' && *b->at != '{') || is_name_of_other_language);
         b->at += sets;
         skip(b, sets && !whole ? " \t\r\n" : " \t\r");
         b->typical += whole && b->at < b->end && strchr("{[\"", *b->at) != NULL;

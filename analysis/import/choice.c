@@ -199,22 +199,33 @@ static bool without_election(struct cluster *c, const struct election *all)
     return true;
 }
 
+static bool is_better_choice(const struct election *e, const struct election *best)
+{
+    if (substance_of(e) > 0 && is_store_of(best, e))
+        return true;
+    return substance_of(e) > substance_of(best)
+           && (substance_of(best) == 0 || !is_store_of(e, best));
+}
+
+/* Whether the user must choose between the two. */
+static bool competes_with(const struct election *e, const struct election *best)
+{
+    const bool is_other_system = e->profile != best->profile && !is_store_of(e, best);
+    return is_other_system && substance_of(e) >= substance_of(best) && substance_of(e) > 0;
+}
+
 /* The first election with voters. A system comes before the store that it uses. */
 static bool pick(struct cluster *c, struct election *all)
 {
     struct election *best = NULL;
     char others[LIST_MAX];
     for (struct election *e = all; e != NULL; e = e->next)
-        if (is_wanted(c, e)
-            && (best == NULL || (substance_of(e) > 0 && is_store_of(best, e))
-                || (substance_of(e) > substance_of(best)
-                    && (substance_of(best) == 0 || !is_store_of(e, best)))))
+        if (is_wanted(c, e) && (best == NULL || is_better_choice(e, best)))
             best = e;
     if (best == NULL)
         return without_election(c, all);
     for (const struct election *e = all; e != NULL; e = e->next)
-        if (is_wanted(c, e) && e->profile != best->profile && !is_store_of(e, best)
-            && substance_of(e) >= substance_of(best) && substance_of(e) > 0) {
+        if (is_wanted(c, e) && competes_with(e, best)) {
             list_others(all, NULL, others);
             return cluster_refuse(c, NULL, arena_format(&c->arena, "choose one of %s", others),
                                   "this can be imported as several systems");

@@ -181,7 +181,9 @@ bool is_own(struct cluster *c, const struct process *p, const struct member *mem
             continue;
         const struct member own = address_of(c, p->items[i]->value);
         const bool local = is_one_of(own.host, "localhost 127.0.0.1 0.0.0.0");
-        if ((*member->name != '\0' && strcmp(member->name, p->items[i]->value) == 0)
+        const bool has_its_name
+            = *member->name != '\0' && strcmp(member->name, p->items[i]->value) == 0;
+        if (has_its_name
             || (is_same_host(own.host, member->host) && (!local || own.port == member->port)))
             return true;
     }
@@ -243,49 +245,86 @@ static bool guess(struct cluster *c, struct counted number)
     return true;
 }
 
-static bool count_unlisted(struct cluster *c, const struct item *unclear)
+/* What the input says about the number of voters, if it does not list them. */
+struct clues {
+    struct tally voters, unstated;
+    struct counted stated;
+    struct joined joined;
+    uint32_t configurations;
+    const struct item *unclear; /* a list that cannot be counted; or NULL */
+};
+
+/* The user has named the system, and its only workload says nothing about roles. */
+static bool has_only_replicas(const struct cluster *c, const struct tally *unstated)
 {
-    const struct tally voters = tally_of(c, SEAT_VOTER), silent = tally_of(c, SEAT_SILENT);
-    /* The user has named the system, and its only workload says nothing about roles. */
     const struct seat *only = c->election->seats;
-    if (only != NULL && only->next == NULL && only->role == SEAT_SILENT && only->evidence == 0
-        && silent.containers.item != NULL && silent.containers.count > 1)
-        return guess(c, (struct counted){silent.containers.count, silent.containers.item,
-                                         "the replicas of this image"});
-    const struct counted said = stated(c, "count");
-    const struct joined joined = joined_by(c);
-    const uint32_t given
-        = c->stray_count + (voters.files > voters.commands ? voters.files : voters.commands);
-    if (voters.doubtful != NULL && said.count == 0 && !joined.plausible)
-        return ask_about(c, voters.doubtful);
-    const bool sure
-        = !voters.open && voters.doubtful == NULL && silent.unread == NULL && voters.workloads <= 1;
-    c->nodes = sure && voters.containers.count > said.count ? voters.containers : said;
-    if (said.count == 0 && c->nodes.count == 1 /* it can be one of several machines */
-        && (unclear != NULL || said.item != NULL || joined.least.count > 0
-            || (c->nodes.item == NULL
-                && (voters.unread != NULL || *profile_text(&c->profile, "own_priority") != '\0'))))
-        c->nodes.count = 0;
-    if (c->nodes.count > 0
-        && (joined.least.count > c->nodes.count || voters.containers.count > c->nodes.count))
-        return ask(c, c->nodes.item,
-                   arena_format(&c->arena,
-                                "this means %u, but there are more addresses or containers",
-                                c->nodes.count));
-    if (c->nodes.count > 0 && c->nodes.count >= given)
-        return true;
-    if (joined.plausible && joined.least.count >= given)
-        return guess(c, joined.least);
-    if (given > 1 && given >= joined.least.count && unclear == NULL)
-        return guess(c, (struct counted){given, NULL, "one for each configuration"});
-    unclear = unclear != NULL ? unclear : said.item;
+    if (only == NULL || only->next != NULL)
+        return false;
+    const bool has_no_role = only->role == SEAT_SILENT && only->evidence == 0;
+    return has_no_role && unstated->containers.item != NULL && unstated->containers.count > 1;
+}
+
+/* Whether a single container can be one of several machines. */
+static bool may_have_peers(const struct cluster *c, const struct clues *k)
+{
+    const bool names_others
+        = k->unclear != NULL || k->stated.item != NULL || k->joined.least.count > 0;
+    const bool may_be_one_of_many
+        = k->voters.unread != NULL || *profile_text(&c->profile, "own_priority") != '\0';
+    return names_others || (k->voters.containers.item == NULL && may_be_one_of_many);
+}
+
+/* The stated number, or that of the containers. The count is 0 if neither is reliable. */
+static struct counted stated_or_running(const struct cluster *c, const struct clues *k)
+{
+    const struct tally *voters = &k->voters;
+    const bool are_containers_known = !voters->open && voters->doubtful == NULL
+                                      && k->unstated.unread == NULL && voters->workloads <= 1;
+    if (!are_containers_known || voters->containers.count <= k->stated.count)
+        return k->stated;
+    struct counted running = voters->containers;
+    if (running.count == 1 && may_have_peers(c, k))
+        running.count = 0;
+    return running;
+}
+
+static bool guess_or_ask(struct cluster *c, const struct clues *k)
+{
+    const struct counted *addresses = &k->joined.least;
+    if (k->joined.plausible && addresses->count >= k->configurations)
+        return guess(c, *addresses);
+    if (k->configurations > 1 && k->configurations >= addresses->count && k->unclear == NULL)
+        return guess(c, (struct counted){k->configurations, NULL, "one for each configuration"});
+    const struct item *unclear = k->unclear != NULL ? k->unclear : k->stated.item;
     if (unclear != NULL)
         return ask(c, unclear,
                    is_placeholder(unclear->value) ? "this line has a placeholder"
                                                   : "Conclave cannot count them in this line");
-    return ask(c, joined.least.item,
-               joined.least.item != NULL ? "a list of addresses to join is no list of members"
-                                         : NULL);
+    return ask(c, addresses->item,
+               addresses->item != NULL ? "a list of addresses to join is no list of members"
+                                       : NULL);
+}
+
+static bool count_unlisted(struct cluster *c, const struct item *unclear)
+{
+    struct clues k = {tally_of(c, SEAT_VOTER), tally_of(c, SEAT_SILENT), .unclear = unclear};
+    if (has_only_replicas(c, &k.unstated))
+        return guess(c, (struct counted){k.unstated.containers.count, k.unstated.containers.item,
+                                         "the replicas of this image"});
+    k.stated = stated(c, "count");
+    k.joined = joined_by(c);
+    k.configurations = c->stray_count
+                       + (k.voters.files > k.voters.commands ? k.voters.files : k.voters.commands);
+    if (k.voters.doubtful != NULL && k.stated.count == 0 && !k.joined.plausible)
+        return ask_about(c, k.voters.doubtful);
+    c->nodes = stated_or_running(c, &k);
+    const uint32_t count = c->nodes.count;
+    if (count > 0 && (k.joined.least.count > count || k.voters.containers.count > count))
+        return ask(c, c->nodes.item,
+                   arena_format(&c->arena,
+                                "this means %u, but there are more addresses or containers",
+                                count));
+    return (count > 0 && count >= k.configurations) || guess_or_ask(c, &k);
 }
 
 /* Sentinels vote, but the nodes are the servers that they watch. */

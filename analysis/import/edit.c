@@ -42,9 +42,8 @@ static const char *find_word(const char *line, const char *at, const char *word)
     const size_t length = strlen(word);
     for (; length > 0 && (at = strstr(at, word)) != NULL; at++) {
         const bool goes_on = is_word_letter(at[length]) || at[length] == '-';
-        const bool follows = at > line
-                             && (is_word_letter(at[-1])
-                                 || (at > line + 1 && at[-1] == '-' && is_word_letter(at[-2])));
+        const bool follows_hyphen = at > line + 1 && at[-1] == '-' && is_word_letter(at[-2]);
+        const bool follows = at > line && (is_word_letter(at[-1]) || follows_hyphen);
         if (!goes_on && !follows)
             return at;
     }
@@ -140,8 +139,9 @@ static bool try_edit(const struct attempt *a, unsigned line, const char *old, co
                                         text, old == NULL ? "\n" : "", at + strlen(or_empty(old)));
     const struct census before = census_of(a, whole), after = census_of(a, edited);
     *edit = (struct edit){a->file, line, old, text};
-    return after.is_read && after.processes == before.processes && after.rarest > 0
-           && after.wanted >= before.wanted + a->count && after.others == before.others;
+    const bool keeps_the_rest
+        = after.is_read && after.processes == before.processes && after.others == before.others;
+    return keeps_the_rest && after.rarest > 0 && after.wanted >= before.wanted + a->count;
 }
 
 /* ---- Replacing ------------------------------------------------------------------------------- */
@@ -301,8 +301,9 @@ bool edit_add_below(struct input *input, const struct process *process,
     size_t common = 0;
     for (uint32_t i = 0; i < process->count; i++) {
         const struct item *item = process->items[i];
-        if (item->file == file && item->kind <= ITEM_QUOTED && item->flow.branch == 0
-            && (nearest == NULL || common_sections(item->path, before) > common)) {
+        const bool is_plain_line
+            = item->file == file && item->kind <= ITEM_QUOTED && item->flow.branch == 0;
+        if (is_plain_line && (nearest == NULL || common_sections(item->path, before) > common)) {
             nearest = item;
             common = common_sections(item->path, before);
         }

@@ -90,10 +90,10 @@ struct import_file *input_open_up_to(struct input *input, const char *path, size
     if (file == NULL)
         return NULL;
     const struct source *known = input->known;
-    FILE *stream = known != NULL && strcmp(known->name, path) == 0 && known->length > 0
-                       ? fmemopen((char *) known->text, known->length, "rb")
-                   : standard ? stdin
-                              : fopen(path, "rb");
+    const bool is_in_memory = known != NULL && strcmp(known->name, path) == 0 && known->length > 0;
+    FILE *stream = is_in_memory ? fmemopen((char *) known->text, known->length, "rb")
+                   : standard   ? stdin
+                                : fopen(path, "rb");
     if (stream == NULL && errno != ENOMEM)
         complain_about(input, path, NULL, strerror(errno));
     if (stream == NULL)
@@ -251,11 +251,11 @@ static void join_files(struct input *input)
         const bool scripted = p->kind == PROCESS_COMMAND && *p->name == '\0';
         for (uint32_t i = 0; i < own.count && input_good(input); i++) {
             struct item *item = own.items[i];
+            const bool may_name_file = p->kind != PROCESS_FILE || item->kind == ITEM_FACT
+                                       || path_matches("*File", item->path);
+            const bool is_script_argument = scripted && strcmp(item->path, "@argument") == 0;
             if (!is_one_of(item->path, "@written @program @image @build @host @workload")
-                && (p->kind != PROCESS_FILE || item->kind == ITEM_FACT
-                    || path_matches("*File", item->path))
-                && !(scripted && strcmp(item->path, "@argument") == 0)
-                && strlen(item->value) < IMPORT_PATH_MAX)
+                && may_name_file && !is_script_argument && strlen(item->value) < IMPORT_PATH_MAX)
                 join_named(input, p, item);
         }
     }

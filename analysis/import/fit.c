@@ -28,24 +28,25 @@ static const struct yaml *part_of(const struct fitting *f, const char *key)
 /* ---- What the files set ---------------------------------------------------------------------- */
 
 /* People hide values before they share a file, and systemd fills in `%H`. */
-static bool is_stand_in(const char *value)
+static bool hides_real_value(const char *value)
 {
-    return is_placeholder(value) || strchr(value, '%') != NULL
-           || (value[strspn(value, "*xX.#-")] == '\0' && strlen(value) != 1)
-           || strcmp(value, "null") == 0 || strstr(value, "…") != NULL
-           || path_matches("*REDACTED*", value) || path_matches("*redacted*", value);
+    const bool is_crossed_out = value[strspn(value, "*xX.#-")] == '\0' && strlen(value) != 1;
+    const bool is_redacted = path_matches("*REDACTED*", value) || path_matches("*redacted*", value)
+                             || strstr(value, "…") != NULL;
+    const bool is_filled_in_later = is_placeholder(value) || strchr(value, '%') != NULL;
+    return is_crossed_out || is_redacted || is_filled_in_later || strcmp(value, "null") == 0;
 }
 
 static bool is_certain(const struct item *item)
 {
-    return item_doubt(item) == NULL && !item->flow.repeats && !is_stand_in(item->value);
+    return item_doubt(item) == NULL && !item->flow.repeats && !hides_real_value(item->value);
 }
 
 static bool is_server(const struct cluster *c, const struct seat *seat)
 {
     const bool watched = profile_key(&c->profile, "counts")->count > 0;
-    return (seat->role == SEAT_VOTER || (watched && seat->role == SEAT_SILENT))
-           && seat->process.flow.branch == 0 && !seat->process.flow.repeats;
+    const bool runs_once = seat->process.flow.branch == 0 && !seat->process.flow.repeats;
+    return (seat->role == SEAT_VOTER || (watched && seat->role == SEAT_SILENT)) && runs_once;
 }
 
 static bool is_list(const struct fitting *f, const struct item *item)
@@ -174,7 +175,7 @@ static void add_files(struct fitting *f, const char *name)
     for (unsigned i = 0; i < c->input.file_count; i++) {
         const struct import_file *file = c->input.files[i];
         const char *value = text_copy(&c->arena, file->text, strcspn(file->text, " \t\r\n"));
-        struct item *item = strcmp(file->shown, name) == 0 && !is_stand_in(value)
+        struct item *item = strcmp(file->shown, name) == 0 && !hides_real_value(value)
                                 ? arena_take(&c->arena, sizeof *item)
                                 : NULL;
         if (item == NULL)
@@ -210,7 +211,7 @@ static uint32_t stated_size(const struct cluster *c)
 }
 
 /* Whether the members of the other election are just those that the chosen one lacks. Without a
- * stated size, only a single file beside two or four can be a stray one. */
+ * stated size, only a single file beside two or four can be a misnamed member. */
 static bool completes(const struct cluster *c, const struct election *other)
 {
     const uint32_t size = stated_size(c), own = voters_of(c->election), its = voters_of(other);
@@ -220,9 +221,11 @@ static bool completes(const struct cluster *c, const struct election *other)
         return false;
     if (size > 0)
         return own + its == size;
-    return first->process.kind == PROCESS_FILE && second->process.kind == PROCESS_FILE
-           && first->process.file != second->process.file && (own == 1 || its == 1)
-           && (own + its == 3 || own + its == 5);
+    const bool are_two_files = first->process.kind == PROCESS_FILE
+                               && second->process.kind == PROCESS_FILE
+                               && first->process.file != second->process.file;
+    const bool is_usual_size = own + its == 3 || own + its == 5;
+    return are_two_files && (own == 1 || its == 1) && is_usual_size;
 }
 
 static bool names_cluster(const struct fitting *f)
@@ -231,7 +234,7 @@ static bool names_cluster(const struct fitting *f)
            && profile_has(&f->c->profile, "named_by", f->forms->entries[0].value->text);
 }
 
-static void add_strays(struct fitting *f)
+static void add_misnamed_members(struct fitting *f)
 {
     const struct cluster *c = f->c;
     for (const struct election *e = c->elections; e != NULL; e = e->next)
@@ -332,8 +335,8 @@ static bool are_peers(const struct fitting *f, const struct claim *a, const stru
         return !can_be_one_member(f->c, p, q);
     const struct item *left = profile_finds(&f->c->profile, "own_name", p, NULL),
                       *right = profile_finds(&f->c->profile, "own_name", q, NULL);
-    const bool same_name = left != NULL && right != NULL && is_certain(left)
-                           && strcmp(left->value, right->value) == 0
+    const bool has_names = left != NULL && right != NULL;
+    const bool same_name = has_names && is_certain(left) && strcmp(left->value, right->value) == 0
                            && strcmp(left->value, "0.0.0.0") != 0;
     /* One file can take part in several elections. */
     return !same_name && !(names_cluster(f) && p->file == q->file && p->line == q->line);
@@ -440,7 +443,7 @@ static void apply_rule(struct cluster *c, const struct yaml *rule)
         f.count = seated;
     const uint32_t own = f.count;
     if (names_cluster(&f) && c->request.name == NULL && own > 0)
-        add_strays(&f);
+        add_misnamed_members(&f);
     const struct misfit m = find_misfit(&f, false);
     if (m.count > own && f.count > own)
         c->stray_count = m.count - own;

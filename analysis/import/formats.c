@@ -76,8 +76,9 @@ static struct text without_prompts(const struct text *text)
     rest.text = session.printed;
     const struct looks looks = looks_of(rest.text);
     const bool one_object = looks.first == '{' && strstr(strchr(rest.text, '{'), "\n{") == NULL;
-    if (session.has_here_document
-        || !(looks.first_is_key || one_object || looks.routers + looks.redis > 0 || is_hcl(&rest)))
+    const bool has_known_layout
+        = looks.first_is_key || one_object || looks.routers + looks.redis > 0;
+    if (session.has_here_document || !(has_known_layout || is_hcl(&rest)))
         rest.text = session.typed;
     return rest;
 }
@@ -105,9 +106,9 @@ void read_any(const struct text *given)
         struct text rest = *text;
         read_replica_sets(text);
         rest.searched = true;
-        if (documents == NULL && !script
-            && (looks.keys > looks.others || (looks.first_is_key && 4 * looks.keys > looks.others))
-            && before == text->input->process_count)
+        const bool is_mostly_keys
+            = looks.keys > looks.others || (looks.first_is_key && 4 * looks.keys > looks.others);
+        if (documents == NULL && !script && is_mostly_keys && before == text->input->process_count)
             (void) tree_parse(text, false, true);
         else
             read_lines(&rest);

@@ -303,10 +303,11 @@ static bool has_marked_name(const char *value, const char *mark)
 bool is_placeholder(const char *value)
 {
     const char *angle = strchr(value, '<');
-    return strpbrk(value, "$`") != NULL || strstr(value, "{{") != NULL
-           || has_marked_name(value, "%") || has_marked_name(value, "__")
-           || (*value == '@' && has_marked_name(value, "@"))
-           || (angle != NULL && strchr(angle, '>') != NULL);
+    const bool has_template_sign = strpbrk(value, "$`") != NULL || strstr(value, "{{") != NULL;
+    const bool is_between_marks = has_marked_name(value, "%") || has_marked_name(value, "__")
+                                  || (*value == '@' && has_marked_name(value, "@"));
+    const bool is_in_angles = angle != NULL && strchr(angle, '>') != NULL;
+    return has_template_sign || is_between_marks || is_in_angles;
 }
 
 /* ---- Values in messages -------------------------------------------------------------------- */
@@ -317,10 +318,11 @@ static size_t first_word_length(const char *value)
     const bool quoted = *value == '"' || *value == '\'';
     const char *at = value + quoted;
     for (;;) {
+        const bool is_sign = *at != '\0' && strchr("._+-%", *at) != NULL;
+        const bool is_comma_in_number = *at == ',' && isdigit((unsigned char) at[1]);
         if (strncmp(at, "µ", strlen("µ")) == 0)
             at += strlen("µ");
-        else if (isalnum((unsigned char) *at) || (*at != '\0' && strchr("._+-%", *at) != NULL)
-                 || (*at == ',' && isdigit((unsigned char) at[1])))
+        else if (isalnum((unsigned char) *at) || is_sign || is_comma_in_number)
             at++;
         else
             return (size_t) (at - value) + (quoted && *at == *value);

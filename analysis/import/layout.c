@@ -43,8 +43,9 @@ static void find_store(struct cluster *c)
 
 static bool has_address_of(const struct member *a, const struct member *b)
 {
-    return a->port != 0 && a->port == b->port && *a->host != '\0'
-           && strcasecmp(a->host, b->host) == 0 && a->item->file == b->item->file;
+    const bool has_address = a->port != 0 && *a->host != '\0';
+    return has_address && a->port == b->port && strcasecmp(a->host, b->host) == 0
+           && a->item->file == b->item->file;
 }
 
 static void check_addresses(struct cluster *c)

@@ -268,11 +268,14 @@ static bool has_blank_for_sign(const char *name, size_t length)
     for (size_t i = 1; i < length; i++)
         is_camel |= islower((unsigned char) name[i - 1]) && isupper((unsigned char) name[i]);
     const bool has_dot = memchr(name, '.', length) != NULL;
-    return value > name + length && end > value && strchr("-{(", *value) == NULL
-           && strchr("\n", end[strspn(end, " \t\r")]) != NULL
-           && (has_dot
-                   ? isdigit((unsigned char) name[length - 1]) || isdigit((unsigned char) *value)
-                   : is_camel);
+    if (value <= name + length || end <= value)
+        return false;
+    const bool is_one_word
+        = strchr("-{(", *value) == NULL && strchr("\n", end[strspn(end, " \t\r")]) != NULL;
+    if (!has_dot)
+        return is_one_word && is_camel;
+    return is_one_word
+           && (isdigit((unsigned char) name[length - 1]) || isdigit((unsigned char) *value));
 }
 
 /* Reads `name=value` up to the end of the line, unless the line is rather one of a shell. Java
@@ -298,9 +301,9 @@ static bool read_property(struct scanner *s, bool script)
                unit = is_one_of(name, "ExecStart Environment EnvironmentFile");
     const size_t plain = strcspn(sign, "\n\"'#\\");
     const char *rest = text_copy(s->text->input->arena, sign, plain);
-    if (script
-        || (variable && (strchr("\n", sign[plain]) == NULL || strchr(rest, ' ') != NULL)
-            && strchr(rest, ';') == NULL && sign == s->at + length))
+    const bool needs_shell = strchr("\n", sign[plain]) == NULL || strchr(rest, ' ') != NULL;
+    const bool is_one_assignment = strchr(rest, ';') == NULL && sign == s->at + length;
+    if (script || (variable && needs_shell && is_one_assignment))
         return false;
     s->at = sign + 1 + strspn(sign + 1, " \t");
     const struct word value = take_rest(s, unit);

@@ -15,9 +15,10 @@ bool is_numeric_host(const char *host)
 bool is_same_host(const char *a, const char *b)
 {
     const size_t length = strlen(a) < strlen(b) ? strlen(a) : strlen(b);
-    return length > 0 && strncasecmp(a, b, length) == 0
-           && (a[length] == b[length]
-               || ((a[length] == '.' || b[length] == '.') && !is_numeric_host(a)));
+    if (length == 0 || strncasecmp(a, b, length) != 0)
+        return false;
+    const bool has_domain = a[length] == '.' || b[length] == '.';
+    return a[length] == b[length] || (has_domain && !is_numeric_host(a));
 }
 
 /* `https://user:password@host:2380/path`, `[::1]:2380`, `host:2888:3888` or `host 6379` */
@@ -37,17 +38,21 @@ struct member address_of(struct cluster *c, const char *address)
                            .port = *end == ':' || *end == ' ' ? strtoul(end + 1, NULL, 10) : 0};
 }
 
+static bool is_same_entry(const struct listed *left, const struct listed *right)
+{
+    const struct member *a = &left->member, *b = &right->member;
+    if (*a->name != '\0' && *b->name != '\0')
+        return strcmp(a->name, b->name) == 0;
+    if (*a->host == '\0' || is_placeholder(left->text))
+        return strcmp(left->text, right->text) == 0;
+    return strcasecmp(a->host, b->host) == 0 && a->port == b->port;
+}
+
 const struct listed *list_find(const struct member_list *list, const struct listed *entry)
 {
-    const struct member *b = &entry->member;
-    for (const struct listed *e = list->first; e != NULL; e = e->next) {
-        const struct member *a = &e->member;
-        if (*a->name != '\0' && *b->name != '\0' ? strcmp(a->name, b->name) == 0
-            : *a->host == '\0' || is_placeholder(e->text)
-                ? strcmp(e->text, entry->text) == 0
-                : strcasecmp(a->host, b->host) == 0 && a->port == b->port)
+    for (const struct listed *e = list->first; e != NULL; e = e->next)
+        if (is_same_entry(e, entry))
             return e;
-    }
     return NULL;
 }
 
@@ -113,9 +118,9 @@ static bool has_vote(const struct reading *r, const char *text)
 static bool may_grow(const struct item *item, const char *entry)
 {
     const bool alone = strlen(entry) + 1 >= strlen(item->value);
+    const bool is_written_by_loop = item->flow.repeats && alone && is_placeholder(entry);
     return is_placeholder(item->name) || strstr(entry, BLOCK_MARK) != NULL
-           || path_matches("*:#$*", entry)
-           || (item->flow.repeats && alone && is_placeholder(entry));
+           || path_matches("*:#$*", entry) || is_written_by_loop;
 }
 
 /* `name=address`, `name@address` or `address` */
@@ -134,13 +139,12 @@ static void add_entry(struct reading *r, const char *form, const char *name, con
         = last->count > 0 ? beside(r, or_empty(last->entries[0].value->text)) : NULL;
     entry.member.last = is_last != NULL && strcmp(is_last->value, "true") == 0;
     /* `${A}:2380` is one member, but `${PEERS}` and `provider=aws` are any number. */
-    if (*entry.member.host == '\0' && *name == '\0'
-        && (strchr(text, ':') == NULL || !is_placeholder(text)))
-        *(*r->star != '\0' && (is_placeholder(text) || strchr(text, '[') != NULL)
-                  && strcmp(text, ANY_NUMBER) != 0
-              ? &r->vague
-              : &r->list.unclear)
-            = r->item;
+    const bool is_unnamed = *entry.member.host == '\0' && *name == '\0';
+    const bool is_one_address = strchr(text, ':') != NULL && is_placeholder(text);
+    const bool is_pattern = is_placeholder(text) || strchr(text, '[') != NULL;
+    const bool is_vague = *r->star != '\0' && is_pattern && strcmp(text, ANY_NUMBER) != 0;
+    if (is_unnamed && !is_one_address)
+        *(is_vague ? &r->vague : &r->list.unclear) = r->item;
     if (may_grow(r->item, text))
         r->list.unclear = r->item;
     /* A member that only one branch adds may be missing. */
@@ -151,10 +155,11 @@ static void add_entry(struct reading *r, const char *form, const char *name, con
 
 /* Whether an open quote or a backslash has joined this word to the list, as in `a=http://a:2380
  * PASSWORD=x`. Unlike the first entry it has no port, and it has `=` or no comma before it. */
-static bool is_stray(const struct reading *r, const char *place, const char *text)
+static bool is_joined_by_mistake(const struct reading *r, const char *place, const char *text)
 {
-    if (r->list.first == NULL || r->list.first->member.item != r->item
-        || r->list.first->member.port == 0 || is_placeholder(text) || strstr(text, "://") != NULL
+    const bool follows_address = r->list.first != NULL && r->list.first->member.item == r->item
+                                 && r->list.first->member.port != 0;
+    if (!follows_address || is_placeholder(text) || strstr(text, "://") != NULL
         || address_of(r->c, text).port != 0)
         return false;
     while (place > r->item->value && strchr(" \t\r\n\"'", place[-1]) != NULL)
@@ -181,7 +186,7 @@ static void add_entries(struct reading *r, const char *pattern, const char *form
         const bool for_clients
             = at > r->item->value && at[-1] == ';' && strchr(text, ':') == strrchr(text, ':');
         if (length > 0 && !for_clients && !is_one_of(text, "null \\") && !is_phantom(form, text)) {
-            if (is_stray(r, at, text)) {
+            if (is_joined_by_mistake(r, at, text)) {
                 r->list.unclear = r->item;
                 return;
             }

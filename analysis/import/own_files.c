@@ -49,9 +49,10 @@ struct key_tally own_file_count_keys(const char *text, bool forgiving)
             count_between_braces(&t, at, forgiving);
             break;
         }
+        const bool is_list_item = *at == '-' && margin != SIZE_MAX;
         /* Skips comments, `---`, deeper keys, and the items of a list below a key. */
         if (strchr("#\r\n", *at) != NULL || strncmp(at, "---", 3) == 0 || indent > margin
-            || (*at == '-' && margin != SIZE_MAX))
+            || is_list_item)
             continue;
         margin = indent;
         count_key(&t, at, forgiving);

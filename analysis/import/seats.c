@@ -23,6 +23,15 @@ bool has_file(const struct process *p)
     return false;
 }
 
+static bool may_be_configuration(const char *mount)
+{
+    static const char *const signs[] = {"conf", ".cfg", ".properties", ".hcl", ".js", ".sh", ".d"};
+    for (size_t i = 0; i < sizeof signs / sizeof *signs; i++)
+        if (strstr(mount, signs[i]) != NULL)
+            return true;
+    return path_matches("*.y*ml*", mount);
+}
+
 static bool names_configuration(const struct item *item)
 {
     const char *dot = strrchr(item->value, '.');
@@ -30,10 +39,7 @@ static bool names_configuration(const struct item *item)
     if (item->kind == ITEM_FLAG)
         return is_one_of(item->path, "config config-file config-dir");
     if (strcmp(item->path, "@mount") == 0)
-        return strstr(item->value, "conf") != NULL || strstr(item->value, ".cfg") != NULL
-               || strstr(item->value, ".properties") != NULL || strstr(item->value, ".hcl") != NULL
-               || strstr(item->value, ".js") != NULL || strstr(item->value, ".sh") != NULL
-               || strstr(item->value, ".d") != NULL || path_matches("*.y*ml*", item->value);
+        return may_be_configuration(item->value);
     return strcmp(item->path, "@argument") == 0
            && is_one_of(ending, "conf cfg properties yml yaml hcl json js");
 }
@@ -122,7 +128,7 @@ static void find_role(const struct election *e, struct seat *seat)
 
 /* ---- Several files of one member ------------------------------------------------------------- */
 
-static bool is_loose(const struct seat *seat)
+static bool is_unmerged_file(const struct seat *seat)
 {
     return seat->process.kind == PROCESS_FILE && seat->role != SEAT_MERGED;
 }
@@ -133,8 +139,8 @@ static bool runs(const struct seat *seat)
 }
 
 /* Two files are two members if they name two, or if they answer the same question. */
-static bool are_rivals(struct cluster *c, const struct profile *profile, const struct process *a,
-                       const struct process *b)
+static bool are_two_members(struct cluster *c, const struct profile *profile,
+                            const struct process *a, const struct process *b)
 {
     const struct text place = {.input = &c->input, .file = a->file};
     const struct item *left = profile_finds(profile, "own_name", a, NULL);
@@ -145,8 +151,9 @@ static bool are_rivals(struct cluster *c, const struct profile *profile, const s
         const struct item *own = a->items[i], *other = process_item(b, own->path);
         if (own->part != NULL && profile_finds(profile, "named_by", b, NULL) != NULL)
             return true;
-        if (other == NULL || other == own || own->kind == ITEM_FACT
-            || (own->part == NULL && profile_lists(profile, "shared", own)))
+        const bool is_shared
+            = other != NULL && own->part == NULL && profile_lists(profile, "shared", own);
+        if (other == NULL || other == own || own->kind == ITEM_FACT || is_shared)
             continue;
         if (strcmp(own->value, other->value) != 0 || profile_lists(profile, "known_by", own))
             return true;
@@ -177,24 +184,24 @@ static void merge_variables(struct cluster *c, const struct election *e)
     if (strcmp(profile_text(e->profile, "twice"), "variable") != 0)
         return;
     for (struct seat *seat = e->seats; seat != NULL; seat = seat->next) {
-        const bool has_only_variables = is_loose(seat) && !has_file(&seat->process);
+        const bool has_only_variables = is_unmerged_file(seat) && !has_file(&seat->process);
         for (struct seat *o = e->seats; has_only_variables && o != NULL; o = o->next)
-            if (is_loose(o) && has_file(&o->process)
+            if (is_unmerged_file(o) && has_file(&o->process)
                 && are_named_alike(&seat->process, &o->process))
                 merge(c, e, seat, o);
     }
 }
 
-/* A file without a rival counts for all members, like a second file in consul.d. */
+/* A file that contradicts no other counts for all members, like a second file in consul.d. */
 static void merge_fragments(struct cluster *c, const struct election *e)
 {
     for (struct seat *seat = e->seats; seat != NULL && input_good(&c->input); seat = seat->next) {
-        bool fragment = is_loose(seat);
+        bool fragment = is_unmerged_file(seat);
         for (const struct seat *o = e->seats; fragment && o != NULL; o = o->next)
-            fragment = o == seat || !is_loose(o)
-                       || !are_rivals(c, e->profile, &seat->process, &o->process);
+            fragment = o == seat || !is_unmerged_file(o)
+                       || !are_two_members(c, e->profile, &seat->process, &o->process);
         for (struct seat *o = e->seats; fragment && o != NULL; o = o->next)
-            if (o != seat && is_loose(o))
+            if (o != seat && is_unmerged_file(o))
                 merge(c, e, o, seat);
     }
 }
@@ -205,9 +212,9 @@ static void merge_with_processes(struct cluster *c, const struct election *e)
     struct seat *file = NULL, *process = NULL;
     unsigned files = 0, processes = 0;
     for (struct seat *seat = e->seats; seat != NULL; seat = seat->next) {
-        file = is_loose(seat) ? seat : file;
+        file = is_unmerged_file(seat) ? seat : file;
         process = runs(seat) ? seat : process;
-        files += is_loose(seat);
+        files += is_unmerged_file(seat);
         processes += runs(seat);
     }
     for (struct seat *seat = e->seats; seat != NULL && file != NULL && process != NULL;
@@ -215,7 +222,7 @@ static void merge_with_processes(struct cluster *c, const struct election *e)
         if (files == 1 && runs(seat) && (seat->role == SEAT_VOTER || processes == 1))
             merge(c, e, seat, file);
         else if (files > 1 && processes == 1 && process->process.kind == PROCESS_COMMAND
-                 && is_loose(seat))
+                 && is_unmerged_file(seat))
             merge(c, e, seat, process);
 }
 
@@ -226,7 +233,8 @@ static void drop_useless(struct election *e)
     for (const struct seat *seat = e->seats; seat != NULL; seat = seat->next)
         listed |= seat->role == SEAT_VOTER && seat->listed.count > 0;
     for (struct seat **at = &e->seats; listed && *at != NULL;)
-        if (is_loose(*at) && profile_finds(e->profile, "refused", &(*at)->process, NULL) != NULL)
+        if (is_unmerged_file(*at)
+            && profile_finds(e->profile, "refused", &(*at)->process, NULL) != NULL)
             *at = (*at)->next;
         else
             at = &(*at)->next;
@@ -247,7 +255,7 @@ void seats_settle(struct cluster *c, struct election *e)
 static bool check_without_voters(struct cluster *c)
 {
     const struct seat *off = seat_with(c->election, SEAT_OFF),
-                      *silent = seat_with(c->election, SEAT_SILENT);
+                      *unstated = seat_with(c->election, SEAT_SILENT);
     const char *system = c->profile.system.name, *who = profile_text(&c->profile, "who_votes");
     const char *remedy = with_show(c, "import the configuration of a member that can lead");
     const struct yaml *why = NULL;
@@ -260,7 +268,7 @@ static bool check_without_voters(struct cluster *c)
         listed |= seat->listed.count > 0;
         open |= seat->role == SEAT_SILENT && seat_unread(seat) != NULL;
     }
-    if (off != NULL && silent == NULL && !listed) {
+    if (off != NULL && unstated == NULL && !listed) {
         item = switched_off(&c->profile, &off->process);
         return cluster_refuse(c, item, remedy, "with `%s: %s`, this %s takes part in no election",
                               clean_name(item->name), value_shown(item->value).text, system);
@@ -325,11 +333,12 @@ bool seats_check(struct cluster *c)
         told |= item != NULL;
         const bool noted = seat->role <= SEAT_SILENT && add_notes(c, &seat->process);
         item = unknown_image(&c->profile, &seat->process);
-        c->settings_elsewhere
-            |= told || (item != NULL && seat->role == SEAT_VOTER)
-               || (seat->role <= SEAT_SILENT
-                   && profile_finds(&c->profile, "elsewhere_if", &seat->process, NULL) != NULL);
-        if (item != NULL && seat->role == SEAT_VOTER && !told && !noted)
+        const bool has_unknown_image = item != NULL && seat->role == SEAT_VOTER;
+        const bool points_elsewhere
+            = seat->role <= SEAT_SILENT
+              && profile_finds(&c->profile, "elsewhere_if", &seat->process, NULL) != NULL;
+        c->settings_elsewhere |= told || has_unknown_image || points_elsewhere;
+        if (has_unknown_image && !told && !noted)
             cluster_note(c, item,
                          "Conclave does not know what this image sets, or which variables it "
                          "reads; to be sure, import the configuration from a running container");

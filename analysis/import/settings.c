@@ -31,13 +31,20 @@ static struct given *target_of(const struct cluster *c, const struct process *p,
 
 /* ---- Settings of the whole cluster --------------------------------------------------------- */
 
+static bool replaces(const struct item *item, const struct item *earlier, bool same_process)
+{
+    const bool is_more_concrete = is_placeholder(earlier->value) && !is_placeholder(item->value);
+    const bool is_nearer_the_top
+        = item->kind <= ITEM_QUOTED && strlen(item->path) < strlen(earlier->path);
+    const bool is_repeated = same_process && strcmp(item->path, earlier->path) == 0;
+    return is_more_concrete || is_nearer_the_top || is_repeated;
+}
+
 /* The value at the top is the running one; `bootstrap.dcs.ttl` was only the first. */
 static void take_shared(struct cluster *c, struct given *g, const struct item *item,
                         bool same_process)
 {
-    if (g->item == NULL || (is_placeholder(g->item->value) && !is_placeholder(item->value))
-        || (item->kind <= ITEM_QUOTED && strlen(item->path) < strlen(g->item->path))
-        || (same_process && strcmp(item->path, g->item->path) == 0)) {
+    if (g->item == NULL || replaces(item, g->item, same_process)) {
         g->item = item;
     } else if (strcmp(item->value, g->item->value) == 0) {
         item_use(item);
@@ -126,11 +133,12 @@ static void complete_watchers(struct cluster *c)
     for (uint32_t i = 0; i < c->setting_count; i++)
         if (strcmp(c->given[i].setting->key->text, profile_text(&c->profile, "at_least")) == 0)
             least = strtoul(given_value(c, &c->given[i]), NULL, 10);
-    if (counts->count == 0 || least > MEMBERS_MAX
-        || (c->watchers.count >= least && c->watchers.count > 0)
-        || (c->watchers.item != NULL
-            && (c->watchers.item->file->text == NULL
-                || profile_lists(&c->profile, "voter_count", c->watchers.item))))
+    const bool has_enough = c->watchers.count >= least && c->watchers.count > 0;
+    const bool is_number_stated
+        = c->watchers.item != NULL
+          && (c->watchers.item->file->text == NULL
+              || profile_lists(&c->profile, "voter_count", c->watchers.item));
+    if (counts->count == 0 || least > MEMBERS_MAX || has_enough || is_number_stated)
         return;
     const char *name = counts->entries[0].key->text;
     c->watchers = (struct counted){least < 3 ? 3 : (uint32_t) least | 1, NULL, "an assumption"};
@@ -142,6 +150,16 @@ static void complete_watchers(struct cluster *c)
 }
 
 /* ---- Settings of one member ---------------------------------------------------------------- */
+
+static const char *origin_of_default(const struct process *p)
+{
+    const bool has_image = process_item(p, "@image") != NULL;
+    if (!has_image && has_file(p))
+        return "default of the chart or operator";
+    if (!has_image && process_item(p, "@program") != NULL)
+        return "default of the program";
+    return "default of the image";
+}
 
 /* Without the line, some settings have another value than in the usual configuration, and some
  * systems do not start. Images, charts and operators have defaults of their own. */
@@ -169,13 +187,7 @@ static bool fill_missing(struct cluster *c, const struct process *p, struct give
                                   "give the whole file, or add the line",
                                   "%s does not start without `%s`", c->profile.system.name, name);
         all[i].value = value->text;
-        all[i].why = in_file != NULL ? "without this line"
-                     : process_item(p, "@program") != NULL && process_item(p, "@image") == NULL
-                             && !has_file(p)
-                         ? "default of the program"
-                     : has_file(p) && process_item(p, "@image") == NULL
-                         ? "default of the chart or operator"
-                         : "default of the image";
+        all[i].why = in_file != NULL ? "without this line" : origin_of_default(p);
     }
     return true;
 }
@@ -275,9 +287,10 @@ static bool find_own(struct cluster *c, const struct process *p, struct given *a
         struct given *g = only_file && item->kind > ITEM_QUOTED ? NULL : target_of(c, p, item, all);
         if (g == NULL)
             continue;
-        const bool twice = g->item != NULL && g->item->kind != item->kind
-                           && g->item->kind >= ITEM_VARIABLE && item->kind >= ITEM_VARIABLE
-                           && strcmp(g->item->value, item->value) != 0
+        const bool is_flag_and_variable = g->item != NULL && g->item->kind != item->kind
+                                          && g->item->kind >= ITEM_VARIABLE
+                                          && item->kind >= ITEM_VARIABLE;
+        const bool twice = is_flag_and_variable && strcmp(g->item->value, item->value) != 0
                            && !is_placeholder(item->value);
         if (twice && strcmp(profile_text(&c->profile, "twice"), "refused") == 0)
             return cluster_refuse(c, item, "remove one of them",

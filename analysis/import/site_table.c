@@ -127,9 +127,11 @@ static enum table_form form_of(const struct row *first, const struct row *second
 {
     if (first->count > 1 && strcmp(first->cells[1], ":") == 0) /* `db1 : 0.45`, from fping -C */
         return NO_TABLE;
-    if (first->count == 3 && !is_time(first->cells[0]) && !is_time(first->cells[1])
-        && (is_time(first->cells[2])
-            || (second->count == 3 && is_time(second->cells[2]) && !is_time(second->cells[1]))))
+    const bool begins_with_names
+        = first->count == 3 && !is_time(first->cells[0]) && !is_time(first->cells[1]);
+    const bool second_is_pair
+        = second->count == 3 && is_time(second->cells[2]) && !is_time(second->cells[1]);
+    if (begins_with_names && (is_time(first->cells[2]) || second_is_pair))
         return PAIRS;
     for (unsigned i = 0; i < first->count; i++)
         if (is_time(first->cells[i]) || (i > 0 && strpbrk(first->cells[i], " =(") != NULL))

@@ -34,12 +34,11 @@ static bool line_differs(const char *line, size_t length, const char *name, cons
         if (tolower((unsigned char) line[i]) != tolower((unsigned char) *name))
             continue;
         const char *rest = behind_name(line + i, name);
-        if (rest == NULL
-            || (is_short
-                && (is_word_letter(*rest)
-                    || (i > 0 && islower((unsigned char) line[i])
-                        && isalpha((unsigned char) line[i - 1]))))
-            || islower((unsigned char) *rest))
+        if (rest == NULL || islower((unsigned char) *rest))
+            continue;
+        const bool is_inside_word
+            = i > 0 && islower((unsigned char) line[i]) && isalpha((unsigned char) line[i - 1]);
+        if (is_short && (is_word_letter(*rest) || is_inside_word))
             continue;
         rest += strspn(rest, " \t=:\"'\\");
         if (value == NULL || strncmp(rest, value, strlen(value)) != 0

@@ -83,9 +83,9 @@ static bool read_whole(struct cluster *c, const struct given *g)
 static bool read_with_unit(struct cluster *c, const struct given *g)
 {
     const char *value = g->item->value;
+    const bool has_unit = *behind_digits(value) != '\0' && isdigit((unsigned char) *value);
     if (*setting_unit(g->setting) == '\0' || strcmp(value, "0") == 0
-        || profile_lists(&c->profile, "without_unit", g->item)
-        || (*behind_digits(value) != '\0' && isdigit((unsigned char) *value)))
+        || profile_lists(&c->profile, "without_unit", g->item) || has_unit)
         return true;
     return cluster_refuse(c, g->item,
                           remedy_for(g->item, "write a duration with its unit, for example `15s`"),

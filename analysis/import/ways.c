@@ -137,8 +137,10 @@ static const struct item *item_of(const struct editing *e, const struct process 
     for (uint32_t i = 0; i < p->count; i++) {
         const struct item *item = p->items[i];
         const struct yaml_entry *setting = setting_for(&e->c->profile, item);
+        const bool takes_precedence
+            = found == NULL || found->kind <= ITEM_QUOTED || found->kind <= item->kind;
         if (setting != NULL && strcmp(setting->key->text, name) == 0 && counts_in(e->c, p, item)
-            && (found == NULL || found->kind <= ITEM_QUOTED || found->kind <= item->kind))
+            && takes_precedence)
             found = item;
     }
     return found;

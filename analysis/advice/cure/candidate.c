@@ -28,16 +28,24 @@ static bool has_more_warnings(const struct scenario *s, const struct scenario *p
     return others[0] > others[1] || vendor[0] > vendor[1];
 }
 
+static bool have_same_layout(const struct scenario *a, const struct scenario *b)
+{
+    if (a->nodes != b->nodes || a->services != b->services || a->host_count != b->host_count)
+        return false;
+    return memcmp(a->priorities, b->priorities, a->nodes * sizeof *a->priorities) == 0
+           && memcmp(a->region_of, b->region_of, (a->nodes + a->services) * sizeof *a->region_of)
+                  == 0;
+}
+
 /* Systems round and limit their settings, so other values need not have another effect. */
 static bool have_same_effect(const struct scenario *a, const struct scenario *b)
 {
     const uint32_t all = a->nodes + a->services;
-    if (a->algorithm->config_size != b->algorithm->config_size || a->nodes != b->nodes
-        || a->services != b->services || a->workload.guard != b->workload.guard
-        || workload_asks_majority(&a->workload) != workload_asks_majority(&b->workload)
-        || memcmp(a->priorities, b->priorities, a->nodes * sizeof *a->priorities) != 0
-        || memcmp(a->region_of, b->region_of, all * sizeof *a->region_of) != 0
-        || a->host_count != b->host_count)
+    const bool same_guard
+        = a->workload.guard == b->workload.guard
+          && workload_asks_majority(&a->workload) == workload_asks_majority(&b->workload);
+    if (a->algorithm->config_size != b->algorithm->config_size || !same_guard
+        || !have_same_layout(a, b))
         return false;
     for (node_id id = 0; id < all; id++)
         if (memcmp(a->configs[id], b->configs[id], a->algorithm->config_size) != 0
@@ -103,8 +111,9 @@ bool cure_make(struct cures *cures, const struct cure *base, const struct remedy
         last = &(*last)->next;
     c.waits = times_timeout(c.scenario) > times_timeout(present);
     /* The makers know what their remedies cost, and the trials show it. */
-    const bool warned = *last == NULL && point != NULL && c.changes.count > 0
-                        && has_more_warnings(c.scenario, base != NULL ? base->scenario : present);
+    const bool is_new_point = *last == NULL && point != NULL && c.changes.count > 0;
+    const bool warned
+        = is_new_point && has_more_warnings(c.scenario, base != NULL ? base->scenario : present);
     if (*last == NULL && !warned && (*last = arena_take(&cures->arena, sizeof c)) != NULL)
         **last = c;
     else

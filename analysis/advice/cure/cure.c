@@ -61,8 +61,8 @@ static bool try(struct search *s, const struct cure *base, const struct remedy *
     cures->spent |= is_spent;
     if (!is_spent && !cure_make(cures, base, remedy, point, &c, s->failure))
         return false;
-    if (c == NULL || c == cures->present || !cure_is_sensible(cures, c)
-        || (s->skips_waiting && c->waits))
+    const bool is_candidate = c != NULL && c != cures->present && cure_is_sensible(cures, c);
+    if (!is_candidate || (s->skips_waiting && c->waits))
         return true;
     progress_say(cures->request.progress, "trying %.60s", c->changes.list[0].key);
     if (!examine(s, c))
@@ -88,8 +88,8 @@ static bool try_remedies(struct search *s, const struct cure *base, enum remedy_
         const bool done
             = is_complete(s->best, RATING_CURE) || (kind == REMEDY_GROWS && cures->note != NULL);
         struct cure *c;
-        if (r->kind == kind && (r->meant_for & problems) != 0 && (goes_on || !done)
-            && !try(s, base, r, NULL, &c))
+        const bool applies = r->kind == kind && (r->meant_for & problems) != 0;
+        if (applies && (goes_on || !done) && !try(s, base, r, NULL, &c))
             return false;
     }
     return true;
@@ -144,8 +144,10 @@ static bool add_margin(struct search *s)
 {
     struct cures *cures = s->cures;
     struct cure *const first = s->best;
-    if (first == NULL || first->point.stretch == 0 || first->verdict.rating < RATING_TRADE
-        || cures->request.subject == SUBJECT_CALM || !has_lengths(first->scenario))
+    const bool is_stretched_cure
+        = first != NULL && first->point.stretch != 0 && first->verdict.rating >= RATING_TRADE;
+    if (!is_stretched_cure || cures->request.subject == SUBJECT_CALM
+        || !has_lengths(first->scenario))
         return true;
     double least = INFINITY;
     for (unsigned i = 0; i < s->step_count; i++) {
@@ -194,8 +196,9 @@ static void list_cures(const struct search *s)
         if (r == NULL && (waiting == NULL || cure_is_better(&c->verdict, &waiting->verdict)))
             waiting = c;
         const bool is_part = r == s->best->remedies[0] || r == s->best->remedies[1];
-        if (r != NULL && r->kind > REMEDY_WARNED && c->remedies[1] == NULL && c->point.stretch == 0
-            && !is_part && cures->count < CURES_MAX - 1)
+        const bool helps_alone = r != NULL && r->kind > REMEDY_WARNED && c->remedies[1] == NULL
+                                 && c->point.stretch == 0;
+        if (helps_alone && !is_part && cures->count < CURES_MAX - 1)
             cures->list[cures->count++] = c;
     }
     if (waiting != NULL && !s->best->waits)
@@ -274,9 +277,10 @@ static bool try_last_resorts(struct search *s)
 static bool has_one_long_hiccup(const struct cures *cures)
 {
     const struct impact *now = &cures->present->impact;
+    const bool is_one_change_per_fault
+        = now->needless <= 1 && now->of[HARM_LEADER_CHANGES] <= cures->weights.faults + CURE_EQUAL;
     return cures->request.subject == SUBJECT_SCENARIO && !cures->weights.steady
-           && cures->weights.abnormal == HARM_BIT(HARM_LEADER_CHANGES) && now->needless <= 1
-           && now->of[HARM_LEADER_CHANGES] <= cures->weights.faults + CURE_EQUAL;
+           && cures->weights.abnormal == HARM_BIT(HARM_LEADER_CHANGES) && is_one_change_per_fault;
 }
 
 static bool search_round(struct search *s)

@@ -39,8 +39,8 @@ static bool excuses_a_change(const struct run_result *r, const struct fault_row 
                              sim_ns longest_timeout)
 {
     const bool is_long = f->end - f->begin > longest_timeout || f->end >= r->ended_at;
-    return (effects_of(f) & FAULT_HANDS_OVER) != 0
-           || ((effects_of(f) & ENDS_LEADERSHIP) != 0 && hits_leader(r, f))
+    const bool stops_leader = (effects_of(f) & ENDS_LEADERSHIP) != 0 && hits_leader(r, f);
+    return (effects_of(f) & FAULT_HANDS_OVER) != 0 || stops_leader
            || (is_long && costs_leader(r, f));
 }
 

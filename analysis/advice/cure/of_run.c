@@ -11,8 +11,10 @@ static bool is_worth_a_search(const struct run_record *record, const struct harm
     /* A member with a higher priority may take over once after the start. */
     const bool is_start = record->result.fault_count == 0 && harms_worst(harms) >= HARM_OUTAGE
                           && harms->of[HARM_LEADER_CHANGES].count <= 1;
-    return harms_worst(harms) != HARM_COUNT && !is_start && record->result.status == WORLD_ENDED
-           && record->scenario->step_count == 0 && record->scenario->campaigns != CAMPAIGNS_MANUAL
+    const bool is_story
+        = record->scenario->step_count > 0 || record->scenario->campaigns == CAMPAIGNS_MANUAL;
+    const bool has_harm = harms_worst(harms) != HARM_COUNT && !is_start;
+    return has_harm && record->result.status == WORLD_ENDED && !is_story
            && plugin_file_of_scenario(record->scenario) == NULL;
 }
 

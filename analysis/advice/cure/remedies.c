@@ -73,8 +73,9 @@ static void append(struct listing *l, const struct remedy *r)
     for (struct remedy *same = l->list->first; same != NULL && r->changes.count == 1;
          same = same->next) {
         const char *value = cure_changes_value(&same->changes, r->changes.list[0].key);
-        if (same->changes.count == 1 && same->how == NULL && same->source == NULL && value != NULL
-            && strcmp(value, r->changes.list[0].value) == 0) {
+        const bool is_bare_suspect
+            = same->changes.count == 1 && same->how == NULL && same->source == NULL;
+        if (is_bare_suspect && value != NULL && strcmp(value, r->changes.list[0].value) == 0) {
             same->how = r->how;
             same->paste = r->paste;
             same->source = r->source;

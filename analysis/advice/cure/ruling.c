@@ -161,11 +161,13 @@ struct cure_verdict cure_judge(const struct impact *before, const struct impact 
     const bool pays = weights->at_any_price || v.gain >= fmax(weights->least_gain, SAME_TIME * was);
     const bool outlasts_once = waits && !comes_again(weights);
     const bool only_hides = outlasts_once && (problems & ~UNREST) != 0;
-    if (v.drawback == DRAWBACK_NONE && (only_hides || !(pays || (grave && !outlasts_once))))
+    const bool is_worth_the_time = pays || (grave && !outlasts_once);
+    if (v.drawback == DRAWBACK_NONE && (only_hides || !is_worth_the_time))
         v.drawback = DRAWBACK_LOST_TIME;
-    const bool matters = grave || pays || (problems & weights->abnormal) != 0
-                         || ((v.removes & HARM_BIT(HARM_LEADER_CHANGES)) != 0
-                             && has_needless_changes(before, weights));
+    const bool stops_needless_changes
+        = (v.removes & HARM_BIT(HARM_LEADER_CHANGES)) != 0 && has_needless_changes(before, weights);
+    const bool matters
+        = grave || pays || (problems & weights->abnormal) != 0 || stops_needless_changes;
     if (!matters)
         v.rating = RATING_NOTHING;
     else if (v.drawback != DRAWBACK_NONE || (grave && (v.removes & worst_of(problems)) == 0))

@@ -90,13 +90,18 @@ static bool has_one_member(const struct scenario *s, const struct hiccup_source 
     return true;
 }
 
+static bool are_alike(const struct scenario *s, const struct hiccup_source *a,
+                      const struct hiccup_source *b)
+{
+    const bool same_fault = b->entry == a->entry && b->fault.kind == a->fault.kind;
+    return same_fault && b->fault.arguments.target.count == a->fault.arguments.target.count
+           && has_one_member(s, b) == has_one_member(s, a);
+}
+
 static uint32_t count_alike(const struct scenario *s, uint32_t first)
 {
     const struct hiccup_source *a = &s->hiccups[first], *b = a + 1;
-    while (b < s->hiccups + s->hiccup_count && b->entry == a->entry
-           && b->fault.kind == a->fault.kind
-           && b->fault.arguments.target.count == a->fault.arguments.target.count
-           && has_one_member(s, b) == has_one_member(s, a))
+    while (b < s->hiccups + s->hiccup_count && are_alike(s, a, b))
         b++;
     const uint32_t count = (uint32_t) (b - a);
     return has_one_member(s, a) || count > APART_MAX ? count : 1;

@@ -21,10 +21,11 @@ static bool is_only(const struct selector *selector, node_id id)
 static bool hits(const struct fault_spec *f, struct weak_spot spot)
 {
     const struct fault_arguments *a = &f->arguments;
+    const bool is_end_of_link = is_only(&a->from, spot.node) || is_only(&a->to, spot.node)
+                                || is_only(&a->between.ends[0], spot.node)
+                                || is_only(&a->between.ends[1], spot.node);
     return (fault_kinds[f->kind]->effects & effects_of[spot.part]) != 0
-           && (is_only(&a->target, spot.node) || is_only(&a->from, spot.node)
-               || is_only(&a->to, spot.node) || is_only(&a->between.ends[0], spot.node)
-               || is_only(&a->between.ends[1], spot.node));
+           && (is_only(&a->target, spot.node) || is_end_of_link);
 }
 
 /* These functions return whether the scenario has changed. The arena records a lack of memory. */

@@ -195,8 +195,9 @@ static void add_costs(struct clauses *all, const struct cures *cures, const stru
         add(all, "clients wait for %s", TIME(is->of[HARM_OUTAGE]));
     /* Samples of the same size decide. The figures are those that the rest of the answer has. */
     const double crash = c->crash.usual, crash_now = cures->present->crash.usual;
-    if (cures->is_measured && isfinite(is->crash)
-        && is->crash > (c->waits ? 1 : DEARER) * was->crash && crash > crash_now)
+    const bool is_crash_dearer = cures->is_measured && isfinite(is->crash)
+                                 && is->crash > (c->waits ? 1 : DEARER) * was->crash;
+    if (is_crash_dearer && crash > crash_now)
         add(all, "a crash usually costs %s instead of %s", TIME(crash), TIME(crash_now));
     if (c->longest_pause > 0 && isfinite(c->longest_pause))
         add(all, "a pause of more than %s then deposes the leader",

@@ -217,14 +217,18 @@ static void settle_trades(struct findings *f)
                 one->is_trade = false;
 }
 
+static bool needs_more_machines(const struct finding *one)
+{
+    return !one->is_normal && one->cure != NULL && cure_grows(one->cure);
+}
+
 /* Advice about a count is normal only while the count does no harm. */
 static void link_counts(struct findings *f)
 {
     for (struct finding *count = f->first; count != NULL; count = count->next)
         for (const struct finding *other = f->first; other != NULL && count->is_about_count;
              other = other->next)
-            if (count->follows == NULL && other->follows == NULL && !other->is_normal
-                && other->cure != NULL && cure_grows(other->cure))
+            if (count->follows == NULL && other->follows == NULL && needs_more_machines(other))
                 count->follows = other;
 }
 

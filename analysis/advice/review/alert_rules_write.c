@@ -104,8 +104,9 @@ static size_t write_character(FILE *out, const char *text)
 {
     const unsigned char *c = (const unsigned char *) text;
     const size_t length = xml_character_length(text, strnlen(text, 4));
-    if (length == 0 || c[0] < ' ' || c[0] == 0x7f || (c[0] == 0xc2 && c[1] < 0xa0)
-        || (c[0] == 0xe2 && c[1] == 0x80 && (c[2] == 0xa8 || c[2] == 0xa9)))
+    const bool is_control = c[0] < ' ' || c[0] == 0x7f || (c[0] == 0xc2 && c[1] < 0xa0);
+    const bool is_line_separator = c[0] == 0xe2 && c[1] == 0x80 && (c[2] == 0xa8 || c[2] == 0xa9);
+    if (length == 0 || is_control || is_line_separator)
         fputc(' ', out);
     else
         fwrite(text, 1, length, out);

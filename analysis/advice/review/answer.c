@@ -64,10 +64,12 @@ const char *review_headline(const struct review *r, const struct review_input *i
 /* `tune` can say why nothing helps. */
 static bool has_tune_decision(const struct review *r, const struct finding *one)
 {
-    return r->is_tuned && (one == r->tune.finding || one->kind == FINDING_CHECKLIST)
-           && one->cure == NULL && !one->is_normal
-           && (one->kind == FINDING_SCENARIO || one->kind == FINDING_CALM || r->tune.best == NULL)
-           && (r->tune.ruling == CURE_NO_CURE || r->tune.ruling == CURE_CANNOT_TELL);
+    if (!r->is_tuned || one->cure != NULL || one->is_normal)
+        return false;
+    const bool is_of_tune = one == r->tune.finding || one->kind == FINDING_CHECKLIST;
+    const bool is_of_runs = one->kind == FINDING_SCENARIO || one->kind == FINDING_CALM;
+    const bool has_no_advice = r->tune.ruling == CURE_NO_CURE || r->tune.ruling == CURE_CANNOT_TELL;
+    return is_of_tune && (is_of_runs || r->tune.best == NULL) && has_no_advice;
 }
 
 const char *review_findings(const struct review *r, bool normal)

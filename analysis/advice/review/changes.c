@@ -51,11 +51,13 @@ static struct change change_of_finding(const struct review *r, const struct find
     struct change c = {one, one->cures, one->cure, one->harm,
                        .is_optional = one->is_trade || (one->is_normal && one->is_optional)};
     /* With the user's options, the choice of `tune` contains the cure, and goes further. */
-    if (r->is_tuned && one == t->finding && one->cure != NULL && t->ruling == CURE_CHOOSE
-        && t->reason == REASON_OPTIONS)
+    const bool is_chosen_by_options
+        = r->is_tuned && t->ruling == CURE_CHOOSE && t->reason == REASON_OPTIONS;
+    if (is_chosen_by_options && one == t->finding && one->cure != NULL)
         c = (struct change){one, t->cures, t->best->cure, .harm = one->harm};
-    c.is_of_tune = r->has_rows && c.cure != NULL && c.cures == t->cures
-                   && one->goal.kind == GOAL_NONE
+    const bool is_candidate_of_tune
+        = c.cure != NULL && c.cures == t->cures && one->goal.kind == GOAL_NONE;
+    c.is_of_tune = r->has_rows && is_candidate_of_tune
                    && (one == t->finding || one->kind == FINDING_CHECKLIST);
     return c;
 }

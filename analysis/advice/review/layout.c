@@ -66,9 +66,10 @@ static bool selects(const struct scenario *s, const struct selector *selector, n
 {
     for (uint32_t k = 0; k < selector->count; k++) {
         const struct selector_item *i = &selector->items[k];
-        if (i->kind == SELECTOR_ALL || (i->kind == SELECTOR_NODE && i->index == id)
-            || (i->kind == SELECTOR_REGION && i->index == region_of(s, id))
-            || (i->kind == SELECTOR_STORE && id >= s->nodes))
+        const bool names_node = i->kind == SELECTOR_NODE && i->index == id;
+        const bool names_region = i->kind == SELECTOR_REGION && i->index == region_of(s, id);
+        const bool names_store = i->kind == SELECTOR_STORE && id >= s->nodes;
+        if (i->kind == SELECTOR_ALL || names_node || names_region || names_store)
             return true;
     }
     return false;

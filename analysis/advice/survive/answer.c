@@ -137,12 +137,12 @@ size_t case_repeated(const struct survey *survey, size_t index)
     const struct failure_case *c = &survey->cases[index];
     for (size_t i = 0; i < index && outcome_is_defeat(&survey->outcomes[index]); i++) {
         const struct failure_case *other = &survey->cases[i];
-        const bool graver = c->kind == CASE_ONE_WAY
-                                ? other->kind == CASE_LINK
-                                : (c->kind == CASE_PROCESS || c->kind == CASE_MACHINE_CUT
-                                   || c->kind == CASE_REPLACEMENT)
-                                      && other->kind == CASE_MACHINE
-                                      && other->first.node == c->first.node;
+        const bool is_of_one_machine
+            = c->kind == CASE_PROCESS || c->kind == CASE_MACHINE_CUT || c->kind == CASE_REPLACEMENT;
+        const bool loses_that_machine
+            = other->kind == CASE_MACHINE && other->first.node == c->first.node;
+        const bool graver = c->kind == CASE_ONE_WAY ? other->kind == CASE_LINK
+                                                    : is_of_one_machine && loses_that_machine;
         if (graver && outcomes_agree(&survey->outcomes[i], &survey->outcomes[index]))
             return case_line_of(survey, i);
     }

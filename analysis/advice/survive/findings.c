@@ -21,8 +21,8 @@ static bool has_told(const struct survey *v, size_t index, enum harm_kind harm, 
 {
     for (size_t i = 0; i < index; i++) {
         const struct finding *one = v->outcomes[i].finding;
-        if (one != NULL && one->harm == harm && !one->is_minor
-            && (kind == CASE_KIND_COUNT || v->cases[i].kind == kind))
+        const bool is_of_kind = kind == CASE_KIND_COUNT || v->cases[i].kind == kind;
+        if (one != NULL && one->harm == harm && !one->is_minor && is_of_kind)
             return true;
     }
     return false;

@@ -46,10 +46,12 @@ bool node_is_arbiter(const struct scenario *s, node_id id)
 
 bool nodes_are_alike(const struct scenario *s, node_id a, node_id b)
 {
-    if ((a < s->nodes) != (b < s->nodes) || s->region_of[a] != s->region_of[b]
-        || s->configs[a] != s->configs[b] || processes_on_host(s, a) != processes_on_host(s, b)
-        || node_is_arbiter(s, a) != node_is_arbiter(s, b)
-        || (s->machines != NULL && s->machines[a] != s->machines[b]))
+    const bool same_role = (a < s->nodes) == (b < s->nodes) && s->configs[a] == s->configs[b]
+                           && node_is_arbiter(s, a) == node_is_arbiter(s, b);
+    const bool same_machine_type = s->machines == NULL || s->machines[a] == s->machines[b];
+    const bool same_place
+        = s->region_of[a] == s->region_of[b] && processes_on_host(s, a) == processes_on_host(s, b);
+    if (!same_role || !same_machine_type || !same_place)
         return false;
     for (uint32_t i = 0; i < s->link_count; i++) {
         const struct link_rule *l = &s->links[i];
@@ -74,7 +76,9 @@ bool cases_are_alike(const struct scenario *s, const struct failure_case *a,
 
 static bool can_swap(const struct scenario *s, const bool *leaders, node_id a, node_id b)
 {
-    return a == b || (nodes_are_alike(s, a, b) && (a >= s->nodes || (leaders[a] && leaders[b])));
+    const bool are_leaders_or_services
+        = a >= s->nodes || (leaders[a] && b < s->nodes && leaders[b]);
+    return a == b || (nodes_are_alike(s, a, b) && are_leaders_or_services);
 }
 
 static bool targets_can_swap(const struct scenario *s, const bool *leaders, struct target a,

@@ -280,11 +280,11 @@ static bool try_scenario(struct tune *t, struct tune_candidate *c, struct failur
     if (!cure_examine(t->cures, c->cure, false, failure) || !try_recordings(t, c, failure))
         return false;
     const bool is_shorter = c->timeout < t->now->timeout;
+    const bool is_too_short = is_shorter
+                              && (cure->verdict.rating == RATING_HARMFUL || tune_is_less_calm(t, c)
+                                  || !c->rides_out_recording);
     if (cure->impact.of[HARM_BROKEN_PROMISE] > now->impact.of[HARM_BROKEN_PROMISE]
-        || cure->verdict.drawback == DRAWBACK_CRASH
-        || (is_shorter
-            && (cure->verdict.rating == RATING_HARMFUL || tune_is_less_calm(t, c)
-                || !c->rides_out_recording)))
+        || cure->verdict.drawback == DRAWBACK_CRASH || is_too_short)
         c->unmet |= UNMET_SAFETY;
     return true;
 }

@@ -57,9 +57,9 @@ static bool is_on_grid(const struct walk *w, unsigned d, int step)
         return step == 0 || step == 1;
     if (d == 0)
         return step >= w->lowest && step <= w->highest;
-    return step % TUNE_STEPS == 0
-           && (is_limited(w->space, d)
-               || (abs(step) <= 2 * TUNE_STEPS && (step <= 0 || w->tune->request.ride_out > 0)));
+    const bool is_near
+        = abs(step) <= 2 * TUNE_STEPS && (step <= 0 || w->tune->request.ride_out > 0);
+    return step % TUNE_STEPS == 0 && (is_limited(w->space, d) || is_near);
 }
 
 /* Adds the points whose steps, from dimension `d` on, add up to this distance. */

@@ -121,9 +121,9 @@ static void write_harms(struct json *j, const struct cure *now)
 static void write_cures(struct json *j, struct tune *t)
 {
     const struct tune_candidate *named = t->ruling == CURE_CHOOSE ? t->best : t->other;
-    const bool is_of_finding = named != NULL && t->finding != NULL
-                               && (t->reason == REASON_FINDING || t->finding->cures != t->cures)
-                               && t->reason != REASON_OPTIONS;
+    const bool has_cure_of_finding
+        = t->finding != NULL && (t->reason == REASON_FINDING || t->finding->cures != t->cures);
+    const bool is_of_finding = named != NULL && has_cure_of_finding && t->reason != REASON_OPTIONS;
     const struct cure *chosen = t->ruling == CURE_CHOOSE || is_of_finding ? named->cure : NULL;
     json_begin(j, "cures", '[');
     if (is_of_finding)

@@ -167,9 +167,10 @@ void tune_write_other_cures(const struct tune *t, FILE *out)
 {
     const struct cures *cures = t->cures;
     for (const struct finding *one = t->request.findings->first; one != NULL; one = one->next) {
-        if (one == t->finding || !is_of_answer(t, one) || one->cure == NULL
-            || one->cures == &t->request.findings->calm
-            || (one->cures == cures && one->goal.kind == GOAL_NONE))
+        const bool is_of_same_search = one->cures == cures && one->goal.kind == GOAL_NONE;
+        const bool is_other_problem = one != t->finding && is_of_answer(t, one);
+        if (!is_other_problem || one->cure == NULL || one->cures == &t->request.findings->calm
+            || is_of_same_search)
             continue;
         fputs("Another problem has a cure of its own, ", out);
         cure_write_name(out, one->cure);
