@@ -76,11 +76,12 @@ static void see_port(struct seen *seen, const struct item *port)
 bool has_several_machines(struct cluster *c)
 {
     struct seen seen = {0};
-    for (const struct seat *seat = c->election->seats; seat != NULL; seat = seat->next) {
-        const struct process *p = &seat->process;
-        if (seat->role == SEAT_MERGED || seat->role == SEAT_OFF)
+    for (const struct participant *participant = c->election->participants; participant != NULL;
+         participant = participant->next) {
+        const struct process *p = &participant->process;
+        if (participant->role == PARTICIPANT_MERGED || participant->role == PARTICIPANT_OFF)
             continue;
-        see_addresses(&seen, seat->listed);
+        see_addresses(&seen, participant->listed);
         see_addresses(&seen, list_read(c, &c->profile, "joins", p));
         for (uint32_t i = 0; i < p->count; i++)
             if (profile_lists(&c->profile, "addresses", p->items[i]))

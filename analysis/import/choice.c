@@ -33,16 +33,18 @@ static bool open_system(struct cluster *c, const char *text)
 
 /* ---- The version ----------------------------------------------------------------------------- */
 
-const char *seat_version(struct cluster *c, const struct profile *profile, const struct seat *seat,
-                         const struct item **item)
+const char *participant_version(struct cluster *c, const struct profile *profile,
+                                const struct participant *participant, const struct item **item)
 {
     const struct yaml *tags = NULL;
-    *item = profile_finds(profile, "version", &seat->process, NULL);
-    if (*item == NULL || ((*item)->kind == ITEM_FACT && (seat->evidence & EVIDENCE_IMAGE) == 0))
+    *item = profile_finds(profile, "version", &participant->process, NULL);
+    if (*item == NULL
+        || ((*item)->kind == ITEM_FACT && (participant->evidence & EVIDENCE_IMAGE) == 0))
         return "";
     const char *colon = strchr(base_name((*item)->value), ':');
     const char *tag = colon != NULL && (*item)->kind != ITEM_FACT ? colon + 1 : (*item)->value;
-    const char *text = profile_finds(profile, "tags", &seat->process, &tags) != NULL ? "" : tag;
+    const char *text
+        = profile_finds(profile, "tags", &participant->process, &tags) != NULL ? "" : tag;
     for (uint32_t i = 0; tags != NULL && i < tags->count && *text == '\0'; i++) {
         const char *form = tags->entries[i].key->text, *meant = tags->entries[i].value->text;
         const size_t fixed = strcspn(meant, "*");
@@ -66,10 +68,12 @@ static bool find_version(struct cluster *c)
     const char *version = "";
     if (strpbrk(c->system_text, " /") != NULL || *c->profile.system.version == '\0')
         return true;
-    for (const struct seat *seat = c->election->seats; seat != NULL; seat = seat->next) {
+    for (const struct participant *participant = c->election->participants; participant != NULL;
+         participant = participant->next) {
         const struct item *item = NULL;
-        const char *own
-            = seat->role <= SEAT_SILENT ? seat_version(c, &c->profile, seat, &item) : "";
+        const char *own = participant->role <= PARTICIPANT_UNSTATED
+                              ? participant_version(c, &c->profile, participant, &item)
+                              : "";
         if (strchr(own, '.') == NULL) /* the rules of a model need two numbers */
             continue;
         if (*version == '\0') {
@@ -90,10 +94,12 @@ static bool find_version(struct cluster *c)
 static int substance_of(const struct election *e)
 {
     int most = 0;
-    for (const struct seat *seat = e->seats; seat != NULL; seat = seat->next)
-        if (seat->role == SEAT_VOTER || seat->listed.count > 0)
+    for (const struct participant *participant = e->participants; participant != NULL;
+         participant = participant->next)
+        if (participant->role == PARTICIPANT_VOTER || participant->listed.count > 0)
             return 2;
-        else if (seat->role == SEAT_SILENT && seat_unread(seat) != NULL)
+        else if (participant->role == PARTICIPANT_UNSTATED
+                 && participant_unread(participant) != NULL)
             most = 1;
     return most;
 }
@@ -245,18 +251,18 @@ static bool pick(struct cluster *c, struct election *all)
 
 void election_note_idle_files(struct cluster *c)
 {
-    for (unsigned i = 0; c->election->seats != NULL && i < c->input.file_count; i++) {
+    for (unsigned i = 0; c->election->participants != NULL && i < c->input.file_count; i++) {
         const struct import_file *file = c->input.files[i];
         bool counts = (c->input.environment != NULL && c->input.environment->file == file)
                       || fit_reads_file(c, file);
-        for (const struct seat *seat = c->election->seats; seat != NULL && !counts;
-             seat = seat->next)
-            for (uint32_t k = 0; k < seat->process.count; k++) {
-                const struct item *item = seat->process.items[k];
+        for (const struct participant *participant = c->election->participants;
+             participant != NULL && !counts; participant = participant->next)
+            for (uint32_t k = 0; k < participant->process.count; k++) {
+                const struct item *item = participant->process.items[k];
                 counts |= item->file == file
                           || (item->variable != NULL && item->variable->file == file);
             }
-        if (!counts && (c->store == NULL || c->store->seats->process.file != file))
+        if (!counts && (c->store == NULL || c->store->participants->process.file != file))
             cluster_note(c, &(struct item){.file = file}, "%s says nothing about this election",
                          file->shown);
     }

@@ -100,7 +100,7 @@ static bool read_all(struct cluster *c)
         return false;
     cluster_note_questions(c);
     election_note_idle_files(c);
-    if (!seats_check(c) || !cluster_find_members(c) || !cluster_read_settings(c)
+    if (!participants_check(c) || !cluster_find_members(c) || !cluster_read_settings(c)
         || !cluster_find_layout(c))
         return false;
     cluster_find_left_out(c);

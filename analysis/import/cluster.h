@@ -79,7 +79,7 @@ struct cluster {
     uint32_t misfit_count;
     struct misfit *questions; /* mistakes, unless something outside the input prevents them */
     uint32_t question_count;
-    uint32_t stray_count; /* members whose mistake is another name for the cluster */
+    uint32_t misnamed_count; /* members whose mistake is another name for the cluster */
 
     struct cluster_request request;
     struct arena arena;   /* owns everything here */

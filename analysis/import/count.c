@@ -46,15 +46,15 @@ struct tally {
 };
 
 /* A script can start the same member twice, or write its file in two branches. */
-static bool repeats(const struct cluster *c, const struct seat *seat)
+static bool repeats(const struct cluster *c, const struct participant *participant)
 {
-    const struct item *name = profile_finds(&c->profile, "own_name", &seat->process, NULL);
-    const struct process *p = &seat->process;
-    for (const struct seat *o = c->election->seats; o != seat; o = o->next) {
+    const struct item *name = profile_finds(&c->profile, "own_name", &participant->process, NULL);
+    const struct process *p = &participant->process;
+    for (const struct participant *o = c->election->participants; o != participant; o = o->next) {
         const bool same_file = p->kind == PROCESS_FILE && process_item(p, "@written") != NULL
                                && p->script == o->process.script
                                && strcmp(p->name, o->process.name) == 0;
-        if (o->role != seat->role || (*p->name != '\0' && !same_file))
+        if (o->role != participant->role || (*p->name != '\0' && !same_file))
             continue;
         const struct item *other = profile_finds(&c->profile, "own_name", &o->process, NULL);
         if (name != NULL && other != NULL ? strcmp(name->value, other->value) == 0 : same_file)
@@ -63,14 +63,15 @@ static bool repeats(const struct cluster *c, const struct seat *seat)
     return false;
 }
 
-/* Whether a loop starts the seat, or another branch than the seats before it, or whether a second
- * file has a container of this name: that can be the same one, or one on another machine. */
-static bool is_doubtful(const struct cluster *c, const struct seat *seat)
+/* Whether a loop starts the participant, or another branch than the participants before it, or
+ * whether a second file has a container of this name: that can be the same one, or one on another
+ * machine. */
+static bool is_doubtful(const struct cluster *c, const struct participant *participant)
 {
-    const struct process *p = &seat->process;
+    const struct process *p = &participant->process;
     const struct item *name = profile_finds(&c->profile, "own_name", p, NULL);
-    for (const struct seat *o = c->election->seats; o != seat; o = o->next) {
-        if (o->role != seat->role || o->process.kind != p->kind)
+    for (const struct participant *o = c->election->participants; o != participant; o = o->next) {
+        if (o->role != participant->role || o->process.kind != p->kind)
             continue;
         if (o->process.file == p->file && o->process.flow.branch != p->flow.branch)
             return true;
@@ -90,17 +91,18 @@ static bool ask_about(struct cluster *c, const struct process *p)
                "Conclave cannot tell whether this one runs beside the others, or how often");
 }
 
-static struct tally tally_of(const struct cluster *c, enum seat_role role)
+static struct tally tally_of(const struct cluster *c, enum participant_role role)
 {
     struct tally t = {.open = false};
-    for (const struct seat *seat = c->election->seats; seat != NULL; seat = seat->next) {
-        const struct process *p = &seat->process;
-        if (seat->role != role)
+    for (const struct participant *participant = c->election->participants; participant != NULL;
+         participant = participant->next) {
+        const struct process *p = &participant->process;
+        if (participant->role != role)
             continue;
-        t.unread = t.unread != NULL ? t.unread : seat_unread(seat);
-        t.doubtful = t.doubtful == NULL && is_doubtful(c, seat) ? p : t.doubtful;
-        t.files += p->kind == PROCESS_FILE && !repeats(c, seat);
-        t.commands += p->kind == PROCESS_COMMAND && !repeats(c, seat);
+        t.unread = t.unread != NULL ? t.unread : participant_unread(participant);
+        t.doubtful = t.doubtful == NULL && is_doubtful(c, participant) ? p : t.doubtful;
+        t.files += p->kind == PROCESS_FILE && !repeats(c, participant);
+        t.commands += p->kind == PROCESS_COMMAND && !repeats(c, participant);
         if (p->kind != PROCESS_CONTAINER)
             continue;
         t.containers.item = t.containers.count == 0 ? p->replicas_item : NULL;
@@ -153,14 +155,16 @@ static struct counted stated_by(struct cluster *c, const char *form, const struc
 static struct counted stated(struct cluster *c, const char *key)
 {
     const struct yaml *forms = profile_key(&c->profile, key);
-    const enum seat_role role
-        = seat_with(c->election, SEAT_VOTER) != NULL ? SEAT_VOTER : SEAT_SILENT;
+    const enum participant_role role = participant_with(c->election, PARTICIPANT_VOTER) != NULL
+                                           ? PARTICIPANT_VOTER
+                                           : PARTICIPANT_UNSTATED;
     struct counted most = {0};
-    for (const struct seat *seat = c->election->seats; seat != NULL; seat = seat->next) {
+    for (const struct participant *participant = c->election->participants; participant != NULL;
+         participant = participant->next) {
         struct counted own = {0};
-        for (uint32_t k = 0; seat->role == role && own.item == NULL && k < forms->count; k++)
-            own = stated_by(c, forms->entries[k].value->text, &seat->process);
-        own.count += process_item(&seat->process, "kind") != NULL ? most.count : 0;
+        for (uint32_t k = 0; participant->role == role && own.item == NULL && k < forms->count; k++)
+            own = stated_by(c, forms->entries[k].value->text, &participant->process);
+        own.count += process_item(&participant->process, "kind") != NULL ? most.count : 0;
         if (own.count > most.count || most.item == NULL)
             most = own;
     }
@@ -213,14 +217,16 @@ struct joined {
 static struct joined joined_by(struct cluster *c)
 {
     struct joined most = {.plausible = false};
-    for (const struct seat *seat = c->election->seats; seat != NULL; seat = seat->next) {
-        const struct member_list list = list_read(c, &c->profile, "joins", &seat->process);
-        if (seat->role != SEAT_VOTER || list.first == NULL)
+    for (const struct participant *participant = c->election->participants; participant != NULL;
+         participant = participant->next) {
+        const struct member_list list = list_read(c, &c->profile, "joins", &participant->process);
+        if (participant->role != PARTICIPANT_VOTER || list.first == NULL)
             continue;
         bool within = strcmp(profile_text(&c->profile, "lists"), "all") == 0;
         for (const struct listed *e = list.first; e != NULL; e = e->next)
-            within |= is_own(c, &seat->process, &e->member);
-        const bool outside = !within && is_comparable(c, &seat->process, &list.first->member);
+            within |= is_own(c, &participant->process, &e->member);
+        const bool outside
+            = !within && is_comparable(c, &participant->process, &list.first->member);
         const uint32_t count = list.unclear != NULL ? 1
                                                     : list.count + (outside && list.count == 2)
                                                           + (outside && list.count == 4);
@@ -257,10 +263,10 @@ struct clues {
 /* The user has named the system, and its only workload says nothing about roles. */
 static bool has_only_replicas(const struct cluster *c, const struct tally *unstated)
 {
-    const struct seat *only = c->election->seats;
+    const struct participant *only = c->election->participants;
     if (only == NULL || only->next != NULL)
         return false;
-    const bool has_no_role = only->role == SEAT_SILENT && only->evidence == 0;
+    const bool has_no_role = only->role == PARTICIPANT_UNSTATED && only->evidence == 0;
     return has_no_role && unstated->containers.item != NULL && unstated->containers.count > 1;
 }
 
@@ -307,13 +313,14 @@ static bool guess_or_ask(struct cluster *c, const struct clues *k)
 
 static bool count_unlisted(struct cluster *c, const struct item *unclear)
 {
-    struct clues k = {tally_of(c, SEAT_VOTER), tally_of(c, SEAT_SILENT), .unclear = unclear};
+    struct clues k
+        = {tally_of(c, PARTICIPANT_VOTER), tally_of(c, PARTICIPANT_UNSTATED), .unclear = unclear};
     if (has_only_replicas(c, &k.unstated))
         return guess(c, (struct counted){k.unstated.containers.count, k.unstated.containers.item,
                                          "the replicas of this image"});
     k.stated = stated(c, "count");
     k.joined = joined_by(c);
-    k.configurations = c->stray_count
+    k.configurations = c->misnamed_count
                        + (k.voters.files > k.voters.commands ? k.voters.files : k.voters.commands);
     if (k.voters.doubtful != NULL && k.stated.count == 0 && !k.joined.plausible)
         return ask_about(c, k.voters.doubtful);
@@ -330,7 +337,7 @@ static bool count_unlisted(struct cluster *c, const struct item *unclear)
 /* Sentinels vote, but the nodes are the servers that they watch. */
 static void count_watchers(struct cluster *c, const struct yaml_entry *rule)
 {
-    const struct tally t = tally_of(c, SEAT_VOTER);
+    const struct tally t = tally_of(c, PARTICIPANT_VOTER);
     const uint32_t given = t.files > t.commands ? t.files : t.commands;
     if (!t.open && t.doubtful == NULL)
         c->watchers = t.containers;
@@ -338,11 +345,13 @@ static void count_watchers(struct cluster *c, const struct yaml_entry *rule)
         c->watchers = (struct counted){given, NULL, "one for each configuration"};
     if (stated(c, "voter_count").count > 0)
         c->watchers = stated(c, "voter_count");
-    for (const struct seat *seat = c->election->seats; seat != NULL; seat = seat->next) {
+    for (const struct participant *participant = c->election->participants; participant != NULL;
+         participant = participant->next) {
         struct counted known = {1, NULL, "these and this one"};
-        for (uint32_t i = seat->process.count; i > 0; i--)
-            if (item_is(&c->profile, or_empty(rule->value->text), seat->process.items[i - 1])) {
-                known.item = seat->process.items[i - 1];
+        for (uint32_t i = participant->process.count; i > 0; i--)
+            if (item_is(&c->profile, or_empty(rule->value->text),
+                        participant->process.items[i - 1])) {
+                known.item = participant->process.items[i - 1];
                 known.count++;
             }
         if (known.item != NULL && known.count > c->watchers.count)
@@ -354,15 +363,17 @@ static void count_watchers(struct cluster *c, const struct yaml_entry *rule)
 static uint32_t count_combined(const struct cluster *c)
 {
     uint32_t count = 0;
-    for (const struct seat *seat = c->election->seats; seat != NULL; seat = seat->next)
-        if (seat->role == SEAT_VOTER && starts_two_programs(&c->profile, &seat->process))
-            count += seat->process.replicas;
+    for (const struct participant *participant = c->election->participants; participant != NULL;
+         participant = participant->next)
+        if (participant->role == PARTICIPANT_VOTER
+            && starts_two_programs(&c->profile, &participant->process))
+            count += participant->process.replicas;
     return count;
 }
 
 static bool count_watched(struct cluster *c)
 {
-    const struct tally servers = tally_of(c, SEAT_SILENT);
+    const struct tally servers = tally_of(c, PARTICIPANT_UNSTATED);
     c->nodes = stated(c, "count");
     if (c->nodes.count > 0)
         return true;
@@ -372,10 +383,10 @@ static bool count_watched(struct cluster *c)
         return guess(
             c, (struct counted){count_combined(c), NULL, "the containers that start two programs"});
     if (servers.containers.count == 0 && servers.files > 1
-        && servers.files == tally_of(c, SEAT_VOTER).files)
+        && servers.files == tally_of(c, PARTICIPANT_VOTER).files)
         return guess(c, (struct counted){servers.files, NULL, "one for each configuration"});
     if (servers.open || servers.containers.count < 2
-        || tally_of(c, SEAT_VOTER).containers.count == 0)
+        || tally_of(c, PARTICIPANT_VOTER).containers.count == 0)
         return ask(c, NULL, NULL);
     c->nodes = servers.containers;
     return true;
@@ -402,7 +413,7 @@ bool cluster_count(struct cluster *c, const struct member_list *listed)
     } else if (!complete) {
         return watchers->count > 0 ? count_watched(c) : count_unlisted(c, listed->unclear);
     } else if (listed->count == 1 && c->request.nodes == 0
-               && tally_of(c, SEAT_VOTER).containers.count > 1) {
+               && tally_of(c, PARTICIPANT_VOTER).containers.count > 1) {
         return ask(c, c->nodes.item, "this lists one, but more containers run and can join it");
     }
     return true;

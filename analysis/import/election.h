@@ -21,28 +21,28 @@ struct member_list {
     const struct item *unclear; /* has an entry that can stand for any number of members */
 };
 
-enum seat_role {
-    SEAT_VOTER,
-    SEAT_SILENT, /* nothing says that it votes: a client, or a server whose file is missing */
-    SEAT_OFF,    /* its configuration says that it does not vote */
-    SEAT_TOOL,   /* no server, but it can list the members */
-    SEAT_OTHER,  /* has the image of the servers, but starts another program */
-    SEAT_MERGED  /* other seats have its items */
+enum participant_role {
+    PARTICIPANT_VOTER,
+    PARTICIPANT_UNSTATED, /* a client, or a server whose file is missing */
+    PARTICIPANT_OFF,      /* its configuration says that it does not vote */
+    PARTICIPANT_TOOL,     /* no server, but it can list the members */
+    PARTICIPANT_OTHER,    /* has the image of the servers, but starts another program */
+    PARTICIPANT_MERGED    /* other participants have its items */
 };
 
 /* A process in one election, without the items of its other elections. */
-struct seat {
+struct participant {
     struct process process;
     unsigned evidence;
-    enum seat_role role;
+    enum participant_role role;
     struct member_list listed;
-    struct seat *next;
+    struct participant *next;
 };
 
 struct election {
     const struct profile *profile;
     const char *key, *name; /* what its processes have in common, or ""; for --name */
-    struct seat *seats;
+    struct participant *participants;
     struct election *next;
 };
 
@@ -54,18 +54,19 @@ const struct item *elections_suspect(struct cluster *c, const char **system);
 bool election_choose(struct cluster *c);
 void election_note_idle_files(struct cluster *c);
 /* `3.4` of `v3.4.27-alpine`, or `7` of `7-alpine`; "" if the process does not show its version. */
-const char *seat_version(struct cluster *c, const struct profile *profile, const struct seat *seat,
-                         const struct item **item);
+const char *participant_version(struct cluster *c, const struct profile *profile,
+                                const struct participant *participant, const struct item **item);
 
-/* seats.c: joins the files of one member, and finds the role of each process. */
-void seats_settle(struct cluster *c, struct election *election);
-const struct seat *seat_with(const struct election *election, enum seat_role role);
+/* participants.c: joins the files of one member, and finds the role of each process. */
+void participants_settle(struct cluster *c, struct election *election);
+const struct participant *participant_with(const struct election *election,
+                                           enum participant_role role);
 /* The item that names a configuration which is not among the input; or NULL. */
-const struct item *seat_unread(const struct seat *seat);
+const struct item *participant_unread(const struct participant *participant);
 /* Whether a file configures the process, and not only flags and variables. */
 bool has_file(const struct process *process);
 /* Says what the system's file has to say about the chosen election. Refuses one without voters. */
-bool seats_check(struct cluster *c);
+bool participants_check(struct cluster *c);
 
 /* lists.c: reads the lists that the forms below `key` name. */
 struct member_list list_read(struct cluster *c, const struct profile *profile, const char *key,

@@ -54,29 +54,30 @@ static bool are_disjoint(struct cluster *c, const struct member_list *a,
 }
 
 /* Whether the process shows that it belongs to another cluster than the election's processes. */
-static bool stands_apart(struct cluster *c, const struct election *e, const struct seat *seat)
+static bool stands_apart(struct cluster *c, const struct election *e,
+                         const struct participant *participant)
 {
-    const struct member_list store = list_read(c, e->profile, "meets_at", &seat->process);
+    const struct member_list store = list_read(c, e->profile, "meets_at", &participant->process);
     if (strcmp(profile_text(e->profile, "lists"), "others") == 0)
         return false;
-    for (const struct seat *other = e->seats; other != NULL; other = other->next) {
+    for (const struct participant *other = e->participants; other != NULL; other = other->next) {
         if (store.count > 0) {
             const struct member_list its = list_read(c, e->profile, "meets_at", &other->process);
             if (its.count > 0)
                 return are_disjoint(c, &store, &its);
         } else if (other->listed.count > 0) {
-            return are_disjoint(c, &seat->listed, &other->listed);
+            return are_disjoint(c, &participant->listed, &other->listed);
         }
     }
     return false;
 }
 
-static void append_seats(struct election *e, struct seat *seats)
+static void append_participants(struct election *e, struct participant *participants)
 {
-    struct seat **end = &e->seats;
+    struct participant **end = &e->participants;
     while (*end != NULL)
         end = &(*end)->next;
-    *end = seats;
+    *end = participants;
 }
 
 static const char *part_of(struct cluster *c, const struct profile *profile,
@@ -89,30 +90,30 @@ static const char *part_of(struct cluster *c, const struct profile *profile,
     return part;
 }
 
-static void add_seat(struct search *s, const struct profile *profile, const struct process *p,
-                     unsigned evidence, const char *part)
+static void add_participant(struct search *s, const struct profile *profile,
+                            const struct process *p, unsigned evidence, const char *part)
 {
     struct cluster *c = s->c;
-    struct seat *seat = arena_take(&c->arena, sizeof *seat);
-    if (seat == NULL)
+    struct participant *participant = arena_take(&c->arena, sizeof *participant);
+    if (participant == NULL)
         return;
-    *seat = (struct seat){.process = *p, .evidence = evidence};
-    seat->process.capacity = 0; /* the items are shared until one is added */
-    seat->process.count = *part == '\0' ? p->count : 0;
+    *participant = (struct participant){.process = *p, .evidence = evidence};
+    participant->process.capacity = 0; /* the items are shared until one is added */
+    participant->process.count = *part == '\0' ? p->count : 0;
     for (uint32_t i = 0; *part != '\0' && i < p->count; i++) {
         const char *own = part_of(c, profile, p->items[i]);
         if (own == NULL || strcmp(own, part) == 0)
-            process_add(&c->input, &seat->process, p->items[i]);
+            process_add(&c->input, &participant->process, p->items[i]);
     }
-    seat->listed = list_read(c, profile, "members", &seat->process);
-    const struct item *name = profile_finds(profile, "named_by", &seat->process, NULL);
+    participant->listed = list_read(c, profile, "members", &participant->process);
+    const struct item *name = profile_finds(profile, "named_by", &participant->process, NULL);
     const bool decides = name != NULL && (*part == '\0' || name->part != NULL);
     const char *key = decides ? item_meaning(&c->arena, profile, name) : part;
     key = is_placeholder(key) && *part == '\0' ? "" : key;
     struct election **at = &s->first;
     while (*at != NULL
            && ((*at)->profile != profile || strcmp((*at)->key, key) != 0
-               || stands_apart(c, *at, seat)))
+               || stands_apart(c, *at, participant)))
         at = &(*at)->next;
     if (*at == NULL && (*at = arena_take(&c->arena, sizeof **at)) != NULL)
         **at = (struct election){.profile = profile,
@@ -121,11 +122,11 @@ static void add_seat(struct search *s, const struct profile *profile, const stru
                                                     : *key != '\0' ? key
                                                                    : base_name(p->name))};
     if (*at != NULL)
-        append_seats(*at, seat);
+        append_participants(*at, participant);
 }
 
-static void add_seats(struct search *s, const struct profile *profile, const struct process *p,
-                      unsigned evidence)
+static void add_participants(struct search *s, const struct profile *profile,
+                             const struct process *p, unsigned evidence)
 {
     const char *parts[PARTS_MAX] = {""};
     unsigned count = 0;
@@ -138,7 +139,7 @@ static void add_seats(struct search *s, const struct profile *profile, const str
             parts[count++] = part;
     }
     for (unsigned i = 0; (i == 0 || i < count) && input_good(&s->c->input); i++)
-        add_seat(s, profile, p, evidence, parts[i]);
+        add_participant(s, profile, p, evidence, parts[i]);
 }
 
 /* Processes that name no election belong to the only one that has a name. */
@@ -153,8 +154,8 @@ static void adopt_unnamed(struct search *s)
                 named = other;
                 count++;
             }
-        if (count == 1 && !stands_apart(s->c, named, e->seats)) {
-            append_seats(named, e->seats);
+        if (count == 1 && !stands_apart(s->c, named, e->participants)) {
+            append_participants(named, e->participants);
             *at = e->next;
         } else {
             at = &e->next;
@@ -231,11 +232,11 @@ static void place_doubtful(struct search *s, const struct process *p, const bool
         const bool fits = evidence[i] > 0 && (evidence[i] >= best || !shown[i]);
         placed = (shown[i] ? file : wanted) && (fits || says_something(s->profiles[i], p));
         if (placed)
-            add_seats(s, s->profiles[i], p, evidence[i]);
+            add_participants(s, s->profiles[i], p, evidence[i]);
     }
     for (unsigned i = 0; i < s->count && !placed && best > 0 && s->wanted == NULL; i++)
         if (evidence[i] == best)
-            add_seats(s, s->profiles[i], p, evidence[i]);
+            add_participants(s, s->profiles[i], p, evidence[i]);
 }
 
 /* Two systems can share a program and an image. Then the one counts whose keys the input has. */
@@ -255,7 +256,7 @@ static void place_sure(struct search *s)
             decided |= keyed[i] && weight_of(evidence[i], p) == best;
         for (unsigned i = 0; best > EVIDENCE_HINTS && i < s->count; i++)
             if (weight_of(evidence[i], p) == best && (keyed[i] || !decided))
-                add_seats(s, s->profiles[i], p, evidence[i]);
+                add_participants(s, s->profiles[i], p, evidence[i]);
         p->absorbed |= best > EVIDENCE_HINTS;
     }
 }
@@ -315,7 +316,7 @@ static void place_similar(struct search *s)
         }
     }
     if (count == 1 && similar->replicas_item != NULL)
-        add_seats(s, s->wanted, similar, 0);
+        add_participants(s, s->wanted, similar, 0);
 }
 
 struct election *elections_find(struct cluster *c, const struct profile *wanted)
@@ -337,6 +338,6 @@ struct election *elections_find(struct cluster *c, const struct profile *wanted)
         place_similar(&s);
     adopt_unnamed(&s);
     for (struct election *e = s.first; e != NULL && input_good(&c->input); e = e->next)
-        seats_settle(c, e);
+        participants_settle(c, e);
     return s.first;
 }

@@ -42,11 +42,14 @@ static bool is_certain(const struct item *item)
     return item_doubt(item) == NULL && !item->flow.repeats && !hides_real_value(item->value);
 }
 
-static bool is_server(const struct cluster *c, const struct seat *seat)
+static bool is_server(const struct cluster *c, const struct participant *participant)
 {
     const bool watched = profile_key(&c->profile, "counts")->count > 0;
-    const bool runs_once = seat->process.flow.branch == 0 && !seat->process.flow.repeats;
-    return (seat->role == SEAT_VOTER || (watched && seat->role == SEAT_SILENT)) && runs_once;
+    const bool runs_once
+        = participant->process.flow.branch == 0 && !participant->process.flow.repeats;
+    return (participant->role == PARTICIPANT_VOTER
+            || (watched && participant->role == PARTICIPANT_UNSTATED))
+           && runs_once;
 }
 
 static bool is_list(const struct fitting *f, const struct item *item)
@@ -110,34 +113,35 @@ static void add_claim(struct fitting *f, struct claim claim)
         f->claims[f->count++] = claim;
 }
 
-static bool has_whole_configuration(const struct cluster *c, const struct seat *seat)
+static bool has_whole_configuration(const struct cluster *c, const struct participant *participant)
 {
-    const struct item *sign = profile_finds(&c->profile, "whole_if", &seat->process, NULL);
+    const struct item *sign = profile_finds(&c->profile, "whole_if", &participant->process, NULL);
     if (sign == NULL || sign->kind == ITEM_VARIABLE || sign->kind == ITEM_FLAG)
         return false;
-    return seat_unread(seat) == NULL && sign->file->flows == NULL;
+    return participant_unread(participant) == NULL && sign->file->flows == NULL;
 }
 
-static void add_default(struct fitting *f, const struct seat *seat)
+static void add_default(struct fitting *f, const struct participant *participant)
 {
     const struct profile *profile = &f->c->profile;
     const struct yaml *defaults = part_of(f, "default");
     for (uint32_t i = 0; defaults != NULL && i < defaults->count; i++) {
         const struct yaml_entry *e = &defaults->entries[i];
-        const struct item *sign = process_has(profile, e->key->text, &seat->process);
+        const struct item *sign = process_has(profile, e->key->text, &participant->process);
         if (sign == NULL)
             continue;
-        const bool is_whole = has_whole_configuration(f->c, seat);
-        add_claim(f, (struct claim){seat, sign, or_empty(e->value->text), .is_default = true,
+        const bool is_whole = has_whole_configuration(f->c, participant);
+        add_claim(f, (struct claim){participant, sign, or_empty(e->value->text), .is_default = true,
                                     .doubt = is_whole ? DOUBT_NONE : DOUBT_ABSENT});
         return;
     }
 }
 
-static void add_value(struct fitting *f, const struct seat *seat, const struct item *item)
+static void add_value(struct fitting *f, const struct participant *participant,
+                      const struct item *item)
 {
-    struct claim claim = {seat, item, item_meaning(&f->c->arena, &f->c->profile, item), false,
-                          .doubt = is_one_variable(item) ? DOUBT_VARIABLE : DOUBT_NONE};
+    struct claim claim = {participant, item, item_meaning(&f->c->arena, &f->c->profile, item),
+                          false, .doubt = is_one_variable(item) ? DOUBT_VARIABLE : DOUBT_NONE};
     if (claim.doubt == DOUBT_VARIABLE && f->rule.test != FIT_EQUAL)
         return;
     if (claim.doubt == DOUBT_VARIABLE) { /* with and without braces */
@@ -153,20 +157,21 @@ static void add_value(struct fitting *f, const struct seat *seat, const struct i
     add_claim(f, claim);
 }
 
-static void add_seat(struct fitting *f, const struct seat *seat)
+static void add_participant(struct fitting *f, const struct participant *participant)
 {
-    const struct process *p = &seat->process;
-    if (!is_server(f->c, seat) || process_meets(&f->c->profile, part_of(f, "unless"), p) != NULL)
+    const struct process *p = &participant->process;
+    if (!is_server(f->c, participant)
+        || process_meets(&f->c->profile, part_of(f, "unless"), p) != NULL)
         return;
     /* A file that is not among the input can replace any value. */
-    if (seat_unread(seat) != NULL && f->rule.test == FIT_LOCAL_IF)
+    if (participant_unread(participant) != NULL && f->rule.test == FIT_LOCAL_IF)
         return;
     bool is_clear;
     const struct item *item = setting_of(f, p, &is_clear);
     if (item == NULL)
-        add_default(f, seat);
+        add_default(f, participant);
     else if (is_clear)
-        add_value(f, seat, item);
+        add_value(f, participant, item);
 }
 
 static void add_files(struct fitting *f, const char *name)
@@ -190,8 +195,9 @@ static void add_files(struct fitting *f, const char *name)
 static uint32_t voters_of(const struct election *e)
 {
     uint32_t count = 0;
-    for (const struct seat *seat = e->seats; seat != NULL; seat = seat->next)
-        count += seat->role == SEAT_VOTER ? seat->process.replicas : 0;
+    for (const struct participant *participant = e->participants; participant != NULL;
+         participant = participant->next)
+        count += participant->role == PARTICIPANT_VOTER ? participant->process.replicas : 0;
     return count;
 }
 
@@ -199,13 +205,13 @@ static uint32_t voters_of(const struct election *e)
 static uint32_t stated_size(const struct cluster *c)
 {
     uint32_t size = c->request.nodes;
-    for (const struct seat *seat = c->election->seats; seat != NULL && size == 0;
-         seat = seat->next) {
-        const struct item *said = profile_finds(&c->profile, "count", &seat->process, NULL);
-        if (seat->role == SEAT_VOTER)
-            size = said != NULL                   ? item_number(said)
-                   : seat->listed.unclear == NULL ? seat->listed.count
-                                                  : 0;
+    for (const struct participant *participant = c->election->participants;
+         participant != NULL && size == 0; participant = participant->next) {
+        const struct item *said = profile_finds(&c->profile, "count", &participant->process, NULL);
+        if (participant->role == PARTICIPANT_VOTER)
+            size = said != NULL                          ? item_number(said)
+                   : participant->listed.unclear == NULL ? participant->listed.count
+                                                         : 0;
     }
     return size;
 }
@@ -215,8 +221,8 @@ static uint32_t stated_size(const struct cluster *c)
 static bool completes(const struct cluster *c, const struct election *other)
 {
     const uint32_t size = stated_size(c), own = voters_of(c->election), its = voters_of(other);
-    const struct seat *first = seat_with(c->election, SEAT_VOTER),
-                      *second = seat_with(other, SEAT_VOTER);
+    const struct participant *first = participant_with(c->election, PARTICIPANT_VOTER),
+                             *second = participant_with(other, PARTICIPANT_VOTER);
     if (first == NULL || second == NULL || own == 0 || its == 0)
         return false;
     if (size > 0)
@@ -241,8 +247,9 @@ static void add_misnamed_members(struct fitting *f)
         if (e != c->election && e->profile == c->election->profile
             && strcmp(e->key, c->election->key) != 0
             && (part_of(f, "among") != NULL || completes(c, e)))
-            for (const struct seat *seat = e->seats; seat != NULL; seat = seat->next)
-                add_seat(f, seat);
+            for (const struct participant *participant = e->participants; participant != NULL;
+                 participant = participant->next)
+                add_participant(f, participant);
 }
 
 /* ---- Addresses ------------------------------------------------------------------------------- */
@@ -257,7 +264,7 @@ static bool counts(const struct fitting *f, const struct claim *claim)
 static const struct item *loopback_of(const struct fitting *f, const struct claim *claim)
 {
     if (!claim->is_default && is_list(f, claim->item)) {
-        for (const struct listed *e = claim->seat->listed.first; e != NULL; e = e->next)
+        for (const struct listed *e = claim->participant->listed.first; e != NULL; e = e->next)
             if (is_loopback(e->member.host) && is_certain(e->member.item))
                 return e->member.item;
         return NULL;
@@ -273,7 +280,7 @@ static void find_local(struct fitting *f, struct misfit *m)
 {
     for (uint32_t i = 0; i < f->count; i++) {
         struct claim claim = f->claims[i];
-        if (m->test == FIT_NOT_LOOPBACK && claim.seat != NULL)
+        if (m->test == FIT_NOT_LOOPBACK && claim.participant != NULL)
             claim.item = loopback_of(f, &claim);
         if (claim.item != NULL && counts(f, &claim))
             (void) ARRAY_APPEND(&f->c->arena, m->claims, m->count, claim);
@@ -315,21 +322,22 @@ static bool can_be_one_member(struct cluster *c, const struct process *a, const 
            && stated_size(c) != voters_of(c->election);
 }
 
-static bool is_alone(const struct cluster *c, const struct seat *seat)
+static bool is_alone(const struct cluster *c, const struct participant *participant)
 {
-    const struct item *said = profile_finds(&c->profile, "count", &seat->process, NULL);
-    return (seat->listed.count == 1 && strcmp(profile_text(&c->profile, "lists"), "others") != 0)
+    const struct item *said = profile_finds(&c->profile, "count", &participant->process, NULL);
+    return (participant->listed.count == 1
+            && strcmp(profile_text(&c->profile, "lists"), "others") != 0)
            || (said != NULL && item_number(said) == 1);
 }
 
 static bool are_peers(const struct fitting *f, const struct claim *a, const struct claim *b)
 {
-    if (a->seat == NULL || b->seat == NULL)
-        return a->seat == b->seat;
-    const struct process *p = &a->seat->process, *q = &b->seat->process;
+    if (a->participant == NULL || b->participant == NULL)
+        return a->participant == b->participant;
+    const struct process *p = &a->participant->process, *q = &b->participant->process;
     const struct yaml *among = part_of(f, "among");
     if ((among != NULL && !share(f->c, among, p, q))
-        || (is_alone(f->c, a->seat) && is_alone(f->c, b->seat)))
+        || (is_alone(f->c, a->participant) && is_alone(f->c, b->participant)))
         return false;
     if (f->rule.test == FIT_DIFFERENT)
         return !can_be_one_member(f->c, p, q);
@@ -361,8 +369,8 @@ static bool conflict(const struct fitting *f, const struct claim *a, const struc
 {
     if (a == b || !are_comparable(f, a, b) || !are_peers(f, a, b))
         return false;
-    if (a->seat != NULL && !a->is_default && is_list(f, a->item)) {
-        const struct member_list *left = &a->seat->listed, *right = &b->seat->listed;
+    if (a->participant != NULL && !a->is_default && is_list(f, a->item)) {
+        const struct member_list *left = &a->participant->listed, *right = &b->participant->listed;
         return has_ids(left) && has_ids(right)
                && lists_contradict(left, right, part_of(f, "with_addresses") != NULL);
     }
@@ -377,7 +385,7 @@ static void find_conflict(struct fitting *f, struct misfit *m)
     uint32_t most = 0;
     for (const struct claim *a = f->claims; a < end; a++) {
         const struct text place = {.input = &f->c->input, .file = a->item->file};
-        const size_t items = a->seat != NULL ? a->seat->process.count : 1;
+        const size_t items = a->participant != NULL ? a->participant->process.count : 1;
         uint32_t count = 0;
         for (const struct claim *b = f->claims; b < end && input_spend(&place, items); b++)
             count += conflict(f, a, b);
@@ -434,19 +442,20 @@ static void apply_rule(struct cluster *c, const struct yaml *rule)
     struct fitting f = {.c = c, .rule.rule = rule};
     if (!read_rule(&f))
         return;
-    for (const struct seat *seat = c->election->seats; seat != NULL; seat = seat->next)
-        add_seat(&f, seat);
-    const uint32_t seated = f.count;
+    for (const struct participant *participant = c->election->participants; participant != NULL;
+         participant = participant->next)
+        add_participant(&f, participant);
+    const uint32_t of_participants = f.count;
     if (part_of(&f, "file") != NULL)
         add_files(&f, part_of(&f, "file")->text);
-    if (f.count - seated > stated_size(c)) /* some are copies, or of another cluster */
-        f.count = seated;
+    if (f.count - of_participants > stated_size(c)) /* some are copies, or of another cluster */
+        f.count = of_participants;
     const uint32_t own = f.count;
     if (names_cluster(&f) && c->request.name == NULL && own > 0)
         add_misnamed_members(&f);
     const struct misfit m = find_misfit(&f, false);
     if (m.count > own && f.count > own)
-        c->stray_count = m.count - own;
+        c->misnamed_count = m.count - own;
     if (m.count > 0) {
         (void) ARRAY_APPEND(&c->arena, c->misfits, c->misfit_count, m);
         return;

@@ -26,7 +26,7 @@ enum claim_doubt {
 
 /* What one member sets. */
 struct claim {
-    const struct seat *seat; /* NULL: a file that has only the value, such as myid */
+    const struct participant *participant; /* NULL: a file that has only the value, such as myid */
     const struct item *item;
     const char *value; /* as the system reads it */
     bool is_default;   /* the item only shows that the default counts */
@@ -43,7 +43,7 @@ struct misfit {
     uint32_t count;
 };
 
-/* Fills in c->misfits, c->questions and c->stray_count. It needs only the chosen election. */
+/* Fills in c->misfits, c->questions and c->misnamed_count. It needs only the chosen election. */
 bool cluster_check_fit(struct cluster *c);
 /* Whether a rule compares the file as a whole, or blames one of its lines. */
 bool fit_reads_file(const struct cluster *c, const struct import_file *file);

@@ -36,7 +36,7 @@ static bool make(struct cluster *c, const struct import_request *request,
     result->summary = summarise(c);
     result->mistakes = cluster_mistakes(c, PLACES_AS_GIVEN);
     result->is_unrecognised
-        = c->input.file_count > 0 && c->election->seats == NULL && c->store == NULL;
+        = c->input.file_count > 0 && c->election->participants == NULL && c->store == NULL;
     /* The notes have the effects, at the lines of the configuration. */
     result->warnings.skipped = ADVICE_ON_FILE | ADVICE_ON_EFFECTS;
     advice_add(&result->warnings, c->scenario, true);

@@ -8,18 +8,21 @@ static struct counted count_store_servers(const struct election *store)
 {
     struct counted listed = {0}, containers = {.why = "its containers"};
     bool open = false;
-    for (const struct seat *seat = store->seats; seat != NULL; seat = seat->next) {
+    for (const struct participant *participant = store->participants; participant != NULL;
+         participant = participant->next) {
         uint32_t voters = 0;
-        for (const struct listed *e = seat->listed.first; e != NULL; e = e->next)
+        for (const struct listed *e = participant->listed.first; e != NULL; e = e->next)
             voters += e->votes;
-        if (seat->listed.unclear == NULL && voters > listed.count)
-            listed = (struct counted){voters, seat->listed.first->member.item, NULL};
-        const struct item *said = profile_finds(store->profile, "count", &seat->process, NULL);
+        if (participant->listed.unclear == NULL && voters > listed.count)
+            listed = (struct counted){voters, participant->listed.first->member.item, NULL};
+        const struct item *said
+            = profile_finds(store->profile, "count", &participant->process, NULL);
         if (said != NULL && item_number(said) > listed.count)
             listed = (struct counted){item_number(said), said, NULL};
-        if (seat->role == SEAT_VOTER && seat->process.kind == PROCESS_CONTAINER) {
-            containers.count += seat->process.replicas;
-            open |= seat->process.replicas == 0;
+        if (participant->role == PARTICIPANT_VOTER
+            && participant->process.kind == PROCESS_CONTAINER) {
+            containers.count += participant->process.replicas;
+            open |= participant->process.replicas == 0;
         }
     }
     return listed.count > 0 || open ? listed : containers;
@@ -31,9 +34,10 @@ static void find_store(struct cluster *c)
     if (c->store != NULL)
         c->store_nodes = count_store_servers(c->store);
     const bool is_known = c->store_nodes.count > 0;
-    for (const struct seat *seat = c->election->seats; !is_known && seat != NULL;
-         seat = seat->next) {
-        const struct member_list list = list_read(c, &c->profile, "store_at", &seat->process);
+    for (const struct participant *participant = c->election->participants;
+         !is_known && participant != NULL; participant = participant->next) {
+        const struct member_list list
+            = list_read(c, &c->profile, "store_at", &participant->process);
         if (list.unclear == NULL && list.count > 1 && list.count > c->store_nodes.count) {
             c->store_nodes = (struct counted){list.count, list.first->member.item, "its addresses"};
             c->store_guessed = true;

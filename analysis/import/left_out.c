@@ -41,10 +41,11 @@ const struct item *election_finds(struct cluster *c, const struct election *elec
                                   const struct yaml *rule)
 {
     const struct item *first = NULL;
-    for (const struct seat *seat = election->seats; seat != NULL; seat = seat->next) {
-        if (seat->role == SEAT_MERGED || seat->role == SEAT_OFF)
+    for (const struct participant *participant = election->participants; participant != NULL;
+         participant = participant->next) {
+        if (participant->role == PARTICIPANT_MERGED || participant->role == PARTICIPANT_OFF)
             continue;
-        const struct item *item = find_in(c, profile, name, rule, &seat->process);
+        const struct item *item = find_in(c, profile, name, rule, &participant->process);
         item_use(item);
         first = first != NULL ? first : item;
     }

@@ -15,15 +15,16 @@ static struct member_list gather(struct cluster *c, struct member_list *without)
     struct member_list all = {0};
     const struct item *unclear = NULL;
     uint32_t longest = 0;
-    for (const struct seat *seat = c->election->seats; seat != NULL; seat = seat->next) {
-        const struct member_list *own = &seat->listed;
+    for (const struct participant *participant = c->election->participants; participant != NULL;
+         participant = participant->next) {
+        const struct member_list *own = &participant->listed;
         unclear = unclear != NULL ? unclear : own->unclear;
         for (const struct listed *e = own->first; own->unclear != NULL && e != NULL; e = e->next)
             if (e->member.priority != NULL && e->member.priority->line == e->member.item->line)
                 cluster_note(
                     c, e->member.priority,
                     "Conclave cannot read this list, so the scenario lacks its priorities");
-        if (seat->role == SEAT_MERGED || own->unclear != NULL)
+        if (participant->role == PARTICIPANT_MERGED || own->unclear != NULL)
             continue;
         /* A list that has 0.0.0.0 or a placeholder for its owner looks different in each file. */
         bool blurred = false;
@@ -59,10 +60,12 @@ static bool is_listed(struct cluster *c, const struct process *p, const struct m
 static void add_owner(struct cluster *c, struct member_list *all)
 {
     bool known = false;
-    for (const struct seat *seat = c->election->seats; seat != NULL; seat = seat->next)
-        known |= seat->role == SEAT_VOTER && seat->listed.count > 0
+    for (const struct participant *participant = c->election->participants; participant != NULL;
+         participant = participant->next)
+        known |= participant->role == PARTICIPANT_VOTER && participant->listed.count > 0
                  && profile_key(&c->profile, "counts")->count == 0
-                 && (seat->listed.count < all->count || is_listed(c, &seat->process, all));
+                 && (participant->listed.count < all->count
+                     || is_listed(c, &participant->process, all));
     struct listed *owner
         = !known && all->first != NULL ? arena_take(&c->arena, sizeof *owner) : NULL;
     if (owner == NULL)
@@ -131,33 +134,39 @@ static void name_member(const struct cluster *c, const struct process *p, struct
     member->host = host != NULL ? clean_name(host->value) : "";
 }
 
-/* The member that the seat names, or that its list of the others lacks; else c->nodes.count. */
-static uint32_t named_node(struct cluster *c, const struct seat *seat, const bool *taken)
+/* The member that the participant names, or that its list of the others lacks; else
+ * c->nodes.count. */
+static uint32_t named_node(struct cluster *c, const struct participant *participant,
+                           const bool *taken)
 {
-    const struct text place = {.input = &c->input, .file = seat->process.file};
-    for (uint32_t i = 0; i < c->nodes.count && input_spend(&place, seat->process.count); i++)
-        if (!taken[i] && c->members[i].item != NULL && is_own(c, &seat->process, &c->members[i]))
+    const struct text place = {.input = &c->input, .file = participant->process.file};
+    for (uint32_t i = 0; i < c->nodes.count && input_spend(&place, participant->process.count); i++)
+        if (!taken[i] && c->members[i].item != NULL
+            && is_own(c, &participant->process, &c->members[i]))
             return i;
-    for (uint32_t i = 0; lists_others(c) && seat->listed.count > 0 && i < c->nodes.count; i++)
+    for (uint32_t i = 0; lists_others(c) && participant->listed.count > 0 && i < c->nodes.count;
+         i++)
         if (!taken[i]
-            && list_find(&seat->listed, &(struct listed){.member = c->members[i], .text = ""})
+            && list_find(&participant->listed,
+                         &(struct listed){.member = c->members[i], .text = ""})
                    == NULL)
             return i;
     return c->nodes.count;
 }
 
-static void place(struct cluster *c, const struct seat *seat, uint32_t node, bool *taken)
+static void place(struct cluster *c, const struct participant *participant, uint32_t node,
+                  bool *taken)
 {
     taken[node] = true;
-    c->configs[c->config_count++] = (struct config){.process = &seat->process, .node = node};
-    name_member(c, &seat->process, &c->members[node]);
-    take_own_priority(c, &seat->process, &c->members[node]);
+    c->configs[c->config_count++] = (struct config){.process = &participant->process, .node = node};
+    name_member(c, &participant->process, &c->members[node]);
+    take_own_priority(c, &participant->process, &c->members[node]);
 }
 
-static bool is_placed(const struct cluster *c, const struct seat *seat)
+static bool is_placed(const struct cluster *c, const struct participant *participant)
 {
     for (uint32_t i = 0; i < c->config_count; i++)
-        if (c->configs[i].process == &seat->process)
+        if (c->configs[i].process == &participant->process)
             return true;
     return false;
 }
@@ -166,24 +175,26 @@ static bool is_placed(const struct cluster *c, const struct seat *seat)
 static void place_configs(struct cluster *c, const struct member_list *without, bool *taken)
 {
     const bool watched = profile_key(&c->profile, "counts")->count > 0;
-    const enum seat_role role
-        = watched || seat_with(c->election, SEAT_VOTER) == NULL ? SEAT_SILENT : SEAT_VOTER;
+    const enum participant_role role
+        = watched || participant_with(c->election, PARTICIPANT_VOTER) == NULL ? PARTICIPANT_UNSTATED
+                                                                              : PARTICIPANT_VOTER;
     const char *kept = watched ? "members" : "voters";
     uint32_t next = 0, left_out = 0;
     for (unsigned pass = 0; pass < 3; pass++)
-        for (const struct seat *seat = c->election->seats; seat != NULL; seat = seat->next) {
-            const struct process *p = &seat->process;
-            if (seat->role != role || is_placed(c, seat) || is_listed(c, p, without))
+        for (const struct participant *participant = c->election->participants; participant != NULL;
+             participant = participant->next) {
+            const struct process *p = &participant->process;
+            if (participant->role != role || is_placed(c, participant) || is_listed(c, p, without))
                 continue;
-            const uint32_t node = pass == 0 ? named_node(c, seat, taken) : c->nodes.count;
+            const uint32_t node = pass == 0 ? named_node(c, participant, taken) : c->nodes.count;
             if (node < c->nodes.count)
-                place(c, seat, node, taken);
+                place(c, participant, node, taken);
             for (uint32_t i = 0;
                  pass == (p->kind == PROCESS_FILE ? 1u : 2u) && (i == 0 || i < p->replicas); i++) {
                 while (next < c->nodes.count && taken[next])
                     next++;
                 if (next < c->nodes.count)
-                    place(c, seat, next, taken);
+                    place(c, participant, next, taken);
                 else
                     left_out++;
             }
@@ -208,12 +219,12 @@ bool cluster_find_members(struct cluster *c)
             c->profile.system.name, all.count, most);
     if (!cluster_count(c, &all))
         return false;
-    for (const struct seat *seat = c->election->seats;
-         seat != NULL && extra == NULL && all.count == 0; seat = seat->next) {
-        extra = profile_finds(&c->profile, "last_if", &seat->process, NULL);
+    for (const struct participant *participant = c->election->participants;
+         participant != NULL && extra == NULL && all.count == 0; participant = participant->next) {
+        extra = profile_finds(&c->profile, "last_if", &participant->process, NULL);
         /* A resource states the number of the others. A container is counted already. */
         c->nodes.count
-            += extra != NULL && seat->process.kind == PROCESS_FILE && c->request.nodes == 0;
+            += extra != NULL && participant->process.kind == PROCESS_FILE && c->request.nodes == 0;
     }
     if (c->nodes.count > MEMBERS_MAX && c->request.nodes == 0)
         return cluster_refuse(c, c->nodes.item, "check the number", "more than %u members",

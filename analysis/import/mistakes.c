@@ -21,8 +21,8 @@ static const char *own_name(const struct cluster *c, const struct misfit *m, con
     for (unsigned pass = 0; pass < 2; pass++)
         for (const struct claim *claim = m->claims; claim < m->claims + m->count; claim++) {
             const struct item *item
-                = claim->seat != NULL
-                      ? profile_finds(&c->profile, "own_name", &claim->seat->process, NULL)
+                = claim->participant != NULL
+                      ? profile_finds(&c->profile, "own_name", &claim->participant->process, NULL)
                       : NULL;
             if (pass == 0 && claim == of)
                 name = item != NULL ? clean_name(item->value) : "";
@@ -34,7 +34,7 @@ static const char *own_name(const struct cluster *c, const struct misfit *m, con
 
 static const char *label_of(struct cluster *c, const struct misfit *m, const struct claim *claim)
 {
-    const struct process *p = claim->seat != NULL ? &claim->seat->process : NULL;
+    const struct process *p = claim->participant != NULL ? &claim->participant->process : NULL;
     if (*own_name(c, m, claim) != '\0')
         return own_name(c, m, claim);
     if (p != NULL && p->kind == PROCESS_CONTAINER && *clean_name(p->name) != '\0')

@@ -26,17 +26,18 @@ static bool share_a_pod(const struct process *a, const struct process *b)
 
 static const struct item *find_pairs(const struct cluster *c)
 {
-    for (const struct seat *seat = c->election->seats; seat != NULL; seat = seat->next) {
-        const struct process *p = &seat->process;
-        if (seat->role != SEAT_VOTER)
+    for (const struct participant *participant = c->election->participants; participant != NULL;
+         participant = participant->next) {
+        const struct process *p = &participant->process;
+        if (participant->role != PARTICIPANT_VOTER)
             continue;
         const struct item *item = profile_finds(&c->profile, "together_if", p, NULL);
         if (item != NULL)
             return item;
         if (starts_two_programs(&c->profile, p))
             return process_item(p, "@program");
-        for (const struct seat *o = c->election->seats; o != NULL; o = o->next)
-            if (o->role == SEAT_SILENT && share_a_pod(p, &o->process))
+        for (const struct participant *o = c->election->participants; o != NULL; o = o->next)
+            if (o->role == PARTICIPANT_UNSTATED && share_a_pod(p, &o->process))
                 return process_item(p, "@workload");
     }
     return NULL;
@@ -85,13 +86,16 @@ static bool is_copy(const struct residents *all, const struct resident *r)
 static struct residents find_residents(struct cluster *c)
 {
     struct residents all = {0};
-    for (const struct seat *seat = c->election->seats; seat != NULL; seat = seat->next) {
-        const struct item *item = profile_finds(&c->profile, "machine_at", &seat->process, NULL);
-        const struct item *port = profile_finds(&c->profile, "own_port", &seat->process, NULL);
-        if (seat->role > SEAT_SILENT || item == NULL || item_doubt(item) != NULL)
+    for (const struct participant *participant = c->election->participants; participant != NULL;
+         participant = participant->next) {
+        const struct item *item
+            = profile_finds(&c->profile, "machine_at", &participant->process, NULL);
+        const struct item *port
+            = profile_finds(&c->profile, "own_port", &participant->process, NULL);
+        if (participant->role > PARTICIPANT_UNSTATED || item == NULL || item_doubt(item) != NULL)
             continue;
         const struct resident r = {item, own_host(c, item->value), port != NULL ? port->value : "",
-                                   .is_watcher = seat->role == SEAT_VOTER};
+                                   .is_watcher = participant->role == PARTICIPANT_VOTER};
         if (*r.host != '\0' && !is_copy(&all, &r))
             (void) ARRAY_APPEND(&c->arena, all.list, all.count, r);
     }

@@ -70,15 +70,18 @@ static bool contains(const struct process *p, const struct item *item)
 static void find_shared(struct cluster *c, struct given *shared)
 {
     const bool watched = profile_key(&c->profile, "counts")->count > 0;
-    for (const struct seat *seat = c->election->seats; seat != NULL; seat = seat->next)
-        for (uint32_t i = 0; seat->role != SEAT_MERGED && i < seat->process.count; i++) {
-            const struct item *item = seat->process.items[i];
-            struct given *g = target_of(c, &seat->process, item, shared);
+    for (const struct participant *participant = c->election->participants; participant != NULL;
+         participant = participant->next)
+        for (uint32_t i = 0;
+             participant->role != PARTICIPANT_MERGED && i < participant->process.count; i++) {
+            const struct item *item = participant->process.items[i];
+            struct given *g = target_of(c, &participant->process, item, shared);
             if (g != NULL && (watched || profile_lists(&c->profile, "shared", item)))
-                take_shared(c, g, item, contains(&seat->process, g->item));
+                take_shared(c, g, item, contains(&participant->process, g->item));
         }
     const char *borrowed = profile_text(&c->profile, "from_store");
-    const struct seat *store = c->store != NULL ? seat_with(c->store, SEAT_VOTER) : NULL;
+    const struct participant *store
+        = c->store != NULL ? participant_with(c->store, PARTICIPANT_VOTER) : NULL;
     for (uint32_t i = 0; store != NULL && i < store->process.count; i++) {
         const struct yaml_entry *setting = setting_for(c->store->profile, store->process.items[i]);
         for (uint32_t k = 0; setting != NULL && k < c->setting_count; k++)
@@ -233,11 +236,11 @@ static const struct item *cause_of(const struct cluster *c, const struct yaml *c
                                    const struct process *p, struct given *all)
 {
     const struct item *item = process_meets(&c->profile, condition, p);
-    for (const struct seat *seat = c->election->seats; item == NULL && seat != NULL;
-         seat = seat->next)
+    for (const struct participant *participant = c->election->participants;
+         item == NULL && participant != NULL; participant = participant->next)
         if (profile_key(&c->profile, "counts")->count > 0
             || profile_key(&c->profile, "shared")->count > 0)
-            item = process_meets(&c->profile, condition, &seat->process);
+            item = process_meets(&c->profile, condition, &participant->process);
     const struct given *own = item != NULL ? target_of(c, p, item, all) : NULL;
     return own == NULL || (own->item != NULL && strcmp(own->item->value, item->value) == 0) ? item
                                                                                             : NULL;
@@ -350,14 +353,16 @@ bool cluster_read_settings(struct cluster *c)
     struct given *shared = no_settings(c);
     if (shared == NULL)
         return false;
-    for (const struct seat *seat = c->election->seats; seat != NULL; seat = seat->next)
-        for (uint32_t i = 0; seat->role <= SEAT_SILENT && i < seat->process.count; i++)
-            if (!mention_misspelt(c, seat->process.items[i]))
+    for (const struct participant *participant = c->election->participants; participant != NULL;
+         participant = participant->next)
+        for (uint32_t i = 0;
+             participant->role <= PARTICIPANT_UNSTATED && i < participant->process.count; i++)
+            if (!mention_misspelt(c, participant->process.items[i]))
                 return false;
     find_shared(c, shared);
     if (profile_key(&c->profile, "counts")->count > 0)
         c->config_count = 0; /* the settings are those of the watchers */
-    const struct seat *voter = seat_with(c->election, SEAT_VOTER);
+    const struct participant *voter = participant_with(c->election, PARTICIPANT_VOTER);
     const struct process *first = c->config_count > 0 ? c->configs[0].process
                                   : voter != NULL     ? &voter->process
                                                       : &nothing;

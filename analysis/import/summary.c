@@ -88,9 +88,11 @@ static unsigned count_others(const struct cluster *c)
     static const char *const keys[]
         = {"members", "joins", "count", "own_name", "votes_if", "named_by"};
     unsigned count = 0;
-    for (const struct seat *seat = c->election->seats; seat != NULL; seat = seat->next)
-        for (uint32_t i = 0; seat->role != SEAT_MERGED && i < seat->process.count; i++) {
-            const struct item *item = seat->process.items[i];
+    for (const struct participant *participant = c->election->participants; participant != NULL;
+         participant = participant->next)
+        for (uint32_t i = 0;
+             participant->role != PARTICIPANT_MERGED && i < participant->process.count; i++) {
+            const struct item *item = participant->process.items[i];
             bool other = item->kind != ITEM_FACT && setting_for(&c->profile, item) == NULL;
             for (size_t k = 0; other && k < sizeof keys / sizeof *keys; k++)
                 other = !profile_lists(&c->profile, keys[k], item);

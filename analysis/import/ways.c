@@ -28,9 +28,10 @@ static bool has_word(const struct yaml *list, const char *word)
 static const struct item *sign_of(const struct cluster *c, const struct yaml *way)
 {
     const struct yaml *condition = yaml_find(way, "if", NULL);
-    for (const struct seat *seat = c->election->seats; seat != NULL; seat = seat->next) {
-        const struct process *p = &seat->process;
-        if (seat->role > SEAT_SILENT || p->count == 0)
+    for (const struct participant *participant = c->election->participants; participant != NULL;
+         participant = participant->next) {
+        const struct process *p = &participant->process;
+        if (participant->role > PARTICIPANT_UNSTATED || p->count == 0)
             continue;
         const struct item *item
             = condition != NULL ? process_meets(&c->profile, condition, p) : p->items[0];
@@ -242,13 +243,14 @@ struct edits way_edits(struct cluster *c, const struct yaml *way,
                        const struct setting_change *changes, unsigned count)
 {
     const bool is_watched = yaml_find(way, "watched", NULL) != NULL;
-    const enum seat_role role = is_watched ? SEAT_SILENT : SEAT_VOTER;
+    const enum participant_role role = is_watched ? PARTICIPANT_UNSTATED : PARTICIPANT_VOTER;
     struct editing e = {c, way, {.file = sign_of(c, way)->file}};
     uint32_t members = 0, processes = 0;
     bool good = true;
-    for (const struct seat *seat = c->election->seats; good && seat != NULL; seat = seat->next) {
-        const struct process *p = &seat->process;
-        if (seat->role != role)
+    for (const struct participant *participant = c->election->participants;
+         good && participant != NULL; participant = participant->next) {
+        const struct process *p = &participant->process;
+        if (participant->role != role)
             continue;
         members += p->replicas > 0 ? p->replicas : MEMBERS_MAX;
         good = ++processes <= PROCESSES_MAX && edit_process(&e, p, changes, count);
@@ -270,10 +272,11 @@ const char *way_fill(const struct cluster *c, const char *placeholder)
     const char *value = NULL;
     if (path == NULL || path->text == NULL)
         return NULL;
-    for (const struct seat *seat = c->election->seats; seat != NULL; seat = seat->next) {
-        if (seat->role != SEAT_VOTER)
+    for (const struct participant *participant = c->election->participants; participant != NULL;
+         participant = participant->next) {
+        if (participant->role != PARTICIPANT_VOTER)
             continue;
-        const struct item *item = process_has(&c->profile, path->text, &seat->process);
+        const struct item *item = process_has(&c->profile, path->text, &participant->process);
         const char *own = strcmp(path->text, "@election") == 0       ? c->election->key
                           : item != NULL && item_doubt(item) == NULL ? item->value
                                                                      : "";

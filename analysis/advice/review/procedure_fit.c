@@ -68,13 +68,14 @@ static void check_version(const struct version_check *v, const char *system, con
     v->fit->fits = false;
 }
 
-static void check_seats(const struct version_check *v, const struct election *election,
-                        const struct profile *profile)
+static void check_participants(const struct version_check *v, const struct election *election,
+                               const struct profile *profile)
 {
-    for (const struct seat *seat = election->seats; seat != NULL; seat = seat->next) {
+    for (const struct participant *participant = election->participants; participant != NULL;
+         participant = participant->next) {
         const struct item *item = NULL;
-        const char *version = seat_version(v->review->cluster, profile, seat, &item);
-        if (seat->role <= SEAT_SILENT)
+        const char *version = participant_version(v->review->cluster, profile, participant, &item);
+        if (participant->role <= PARTICIPANT_UNSTATED)
             check_version(v, profile->system.name, version, item);
     }
 }
@@ -87,10 +88,10 @@ static void check_versions(const struct version_check *v)
     stated += strspn(stated, " v");
     /* A version in --system counts more than the files. */
     if (c != NULL && (*stated == '\0' || c->version != NULL))
-        check_seats(v, c->election, &c->profile);
+        check_participants(v, c->election, &c->profile);
     check_version(v, scenario_translation(s)->system->name, stated, NULL);
     if (c != NULL && c->store != NULL)
-        check_seats(v, c->store, c->store->profile);
+        check_participants(v, c->store, c->store->profile);
 }
 
 struct procedure_fit procedure_fit_of(const struct review *review, const struct yaml *entry)

@@ -4,12 +4,13 @@
 
 #include "analysis/import/election.h"
 
-const struct seat *seat_with(const struct election *election, enum seat_role role)
+const struct participant *participant_with(const struct election *election,
+                                           enum participant_role role)
 {
-    const struct seat *seat = election->seats;
-    while (seat != NULL && seat->role != role)
-        seat = seat->next;
-    return seat;
+    const struct participant *participant = election->participants;
+    while (participant != NULL && participant->role != role)
+        participant = participant->next;
+    return participant;
 }
 
 bool has_file(const struct process *p)
@@ -44,11 +45,11 @@ static bool names_configuration(const struct item *item)
            && is_one_of(ending, "conf cfg properties yml yaml hcl json js");
 }
 
-const struct item *seat_unread(const struct seat *seat)
+const struct item *participant_unread(const struct participant *participant)
 {
-    const bool has_one = has_file(&seat->process);
-    for (uint32_t i = 0; i < seat->process.count; i++) {
-        const struct item *item = seat->process.items[i];
+    const bool has_one = has_file(&participant->process);
+    for (uint32_t i = 0; i < participant->process.count; i++) {
+        const struct item *item = participant->process.items[i];
         if (!item->joined
             && (strcmp(item->path, "@include") == 0 || (!has_one && names_configuration(item))))
             return item;
@@ -69,20 +70,21 @@ static const struct item *switched_off(const struct profile *profile, const stru
     return NULL;
 }
 
-static bool is_tool(const struct election *e, const struct seat *seat)
+static bool is_tool(const struct election *e, const struct participant *participant)
 {
-    const struct process *p = &seat->process;
+    const struct process *p = &participant->process;
     const bool image = process_item(p, "@image") != NULL;
     if (p->kind == PROCESS_HELPER)
         return true;
-    if ((seat->evidence & EVIDENCE_PROGRAM) != 0) /* `etcd --version` in a script */
-        return seat->evidence == EVIDENCE_PROGRAM && *p->name == '\0' && !image
-               && e->seats->next != NULL;
+    if ((participant->evidence & EVIDENCE_PROGRAM) != 0) /* `etcd --version` in a script */
+        return participant->evidence == EVIDENCE_PROGRAM && *p->name == '\0' && !image
+               && e->participants->next != NULL;
     if (profile_finds(e->profile, "tools", p, NULL) != NULL)
         return true;
     /* Exporters and web interfaces have some of the servers' variables, but not their image. */
-    for (const struct seat *other = e->seats;
-         image && (seat->evidence & EVIDENCE_IMAGE) == 0 && other != NULL; other = other->next)
+    for (const struct participant *other = e->participants;
+         image && (participant->evidence & EVIDENCE_IMAGE) == 0 && other != NULL;
+         other = other->next)
         if ((other->evidence & EVIDENCE_IMAGE) != 0 && (other->evidence & EVIDENCE_KEY) != 0)
             return profile_finds(e->profile, "own_name", p, NULL) == NULL;
     return false;
@@ -91,14 +93,14 @@ static bool is_tool(const struct election *e, const struct seat *seat)
 /* Example: a container has the image of ZooKeeper, but runs a backup script, and has none of the
  * settings that the servers with this image have. The rule does not apply to Redis, whose servers
  * often have no settings. */
-static bool starts_another_program(const struct election *e, const struct seat *seat)
+static bool starts_another_program(const struct election *e, const struct participant *participant)
 {
-    const struct item *program = process_item(&seat->process, "@program");
-    if (program == NULL || (seat->evidence & ~(unsigned) EVIDENCE_HINTS) != EVIDENCE_IMAGE
+    const struct item *program = process_item(&participant->process, "@program");
+    if (program == NULL || (participant->evidence & ~(unsigned) EVIDENCE_HINTS) != EVIDENCE_IMAGE
         || profile_key(e->profile, "counts")->count > 0)
         return false;
     bool servers = false;
-    for (const struct seat *other = e->seats; other != NULL; other = other->next) {
+    for (const struct participant *other = e->participants; other != NULL; other = other->next) {
         if ((other->evidence & EVIDENCE_IMAGE) == 0 || (other->evidence & EVIDENCE_KEY) == 0)
             continue;
         const struct item *its = process_item(&other->process, "@program");
@@ -109,33 +111,33 @@ static bool starts_another_program(const struct election *e, const struct seat *
     return servers;
 }
 
-static void find_role(const struct election *e, struct seat *seat)
+static void find_role(const struct election *e, struct participant *participant)
 {
-    const struct process *p = &seat->process;
-    if (is_tool(e, seat))
-        seat->role = SEAT_TOOL;
+    const struct process *p = &participant->process;
+    if (is_tool(e, participant))
+        participant->role = PARTICIPANT_TOOL;
     else if (switched_off(e->profile, p) != NULL
              || profile_finds(e->profile, "refused", p, NULL) != NULL)
-        seat->role = SEAT_OFF;
-    else if (starts_another_program(e, seat))
-        seat->role = SEAT_OTHER;
+        participant->role = PARTICIPANT_OFF;
+    else if (starts_another_program(e, participant))
+        participant->role = PARTICIPANT_OTHER;
     else if (profile_key(e->profile, "votes_if")->count > 0
              && profile_finds(e->profile, "votes_if", p, NULL) == NULL)
-        seat->role = SEAT_SILENT;
+        participant->role = PARTICIPANT_UNSTATED;
     else
-        seat->role = SEAT_VOTER;
+        participant->role = PARTICIPANT_VOTER;
 }
 
 /* ---- Several files of one member ------------------------------------------------------------- */
 
-static bool is_unmerged_file(const struct seat *seat)
+static bool is_unmerged_file(const struct participant *participant)
 {
-    return seat->process.kind == PROCESS_FILE && seat->role != SEAT_MERGED;
+    return participant->process.kind == PROCESS_FILE && participant->role != PARTICIPANT_MERGED;
 }
 
-static bool runs(const struct seat *seat)
+static bool runs(const struct participant *participant)
 {
-    return seat->process.kind != PROCESS_FILE && seat->role <= SEAT_SILENT;
+    return participant->process.kind != PROCESS_FILE && participant->role <= PARTICIPANT_UNSTATED;
 }
 
 /* Two files are two members if they name two, or if they answer the same question. */
@@ -161,13 +163,14 @@ static bool are_two_members(struct cluster *c, const struct profile *profile,
     return false;
 }
 
-static void merge(struct cluster *c, const struct election *e, struct seat *into, struct seat *from)
+static void merge(struct cluster *c, const struct election *e, struct participant *into,
+                  struct participant *from)
 {
     process_inherit(&c->input, &into->process, &from->process);
     into->evidence |= from->evidence;
     into->listed = list_read(c, e->profile, "members", &into->process);
     find_role(e, into);
-    from->role = SEAT_MERGED;
+    from->role = PARTICIPANT_MERGED;
 }
 
 /* `patroni.env` beside `patroni.yml` */
@@ -183,56 +186,62 @@ static void merge_variables(struct cluster *c, const struct election *e)
 {
     if (strcmp(profile_text(e->profile, "twice"), "variable") != 0)
         return;
-    for (struct seat *seat = e->seats; seat != NULL; seat = seat->next) {
-        const bool has_only_variables = is_unmerged_file(seat) && !has_file(&seat->process);
-        for (struct seat *o = e->seats; has_only_variables && o != NULL; o = o->next)
+    for (struct participant *participant = e->participants; participant != NULL;
+         participant = participant->next) {
+        const bool has_only_variables
+            = is_unmerged_file(participant) && !has_file(&participant->process);
+        for (struct participant *o = e->participants; has_only_variables && o != NULL; o = o->next)
             if (is_unmerged_file(o) && has_file(&o->process)
-                && are_named_alike(&seat->process, &o->process))
-                merge(c, e, seat, o);
+                && are_named_alike(&participant->process, &o->process))
+                merge(c, e, participant, o);
     }
 }
 
 /* A file that contradicts no other counts for all members, like a second file in consul.d. */
 static void merge_fragments(struct cluster *c, const struct election *e)
 {
-    for (struct seat *seat = e->seats; seat != NULL && input_good(&c->input); seat = seat->next) {
-        bool fragment = is_unmerged_file(seat);
-        for (const struct seat *o = e->seats; fragment && o != NULL; o = o->next)
-            fragment = o == seat || !is_unmerged_file(o)
-                       || !are_two_members(c, e->profile, &seat->process, &o->process);
-        for (struct seat *o = e->seats; fragment && o != NULL; o = o->next)
-            if (o != seat && is_unmerged_file(o))
-                merge(c, e, o, seat);
+    for (struct participant *participant = e->participants;
+         participant != NULL && input_good(&c->input); participant = participant->next) {
+        bool fragment = is_unmerged_file(participant);
+        for (const struct participant *o = e->participants; fragment && o != NULL; o = o->next)
+            fragment = o == participant || !is_unmerged_file(o)
+                       || !are_two_members(c, e->profile, &participant->process, &o->process);
+        for (struct participant *o = e->participants; fragment && o != NULL; o = o->next)
+            if (o != participant && is_unmerged_file(o))
+                merge(c, e, o, participant);
     }
 }
 
 /* One file beside processes is the file of these processes, and one unit starts each file. */
 static void merge_with_processes(struct cluster *c, const struct election *e)
 {
-    struct seat *file = NULL, *process = NULL;
+    struct participant *file = NULL, *process = NULL;
     unsigned files = 0, processes = 0;
-    for (struct seat *seat = e->seats; seat != NULL; seat = seat->next) {
-        file = is_unmerged_file(seat) ? seat : file;
-        process = runs(seat) ? seat : process;
-        files += is_unmerged_file(seat);
-        processes += runs(seat);
+    for (struct participant *participant = e->participants; participant != NULL;
+         participant = participant->next) {
+        file = is_unmerged_file(participant) ? participant : file;
+        process = runs(participant) ? participant : process;
+        files += is_unmerged_file(participant);
+        processes += runs(participant);
     }
-    for (struct seat *seat = e->seats; seat != NULL && file != NULL && process != NULL;
-         seat = seat->next)
-        if (files == 1 && runs(seat) && (seat->role == SEAT_VOTER || processes == 1))
-            merge(c, e, seat, file);
+    for (struct participant *participant = e->participants;
+         participant != NULL && file != NULL && process != NULL; participant = participant->next)
+        if (files == 1 && runs(participant)
+            && (participant->role == PARTICIPANT_VOTER || processes == 1))
+            merge(c, e, participant, file);
         else if (files > 1 && processes == 1 && process->process.kind == PROCESS_COMMAND
-                 && is_unmerged_file(seat))
-            merge(c, e, seat, process);
+                 && is_unmerged_file(participant))
+            merge(c, e, participant, process);
 }
 
 /* A useless file, such as the output of rs.status(), must not spoil one that lists the members. */
 static void drop_useless(struct election *e)
 {
     bool listed = false;
-    for (const struct seat *seat = e->seats; seat != NULL; seat = seat->next)
-        listed |= seat->role == SEAT_VOTER && seat->listed.count > 0;
-    for (struct seat **at = &e->seats; listed && *at != NULL;)
+    for (const struct participant *participant = e->participants; participant != NULL;
+         participant = participant->next)
+        listed |= participant->role == PARTICIPANT_VOTER && participant->listed.count > 0;
+    for (struct participant **at = &e->participants; listed && *at != NULL;)
         if (is_unmerged_file(*at)
             && profile_finds(e->profile, "refused", &(*at)->process, NULL) != NULL)
             *at = (*at)->next;
@@ -240,10 +249,11 @@ static void drop_useless(struct election *e)
             at = &(*at)->next;
 }
 
-void seats_settle(struct cluster *c, struct election *e)
+void participants_settle(struct cluster *c, struct election *e)
 {
-    for (struct seat *seat = e->seats; seat != NULL; seat = seat->next)
-        find_role(e, seat);
+    for (struct participant *participant = e->participants; participant != NULL;
+         participant = participant->next)
+        find_role(e, participant);
     drop_useless(e);
     merge_variables(c, e);
     merge_fragments(c, e);
@@ -254,8 +264,8 @@ void seats_settle(struct cluster *c, struct election *e)
 
 static bool check_without_voters(struct cluster *c)
 {
-    const struct seat *off = seat_with(c->election, SEAT_OFF),
-                      *unstated = seat_with(c->election, SEAT_SILENT);
+    const struct participant *off = participant_with(c->election, PARTICIPANT_OFF),
+                             *unstated = participant_with(c->election, PARTICIPANT_UNSTATED);
     const char *system = c->profile.system.name, *who = profile_text(&c->profile, "who_votes");
     const char *remedy = with_show(c, "import the configuration of a member that can lead");
     const struct yaml *why = NULL;
@@ -264,9 +274,11 @@ static bool check_without_voters(struct cluster *c)
     if (item != NULL)
         return cluster_refuse(c, item, NULL, "%s", or_empty(why->text));
     bool open = c->request.system != NULL || c->request.nodes > 0, listed = false;
-    for (const struct seat *seat = c->election->seats; seat != NULL; seat = seat->next) {
-        listed |= seat->listed.count > 0;
-        open |= seat->role == SEAT_SILENT && seat_unread(seat) != NULL;
+    for (const struct participant *participant = c->election->participants; participant != NULL;
+         participant = participant->next) {
+        listed |= participant->listed.count > 0;
+        open
+            |= participant->role == PARTICIPANT_UNSTATED && participant_unread(participant) != NULL;
     }
     if (off != NULL && unstated == NULL && !listed) {
         item = switched_off(&c->profile, &off->process);
@@ -313,40 +325,45 @@ static bool add_notes(struct cluster *c, const struct process *p)
     return any;
 }
 
-bool seats_check(struct cluster *c)
+bool participants_check(struct cluster *c)
 {
-    const bool voters = seat_with(c->election, SEAT_VOTER) != NULL;
+    const bool voters = participant_with(c->election, PARTICIPANT_VOTER) != NULL;
     bool told = false;
-    if (c->election->seats != NULL && !voters && !check_without_voters(c))
+    if (c->election->participants != NULL && !voters && !check_without_voters(c))
         return false;
-    for (const struct seat *seat = c->election->seats; seat != NULL; seat = seat->next) {
-        const struct item *item = profile_finds(&c->profile, "only_file", &seat->process, NULL);
-        if (seat->role == SEAT_VOTER && item != NULL && !has_file(&seat->process))
+    for (const struct participant *participant = c->election->participants; participant != NULL;
+         participant = participant->next) {
+        const struct item *item
+            = profile_finds(&c->profile, "only_file", &participant->process, NULL);
+        if (participant->role == PARTICIPANT_VOTER && item != NULL
+            && !has_file(&participant->process))
             return cluster_refuse(c, item, "import that file, too",
                                   "%s ignores all flags and variables beside this file",
                                   c->profile.system.name);
-        item = seat->role <= SEAT_SILENT && !told ? seat_unread(seat) : NULL;
+        item = participant->role <= PARTICIPANT_UNSTATED && !told ? participant_unread(participant)
+                                                                  : NULL;
         if (item != NULL)
             cluster_note(c, item,
                          "this names a file that is not among the input; if it has settings of the "
                          "election, import it, too");
         told |= item != NULL;
-        const bool noted = seat->role <= SEAT_SILENT && add_notes(c, &seat->process);
-        item = unknown_image(&c->profile, &seat->process);
-        const bool has_unknown_image = item != NULL && seat->role == SEAT_VOTER;
+        const bool noted
+            = participant->role <= PARTICIPANT_UNSTATED && add_notes(c, &participant->process);
+        item = unknown_image(&c->profile, &participant->process);
+        const bool has_unknown_image = item != NULL && participant->role == PARTICIPANT_VOTER;
         const bool points_elsewhere
-            = seat->role <= SEAT_SILENT
-              && profile_finds(&c->profile, "elsewhere_if", &seat->process, NULL) != NULL;
+            = participant->role <= PARTICIPANT_UNSTATED
+              && profile_finds(&c->profile, "elsewhere_if", &participant->process, NULL) != NULL;
         c->settings_elsewhere |= told || has_unknown_image || points_elsewhere;
         if (has_unknown_image && !told && !noted)
             cluster_note(c, item,
                          "Conclave does not know what this image sets, or which variables it "
                          "reads; to be sure, import the configuration from a running container");
-        if (seat->role == SEAT_OTHER)
-            cluster_note(c, process_item(&seat->process, "@program"),
+        if (participant->role == PARTICIPANT_OTHER)
+            cluster_note(c, process_item(&participant->process, "@program"),
                          "`%s` starts another program than the servers, so it does not count; "
                          "if it is a server, add `--nodes N`",
-                         clean_name(seat->process.name));
+                         clean_name(participant->process.name));
     }
     return true;
 }
