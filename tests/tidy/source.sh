@@ -13,6 +13,13 @@ long_files=(
 line_limit=600
 function_limit=70
 column_limit=100
+# How many statements may have four or more of `&&`, `||` and `?:`. These limits may only fall. Each
+# file counts for the first line whose path begins its own; an empty path takes all other files.
+chain_limits=(
+    'analysis/advice/:11'
+    'analysis/import/:11'
+    'analysis/explain/:29'
+)
 # The folders of analysis/. Each includes only itself and the folders of the lines above it.
 layers=(
     'base'
@@ -125,6 +132,18 @@ report "function longer than $function_limit lines" < <(awk -v limit=$function_l
     /^\{/ { start = FNR }
     /^\}/ { if (start && FNR - start + 1 > limit) print FILENAME ":" start; start = 0 }
     ' "${files[@]}")
+
+report "too many statements with four or more of &&, || and ?:; name their conditions" < <(
+    chains=$(awk -f tests/tidy/chains.awk "${files[@]}") || echo "tests/tidy/chains.awk failed"
+    for entry in "${chain_limits[@]}"; do
+        path=${entry%:*} limit=${entry##*:}
+        count=$(grep -c "^$path." <<<"$chains" || true)
+        if [ "$count" -gt "$limit" ]; then
+            grep "^$path." <<<"$chains" >&2
+            echo "${path:-other folders}: $count instead of at most $limit"
+        fi
+        chains=$(grep -v "^$path" <<<"$chains" || true)
+    done)
 
 report "longer than $line_limit lines" < <(
     awk -v limit=$line_limit 'FNR == limit + 1 { print FILENAME }' "${files[@]}" \
