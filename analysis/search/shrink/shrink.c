@@ -156,13 +156,23 @@ static bool is_subject(const struct sketch *t, const struct setting *setting)
                && strcmp(setting->key, "latency") == 0);
 }
 
+/* What a story takes for granted. Without it, the same step can fail with correct code. */
+static bool is_premise(const struct sketch *t, const struct setting *setting)
+{
+    if (t->scenario->step_count == 0)
+        return false;
+    if (strcmp(setting->section, "cluster") == 0)
+        return setting->key != NULL && strcmp(setting->key, "initial") == 0;
+    return strcmp(setting->section, "campaigns") == 0 || strcmp(setting->section, "requires") == 0;
+}
+
 static void shrink_settings(struct shrinker *s)
 {
     struct sketch *t = &s->sketch;
     uint32_t count = 0;
     bool **flags = arena_array(&t->arena, t->setting_count, sizeof *flags);
     for (uint32_t i = 0; flags != NULL && i < t->setting_count; i++)
-        if (!is_subject(t, &t->settings[i]))
+        if (!is_subject(t, &t->settings[i]) && !is_premise(t, &t->settings[i]))
             flags[count++] = &t->settings[i].kept;
     if (flags != NULL && shrink_flags(s, flags, count, UINT32_MAX) > 0)
         shrink_tell(s, "settings removed");
@@ -202,6 +212,7 @@ bool shrink(struct shrinker *s)
     /* A broken promise is wrong after any steps, and a twin proves that a story can pass. */
     const bool is_of_step = s->goal.end.text != NULL && s->goal.kind != GOAL_VIOLATION;
     const bool has_twin = s->likeness != NULL && s->likeness->twin_count > 0;
+    s->keeps_state = is_of_step && !has_twin;
     uint64_t before = 0;
     for (int round = 0; round < ROUNDS_MAX && !shrink_is_over(s); round++) {
         size_t size = strlen(s->best.text);
@@ -211,14 +222,13 @@ bool shrink(struct shrinker *s)
         shrink_faults(s);
         if (!goal_is_rate(&s->goal) && !s->sketch.scenario->ends_with_steps && !is_of_step)
             shrink_time(s);
-        s->keeps_state = is_of_step && !has_twin;
         shrink_settings(s);
-        s->keeps_state = false;
         if (!is_of_step)
             shrink_nodes(s);
         if (!goal_is_rate(&s->goal))
             shrink_wait(s);
-        shrink_luck(s);
+        if (!s->keeps_state) /* its new faults could fail the step with any code */
+            shrink_luck(s);
         shrink_digits(s);
     }
     return !s->sketch.arena.failed;
