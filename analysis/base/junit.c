@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
+#include "analysis/base/builder.h"
 #include "analysis/base/json.h"
 
 /* Jenkins takes everything before the last dot of a class name for a package, and GitHub's
@@ -23,6 +24,51 @@ void junit_add(struct junit *tests, struct junit_case c)
     if (c.failure != NULL)
         c.skipped = NULL;
     (void) ARRAY_APPEND(tests->arena, tests->cases, tests->count, c);
+}
+
+static const char *copy_text(struct arena *arena, const char *text)
+{
+    return text == NULL ? NULL : builder_format(arena, "%s", text);
+}
+
+static struct junit_case copy_case(struct arena *arena, const struct junit_case *c)
+{
+    return (struct junit_case){.classname = copy_text(arena, c->classname),
+                               .name = copy_text(arena, c->name),
+                               .failure = copy_text(arena, c->failure),
+                               .skipped = copy_text(arena, c->skipped),
+                               .detail = copy_text(arena, c->detail),
+                               .command = copy_text(arena, c->command),
+                               .seconds = c->seconds};
+}
+
+static struct junit_case *find_case(const struct junit *tests, const char *name)
+{
+    for (size_t i = 0; i < tests->count; i++)
+        if (strcmp(tests->cases[i].name, name) == 0)
+            return &tests->cases[i];
+    return NULL;
+}
+
+static int weight_of(const struct junit_case *c)
+{
+    return c->failure != NULL ? 2 : c->skipped == NULL;
+}
+
+void junit_merge(struct junit *tests, const struct junit *run)
+{
+    for (size_t i = 0; i < run->count; i++) {
+        const struct junit_case *c = &run->cases[i];
+        struct junit_case *known = find_case(tests, c->name);
+        if (known == NULL) {
+            junit_add(tests, copy_case(tests->arena, c));
+            continue;
+        }
+        const double seconds = known->seconds + c->seconds;
+        if (weight_of(c) > weight_of(known))
+            *known = copy_case(tests->arena, c);
+        known->seconds = seconds;
+    }
 }
 
 static void put_case(FILE *out, const struct junit_case *c)
@@ -53,7 +99,12 @@ static void put_case(FILE *out, const struct junit_case *c)
     fputs("</failure>\n    </testcase>\n", out);
 }
 
-void junit_write(const struct junit *tests, const char *suite, FILE *out)
+void junit_write_begin(FILE *out)
+{
+    fputs("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n", out);
+}
+
+void junit_write_suite(const struct junit *tests, const char *suite, FILE *out)
 {
     size_t failures = 0, skipped = 0;
     double seconds = 0;
@@ -62,11 +113,23 @@ void junit_write(const struct junit *tests, const char *suite, FILE *out)
         skipped += tests->cases[i].skipped != NULL;
         seconds += tests->cases[i].seconds;
     }
-    fputs("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites>\n  <testsuite name=\"", out);
+    fputs("  <testsuite name=\"", out);
     xml_escape(out, suite);
     fprintf(out, "\" tests=\"%zu\" failures=\"%zu\" time=\"%.6f\" skipped=\"%zu\">\n", tests->count,
             failures, seconds, skipped);
     for (size_t i = 0; i < tests->count; i++)
         put_case(out, &tests->cases[i]);
-    fputs("  </testsuite>\n</testsuites>\n", out);
+    fputs("  </testsuite>\n", out);
+}
+
+void junit_write_end(FILE *out)
+{
+    fputs("</testsuites>\n", out);
+}
+
+void junit_write(const struct junit *tests, const char *suite, FILE *out)
+{
+    junit_write_begin(out);
+    junit_write_suite(tests, suite, out);
+    junit_write_end(out);
 }

@@ -27,6 +27,15 @@ struct junit {
 };
 
 void junit_add(struct junit *tests, struct junit_case c);
+/* Adds the cases of one more run of the same tests, and copies their texts. Of the cases with one
+ * name, the first failure stays, or else a passed one. Their times add up. */
+void junit_merge(struct junit *tests, const struct junit *run);
+
+/* A file with one suite. */
 void junit_write(const struct junit *tests, const char *suite, FILE *out);
+/* The parts of a file with several suites. */
+void junit_write_begin(FILE *out);
+void junit_write_suite(const struct junit *tests, const char *suite, FILE *out);
+void junit_write_end(FILE *out);
 
 #endif

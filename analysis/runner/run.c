@@ -27,17 +27,26 @@ static bool store_one(const char *path, const struct run_record *record, int64_t
     return stored;
 }
 
+const char *run_repeat_command(struct arena *arena, const struct run_request *request,
+                               const struct run_record *record)
+{
+    const char *command = repeat_command(arena, record->scenario, record->result.seed);
+    if (record->result.status != WORLD_EVENT_LIMIT)
+        return command;
+    return builder_format(arena, "%s --max-events %" PRIu64, command, request->events_max);
+}
+
 /* Opens the file and writes it. The file appears when the caller closes it. */
 static bool write_junit(const struct run_request *request, const struct run_record *record,
                         struct output *out, struct failure *failure)
 {
     struct arena arena = {0};
-    const char *command = repeat_command(&arena, record->scenario, record->result.seed);
-    if (record->result.status == WORLD_EVENT_LIMIT)
-        command = builder_format(&arena, "%s --max-events %" PRIu64, command, request->events_max);
+    const char *command = run_repeat_command(&arena, request, record);
     const bool opened = arena_check(&arena, failure) && output_open(out, request->junit, failure);
-    if (opened)
-        summary_print_junit(record, command, request->strict, &arena, out->file);
+    if (opened) {
+        const struct junit tests = summary_junit(record, command, request->strict, &arena);
+        junit_write(&tests, record->scenario->title, out->file);
+    }
     const bool written = opened && arena_check(&arena, failure);
     arena_free(&arena);
     return written && output_flush(out, failure);

@@ -2,7 +2,9 @@
 #ifndef CONCLAVE_RUNNER_RUN_H
 #define CONCLAVE_RUNNER_RUN_H
 
+#include "analysis/base/run_record.h"
 #include "analysis/runner/load.h"
+#include "scenarios/language/text/arena.h"
 
 struct run_request {
     struct load_request load;
@@ -14,5 +16,8 @@ struct run_request {
 
 /* EXIT_FAILED: see run_record_failed(). */
 enum exit_status run_scenario(const struct run_request *request);
+/* The command that repeats the run, with the limit of events if that has ended it. */
+const char *run_repeat_command(struct arena *arena, const struct run_request *request,
+                               const struct run_record *record);
 
 #endif

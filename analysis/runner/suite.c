@@ -8,7 +8,6 @@
 #include "analysis/base/text.h"
 #include "analysis/base/untested.h"
 #include "analysis/runner/advise.h"
-#include "analysis/runner/repeat.h"
 #include "analysis/runner/suite_files.h"
 #include "analysis/runner/suite_report.h"
 #include "analysis/runner/summary/summary.h"
@@ -68,7 +67,19 @@ static void note_failure(struct suite *s, const struct run_record *record, struc
         summary_print_strict(record, UNTESTED_NEVER_LED | UNTESTED_OPEN, &s->arena, out);
     c->outcome = SUITE_FAILED;
     c->detail = builder_close(&b);
-    c->command = repeat_command(&s->arena, record->scenario, record->result.seed);
+    c->command = run_repeat_command(&s->arena, s->run, record);
+}
+
+static void note_tests(struct suite *s, const struct run_record *record, bool strict,
+                       struct suite_case *c)
+{
+    struct arena arena = {0};
+    const char *command = run_repeat_command(&arena, s->run, record);
+    const struct junit tests = summary_junit(record, command, strict, &arena);
+    c->tests.arena = &s->arena;
+    junit_merge(&c->tests, &tests);
+    s->arena.failed |= arena.failed;
+    arena_free(&arena);
 }
 
 static bool take_run(struct suite *s, struct run_record *record, struct untested *sum,
@@ -81,10 +92,11 @@ static bool take_run(struct suite *s, struct run_record *record, struct untested
     const struct untested untested = untested_of(record);
     untested_add(sum, &untested);
     c->runs++;
-    c->seconds += record->took;
     /* As in a sweep, one run that measures an expectation is enough. */
     *skipping += !summary_passes(record, true);
     const bool strict = s->strict && (untested_any(&untested) || *skipping == s->seed_count);
+    if (s->junit != NULL)
+        note_tests(s, record, strict, c);
     if (!summary_passes(record, strict) && c->failed_runs++ == 0)
         note_failure(s, record, c);
     return s->store == NULL

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "analysis/base/json.h"
-#include "analysis/base/junit.h"
 #include "analysis/base/phrase.h"
 
 static const struct {
@@ -92,19 +91,28 @@ void suite_print_json(const struct suite_report *r, FILE *out)
     json_end(&j, '}');
 }
 
-void suite_print_junit(const struct suite_report *r, struct arena *arena, bool strict, FILE *out)
+/* A scenario that did not run is a single test case. */
+static struct junit tests_of(const struct suite_case *c, struct arena *arena, bool strict)
 {
     static const char *const failures[SUITE_OUTCOME_COUNT]
         = {[SUITE_FAILED] = "the scenario failed", [SUITE_WRONG] = "the scenario has mistakes"};
     struct junit tests = {.arena = arena, .strict = strict};
-    for (const struct suite_case *c = r->cases; c < r->cases + r->count; c++)
-        junit_add(&tests,
-                  (struct junit_case){.classname = c->file,
-                                      .name = c->title,
-                                      .failure = failures[c->outcome],
-                                      .skipped = c->outcome == SUITE_SKIPPED ? c->detail : NULL,
-                                      .detail = c->detail,
-                                      .command = or_null(c->command),
-                                      .seconds = c->seconds});
-    junit_write(&tests, "conclave", out);
+    if (c->tests.count > 0)
+        return c->tests;
+    junit_add(&tests, (struct junit_case){.classname = c->file,
+                                          .name = c->title,
+                                          .failure = failures[c->outcome],
+                                          .skipped = c->outcome == SUITE_SKIPPED ? c->detail : NULL,
+                                          .detail = c->detail});
+    return tests;
+}
+
+void suite_print_junit(const struct suite_report *r, struct arena *arena, bool strict, FILE *out)
+{
+    junit_write_begin(out);
+    for (const struct suite_case *c = r->cases; c < r->cases + r->count; c++) {
+        const struct junit tests = tests_of(c, arena, strict);
+        junit_write_suite(&tests, c->title, out);
+    }
+    junit_write_end(out);
 }

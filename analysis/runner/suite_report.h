@@ -6,6 +6,7 @@
 #include <stdint.h>
 #include <stdio.h>
 
+#include "analysis/base/junit.h"
 #include "scenarios/language/text/arena.h"
 
 enum suite_outcome { SUITE_PASSED, SUITE_FAILED, SUITE_SKIPPED, SUITE_WRONG, SUITE_OUTCOME_COUNT };
@@ -18,7 +19,7 @@ struct suite_case {
     const char *detail;
     const char *command; /* repeats the first failure */
     uint64_t runs, failed_runs;
-    double seconds;
+    struct junit tests; /* of all its runs; empty without --junit, or if it did not run */
 };
 
 struct suite_report {
@@ -31,7 +32,7 @@ struct suite_report {
 void suite_print_case(const struct suite_report *r, FILE *out);
 void suite_print_total(const struct suite_report *r, FILE *out);
 void suite_print_json(const struct suite_report *r, FILE *out);
-/* Each scenario is one test. With `strict`, a skipped one fails. */
+/* Each scenario is one test suite. With `strict`, a skipped one fails. */
 void suite_print_junit(const struct suite_report *r, struct arena *arena, bool strict, FILE *out);
 
 #endif

@@ -31,8 +31,8 @@ static void judge_after_failed_step(const struct run_record *record, uint32_t i,
 }
 
 /* All test cases share one run, so each gets the same part of its time. CI servers add them up. */
-void summary_print_junit(const struct run_record *record, const char *command, bool strict,
-                         struct arena *arena, FILE *out)
+struct junit summary_junit(const struct run_record *record, const char *command, bool strict,
+                           struct arena *arena)
 {
     const struct scenario *s = record->scenario;
     const struct untested untested = untested_of(record);
@@ -63,5 +63,5 @@ void summary_print_junit(const struct run_record *record, const char *command, b
             judge_after_failed_step(record, i, arena, &c);
         junit_add(&tests, c);
     }
-    junit_write(&tests, s->title, out);
+    return tests;
 }

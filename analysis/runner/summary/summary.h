@@ -4,6 +4,7 @@
 
 #include <stdio.h>
 
+#include "analysis/base/junit.h"
 #include "analysis/runner/run_one.h"
 #include "analysis/runner/summary/endings.h"
 #include "scenarios/language/text/arena.h"
@@ -27,10 +28,10 @@ bool summary_passes(const struct run_record *record, bool strict);
 void summary_print_strict(const struct run_record *record, unsigned topics, struct arena *arena,
                           FILE *out);
 
-/* Writes JUnit's XML: one test for the promises of the algorithm, and one for each expectation.
- * `command` repeats the run. */
-void summary_print_junit(const struct run_record *record, const char *command, bool strict,
-                         struct arena *arena, FILE *out);
+/* JUnit's test cases: one for the promises of the algorithm, and one for each step and expectation.
+ * `command` repeats the run. They borrow texts from the scenario. */
+struct junit summary_junit(const struct run_record *record, const char *command, bool strict,
+                           struct arena *arena);
 /* Why the run says nothing about an expectation that does not fail; or NULL. */
 const char *summary_skipped_text(const struct run_record *record, uint32_t i);
 
