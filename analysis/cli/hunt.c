@@ -16,7 +16,8 @@ static enum exit_status run(struct cli *cli)
     const char *text = cli_text(cli, &option_condition);
     if (text == NULL)
         return cli_fail(EXIT_USAGE,
-                        "missing condition; add for example --for 'elections_per_hour > 20'");
+                        "missing condition; add for example --for 'elections_per_hour > 20', or "
+                        "for a story --for 'failed_steps > 0'");
     if (cli_given(cli, &option_limit) && cli_get(cli, &option_limit)->number == 0)
         return cli_fail(EXIT_USAGE, "--limit must be at least 1");
     const struct hunt_request request = {

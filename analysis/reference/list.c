@@ -3,6 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/base/builder.h"
 #include "analysis/base/json.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
@@ -227,12 +228,26 @@ static void list_scenario(struct listing *l, const char *folder, const char *nam
     free(path);
 }
 
+static void list_stories(struct listing *l, const char *folder)
+{
+    char *below = folder == NULL ? NULL : load_join(folder, "stories", "");
+    struct shipped all = shipped_names(below);
+    if (all.count > 0)
+        entry(l, "stories", "",
+              "All stories below, one for each rule; --program COMMAND tests your own code");
+    for (size_t i = 0; i < all.count; i++)
+        list_scenario(l, folder, builder_format(&all.arena, "stories/%s", all.names[i]));
+    shipped_free(&all);
+    free(below);
+}
+
 static void list_scenarios(struct listing *l)
 {
     char *folder = load_scenarios_folder();
     struct shipped all = shipped_names(folder);
     for (size_t i = 0; i < all.count; i++)
         list_scenario(l, folder, all.names[i]);
+    list_stories(l, folder);
     char *places = all.count == 0 && l->json == NULL ? load_places_text() : NULL;
     if (places != NULL)
         text_print(places, 2, 92);

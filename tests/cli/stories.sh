@@ -50,6 +50,34 @@ if in_ci; then
     finds log_length older-log
 fi
 
+# ---- A shrunk story is still a fair test ----
+cat >premises.yaml <<END
+algorithm: raft
+requires: [vote_once]
+cluster: {nodes: 3, initial: {all: {term: 2}}}
+campaigns: manual
+steps: [campaign: n1, wait: all.leader == n1, wait: 1ms, check: leaders == 0]
+END
+ends_with 0 shrink premises.yaml && says 'campaigns: manual' 'vote_once' 'all: {term: 2}' && omits 'wait: 1ms'
+cat >deaf.yaml <<END
+algorithm: raft
+cluster: {nodes: 3, initial: {all: {term: 2}}}
+steps:
+  - wait: all.leader == leader
+  - {pick: leader, as: boss}
+  - {isolate: follower, only: heartbeats, as: away}
+  - wait: 2s
+  - end: away
+  - {check: boss.role == leader, for: 1s}
+END
+ends_with 0 shrink deaf.yaml --seed 2 && says 'only: heartbeats' && omits 'hold:'
+
+# ---- A newcomer finds the way ----
+ends_with 0 list scenarios && says 'All stories below' 'stories/raft/old-vote A vote of an earlier term'
+refuses 'failed_steps > 0' hunt deaf.yaml
+sed 's/isolate: follower/block: {from: n1, to: n2}/' deaf.yaml >beside.yaml
+refuses 'belongs inside the braces of' check beside.yaml
+
 # ---- Without campaigns, a cluster is no subject for advice ----
 printf 'duration: 3s\nalgorithm: raft\ncluster: {nodes: 3}\ncampaigns: manual\n' >manual.yaml
 refuses 'nobody would campaign' survive manual.yaml
@@ -69,8 +97,13 @@ ends_with 1 run suite --strict
 ends_with 1 check suite --strict
 ends_with 1 run suite/deep && says 'nothing was tested'
 ends_with 1 run suite fails.yaml --seeds 4..5 --junit all.xml && says 'failed in 2 of 2 runs' 'conclave run fails.yaml --seed 4'
-inside all.xml says 'tests="3" failures="1"' 'skipped="1"' 'fails &lt;here&gt;' 'fails.yaml:5'
+inside all.xml says 'name="passes" tests="2" failures="0"' 'name="is skipped" tests="1"' 'skipped="1"' 'name="step 1: wait: leaders == 1"'
+inside all.xml says 'name="fails &lt;here&gt;" tests="2" failures="1"' 'fails.yaml:5' 'fails.yaml --seed 4'
+story 'needs luck' 'wait: leaders == 1, check: leader != n1, wait: 1ms' >luck.yaml
+ends_with 1 run luck.yaml --seeds 1..20 --junit luck.xml && omits 'failed in 20 of'
+inside luck.xml says 'tests="4" failures="1"' 'skipped="0"'
 ends_with 2 run suite/.hidden/c.yaml missing.yaml suite --json && is outcomes.wrong 2 && is outcomes.passed 1
+ends_with 1 run suite --max-events 2 && says 'a.yaml --seed 1 --max-events 2'
 refuses 'has no scenario' run empty
 refuses 'needs a single run' run suite --trace -
 cp suite/a.yaml before

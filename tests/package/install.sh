@@ -15,6 +15,7 @@ works() { # prefix
     local prefix=$1 file
     (cd / && "$prefix/bin/conclave" run quickstart --json > "$work/run") || fail "$prefix: the program does not run"
     grep -q '"passed": true' "$work/run" || fail "$prefix: the quick start fails"
+    (cd / && "$prefix/bin/conclave" run stories/bully --quiet) || fail "$prefix: the stories do not run"
     for file in share/conclave/scenario.schema.json share/conclave/jobs/submit share/doc/conclave/copyright \
         share/bash-completion/completions/conclave 'share/zsh/*/_conclave' share/fish/vendor_completions.d/conclave.fish \
         'share/man/man1/conclave.1*' 'share/man/man1/conclave-sweep.1*' include/conclave/sim/world.h \

@@ -98,6 +98,25 @@ static bool complain_of_kind_as_value(struct reader *r, const struct yaml *entry
     return false;
 }
 
+static void complain_of_key(struct reader *r, const struct fault_kind *kind, const struct yaml *key)
+{
+    struct names names = {0};
+    for (uint32_t i = 0; i < fault_keys.count; i++)
+        names_add(&names, fault_keys.keys[i].field.name);
+    for (uint32_t i = 0; i < kind->field_count; i++) {
+        if (kind->value_is_map && strcmp(kind->fields[i].name, key->text) == 0) {
+            complain(r, key,
+                     arena_format(r->arena, "write `%s: {…, %s: …}`", kind->name, key->text),
+                     "`%s` belongs inside the braces of `%s`", key->text, kind->name);
+            return;
+        }
+        if (!kind->value_is_map && i > 0)
+            names_add(&names, kind->fields[i].name);
+    }
+    complain(r, key, did_you_mean(r, key->text, key->length, &names), "`%s` has no key `%.80s`",
+             kind->name, key->text);
+}
+
 /* Finds the key that names the fault. An entry must have exactly one. Returns false after
  * diagnostics. */
 static bool find_kind_of(struct reader *r, const struct yaml *entry, const struct yaml_entry **at,
@@ -134,13 +153,7 @@ static bool find_kind_of(struct reader *r, const struct yaml *entry, const struc
             complain_unknown_kind(r, key);
             continue;
         }
-        struct names names = {0};
-        for (uint32_t j = 0; j < fault_keys.count; j++)
-            names_add(&names, fault_keys.keys[j].field.name);
-        for (uint32_t j = kind->value_is_map ? kind->field_count : 1; j < kind->field_count; j++)
-            names_add(&names, kind->fields[j].name);
-        complain(r, key, did_you_mean(r, key->text, key->length, &names), "`%s` has no key `%.80s`",
-                 kind->name, key->text);
+        complain_of_key(r, kind, key);
     }
     if (kind == NULL && good)
         complain(r, entry, "`conclave list faults` shows all faults",
