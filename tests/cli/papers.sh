@@ -35,9 +35,9 @@ for file in results/papers/checks/*.psv; do
     twice=$(grep -v '|the same' "$file" | sort | uniq -d)
     [ -z "$twice" ] || fail "$file has a check twice: $twice"
 done
-# Some results have a test instead of a page. These tests must exist.
+# Some results have a test or a story instead of a page. These tests must exist.
 while IFS='|' read -r id _ _ test; do
-    grep -rq "^Test(${test%/*}, ${test#*/})" tests || fail "$id: there is no test $test"
+    [ -f "$test" ] || grep -rq "^Test(${test%/*}, ${test#*/})" tests || fail "$id: there is no test $test"
 done <results/papers/held-by-tests.psv
 # The distance between the distribution of four numbers and the uniform distribution.
 printf '0.1\n0.2\n0.3\n0.9\n' >"$work/sample"
