@@ -93,7 +93,7 @@ expect 0 "" "$conclave" help run
 grep -q CONCLAVE_SCENARIOS "$work/out" || fail "help run: no word of CONCLAVE_SCENARIOS"
 
 # The example of a cluster in README.md.
-awk '/^```yaml/ { on = 1; next } /^```/ { on = 0 } on' README.md > "$work/mine.yaml"
+awk '/^```yaml mine.yaml/ { on = 1; next } /^```/ { on = 0 } on' README.md > "$work/mine.yaml"
 expect 0 "" "$conclave" check "$work/mine.yaml"
 [ ! -s "$work/err" ] || fail "the example of README.md" "$work/err"
 
