@@ -77,6 +77,8 @@ ends_with 0 list scenarios && says 'All stories below' 'stories/raft/old-vote A 
 refuses 'failed_steps > 0' hunt deaf.yaml
 sed 's/isolate: follower/block: {from: n1, to: n2}/' deaf.yaml >beside.yaml
 refuses 'belongs inside the braces of' check beside.yaml
+printf 'algorithm: raft\ncluster: {nodes: 3, spares: 1}\nsteps: [wait: leaders == 1, {add_member: n4, as: learner}, wait: 1s, promote_member: learner]\n' >learner.yaml
+ends_with 0 run learner.yaml
 
 # ---- Without campaigns, a cluster is no subject for advice ----
 printf 'duration: 3s\nalgorithm: raft\ncluster: {nodes: 3}\ncampaigns: manual\n' >manual.yaml

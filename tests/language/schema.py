@@ -83,7 +83,8 @@ RIGHT = "duration: 30s\ncluster: {nodes: 5}\nalgorithm: raft\n"
 for text in ["raft: {pre_vote: True}", "raft: {pre_vote: etcd}", "faults:", "network:", "network: {latency: 0}",
              "expect: [elections > 1, sometimes: split_votes > 0]", "chaos: {faults: 3, kinds: [crash]}",
              "chaos: {faults: 3, kinds: all}", "faults: [{at: 5s, for: 1s, partition: [[n1], [n2, n3]]}]",
-             "variants: [{name: a, set: {raft.pre_vote: true}}, {name: b}]", "network: {loss: 0.5}"]:
+             "variants: [{name: a, set: {raft.pre_vote: true}}, {name: b}]", "network: {loss: 0.5}",
+             "steps: [{crash: n1, as: first}]"]:
     check_scenario(text, RIGHT + text)
 SYSTEM = RIGHT.replace("algorithm: raft", "system: etcd")
 check_scenario("system", SYSTEM + "etcd: {election-timeout: 2000, heartbeat-interval: 50ms, pre-vote: false, quorum: 3}")

@@ -222,14 +222,23 @@ static void write_argument(FILE *out, const char *name, bool *first)
     fputs("]}", out);
 }
 
-static void write_arguments(FILE *out, bool *first)
+static bool has_key(const struct key_map *keys, const char *name)
+{
+    for (uint32_t i = 0; i < keys->count; i++)
+        if (strcmp(keys->keys[i].field.name, name) == 0)
+            return true;
+    return false;
+}
+
+/* The `as` of a step takes any word, so it also stands for the `as` of `add_member`. */
+static void write_arguments(FILE *out, const struct key_map *keys, bool *first)
 {
     for (uint32_t i = 0; fault_kinds[i] != NULL; i++)
         for (uint32_t k = 1; !fault_kinds[i]->value_is_map && k < fault_kinds[i]->field_count;
              k++) {
             uint32_t kind = 0;
             const struct field *f = &fault_kinds[i]->fields[k];
-            if (next_argument(&kind, f->name) == f)
+            if (next_argument(&kind, f->name) == f && !has_key(keys, f->name))
                 write_argument(out, f->name, first);
         }
 }
@@ -248,7 +257,7 @@ static void write_fault_entry(FILE *out, const struct key_map *keys)
             write_type(out, &kind->fields[0]);
         fputs("}", out);
     }
-    write_arguments(out, &first);
+    write_arguments(out, keys, &first);
     fputs("}}", out);
 }
 

@@ -294,7 +294,15 @@ static void complain_of_key(struct steps_reader *sr, const struct step_word *wor
     complain(sr->r, key, hint, "`%s` has no key `%.80s`", word->word, key->text);
 }
 
-/* What read_fault() is to see: the entry without `as`, and `for` as a duration. */
+/* In `{add_member: n4, as: learner}`, `as` belongs to the fault, and gives no name. */
+static bool adds_learner(const struct yaml *entry)
+{
+    const struct yaml *as = yaml_find(entry, "as", NULL);
+    return yaml_find(entry, "add_member", NULL) != NULL && as != NULL && as->kind == YAML_SCALAR
+           && strcmp(as->text, "learner") == 0;
+}
+
+/* What read_fault() is to see: the entry without its name, and `for` as a duration. */
 static const struct yaml *plain_fault(struct steps_reader *sr)
 {
     struct arena *arena = sr->r->arena;
@@ -319,7 +327,7 @@ static const struct yaml *plain_fault(struct steps_reader *sr)
         if (strcmp(e.key->text, "at") == 0 || strcmp(e.key->text, "every") == 0)
             complain(sr->r, e.key, "put `wait: 1s` before it, or move the fault to `faults:`",
                      "a step has no `%s`; it follows the step before it", e.key->text);
-        else if (strcmp(e.key->text, "as") != 0)
+        else if (strcmp(e.key->text, "as") != 0 || adds_learner(sr->entry))
             entries[plain->count++] = e;
     }
     return plain;
@@ -344,7 +352,8 @@ static void read_fault_step(struct steps_reader *sr)
         complain(r, key, NULL, "`%s` hits one node after the other, so it has no name", kind->name);
     if (spec->step != 0) /* read_fault() has asked for a campaign */
         need_obedience(r, sr->entry, kind->needs & ~(uint32_t) OBEYS_CAMPAIGN);
-    read_name(sr);
+    if (!adds_learner(sr->entry))
+        read_name(sr);
 }
 
 static const char *text_of(struct reader *r, const struct yaml *entry)
