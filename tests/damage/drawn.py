@@ -32,7 +32,8 @@ CUTS = ("isolate", "block")
 # A cause, and the faults of the old leader that make it true.
 CAUSES = {"stop": ["stop"], "crash": ["kill", "crash"], "exit": ENDS_PROCESS, "transfer": ["stop"], "disk_stall": ["disk_stall"]}
 # What `possible_faults` must list for a fault of the old leader.
-POSSIBLE = {"pause": "pause", "isolate": "cut", "block": "cut", "disk_stall": "disk_stall", "crash": "crash", "kill": "crash"}
+POSSIBLE = {"pause": "pause", "isolate": "cut", "block": "cut", "disk_stall": "disk_stall",
+            "crash": "crash", "kill": "crash", "stop": "crash"}
 
 
 @dataclass

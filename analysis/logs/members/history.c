@@ -291,10 +291,12 @@ static void logged_exit(struct walk *w, const struct process *p)
     }
     if (exit == NULL)
         return;
+    /* If a peer hears the member later, its log lacks the next start. */
+    const struct sighting *final = p->after_life - 1;
     if (p->next_start != NULL)
         claim(w, exit, p->next_start, last->at, p->next_start->at);
-    else if (p->after_life[-1].at - last->at <= w->log->system->patience)
-        claim(w, exit, exit, p->after_life[-1].at, w->log->end);
+    else if (final->kind != SEEN_ANSWER && final->at - last->at <= w->log->system->patience)
+        claim(w, exit, exit, final->at, w->log->end);
 }
 
 /* ---- The history of one member --------------------------------------------------------------- */

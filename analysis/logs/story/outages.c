@@ -275,7 +275,7 @@ void outages_estimate(struct story *s)
     for (struct leadership *c = s->leaderships; c < s->leaderships + s->leadership_count; c++)
         c->outage = outage_of(s, c);
     s->ending.outage = outage_of(s, &s->ending);
-    /* An overlap ends with the next outage at the latest, and can show that there was none before. */
+    /* An overlap ends with the next outage at the latest, and can rule out the one before. */
     for (uint32_t i = 0; i < s->leadership_count && !s->clocks_differ; i++) {
         struct leadership *c = &s->leaderships[i];
         c->overlap = overlap_find(s, c);

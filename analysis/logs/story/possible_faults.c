@@ -79,6 +79,9 @@ void possible_faults_find(const struct story *s, struct leadership *c)
     allow(c, POSSIBLE_DISK_STALL, may_stall && !story_gave_up(c) && log_needs_majority(s->log));
     allow(c, POSSIBLE_OTHERS_LOST, c->cause == LOG_CAUSE_QUORUM && c->cut == NULL);
     /* A lost machine closes no connection. Only a later line of the process rules it out. */
-    const bool ran_on = old != NULL && old->end != NULL && !event_is_start(old->end);
+    const bool would_show_start
+        = !s->system->quiet_start && s->members[c->predecessor].first < c->noticed;
+    const bool ran_on
+        = would_show_start && old != NULL && old->end != NULL && !event_is_start(old->end);
     allow(c, POSSIBLE_CRASH, may_stall && is_silence && (c->predecessor == 0 || !ran_on));
 }

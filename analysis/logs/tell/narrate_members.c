@@ -153,7 +153,7 @@ const char *narrate_possible_faults(const struct story *s, const struct leadersh
         [POSSIBLE_FOLLOWER_CUT] = "repeated candidacies of one follower show that it was cut off",
         [POSSIBLE_STORE] = "errors of another member at that time show the store",
         [POSSIBLE_OTHERS_LOST] = "the logs of the others show whether they ran",
-        [POSSIBLE_CRASH] = "a later line of the same process rules out a lost machine"};
+        [POSSIBLE_CRASH] = "a later line of the same process rules out its end"};
     const unsigned count = (unsigned) __builtin_popcount(c->possible);
     if (count < 2)
         return "";

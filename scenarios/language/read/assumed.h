@@ -28,7 +28,7 @@ struct guess {
     X(STORE, "store", "an outage of the store")                                                    \
     X(DISK_STALL, "disk_stall", "a slow disk")                                                     \
     X(OTHERS_LOST, "others_lost", "the loss of the other members")                                 \
-    X(CRASH, "crash", "a lost machine")
+    X(CRASH, "crash", "the end of a process or machine")
 #define POSSIBLE_FAULT_ID(id, key, words) POSSIBLE_##id,
 enum possible_fault { POSSIBLE_FAULTS(POSSIBLE_FAULT_ID) POSSIBLE_FAULT_COUNT };
 #undef POSSIBLE_FAULT_ID
