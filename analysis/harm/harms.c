@@ -4,6 +4,7 @@
 
 #include "analysis/harm/times.h"
 #include "sim/cluster/needs.h"
+#include "sim/faults/fault.h"
 
 #define STORM_CHANGES 4u
 
@@ -203,6 +204,18 @@ static void find_two_writers(struct harm *h, const struct run_record *record, si
     }
 }
 
+/* Then the writes can be lost however they were replicated. */
+static bool loses_writes_after_a_wipe(const struct run_result *r)
+{
+    for (uint32_t i = 0; i < r->fault_count && r->write_loss_count > 0; i++) {
+        const struct fault_row *f = &r->faults[i];
+        const bool wipes = f->miss == MISS_NONE && (fault_kinds[f->kind]->effects & FAULT_ERASES);
+        if (wipes && f->begin <= r->write_losses[r->write_loss_count - 1].at)
+            return true;
+    }
+    return false;
+}
+
 static void find_lost_writes(struct harm *h, const struct run_record *record, sim_ns from)
 {
     const struct run_result *r = &record->result;
@@ -215,7 +228,8 @@ static void find_lost_writes(struct harm *h, const struct run_record *record, si
     const bool design_waits = scenario_leaves_guard_out(record->scenario)
                               && scenario_natural_guard(record->scenario) == GUARD_QUORUM
                               && load->acknowledged_by == ACKNOWLEDGED_BY_AUTO;
-    h->by_design = h->runs > 0 && !workload_asks_majority(load) && !design_waits;
+    const bool is_asynchronous = !workload_asks_majority(load) && !design_waits;
+    h->by_design = h->runs > 0 && is_asynchronous && !loses_writes_after_a_wipe(r);
 }
 
 /* The elections of the metric `elections`, and the older leaders that came back without one. */

@@ -246,3 +246,13 @@ Test(harms, a_cluster_that_needs_luck_to_lead_again_does_not_stay_down)
         cr_expect_gt(open, 0);
     }
 }
+
+Test(harms, writes_that_a_wiped_disk_has_lost_are_not_blamed_on_the_replication)
+{
+    const struct harms h = harms_from("system: redis_sentinel\ncluster: {nodes: 1}\nduration: 20s\n"
+                                      "workload: {interval: 100ms}\n"
+                                      "faults: [{at: 10s, wipe: leader}]\n",
+                                      0);
+    cr_expect(harms_have(&h, HARM_LOST_WRITES));
+    cr_expect_not(h.of[HARM_LOST_WRITES].by_design);
+}
