@@ -313,11 +313,13 @@ const char *narrate_warning_signs(const struct story *s)
     if (d->store_error != NULL) {
         fputs("Requests of ", out);
         narrate_put_members(out, s, &d->store_error_writers);
-        fprintf(out, " to %s failed from %s to %s (%s). ",
-                s->system->store != NULL ? s->system->store : "the store",
-                narrate_second(s, d->store_error->at).text,
-                narrate_second(s, d->last_store_error->at).text,
-                narrate_place(s, d->store_error).text);
+        const bool lasts = d->last_store_error->at - d->store_error->at >= SECOND;
+        fprintf(out, " to %s failed %s %s",
+                s->system->store != NULL ? s->system->store : "the store", lasts ? "from" : "at",
+                narrate_second(s, d->store_error->at).text);
+        if (lasts)
+            fprintf(out, " to %s", narrate_second(s, d->last_store_error->at).text);
+        fprintf(out, " (%s). ", narrate_place(s, d->store_error).text);
     }
     if (d->suspicion != NULL)
         fprintf(out, "%s, and no later line shows its return. ", narrate_span(s, d->suspicion));
