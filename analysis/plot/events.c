@@ -97,6 +97,24 @@ static bool is_free(const struct notes *notes, struct note_place place)
     return true;
 }
 
+/* The name of a violation stands above or below its lane, on either side of its line. */
+static bool is_near_a_violation(const struct drawing *d, struct note_place place)
+{
+    enum { NAME_WIDTH = 3600 }; /* of the longest name */
+    const struct run_result *r = &d->run->result;
+    for (uint32_t i = 0; i < r->violation_count; i++) {
+        const struct violation_row *v = &r->violations[i];
+        if (!v->promised || v->at < d->t->from || v->at > d->t->to)
+            continue;
+        const int64_t x = drawing_x(d, v->at);
+        const int below = place.y - drawing_y(v->node == NODE_NONE ? 0 : v->node);
+        const bool same_height = below > -LANE / 2 && below < LANE;
+        if (same_height && place.from < x + NAME_WIDTH && place.to > x - NAME_WIDTH)
+            return true;
+    }
+    return false;
+}
+
 /* Writes the text beside the line, near its sender. Without room, only the tooltip has it. */
 static void put_note(const struct drawing *d, struct notes *notes, struct segment s,
                      const char *text)
@@ -106,7 +124,8 @@ static void put_note(const struct drawing *d, struct notes *notes, struct segmen
     for (int away = 14; away < height && away < LANE - 22; away += 14) {
         const int64_t x = s.x1 + (s.x2 - s.x1) * (away + 6) / height + 30;
         const struct note_place place = {x, x + width, s.y1 + (s.y2 > s.y1 ? away : -away) + 4};
-        if (place.to > 10 * (int64_t) d->width || !is_free(notes, place))
+        const bool fits = place.to <= 10 * (int64_t) d->width;
+        if (!fits || !is_free(notes, place) || is_near_a_violation(d, place))
             continue;
         notes->all[notes->count++ % NOTES_KEPT] = place;
         drawing_put_text(d, x, place.y, text, (struct lettering){.size = 11});
