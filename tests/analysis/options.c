@@ -74,7 +74,7 @@ Test(options, wrong_values_are_refused, .init = cr_redirect_stderr)
     cr_expect_null(PARSE("sweep", "a.yaml", "--seeds", "9..3"));
     cr_expect_null(PARSE("sweep", "a.yaml", "--shard", "4/4"));
     cr_expect_null(PARSE("run"));
-    cr_expect_null(PARSE("run", "a.yaml", "b.yaml"));
+    cr_expect_null(PARSE("sweep", "a.yaml", "b.yaml"));
 }
 
 Test(options, a_mistyped_option_is_answered_with_the_nearest, .init = cr_redirect_stderr)
@@ -87,8 +87,8 @@ Test(options, a_mistyped_option_is_answered_with_the_nearest, .init = cr_redirec
 Test(options, an_option_of_another_command_is_answered_with_that_command,
      .init = cr_redirect_stderr)
 {
-    cr_assert_null(PARSE("run", "a.yaml", "--seeds", "1..4"));
-    cr_expect_stderr_eq_str("conclave: `conclave run` has no option --seeds, but `conclave sweep` "
+    cr_assert_null(PARSE("run", "a.yaml", "--shard", "1/4"));
+    cr_expect_stderr_eq_str("conclave: `conclave run` has no option --shard, but `conclave sweep` "
                             "has; see `conclave help sweep`\n");
 }
 

@@ -87,11 +87,11 @@ Test(program, a_wrong_command_line_exits_with_2_and_a_suggestion)
     expect_says("run " QUICK " --set raft.pre_vot=true", 2, "did you mean `pre_vote`?");
     expect_says("run " QUICK " --json --trace -", 2, "use only one of them");
     expect_says("run no-such.yaml", 2, "no-such.yaml");
-    expect_says("run scenarios", 2, "is a directory");
+    expect_says("why scenarios", 2, "is a directory");
     expect_says("timeline " QUICK " --election 99", 2, "has 4 elections");
     expect_says("timeline " QUICK " --from 5", 2, "needs a unit");
     expect_says("timeline " QUICK " --from 3s --to 2s", 2, "window is empty");
-    expect_says("timeline " QUICK " --format pdf", 2, "use svg, text");
+    expect_says("timeline " QUICK " --format gif", 2, "use svg, png, pdf, text");
     expect_says("describe rft", 2, "did you mean `raft`?");
     expect_says("--verbose", 2, "unknown command");
 }
@@ -265,7 +265,7 @@ Test(program, help_says_what_an_option_means_to_its_command)
     expect_says("help sweep", 0, "default 1..100");
     expect_says("help why", 0, "explain the N-th election");
     expect_says("help timeline", 0, "conclave timeline SCENARIO|DB");
-    expect_says("help timeline", 0, "svg, text, perfetto or shiviz");
+    expect_says("help timeline", 0, "svg, png, pdf, text, perfetto or shiviz");
     expect_says("help compare", 0, "text, markdown, csv or latex");
     expect_says("threshold " QUICK " --vary", 2, "--vary KEY=A..B");
 }

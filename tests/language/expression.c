@@ -302,4 +302,5 @@ Test(expression, not_treats_a_missing_value_as_its_plain_opposite_does)
     cr_expect_eq(truth_of("not (downtime.max > 5s or elections > 0)", metrics), TRUTH_TRUE);
     cr_expect_eq(truth_of("not (downtime.max > 5s or elections == 0)", metrics), TRUTH_FALSE);
     cr_expect_not(shows("not (downtime.max > 5s)", metrics));
+    free(metrics);
 }

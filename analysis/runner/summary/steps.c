@@ -169,8 +169,9 @@ void steps_print_failure(FILE *out, const struct run_record *record)
 void steps_print(FILE *out, const struct run_record *record, struct step_colours colours)
 {
     const struct run_result *r = &record->result;
-    if (r->step_count > 0)
-        fputs("\nSteps\n", out);
+    if (r->step_count == 0)
+        return;
+    fputs("\nSteps\n", out);
     for (const struct step_row *row = r->steps; row < r->steps + r->step_count; row++) {
         const bool failed = row->outcome > STEP_PASSED;
         if (row->outcome < STEP_PASSED)
