@@ -19,6 +19,7 @@ chain_limits=(
     'analysis/advice/:11'
     'analysis/import/:11'
     'analysis/explain/:29'
+    ':194'
 )
 # The folders of analysis/. Each includes only itself and the folders of the lines above it.
 layers=(
