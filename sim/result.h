@@ -108,6 +108,7 @@ struct outage_row {
     X(NO_LINK, "no_link")             /* it had the same nodes on both sides */                    \
     X(LEADS, "leads")                 /* it needs a follower, and selected the leader */           \
     X(IGNORED, "ignored")             /* the algorithm did not react to it */                      \
+    X(STARTING, "starting")           /* only in a miss_row: it hit one of the start's leaders */  \
     X(TOO_LATE, "too_late")           /* it never began, so it has no fault_row */
 #define MISS_ENUM(name, word) MISS_##name,
 enum fault_miss { FAULT_MISSES(MISS_ENUM) };

@@ -125,6 +125,7 @@ static const struct {
     [MISS_LEADS] = {"did nothing", "it selected the leader itself", "Select a follower."},
     [MISS_IGNORED] = {"did nothing", "the algorithm ignored it",
                       "Remove it, or use an algorithm and settings that obey it."},
+    [MISS_STARTING] = {"tested no failover", "the cluster had not agreed on one leader yet", NULL},
     [MISS_TOO_LATE]
     = {"did not happen", "the run ended first", "Let it begin sooner, or make the run longer."},
 };

@@ -182,8 +182,8 @@ static const struct schema_column miss_columns[] = {
     {"kind", COLUMN_TEXT, .about = "kind of its faults; NULL for chaos"},
     {"timed", COLUMN_INTEGER, .about = "1 if the fault has `at`, or 0"},
     {"reason", COLUMN_TEXT,
-     .about = "of the first miss: no_leader_yet, no_leader, nobody, down, no_link, leads, ignored "
-              "or too_late"},
+     .about = "of the first miss: no_leader_yet, no_leader, nobody, down, no_link, leads, ignored, "
+              "starting or too_late"},
     {"at_ns", COLUMN_INTEGER, .about = "time of the first miss, or NULL"},
     {"missed", COLUMN_INTEGER, .about = "number of its faults that missed"},
     {"hit", COLUMN_INTEGER, .about = "number of its faults that hit"},

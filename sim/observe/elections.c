@@ -489,6 +489,11 @@ struct observer elections_observer(struct elections *e)
                              .on_end = on_end};
 }
 
+bool elections_start_is_contested(const struct elections *e)
+{
+    return !e->start.is_over && e->leaderships.open_count > 1;
+}
+
 bool elections_out_of_memory(const struct elections *e)
 {
     return e->rows.out_of_memory || e->candidacies.out_of_memory || e->leaderships.out_of_memory;

@@ -16,6 +16,8 @@ void elections_reset(struct elections *e);
 void elections_destroy(struct elections *e); /* NULL is fine */
 struct observer elections_observer(struct elections *e);
 /* Whether a row is missing because memory was out. */
+/* Whether the start of the cluster is not over, and several members lead. */
+bool elections_start_is_contested(const struct elections *e);
 bool elections_out_of_memory(const struct elections *e);
 /* The rows, after on_end(). The observer owns them until the next reset. */
 const struct election_row *elections_rows(const struct elections *e, uint32_t *count);

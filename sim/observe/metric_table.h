@@ -292,7 +292,8 @@
       "`hiccups` there is no value." WITH_START)                                                   \
     X(MISSED_FAULTS, "missed_faults", UNIT_COUNT, true, "faults that hit nobody",                  \
       "Counts faults that selected no node or no link, found their nodes down already, or were "   \
-      "ignored by the algorithm, and faults with `at` that the run did not reach. A `restart` "    \
+      "ignored by the algorithm, and faults with `at` that the run did not reach. It also "        \
+      "counts those that hit `leader` while the start still had several leaders. A `restart` "     \
       "with nobody down is no miss, nor is a `transfer` to a named node that leads already. "      \
       "Hiccups, recurring faults and `chaos` miss now and then by "                                \
       "nature, and count too." WITH_START)                                                         \

@@ -24,6 +24,8 @@ for fault in 'crash: leader' 'for: 1s, block: {from: all, to: leader}' 'for: 1s,
     hits "{at: 2s, $fault}"
 done
 misses no_leader '{at: 2s, crash: leader}, {at: 2001ms, crash: leader}'
+misses starting '{at: 1ms, for: 1s, pause: leader}' invitation # each node begins as a leader
+hits '{at: 20s, for: 1s, pause: leader}' invitation
 misses nobody '{at: 2s, crash: learner}'
 misses down '{at: 1s, crash: n5}, {at: 2s, for: 1s, pause: n5}'
 misses no_link '{at: 2s, for: 1s, block: {from: leader, to: leader}}'

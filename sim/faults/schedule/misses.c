@@ -2,6 +2,7 @@
 
 #include "sim/engine/world_state.h"
 #include "sim/faults/schedule/chaos.h"
+#include "sim/observe/elections.h"
 
 extern const struct fault_kind load_fault;
 
@@ -189,17 +190,24 @@ void misses_reset(struct world *w)
     }
 }
 
-void misses_count(struct world *w, const struct fault_row *row)
+bool misses_comes_too_early(const struct world *w, const struct fault_spec *spec)
+{
+    const struct selector *target = &spec->arguments.target;
+    const bool is_for_leader = target->count == 1 && target->items[0].kind == SELECTOR_LEADER;
+    return !spec->recurring && is_for_leader && elections_start_is_contested(w->elections);
+}
+
+void misses_count(struct world *w, const struct fault_row *row, bool is_too_early)
 {
     struct miss_row *m = &w->misses[row_of(w->scenario, row->spec)];
     if (fault_entry_of(w->scenario, row->spec).list == ENTRY_STEPS)
         return;
     if (m->reason == MISS_TOO_LATE)
         m->reason = MISS_NONE;
-    if (row->miss == MISS_NONE) {
+    if (row->miss == MISS_NONE && !is_too_early) {
         m->hit++;
     } else if (m->missed++ == 0) {
-        m->reason = row->miss;
+        m->reason = row->miss == MISS_NONE ? MISS_STARTING : row->miss;
         m->at = row->begin;
     }
 }
@@ -213,7 +221,7 @@ static void miss_unread_loads(struct world *w)
             continue;
         rows[i].miss = MISS_IGNORED;
         w->misses[row_of(w->scenario, rows[i].spec)].hit--;
-        misses_count(w, &rows[i]);
+        misses_count(w, &rows[i], false);
     }
 }
 

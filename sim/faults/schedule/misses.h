@@ -4,6 +4,7 @@
 
 #include "sim/faults/fault.h"
 #include "sim/result.h"
+#include "sim/scenario.h"
 
 /* False when memory is out. */
 bool misses_create(struct world *w);
@@ -14,8 +15,11 @@ void misses_destroy(struct world *w);
  * begin(), which may find a reason of its own. */
 enum fault_miss misses_of_selection(const struct world *w, const struct fault_kind *kind,
                                     const struct fault_instance *fault);
+/* Whether a fault with `at` is aimed at the leader while the start still has several. It then hits
+ * one of them, but tests no failover. Call it before the kind's begin(). */
+bool misses_comes_too_early(const struct world *w, const struct fault_spec *spec);
 /* Counts an occurrence that has begun. */
-void misses_count(struct world *w, const struct fault_row *row);
+void misses_count(struct world *w, const struct fault_row *row, bool is_too_early);
 /* The run has ended. Returns the rows for run_result.misses. */
 const struct miss_row *misses_finish(struct world *w, uint32_t *count);
 

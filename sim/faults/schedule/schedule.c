@@ -371,11 +371,12 @@ static sim_ns begin_occurrence(struct world *w, uint32_t spec, struct rng *strea
         take_node(w, &instance, *of_series);
     note(w, RECORD_FAULT_BEGAN, f);
     w->fault = row + 1;
+    const bool is_too_early = misses_comes_too_early(w, s);
     if (!omitted) {
         schedule_miss(w, misses_of_selection(w, kind, &instance));
         kind->begin(w, &instance);
     }
-    misses_count(w, schedule_row(w, row));
+    misses_count(w, schedule_row(w, row), is_too_early);
     silence_review(w);
     w->fault = 0;
     sim_ns end = sim_add(w->now, lasting);
