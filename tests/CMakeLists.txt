@@ -162,7 +162,8 @@ conclave_label(once native_examples native_tutorial tidy mutants_apply without_p
 # slow: with sanitizers, only `./bootstrap release` runs these. They simulate many runs, or mostly run other tools.
 conclave_label(slow ${advice} scenarios foreign_scenarios foreign_sweep foreign_example measured advice alarms tuning
   agreement verdict words regressions sweep mistakes examples install package released report review_alerts schema
-  logs_scenario logs_damage plugin assumed pipes completion json_keys outputs why)
+  logs_scenario logs_damage plugin assumed pipes completion json_keys outputs why logs_causes logs_story log_forms
+  log_variants witnesses stories recovery inputs_stay figures sizes trial_ends signals)
 
 # The longest tests start first, so that all processors have work until the end.
 set(cost 1000)
