@@ -17,6 +17,7 @@ test_runtime() {
     bash tests/go/runtime.sh "$conclave" "$programs/ordinary"
     build_go "$programs/server" tests/go ./server
     bash tests/go/servers.sh "$conclave" "$programs/server"
+    bash tests/go/modules.sh "$conclave"
     build_go "$programs/properties" tests/go ./properties
     go build -C tests/go -o "$programs/properties-plain" ./properties
     bash tests/go/properties.sh "$conclave" "$programs"/properties{,-plain}

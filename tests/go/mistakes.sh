@@ -22,7 +22,7 @@ PATH=$work/other:$PATH fails_with 'cannot adapt the runtime of go1.26.1: runtime
 fails_with 'the flag -race does not work' ./gobuild -race .
 
 go build -C "$module" -o "$work/plain" ./ordinary
-ends_with 2 run quickstart --program ./plain && says 'build it with `go run conclave/gobuild`'
+ends_with 2 run quickstart --program ./plain && says 'build it with gobuild'
 (cd "$module" && "$work/gobuild" -o "$work/node" ./ordinary)
 fails_with 'start this program with `conclave run' ./node 3>&- </dev/null
 echo "mistakes are explained"

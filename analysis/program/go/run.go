@@ -3,7 +3,7 @@
 // the same seed gives the same run. On Linux, so do net, os and os/signal. The program can also reach
 // the network and the disk through its [Node].
 //
-// Build the program with "go run conclave/gobuild" instead of "go build".
+// Build the program with the command gobuild of this module instead of "go build".
 package conclave
 
 import (
@@ -79,7 +79,7 @@ func run(firstLine any, usage string, programOf func(start *event) *Program) {
 
 func serve(firstLine any, usage string, programOf func(start *event) *Program) error {
 	if hooks.create == nil {
-		return errors.New("this program lacks the simulated runtime; build it with `go run conclave/gobuild`, not with `go build`")
+		return errors.New("this program lacks the simulated runtime; build it with gobuild, not with `go build`: see program-go.md")
 	}
 	runtime.GOMAXPROCS(1)
 	time.Local = time.UTC

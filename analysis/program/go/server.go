@@ -8,6 +8,7 @@ import (
 	"os"
 	"path"
 	"slices"
+	"strings"
 	"time"
 	_ "unsafe"
 
@@ -25,6 +26,9 @@ var (
 )
 
 func isServer() bool { return earlyPackages != "" }
+
+// usesCgo tells whether the server has C code, besides that of the standard library.
+func usesCgo() bool { return strings.Contains(earlyPackages, " C ") }
 
 // serverStart comes from the server file, with the placeholders filled in.
 type serverStart struct {
@@ -50,6 +54,9 @@ func serveUnchanged(main func()) {
 			if s.StartSpread > 0 {
 				time.Sleep(rand.N(s.StartSpread))
 				n.began = n.now
+			}
+			if usesCgo() {
+				n.machine.EnterFolder()
 			}
 			if err := writeFiles(s.Files); err != nil {
 				return err

@@ -1,11 +1,11 @@
 // Gobuild is "go build" for programs that run under Conclave. It takes the same arguments:
 //
-//	go run conclave/gobuild -o node .
+//	go run "$(conclave describe go_module)"/gobuild/*.go -o node .
 //
-// The compiler reads edited copies of a few files of Go from a temporary folder. The
-// installation of Go stays as it is. A main package that does not import conclave becomes a server,
-// which a server file starts. With "vet" as its first argument, it runs "go vet" on the
-// packages that the build has compiled.
+// The compiler reads edited copies of a few files of Go from a temporary folder. The installation
+// of Go and the user's module stay as they are. A main package that does not import conclave becomes
+// a server, which a server file starts. With "vet" as its first argument, it runs "go vet" on the
+// packages that the build has compiled; the module must then require conclave.
 //
 // This command also compiles with old releases of Go, so that it can tell their users what it needs.
 package main
@@ -55,31 +55,58 @@ func build(arguments []string) error {
 	defer os.RemoveAll(folder)
 
 	// Go refuses an overlay inside its module cache, where it keeps the toolchains that it downloads.
-	root := in.GOROOT
-	if strings.HasPrefix(root, in.GOMODCACHE+string(filepath.Separator)) {
-		root = filepath.Join(folder, "go")
-		if err := os.Symlink(in.GOROOT, root); err != nil {
+	if strings.HasPrefix(in.GOROOT, in.GOMODCACHE+string(filepath.Separator)) {
+		link := filepath.Join(folder, "go")
+		if err := os.Symlink(in.GOROOT, link); err != nil {
 			return err
 		}
+		in.GOROOT = link
 	}
-	files := overlay{}
-	if err := files.adapt(filepath.Join(root, "src"), in); err != nil {
+	j := job{in, overlay{}, folder}
+	if err := j.files.adapt(filepath.Join(in.GOROOT, "src"), in); err != nil {
 		return fmt.Errorf("cannot adapt the runtime of %s: %w", in.GOVERSION, err)
 	}
 	verb := "build"
 	if len(arguments) > 0 && arguments[0] == "vet" {
 		verb, arguments = "vet", arguments[1:]
-	} else if arguments, err = files.addServers(in, arguments, folder); err != nil {
+	} else if arguments, err = j.prepare(arguments); err != nil {
 		return err
 	}
-	list, err := files.write(folder)
+	command, err := j.command(verb, arguments)
 	if err != nil {
 		return err
 	}
-	command := exec.Command(filepath.Join(root, "bin", "go"), append([]string{verb, "-overlay", list}, arguments...)...)
-	command.Env = append(os.Environ(), "GOROOT="+root, "GOTOOLCHAIN=local")
-	command.Stdout, command.Stderr = os.Stdout, os.Stderr
+	command.Stdout = os.Stdout
 	return command.Run()
+}
+
+// A job is one build.
+type job struct {
+	installation
+	files  overlay
+	folder string // is removed at the end
+}
+
+// prepare completes the overlay, and returns the arguments for "go build".
+func (j job) prepare(arguments []string) ([]string, error) {
+	if err := j.supplyModule(); err != nil {
+		return nil, err
+	}
+	packages, err := j.list(without(arguments, "o"))
+	if err != nil {
+		return nil, err
+	}
+	warnOfCgo(packages)
+	return j.addServers(packages, arguments)
+}
+
+// command makes a command of go that reads the present overlay.
+func (j job) command(verb string, arguments []string) (*exec.Cmd, error) {
+	list, err := j.files.write(j.folder)
+	command := exec.Command(filepath.Join(j.GOROOT, "bin", "go"), append([]string{verb, "-overlay", list}, arguments...)...)
+	command.Env = append(os.Environ(), "GOROOT="+j.GOROOT, "GOTOOLCHAIN=local")
+	command.Stderr = os.Stderr
+	return command, err
 }
 
 // askGo runs a command of go, and returns its output.

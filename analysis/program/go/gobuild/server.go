@@ -2,7 +2,6 @@ package main
 
 import (
 	"bytes"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"os"
@@ -25,56 +24,26 @@ var conclaveEarlyPackages = %q
 // mark tells Conclave that it may start the file as a server.
 const mark = " conclave-server-1 "
 
-// goPackage has the values of "go list".
-type goPackage struct {
-	Name, Dir, ImportPath string
-	Deps                  []string
-	Module                *struct{ Path, Dir string }
-}
-
-func (p goPackage) isServer() bool {
-	for _, path := range p.Deps {
-		if path == "conclave" {
-			return false
-		}
-	}
-	return p.Name == "main"
-}
-
 // addServers adds a file to each main package that does not import conclave. It returns the
 // arguments for "go build".
-func (o overlay) addServers(in installation, arguments []string, folder string) ([]string, error) {
-	text, err := askGo(append([]string{"list", "-json=Name,Dir,ImportPath,Deps,Module"}, without(arguments, "o")...)...)
-	if err != nil {
-		return nil, err
-	}
+func (j job) addServers(packages []goPackage, arguments []string) ([]string, error) {
 	moved := map[string]string{}
-	for list := json.NewDecoder(bytes.NewReader(text)); list.More(); {
-		var p goPackage
-		if err := list.Decode(&p); err != nil {
-			return nil, err
-		}
-		if !p.isServer() {
+	for _, p := range packages {
+		if p.DepOnly || p.Name != "main" || p.imports("conclave") {
 			continue
 		}
-		if !hasMachine(in) {
-			return nil, fmt.Errorf("%s does not import conclave, and such a server runs only on linux/amd64 and linux/arm64", p.ImportPath)
-		}
-		if p.ImportPath == "command-line-arguments" {
-			return nil, errors.New("name the folder of a server, not its files")
-		}
-		if inside := strings.TrimPrefix(p.Dir, in.GOMODCACHE); inside != p.Dir {
-			link, err := linkModuleCache(in.GOMODCACHE)
-			if err != nil {
-				return nil, err
-			}
-			p.Dir, moved[p.Module.Path] = link+inside, link+strings.TrimPrefix(p.Module.Dir, in.GOMODCACHE)
-		}
-		early, err := askGo("list", "-deps", "conclave")
+		text, err := j.serverFileOf(p, packages)
 		if err != nil {
 			return nil, err
 		}
-		o[filepath.Join(p.Dir, "conclave_server.go")] = fmt.Sprintf(serverFile, mark+strings.ReplaceAll(string(early), "\n", " "))
+		if inside := strings.TrimPrefix(p.Dir, j.GOMODCACHE); inside != p.Dir {
+			link, err := linkModuleCache(j.GOMODCACHE)
+			if err != nil {
+				return nil, err
+			}
+			p.Dir, moved[p.Module.Path] = link+inside, link+strings.TrimPrefix(p.Module.Dir, j.GOMODCACHE)
+		}
+		j.files[filepath.Join(p.Dir, "conclave_server.go")] = text
 	}
 	if len(moved) == 0 {
 		return arguments, nil
@@ -82,8 +51,46 @@ func (o overlay) addServers(in installation, arguments []string, folder string) 
 	if hasFlag(arguments, "modfile") {
 		return nil, errors.New("the flag -modfile does not work with a server from the module cache")
 	}
-	modfile, err := replaceModules(in.GOMOD, moved, folder)
+	modfile, err := replaceModules(j.GOMOD, moved, j.folder)
 	return append([]string{"-modfile", modfile}, arguments...), err
+}
+
+func (j job) serverFileOf(p goPackage, packages []goPackage) (string, error) {
+	if !hasMachine(j.installation) {
+		return "", fmt.Errorf("%s does not import conclave, and such a server runs only on linux/amd64 and linux/arm64", p.ImportPath)
+	}
+	if p.ImportPath == "command-line-arguments" {
+		return "", errors.New("name the folder of a server, not its files")
+	}
+	early, err := j.list([]string{"conclave"})
+	names := mark
+	for _, e := range early {
+		names += e.ImportPath + " "
+	}
+	for _, other := range packages {
+		if other.usesCgo() && (other.ImportPath == p.ImportPath || p.imports(other.ImportPath)) {
+			names += "C " // see usesCgo in the package conclave
+		}
+	}
+	return ownDefaults(p) + fmt.Sprintf(serverFile, names), err
+}
+
+// ownDefaults gives a server from another module the settings of GODEBUG that a build in its own
+// module has. Go would take them from the go line of the module that only requires the server.
+func ownDefaults(p goPackage) string {
+	if p.Module == nil || p.Module.Main {
+		return ""
+	}
+	for _, name := range append(p.GoFiles, p.CgoFiles...) {
+		if text, _ := os.ReadFile(filepath.Join(p.Dir, name)); bytes.Contains(text, []byte("//go:debug default=")) {
+			return ""
+		}
+	}
+	version := p.Module.GoVersion
+	if version == "" {
+		version = "1.20" // as for "go install"
+	}
+	return "//go:debug default=go" + version + "\n"
 }
 
 // without leaves out a flag and its value.

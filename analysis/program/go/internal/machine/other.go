@@ -10,3 +10,6 @@ func Seal() {}
 
 // Close has nothing to do, because gobuild leads no system calls here on this platform.
 func (m *Machine) Close() {}
+
+// EnterFolder has nothing to do, because servers do not run on this platform.
+func (m *Machine) EnterFolder() {}

@@ -81,3 +81,16 @@ func (m *Machine) kill(process int, signal Signal) Errno {
 }
 
 var realProcessID = os.Getpid() // golang.org/x/sys/unix asks the real kernel
+
+// EnterFolder makes the node's folder the real working folder of the process. The relative paths of
+// C code then lead there, and not into the user's own folder.
+func (m *Machine) EnterFolder() {
+	c := call{number: SYS_CHDIR}
+	errno := ENAMETOOLONG
+	if m.replacePath(Folder, &c, 0) {
+		_, errno = c.real()
+	}
+	if errno != 0 {
+		m.node.Fail("cannot enter its folder: " + errno.Error())
+	}
+}
