@@ -47,10 +47,22 @@ void plugin_put_options(FILE *out, const struct scenario *scenario)
     }
 }
 
+static const struct plugin_origin *origin_named(const char *algorithm)
+{
+    const struct plugin_origin *o = origins;
+    while (o != NULL && strcmp(o->algorithm.name, algorithm) != 0)
+        o = o->next;
+    return o;
+}
+
 const char *plugin_digest(const char *algorithm)
 {
-    for (const struct plugin_origin *o = origins; o != NULL; o = o->next)
-        if (strcmp(o->algorithm.name, algorithm) == 0)
-            return o->digest;
-    return NULL;
+    const struct plugin_origin *o = origin_named(algorithm);
+    return o != NULL ? o->digest : NULL;
+}
+
+bool plugin_is_program(const char *algorithm)
+{
+    const struct plugin_origin *o = origin_named(algorithm);
+    return o != NULL && o->program != NULL;
 }

@@ -46,5 +46,7 @@ void plugin_put_options(FILE *out, const struct scenario *scenario);
 
 /* A digest of the file that the algorithm with this name comes from. NULL: it is Conclave's own. */
 const char *plugin_digest(const char *algorithm);
+/* Whether the algorithm with this name comes from --program. */
+bool plugin_is_program(const char *algorithm);
 
 #endif

@@ -10,7 +10,10 @@ enum program_note_kind {
     NOTE_LINE_PRINTED, /* `value` is the line, and no JSON; of a server, only lines about a role */
     NOTE_KEY_SET,      /* by a node of the store, like the next two */
     NOTE_KEY_DELETED,
-    NOTE_KEY_EXPIRED /* the store notices that at its next request or heartbeat */
+    NOTE_KEY_EXPIRED, /* the store notices that at its next request or heartbeat */
+    /* At a start: the crash at the time `at` has undone writes to the file `key`. `value` continues
+     * the words "n2 lost". Both are no JSON. */
+    NOTE_FILE_LOST
 };
 
 /* It belongs to the latest event of the run. The texts are valid only during the call. */

@@ -159,7 +159,7 @@ static void on_note(void *context, const struct program_note *note)
 {
     struct watch *x = context;
     struct fall *f = &x->fall;
-    if (x->is_past || note->kind == NOTE_LINE_PRINTED)
+    if (x->is_past || note->kind == NOTE_LINE_PRINTED || note->kind == NOTE_FILE_LOST)
         return;
     if (note->kind != NOTE_STATE_STORED) {
         note_change(x, note);

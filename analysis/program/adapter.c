@@ -11,6 +11,8 @@
 #include "sim/observer.h"
 
 #define NEVER SIM_FOREVER
+#define ONLY_FILES                                                                                 \
+    "\"its files\"" /* the stored state of a server; with null, it empties its folder */
 
 static const char *const timers[] = {[TIMER_WAKE_UP] = "wake-up",
                                      [TIMER_ROLE_END] = "end of the role",
@@ -240,6 +242,13 @@ static bool add_surroundings(struct hosting *h, const struct member *m, const st
     return true;
 }
 
+/* A server keeps its folder even if no sync has ever ended. */
+static bool has_files(const struct hosting *h, const struct member *m)
+{
+    return h->program->server != NULL && m->client.life > 1
+           && !world_power_loss(h->run->world, m->node).wiped;
+}
+
 static void on_start(void *state, struct node *self, const void *config, const void *durable)
 {
     struct member *m = state;
@@ -259,6 +268,8 @@ static void on_start(void *state, struct node *self, const void *config, const v
     struct json_span stored = {"null", 4};
     if (durable != NULL)
         memcpy(&stored, durable, sizeof stored);
+    else if (has_files(h, m))
+        stored = (struct json_span){ONLY_FILES, strlen(ONLY_FILES)};
     add_names(h, ",\"nodes\":[\"", 0, node_count(self));
     bytes_add_number(&h->event, ",\"seed\":", (int64_t) node_random(self, UINT64_C(1) << 32));
     bytes_add_text(&h->event, ",\"options\":");

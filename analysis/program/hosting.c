@@ -8,6 +8,7 @@
 #include "analysis/base/phrase_node.h"
 #include "analysis/program/core.h"
 #include "analysis/program/folder.h"
+#include "analysis/program/power.h"
 #include "analysis/program/quote.h"
 #include "analysis/program/reading.h"
 #include "analysis/program/server.h"
@@ -39,8 +40,7 @@ static bool is_line(const struct bytes *line, const char *text, size_t length)
     return line->length == length && memcmp(line->at, text, length) == 0;
 }
 
-/* NULL: the program is no server. */
-static const struct server_part *part_of(const struct hosting *h)
+const struct server_part *hosting_part(const struct hosting *h)
 {
     const struct server *s = h->program->server;
     if (s == NULL)
@@ -51,7 +51,7 @@ static const struct server_part *part_of(const struct hosting *h)
 static bool replace_child(struct hosting *h, struct child **child)
 {
     const struct program *p = h->program;
-    const struct server_part *part = part_of(h);
+    const struct server_part *part = hosting_part(h);
     core_release();
     child_free(*child);
     h->asked = *child = child_start(part != NULL ? part->script : p->command, &h->failure);
@@ -76,6 +76,8 @@ static bool ask(struct hosting *h)
     if (h->event.out_of_memory || h->transcript.out_of_memory)
         return failure_set(&h->failure, "out of memory");
     if ((*child == NULL || (is_own && h->turn.is_start)) && !replace_child(h, child))
+        return false;
+    if (!power_prepare_files(h))
         return false;
     h->asked = *child;
     core_share(h->asked);
@@ -107,10 +109,14 @@ static const struct bytes *ask_node(struct hosting *h, node_id node, bool is_sta
 {
     h->turn = (struct turn){.number = h->turn.number + 1,
                             .at = world_now(h->run->world),
+                            .now = h->lives[node].now,
                             .node = node,
+                            .life = h->lives[node].number,
                             .has_own_process = h->lives[node].has_own_process,
                             .is_start = is_start,
                             .event_length = h->event.length};
+    if (is_start)
+        h->turn.power_loss = world_power_loss(h->run->world, node);
     const bool answered = ask(h);
     if (h->asked == NULL)
         return NULL;
@@ -144,10 +150,7 @@ void hosting_end_life(node_id node)
         return;
     h->lives[node].awaits_end = false;
     h->event.length = 0;
-    const uint32_t members = world_scenario(h->run->world)->nodes;
-    bytes_add_text(&h->event, "{\"event\":\"end\",\"node\":\"");
-    bytes_add_number(&h->event, node < members ? "n" : "s",
-                     (node < members ? node : node - members) + 1);
+    hosting_add_host(h, &h->event, "{\"event\":\"end\",\"node\":\"", node);
     bytes_add_number(&h->event, "\",\"now\":", h->lives[node].now);
     bytes_add_text(&h->event, "}\n");
     const struct bytes *answer = ask_node(h, node, false);
@@ -202,7 +205,10 @@ void hosting_note(const struct hosting *h, const struct program_note *note)
     program_notes_add(note);
     if (h->run->trace == NULL)
         return;
-    if (note->kind != NOTE_STATE_STORED)
+    if (note->kind == NOTE_FILE_LOST)
+        (void) snprintf(words, sizeof words,
+                        "lost in its crash at %.6f s:", (double) note->at / 1e9);
+    else if (note->kind != NOTE_STATE_STORED)
         (void) snprintf(words, sizeof words, "%s key %s =", verbs[note->kind],
                         json_span_write(key, sizeof key, note->key));
     trace(h, note->node, words, note->value.at, note->value.length);
@@ -226,6 +232,13 @@ void hosting_add_name(const struct hosting *h, struct bytes *out, const char *be
         bytes_add_number(out, "n", hosting_number_of(h, id));
     else
         bytes_add_number(out, "s", id - members + 1);
+}
+
+void hosting_add_host(const struct hosting *h, struct bytes *out, const char *before, node_id node)
+{
+    const uint32_t members = world_scenario(h->run->world)->nodes;
+    bytes_add_text(out, before);
+    bytes_add_number(out, node < members ? "n" : "s", (node < members ? node : node - members) + 1);
 }
 
 bool hosting_read_host(struct hosting *h, const struct node *self, struct json_span value,
@@ -328,6 +341,13 @@ static bool is_first_of_its_kind(struct hosting *h)
     return first;
 }
 
+static void forget_unsynced_writes(struct hosting *h)
+{
+    const struct scenario *s = world_scenario(h->run->world);
+    for (node_id id = 0; id < s->nodes + s->services; id++)
+        unsynced_free(&h->lives[id].unsynced);
+}
+
 /* Gives the events up to `last` to new processes, and stops at the first answer that differs from
  * the run's. Returns the run's answer there, or no value. The simulator is deterministic. So as
  * long as the answers are the same, the events are, too. */
@@ -335,7 +355,9 @@ static struct json_span replay(struct hosting *h, uint64_t last)
 {
     child_free(h->shared);
     h->asked = h->shared = NULL;
+    h->repeats = true;
     run_folder_clear(&h->folder);
+    forget_unsynced_writes(h);
     for (size_t done = 0; done < h->transcript.length && last-- > 0;) {
         memcpy(&h->turn, h->transcript.at + done, sizeof h->turn);
         const char *event = h->transcript.at + done + sizeof h->turn;
@@ -426,6 +448,7 @@ bool hosting_run(struct program *program, const struct hosted_run *run)
         child_free(h.shared);
     for (node_id id = 0; id < nodes; id++)
         child_free(h.lives[id].child);
+    forget_unsynced_writes(&h);
     free(h.lives);
     run_folder_remove(&h.folder);
     bytes_free(&h.scratch);

@@ -11,6 +11,8 @@
 #include "analysis/base/program_notes.h"
 #include "analysis/program/child.h"
 #include "analysis/program/hello.h"
+#include "analysis/program/unsynced.h"
+#include "sim/engine/inspect.h"
 #include "sim/guest.h"
 
 struct program {
@@ -32,8 +34,10 @@ struct program {
 /* An event, without its text. */
 struct turn {
     uint64_t number; /* from 1 */
-    sim_ns at;
+    sim_ns at, now;  /* in true time, and on the node's clock */
     node_id node;
+    uint32_t life;
+    struct power_loss power_loss; /* before a start */
     bool is_start, has_own_process;
     size_t event_length, answer_length; /* in the transcript, both texts follow */
 };
@@ -46,6 +50,7 @@ struct life {
     bool awaits_end;   /* the program still expects the event `end` */
     sim_ns now;        /* of its last event */
     uint64_t led_term; /* of its last leadership, also in an earlier life */
+    struct unsynced unsynced;
 
     /* What the lines of a server have told. Only `transfers` ends with the life. */
     uint64_t term;
@@ -71,6 +76,7 @@ struct hosting {
     struct bytes folder; /* for the files of the nodes; empty until the first start */
     struct bytes transcript;
     struct json_span first_answer; /* if the repetition gave another one */
+    bool repeats;                  /* the run is over, and new processes get its events */
     bool new_process_cures;        /* two new processes agree at that event */
 };
 
@@ -78,6 +84,9 @@ struct hosting {
 bool hosting_run(struct program *program, const struct hosted_run *run);
 /* The run that this thread is in. */
 struct hosting *hosting_present(void);
+
+/* What the server file says about the node of h->turn. NULL: the program is no server. */
+const struct server_part *hosting_part(const struct hosting *h);
 
 /* Sends h->event to the present node, whose clock shows `now`. The answer is valid until the next
  * call. NULL: h->failure says why. */
@@ -90,6 +99,8 @@ void hosting_end_life(node_id node);
 uint32_t hosting_number_of(const struct hosting *h, node_id id);
 /* Adds `before`, and the name of a member of that group or of a service. */
 void hosting_add_name(const struct hosting *h, struct bytes *out, const char *before, node_id id);
+/* The same for a node of the whole cluster. */
+void hosting_add_host(const struct hosting *h, struct bytes *out, const char *before, node_id node);
 /* Reads the name of a member of the present node's group. False: h->failure says why. */
 bool hosting_read_node(struct hosting *h, const struct node *self, struct json_span value,
                        const char *what, node_id *id);

@@ -5,6 +5,8 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/base/origins.h"
+
 #define OUTAGES                                                                                    \
     "a leader now counts for as long as it reaches what its algorithm needs: a majority of the "   \
     "voters, a shared store, or nobody"
@@ -379,6 +381,9 @@ const struct version_change version_changes[] = {
     {"0.6.0", NULL, "vrrp", ANNOUNCES_AGAIN, NULL},
     {"0.6.0", "lost_writes", NULL,
      "writes are also counted if a leader lacks them whose term has begun anew after a wipe", NULL},
+    {"0.6.0", NULL, EVERY_PROGRAM,
+     "a crash now loses writes to files that the program has not synced; earlier versions kept all",
+     NULL},
     {0},
 };
 
@@ -404,6 +409,8 @@ static bool is_named(const char *a, const char *b)
 
 static bool concerns(const struct version_change *c, const char *algorithm)
 {
+    if (is_named(c->algorithm, EVERY_PROGRAM))
+        return algorithm != NULL && plugin_is_program(algorithm);
     for (const char *const *name = c->only; name != NULL && *name != NULL; name++)
         if (is_named(*name, algorithm))
             return true;

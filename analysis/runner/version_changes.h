@@ -4,11 +4,12 @@
 #define CONCLAVE_RUNNER_VERSION_CHANGES_H
 
 #define EVERY_ALGORITHM "*" /* the engine changed, not one algorithm */
+#define EVERY_PROGRAM "real programs" /* the machine of real programs changed, and no model */
 
 struct version_change {
     const char *version;   /* the first version with the change, as in "0.2.0"; NULL ends a list */
     const char *metric;    /* the metric that changed its meaning; or NULL */
-    const char *algorithm; /* the algorithm whose model changed; or EVERY_ALGORITHM; or NULL */
+    const char *algorithm; /* the algorithm whose model changed; or EVERY_…; or NULL */
     const char *what;      /* one sentence, without its full stop */
     /* The algorithms that a change of a metric or of the engine concerns, then NULL. NULL: all. */
     const char *const *only;

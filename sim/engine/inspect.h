@@ -7,4 +7,16 @@
 /* What the algorithm's `obstacle` (sim/words.h) says about a node that runs; or NULL. */
 const char *world_obstacle(const struct world *w, node_id node);
 
+/* The first crash of a machine since the last start of its process. A crash can also hit a machine
+ * whose process has ended before. */
+struct power_loss {
+    bool happened, ended_process;
+    bool wiped; /* by that crash or a later one */
+    sim_ns at;
+};
+
+/* The answer holds until on_start() of the next life returns. The world keeps it only for
+ * algorithms that are not Conclave's own. */
+struct power_loss world_power_loss(const struct world *w, node_id node);
+
 #endif

@@ -5,6 +5,7 @@
 #define CONCLAVE_SIM_NODE_PARTS_H
 
 #include "sim/distribution.h"
+#include "sim/engine/inspect.h"
 #include "sim/engine/queue.h"
 #include "sim/machine/clock.h"
 
@@ -37,6 +38,7 @@ struct node_faults {
     uint32_t slow;        /* thousandths */
     uint32_t load;        /* thousandths */
     bool slow_is_old;     /* a fault that slowed the node has ended: ask conditions_slowness() */
+    struct power_loss power_loss;
 };
 
 struct office {

@@ -105,6 +105,7 @@ void process_start(struct world *w, struct node *n)
         return;
     const void *durable = n->has_durable ? w->durables + (size_t) w->durable_size * n->id : NULL;
     w->algorithm->on_start(state, n, w->scenario->configs[n->id], durable);
+    node_faults(n)->power_loss = (struct power_loss){0};
     world_end_callback(w, n, state);
 }
 
@@ -119,13 +120,27 @@ void process_forget(struct world *w, struct node *n)
     sim_assert(n->annex == 0);
 }
 
+static void note_power_loss(struct world *w, const struct node *n, bool wipes)
+{
+    const bool may_have_files = w->options.reports_broken_rules;
+    if (!may_have_files || !node_parts_divide_faults(w))
+        return;
+    struct power_loss *loss = &node_faults(n)->power_loss;
+    if (!loss->happened)
+        *loss = (struct power_loss){.happened = true, .ended_process = n->running, .at = w->now};
+    loss->wiped |= wipes;
+}
+
 static void end_process(struct world *w, struct node *n, enum crash_reason why)
 {
     sim_assert(w->current == NODE_NONE); /* no process ends inside of a callback */
     if (why == CRASH_WIPE)
         disk_wipe(w, n);
     n->start_waits = false;
-    n->machine_gone |= why == CRASH_FAULT || why == CRASH_WIPE;
+    if (why == CRASH_FAULT || why == CRASH_WIPE) {
+        n->machine_gone = true;
+        note_power_loss(w, n, why == CRASH_WIPE);
+    }
     if (n->office_kept && n->machine_gone) {
         n->office_kept = false;
         world_note(w, RECORD_CONNECTIVITY, NODE_NONE, NODE_NONE, 0, 0);
@@ -254,6 +269,12 @@ void process_crash(struct world *w, node_id node)
 {
     sim_assert(schedule_has_effect(w, FAULT_CRASHES));
     end_process(w, node_at(w, node), CRASH_FAULT);
+}
+
+struct power_loss world_power_loss(const struct world *w, node_id node)
+{
+    sim_assert(node < w->total);
+    return node_faults(&w->nodes[node])->power_loss;
 }
 
 void process_kill(struct world *w, node_id node)

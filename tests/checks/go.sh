@@ -18,6 +18,8 @@ test_runtime() {
     build_go "$programs/server" tests/go ./server
     bash tests/go/servers.sh "$conclave" "$programs/server"
     bash tests/go/modules.sh "$conclave"
+    build_go "$programs/files" tests/go ./files
+    bash tests/native/crashes.sh "$conclave" "$programs/files"
     build_go "$programs/properties" tests/go ./properties
     go build -C tests/go -o "$programs/properties-plain" ./properties
     bash tests/go/properties.sh "$conclave" "$programs"/properties{,-plain}
@@ -30,7 +32,7 @@ build_go "$programs/hashicorp_raft" "$go_examples" ./hashicorp_raft
 build_go "$programs/client_go" "$go_examples" ./client_go
 build_go "$programs/snapshots" "$go_examples" "$PWD/tests/go/snapshots/main.go"
 go test -C tests/go -vet=off conclave/internal/network
-vet_go tests/go ./ordinary ./server ./properties
+vet_go tests/go ./files ./ordinary ./server ./properties
 vet_go "$go_examples" "$PWD/tests/go/snapshots/main.go"
 vet_go "$go_examples" ./... conclave conclave/{gobuild,internal/machine,internal/network,hashicorpraft,clientgo}
 bash tests/go/libraries.sh "$conclave" "$programs"

@@ -81,7 +81,7 @@ END
 fi
 
 # ---- Faults ----
-runs_script 'echo x | tee -a lives /tmp/lives >>/dev/shm/lives; sync lives; echo lives $(grep -hc x lives /tmp/lives /dev/shm/lives); sleep 99'
+runs_script 'echo x | tee -a lives /tmp/lives >>/dev/shm/lives; sync lives /tmp/lives; echo lives $(grep -hc x lives /tmp/lives /dev/shm/lives); sleep 99'
 tries 0,1 --set 'faults=[{at: 2s, for: 1s, crash: n1}, {at: 5s, wipe: n1}]'
 [ "$(printed lives | paste -sd,)" = '1 1 1,2 2 1,1 1 1' ] || fail 'a crash must keep the files, and a wipe must not'
 runs_script 'sleep 1; sync .; echo synced $(date +%s.%N); trap "echo stopping; exit 0" TERM; sleep 99 & wait' 'start_spread: 0s'

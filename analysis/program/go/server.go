@@ -58,9 +58,11 @@ func serveUnchanged(main func()) {
 			if usesCgo() {
 				n.machine.EnterFolder()
 			}
+			n.machine.KeepsWrites = true
 			if err := writeFiles(s.Files); err != nil {
 				return err
 			}
+			n.machine.KeepsWrites = usesCgo() // we do not see what C code does to the same files
 			main()
 			os.Exit(0)
 			return nil

@@ -5,6 +5,7 @@
 #include <poll.h>
 #include <sys/ioctl.h>
 
+#include "analysis/program/native/calls/changes.h"
 #include "analysis/program/native/calls/disk.h"
 #include "analysis/program/native/calls/polling.h"
 #include "analysis/program/native/calls/sockets.h"
@@ -105,7 +106,9 @@ void descriptor_close(struct process *p, int fd)
     if (f == NULL)
         return;
     if (f->kind == FILE_DISK && p == self->process)
-        disk_close_real(fd);
+        disk_close_real(fd, f->flags);
+    else if (f->kind == FILE_DISK && (f->flags & O_ACCMODE) != O_RDONLY)
+        changes_close_unknown();
     p->descriptors[fd].file = NULL;
     file_release(f);
 }

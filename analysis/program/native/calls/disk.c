@@ -6,9 +6,9 @@
 #include <sys/mman.h>
 #include <sys/statfs.h>
 
+#include "analysis/program/native/calls/changes.h"
 #include "analysis/program/native/calls/clocks.h"
 #include "analysis/program/native/calls/devices.h"
-#include "analysis/program/native/core/events.h"
 #include "analysis/program/native/core/scheduler.h"
 #include "analysis/program/native/core/trap.h"
 
@@ -48,12 +48,19 @@ long disk_inode(unsigned long real_inode)
 void disk_created(const struct stat *real_facts)
 {
     inode_of(real_facts->st_ino)->number = ++machine->last_inode;
+    changes_add(FILE_CREATED, real_facts);
 }
 
 void disk_changed(int fd, const char *real_path)
 {
     const struct timespec now = clocks_split(clocks_read(CLOCK_REALTIME)), times[] = {now, now};
     real(utimensat, fd, real_path, times, real_path != NULL ? AT_SYMLINK_NOFOLLOW : 0);
+}
+
+void disk_resized(int fd, const char *real_path)
+{
+    disk_changed(fd, real_path);
+    changes_add_of(FILE_RESIZED, fd, real_path);
 }
 
 void disk_disguise(struct stat *facts, bool is_own)
@@ -126,13 +133,25 @@ static long disk_sync(int fd)
     if (d == NULL)
         return descriptor_file(fd) == NULL ? -EBADF : -EINVAL;
     if (d->is_own)
-        events_sync();
+        changes_sync(fd);
     return 0;
 }
 
 static long sync_all(void)
 {
-    events_sync();
+    changes_sync(-1);
+    return 0;
+}
+
+static long sys_syncfs(int fd)
+{
+    return disk_check_own(fd) == 0 ? sync_all() : disk_sync(fd);
+}
+
+static long sys_sync_file_range(int fd)
+{
+    if (disk_check_own(fd) == 0)
+        changes_add_of(FILE_FLUSHED, fd, NULL);
     return 0;
 }
 
@@ -145,8 +164,7 @@ static long read_disk(struct file *f, char *into, long size, struct transfer *t)
 
 static long write_disk(struct file *f, const char *bytes, long length, struct transfer *t)
 {
-    const long result = t->offset < 0 ? real(write, t->fd, bytes, length)
-                                      : real(pwrite64, t->fd, bytes, length, t->offset);
+    const long result = changes_write(t->fd, f->flags, bytes, length, t->offset);
     if (result == -ENOSPC || result == -EDQUOT)
         fail("the real disk is full");
     if (result > 0)
@@ -177,8 +195,10 @@ long disk_adopt(int real_fd, int flags, bool is_own)
     return fd;
 }
 
-void disk_close_real(int fd)
+void disk_close_real(int fd, int flags)
 {
+    if ((flags & O_ACCMODE) != O_RDONLY)
+        changes_add_of(FILE_CLOSED, fd, NULL);
     real(close, fd);
     scheduler_wake_all(LOCKS);
 }
@@ -211,7 +231,7 @@ static long sys_ftruncate(int fd, long length)
 {
     const long result = disk_check_own(fd) == 0 ? real(ftruncate, fd, length) : -EINVAL;
     if (result == 0)
-        disk_changed(fd, NULL);
+        disk_resized(fd, NULL);
     return descriptor_file(fd) != NULL ? result : -EBADF;
 }
 
@@ -268,7 +288,12 @@ static long sys_mmap(void *address, size_t size, int access, int flags, int fd, 
         return real(mmap, address, size, access, flags | MAP_ANONYMOUS, -1, 0);
     if (descriptor_of_kind(fd, FILE_DISK) == NULL)
         return descriptor_file(fd) == NULL ? -EBADF : -ENODEV;
-    return real(mmap, address, size, access, flags, fd, offset);
+    if ((descriptor_file(fd)->flags & O_ACCMODE) == O_WRONLY)
+        return -EACCES; /* the real descriptor can read */
+    const long result = real(mmap, address, size, access, flags, fd, offset);
+    if (result >= 0 && (flags & MAP_SHARED) != 0 && (access & PROT_WRITE) != 0)
+        changes_add_of(FILE_MAPPED, fd, NULL);
+    return result;
 }
 
 static long sys_msync(void *address, size_t size, int flags)
@@ -299,9 +324,9 @@ const struct call disk_calls[] = {CALL(fstat),
                                   CALL(memfd_create),
                                   CALL_AS(fsync, disk_sync),
                                   CALL_AS(fdatasync, disk_sync),
-                                  CALL_AS(syncfs, disk_sync),
+                                  CALL(syncfs),
                                   CALL_AS(sync, sync_all),
-                                  CALL_AS(sync_file_range, call_succeeds),
+                                  CALL(sync_file_range),
                                   CALL_AS(fadvise64, call_succeeds),
                                   CALL_AS(readahead, call_succeeds),
                                   CALLS_END};

@@ -1,6 +1,5 @@
 /* Open files of the disk. They are real, and their calls take no simulated time. Only a sync does,
- * and it never reaches the real disk. Each change of a file's bytes passes disk_changed(), and each
- * sync passes disk_sync(). */
+ * and it never reaches the real disk. changes.h records what a crash can undo. */
 #ifndef CONCLAVE_NATIVE_DISK_H
 #define CONCLAVE_NATIVE_DISK_H
 
@@ -18,9 +17,12 @@ struct disk_file {
 
 /* Takes a real descriptor. Returns the program's descriptor, or minus an error. */
 long disk_adopt(int real_fd, int flags, bool is_own);
-void disk_close_real(int fd);
+/* `flags` are those of the open file. */
+void disk_close_real(int fd, int flags);
 /* Gives a file of the node the simulated date: by its real path, or by `fd` if that is NULL. */
 void disk_changed(int fd, const char *real_path);
+/* The same, after a truncation. */
+void disk_resized(int fd, const char *real_path);
 /* A new file can have the real number of a removed one. */
 void disk_created(const struct stat *real_facts);
 /* The number of a real inode, which is the same in each run. */

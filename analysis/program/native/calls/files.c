@@ -2,6 +2,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "analysis/program/native/calls/changes.h"
 #include "analysis/program/native/calls/clocks.h"
 #include "analysis/program/native/calls/disk.h"
 #include "analysis/program/native/calls/paths.h"
@@ -139,7 +140,10 @@ static long sys_renameat2(int folder, const char *path, int new_folder, const ch
     long result = resolve_entry(folder, path, &place, EROFS);
     if (result < 0 || (result = resolve_entry(new_folder, new_path, &other_place, EROFS)) < 0)
         return result;
+    const bool replaces = exists(&other_place);
     result = real(renameat2, AT_FDCWD, place.real, AT_FDCWD, other_place.real, flags);
+    if (result == 0 && replaces)
+        changes_add_of(FILE_REPLACES, AT_FDCWD, other_place.real);
     return entry_changed(&other_place, entry_changed(&place, result));
 }
 
@@ -170,13 +174,19 @@ static long open_real(int flags, int mode)
     if (found == 0 && !S_ISREG(facts.st_mode) && !S_ISDIR(facts.st_mode) && !S_ISLNK(facts.st_mode))
         return -EACCES;
     const int follows = strcmp(place.name, "/proc/self") == 0 ? 0 : O_NOFOLLOW;
-    const long fd = real(open, place.real, (flags & ~not_for_linux) | follows, mode);
+    const int real_flags = (flags & ~not_for_linux) | follows;
+    /* changes_write() reads the bytes that it replaces. */
+    long fd = (flags & O_ACCMODE) == O_WRONLY
+                  ? real(open, place.real, real_flags ^ O_WRONLY ^ O_RDWR, mode)
+                  : -EACCES;
+    if (fd == -EACCES)
+        fd = real(open, place.real, real_flags, mode);
     if (fd < 0)
         return fd;
     if (found != 0)
         (void) entry_created(&place, fd);
     else if (writes && (flags & O_TRUNC) != 0)
-        disk_changed(fd, NULL);
+        disk_resized(fd, NULL);
     return disk_adopt(fd, flags, place_is_own(&place));
 }
 
@@ -249,7 +259,7 @@ static long sys_truncate(const char *path, long length)
 {
     long result = resolve_own(AT_FDCWD, path, 0);
     if (result == 0 && (result = real(truncate, place.real, length)) == 0)
-        disk_changed(AT_FDCWD, place.real);
+        disk_resized(AT_FDCWD, place.real);
     return result;
 }
 

@@ -130,6 +130,8 @@ struct machine {
     struct counter *timers;
     struct inode *inodes[256];
     long last_inode;
+    long writes;   /* those that changes.c has recorded */
+    bool installs; /* the launcher writes the files of the server file, which no crash loses */
 };
 
 static struct machine *const machine = (struct machine *) 0x600000000000;

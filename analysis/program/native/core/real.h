@@ -19,7 +19,8 @@ extern char gate_begin[], gate_end[];
  * ones. */
 enum {
     DESCRIPTORS_MAX = 1000,
-    REAL_LOCK = 1018, /* the next life of the node waits until all processes have closed it */
+    REAL_CHANGES = 1017,
+    REAL_LOCK, /* the next life of the node waits until all processes have closed it */
     REAL_LIBRARY,
     REAL_MEMORY,
     REAL_EVENTS,

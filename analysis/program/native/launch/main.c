@@ -12,6 +12,7 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
+#include "analysis/program/file_changes.h"
 #include "analysis/program/native/calls/clocks.h"
 #include "analysis/program/native/calls/paths.h"
 #include "analysis/program/native/calls/processes.h"
@@ -58,8 +59,10 @@ static void write_file(char *path, const char *text)
         (void) mkdir(path, 0755);
         *slash = '/';
     }
+    machine->installs = true;
     FILE *file = fopen(path, "w");
     need(file != NULL && fputs(text, file) >= 0 && fclose(file) == 0, path);
+    machine->installs = false;
 }
 
 /* ---- Outside the simulation ------------------------------------------------------------------ */
@@ -74,7 +77,7 @@ static const char *arrange_descriptors(const char *library)
         return "the library conclave-native.so cannot be read";
     if (dup2(0, REAL_EVENTS) < 0 || dup2(1, REAL_OUTPUT) < 0 || dup2(3, REAL_ANSWERS) < 0)
         return "only `conclave --program SERVER_FILE` can start this program";
-    real(close_range, 3, REAL_LOCK, 0);
+    real(close_range, 3, REAL_CHANGES, 0);
     real(close_range, REAL_DESCRIPTORS_END, ~0u, 0);
     return NULL;
 }
@@ -131,10 +134,19 @@ static void write_settings(void)
     write_file((char[]){"etc/resolv.conf"}, "");
 }
 
+static void open_changes(void)
+{
+    char name[sizeof machine->name + sizeof FILE_CHANGES_ENDING];
+    (void) snprintf(name, sizeof name, "%s" FILE_CHANGES_ENDING, machine->name);
+    const int fd = open(name, O_WRONLY | O_CREAT | O_APPEND, 0600);
+    need(dup2(fd, REAL_CHANGES) >= 0 && close(fd) == 0, "the list of the node's writes");
+}
+
 static void make_folders(struct json_span start)
 {
     (void) umask(022);
     need(chdir(text_of(events_field(start, "folder"))) == 0, "the folder of the run");
+    open_changes();
     machine->is_first_life = mkdir(machine->name, 0700) == 0;
     need(chdir(machine->name) == 0 && getcwd(machine->root, sizeof machine->root) != NULL,
          "the node's folder");

@@ -12,7 +12,7 @@ import (
 )
 
 // Files are real, and their calls take no simulated time. Only a sync does, and never reaches the
-// real disk.
+// real disk. changes.go records what a crash can undo.
 
 // A shape tells what the arguments of a call are: 'f' is a descriptor and 'p' a path. A path
 // directly after a descriptor is relative to it.
@@ -164,9 +164,22 @@ func (m *Machine) fileCall(s shape, c call) (uintptr, Errno) {
 		if len(s.arguments) > 0 && fd < answersFD {
 			return 0, EINVAL // loggers sync standard error, which is a pipe
 		}
-		m.node.Sync()
+		if c.number != SYS_FSYNC && c.number != SYS_FDATASYNC {
+			m.sync(nil)
+		} else if t.isOwn {
+			m.sync(t.file)
+		} else {
+			m.node.Sync()
+		}
 		return 0, 0
+	case SYS_WRITE, SYS_WRITEV, SYS_PWRITE64, SYS_PWRITEV:
+		if t.isOwn {
+			return m.write(c, t.file)
+		}
 	case SYS_SYNC_FILE_RANGE:
+		if t.isOwn {
+			m.add(changeOf(fileFlushed, t.file.real))
+		}
 		return 0, 0
 	case SYS_GETCWD:
 		if m.workIn != "" {
@@ -174,17 +187,22 @@ func (m *Machine) fileCall(s shape, c call) (uintptr, Errno) {
 		}
 	case SYS_CHDIR:
 		if m.workIn != "" || t.isOwn {
-			_, errno = call{SYS_FACCESSAT, [6]uintptr{^uintptr(-workingFolder - 1), c.arguments[0]}, c.stack}.real()
+			_, errno = call{SYS_FACCESSAT, [6]uintptr{here, c.arguments[0]}, c.stack}.real()
 			if errno == 0 {
 				m.workIn = t.name
 			}
 			return 0, errno
 		}
 	}
+	ch, happens := change{}, false
+	if t.isOwn {
+		ch, happens = foresee(c)
+	}
 	result, errno := c.real()
 	if errno != 0 {
 		return 0, errno
 	}
+	m.add(ch, happens)
 	return m.finishFileCall(c, t, result), 0
 }
 
@@ -201,10 +219,6 @@ func (m *Machine) finishFileCall(c call, t target, result uintptr) uintptr {
 		return result
 	}
 	switch c.number {
-	case SYS_WRITE, SYS_WRITEV, SYS_PWRITE64, SYS_PWRITEV:
-		if t.file.syncs {
-			m.node.Sync()
-		}
 	case SYS_FSTAT:
 		hideTimes(argument[Stat_t](c, 1))
 	case sysFstatat:
@@ -229,9 +243,19 @@ func (m *Machine) open(c call, isOwn bool) (uintptr, Errno) {
 	}
 	syncs := c.int(2)&O_SYNC != 0
 	c.arguments[2] &^= O_SYNC
+	isNew := c.int(2)&unnamed != 0
+	if c.int(2)&O_CREAT != 0 {
+		_, exists := c.changeAt(fileCreated, c.arguments[0], c.arguments[1], 0)
+		isNew = !exists
+	}
 	fd, errno := c.real()
 	if errno != 0 {
 		return 0, errno
+	}
+	if isNew {
+		m.add(changeOf(fileCreated, fd))
+	} else if c.int(2)&O_TRUNC != 0 {
+		m.add(changeOf(fileResized, fd))
 	}
 	return m.addFile(fd, syncs), 0
 }
@@ -249,5 +273,8 @@ func (m *Machine) Close() {
 	}
 	for _, f := range m.files {
 		Close(int(f.real))
+	}
+	if m.changes != 0 {
+		Close(int(m.changes))
 	}
 }

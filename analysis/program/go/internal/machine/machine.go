@@ -46,13 +46,17 @@ type Config struct {
 // Machine is the kernel of one life.
 type Machine struct {
 	Config
+	KeepsWrites bool // no crash loses the present writes, such as those of the server file
+
 	node     Node
 	host     *network.Host
 	sockets  []*socket
 	files    map[int]*file
 	mappings map[uintptr]uintptr // of files: address and length
 	hasDisk  bool
-	workIn   string // the working folder; "": that of the process
+	changes  uintptr // the real descriptor for the records of changes.go; or 0
+	writes   int64   // among these records
+	workIn   string  // the working folder; "": that of the process
 	handlers []handler
 	refused  []uintptr // the calls for which the trace has a note
 }

@@ -1,0 +1,21 @@
+/* Tells Conclave what happens to the node's files: see analysis/program/file_changes.h. Each
+ * descriptor is a real one, of a file that is the node's own. */
+#ifndef CONCLAVE_NATIVE_CHANGES_H
+#define CONCLAVE_NATIVE_CHANGES_H
+
+#include <sys/stat.h>
+
+#include "analysis/program/file_changes.h"
+
+/* For the kinds that need nothing but the present facts of the file. */
+void changes_add(enum file_change_kind kind, const struct stat *real_facts);
+/* The same by a real path, or by `fd` if that is NULL. */
+void changes_add_of(enum file_change_kind kind, int fd, const char *real_path);
+/* Another process has closed a file. We lack its descriptor, so it counts for all files. */
+void changes_close_unknown(void);
+/* Makes the write. `flags` are those of the open file, and the offset -1 is its position. */
+long changes_write(int fd, int flags, const char *bytes, long length, long offset);
+/* Waits for the simulated disk. The descriptor -1 stands for all files. */
+void changes_sync(int fd);
+
+#endif
