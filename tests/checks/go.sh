@@ -31,8 +31,10 @@ bash tests/go/mistakes.sh "$conclave"
 build_go "$programs/hashicorp_raft" "$go_examples" ./hashicorp_raft
 build_go "$programs/client_go" "$go_examples" ./client_go
 build_go "$programs/snapshots" "$go_examples" "$PWD/tests/go/snapshots/main.go"
+build_go "$programs/player" tests/go ./player
+bash tests/go/same_tcp.sh "$conclave" "$programs/player" || [ $? = 77 ] # a machine may lack the simulated kernel
 go test -C tests/go -vet=off conclave/internal/network
-vet_go tests/go ./files ./ordinary ./server ./properties
+vet_go tests/go ./player ./files ./ordinary ./server ./properties
 vet_go "$go_examples" "$PWD/tests/go/snapshots/main.go"
 vet_go "$go_examples" ./... conclave conclave/{gobuild,internal/machine,internal/network,hashicorpraft,clientgo}
 bash tests/go/libraries.sh "$conclave" "$programs"

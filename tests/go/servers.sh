@@ -91,7 +91,7 @@ ends_with 0 why "${forgets[@]}" --violation 1 && says 'from s1' 'bytes=yours\n' 
 
 # ---- Starts can be spread, and other programs speak the same TCP ----
 sed 's/^service.*/&\nstart_spread: 3s/' lock.yaml >spread.yaml
-ends_with 0 run two.yaml --program spread.yaml --trace - && omits '^0\.000000000 n. sends'
+ends_with 0 run two.yaml --program spread.yaml --trace - && omits '^0\.000000000 .* n. sent '
 echo 'start_spread: 3s' | cat inside.yaml - >spread.yaml
 ends_with 1 run two.yaml --program spread.yaml --set inside.test=usage && says 'exited at its start with status 2'
 sed 's|^command.*|command: [bash, -c, "sleep 1; read -r word </dev/tcp/s1/7; echo got $word; sleep 99"]|' lock.yaml >mixed.yaml

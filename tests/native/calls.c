@@ -9,6 +9,7 @@
 #include <netinet/tcp.h>
 #include <poll.h>
 #include <pthread.h>
+#include <semaphore.h>
 #include <signal.h>
 #include <spawn.h>
 #include <stdio.h>
@@ -25,6 +26,7 @@
 #include <sys/syscall.h>
 #include <sys/time.h>
 #include <sys/timerfd.h>
+#include <sys/un.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -226,6 +228,35 @@ static void udp(void)
     CALL(write, one, "", 0), CALL(read, other, text, 9), CALL(close_range, 3, ~0u, 0);
 }
 
+static void unix_sockets(void)
+{
+    const struct sockaddr_un name = {AF_UNIX, "socket"}, none = {AF_UNIX, "none"};
+    struct sockaddr_un told = {0};
+    socklen_t size = sizeof told;
+    const long listener = CALL(socket, AF_UNIX, SOCK_STREAM | SOCK_NONBLOCK, 0);
+    const long c = CALL(socket, AF_UNIX, SOCK_STREAM, 0), late = socket(AF_UNIX, SOCK_STREAM, 0);
+    READY(c), CALL(write, c, "x", 1), CALL(read, c, text, 1), CALL(listen, listener, 9);
+    CALL(bind, listener, &name, size), CALL(bind, c, &name, size), CALL(connect, c, &none, size);
+    CALL(connect, c, &name, size), CALL(stat, "socket", &facts), SEE(facts.st_mode);
+    CALL(listen, listener, 9), READY(listener), CALL(accept, listener, NULL, NULL);
+    CALL(connect, c, &name, size), CALL(connect, c, &name, size), READY(listener);
+    CALL(write, c, "early", 5), CALL(getpeername, c, &told, &size), SEE(size);
+    SEE(strcmp(told.sun_path, "socket")), option(listener, SOL_SOCKET, SO_ACCEPTCONN);
+    const long s = CALL(accept, listener, &told, &size);
+    int p[2];
+    struct {
+        struct cmsghdr head;
+        int fds[2];
+    } rights = {{CMSG_LEN(sizeof(int)), SOL_SOCKET, SCM_RIGHTS}, {99}};
+    struct msghdr m = {NULL, 0, &(struct iovec){text, 2}, 1, &rights, sizeof rights, 0};
+    SEE(size), CALL(sendmsg, c, &m, 0), CALL(pipe, p), *rights.fds = p[1], CALL(sendmsg, c, &m, 0);
+    CALL(sendmsg, c, &m, 0), CALL(write, c, "after", 5), CALL(close, p[1]), m.msg_iov->iov_len = 99;
+    CALL(recvmsg, s, &m, 0), SEE(m.msg_controllen), SEE(m.msg_flags), SEE(*rights.fds);
+    CALL(write, *rights.fds, "x", 1), CALL(close, *rights.fds), READY(p[0]);
+    CALL(read, s, text, 99), READY(p[0]), TEXT(CALL(read, s, text, 99));
+    CALL(close, listener), CALL(connect, late, &name, sizeof name), CALL(close_range, 3, ~0u, 0);
+}
+
 static void handle(int signal, siginfo_t *info, void *context)
 {
     (void) context;
@@ -251,6 +282,36 @@ static void signals(void)
     CALL(nanosleep, &(struct timespec){100, 0}, any), SEE(*any > 0), SEE(handled);
     CALL(read, eventfd(0, 0), any, 8), CALL(getitimer, ITIMER_REAL, any), SEE(any[1]);
     CALL(setitimer, ITIMER_REAL, &(struct itimerval){0}, NULL), CALL(close_range, 3, ~0u, 0);
+}
+
+static void post(union sigval semaphore)
+{
+    (void) sem_post(semaphore.sival_ptr);
+}
+
+static void timers(void)
+{
+    const uint64_t user = 1 << (SIGUSR1 - 1); /* it is still blocked */
+    const struct itimerspec often = {*MS(1), *MS(1)};
+    struct sigevent event = {.sigev_signo = SIGUSR1, .sigev_value.sival_int = 42};
+    siginfo_t info;
+    int id;
+    CALL(timer_create, CLOCK_MONOTONIC, &event, &id), CALL(timer_settime, id, 0, &often, NULL);
+    CALL(nanosleep, MS(4), NULL), CALL(rt_sigtimedwait, &user, &info, NULL, 8), SEE(info.si_code);
+    SEE(info.si_int), SEE(info.si_overrun >= 2), SEE(WORKS(timer_getoverrun, id) >= 2);
+    CALL(timer_gettime, id, any), SEE(any[1]), CALL(timer_delete, id), CALL(timer_delete, id);
+    CALL(timer_create, CLOCK_REALTIME, NULL, &id), handled = 0;
+    CALL(timer_settime, id, TIMER_ABSTIME, &(struct itimerspec){.it_value = *MS(1)}, NULL);
+    while (handled == 0)
+        (void) usleep(1000);
+    SEE(handled), SEE(handled_code);
+    static sem_t fired;
+    timer_t timer;
+    event = (struct sigevent){.sigev_notify = SIGEV_THREAD, .sigev_value.sival_ptr = &fired};
+    event.sigev_notify_function = post;
+    SEE(sem_init(&fired, 0, 0)), SEE(timer_create(CLOCK_MONOTONIC, &event, &timer));
+    SEE(timer_settime(timer, 0, &often, NULL)), SEE(sem_wait(&fired)), SEE(sem_wait(&fired));
+    SEE(timer_delete(timer));
 }
 
 static int word;
@@ -331,8 +392,8 @@ int main(void)
     (void) setvbuf(stdout, NULL, _IOLBF, 0);
     (void) signal(SIGPIPE, SIG_IGN);
     (void) syscall(SYS_close_range, 3, ~0u, 0);
-    machine(), paths(), files(), pipes_and_counters(), polling(), tcp(), udp(), signals();
-    threads(), processes();
+    machine(), paths(), files(), pipes_and_counters(), polling(), tcp(), udp(), unix_sockets();
+    signals(), threads(), processes(), timers();
     CALL(setpriority, PRIO_PROCESS, 0, 19), CALL(getpriority, PRIO_PROCESS, 0);
     puts("= the end");
     return 0;

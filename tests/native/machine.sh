@@ -80,6 +80,37 @@ END
     printed drew | cmp -s - first || fail 'std::random_device gives other numbers for the same seed'
 fi
 
+# ---- Groups. The real kernel would send these datagrams to a real network, so calls.c cannot compare them. ----
+cat >groups.py <<'END'
+import sys, time
+from socket import *
+def bound(address):
+    s = socket(type=SOCK_DGRAM | SOCK_NONBLOCK)
+    s.setsockopt(SOL_SOCKET, SO_REUSEADDR, 1)
+    s.setsockopt(SOL_SOCKET, SO_BROADCAST, 1)
+    s.bind((address, 5000))
+    return s
+def heard(s):
+    try: return s.recv(9).decode() + heard(s)
+    except BlockingIOError: return ""
+me, sockets = sys.argv[1], [bound(""), bound(""), bound("239.1.1.1")]
+if me != "n3": sockets[0].setsockopt(IPPROTO_IP, IP_ADD_MEMBERSHIP, inet_aton("239.1.1.1") + bytes(4))
+for text, to in ("b", "<broadcast>"), ("m", "239.1.1.1"), ("x", "10.0.0.255"):
+    time.sleep(1)
+    if me == "n1": sockets[0].sendto(text.encode(), (to, 5000))
+print("heard", me, *map(heard, sockets))
+sockets[0].connect(("10.0.0.99", 80))
+print("own", sockets[0].getsockname()[0])
+END
+serves 'python3 -S ${here}/groups.py ${node}'
+tries 0,1 "${three[@]}"
+says 'heard n1 bm bm m' 'heard n2 bm bm m' 'own 10.0.0.3' 'datagrams to 10.0.0.255 are lost'
+matches 'heard n3 b b *$'
+runs_script 'echo addresses $(hostname -I); timeout 1 sleep 5; echo status $? $(date +%s)' 'start_spread: 0s'
+tries 0,1
+says 'status 124 946684801'
+! installed hostname || says 'addresses 10.0.0.1'
+
 # ---- Faults ----
 runs_script 'echo x | tee -a lives /tmp/lives >>/dev/shm/lives; sync lives /tmp/lives; echo lives $(grep -hc x lives /tmp/lives /dev/shm/lives); sleep 99'
 tries 0,1 --set 'faults=[{at: 2s, for: 1s, crash: n1}, {at: 5s, wipe: n1}]'

@@ -3,8 +3,7 @@
 #include <sys/resource.h>
 #include <sys/times.h>
 
-#include "analysis/program/native/calls/counters.h"
-#include "analysis/program/native/calls/signals.h"
+#include "analysis/program/native/calls/timers.h"
 #include "analysis/program/native/core/scheduler.h"
 #include "analysis/program/native/core/trap.h"
 
@@ -20,7 +19,7 @@ void clocks_set(long now, long wall_offset)
     machine->wall_offset = wall_offset;
     if (step == 0)
         return;
-    counters_follow_wall(step);
+    timers_follow_wall(step);
     FOR_EACH (t, machine->threads)
         if (t->deadline_is_date && t->deadline < NEVER)
             t->deadline -= step;
@@ -162,81 +161,6 @@ static long sys_nanosleep(const struct timespec *t, struct timespec *left)
     return sys_clock_nanosleep(CLOCK_MONOTONIC, 0, t, left);
 }
 
-/* ---- Alarms ---------------------------------------------------------------------------------- */
-
-long clocks_advance_timer(long *at, long period)
-{
-    const long ticks = period > 0 ? 1 + (machine->now - *at) / period : 1;
-    *at = period > 0 ? MIN(*at + ticks * period, NEVER) : NEVER;
-    return ticks;
-}
-
-long clocks_fire(void)
-{
-    long next = counters_fire();
-    FOR_EACH (p, machine->processes) {
-        if (p->alarm_at <= machine->now) {
-            (void) clocks_advance_timer(&p->alarm_at, p->alarm_period);
-            signal_post(p, NULL, SIGALRM, (struct origin){.code = SI_KERNEL});
-        }
-        next = MIN(next, p->alarm_at);
-    }
-    return next;
-}
-
-static long sys_getitimer(int which, struct itimerval *present)
-{
-    const struct process *p = self->process;
-    *present = (struct itimerval){0};
-    if (which == ITIMER_REAL && p->alarm_at < NEVER)
-        *present
-            = (struct itimerval){in_microseconds(p->alarm_period),
-                                 in_microseconds(MAX(p->alarm_at - machine->now, MICROSECOND))};
-    return 0;
-}
-
-static long join_timeval(struct timeval t)
-{
-    return clocks_join(&(struct timespec){t.tv_sec, t.tv_usec * MICROSECOND});
-}
-
-static long sys_setitimer(int which, const struct itimerval *next, struct itimerval *before)
-{
-    const long delay = next != NULL ? join_timeval(next->it_value) : 0;
-    const long period = next != NULL ? join_timeval(next->it_interval) : 0;
-    if (delay < 0 || period < 0)
-        return -EINVAL;
-    if (which != ITIMER_REAL && delay > 0)
-        trap_unsupported("the timer", which);
-    if (before != NULL)
-        (void) sys_getitimer(which, before);
-    if (which == ITIMER_REAL) {
-        self->process->alarm_at = delay > 0 ? MIN(machine->now + delay, NEVER) : NEVER;
-        self->process->alarm_period = period;
-    }
-    return 0;
-}
-
-static long sys_alarm(unsigned seconds)
-{
-    struct itimerval before;
-    (void) sys_setitimer(ITIMER_REAL, &(struct itimerval){.it_value.tv_sec = seconds}, &before);
-    const long left = join_timeval(before.it_value);
-    return left == 0 ? 0 : MAX((left + SECOND / 2) / SECOND, 1);
-}
-
-const struct call clock_calls[] = {CALL(clock_gettime),
-                                   CALL(clock_getres),
-                                   CALL(gettimeofday),
-                                   CALL(time),
-                                   CALL(getcpu),
-                                   CALL(times),
-                                   CALL(getrusage),
-                                   CALL(clock_nanosleep),
-                                   CALL(nanosleep),
-                                   CALL(getitimer),
-                                   CALL(setitimer),
-                                   CALL(alarm),
-                                   CALL_AS(clock_settime, call_is_forbidden),
-                                   CALL_AS(settimeofday, call_is_forbidden),
-                                   CALLS_END};
+CALL_TABLE(clock, CALL(clock_gettime), CALL(clock_getres), CALL(gettimeofday), CALL(time),
+           CALL(getcpu), CALL(times), CALL(getrusage), CALL(clock_nanosleep), CALL(nanosleep),
+           CALL_AS(clock_settime, call_is_forbidden), CALL_AS(settimeofday, call_is_forbidden));

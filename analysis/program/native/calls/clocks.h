@@ -1,4 +1,4 @@
-/* Clocks, sleeps and alarms. */
+/* Clocks and sleeps. */
 #ifndef CONCLAVE_NATIVE_CLOCKS_H
 #define CONCLAVE_NATIVE_CLOCKS_H
 
@@ -13,10 +13,6 @@
 void clocks_set(long now, long wall_offset);
 /* Nanoseconds on a clock such as CLOCK_REALTIME; -EINVAL if there is none. */
 long clocks_read(int clock);
-/* Raises the alarms and timers that are due. Returns the time of the next one, or NEVER. */
-long clocks_fire(void);
-/* Moves a timer that is due into the future. Returns the number of its ticks. */
-long clocks_advance_timer(long *at, long period);
 
 /* Nanoseconds, but at most NEVER, which is also the result for NULL. Negative: the value is
  * wrong. */

@@ -4,23 +4,11 @@
 #include <poll.h>
 #include <string.h>
 #include <sys/eventfd.h>
-#include <sys/timerfd.h>
 
-#include "analysis/program/native/calls/clocks.h"
-#include "analysis/program/native/calls/descriptors.h"
+#include "analysis/program/native/calls/timers.h"
 #include "analysis/program/native/core/trap.h"
 
 #define COUNT_MAX (UINT64_MAX - 1)
-
-struct counter {
-    struct file file;
-    struct counter *next; /* of all timers */
-    uint64_t count;
-    bool is_semaphore, is_timer;
-    int clock;
-    long fires_at, period;
-    bool fires_at_date;
-};
 
 static long read_counter(struct file *f, char *into, long size, struct transfer *t)
 {
@@ -61,10 +49,10 @@ static int readiness(struct file *f)
 
 static void close_counter(struct file *f)
 {
-    struct counter *c = (struct counter *) f;
-    if (c->is_timer)
-        LIST_REMOVE(machine->timers, c);
-    memory_give(c);
+    if (((struct counter *) f)->is_timer)
+        timers_close(f);
+    else
+        memory_give(f);
 }
 
 const struct file_type counter_type
@@ -78,69 +66,4 @@ static long sys_eventfd2(unsigned count, int flags)
     return descriptor_add(&c->file, flags);
 }
 
-/* ---- Timers ---------------------------------------------------------------------------------- */
-
-long counters_fire(void)
-{
-    long next = NEVER;
-    FOR_EACH (c, machine->timers) {
-        if (c->fires_at <= machine->now) {
-            c->count += clocks_advance_timer(&c->fires_at, c->period);
-            file_changed(&c->file);
-        }
-        next = MIN(next, c->fires_at);
-    }
-    return next;
-}
-
-void counters_follow_wall(long step)
-{
-    FOR_EACH (c, machine->timers)
-        if (c->fires_at_date && c->fires_at < NEVER)
-            c->fires_at -= step;
-}
-
-static long sys_timerfd_create(int clock, int flags)
-{
-    if (clock != CLOCK_REALTIME && clock != CLOCK_MONOTONIC && clock != CLOCK_BOOTTIME)
-        return -EINVAL;
-    struct counter *c = file_make(FILE_COUNTER, sizeof *c, O_RDWR);
-    c->is_timer = true;
-    c->clock = clock;
-    c->fires_at = NEVER;
-    LIST_APPEND(machine->timers, c);
-    return descriptor_add(&c->file, flags);
-}
-
-static long sys_timerfd_gettime(int fd, struct itimerspec *present)
-{
-    const struct counter *c = descriptor_of_kind(fd, FILE_COUNTER);
-    if (c == NULL || !c->is_timer)
-        return descriptor_file(fd) == NULL ? -EBADF : -EINVAL;
-    present->it_interval = clocks_split(c->period);
-    present->it_value = clocks_split(c->fires_at < NEVER ? MAX(c->fires_at - machine->now, 1) : 0);
-    return 0;
-}
-
-static long sys_timerfd_settime(int fd, int flags, const struct itimerspec *next,
-                                struct itimerspec *before)
-{
-    struct counter *c = descriptor_of_kind(fd, FILE_COUNTER);
-    const long value = clocks_join(&next->it_value), period = clocks_join(&next->it_interval);
-    struct itimerspec unwanted;
-    if ((flags & ~TFD_TIMER_ABSTIME) != 0)
-        trap_unsupported("the flags", flags);
-    const long result = sys_timerfd_gettime(fd, before != NULL ? before : &unwanted);
-    if (result < 0 || value < 0 || period < 0)
-        return result < 0 ? result : -EINVAL;
-    const long delay = flags != 0 ? value - clocks_read(c->clock) : value;
-    c->count = 0;
-    c->period = period;
-    c->fires_at = value == 0 || value == NEVER ? NEVER : MIN(machine->now + delay, NEVER);
-    c->fires_at_date = flags != 0 && c->clock == CLOCK_REALTIME;
-    (void) counters_fire();
-    return 0;
-}
-
-const struct call counter_calls[] = {CALL(eventfd2), CALL(timerfd_create), CALL(timerfd_gettime),
-                                     CALL(timerfd_settime), CALLS_END};
+CALL_TABLE(counter, CALL(eventfd2));

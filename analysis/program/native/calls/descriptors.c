@@ -19,7 +19,7 @@
 const struct file_type *file_type(const struct file *f)
 {
     static const struct file_type *const types[FILE_KIND_COUNT] = {
-        [FILE_DISK] = &disk_type,       [FILE_SOCKET] = &ip_type,   [FILE_PIPE] = &pipe_type,
+        [FILE_DISK] = &disk_type,       [FILE_SOCKET] = &ip_type,       [FILE_PIPE] = &pipe_type,
         [FILE_COUNTER] = &counter_type, [FILE_SIGNALS] = &signals_type, [FILE_EPOLL] = &epoll_type,
         [FILE_DEVICE] = &device_type};
     return types[f->kind];
@@ -236,5 +236,5 @@ static long sys_ioctl(int fd, unsigned command, int *argument)
     return f->kind == FILE_SOCKET ? socket_control(f, command, argument) : -ENOTTY;
 }
 
-const struct call descriptor_calls[] = {CALL(close), CALL(close_range), CALL(dup),   CALL(dup2),
-                                        CALL(dup3),  CALL(fcntl),       CALL(ioctl), CALLS_END};
+CALL_TABLE(descriptor, CALL(close), CALL(close_range), CALL(dup), CALL(dup2), CALL(dup3),
+           CALL(fcntl), CALL(ioctl));

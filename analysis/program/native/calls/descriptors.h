@@ -10,7 +10,7 @@
 enum file_kind {
     FILE_DISK,
     FILE_SOCKET,
-    FILE_PIPE, /* also one end of a socketpair() */
+    FILE_PIPE, /* also a Unix socket */
     FILE_COUNTER,
     FILE_SIGNALS,
     FILE_EPOLL,
@@ -35,8 +35,9 @@ struct transfer {
     int flags;   /* such as MSG_PEEK */
     bool has_peer;
     struct endpoint peer;
-    bool is_message;   /* the read has taken a datagram */
-    long whole_length; /* of that datagram */
+    bool is_message;       /* the read has taken a datagram */
+    long whole_length;     /* of that datagram */
+    struct parcel *parcel; /* descriptors that travel with the bytes; or NULL */
 };
 
 /* None of these functions waits for readiness: they return -EAGAIN. */
@@ -49,8 +50,8 @@ struct file_type {
     void (*close)(struct file *f); /* frees it */
 };
 
-extern const struct file_type disk_type, ip_type, pipe_type, counter_type, signals_type,
-    epoll_type, device_type;
+extern const struct file_type disk_type, ip_type, pipe_type, counter_type, signals_type, epoll_type,
+    device_type;
 const struct file_type *file_type(const struct file *f);
 
 /* Returns a zeroed struct of a kind, without a reference. */

@@ -312,21 +312,8 @@ static long sys_memfd_create(const char *name, int flags)
     return disk_adopt(fd, O_RDWR | ((flags & MFD_CLOEXEC) != 0 ? O_CLOEXEC : 0), true);
 }
 
-const struct call disk_calls[] = {CALL(fstat),
-                                  CALL(fstatfs),
-                                  CALL(statfs),
-                                  CALL(lseek),
-                                  CALL(ftruncate),
-                                  CALL(fallocate),
-                                  CALL(flock),
-                                  CALL(mmap),
-                                  CALL(msync),
-                                  CALL(memfd_create),
-                                  CALL_AS(fsync, disk_sync),
-                                  CALL_AS(fdatasync, disk_sync),
-                                  CALL(syncfs),
-                                  CALL_AS(sync, sync_all),
-                                  CALL(sync_file_range),
-                                  CALL_AS(fadvise64, call_succeeds),
-                                  CALL_AS(readahead, call_succeeds),
-                                  CALLS_END};
+CALL_TABLE(disk, CALL(fstat), CALL(fstatfs), CALL(statfs), CALL(lseek), CALL(ftruncate),
+           CALL(fallocate), CALL(flock), CALL(mmap), CALL(msync), CALL(memfd_create),
+           CALL_AS(fsync, disk_sync), CALL_AS(fdatasync, disk_sync), CALL(syncfs),
+           CALL_AS(sync, sync_all), CALL(sync_file_range), CALL_AS(fadvise64, call_succeeds),
+           CALL_AS(readahead, call_succeeds));

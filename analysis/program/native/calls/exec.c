@@ -153,4 +153,4 @@ void exec_finish(void)
         *self->clears_at_exit = self->id;
 }
 
-const struct call exec_calls[] = {CALL(execve), CALLS_END};
+CALL_TABLE(exec, CALL(execve));

@@ -122,6 +122,12 @@ static long sys_mkdirat(int folder, const char *path, int mode)
     return result < 0 ? result : entry_created(&place, real(mkdir, place.real, mode));
 }
 
+long disk_make_socket(const char *path)
+{
+    const long result = resolve_entry(AT_FDCWD, path, &place, EEXIST);
+    return result < 0 ? result : entry_created(&place, real(mknod, place.real, S_IFSOCK | 0777, 0));
+}
+
 static long sys_symlinkat(const char *target, int folder, const char *path)
 {
     const long result = resolve_entry(folder, path, &place, EEXIST);
@@ -302,49 +308,16 @@ static long lacks_attributes(void)
     return -EOPNOTSUPP;
 }
 
-const struct call file_calls[] = {CALL(newfstatat),
-                                  CALL(faccessat2),
-                                  CALL(readlinkat),
-                                  CALL(getcwd),
-                                  CALL(fchdir),
-                                  CALL(chdir),
-                                  CALL(mkdirat),
-                                  CALL(symlinkat),
-                                  CALL(unlinkat),
-                                  CALL(renameat2),
-                                  CALL(linkat),
-                                  CALL(openat),
-                                  CALL(fchmodat),
-                                  CALL(fchownat),
-                                  CALL(utimensat),
-                                  CALL(truncate),
-                                  CALL(open),
-                                  CALL(creat),
-                                  CALL(stat),
-                                  CALL(lstat),
-                                  CALL(faccessat),
-                                  CALL(access),
-                                  CALL(readlink),
-                                  CALL(mkdir),
-                                  CALL(symlink),
-                                  CALL(unlink),
-                                  CALL(rmdir),
-                                  CALL(rename),
-                                  CALL(renameat),
-                                  CALL(link),
-                                  CALL(chmod),
-                                  CALL(fchmod),
-                                  CALL(chown),
-                                  CALL(lchown),
-                                  CALL(fchown),
-                                  CALL_REAL(umask),
-                                  CALL_AS(statx, call_is_missing),
-                                  CALL_AS(openat2, call_is_missing),
 #define ATTRIBUTES(verb)                                                                           \
     CALL_AS(verb, lacks_attributes), CALL_AS(l##verb, lacks_attributes),                           \
         CALL_AS(f##verb, lacks_attributes)
-                                  ATTRIBUTES(getxattr),
-                                  ATTRIBUTES(setxattr),
-                                  ATTRIBUTES(listxattr),
-                                  ATTRIBUTES(removexattr),
-                                  CALLS_END};
+
+CALL_TABLE(file, CALL(newfstatat), CALL(faccessat2), CALL(readlinkat), CALL(getcwd), CALL(fchdir),
+           CALL(chdir), CALL(mkdirat), CALL(symlinkat), CALL(unlinkat), CALL(renameat2),
+           CALL(linkat), CALL(openat), CALL(fchmodat), CALL(fchownat), CALL(utimensat),
+           CALL(truncate), CALL(open), CALL(creat), CALL(stat), CALL(lstat), CALL(faccessat),
+           CALL(access), CALL(readlink), CALL(mkdir), CALL(symlink), CALL(unlink), CALL(rmdir),
+           CALL(rename), CALL(renameat), CALL(link), CALL(chmod), CALL(fchmod), CALL(chown),
+           CALL(lchown), CALL(fchown), CALL_REAL(umask), CALL_AS(statx, call_is_missing),
+           CALL_AS(openat2, call_is_missing), ATTRIBUTES(getxattr), ATTRIBUTES(setxattr),
+           ATTRIBUTES(listxattr), ATTRIBUTES(removexattr));

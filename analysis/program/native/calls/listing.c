@@ -110,4 +110,4 @@ static long sys_getdents64(int fd, char *into, unsigned size)
     return result;
 }
 
-const struct call listing_calls[] = {CALL(getdents64), CALLS_END};
+CALL_TABLE(listing, CALL(getdents64));

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "analysis/program/native/calls/clocks.h"
+#include "analysis/program/native/calls/pipes.h"
 #include "analysis/program/native/calls/sockets.h"
 #include "analysis/program/native/calls/transfers.h"
 #include "analysis/program/native/core/trap.h"
@@ -20,10 +21,12 @@ static const struct {
     [OPTION_REUSE_ADDRESS] = {SOL_SOCKET, SO_REUSEADDR, 0, true},
     [OPTION_REUSE_PORT] = {SOL_SOCKET, SO_REUSEPORT, 0, true},
     [OPTION_BROADCAST] = {SOL_SOCKET, SO_BROADCAST, 0, true},
+    [OPTION_MULTICAST_ALL] = {IPPROTO_IP, IP_MULTICAST_ALL, 1, true},
+    [OPTION_MULTICAST_LOOP] = {IPPROTO_IP, IP_MULTICAST_LOOP, 1, true},
     [OPTION_KEEP_ALIVE] = {SOL_SOCKET, SO_KEEPALIVE, 0, true},
-    [OPTION_KEEP_IDLE] = {IPPROTO_TCP, TCP_KEEPIDLE, 7200, false},
-    [OPTION_KEEP_INTERVAL] = {IPPROTO_TCP, TCP_KEEPINTVL, 75, false},
-    [OPTION_KEEP_COUNT] = {IPPROTO_TCP, TCP_KEEPCNT, 9, false},
+    [OPTION_KEEP_IDLE] = {IPPROTO_TCP, TCP_KEEPIDLE, KEEP_ALIVE_IDLE / SECOND, false},
+    [OPTION_KEEP_INTERVAL] = {IPPROTO_TCP, TCP_KEEPINTVL, KEEP_ALIVE_INTERVAL / SECOND, false},
+    [OPTION_KEEP_COUNT] = {IPPROTO_TCP, TCP_KEEPCNT, KEEP_ALIVE_COUNT, false},
     [OPTION_USER_TIMEOUT] = {IPPROTO_TCP, TCP_USER_TIMEOUT, 0, false},
     /* These tune what the simulated network lacks: windows, Nagle's algorithm, routers. */
     [OPTION_FIRST_REMEMBERED] = {SOL_SOCKET, SO_SNDBUF, 212992, false},
@@ -35,9 +38,8 @@ static const struct {
     {IPPROTO_TCP, TCP_QUICKACK, 1, true},
     {IPPROTO_IP, IP_TOS, 0, false},
     {IPPROTO_IP, IP_TTL, 64, false},
-    {IPPROTO_IP, IP_MULTICAST_ALL, 1, true},
     {IPPROTO_IP, IP_MULTICAST_TTL, 1, false},
-    {IPPROTO_IP, IP_MULTICAST_LOOP, 1, true},
+    {IPPROTO_IP, IP_MULTICAST_IF, 0, false},
     {IPPROTO_IP, IP_BIND_ADDRESS_NO_PORT, 0, true},
     {IPPROTO_IP, IP_MTU_DISCOVER, IP_PMTUDISC_WANT, false},
     {IPPROTO_IP, IP_RECVERR, 0, true},
@@ -70,6 +72,23 @@ static long *timeout_of(int fd, int name)
     return &descriptor_file(fd)->timeouts[name == SO_RCVTIMEO ? READING : WRITING];
 }
 
+static long change_group(struct socket *s, const struct ip_mreq *request, bool joins)
+{
+    const uint32_t group = ntohl(request->imr_multiaddr.s_addr);
+    uint32_t *place = NULL;
+    if (!IN_MULTICAST(group))
+        return -EINVAL;
+    for (uint32_t *at = s->groups; at < s->groups + GROUPS_MAX; at++)
+        if (*at == group && joins)
+            return -EADDRINUSE;
+        else if (*at == (joins ? 0 : group))
+            place = at;
+    if (place == NULL)
+        return joins ? -ENOBUFS : -EADDRNOTAVAIL;
+    *place = joins ? group : 0;
+    return 0;
+}
+
 static long sys_setsockopt(int fd, int level, int name, const void *value, socklen_t size)
 {
     struct socket unix_socket = {0}, *s = descriptor_of_kind(fd, FILE_SOCKET);
@@ -94,6 +113,9 @@ static long sys_setsockopt(int fd, int level, int name, const void *value, sockl
         s->options[OPTION_LINGER_TIME] = linger->l_linger;
         return 0;
     }
+    if (level == IPPROTO_IP && (name == IP_ADD_MEMBERSHIP || name == IP_DROP_MEMBERSHIP))
+        return size < sizeof(struct ip_mreq) ? -EINVAL
+                                             : change_group(s, value, name == IP_ADD_MEMBERSHIP);
     const long place = find_number(level, name);
     if (place < 0 || size < (level == IPPROTO_IP ? 1 : sizeof(int)))
         return place < 0 ? place : -EINVAL;
@@ -128,7 +150,7 @@ static int fact_of(int fd, struct socket *s, int name)
     case SO_PROTOCOL:
         return !is_ip ? 0 : s->is_stream ? IPPROTO_TCP : IPPROTO_UDP;
     case SO_ACCEPTCONN:
-        return s->listens;
+        return is_ip ? s->listens : ((struct pipe_end *) descriptor_file(fd))->listens;
     default:
         return -1;
     }
@@ -155,7 +177,7 @@ static long sys_getsockopt(int fd, int level, int name, void *into, socklen_t *r
     return place < 0 ? place : give(&(int){s->options[place]}, sizeof(int), into, room);
 }
 
-const struct call option_calls[] = {CALL(setsockopt), CALL(getsockopt), CALLS_END};
+CALL_TABLE(option, CALL(setsockopt), CALL(getsockopt));
 
 /* ---- Interfaces ------------------------------------------------------------------------------ */
 
@@ -169,7 +191,8 @@ static long describe_interface(unsigned command, struct ifreq *r)
         return -ENODEV;
     memset(&r->ifr_ifru, 0, sizeof r->ifr_ifru);
     if (command == SIOCGIFFLAGS) {
-        r->ifr_flags = IFF_UP | IFF_RUNNING | (is_loopback ? IFF_LOOPBACK : IFF_BROADCAST);
+        r->ifr_flags
+            = IFF_UP | IFF_RUNNING | (is_loopback ? IFF_LOOPBACK : IFF_BROADCAST | IFF_MULTICAST);
     } else if (command == SIOCGIFINDEX) {
         r->ifr_ifindex = is_loopback ? 1 : 2;
     } else if (command == SIOCGIFMTU) {
@@ -179,7 +202,9 @@ static long describe_interface(unsigned command, struct ifreq *r)
         memcpy(r->ifr_hwaddr.sa_data + 2, &address, sizeof address);
     } else if (command == SIOCGIFADDR || command == SIOCGIFNETMASK || command == SIOCGIFBRDADDR) {
         if (command != SIOCGIFADDR)
-            address = command == SIOCGIFNETMASK ? 0xff000000 : is_loopback ? 0 : ADDRESS_BROADCAST;
+            address = command == SIOCGIFNETMASK ? ADDRESS_MASK
+                      : is_loopback             ? 0
+                                                : ADDRESS_BROADCAST;
         memcpy(&r->ifr_addr, &(struct sockaddr_in){AF_INET, 0, {htonl(address)}, {0}},
                sizeof r->ifr_addr);
     } else {

@@ -196,11 +196,9 @@ const struct file_type epoll_type = {.readiness = epoll_readiness, .close = clos
 void polling_forget(const struct file *f)
 {
     FOR_EACH (e, machine->epolls)
-        for (struct watch *w = e->watches, *after; w != NULL; w = after) {
-            after = w->next;
+        FOR_EACH_SAFELY (w, e->watches)
             if (w->file == f)
                 remove_watch(e, w);
-        }
 }
 
 static long sys_epoll_create1(int flags)
@@ -305,7 +303,7 @@ static long sys_epoll_pwait2(int set, struct epoll_event *events, int most,
     return wait_for_epoll(set, events, most, clocks_join(t), mask);
 }
 
-const struct call poll_calls[]
-    = {CALL(poll),         CALL(ppoll),         CALL(select),    CALL(pselect6),
-       CALL(epoll_create), CALL(epoll_create1), CALL(epoll_ctl), CALL(epoll_wait),
-       CALL(epoll_pwait),  CALL(epoll_pwait2),  CALLS_END};
+CALL_TABLE(poll, CALL(poll), CALL(ppoll), CALL(select), CALL(pselect6), CALL(epoll_create),
+           CALL(epoll_create1), CALL(epoll_ctl), CALL(epoll_wait), CALL(epoll_pwait),
+           CALL(epoll_pwait2), CALL_AS(inotify_init, call_is_missing),
+           CALL_AS(inotify_init1, call_is_missing));

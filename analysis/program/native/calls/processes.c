@@ -8,14 +8,15 @@
 
 #include "analysis/program/native/calls/descriptors.h"
 #include "analysis/program/native/calls/signals.h"
+#include "analysis/program/native/calls/timers.h"
 #include "analysis/program/native/core/events.h"
 #include "analysis/program/native/core/scheduler.h"
 #include "analysis/program/native/core/trap.h"
 #include "analysis/program/native/network/host.h"
 
 #define INIT 1 /* the parent of an orphan */
-#define START_TIME                                                                                 \
-    SECOND /* a program that fails sooner has a wrong command line or configuration */
+/* A program that fails sooner has a wrong command line or configuration. */
+#define START_TIME SECOND
 #define VFORK (CLONE_VM | CLONE_VFORK)
 
 /* The child of a vfork() gets a copy of the memory. But posix_spawn() reports a failed execve in a
@@ -46,7 +47,6 @@ struct thread *process_add(void)
     p->id = t->id;
     p->group = parent != NULL ? parent->group : p->id;
     p->session = parent != NULL ? parent->session : p->id;
-    p->alarm_at = NEVER;
     LIST_APPEND(machine->processes, p);
     return t;
 }
@@ -121,11 +121,10 @@ void process_check_locks(const struct thread *t)
 void process_leave_program(void)
 {
     struct process *p = self->process;
-    for (struct thread *t = machine->threads, *after; t != NULL; t = after) {
-        after = t->next;
+    FOR_EACH_SAFELY (t, machine->threads)
         if (t->process == p && t != self)
             scheduler_remove(t);
-    }
+    timers_forget(p, true);
     if (p->vfork != NULL) {
         p->vfork->is_over = true;
         scheduler_wake_all(p->vfork);
@@ -162,18 +161,17 @@ static void forget(struct process *p)
 
 static struct origin origin_of_end(const struct process *p)
 {
-    return WIFEXITED(p->status) ? (struct origin){CLD_EXITED, p->id, WEXITSTATUS(p->status)}
-                                : (struct origin){CLD_KILLED, p->id, WTERMSIG(p->status)};
+    return WIFEXITED(p->status) ? (struct origin){CLD_EXITED, p->id, WEXITSTATUS(p->status), 0}
+                                : (struct origin){CLD_KILLED, p->id, WTERMSIG(p->status), 0};
 }
 
 static void leave_children(const struct process *parent)
 {
-    for (struct process *p = machine->processes, *after; p != NULL; p = after) {
-        after = p->next;
+    FOR_EACH_SAFELY (p, machine->processes) {
         if (p->parent != parent)
             continue;
         p->parent = NULL;
-        signal_post(p, NULL, p->orphan_signal, (struct origin){SI_USER, parent->id, 0});
+        signal_post(p, NULL, p->orphan_signal, (struct origin){SI_USER, parent->id, 0, 0});
         if (p->has_ended)
             forget(p);
     }
@@ -195,7 +193,7 @@ void process_end(int status)
     leave_children(p);
     p->has_ended = gone.has_ended = true;
     p->status = status;
-    p->alarm_at = NEVER;
+    timers_forget(p, false);
     self->process = &gone;
     if (parent != NULL) {
         scheduler_wake_all(parent);
@@ -271,7 +269,7 @@ static long sys_waitid(int kind, int id, siginfo_t *info, int options, struct ru
         info->si_code = origin_of_end(p).code;
         info->si_pid = p->id;
         info->si_uid = real(getuid, 0);
-        info->si_status = origin_of_end(p).status;
+        info->si_status = origin_of_end(p).value;
     }
     if (p != NULL && (options & WNOWAIT) == 0)
         forget(p);
@@ -330,17 +328,6 @@ static long sys_setsid(void)
     return p->group = p->session = p->id;
 }
 
-const struct call process_calls[] = {CALL(fork),
-                                     CALL(vfork),
-                                     CALL(exit_group),
-                                     CALL(wait4),
-                                     CALL(waitid),
-                                     CALL(getpid),
-                                     CALL(getppid),
-                                     CALL(getpgid),
-                                     CALL(getpgrp),
-                                     CALL(getsid),
-                                     CALL(setpgid),
-                                     CALL(setsid),
-                                     CALL_AS(pidfd_open, call_is_missing),
-                                     CALLS_END};
+CALL_TABLE(process, CALL(fork), CALL(vfork), CALL(exit_group), CALL(wait4), CALL(waitid),
+           CALL(getpid), CALL(getppid), CALL(getpgid), CALL(getpgrp), CALL(getsid), CALL(setpgid),
+           CALL(setsid), CALL_AS(pidfd_open, call_is_missing));

@@ -11,7 +11,7 @@ long process_clone(unsigned long flags, long *stack, int *parent_id, int *child_
 bool process_matches(const struct process *p, int target);
 /* Fails the run if a thread ends while it holds a robust mutex. */
 void process_check_locks(const struct thread *t);
-/* For execve: ends the other threads, and lets a parent go on that waits in vfork(). */
+/* For execve: ends the other threads and the timers, and wakes a parent that waits in vfork(). */
 void process_leave_program(void);
 /* Ends the present process. `status` is what wait() gives. */
 _Noreturn void process_end(int status);

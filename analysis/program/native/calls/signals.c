@@ -39,9 +39,9 @@ static siginfo_t take(uint64_t set)
     const uint64_t bit = SIGNAL_BIT(info.si_signo);
     *((self->pending & bit) != 0 ? &self->pending : &self->process->pending) &= ~bit;
     info.si_code = origin->code;
-    info.si_pid = origin->process;
-    info.si_uid = real(getuid, 0);
-    info.si_status = origin->status;
+    info.si_pid = origin->sender;
+    info.si_uid = origin->code == SI_TIMER ? origin->overruns : real(getuid, 0); /* si_overrun */
+    info.si_value.sival_ptr = (void *) origin->value; /* also si_status */
     return info;
 }
 
@@ -187,7 +187,7 @@ static long sys_kill(int target, int signal)
         return -EINVAL;
     FOR_EACH (p, machine->processes)
         if (process_matches(p, target) && (target != -1 || p != self->process)) {
-            signal_post(p, NULL, signal, (struct origin){SI_USER, self->process->id, 0});
+            signal_post(p, NULL, signal, (struct origin){SI_USER, self->process->id, 0, 0});
             result = 0;
         }
     return result;
@@ -199,7 +199,7 @@ static long sys_tkill(int thread, int signal)
         return -EINVAL;
     FOR_EACH (t, machine->threads)
         if (t->id == thread) {
-            signal_post(t->process, t, signal, (struct origin){SI_TKILL, self->process->id, 0});
+            signal_post(t->process, t, signal, (struct origin){SI_TKILL, self->process->id, 0, 0});
             return 0;
         }
     return -ESRCH;
@@ -264,7 +264,10 @@ static long read_signals(struct file *f, char *into, long size, struct transfer 
         told.ssi_code = info.si_code;
         told.ssi_pid = info.si_pid;
         told.ssi_uid = info.si_uid;
-        told.ssi_status = info.si_status;
+        told.ssi_status = told.ssi_int = info.si_status;
+        told.ssi_ptr = (long) info.si_value.sival_ptr;
+        told.ssi_tid = info.si_timerid;
+        told.ssi_overrun = info.si_code == SI_TIMER ? info.si_overrun : 0;
         memcpy(into + done, &told, sizeof told);
         f->changes++; /* the next signal is a new edge */
     }
@@ -284,7 +287,6 @@ static long sys_signalfd4(int fd, const uint64_t *set, size_t size, int flags)
     return fd == -1 ? descriptor_add(&f->file, flags) : fd;
 }
 
-const struct call signal_calls[]
-    = {CALL(rt_sigaction),  CALL(rt_sigprocmask),  CALL(rt_sigpending), CALL(sigaltstack),
-       CALL(kill),          CALL(tkill),           CALL(tgkill),        CALL(pause),
-       CALL(rt_sigsuspend), CALL(rt_sigtimedwait), CALL(signalfd4),     CALLS_END};
+CALL_TABLE(signal, CALL(rt_sigaction), CALL(rt_sigprocmask), CALL(rt_sigpending), CALL(sigaltstack),
+           CALL(kill), CALL(tkill), CALL(tgkill), CALL(pause), CALL(rt_sigsuspend),
+           CALL(rt_sigtimedwait), CALL(signalfd4));

@@ -4,11 +4,10 @@
 #include <poll.h>
 #include <string.h>
 
-#include "analysis/program/native/calls/pipes.h"
 #include "analysis/program/native/calls/transfers.h"
+#include "analysis/program/native/calls/unix.h"
 #include "analysis/program/native/core/trap.h"
 
-#define DATAGRAM_MAX 65507
 #define KNOWN_FLAGS                                                                                \
     (MSG_PEEK | MSG_DONTWAIT | MSG_WAITALL | MSG_NOSIGNAL | MSG_TRUNC | MSG_MORE | MSG_CONFIRM     \
      | MSG_CMSG_CLOEXEC | MSG_EOR)
@@ -187,7 +186,12 @@ long socket_type_of(int fd)
     return descriptor_file(fd) == NULL ? -EBADF : -ENOTSOCK;
 }
 
-/* The result of a call that only a socket of IPv4 can serve. */
+static struct pipe_end *unix_socket(int fd)
+{
+    return socket_type_of(fd) > 0 ? descriptor_of_kind(fd, FILE_PIPE) : NULL;
+}
+
+/* The result of a call that this descriptor cannot serve. */
 static long refusal(int fd)
 {
     return socket_type_of(fd) < 0 ? socket_type_of(fd) : -EINVAL;
@@ -198,11 +202,11 @@ static long refusal(int fd)
 static long sys_socket(int family, int type, int protocol)
 {
     const int kind = type & ~(SOCK_CLOEXEC | SOCK_NONBLOCK);
-    if (family != AF_INET) {
+    if (family == AF_UNIX && (kind == SOCK_STREAM || kind == SOCK_DGRAM || kind == SOCK_SEQPACKET))
+        return descriptor_add(&pipe_make_socket(kind)->file, type);
+    if (family != AF_INET && family != AF_UNIX) {
         note("sockets of the family %s are not simulated, so socket() fails with EAFNOSUPPORT",
-             family == AF_INET6  ? "AF_INET6"
-             : family == AF_UNIX ? "AF_UNIX"
-                                 : "AF_NETLINK or others");
+             family == AF_INET6 ? "AF_INET6" : "AF_NETLINK or others");
         return -EAFNOSUPPORT;
     }
     if (kind != SOCK_STREAM && kind != SOCK_DGRAM)
@@ -218,6 +222,8 @@ static long sys_bind(int fd, const struct sockaddr_in *address, socklen_t size)
 {
     struct socket *s = descriptor_of_kind(fd, FILE_SOCKET);
     struct endpoint local;
+    if (unix_socket(fd) != NULL)
+        return unix_bind(unix_socket(fd), address, size);
     const long result = s == NULL ? refusal(fd) : read_address(address, size, &local);
     return result < 0 ? result : host_bind(s, local);
 }
@@ -225,6 +231,10 @@ static long sys_bind(int fd, const struct sockaddr_in *address, socklen_t size)
 static long sys_listen(int fd)
 {
     struct socket *s = descriptor_of_kind(fd, FILE_SOCKET);
+    if (unix_socket(fd) != NULL && unix_socket(fd)->place.length > 0) {
+        unix_socket(fd)->listens = true;
+        return 0;
+    }
     if (s == NULL || s->stream != NULL)
         return refusal(fd);
     if (!s->is_stream)
@@ -239,7 +249,7 @@ static long sys_accept4(int fd, void *address, socklen_t *size, int flags)
 {
     struct socket *listener = descriptor_of_kind(fd, FILE_SOCKET), *s = NULL;
     if (listener == NULL)
-        return refusal(fd);
+        return unix_socket(fd) ? unix_accept(unix_socket(fd), address, size, flags) : refusal(fd);
     const long deadline = transfer_deadline(&listener->file, READING);
     long result = listener->is_stream ? 0 : -EOPNOTSUPP;
     listener->file.references++;
@@ -283,7 +293,7 @@ static long sys_connect(int fd, const struct sockaddr_in *address, socklen_t siz
     struct socket *s = descriptor_of_kind(fd, FILE_SOCKET);
     struct endpoint from, to;
     if (s == NULL)
-        return refusal(fd);
+        return unix_socket(fd) ? unix_connect(unix_socket(fd), address, size) : refusal(fd);
     if (address->sin_family == AF_UNSPEC) {
         if (s->is_stream)
             trap_unsupported("TCP, and the family", AF_UNSPEC);
@@ -332,25 +342,24 @@ static long sys_shutdown(int fd, int how)
     return 0;
 }
 
-static long sys_getsockname(int fd, sa_family_t *address, socklen_t *size)
-{
-    const struct socket *s = descriptor_of_kind(fd, FILE_SOCKET);
-    if (socket_type_of(fd) < 0)
-        return socket_type_of(fd);
-    if (s != NULL) {
-        write_address(s->local, address, size);
-    } else {
-        *address = AF_UNIX;
-        *size = sizeof *address;
-    }
-    return 0;
-}
-
-static long sys_getpeername(int fd, sa_family_t *address, socklen_t *size)
+static long sys_getsockname(int fd, void *address, socklen_t *size)
 {
     const struct socket *s = descriptor_of_kind(fd, FILE_SOCKET);
     if (s == NULL)
-        return sys_getsockname(fd, address, size);
+        return unix_socket(fd) ? unix_write_name(&unix_socket(fd)->name, address, size)
+                               : refusal(fd);
+    write_address(s->local, address, size);
+    return 0;
+}
+
+static long sys_getpeername(int fd, void *address, socklen_t *size)
+{
+    const struct socket *s = descriptor_of_kind(fd, FILE_SOCKET);
+    const struct pipe_end *e = unix_socket(fd);
+    if (e != NULL)
+        return e->is_connected ? unix_write_name(&e->peer_name, address, size) : -ENOTCONN;
+    if (s == NULL)
+        return refusal(fd);
     if (s->stream != NULL ? s->stream->state != STREAM_ESTABLISHED : !s->is_connected)
         return -ENOTCONN;
     write_address(s->remote, address, size);
@@ -377,8 +386,11 @@ static long sys_recvmsg(int fd, struct msghdr *m, int flags)
         write_address(t.peer, m->msg_name, &m->msg_namelen);
     else
         m->msg_namelen = 0;
-    m->msg_controllen = 0;
     m->msg_flags = t.is_message && t.whole_length > result ? MSG_TRUNC : 0;
+    if (t.parcel != NULL)
+        unix_unpack(t.parcel, m, flags);
+    else
+        m->msg_controllen = 0;
     return (flags & MSG_TRUNC) != 0 ? t.whole_length : result;
 }
 
@@ -386,12 +398,17 @@ static long sys_sendmsg(int fd, const struct msghdr *m, int flags)
 {
     struct transfer t = {.fd = fd, .offset = -1, .flags = flags};
     long result = check_flags(fd, flags);
-    if (m->msg_controllen > 0)
+    if (result == 0 && m->msg_controllen > 0 && unix_socket(fd) == NULL)
         trap_unsupported("control messages of the length", m->msg_controllen);
     t.has_peer = m->msg_name != NULL && m->msg_namelen > 0 && socket_type_of(fd) == SOCK_DGRAM;
-    if (result == 0 && t.has_peer)
-        result = read_address(m->msg_name, m->msg_namelen, &t.peer);
-    return result < 0 ? result : transfer(WRITING, m->msg_iov, m->msg_iovlen, &t);
+    if (result == 0 && t.has_peer) /* no Unix socket for datagrams has a name */
+        result = unix_socket(fd) ? -ENOENT : read_address(m->msg_name, m->msg_namelen, &t.peer);
+    if (result == 0 && m->msg_controllen > 0)
+        result = unix_pack(m, &t.parcel);
+    if (result == 0)
+        result = transfer(WRITING, m->msg_iov, m->msg_iovlen, &t);
+    unix_drop(t.parcel);
+    return result;
 }
 
 static long sys_recvfrom(int fd, void *into, size_t size, int flags, void *address,
@@ -422,10 +439,7 @@ static long sys_sendmmsg(int fd, struct mmsghdr *messages, unsigned count, int f
     return count;
 }
 
-const struct call socket_calls[]
-    = {CALL(socket),   CALL(bind),        CALL(listen),
-       CALL(accept),   CALL(accept4),     CALL(connect),
-       CALL(shutdown), CALL(getsockname), CALL(getpeername),
-       CALL(recvmsg),  CALL(recvfrom),    CALL(sendmsg),
-       CALL(sendto),   CALL(sendmmsg),    CALL_AS(recvmmsg, call_is_missing),
-       CALLS_END};
+CALL_TABLE(socket, CALL(socket), CALL(bind), CALL(listen), CALL(accept), CALL(accept4),
+           CALL(connect), CALL(shutdown), CALL(getsockname), CALL(getpeername), CALL(recvmsg),
+           CALL(recvfrom), CALL(sendmsg), CALL(sendto), CALL(sendmmsg),
+           CALL_AS(recvmmsg, call_is_missing));

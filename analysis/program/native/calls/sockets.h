@@ -1,10 +1,10 @@
-/* The calls of sockets for TCP and UDP over IPv4. */
+/* The calls of sockets. They serve TCP and UDP over IPv4, and leave Unix sockets to unix.h. */
 #ifndef CONCLAVE_NATIVE_SOCKETS_H
 #define CONCLAVE_NATIVE_SOCKETS_H
 
 #include "analysis/program/native/network/host.h"
 
-/* The type, such as SOCK_STREAM, of a socket or of one end of a socketpair(); or minus an error. */
+/* The type, such as SOCK_STREAM, of a socket; or minus an error. */
 long socket_type_of(int fd);
 /* Returns minus the error that the socket has kept for the next call, once. */
 long socket_take_error(struct socket *s);

@@ -151,14 +151,6 @@ static long sys_sched_yield(void)
     return 0;
 }
 
-const struct call thread_calls[] = {CALL(futex),
-                                    CALL(clone),
-                                    CALL(exit),
-                                    CALL(gettid),
-                                    CALL(set_tid_address),
-                                    CALL(set_robust_list),
-                                    CALL(sched_yield),
-                                    CALL_AS(clone3, call_is_missing),
-                                    CALL_AS(rseq, call_is_missing),
-                                    CALL_AS(membarrier, call_is_missing),
-                                    CALLS_END};
+CALL_TABLE(thread, CALL(futex), CALL(clone), CALL(exit), CALL(gettid), CALL(set_tid_address),
+           CALL(set_robust_list), CALL(sched_yield), CALL_AS(clone3, call_is_missing),
+           CALL_AS(rseq, call_is_missing), CALL_AS(membarrier, call_is_missing));

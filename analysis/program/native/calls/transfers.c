@@ -6,6 +6,7 @@
 
 #include "analysis/program/native/calls/clocks.h"
 #include "analysis/program/native/calls/signals.h"
+#include "analysis/program/native/calls/unix.h"
 #include "analysis/program/native/core/scheduler.h"
 #include "analysis/program/native/core/trap.h"
 
@@ -40,12 +41,14 @@ static long move_bytes(struct file *f, enum direction direction, char *bytes, lo
         result = direction == READING ? type->read(f, bytes + done, size - done, t)
                                       : type->write(f, bytes + done, size - done, t);
         done += MAX(result, 0);
-        const bool goes_on = result > 0 && done < size && wants_all && !t->is_message;
+        const bool is_at_border = t->is_message || t->parcel != NULL;
+        const bool goes_on = result > 0 && done < size && wants_all && !is_at_border;
         if (!goes_on && (result != -EAGAIN || (result = transfer_wait(f, t->flags, deadline)) != 0))
             break;
     }
     if (result == -EPIPE && direction == WRITING && (t->flags & MSG_NOSIGNAL) == 0)
-        signal_post(self->process, self, SIGPIPE, (struct origin){SI_USER, self->process->id, 0});
+        signal_post(self->process, self, SIGPIPE,
+                    (struct origin){SI_USER, self->process->id, 0, 0});
     return done > 0 ? done : result;
 }
 
@@ -85,7 +88,10 @@ long transfer(enum direction direction, const struct iovec *parts, long count, s
 
 static long sys_readv(int fd, const struct iovec *parts, int count)
 {
-    return transfer(READING, parts, count, &(struct transfer){.fd = fd, .offset = -1});
+    struct transfer t = {.fd = fd, .offset = -1};
+    const long result = transfer(READING, parts, count, &t);
+    unix_drop(t.parcel);
+    return result;
 }
 
 static long sys_writev(int fd, const struct iovec *parts, int count)
@@ -143,19 +149,8 @@ static long sys_sendfile(int to, int from, long *offset, size_t count)
     return result;
 }
 
-const struct call transfer_calls[] = {CALL(read),
-                                      CALL(readv),
-                                      CALL(pread64),
-                                      CALL(preadv),
-                                      CALL(write),
-                                      CALL(writev),
-                                      CALL(pwrite64),
-                                      CALL(pwritev),
-                                      CALL(sendfile),
-                                      CALL_AS(preadv2, call_is_missing),
-                                      CALL_AS(pwritev2, call_is_missing),
-                                      CALL_AS(copy_file_range, call_is_missing),
-                                      CALL_AS(splice, call_is_missing),
-                                      CALL_AS(io_uring_setup, call_is_missing),
-                                      CALL_AS(io_setup, call_is_missing),
-                                      CALLS_END};
+CALL_TABLE(transfer, CALL(read), CALL(readv), CALL(pread64), CALL(preadv), CALL(write),
+           CALL(writev), CALL(pwrite64), CALL(pwritev), CALL(sendfile),
+           CALL_AS(preadv2, call_is_missing), CALL_AS(pwritev2, call_is_missing),
+           CALL_AS(copy_file_range, call_is_missing), CALL_AS(splice, call_is_missing),
+           CALL_AS(io_uring_setup, call_is_missing), CALL_AS(io_setup, call_is_missing));

@@ -147,6 +147,6 @@ void events_exchange(long wake)
         host_disconnect(address_of(v[PEER].at + 1));
     } else if (json_span_is(v[EVENT], STOP_EVENT)) {
         machine->is_stopping = true;
-        signal_post(machine->first, NULL, SIGTERM, (struct origin){SI_USER, 1, 0});
+        signal_post(machine->first, NULL, SIGTERM, (struct origin){SI_USER, 1, 0, 0});
     }
 }

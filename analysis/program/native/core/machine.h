@@ -35,7 +35,10 @@ struct action {
 
 /* What a handler learns about a signal. */
 struct origin {
-    int code, process, status;
+    int code;
+    int sender; /* a process or a timer */
+    long value; /* the status of a child, or the value of a timer */
+    int overruns;
 };
 
 struct descriptor {
@@ -52,13 +55,12 @@ struct process {
     struct process *parent; /* NULL: the first process, or an orphan */
     int id, group, session;
     int baton; /* a real futex: 1 lets this process run */
-    int threads_made;
+    int threads_made, timers_made;
     bool has_ended;
     int status;          /* as wait() gives it */
     struct vfork *vfork; /* on which its parent waits; or NULL */
     long busy;           /* its processor time: see scheduler_count_call() */
-    long alarm_at, alarm_period;
-    int orphan_signal; /* comes when the parent ends */
+    int orphan_signal;   /* comes when the parent ends */
     int nice;
     uint64_t pending;
     struct origin origins[SIGNAL_COUNT + 1];
@@ -127,7 +129,8 @@ struct machine {
     struct stream *streams;
     struct packet *loopback;
     struct epoll *epolls;
-    struct counter *timers;
+    struct pipe_end *unix_sockets; /* those that are bound */
+    struct timer *timers;
     struct inode *inodes[256];
     long last_inode;
     long writes;   /* those that changes.c has recorded */

@@ -11,9 +11,13 @@
 
 /* A list is a pointer to its first item, and each item has a member `next`. */
 #define FOR_EACH(item, list) for (__auto_type item = (list); item != NULL; item = item->next)
+/* The same, but the loop may free the item. */
+#define FOR_EACH_SAFELY(item, list)                                                                \
+    for (__typeof__(list) item = (list), item##_after;                                             \
+         item != NULL && (item##_after = item->next, 1); item = item##_after)
 #define LIST_APPEND(list, item)                                                                    \
     do {                                                                                           \
-        __auto_type link = &(list);                                                          \
+        __auto_type link = &(list);                                                                \
         while (*link != NULL)                                                                      \
             link = &(*link)->next;                                                                 \
         *link = (item);                                                                            \
@@ -21,7 +25,7 @@
 /* The item must be in the list. It keeps its `next`, so a loop can go on. */
 #define LIST_REMOVE(list, item)                                                                    \
     do {                                                                                           \
-        __auto_type link = &(list);                                                          \
+        __auto_type link = &(list);                                                                \
         while (*link != (item))                                                                    \
             link = &(*link)->next;                                                                 \
         *link = (item)->next;                                                                      \

@@ -5,8 +5,8 @@
 #include <sys/wait.h>
 #include <time.h>
 
-#include "analysis/program/native/calls/clocks.h"
 #include "analysis/program/native/calls/signals.h"
+#include "analysis/program/native/calls/timers.h"
 #include "analysis/program/native/core/events.h"
 #include "analysis/program/native/network/host.h"
 
@@ -83,7 +83,7 @@ static struct thread *await_ready(void)
     struct thread *next;
     while ((next = first_ready()) == NULL) {
         long wake = host_flush();
-        const long timer = clocks_fire();
+        const long timer = timers_fire();
         bool is_any_ready = false;
         wake = MIN(wake, timer);
         FOR_EACH (t, machine->threads) {

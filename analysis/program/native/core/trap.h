@@ -14,34 +14,22 @@ struct call {
     int number;
     void (*function)(void); /* NULL: the call goes to Linux as it is */
 };
-#define CALL(name)                                                                                 \
-    {                                                                                              \
-        SYS_##name, (void (*)(void)) sys_##name                                                    \
-    }
-#define CALL_AS(name, function)                                                                    \
-    {                                                                                              \
-        SYS_##name, (void (*)(void))(function)                                                     \
-    }
-#define CALL_REAL(name)                                                                            \
-    {                                                                                              \
-        SYS_##name, NULL                                                                           \
-    }
-#define CALLS_END                                                                                  \
-    {                                                                                              \
-        -1, NULL                                                                                   \
-    }
+// clang-format off
+#define CALL_AS(name, function) {SYS_##name, (void (*)(void)) (function)}
+#define CALL(name) CALL_AS(name, sys_##name)
+#define CALL_REAL(name) {SYS_##name, NULL}
+#define CALL_TABLE(family, ...) const struct call family##_calls[] = {__VA_ARGS__, {-1, NULL}}
+
+/* Each file in calls/ has at most one table. */
+#define CALL_FAMILIES(X) X(clock) X(counter) X(descriptor) X(disk) X(exec) X(file) X(listing) \
+    X(option) X(pipe) X(poll) X(process) X(signal) X(socket) X(system) X(thread) X(timer) \
+    X(transfer)
+// clang-format on
+#define DECLARE_FAMILY(name) extern const struct call name##_calls[];
+CALL_FAMILIES(DECLARE_FAMILY)
 
 /* A result for a call that a signal has interrupted, and that SA_RESTART begins again. */
 #define ERESTART_CALL 512
-
-/* Each file in calls/ has one table. */
-#define CALL_FAMILIES(X)                                                                           \
-    X(clock)                                                                                       \
-    X(counter)                                                                                     \
-    X(descriptor) X(disk) X(exec) X(file) X(listing) X(option) X(pipe) X(poll) X(process)          \
-        X(signal) X(socket) X(system) X(thread) X(transfer)
-#define DECLARE_FAMILY(name) extern const struct call name##_calls[];
-CALL_FAMILIES(DECLARE_FAMILY)
 
 /* The registers of the present call. Valid until the thread waits. */
 extern greg_t *trap_registers;

@@ -1,13 +1,11 @@
 #include "analysis/program/native/network/host.h"
 
 #include <fcntl.h>
+#include <netinet/in.h>
 #include <string.h>
 
 #include "analysis/program/native/core/events.h"
 
-#define FIRST_PORT 32768 /* of sockets that name none */
-#define PORT_COUNT 28232
-#define QUEUE_MAX 1024 /* datagrams that nobody has read */
 /* Without it, time would stand while a program talks to itself. */
 #define LOOPBACK_DELAY (50 * MICROSECOND)
 
@@ -16,11 +14,6 @@
 bool host_owns(uint32_t address)
 {
     return address == machine->address || address_is_loopback(address);
-}
-
-static bool is_broadcast(uint32_t address)
-{
-    return address == ADDRESS_BROADCAST || address == UINT32_MAX;
 }
 
 static bool exists(uint32_t address)
@@ -64,7 +57,8 @@ long host_bind(struct socket *s, struct endpoint local)
     const bool is_chosen = local.port != 0;
     if (s->local.port != 0)
         return -EINVAL;
-    if (local.address != ADDRESS_ANY && !host_owns(local.address) && !is_broadcast(local.address))
+    if (local.address != ADDRESS_ANY && !host_owns(local.address)
+        && !address_is_group(local.address))
         return -EADDRNOTAVAIL;
     const int start = machine_draw() % PORT_COUNT;
     for (int i = 0; i < (is_chosen ? 1 : PORT_COUNT); i++) {
@@ -84,13 +78,15 @@ long host_route(const struct socket *s, struct endpoint *from, struct endpoint *
     *from = s->local;
     if (to->address == ADDRESS_ANY)
         to->address = ADDRESS_LOOPBACK;
-    if (is_broadcast(to->address) && !s->is_stream) {
+    if (address_is_group(to->address) && !s->is_stream) {
         from->address = machine->address;
-        return s->options[OPTION_BROADCAST] != 0 ? 0 : -EACCES;
+        return s->options[OPTION_BROADCAST] != 0 || IN_MULTICAST(to->address) ? 0 : -EACCES;
     }
-    if (!host_owns(to->address) && (address_is_loopback(from->address) || !exists(to->address)))
+    /* To learn their own address, programs connect a socket for UDP to any other one. */
+    const bool has_route = exists(to->address) || !s->is_stream;
+    if (!host_owns(to->address) && (address_is_loopback(from->address) || !has_route))
         return -ENETUNREACH;
-    if (from->address == ADDRESS_ANY || is_broadcast(from->address))
+    if (from->address == ADDRESS_ANY || address_is_group(from->address))
         from->address = address_is_loopback(to->address) ? ADDRESS_LOOPBACK : machine->address;
     return 0;
 }
@@ -171,11 +167,21 @@ void host_emit(const struct packet *p)
 /* Only a node's own kernel reports a closed port: there is no ICMP between nodes. */
 void host_send_datagram(struct socket *s, struct packet p)
 {
-    if (is_broadcast(p.to.address)) {
+    const uint32_t to = p.to.address;
+    if (address_is_group(to)) {
+        const bool loops = !IN_MULTICAST(to) || s->options[OPTION_MULTICAST_LOOP] != 0;
+        p.group = to;
         for (int i = 0; i < machine->host_count; i++) {
             p.to.address = machine->hosts[i];
-            host_emit(&p);
+            if (loops || !host_owns(p.to.address))
+                host_emit(&p);
         }
+        return;
+    }
+    if (!host_owns(to) && !exists(to)) {
+        note("datagrams to %u.%u.%u.%u are lost, because no node has that address; broadcasts go "
+             "to 10.255.255.255",
+             to >> 24, to >> 16 & 255, to >> 8 & 255, to & 255);
         return;
     }
     if (s->is_connected && host_owns(p.to.address) && receiver_of(&p) == NULL) {
@@ -185,13 +191,27 @@ void host_send_datagram(struct socket *s, struct packet p)
     host_emit(&p);
 }
 
-static void take_datagram(const struct packet *p)
+static bool has_joined(const struct socket *s, uint32_t group)
 {
-    struct socket *s = receiver_of(p);
-    /* A packet does not tell whether it was a broadcast. */
-    FOR_EACH (other, machine->sockets)
-        if (s == NULL && other->local.port == p->to.port && is_broadcast(other->local.address))
-            s = other;
+    for (int i = 0; i < GROUPS_MAX; i++)
+        if (s->groups[i] == group)
+            return true;
+    return false;
+}
+
+/* By default, a socket also gets the multicasts that other sockets of its node have asked for. */
+static bool hears_group(const struct socket *s, const struct packet *p)
+{
+    bool is_wanted = !IN_MULTICAST(p->group);
+    FOR_EACH (member, machine->sockets)
+        if (member == s || s->options[OPTION_MULTICAST_ALL] != 0)
+            is_wanted |= has_joined(member, p->group);
+    return is_wanted && is_at(s, false, (struct endpoint){p->group, p->to.port})
+           && (!s->is_connected || endpoints_are_equal(s->remote, p->from));
+}
+
+static void take_datagram(struct socket *s, const struct packet *p)
+{
     if (s == NULL || s->datagram_count == QUEUE_MAX)
         return;
     LIST_APPEND(s->datagrams, packet_copy(p));
@@ -214,7 +234,11 @@ static void take_connection(struct socket *listener, const struct packet *p)
 void host_receive(const struct packet *p)
 {
     if (p->kind == PACKET_DATAGRAM) {
-        take_datagram(p);
+        FOR_EACH (s, machine->sockets)
+            if (p->group != 0 && hears_group(s, p))
+                take_datagram(s, p);
+        if (p->group == 0)
+            take_datagram(receiver_of(p), p);
         return;
     }
     FOR_EACH (s, machine->streams)
@@ -258,10 +282,9 @@ long host_flush(void)
             stream_flush(s);
     } while (deliver_loopback());
     long next = machine->loopback != NULL ? machine->loopback->due : NEVER;
-    for (struct stream *s = machine->streams, *after; s != NULL; s = after) {
+    FOR_EACH_SAFELY (s, machine->streams) {
         const long timer = stream_next_timer(s);
         const bool never_opened = s->socket->listener != NULL && s->socket->established_as == 0;
-        after = s->next;
         next = MIN(next, timer);
         if (s->state == STREAM_ENDED && (s->socket->is_closed || never_opened))
             free_socket(s->socket);

@@ -5,11 +5,15 @@
 #include "analysis/program/native/calls/descriptors.h"
 #include "analysis/program/native/network/stream.h"
 
+#define GROUPS_MAX 20 /* of multicast, for one socket */
+
 /* The options that have an effect. calls/options.c knows more, which a socket only remembers. */
 enum socket_option {
     OPTION_REUSE_ADDRESS,
     OPTION_REUSE_PORT,
     OPTION_BROADCAST,
+    OPTION_MULTICAST_ALL,
+    OPTION_MULTICAST_LOOP,
     OPTION_KEEP_ALIVE,
     OPTION_KEEP_IDLE,
     OPTION_KEEP_INTERVAL,
@@ -39,6 +43,7 @@ struct socket {
 
     struct packet *datagrams;
     int datagram_count;
+    uint32_t groups[GROUPS_MAX]; /* 0: a free place */
 };
 
 struct socket *host_add_socket(bool is_stream);
@@ -49,7 +54,7 @@ long host_bind(struct socket *s, struct endpoint local);
 bool host_has_listener(const struct socket *s);
 /* Completes both ends of a packet from the socket. Returns 0, or minus an error. */
 long host_route(const struct socket *s, struct endpoint *from, struct endpoint *to);
-/* Sends a datagram, also to a broadcast address. */
+/* Sends a datagram, also to a group. */
 void host_send_datagram(struct socket *s, struct packet p);
 
 /* Whether packets to the address stay in this node. */

@@ -1,10 +1,11 @@
 #include "analysis/program/native/network/packet.h"
 
+#include <netinet/in.h>
 #include <string.h>
 
 #include "analysis/program/native/core/events.h"
 
-static const char *const kinds[] = {"syn", "syn_ack", "data", "gap", "keep_alive", "reset", "udp"};
+static const char *const kinds[] = {PACKET_KIND_NAMES};
 
 uint32_t address_of(const char *name)
 {
@@ -29,6 +30,11 @@ char *address_name(uint32_t address, char name[8])
 bool address_is_loopback(uint32_t address)
 {
     return address >> 24 == 127;
+}
+
+bool address_is_group(uint32_t address)
+{
+    return address == ADDRESS_BROADCAST || address == UINT32_MAX || IN_MULTICAST(address);
 }
 
 bool endpoints_are_equal(struct endpoint a, struct endpoint b)
@@ -83,6 +89,7 @@ void packet_write(const struct packet *p, struct buffer *out)
     buffer_add_text(out, "\"");
     add_unless_zero(out, ",\"from_port\":", p->from.port);
     add_unless_zero(out, ",\"to_port\":", p->to.port);
+    add_unless_zero(out, ",\"group\":", p->group);
     add_unless_zero(out, ",\"connection\":", p->connection);
     add_unless_zero(out, ",\"offset\":", p->offset);
     add_unless_zero(out, ",\"ack\":", p->ack);
@@ -135,6 +142,8 @@ struct packet *packet_read(struct json_span body, uint32_t from, uint32_t to)
             p->offset = events_number(value);
         else if (json_span_is(key, "ack"))
             p->ack = events_number(value);
+        else if (json_span_is(key, "group"))
+            p->group = events_number(value);
         else if (json_span_is(key, "fin"))
             p->fin = true;
         else

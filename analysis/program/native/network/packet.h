@@ -5,31 +5,26 @@
 
 #include "analysis/base/json_span.h"
 #include "analysis/program/native/core/machine.h"
+#include "network_rules.inc" /* the build takes them from go/internal/network/rules.go */
 
 /* Addresses and ports are in the byte order of the host. */
 #define ADDRESS_ANY 0u
 #define ADDRESS_LOOPBACK 0x7f000001u
 #define ADDRESS_BROADCAST 0x0affffffu /* of the network 10.0.0.0/8 */
+#define ADDRESS_MASK 0xff000000u
 
 struct endpoint {
     uint32_t address;
     int port;
 };
 
-enum packet_kind {
-    PACKET_SYN,
-    PACKET_SYN_ACK,
-    PACKET_DATA, /* also a plain acknowledgement, and a FIN */
-    PACKET_GAP,  /* an acknowledgement that reports later bytes, as SACK does */
-    PACKET_KEEP_ALIVE,
-    PACKET_RESET,
-    PACKET_DATAGRAM
-};
+enum packet_kind { PACKET_KINDS };
 
 struct packet {
     struct packet *next;
     enum packet_kind kind;
     struct endpoint from, to;
+    uint32_t group;   /* the address of a broadcast or multicast, of which this is one copy; or 0 */
     long connection;  /* tells a connection from an earlier one with the same ports */
     long offset, ack; /* in bytes from the start of the stream; a FIN counts as one */
     bool fin;
@@ -43,6 +38,8 @@ uint32_t address_of(const char *name);
 /* Returns `name`. */
 char *address_name(uint32_t address, char name[8]);
 bool address_is_loopback(uint32_t address);
+/* Whether it is an address for broadcasts or for multicasts. */
+bool address_is_group(uint32_t address);
 bool endpoints_are_equal(struct endpoint a, struct endpoint b);
 
 /* The copy and its bytes are one piece of memory, which the caller owns. */

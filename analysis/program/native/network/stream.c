@@ -2,18 +2,6 @@
 
 #include "analysis/program/native/network/host.h"
 
-/* The numbers are the defaults of Linux. Differs from Linux: there is no window of the receiver, a
- * packet has up to 64 KiB, and the congestion window matters only after a timeout. */
-#define PACKET_MAX (64L << 10)
-#define ACK_DELAY (40 * MILLISECOND)
-#define HANDSHAKE_TIMEOUT SECOND
-#define TIMEOUT_MIN (200 * MILLISECOND)
-#define TIMEOUT_MAX (120 * SECOND)
-#define ORPHAN_TIMEOUT (60 * SECOND) /* a closed connection waits so long for the peer's FIN */
-#define HANDSHAKE_RETRIES 6
-#define ORPHAN_RETRIES 8
-#define DATA_RETRIES 15
-
 static void emit(struct stream *s, struct packet p)
 {
     p.from = s->socket->local;

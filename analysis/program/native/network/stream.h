@@ -1,11 +1,9 @@
-/* One end of a TCP connection. The rules are those of go/internal/network/stream.go: change
- * both. */
+/* One end of a TCP connection. Go servers have the same rules in go/internal/network/stream.go, and
+ * tests/go/same_tcp.sh requires the same packets of both. */
 #ifndef CONCLAVE_NATIVE_STREAM_H
 #define CONCLAVE_NATIVE_STREAM_H
 
 #include "analysis/program/native/network/packet.h"
-
-#define SEND_BUFFER (4L << 20)
 
 enum stream_state { STREAM_CONNECTING, STREAM_ACCEPTING, STREAM_ESTABLISHED, STREAM_ENDED };
 

@@ -14,8 +14,6 @@ import (
 // Never is the time of a timer that is not set.
 const Never = time.Duration(math.MaxInt64)
 
-const firstPort, portCount = 32768, 28232 // of sockets that name none
-
 var loopback = netip.AddrFrom4([4]byte{127, 0, 0, 1})
 
 // Host has the sockets of a node.

@@ -7,20 +7,6 @@ import (
 	"strings"
 )
 
-// Kind tells what a packet is for.
-type Kind string
-
-// Data is also the kind of a plain acknowledgement, and of a FIN.
-const (
-	Syn       Kind = "syn"
-	SynAck    Kind = "syn_ack"
-	Data      Kind = "data"
-	Gap       Kind = "gap" // an acknowledgement that reports later bytes, as SACK does
-	KeepAlive Kind = "keep_alive"
-	Reset     Kind = "reset"
-	Datagram  Kind = "udp"
-)
-
 // Packet is one message of Conclave's network.
 type Packet struct {
 	Kind        Kind

@@ -7,11 +7,6 @@ import (
 	"time"
 )
 
-const (
-	datagramMax = 65507
-	queueMax    = 1024 // datagrams that nobody has read
-)
-
 // Options are the socket options that have an effect.
 type Options struct {
 	KeepAlive                        bool
@@ -39,7 +34,7 @@ type Socket struct {
 // NewSocket makes a socket for TCP or for UDP.
 func (h *Host) NewSocket(isStream bool) *Socket {
 	return &Socket{host: h, isStream: isStream, local: netip.AddrPortFrom(netip.IPv4Unspecified(), 0),
-		options: Options{KeepAliveIdle: 2 * time.Hour, KeepAliveInterval: 75 * time.Second, KeepAliveCount: 9}}
+		options: Options{KeepAliveIdle: keepAliveIdle, KeepAliveInterval: keepAliveInterval, KeepAliveCount: keepAliveCount}}
 }
 
 func (s *Socket) IsStream() bool         { return s.isStream }

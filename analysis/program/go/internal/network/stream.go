@@ -8,22 +8,8 @@ import (
 	"time"
 )
 
-// native/network/stream.c has the same rules for other programs: change both.
-//
-// The numbers are the defaults of Linux. Differs from Linux: there is no window of the receiver, a
-// packet has up to 64 KiB, and the congestion window matters only after a timeout.
-const (
-	sendBuffer       = 4 << 20
-	packetMax        = 64 << 10
-	ackDelay         = 40 * time.Millisecond
-	handshakeTimeout = time.Second
-	timeoutMin       = 200 * time.Millisecond
-	timeoutMax       = 120 * time.Second
-	orphanTimeout    = 60 * time.Second // a closed connection waits so long for the peer's FIN
-	handshakeRetries = 6
-	orphanRetries    = 8
-	dataRetries      = 15
-)
+// native/network/stream.c has the same rules for other programs, and tests/go/same_tcp.sh requires
+// the same packets of both.
 
 type state int
 
