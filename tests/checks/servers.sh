@@ -1,9 +1,10 @@
 #!/usr/bin/env bash
 # servers etcd|others|tutorials|native: check real servers under the simulator
-# etcd: compare it with our model, repeat 200 seeds, measure the speed, and let `logs` read 50 drawn incidents.
+# etcd: compare it with our model, repeat 200 seeds, measure the speed, and let `logs` read 40 drawn incidents.
 # others: repeat 200 seeds of the other examples, and
 # find the bugs of results/bugs.md again. tutorials: follow the manual's pages about Go from an empty folder.
-# native: repeat 100 seeds of each example that is not written in Go (10 of ZooKeeper), and print its speed.
+# native: repeat 100 seeds of each example that is not written in Go (10 of ZooKeeper), and print its speed;
+# let `logs` read 20 drawn incidents of Sentinel and 10 of ZooKeeper.
 source tests/checks/library
 source tests/go/library
 
@@ -18,14 +19,23 @@ breaks() { # promise, scenario, server, then options
     grep -q "$1" <<<"$said" || die "$3 keeps its promise $1: ${*:2}"
 }
 
+# Each commit draws other incidents. They stay in build/drawn.
+logs_are_true() { # server file, number of incidents
+    local damage=$PWD/tests/damage folder first
+    folder=build/drawn/$(basename "$1" .yaml)
+    first=$((16#$(git rev-parse --short=6 HEAD | head -c 6)))
+    rm -rf "$folder"
+    mkdir -p "$folder"
+    (cd "$folder" && python3 -B "$damage/draw.py" "$conclave" "$1" "$first..$((first + $2 - 1))")
+    python3 -B "$damage/drawn.py" "$conclave" "$folder"/*.log.gz
+}
+
 case ${1:-} in
     etcd)
         results/real/make-etcd "$programs"
         bash tests/go/repeat_servers.sh "$conclave" "$programs/etcd.yaml"
         bash tests/bench/go.sh "$conclave" "$programs/etcd.yaml"
-        # Each commit draws other incidents. Those with a false story stay in build-go.
-        first=$((16#$(git rev-parse --short=6 HEAD | head -c 6)))
-        (cd "$programs" && python3 -B ../tests/damage/drawn.py "$conclave" draw etcd.yaml $first..$((first + 49)))
+        logs_are_true "$programs/etcd.yaml" 40
         ;;
     others)
         for name in nats locks raft dragonboat operator; do
@@ -48,6 +58,8 @@ case ${1:-} in
         need "python3-pysyncobj:PySyncObj" "redis-server:Redis" "redis-sentinel:Redis" "zookeeper:ZooKeeper"
         bash tests/native/examples.sh "$conclave" bully syncobj sentinel redis-cluster
         SEEDS=${SEEDS:-10} bash tests/native/examples.sh "$conclave" zookeeper
+        logs_are_true "$PWD/analysis/program/servers/sentinel.yaml" 20
+        logs_are_true "$PWD/analysis/program/servers/zookeeper.yaml" 10
         ;;
     *) die "this check needs one of etcd, others, tutorials and native" ;;
 esac

@@ -3,10 +3,13 @@ name: real_zookeeper
 options: {tick_time: 2s}
 command: >
   java -Xint -Xmx128m -XX:-UsePerfData -Dzookeeper.jmx.log4j.disable=true
-  -cp /usr/share/java/zookeeper.jar:/usr/share/java/slf4j-simple.jar
+  -cp /usr/share/java/zookeeper.jar:/usr/share/java/slf4j-simple.jar:${folder}
   org.apache.zookeeper.server.quorum.QuorumPeerMain zoo.cfg
 files:
   myid: "${number}"
+  simplelogger.properties: | # `conclave logs` needs the time of each line
+    org.slf4j.simpleLogger.showDateTime=true
+    org.slf4j.simpleLogger.dateTimeFormat=yyyy-MM-dd HH:mm:ss,SSS
   zoo.cfg: |
     tickTime=${tick_time:ms}
     initLimit=10
