@@ -3,7 +3,7 @@
 # etcd: compare it with our model, repeat 200 seeds, measure the speed, and let `logs` read 40 drawn incidents.
 # others: repeat 200 seeds of the other examples, and
 # find the bugs of results/bugs.md again. tutorials: follow the manual's pages about Go from an empty folder.
-# native: repeat 100 seeds of each example that is not written in Go (10 of ZooKeeper), and print its speed;
+# native: repeat 100 seeds of each example that is not written in Go, and measure the speeds;
 # let `logs` read 20 drawn incidents of Sentinel and 10 of ZooKeeper.
 source tests/checks/library
 source tests/go/library
@@ -56,8 +56,9 @@ case ${1:-} in
         ;;
     native)
         need "python3-pysyncobj:PySyncObj" "redis-server:Redis" "redis-sentinel:Redis" "zookeeper:ZooKeeper"
-        bash tests/native/examples.sh "$conclave" bully syncobj sentinel redis-cluster
-        SEEDS=${SEEDS:-10} bash tests/native/examples.sh "$conclave" zookeeper
+        examples=(bully syncobj sentinel redis-cluster zookeeper)
+        bash tests/native/examples.sh "$conclave" "${examples[@]}"
+        bash tests/bench/native.sh "$conclave" "${examples[@]}"
         logs_are_true "$PWD/analysis/program/servers/sentinel.yaml" 20
         logs_are_true "$PWD/analysis/program/servers/zookeeper.yaml" 10
         ;;

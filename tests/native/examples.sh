@@ -1,51 +1,41 @@
 #!/usr/bin/env bash
-# examples.sh CONCLAVE [NAME…]: each example fails over after a crash. With names, $SEEDS seeds of these examples must also
-# give the same runs with one job and with two, and the test prints their speeds.
+# examples.sh CONCLAVE [NAME…]: the examples fail over after a crash. With names, $SEEDS seeds of each of these examples must do
+# that, and must give the same runs with one job and with two.
 names=("${@:2}")
 source "$(dirname "$0")/library"
-TIMEFORMAT='%U %S'
-has_program() {
-    case $1 in
-        syncobj) /usr/bin/python3 -c 'import pysyncobj' ;;
-        sentinel) command -v redis-sentinel ;;
-        redis-cluster) command -v redis-server ;;
-        zookeeper) command -v java && [ -f /usr/share/java/zookeeper.jar ] ;;
-    esac >/dev/null 2>&1
+
+# The time of the crash, the duration, and more options: each run is as short as its program allows.
+declare -A plans=(
+    [bully]='3s 10s'
+    [syncobj]='3s 7s'
+    [sentinel]='13s 21s --set real_sentinel.down_after=1s --set real_sentinel.failover_timeout=1s'
+    [redis-cluster]='10s 15s --set real_redis_cluster.node_timeout=1s'
+    [zookeeper]='1s 3s --set real_zookeeper.tick_time=100ms'
+)
+
+# Conclave runs the first seed twice, so one seed checks determinism, too.
+fails_over() { # NAME SEEDS JOBS
+    local plan
+    read -ra plan <<<"${plans[$1]}"
+    needs_example "$1"
+    ends_with 0 sweep crash.yaml --program "$1.yaml" --program-timeout 300s --set "faults=[{at: ${plan[0]}, crash: leader}]" \
+        --set "duration=${plan[1]}" --set settle=0s "${plan[@]:2}" --seeds "1..$2" --jobs "$3" --db "$1$3.db"
+    sqlite3 "$1$3.db" "SELECT seed FROM run WHERE id NOT IN (SELECT run_id FROM leadership old JOIN leadership new USING (run_id)
+                       WHERE old.end_reason = 'crash' AND new.begin_ns > old.end_ns)" >out
+    [ ! -s out ] || fail "$1 does not fail over with these seeds"
+    sqlite3 "$1$3.db" 'SELECT seed, trace_hash FROM run ORDER BY seed' >"$3.txt"
 }
 
-sweep() { # NAME JOBS
-    ends_with 0 sweep crash.yaml --program "$1.yaml" --program-timeout 300s --seeds "1..$seeds" --jobs "$2" --db "$1$2.db"
-    sqlite3 "$1$2.db" 'SELECT trace_hash FROM run ORDER BY seed' >"$2.txt"
-}
-
-repeats() { # NAME
-    local seeds=${SEEDS:-100}
-    { time sweep "$1" 1 2>&3; } 3>&2 2>took
-    sweep "$1" 2
-    [ "$(sort -u 1.txt | wc -l)" = "$seeds" ] || fail "$1 has not made $seeds different runs"
+repeats() { # NAME SEEDS
+    fails_over "$1" "$2" 1
+    fails_over "$1" "$2" 2
+    [ "$(cut -d'|' -f2 1.txt | sort -u | wc -l)" = "$2" ] || fail "$1 has not made $2 different runs"
     diff 1.txt 2.txt >out || fail "$1: the same seed gives another run"
-    # Conclave runs the first seed twice.
-    awk -v name="$1" -v seeds="$seeds" '{ printf "%s: all %d seeds repeat; %d times real time\n", name, seeds, 90 * (seeds + 1) / ($1 + $2) }' took
+    echo "$1: all $2 seeds fail over, and repeat"
 }
 
-# Each run repeats itself once, so this checks determinism, too.
-fails_over() { # NAME
-    ends_with 0 run crash.yaml --program "$1.yaml" --program-timeout 300s --set duration=32s --set settle=0s \
-        --set faults.0.at=15s --set faults.0.for=15s
-    matches '15.000 s  n. stopped leading \(crash\)' '^ +(1[5-9]|2[0-9])\.[0-9]+ s  n. leads'
-}
-
-if [ ${#names[@]} -gt 0 ]; then
-    for name in "${names[@]}"; do
-        has_program "$name" || skip "the program of $name is not installed"
-        fails_over "$name"
-        repeats "$name"
-    done
-    exit 0
-fi
-fails_over bully
-if in_ci; then
-    has_program sentinel || skip 'redis-sentinel is not installed'
-    fails_over sentinel
-fi
+for name in "${names[@]}"; do repeats "$name" "${SEEDS:-100}"; done
+[ ${#names[@]} = 0 ] || exit 0
+fails_over bully 1 1
+if in_ci; then fails_over sentinel 1 1; fi
 echo 'the examples fail over'

@@ -4,21 +4,26 @@ name: real_redis_cluster
 options: {node_timeout: 5s}
 command: sh start.sh
 files:
+  # The replicas join before the last slots have an owner. So they never serve as primaries without slots.
   join.sh: |
     sleep 1
     if [ ${number} = 1 ]; then
-        exec redis-cli --cluster create 10.0.0.1:6379 10.1.0.1:6379 10.1.0.2:6379 --cluster-yes
+        sleep 2
+        exec redis-cli cluster addslotsrange 0 0 3 16383
     fi
-    sleep 5
     redis-cli cluster meet 10.0.0.1 6379
-    sleep 2
+    sleep 1
     redis-cli cluster replicate "$(redis-cli -h n1 cluster myid)"
   start.sh: |
     if [ ! -f nodes.conf ]; then sh join.sh & fi
     exec redis-server --protected-mode no --cluster-enabled yes --cluster-node-timeout ${node_timeout:ms}
 service:
   count: 2
-  command: redis-server --protected-mode no --cluster-enabled yes --cluster-node-timeout ${node_timeout:ms}
+  command: sh start.sh
+  files:
+    start.sh: |
+      (sleep 1; printf 'cluster addslots ${number}\ncluster meet 10.0.0.1 6379\n' | redis-cli) &
+      exec redis-server --protected-mode no --cluster-enabled yes --cluster-node-timeout ${node_timeout:ms}
 needs: nobody
 promises: []
 logs:

@@ -1,8 +1,9 @@
-# ZooKeeper with three nodes. Debian's package is zookeeper.
+# ZooKeeper with three nodes. Debian's package is zookeeper. The options of Java only shorten its start.
 name: real_zookeeper
 options: {tick_time: 2s}
 command: >
-  java -Xint -Xmx128m -XX:-UsePerfData -Dzookeeper.jmx.log4j.disable=true
+  java -Xint -Xmx128m -XX:-UsePerfData -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote
+  -Dzookeeper.jmx.log4j.disable=true
   -cp /usr/share/java/zookeeper.jar:/usr/share/java/slf4j-simple.jar:${folder}
   org.apache.zookeeper.server.quorum.QuorumPeerMain zoo.cfg
 files:
