@@ -20,6 +20,8 @@ logs:
      hint: "Give each member its own node_id. A copied data directory or machine image has the file node-id."}
   - {error: 'a TLS certificate with a CommonName of \S+ is required', kind: tls, says: rejected a server whose certificate has another name,
      hint: "Each server's certificate needs the name server.DATACENTER.DOMAIN."}
+  - {error: 'failed certificate validation for certificate with a SAN', kind: tls, says: rejected a server whose certificate has another name,
+     hint: "Each server's certificate needs the name server.DATACENTER.DOMAIN."}
   - library: hashicorp/raft
   - sign: '\bmemberlist: |\bserf: |requestVote RPC|appendEntries to'
   - member: '\{Suffrage:Voter ID:{alias} Address:{peer}\}'

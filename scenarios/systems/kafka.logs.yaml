@@ -29,6 +29,7 @@ logs:
   - no_answer: '\[RaftManager \w+={me}\] Disconnecting from node {peer} due to request timeout'
   - {aborts: '\[RaftManager \w+={me}\] Insufficient remaining votes to become leader', reason: votes}
   - {aborts: '\[RaftManager \w+={me}\] Election has timed out, backing off', reason: votes}
+  - {aborts: '\[RaftManager \w+={me}\] Election (?:was not granted|timed out before receiving sufficient vote)', reason: votes}
   - {blocked: 'Starting voters are VoterSet\(voters=\{\}\)', reason: no_peers, hint: "Its set of voters is empty. Storage that was formatted for a static quorum needs controller.quorum.voters."}
   - {blocked: '\[RaftManager \w+={me}\] Error connecting to node (?<value>[\w.-]+)', then: 'UnknownHostException', reason: name}
   - sign: '\[(?:RaftManager|QuorumController|ControllerServer|BrokerServer|BrokerLifecycleManager)\b|org\.apache\.kafka\.raft|KafkaRaftServer|kafka\.Kafka\$'

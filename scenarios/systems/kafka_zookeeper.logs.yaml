@@ -17,4 +17,5 @@ logs:
   - sign: 'kafka\.(?:zookeeper|zk)\.|kafka\.server\.KafkaServer\b|\[KafkaServer id='
   - about_members: 'org\.apache\.zookeeper\.Client|ZooKeeperClient|\[Controller id=\d+, targetBrokerId'
   - {error: 'Error while creating ephemeral at /brokers/ids', kind: identity, says: found the broker id already registered}
+  - {error: 'Invalid cluster\.id in', kind: identity, says: had the data of another cluster}
   - {error: 'doesn.t match stored clusterId', kind: identity, says: had the data of another cluster}

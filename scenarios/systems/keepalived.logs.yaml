@@ -36,10 +36,12 @@ logs:
   - {error: 'Invalid auth type', kind: auth, says: dropped advertisements with another auth_type}
   - {error: 'received a \d+ auth(?: from \S+)?, expecting', kind: auth, says: dropped advertisements with another auth_type}
   - {error: 'IPSEC-AH ?: invalid IPSEC HMAC', kind: auth, says: dropped advertisements with another auth_pass}
+  - {error: 'invalid authentication HMAC from', kind: auth, says: dropped advertisements that were signed with another key}
   - {error: 'associated with VRID \S* ?not present in', kind: identity, says: got advertisements with other addresses for the same virtual_router_id,
      hint: "Check that all routers have the same addresses, and that no other cluster in this network has this virtual_router_id."}
   - {error: 'invalid ip number count', kind: identity, says: got advertisements with other addresses for the same virtual_router_id}
   - {error: 'unexpected ip number count', kind: identity, says: got advertisements with other addresses for the same virtual_router_id}
+  - {error: 'expected \d+ VIPs but received', kind: identity, says: got advertisements with other addresses for the same virtual_router_id}
   - {error: 'not a unicast peer', kind: membership, says: dropped advertisements of a router that unicast_peer lacks}
   - {error: 'wrong VRRP version', kind: membership, says: dropped advertisements of another version of VRRP, hint: "Give all routers the same vrrp_version."}
   - {error: 'advertisement interval mismatch', kind: membership, says: dropped advertisements with another advert_int, in_rollouts: true,

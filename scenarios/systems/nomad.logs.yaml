@@ -9,6 +9,8 @@ logs:
   - names: 'nomad\.raft'
   - names: '\] +nomad: '
   - member: 'nomad: adding server:? (?:name=|server=")?{peer_name}\.[\w-]+ (?:addr=|\(Addr: ){peer}'
+  - member: 'nomad: server event: type=member-join name={peer_name}\.[\w-]+ addr={peer}'
+  - member: '"server event".*"IP":"{peer}","Port":{port}.*"name":"{peer_name}\.[\w-]+".*"member-join"'
   - member: '"adding server".*"IP":"{peer}","Port":{port}.*"name":"{peer_name}\.[\w-]+"'
   - sign: '\] +nomad(?:\.\w+)*: |Nomad agent|\] +(?:worker|client\.rpc): '
   - about_clients: '\] +(?:client|consul|vault|http)(?:\.\w+)*: |looking up Nomad servers in Consul'

@@ -67,7 +67,7 @@ logs:
      hint: "masterauth must be the master's requirepass, on every server."}
   - {error: 'PSYNC from (?:master|primary): -NOAUTH', kind: auth, says: had no password for the master,
      hint: "masterauth must be the master's requirepass, on every server."}
-  - {error: 'is running in protected mode', kind: address, says: met a server that accepts only local connections,
+  - {error: 'running in protected mode', kind: address, says: met a server that accepts only local connections,
      hint: "Set a password, or switch protected-mode off."}
   - {error: 'Sentinel config file \S+ is not writable', kind: disk, says: could not write sentinel.conf}
   - {error: 'not able to save the new configuration on disk', kind: disk, says: could not write sentinel.conf}
