@@ -264,7 +264,8 @@ enum property {
     LOCK_TOKEN_INCREASES = 1u << 12,
     LEGAL_CALLS = 1u << 13,
     WRITE_DURABILITY = 1u << 14,
-    ONE_LEADER = 1u << 15
+    ONE_LEADER = 1u << 15,
+    WRITES_SURVIVE = 1u << 16
 };
 
 /* What an algorithm needs to keep its promises. If a run breaks an assumption, Conclave still
@@ -522,6 +523,8 @@ struct algorithm {
     const struct message_alias *aliases; /* `alias` NULL at the end; NULL: none */
     /* Its messages are packets of whole servers, so no fault can pick a kind of them. */
     bool sends_bytes;
+    /* After the services comes one more node, which writes and reads: see sim/workload/client.h. */
+    bool has_client;
 };
 
 extern const struct algorithm *const algorithms[]; /* algorithms/registry.c; NULL at the end */

@@ -217,11 +217,51 @@ struct stale_write_row {
     uint64_t count;
 };
 
-/* Acknowledged writes that the log of one new leader lacks. */
+/* Acknowledged writes that the log of one new leader lacks. With a real client: acknowledged writes
+ * in a row that it did not find. Then `at` is when the first was acknowledged, and there is no
+ * leader. */
 struct write_loss_row {
     sim_ns at; /* when the first of them was seen to be lost */
     node_id leader;
     uint64_t term, count;
+    /* Only with a real client: */
+    uint32_t first_write; /* index into run_result.client_writes */
+    sim_ns span;          /* the time in which it made these writes */
+};
+
+/* A write of a real client. */
+struct client_write {
+    uint64_t number;
+    sim_ns tried, acknowledged; /* the second can be TIME_NONE */
+    uint64_t term;
+    node_id node;  /* that acknowledged it, if the client said so; else NODE_NONE */
+    bool has_term; /* the client said in which term */
+    bool found;
+};
+
+/* Such a write is lost only if the client has read all writes back. */
+static inline bool client_write_is_missing(const struct client_write *write)
+{
+    return write->acknowledged != TIME_NONE && !write->found;
+}
+
+/* Whether a real client has read its writes back, or why not. */
+enum read_back {
+    READ_BACK_NO_CLIENT,
+    READ_BACK_COMPLETE,
+    READ_BACK_CLIENT_ENDED,    /* its process ended first */
+    READ_BACK_NOTHING_WRITTEN, /* no write was acknowledged */
+    READ_BACK_NOT_DUE,         /* there is no `settle`, or the run ended early */
+    READ_BACK_IGNORED,         /* it went on writing */
+    READ_BACK_TOO_SLOW,        /* it was still finding values when the run ended */
+    READ_BACK_UNREADABLE       /* it got no further until the run ended */
+};
+
+struct client_report {
+    enum read_back read_back;
+    uint64_t acknowledged, found; /* `found` counts only acknowledged writes */
+    sim_ns asked_at;              /* to read; or TIME_NONE */
+    sim_ns ended_at;              /* its reading, or else its process; or TIME_NONE */
 };
 
 /* Hiccups that the cluster rode out. They and their short outages have no rows. */
@@ -292,6 +332,9 @@ struct run_result {
     uint32_t step_count;
     const struct step_node *step_nodes; /* if a step has failed: all nodes at that moment */
     uint32_t step_node_count;
+    struct client_report client;
+    const struct client_write *client_writes; /* in the order of their first tries */
+    uint32_t client_write_count;
 };
 
 /* The row of the fault that record.fault names. NULL for 0, and for a hiccup without a row. */

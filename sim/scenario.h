@@ -256,6 +256,30 @@ static inline uint32_t scenario_first_members(const struct scenario *s)
     return s->nodes - s->spares;
 }
 
+/* Whether a real client takes the place of the workload. Only a server file can have one. */
+static inline bool scenario_has_client(const struct scenario *s)
+{
+    return s->algorithm != NULL && s->algorithm->has_client;
+}
+
+/* That client, which is neither a member nor a service; or NODE_NONE. */
+static inline node_id scenario_client(const struct scenario *s)
+{
+    return scenario_has_client(s) ? s->nodes + s->services : NODE_NONE;
+}
+
+/* The number of members, services and clients. Lists "by node" have so many entries. */
+static inline uint32_t scenario_node_total(const struct scenario *s)
+{
+    return s->nodes + s->services + scenario_has_client(s);
+}
+
+/* Whether a workload or a client uses the cluster. */
+static inline bool scenario_has_load(const struct scenario *s)
+{
+    return s->workload.interval > 0 || scenario_has_client(s);
+}
+
 /* The number of expectations under `expect`. Those of the steps follow them. */
 static inline uint32_t scenario_expect_count(const struct scenario *s)
 {

@@ -5,7 +5,7 @@
 struct phrase phrase_node(const struct scenario *scenario, node_id id)
 {
     struct phrase name = {""};
-    write_node(name.text, id, scenario->nodes);
+    write_node_of(name.text, id, scenario);
     return name;
 }
 

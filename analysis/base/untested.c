@@ -40,12 +40,15 @@ struct untested untested_begin(struct run_end end)
 {
     if (end.has_steps) /* a story may end without a leader; its steps say what it has tested */
         end.open = end.never_led = false;
+    const bool lacks_check = end.unwritten || end.unread;
     return (struct untested){.runs = 1,
                              .runs_told = end.told,
                              .open = end.open,
                              .ended_early = end.early,
                              .never_led = end.never_led,
-                             .incomplete = end.open || end.early || end.never_led};
+                             .unwritten = end.unwritten,
+                             .unread = end.unread,
+                             .incomplete = end.open || end.early || end.never_led || lacks_check};
 }
 
 void untested_note(struct untested *one, const struct miss_row *row)
@@ -64,11 +67,15 @@ struct untested untested_of(const struct run_record *record)
     const struct run_result *r = &record->result;
     const bool is_down = r->outage_count > 1 && r->outages[r->outage_count - 1].open;
     const bool takes_no_writes = r->clients != NULL && r->clients->outage_is_open;
-    struct untested one = untested_begin((struct run_end){.told = true,
-                                                          .open = is_down || takes_no_writes,
-                                                          .early = r->status != WORLD_ENDED,
-                                                          .never_led = result_never_led(r),
-                                                          .has_steps = r->step_count > 0});
+    const bool has_client = r->client.read_back != READ_BACK_NO_CLIENT;
+    struct untested one = untested_begin((struct run_end){
+        .told = true,
+        .open = is_down || takes_no_writes,
+        .early = r->status != WORLD_ENDED,
+        .never_led = result_never_led(r),
+        .has_steps = r->step_count > 0,
+        .unwritten = has_client && r->client.acknowledged == 0,
+        .unread = r->client.acknowledged > 0 && r->client.read_back != READ_BACK_COMPLETE});
     for (uint32_t i = 0; i < r->miss_count; i++)
         untested_note(&one, &r->misses[i]);
     return one;
@@ -82,6 +89,8 @@ void untested_add(struct untested *sum, const struct untested *more)
     sum->open += more->open;
     sum->ended_early += more->ended_early;
     sum->never_led += more->never_led;
+    sum->unwritten += more->unwritten;
+    sum->unread += more->unread;
     sum->incomplete += more->incomplete;
     sum->has_more_entries |= more->has_more_entries;
     for (uint32_t i = 0; i < more->entry_count; i++)
@@ -108,7 +117,7 @@ bool untested_any(const struct untested *u)
 
 bool untested_skips(const struct untested *one)
 {
-    return one->missed + one->never_led + one->ended_early > 0;
+    return one->missed + one->never_led + one->ended_early + one->unwritten + one->unread > 0;
 }
 
 /* ---- The words ------------------------------------------------------------------------------- */
@@ -226,6 +235,12 @@ const char *untested_words(struct arena *arena, const struct untested *u, unsign
         write_fact(out, u, u->ended_early, "The simulation ended early",
                    ", so the rest of the scenario was not tested. If a limit ended it, raise "
                    "--max-events or --max-memory.");
+    if ((topics & UNTESTED_CLIENT) != 0) {
+        write_fact(out, u, u->unwritten, "No write of the client was acknowledged",
+                   ", so no loss was tested. `run --trace -` shows what the client printed.");
+        write_fact(out, u, u->unread, "The client did not read all of its writes back",
+                   ", so a loss could be hidden. `run` tells why.");
+    }
     if ((topics & UNTESTED_OPEN) != 0)
         write_fact(out, u, u->open, "An outage lasted to the end",
                    ", so its length is only a lower bound. Increase `duration`, or set `settle`.");
@@ -247,6 +262,8 @@ void untested_put(struct json *j, const struct untested *u)
     json_unsigned(j, "open", u->open);
     json_unsigned(j, "ended_early", u->ended_early);
     json_unsigned(j, "never_led", u->never_led);
+    json_unsigned(j, "unwritten", u->unwritten);
+    json_unsigned(j, "unread", u->unread);
     json_begin(j, "faults", '[');
     for (const struct missed_entry *e = u->entries; e < u->entries + u->entry_count; e++) {
         if (!is_mentioned(u, e))

@@ -28,7 +28,9 @@ struct untested {
     uint64_t open;        /* an outage or a write outage lasted to the end: a lower bound */
     uint64_t ended_early; /* a limit or a broken rule stopped the run */
     uint64_t never_led;   /* the cluster never had a usable leader */
-    uint64_t incomplete;  /* at least one of these four */
+    uint64_t unwritten;   /* no write of a real client was acknowledged */
+    uint64_t unread;      /* a real client has not read all of its writes back */
+    uint64_t incomplete;  /* at least one of these six */
     struct missed_entry entries[UNTESTED_ENTRIES_MAX];
     uint32_t entry_count;
     bool has_more_entries; /* that found no room */
@@ -44,8 +46,8 @@ bool untested_has_misses(const struct untested *u);
 /* Whether anything was not tested. Then --strict gives the exit status 1. */
 bool untested_any(const struct untested *u);
 
-/* Whether one run has skipped a part of its scenario: a fault missed, there never was a leader, or
- * the run ended early. An open outage does not count, because it is a result. */
+/* Whether one run has skipped a part of its scenario: a fault missed, there never was a leader,
+ * the run ended early, or a real client checked nothing. An open outage does not count, because it is a result. */
 bool untested_skips(const struct untested *one);
 
 enum untested_topic {
@@ -53,7 +55,8 @@ enum untested_topic {
     UNTESTED_NEVER_LED = 2,
     UNTESTED_ENDED_EARLY = 4,
     UNTESTED_OPEN = 8,
-    UNTESTED_ALL = 15
+    UNTESTED_CLIENT = 16,
+    UNTESTED_ALL = 31
 };
 /* A line for each fact of these topics, with its reason and what to do: "The crash at 5 s hit
  * nobody in 50 of 50 runs, because no leader existed yet. Crash it later, or wait for a leader."
@@ -72,6 +75,7 @@ struct phrase untested_entry_name(struct fault_entry entry);
 struct run_end {
     bool told, open, early, never_led;
     bool has_steps;
+    bool unwritten, unread;
 };
 /* One run without misses. Add its rows with untested_note(). */
 struct untested untested_begin(struct run_end end);

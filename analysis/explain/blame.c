@@ -68,7 +68,8 @@ static struct sim_range time_of(const struct run_result *r, const struct symptom
                    ? (struct sim_range){r->stale_writes[i].begin, r->stale_writes[i].end}
                    : (struct sim_range){TIME_NONE, TIME_NONE};
     case SYMPTOM_LOST_WRITES:
-        return (struct sim_range){r->write_losses[i].at, r->write_losses[i].at};
+        return (struct sim_range){r->write_losses[i].at,
+                                  r->write_losses[i].at + r->write_losses[i].span};
     }
     sim_unreachable();
 }
@@ -162,6 +163,11 @@ static bool confirm(struct experiments *x, struct blame *b, uint32_t fault)
     b->fault = fault;
     b->left = overlap(r, &b->symptom);
     return true;
+}
+
+bool blame_confirms(struct experiments *x, struct symptom symptom, uint32_t fault)
+{
+    return confirm(x, &(struct blame){.symptom = symptom}, fault);
 }
 
 static bool confirm_pair(struct experiments *x, struct blame *b, uint32_t fault, uint32_t second)

@@ -48,7 +48,9 @@ struct blame {
 /* Tests the fault that the chain of events points at. If that is NO_FAULT, or if the test fails,
  * tries the faults that are nearest in time. */
 struct blame blame_find(struct experiments *x, struct symptom symptom, uint32_t traced);
-/* The same for an election. Corrects *cause and *fault. */
+/* Whether the symptom disappears without this fault. */
+bool blame_confirms(struct experiments *x, struct symptom symptom, uint32_t fault);
+/* As blame_find(), for an election. Corrects *cause and *fault. */
 struct blame blame_election(struct experiments *x, const struct election_row *row,
                             enum root_cause *cause, uint32_t *fault);
 /* Looks for a second fault that made an outage much longer. */

@@ -56,9 +56,12 @@ static bool run(struct experiments *x, struct omission omission, struct run_reco
     return ran;
 }
 
-/* Whether the run has left its story before the place that the original run has reached. */
+/* Whether the run has left its story before the place that the original run has reached, or its
+ * client has not read back what would show the original's loss. */
 static bool goes_astray(const struct run_result *run, const struct run_result *original)
 {
+    if (original->lost_writes > 0 && run->client.read_back != original->client.read_back)
+        return true;
     const struct step_row *failed = steps_failed(run);
     return failed != NULL && original->steps[failed - run->steps].outcome == STEP_PASSED;
 }

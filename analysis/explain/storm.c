@@ -156,7 +156,7 @@ static uint32_t count_faults(const struct run_record *record, struct counted rea
 static bool gather(const struct run_record *record, struct storm *storm, struct counted reasons)
 {
     const struct run_result *result = &record->result;
-    uint32_t nodes = record->scenario->nodes + record->scenario->services;
+    uint32_t nodes = scenario_node_total(record->scenario);
     uint32_t *counts = calloc((size_t) nodes + 1, sizeof *counts);
     bool *seen = calloc((size_t) result->fault_count + 1, sizeof *seen);
     storm->groups = calloc(result->election_count, sizeof *storm->groups);

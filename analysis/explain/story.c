@@ -6,6 +6,7 @@
 #include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/phrase_node.h"
+#include "analysis/explain/client_story.h"
 #include "analysis/explain/explain.h"
 #include "analysis/explain/headline.h"
 #include "analysis/explain/lost_writes.h"
@@ -328,6 +329,8 @@ static bool tell_acknowledged(struct search *s, const struct write_loss_row *row
 static bool tell_lost_writes(struct search *s, const struct write_loss_row *row)
 {
     struct lost_writes lost;
+    if (scenario_has_client(s->record->scenario))
+        return client_story_find(s->record, s->events_max, row, s->story, s->failure);
     if (!lost_writes_find(s->record, s->events_max, row, &lost, s->failure)
         || !tell_leader(s, leadership_of(&s->record->result, row->leader, row->at), true))
         return false;

@@ -289,6 +289,8 @@ bool violation_explain(const struct run_record *record, uint64_t events_max, uin
     if (story->row == NULL)
         return failure_set_user(failure, "the run has %s, but no violation %" PRIu64,
                                 phrase_counted(count, "violation").text, number);
+    if (story->row->property == WRITES_SURVIVE)
+        return true; /* client_story.h tells its steps */
     const struct plugin_origin *origin = plugin_origin_of(record->scenario);
     struct search s
         = {.record = record,

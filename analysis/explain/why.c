@@ -230,9 +230,13 @@ static bool tell_story(const struct why_request *request, const struct subject *
                        const struct run_record *record, struct failure *failure)
 {
     const struct harms harms = harms_of(record, 0);
+    /* Two leaders could write, but the loss of a real client's writes has happened. */
+    const bool has_real_loss
+        = scenario_has_client(record->scenario) && record->result.lost_writes > 0;
+    const enum harm_kind harm = has_real_loss ? HARM_LOST_WRITES : harms_worst(&harms);
     struct story story;
     const bool good
-        = story_find(record, subject->events_max, harms_worst(&harms), &story, failure)
+        = story_find(record, subject->events_max, harm, &story, failure)
           && tell_steps(request, subject, record, (struct steps){.story = &story}, failure);
     told_clear(&story.steps);
     return good;

@@ -2,6 +2,7 @@
 
 #include <inttypes.h>
 
+#include "analysis/base/client_words.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/phrase_node.h"
 #include "analysis/base/text.h"
@@ -128,11 +129,16 @@ void why_print_hidden_stall(const struct run_record *record, const char *before,
 
 void why_print_untested(const struct run_record *record)
 {
+    const bool has_news = client_has_bad_news(&record->result);
+    if (has_news) {
+        client_write_verdict(text_out(), record);
+        text_line("");
+    }
     const bool has_misses = untested_print_misses(text_out(), record);
     const bool is_cut_short = !run_record_is_complete(record);
     if (is_cut_short)
         text_printf("A limit ended the run early, at %s.\n",
                     phrase_instant(record->result.ended_at).text);
-    if (has_misses || is_cut_short)
+    if (has_news || has_misses || is_cut_short)
         text_line("");
 }

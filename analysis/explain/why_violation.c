@@ -3,10 +3,31 @@
 #include <inttypes.h>
 
 #include "analysis/base/text.h"
+#include "analysis/explain/client_story.h"
 #include "analysis/explain/tell.h"
 #include "analysis/explain/why_harm.h"
 #include "scenarios/language/text/wording.h"
 #include "sim/observe/properties.h"
+
+_Static_assert(CLIENT_STORY_STEPS_MAX <= VIOLATION_STEPS_MAX, "all steps fit");
+
+/* The violation is about the first lost write. */
+static bool find_lost_write(const struct run_record *record, uint64_t events_max,
+                            struct why_violation *v, struct failure *failure)
+{
+    struct story story;
+    const bool good
+        = client_story_find(record, events_max, record->result.write_losses, &story, failure);
+    for (size_t i = 0; good && i < story.steps.count; i++) {
+        struct violation_step *step = &v->story.steps[v->story.step_count++];
+        step->at = story.steps.lines[i].at;
+        (void) snprintf(step->text, sizeof step->text, "%s", story.steps.lines[i].text);
+    }
+    v->blame = story.blame;
+    v->printed.count = 0;
+    told_clear(&story.steps);
+    return good;
+}
 
 bool why_violation_find(const struct run_record *record, uint64_t events_max, uint64_t number,
                         struct why_violation *v, struct failure *failure)
@@ -16,6 +37,8 @@ bool why_violation_find(const struct run_record *record, uint64_t events_max, ui
     v->blame = (struct blame){.fault = NO_FAULT, .second = NO_FAULT};
     if (!violation_explain(record, events_max, number, &v->story, failure))
         return false;
+    if (v->story.row->property == WRITES_SURVIVE)
+        return find_lost_write(record, events_max, v, failure);
     const sim_ns at = v->story.row->at;
     const sim_ns from = v->story.step_count > 0 ? v->story.steps[0].at : at;
     if (!printed_find(record, events_max, from, at, &v->printed, failure))
@@ -41,8 +64,11 @@ static void print_text(FILE *out, const struct run_record *record, const struct 
     for (uint32_t i = 0; i < story->step_count; i++)
         fprintf(out, "  %14.6f s  %s\n", (double) story->steps[i].at / 1e9, story->steps[i].text);
     printed_tell(out, record, &v->printed);
-    if (v->blame.fault == NO_FAULT)
+    if (v->blame.fault == NO_FAULT) {
+        blame_tell(out, "\n", record, &v->blame);
+        fputs(v->blame.outcome == BLAME_NO_FAULTS ? "" : "\n", out);
         return;
+    }
     fputs("\nA fault exposed the mistake (", out);
     tell_fault(out, record, v->blame.fault);
     blame_tell(out, "). ", record, &v->blame);

@@ -161,6 +161,19 @@ static void find_outages(struct harms *harms, const struct run_record *record, s
                                                          : DOWN_NO_WRITES;
 }
 
+static void find_unreadable(struct harms *harms, const struct run_result *r)
+{
+    if (r->client.read_back != READ_BACK_UNREADABLE)
+        return;
+    if (!harms_have(harms, HARM_STAYS_DOWN) || harms->restless_runs > 0) {
+        harms->of[HARM_STAYS_DOWN] = (struct harm){0};
+        add_period(&harms->of[HARM_STAYS_DOWN],
+                   (struct period){r->client.asked_at, r->ended_at, true}, 0);
+    }
+    harms->restless_runs = 0;
+    harms->down = DOWN_UNREADABLE;
+}
+
 /* ---- The other harms ------------------------------------------------------------------------- */
 
 bool harms_count_overlap(const struct scenario *scenario, const struct overlap_row *overlap)
@@ -220,11 +233,16 @@ static void find_lost_writes(struct harm *h, const struct run_record *record, si
 {
     const struct run_result *r = &record->result;
     const struct workload *load = &record->scenario->workload;
+    const bool is_real = scenario_has_client(record->scenario);
     for (uint32_t i = 0; i < r->write_loss_count; i++) {
         const struct write_loss_row *row = &r->write_losses[i];
+        const double length
+            = is_real ? seconds(row->span) : (double) row->count * seconds(load->interval);
         if (row->at >= from)
-            add_incident(h, row->at, (double) row->count * seconds(load->interval), false);
+            add_incident(h, row->at, length, false);
     }
+    if (is_real)
+        return; /* we do not know the design of a real server */
     const bool design_waits = scenario_leaves_guard_out(record->scenario)
                               && scenario_natural_guard(record->scenario) == GUARD_QUORUM
                               && load->acknowledged_by == ACKNOWLEDGED_BY_AUTO;
@@ -250,7 +268,7 @@ static void find_changes(struct harm *h, const struct run_result *r, sim_ns from
 struct harms harms_of(const struct run_record *record, sim_ns from)
 {
     const struct run_result *r = &record->result;
-    struct harms harms = {.runs = 1, .of_writes = record->scenario->workload.interval > 0};
+    struct harms harms = {.runs = 1, .of_writes = scenario_has_load(record->scenario)};
     if (r->outage_count == 0)
         return harms; /* the run had no memory to begin */
     for (uint32_t i = 0; i < r->violation_count; i++)
@@ -258,6 +276,7 @@ struct harms harms_of(const struct run_record *record, sim_ns from)
             add_incident(&harms.of[HARM_BROKEN_PROMISE], r->violations[i].at, 0, false);
     find_changes(&harms.of[HARM_LEADER_CHANGES], r, from);
     find_outages(&harms, record, from);
+    find_unreadable(&harms, r);
     find_two_writers(&harms.of[HARM_TWO_WRITERS], record, from);
     find_lost_writes(&harms.of[HARM_LOST_WRITES], record, from);
     for (unsigned kind = 0; kind < HARM_COUNT; kind++)

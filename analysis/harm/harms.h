@@ -11,7 +11,7 @@
     X(STAYS_DOWN, "stays_down",                                                                    \
       "the cluster stays down, or its leader keeps changing, and waiting does not help")           \
     X(TWO_WRITERS, "two_writers", "two leaders could write for longer than a handover takes")      \
-    X(LOST_WRITES, "lost_writes", "a later leader lacks acknowledged writes")                      \
+    X(LOST_WRITES, "lost_writes", "acknowledged writes are lost")                                  \
     X(OUTAGE, "outage", "after the start, there was no usable leader, or writes failed")           \
     X(LEADER_CHANGES, "leader_changes", "elections after the first one had a winner")
 
@@ -42,8 +42,9 @@ struct harm {
 };
 
 /* How a cluster stays down. DOWN_RESTLESS is a storm that does not end: the cluster serves between
- * the elections, so no sentence may say that it stays down. */
-enum down_kind { DOWN_NO_LEADER, DOWN_NO_WRITES, DOWN_NEVER_LED, DOWN_RESTLESS };
+ * the elections, so no sentence may say that it stays down. DOWN_UNREADABLE: a real client could
+ * not read from the healed cluster until the run ended; nobody has waited any longer. */
+enum down_kind { DOWN_NO_LEADER, DOWN_NO_WRITES, DOWN_NEVER_LED, DOWN_RESTLESS, DOWN_UNREADABLE };
 
 /* All zero: no runs yet. The outage in which a cluster stays down is not a part of HARM_OUTAGE. */
 struct harms {

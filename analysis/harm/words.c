@@ -62,6 +62,9 @@ static void say_down(struct speaker *s, const struct harm *h)
         say(s, is_storm ? "the leader keeps changing in a storm of elections"
                         : "outages keep returning");
         break;
+    case DOWN_UNREADABLE:
+        say(s, "the healed cluster could not be read until the end of the run");
+        return;
     }
     say(s, ", and waiting does not help");
 }

@@ -32,7 +32,7 @@ struct playground {
 
 static bool simulate(struct playground *p, uint64_t seed)
 {
-    if (!scene_init(&p->scene, p->scenario->nodes + p->scenario->services))
+    if (!scene_init(&p->scene, scenario_node_total(p->scenario)))
         return false;
     p->endings.scenario = p->scenario;
     const struct observer observers[] = {endings_observer(&p->endings), scene_observer(&p->scene)};
@@ -95,7 +95,7 @@ static void tell_variants(const struct document *document, struct json *j)
 static void tell_nodes(const struct scenario *s, struct json *j)
 {
     json_begin(j, "nodes", '[');
-    for (uint32_t i = 0; i < s->nodes + s->services; i++) {
+    for (uint32_t i = 0; i < scenario_node_total(s); i++) {
         json_begin(j, NULL, '{');
         json_node(j, "name", s, i);
         uint32_t region = s->region_of[i];

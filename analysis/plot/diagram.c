@@ -58,7 +58,7 @@ static void put_band_words(const struct drawing *d, const struct timeline_state 
 static void put_band_tooltip(const struct drawing *d, const struct timeline_state *s)
 {
     char name[NODE_TEXT_MAX], role[WORDING_TEXT_MAX];
-    write_node(name, s->node, d->run->scenario->nodes);
+    write_node_of(name, s->node, d->run->scenario);
     if (s->running) {
         fprintf(d->out, "%s %s", name,
                 wording_text(role, &d->run->scenario->wording, role_styles[s->role].name));
@@ -105,7 +105,7 @@ static void put_priority(const struct drawing *d, node_id node)
 static void draw_lane(const struct drawing *d, node_id node)
 {
     char name[NODE_TEXT_MAX];
-    write_node(name, node, d->run->scenario->nodes);
+    write_node_of(name, node, d->run->scenario);
     drawing_put_text(d, 10 * LEFT - 120, drawing_y(node) + 5, name,
                      (struct lettering){.anchor = ANCHOR_END, .bold = true});
     put_priority(d, node);
@@ -152,7 +152,7 @@ static void name_fault(const struct drawing *d, const struct fault_row *f,
         const node_id id = d->run->result.fault_targets[f->target_begin + i];
         char name[NODE_TEXT_MAX] = "|";
         if (id != NODE_NONE)
-            write_node(name, id, d->run->scenario->nodes);
+            write_node_of(name, id, d->run->scenario);
         const size_t used = strlen(target);
         (void) snprintf(target + used, sizeof target - used, "%s%s", i == 0 ? "" : " ", name);
     }
@@ -352,7 +352,7 @@ void timeline_paint(FILE *out, const struct painter *painter, const struct timel
                         .painter = painter,
                         .t = t,
                         .run = run,
-                        .lanes = run->scenario->nodes + run->scenario->services,
+                        .lanes = scenario_node_total(run->scenario),
                         .width = t->width > 0 ? t->width : WIDTH,
                         .zoom = drawing_zoom(t),
                         .measures = true};

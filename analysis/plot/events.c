@@ -39,8 +39,8 @@ static void put_message_tooltip(const struct drawing *d, const struct timeline_r
     const struct scenario *s = d->run->scenario;
     const struct message_kind *kind = &s->algorithm->messages[sent->record.detail];
     char from[NODE_TEXT_MAX], to[NODE_TEXT_MAX];
-    write_node(from, sent->record.node, s->nodes);
-    write_node(to, sent->record.peer, s->nodes);
+    write_node_of(from, sent->record.node, s);
+    write_node_of(to, sent->record.peer, s);
     fprintf(d->out, "%s %s → %s, sent ", kind->name, from, to);
     fputs(phrase_instant(sent->record.at).text, d->out);
     const struct record *delay = delay_of(d->t, sent);

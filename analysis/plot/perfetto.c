@@ -121,7 +121,7 @@ static void write_fields(struct perfetto *p, const struct timeline_record *r)
     const struct message_kind *kind = &p->t->scenario->algorithm->messages[r->record.detail];
     const void *body = timeline_body(p->t, r);
     char peer[NODE_TEXT_MAX];
-    write_node(peer, r->record.peer, p->t->scenario->nodes);
+    write_node_of(peer, r->record.peer, p->t->scenario);
     fprintf(p->out, ",\"args\":{\"peer\":\"%s\"", peer);
     struct message_fields f
         = {.scenario = p->t->scenario, .kind = kind, .body = body, .with_stored = true};
@@ -170,7 +170,7 @@ static void write_end_of_arrow(struct perfetto *p, const struct timeline_record 
 static void write_instant(struct perfetto *p, const struct record *r)
 {
     char name[128], peer[NODE_TEXT_MAX], event[WORDING_TEXT_MAX];
-    write_node(peer, r->peer, p->t->scenario->nodes);
+    write_node_of(peer, r->peer, p->t->scenario);
     (void) wording_text(event, &p->t->scenario->wording, record_texts[r->kind]);
     const char *detail = trace_detail_text(p->t->scenario, r);
     (void) snprintf(name, sizeof name, "%.63s%s%s%s%s", event, r->peer == NODE_NONE ? "" : " ",
@@ -235,7 +235,7 @@ static void write_elections(struct perfetto *p)
     for (uint32_t i = 0; i < r->election_count; i++) {
         const struct election_row *e = &r->elections[i];
         char name[96], winner[NODE_TEXT_MAX];
-        write_node(winner, e->winner, p->t->scenario->nodes);
+        write_node_of(winner, e->winner, p->t->scenario);
         (void) snprintf(name, sizeof name, "election %" PRIu32 " (%s): %s %s", e->number,
                         election_trigger_names[e->trigger], election_outcome_names[e->outcome],
                         winner);
@@ -301,9 +301,9 @@ bool timeline_write_perfetto(FILE *out, const struct timeline *t, const struct r
     name_process(&p, PROCESS_NODES, "nodes");
     name_process(&p, PROCESS_ELECTIONS, "elections");
     name_process(&p, PROCESS_FAULTS, "faults");
-    for (node_id node = 0; node < run->scenario->nodes + run->scenario->services; node++) {
+    for (node_id node = 0; node < scenario_node_total(run->scenario); node++) {
         char name[NODE_TEXT_MAX];
-        write_node(name, node, run->scenario->nodes);
+        write_node_of(name, node, run->scenario);
         name_track(&p, role_track(node), name, "");
         name_track(&p, message_track(node), name, " messages");
         write_roles(&p, node);

@@ -34,12 +34,12 @@ static void write_clock(const struct shiviz *s, node_id node)
     const uint32_t *clock = clock_of(s, node);
     char name[NODE_TEXT_MAX];
     bool first = true;
-    write_node(name, node, s->t->scenario->nodes);
+    write_node_of(name, node, s->t->scenario);
     fprintf(s->out, "%s {", name);
     for (node_id id = 0; id < s->nodes; id++) {
         if (clock[id] == 0)
             continue;
-        write_node(name, id, s->t->scenario->nodes);
+        write_node_of(name, id, s->t->scenario);
         fprintf(s->out, "%s\"%s\":%" PRIu32, first ? "" : ", ", name, clock[id]);
         first = false;
     }
@@ -78,7 +78,7 @@ static void write_record(struct shiviz *s, size_t place)
 
 bool timeline_write_shiviz(FILE *out, const struct timeline *t)
 {
-    struct shiviz s = {.out = out, .t = t, .nodes = t->scenario->nodes + t->scenario->services};
+    struct shiviz s = {.out = out, .t = t, .nodes = scenario_node_total(t->scenario)};
     s.clocks = calloc((size_t) s.nodes * s.nodes, sizeof *s.clocks);
     s.sendings = calloc((t->count + 1) * s.nodes, sizeof *s.sendings);
     bool good = s.clocks != NULL && s.sendings != NULL;

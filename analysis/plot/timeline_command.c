@@ -103,7 +103,7 @@ static bool choose_window(const struct timeline_request *request, const struct r
 static bool write_with_gnuplot(FILE *out, const struct painter *painter, const struct timeline *t,
                                const struct run_record *record, struct failure *failure)
 {
-    if (t->scenario->nodes + t->scenario->services > CAIRO_LANES_MAX)
+    if (scenario_node_total(t->scenario) > CAIRO_LANES_MAX)
         return failure_set_user(failure, "PNG and PDF show at most %u nodes; write an SVG file",
                                 CAIRO_LANES_MAX);
     if (t->count > CAIRO_RECORDS_MAX)

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "analysis/program/client_lines.h"
 #include "analysis/program/folder.h"
 #include "analysis/program/output.h"
 #include "analysis/program/placeholders.h"
@@ -30,6 +31,8 @@ struct member {
     int64_t stores; /* answers with `store` so far */
     uint32_t commands; /* so far; the change of the state tells the world that one has arrived */
     bool was_prompted; /* a command or a message has reached this life */
+    bool is_client;    /* of a server file */
+    bool has_ended;    /* a client's process; its node stays, so that this is no crash in the run */
 };
 
 /* Without a store, the state of a node ends after `member`. */
@@ -155,6 +158,10 @@ static bool obey(struct hosting *h, struct member *m, struct node *self, const s
     if (!reading_time(v[WAKE], "`wake`", &wake, &h->failure))
         return false;
     set_wake(m, self, wake);
+    if (m->is_client) {
+        m->has_ended = exits;
+        return client_lines_read(h, self, exits);
+    }
     if (exits)
         announce_exit(&m->announcer, self);
     return true;
@@ -182,6 +189,8 @@ static void end_callback(struct hosting *h)
 static void end_event(struct hosting *h, struct member *m, struct node *self, bool is_start)
 {
     char limit[LIMIT_TEXT_MAX];
+    if (m->has_ended)
+        return;
     bytes_add_text(&h->event, "}\n");
     const struct bytes *answer = hosting_ask(
         h, is_start, node_monotonic(self), m->config->fresh_process || h->program->server != NULL);
@@ -222,7 +231,7 @@ static bool add_surroundings(struct hosting *h, const struct member *m, const st
 {
     const struct program *p = h->program;
     if (!p->hello.has_store)
-        add_names(h, ",\"services\":[\"", node_count(self), node_service_count(self));
+        add_names(h, ",\"services\":[\"", node_count(self), hosting_host_count(h, self));
     if (world_scenario(h->run->world)->transport == TRANSPORT_TCP)
         bytes_add_text(&h->event, ",\"transport\":\"tcp\"");
     if (!node_may_campaign(self))
@@ -238,7 +247,7 @@ static bool add_surroundings(struct hosting *h, const struct member *m, const st
         placeholders_write(
             &(struct placeholders){&p->hello, m->config, p->server->folder, h, node_self(self),
                                    node_count(self), node_service_count(self)},
-            node_is_service(self) ? &p->server->services : &p->server->members, &h->event);
+            server_part_of(p->server, world_scenario(h->run->world), m->node), &h->event);
     return true;
 }
 
@@ -263,6 +272,7 @@ static void on_start(void *state, struct node *self, const void *config, const v
         return;
     }
     m->config = config;
+    m->is_client = m->node == scenario_client(world_scenario(h->run->world));
     m->client.life = ++h->lives[m->node].number;
     begin_event(h, self, "start");
     struct json_span stored = {"null", 4};

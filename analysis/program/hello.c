@@ -453,7 +453,8 @@ bool hello_read(struct hello *h, const struct bytes *line, struct failure *failu
           && read_events(h, v[EVENTS], failure) && read_messages(h, v[MESSAGES], true, failure)
           && read_messages(h, v[HEARTBEATS], false, failure) && read_options(h, v[OPTIONS], failure)
           && read_drift_bound(h, v[DRIFT_BOUND], failure)
-          && read_set(v[PROMISED], "`promises`", property_infos, PROMISES, &a->promises, failure)
+          && read_set(v[PROMISED], "`promises`", property_infos,
+                      PROMISES | (h->is_server ? WRITES_SURVIVE : 0), &a->promises, failure)
           && read_patience(h, v[PATIENCE], failure) && read_obedience(h, v[INITIAL], failure)
           && read_reports(h, v[REPORTS], failure) && read_aliases(h, v[ALIASES], failure);
     h->words.without_terms = (a->promises & PROMISES_OF_TERMS) == 0;

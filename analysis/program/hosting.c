@@ -45,7 +45,7 @@ const struct server_part *hosting_part(const struct hosting *h)
     const struct server *s = h->program->server;
     if (s == NULL)
         return NULL;
-    return h->turn.node < world_scenario(h->run->world)->nodes ? &s->members : &s->services;
+    return server_part_of(s, world_scenario(h->run->world), h->turn.node);
 }
 
 static bool replace_child(struct hosting *h, struct child **child)
@@ -241,12 +241,18 @@ void hosting_add_host(const struct hosting *h, struct bytes *out, const char *be
     bytes_add_number(out, node < members ? "n" : "s", (node < members ? node : node - members) + 1);
 }
 
+unsigned hosting_host_count(const struct hosting *h, const struct node *self)
+{
+    return node_service_count(self) + h->program->hello.algorithm.has_client;
+}
+
 bool hosting_read_host(struct hosting *h, const struct node *self, struct json_span value,
                        const char *what, node_id *id)
 {
     uint64_t number;
-    if (h->program->hello.has_store || value.length != 4 || memcmp(value.at, "\"s", 2) != 0
-        || !json_span_count((struct json_span){value.at + 2, 1}, node_service_count(self), &number)
+    if (h->program->hello.has_store || value.length < 4 || memcmp(value.at, "\"s", 2) != 0
+        || !json_span_count((struct json_span){value.at + 2, value.length - 3},
+                            hosting_host_count(h, self), &number)
         || number == 0)
         return hosting_read_node(h, self, value, what, id);
     *id = node_count(self) + (node_id) number - 1;
@@ -426,7 +432,7 @@ static const struct guest_groups *groups_of(const struct scenario *s)
 
 bool hosting_run(struct program *program, const struct hosted_run *run)
 {
-    const uint32_t nodes = world_scenario(run->world)->nodes + world_scenario(run->world)->services;
+    const uint32_t nodes = scenario_node_total(world_scenario(run->world));
     struct hosting h
         = {.program = program, .run = run, .lives = calloc(nodes, sizeof(struct life))};
     if (h.lives == NULL)

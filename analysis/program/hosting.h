@@ -101,6 +101,8 @@ uint32_t hosting_number_of(const struct hosting *h, node_id id);
 void hosting_add_name(const struct hosting *h, struct bytes *out, const char *before, node_id id);
 /* The same for a node of the whole cluster. */
 void hosting_add_host(const struct hosting *h, struct bytes *out, const char *before, node_id node);
+/* The number of hosts besides the members. To the programs, a client is the last service. */
+unsigned hosting_host_count(const struct hosting *h, const struct node *self);
 /* Reads the name of a member of the present node's group. False: h->failure says why. */
 bool hosting_read_node(struct hosting *h, const struct node *self, struct json_span value,
                        const char *what, node_id *id);

@@ -102,6 +102,10 @@ static void digest_program(const struct program *p, char text[DIGEST_TEXT_SIZE])
         digest_file(&digest, p->server->members.path);
         if (p->server->services.path != NULL)
             digest_file(&digest, p->server->services.path);
+        if (p->server->client.path != NULL)
+            digest_file(&digest, p->server->client.path);
+        for (uint32_t i = 0; i < p->server->override_count; i++)
+            digest_file(&digest, p->server->overrides[i].part.path);
         digest_add(&digest, p->server->source.text, p->server->source.length);
     }
     for (const char *at = p->server != NULL ? "" : p->command;

@@ -14,8 +14,7 @@ static bool begins_with(struct span text, const char *word)
            && (text.length == length || !isalnum((unsigned char) text.text[length]));
 }
 
-/* A line can name a member by its name, its address, or an id that the member calls itself. */
-static node_id member_called(const struct hosting *h, const struct node *self, struct span text)
+node_id output_member_called(const struct hosting *h, const struct node *self, struct span text)
 {
     for (node_id id = 0; id < node_count(self); id++) {
         const uint32_t number = hosting_number_of(h, id);
@@ -58,7 +57,7 @@ static bool follow(struct hosting *h, const struct node *self, const struct line
                    struct shown *s)
 {
     struct life *life = &h->lives[h->turn.node];
-    const node_id peer = member_called(h, self, e->peer);
+    const node_id peer = output_member_called(h, self, e->peer);
     if (e->me.length > 0)
         (void) snprintf(life->own_id, sizeof life->own_id, "%.*s", (int) e->me.length, e->me.text);
     if (e->kind == LINE_LEADS || e->kind == LINE_SERVES) {

@@ -4,12 +4,13 @@
 
 #include "analysis/program/hosting.h"
 #include "analysis/program/server.h"
+#include "sim/observer.h"
 
 #define NODE_FOLDER "/conclave" /* as in go/internal/machine */
 
-enum word { NODE, NUMBER, ADDRESS, FOLDER, HERE, NODES, PEERS, SERVICES, WORD_COUNT };
+enum word { NODE, NUMBER, ADDRESS, FOLDER, HERE, NODES, PEERS, SERVICES, INDEX, WORD_COUNT };
 static const char *const words[WORD_COUNT]
-    = {"node", "number", "address", "folder", "here", "nodes", "peers", "services"};
+    = {"node", "number", "address", "folder", "here", "nodes", "peers", "services", "index"};
 
 /* ${name} or ${name:rest} */
 struct placeholder {
@@ -62,12 +63,18 @@ static bool fill_list(const struct placeholders *p, enum word list, struct span 
     return true;
 }
 
+static const struct field *option_called(const struct placeholders *p, struct span name)
+{
+    for (uint32_t i = 0; i < p->hello->own_option_count; i++)
+        if (is(name, p->hello->options[i].name))
+            return &p->hello->options[i];
+    return NULL;
+}
+
 static bool fill_option(const struct placeholders *p, struct placeholder found, struct bytes *out)
 {
-    const struct field *f = p->hello->options, *end = f + p->hello->own_option_count;
-    while (f < end && !is(found.name, f->name))
-        f++;
-    if (f == end || f->type == FIELD_RANGE)
+    const struct field *f = option_called(p, found.name);
+    if (f == NULL || f->type == FIELD_RANGE)
         return false;
     const union program_option *value = (const void *) ((const char *) p->config + f->offset);
     if (f->type == FIELD_DURATION) {
@@ -103,6 +110,11 @@ static bool fill_one(const struct placeholders *p, node_id node, struct placehol
         break;
     case NUMBER:
         bytes_add_number(out, "", number);
+        break;
+    case INDEX: /* older server files may have an option of this name */
+        if (option_called(p, found.name) != NULL)
+            return fill_option(p, found, out);
+        bytes_add_number(out, "", number - 1);
         break;
     case ADDRESS:
         bytes_add_number(out, is_service ? "10.1." : "10.0.", number / 256);
@@ -215,6 +227,14 @@ void placeholders_write(const struct placeholders *p, const struct server_part *
     bytes_add_text(out, "},\"files\":{");
     add_entries(p, part->files, out);
     bytes_add_text(out, "}");
+    if (part->first_files != NULL) {
+        bytes_add_text(out, ",\"first_files\":{");
+        add_entries(p, part->first_files, out);
+        bytes_add_text(out, "}");
+    }
+    const sim_ns delay = part->start_at - world_now(p->hosting->run->world);
+    if (delay > 0)
+        bytes_add_number(out, ",\"start_delay\":", delay);
     if (part->start_spread > 0)
         bytes_add_number(out, ",\"start_spread\":", part->start_spread);
     if (part->is_native) {

@@ -23,8 +23,9 @@
 /* These keys go into a first line. Each one depends only on those before it. */
 static const char *const declarations[]
     = {"name", "options", "patience", "needs", "assumes", "drift_bound", "promises", NULL};
-static const char *const part_keys[] = {"command", "environment", "files", "start_spread", NULL};
-static const char *const file_keys[] = {"logs", "service", NULL};
+static const char *const part_keys[]
+    = {"command", "environment", "files", "first_files", "start_spread", "start_at", NULL};
+static const char *const file_keys[] = {"logs", "service", "client", "overrides", NULL};
 static const char *const service_keys[] = {"count", NULL};
 
 bool server_is_named_by(const char *command)
@@ -261,26 +262,54 @@ static bool has_texts(struct reader *r, const struct yaml *all, enum yaml_kind k
     return !diagnostics_any(r->diagnostics);
 }
 
-static bool read_spread(struct reader *r, const struct yaml *value, sim_ns *spread)
+static bool has_files(struct reader *r, const struct server_part *part,
+                      const struct placeholders *sample)
+{
+    static const char expected[] = "names and contents of files";
+    if (!has_texts(r, part->files, YAML_MAP, expected, sample)
+        || !has_texts(r, part->first_files, YAML_MAP, expected, sample))
+        return false;
+    for (uint32_t i = 0; part->first_files != NULL && i < part->first_files->count; i++) {
+        const struct yaml *name = part->first_files->entries[i].key;
+        if (yaml_find(part->files, name->text, NULL) != NULL)
+            complain(r, name, NULL, "`%.80s` is also under `files`, which each start writes",
+                     name->text);
+    }
+    return !diagnostics_any(r->diagnostics);
+}
+
+static bool read_time(struct reader *r, const struct yaml *value, sim_ns *time)
 {
     const char *why = NULL;
+    if (value == NULL)
+        return true;
     if (!need_scalar(r, value, "a duration, such as 2s"))
         return false;
-    if (!read_duration(value->text, value->length, spread, &why))
+    if (!read_duration(value->text, value->length, time, &why))
         complain(r, value, why, "expected a duration, such as 2s, but found `%.80s`", value->text);
     return !diagnostics_any(r->diagnostics);
 }
 
+static const struct yaml *own_or_common(const struct yaml *own, const struct yaml *common,
+                                        const char *key)
+{
+    const struct yaml *value = yaml_find(own, key, NULL);
+    return value != NULL ? value : yaml_find(common, key, NULL);
+}
+
+/* The keys of `own`, which can be NULL, replace those of `map`. */
 static bool read_part(struct server *s, struct reader *r, const struct yaml *map,
-                      const struct hello *hello, struct server_part *part)
+                      const struct yaml *own, const struct hello *hello, struct server_part *part)
 {
     const struct program_config config = {0};
     const struct placeholders sample = {.hello = hello, .config = &config, .here = s->folder};
-    const struct yaml *first = part->command = required(r, map, "command");
-    part->environment = yaml_find(map, "environment", NULL);
-    part->files = yaml_find(map, "files", NULL);
-    if (first == NULL || !has_texts(r, part->environment, YAML_MAP, "names and values", &sample)
-        || !has_texts(r, part->files, YAML_MAP, "names and contents of files", &sample))
+    const struct yaml *first = part->command = own_or_common(own, map, "command");
+    part->environment = own_or_common(own, map, "environment");
+    part->files = own_or_common(own, map, "files");
+    part->first_files = own_or_common(own, map, "first_files");
+    if (required(r, map, "command") == NULL
+        || !has_texts(r, part->environment, YAML_MAP, "names and values", &sample)
+        || !has_files(r, part, &sample))
         return false;
     if (first->kind == YAML_LIST && first->count > 0) {
         if (!has_texts(r, first, YAML_LIST, "a command", &sample))
@@ -292,10 +321,10 @@ static bool read_part(struct server *s, struct reader *r, const struct yaml *map
     if (diagnostics_any(r->diagnostics))
         return false;
     const size_t length = first == part->command ? strcspn(first->text, " \t\n") : first->length;
-    const struct yaml *spread = yaml_find(map, "start_spread", NULL);
     return read_program(s, r, first, builder_format(r->arena, "%.*s", (int) length, first->text),
                         part)
-           && (spread == NULL || read_spread(r, spread, &part->start_spread));
+           && read_time(r, own_or_common(own, map, "start_spread"), &part->start_spread)
+           && read_time(r, own_or_common(own, map, "start_at"), &part->start_at);
 }
 
 static bool has_service_shape(struct reader *r, const struct yaml *service)
@@ -307,6 +336,57 @@ static bool has_service_shape(struct reader *r, const struct yaml *service)
         && (count->kind != YAML_SCALAR || count->length != 1 || *count->text < '1'
             || *count->text > '0' + PROGRAM_SERVICES_MAX))
         complain(r, count, NULL, "expected a count from 1 to %d", PROGRAM_SERVICES_MAX);
+    return !diagnostics_any(r->diagnostics);
+}
+
+static bool read_node_name(struct reader *r, const struct yaml *name, bool has_services,
+                           struct server_override *o)
+{
+    uint64_t number = 0;
+    const char *why;
+    o->is_service = *name->text == 's';
+    const bool is_name = (o->is_service || *name->text == 'n') && name->text[1] != '0'
+                         && read_count(name->text + 1, name->length - 1, &number, &why);
+    if (!is_name || number > NODES_MAX)
+        complain(r, name, NULL, "expected a node such as n1, but found `%.80s`", name->text);
+    else if (o->is_service && !has_services)
+        complain(r, name, NULL, "unknown service %.80s; this file has no `service`", name->text);
+    o->number = (uint32_t) number;
+    return !diagnostics_any(r->diagnostics);
+}
+
+static bool read_own_parts(struct server *s, struct reader *r, const struct yaml *root,
+                           const struct hello *hello)
+{
+    const struct yaml *all = yaml_find(root, "overrides", NULL),
+                      *service = yaml_find(root, "service", NULL);
+    if (all == NULL)
+        return true;
+    if (!need_kind(r, all, YAML_MAP, "names of nodes, such as n1"))
+        return false;
+    s->overrides = arena_array(r->arena, all->count, sizeof *s->overrides);
+    for (; !r->arena->failed && s->override_count < all->count; s->override_count++) {
+        struct server_override *o = &s->overrides[s->override_count];
+        const struct yaml *own = all->entries[s->override_count].value;
+        if (!read_node_name(r, all->entries[s->override_count].key, service != NULL, o)
+            || !has_only_keys(r, own, (const char *const *[]){part_keys, NULL})
+            || !read_part(s, r, o->is_service ? service : root, own, hello, &o->part))
+            return false;
+    }
+    return !r->arena->failed;
+}
+
+static bool read_client(struct server *s, struct reader *r, const struct yaml *root,
+                        struct hello *hello)
+{
+    const struct yaml *client = yaml_find(root, "client", NULL);
+    hello->algorithm.has_client = client != NULL;
+    if (client != NULL)
+        return has_only_keys(r, client, (const char *const *[]){part_keys, NULL})
+               && read_part(s, r, client, NULL, hello, &s->client);
+    if ((hello->algorithm.promises & WRITES_SURVIVE) != 0)
+        complain(r, yaml_find(root, "promises", NULL), "see program-clients.md",
+                 "the promise writes_survive needs a `client`");
     return !diagnostics_any(r->diagnostics);
 }
 
@@ -327,8 +407,10 @@ static bool read_tree(struct server *s, struct reader *r, struct hello *hello)
                  "these promises need terms, but no pattern `leads` has {term}");
         return false;
     }
-    return read_part(s, r, root, hello, &s->members)
-           && (service == NULL || read_part(s, r, service, hello, &s->services));
+    if (!read_part(s, r, root, NULL, hello, &s->members)
+        || (service != NULL && !read_part(s, r, service, NULL, hello, &s->services)))
+        return false;
+    return read_own_parts(s, r, root, hello) && read_client(s, r, root, hello);
 }
 
 static bool read_source(struct server *s, const char *path, struct failure *failure)
@@ -367,4 +449,17 @@ bool server_read(struct server *s, const char *path, struct hello *hello, struct
     }
     diagnostics_clear(&wrong);
     return good && arena_check(&s->arena, failure);
+}
+
+const struct server_part *server_part_of(const struct server *s, const struct scenario *scenario,
+                                         node_id node)
+{
+    const bool is_service = node >= scenario->nodes;
+    const uint32_t number = (is_service ? node - scenario->nodes : node) + 1;
+    if (node == scenario_client(scenario))
+        return &s->client;
+    for (uint32_t i = 0; i < s->override_count; i++)
+        if (s->overrides[i].is_service == is_service && s->overrides[i].number == number)
+            return &s->overrides[i].part;
+    return is_service ? &s->services : &s->members;
 }

@@ -203,7 +203,7 @@ static const struct json_key {
     {NULL, "cures[].removes[]", "harm of which at most half remains"},
     {NULL, "cures[].cost", "what speaks against the cure, in words"},
     {NULL, "cures[].source", "who recommends it; or null"},
-    {NULL, "story.harm", "two_writers or lost_writes, if that is the worst harm of the run"},
+    {NULL, "story.harm", "two_writers or lost_writes, if one of them is the worst harm"},
     {NULL, "story.fault", "number of the fault that caused its worst case, or null"},
     {NULL, "story.experiment", "as `experiment`"},
     {NULL, "story.second_fault", "as `second_fault`"},

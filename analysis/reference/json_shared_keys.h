@@ -21,6 +21,8 @@
     {NULL, at "untested.open", "runs that ended during an outage or a write outage"}, \
     {NULL, at "untested.ended_early", "runs that a limit or a broken rule stopped"}, \
     {NULL, at "untested.never_led", "runs that never had a usable leader"}, \
+    {NULL, at "untested.unwritten", "runs in which no write of a `client` was acknowledged"}, \
+    {NULL, at "untested.unread", "runs in which a `client` did not read all its writes back"}, \
     {NULL, at "untested.faults[].entry", "an entry that never hit, such as faults.0 or chaos"}, \
     {NULL, at "untested.faults[].kind", "kind of its faults, or null"}, \
     {NULL, at "untested.faults[].reason", "as in the table conclave_miss of a database"}, \

@@ -55,7 +55,7 @@ bool account_of_stored(struct account *a, struct database *d, int64_t run, struc
 static struct phrase name_of(const struct run_record *record, node_id id)
 {
     struct phrase name = {0};
-    write_node(name.text, id, record->scenario->nodes);
+    write_node_of(name.text, id, record->scenario);
     return name;
 }
 

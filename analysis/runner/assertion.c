@@ -22,7 +22,7 @@ static void tell_where(const struct scenario *s)
 {
     node_id node = world_current_node(watched);
     char name[NODE_TEXT_MAX];
-    write_node(name, node, s->nodes);
+    write_node_of(name, node, s);
     fprintf(stderr, "  at %" PRId64 " ns of simulated time", world_now(watched));
     if (node != NODE_NONE)
         fprintf(stderr, ", on %s", name);

@@ -64,7 +64,8 @@ static void note_failure(struct suite *s, const struct run_record *record, struc
     FILE *out = builder_open(&b, &s->arena);
     summary_print_failures(record, out);
     if (!run_record_failed(record))
-        summary_print_strict(record, UNTESTED_NEVER_LED | UNTESTED_OPEN, &s->arena, out);
+        summary_print_strict(record, UNTESTED_NEVER_LED | UNTESTED_OPEN | UNTESTED_CLIENT,
+                             &s->arena, out);
     c->outcome = SUITE_FAILED;
     c->detail = builder_close(&b);
     c->command = run_repeat_command(&s->arena, s->run, record);
@@ -123,7 +124,8 @@ static bool run_seeds(struct suite *s, const struct scenario *scenario, struct s
     }
     worker_free(worker);
     if (c->outcome == SUITE_PASSED)
-        c->detail = untested_words(&s->arena, &untested, UNTESTED_MISSES | UNTESTED_ENDED_EARLY);
+        c->detail = untested_words(&s->arena, &untested,
+                                   UNTESTED_MISSES | UNTESTED_ENDED_EARLY | UNTESTED_CLIENT);
     return good;
 }
 

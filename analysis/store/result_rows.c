@@ -38,7 +38,7 @@ static void node(struct row *row, const struct run_record *record, node_id id)
     } else if (id < sizeof usual / sizeof *usual && id < record->scenario->nodes) {
         row_fixed_text(row, usual[id]); /* what write_node() would write, but needs no copy */
     } else {
-        write_node(name, id, record->scenario->nodes);
+        write_node_of(name, id, record->scenario);
         row_copied_text(row, name);
     }
 }

@@ -13,6 +13,7 @@ enum { KIND = 1, COUNT, AT, TIME, LONGEST, UNFINISHED, REMAINING, BY_DESIGN, DET
 static const char *const down_names[] = {[DOWN_NO_LEADER] = "no_leader",
                                          [DOWN_NO_WRITES] = "no_writes",
                                          [DOWN_NEVER_LED] = "never_led",
+                                         [DOWN_UNREADABLE] = "unreadable",
                                          [DOWN_RESTLESS] = "restless"};
 #define DOWN_COUNT (sizeof down_names / sizeof *down_names)
 

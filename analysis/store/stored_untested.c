@@ -5,7 +5,7 @@
 
 /* The places of the columns in schema_tables[], and in the query of RUN_ROWS_ENDS. */
 enum { ENTRY = 1, KIND, TIMED, REASON, AT, MISSED, HIT };
-enum { TOLD = 1, OPEN, EARLY, NEVER_LED, HAS_STEPS };
+enum { TOLD = 1, OPEN, EARLY, NEVER_LED, HAS_STEPS, ACKNOWLEDGED, LOST };
 
 bool stored_untested_write(struct rows *rows, const struct run_record *record)
 {
@@ -83,12 +83,15 @@ struct untested stored_untested_next(struct stored_untested *reader, int64_t run
     const struct database_row *row = run_rows_next(&reader->ends, run);
     if (row == NULL)
         return (struct untested){0};
-    struct untested one
-        = untested_begin((struct run_end){.told = row_number(row, TOLD) != 0,
-                                          .open = row_number(row, OPEN) != 0,
-                                          .early = row_number(row, EARLY) != 0,
-                                          .never_led = row_number(row, NEVER_LED) != 0,
-                                          .has_steps = row_number(row, HAS_STEPS) != 0});
+    const bool has_written = row_number(row, ACKNOWLEDGED) > 0;
+    struct untested one = untested_begin(
+        (struct run_end){.told = row_number(row, TOLD) != 0,
+                         .open = row_number(row, OPEN) != 0,
+                         .early = row_number(row, EARLY) != 0,
+                         .never_led = row_number(row, NEVER_LED) != 0,
+                         .has_steps = row_number(row, HAS_STEPS) != 0,
+                         .unwritten = !row_is_null(row, ACKNOWLEDGED) && !has_written,
+                         .unread = has_written && row_is_null(row, LOST)});
     while ((row = run_rows_next(&reader->misses, run)) != NULL)
         note_row(&one, row);
     return one;

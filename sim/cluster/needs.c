@@ -109,13 +109,13 @@ static bool have_groups(const struct world *w, node_id leader, member_test *test
 /* The store answers through any of its nodes that is connected to a majority of them. */
 static bool reaches_store(const struct world *w, node_id leader)
 {
-    uint32_t services = w->total - w->node_count;
+    const uint32_t services = w->scenario->services, end = w->node_count + services;
     sim_assert(services > 0);
-    for (node_id at = w->node_count; at < w->total; at++) {
+    for (node_id at = w->node_count; at < end; at++) {
         uint32_t connected = 0;
         if (!reaches(w, leader, at))
             continue;
-        for (node_id other = w->node_count; other < w->total; other++)
+        for (node_id other = w->node_count; other < end; other++)
             connected += reaches(w, at, other);
         if (connected > services / 2)
             return true;

@@ -29,7 +29,7 @@ static node_id store_leader(const struct world *w)
 {
     node_id leader = NODE_NONE;
     uint64_t newest = 0;
-    if (w->total == w->node_count + 1)
+    if (world_service_count(w) == 1)
         return w->nodes[w->node_count].is_awake ? w->node_count : NODE_NONE;
     for (node_id id = w->node_count; w->algorithm->store_term != NULL && id < w->total; id++) {
         const void *state = w->states + w->state_size * id;
@@ -105,7 +105,7 @@ static void add_item(const struct world *w, const struct selector_item *item, st
                 node_set_add(set, id);
         return;
     case SELECTOR_STORE:
-        for (node_id id = w->node_count; id < w->total; id++)
+        for (node_id id = w->node_count; id < w->node_count + world_service_count(w); id++)
             node_set_add(set, id);
         return;
     case SELECTOR_LEADER:

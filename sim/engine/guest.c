@@ -264,6 +264,8 @@ const char *guest_refusal(const struct algorithm *host, const struct algorithm *
 {
     if (guest->services != NULL)
         return "the algorithm needs a service, and a group of members has none";
+    if (guest->has_client)
+        return "the server file has a client, and a group of members has none";
     if (guest_field(guest) != NULL)
         return "the algorithm runs another algorithm itself";
     if (host->message_count + guest->message_count > KINDS_MAX)

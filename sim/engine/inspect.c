@@ -138,7 +138,7 @@ unsigned world_node_count(const struct world *w)
 
 unsigned world_service_count(const struct world *w)
 {
-    return w->total - w->node_count;
+    return w->scenario->services;
 }
 
 sim_ns world_patience(const struct world *w)

@@ -37,7 +37,7 @@ unsigned node_count(const struct node *n)
 
 unsigned node_service_count(const struct node *n)
 {
-    return IS_GUEST(n) ? 0 : n->world->total - n->world->node_count;
+    return IS_GUEST(n) ? 0 : n->world->scenario->services;
 }
 
 bool node_is_healthy(const struct node *n)

@@ -13,7 +13,7 @@ uint32_t scenario_natural_guard(const struct scenario *s)
 
 struct machine scenario_machine(const struct scenario *s, node_id id)
 {
-    sim_assert(id < s->nodes + s->services);
+    sim_assert(id < scenario_node_total(s));
     if (s->machines != NULL && s->machines[id] != NULL)
         return *s->machines[id];
     return (struct machine){.drift_min_ppb = s->drift_min_ppb,

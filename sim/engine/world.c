@@ -150,7 +150,10 @@ static APART void handle(struct world *w, enum event_kind kind, uint32_t slot)
             world_tell_resumed(w);
         return;
     case EVENT_CLIENT:
-        lock_client_due(w, slot);
+        if (w->client != NULL)
+            client_ask_to_read(w);
+        else
+            lock_client_due(w, slot);
         return;
     case EVENT_FAULT_NEXT:
         schedule_next_node(w, slot);
@@ -356,7 +359,7 @@ struct world *world_create(const struct sim_memory *memory, const struct scenari
     if (options != NULL)
         w->options = *options;
     w->node_count = scenario->nodes;
-    w->total = scenario->nodes + scenario->services;
+    w->total = scenario_node_total(scenario);
     w->region_of = scenario->region_count > 1 ? scenario->region_of : NULL;
     w->set_words = (w->total + 63) / 64;
     pool_init(&w->parcels, (uint32_t) sizeof(struct parcel) + largest_message(w->algorithm));
@@ -367,7 +370,8 @@ struct world *world_create(const struct sim_memory *memory, const struct scenari
     w->scheduler = scheduler_create(&w->memory, w->options.structure);
     if (w->scheduler == NULL || !nodes_create(w) || !link_table_create(w) || !connections_create(w)
         || !schedule_create(w) || !settle_create(w) || !lock_create(w) || !needs_create(w)
-        || !steps_create(w) || !create_observers(w, observers, observer_count)) {
+        || !steps_create(w) || !client_create(w)
+        || !create_observers(w, observers, observer_count)) {
         world_destroy(w);
         return NULL;
     }
@@ -436,6 +440,7 @@ void world_reset(struct world *w, uint64_t seed)
     sim_assert(w->workspaces.in_use == 0); /* no process runs any more */
     blocks_reset(&w->annexes);
     lock_reset(w);
+    client_reset(w);
     if (w->scenario->workload.interval > 0 && w->lock == NULL)
         world_push(w, w->scenario->workload.interval, EVENT_TICK, 0);
     schedule_reset(w);
@@ -494,6 +499,7 @@ const struct run_result *world_finish(struct world *w)
     r->write_outages = r->clients->outages;
     r->write_outage_count = r->clients->outage_count;
     r->lost_writes = invariants_lost_writes(w->invariants, &r->knows_the_log);
+    client_put_result(w, r);
     r->metrics = collector_metrics(w->collector, r);
     if (elections_out_of_memory(w->elections) || invariants_out_of_memory(w->invariants)
         || collector_out_of_memory(w->collector) || clients_out_of_memory(w->clients))
@@ -531,6 +537,7 @@ void world_destroy(struct world *w)
     settle_destroy(w);
     steps_destroy(w);
     lock_destroy(w);
+    client_destroy(w);
     needs_destroy(w);
     link_table_destroy(w);
     connections_destroy(w);

@@ -28,7 +28,7 @@ enum event_kind {
     EVENT_WRITE,       /* slot: operation that reaches the guarded resource */
     EVENT_GRACE,       /* slot: node that was asked to stop */
     EVENT_SETTLE,
-    EVENT_CLIENT,     /* slot: client of the lock */
+    EVENT_CLIENT,     /* slot: client of the lock; with a real client, it shall read */
     EVENT_FAULT_NEXT, /* slot: series of faults, whose next node is due */
     EVENT_ARRIVE,     /* slot: message of a connection that a fault has held */
     EVENT_CONNECTION, /* slot: end of a connection, see connections.c */
@@ -97,7 +97,7 @@ struct world {
     bool follows;     /* the present callback's last announcement: it follows `followed` */
     bool settled, finished;
 
-    uint32_t node_count, total;          /* members; members and services */
+    uint32_t node_count, total;          /* members; members, services and a client */
     uint32_t timer_count, running_count; /* running and unpaused members */
     uint32_t node_bits;                  /* so many hold each node's number */
     uint64_t *awake;                     /* words of these */
@@ -184,6 +184,7 @@ struct world {
 
     struct array filters; /* of faults with `only` */
     struct cursor_of_steps *steps; /* NULL: the scenario has none */
+    struct client_books *client;   /* NULL: there is no real client */
 };
 
 /* ---- What the modules ask of records.c and world.c ---------------------------------------------
@@ -334,6 +335,7 @@ static inline void *world_state(struct world *w, node_id id)
 #include "sim/network/filters.h"
 #include "sim/network/link_table.h"
 #include "sim/network/network.h"
+#include "sim/workload/client.h"
 #include "sim/workload/lock.h"
 #include "sim/workload/workload.h"
 

@@ -60,7 +60,7 @@ void assumptions_note_drift(struct assumptions *a, int64_t drift)
 
 void assumptions_note_loss(struct assumptions *a, node_id node)
 {
-    sim_assert(node < a->scenario->nodes + a->scenario->services);
+    sim_assert(node < scenario_node_total(a->scenario));
     a->broken |= ASSUMES_DURABLE_STORAGE;
     a->store_lost = a->store_lost || node >= a->scenario->nodes;
 }
@@ -106,7 +106,7 @@ void assumptions_settle(struct assumptions *a, const struct world *w)
  */
 static uint32_t excuses(uint32_t property)
 {
-    sim_assert(property <= ONE_LEADER);
+    sim_assert(property <= WRITES_SURVIVE);
     switch (property) {
     case LEASE_EXCLUSIVE:
     case ONE_LEADER:

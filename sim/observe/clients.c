@@ -129,31 +129,38 @@ static struct attempt *find_attempt(const struct clients *c, sim_ns begun)
 
 /* ---- Records --------------------------------------------------------------------------------- */
 
-static void on_record(void *context, const struct world *w, const struct record *r)
+static inline void answer(struct clients *c, sim_ns begun, sim_ns at, bool accepted)
 {
-    struct clients *c = context;
-    (void) w;
-    sim_assert(r->kind == RECORD_OPERATION);
-    decide_until(c, r->at);
-    struct attempt *a = clients_gave_up(c->scenario, r) ? NULL : find_attempt(c, r->value);
+    decide_until(c, at);
+    struct attempt *a = is_late(c->scenario, begun, at) ? NULL : find_attempt(c, begun);
     if (a == NULL)
         return;
     sim_assert(a->waiting > 0);
-    sim_assert(r->detail <= OPERATION_NO_LEADER);
     a->waiting--;
     c->view.operations++;
-    if (r->detail != OPERATION_ACCEPTED)
+    if (!accepted)
         return;
     c->view.accepted++;
     if (a->accepted_at == TIME_NONE)
-        a->accepted_at = r->at;
+        a->accepted_at = at;
+}
+
+void clients_answer(struct clients *c, sim_ns begun, sim_ns at, bool accepted)
+{
+    answer(c, begun, at, accepted);
+}
+
+static void on_record(void *context, const struct world *w, const struct record *r)
+{
+    (void) w;
+    sim_assert(r->kind == RECORD_OPERATION);
+    sim_assert(r->detail <= OPERATION_NO_LEADER);
+    answer(context, r->value, r->at, r->detail == OPERATION_ACCEPTED);
 }
 
 /* An operation that began shortly before the end may still succeed: it counts neither way. */
-static void on_end(void *context, const struct world *w, sim_ns at)
+void clients_stop(struct clients *c, sim_ns at)
 {
-    struct clients *c = context;
-    (void) w;
     decide_until(c, at);
     sim_assert(c->view.accepted <= c->view.operations);
     const struct attempt *attempts = c->attempts;
@@ -164,7 +171,14 @@ static void on_end(void *context, const struct world *w, sim_ns at)
         end_outage(c, at);
         c->view.outage_is_open = !c->out_of_memory;
     }
+    c->first = c->attempt_count = 0;
     c->view.outages = c->outages;
+}
+
+static void on_end(void *context, const struct world *w, sim_ns at)
+{
+    (void) w;
+    clients_stop(context, at);
 }
 
 /* ---- Outside --------------------------------------------------------------------------------- */

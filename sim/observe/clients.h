@@ -19,6 +19,10 @@ struct observer clients_observer(struct clients *c);
 
 /* An operation begins at this time. It has no record before its end. */
 void clients_begin(struct clients *c, sim_ns at);
+/* The end of an operation that has no record, because a real client made it. */
+void clients_answer(struct clients *c, sim_ns begun, sim_ns at, bool accepted);
+/* No operation begins or ends after this time. */
+void clients_stop(struct clients *c, sim_ns at);
 
 /* Whether the client of this operation had given up before the answer of the record came. */
 bool clients_gave_up(const struct scenario *scenario, const struct record *r);

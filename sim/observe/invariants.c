@@ -224,7 +224,7 @@ static void check_exclusive(struct invariants *i, const struct world *w, node_id
 
 static void report_two_leaders(void *context, const struct violation_row *v)
 {
-    violate(context, v->property, v->at, v->node, v->other_node, v->term, v->detail);
+    invariants_report(context, v);
 }
 
 /* Callbacks announce intermediate states. Only at their end is it known which leader a member
@@ -439,7 +439,7 @@ static void on_record(void *context, const struct world *w, const struct record 
 
 static size_t members_size(const struct scenario *s)
 {
-    return (s->nodes + s->services) * sizeof(struct watched_member);
+    return scenario_node_total(s) * sizeof(struct watched_member);
 }
 
 struct invariants *invariants_create(const struct sim_memory *memory,
@@ -523,10 +523,15 @@ struct observer invariants_observer(struct invariants *i)
 
 void invariants_note_synced(struct invariants *i, node_id node, bool lied)
 {
-    sim_assert(node < i->scenario->nodes + i->scenario->services);
+    sim_assert(node < scenario_node_total(i->scenario));
     struct watched_member *m = &i->members[node];
     m->lied_to = lied;
     m->has_disk = m->has_disk || !lied;
+}
+
+void invariants_report(struct invariants *i, const struct violation_row *v)
+{
+    violate(i, v->property, v->at, v->node, v->other_node, v->term, v->detail);
 }
 
 void invariants_report_call(struct invariants *i, sim_ns at, node_id node, uint64_t term,

@@ -50,6 +50,8 @@ void invariants_note_synced(struct invariants *i, node_id node, bool lied);
 /* The algorithm has broken a rule of sim/engine/node_rules.h, in the words of `detail`. */
 void invariants_report_call(struct invariants *i, sim_ns at, node_id node, uint64_t term,
                             const char *detail);
+/* Adds what another module has found. The invariants decide whether it was promised. */
+void invariants_report(struct invariants *i, const struct violation_row *v);
 bool invariants_out_of_memory(const struct invariants *i);
 /* Rows after on_end(), the promised ones first; owned by the observer until the next reset. */
 const struct violation_row *invariants_rows(const struct invariants *i, uint32_t *count);

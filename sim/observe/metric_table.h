@@ -80,7 +80,9 @@
     "later leader. workload.acknowledged_by says when an operation is acknowledged: with "         \
     "`leader`, before other nodes have it. A leader's log is compared when the leader adds its "   \
     "first own entry, also if its term has begun anew after a wipe. Without a workload, and for "  \
-    "an algorithm without a log, there is no value."
+    "an algorithm without a log, there is no value. With the `client` of a server file, it "       \
+    "counts the acknowledged writes that the client did not find, and has a value only if the "    \
+    "client has read all of them back."
 
 /* X(identifier, name, unit, less is better, about, definition). */
 #define TIMES(X, id, name, about, definition)                                                      \
@@ -299,6 +301,15 @@
       "nature, and count too." WITH_START)                                                         \
     X(FAILED_STEPS, "failed_steps", UNIT_COUNT, true, "1 if an entry of `steps` failed, else 0",   \
       "A step fails if its check is false, its wait is not reached, or its fault hits nobody. "    \
-      "The run ends there, so the value is 0 or 1. Without `steps` there is no value." WITH_START)
+      "The run ends there, so the value is 0 or 1. Without `steps` there is no value." WITH_START) \
+    X(ACKNOWLEDGED_WRITES, "acknowledged_writes", UNIT_COUNT, false,                               \
+      "writes that a server acknowledged to the `client` of its server file",                      \
+      "Counts the writes for which the client printed `acknowledged`, however long the answer "    \
+      "took. Without a client there is no value." WITH_START)                                      \
+    X(UNREAD_WRITES, "unread_writes", UNIT_COUNT, true,                                            \
+      "acknowledged writes that the `client` could not check",                                     \
+      "Counts the acknowledged writes that the client had not found when its reading broke off, "  \
+      "or when the run ended. Nobody knows whether they are lost. 0 if the client printed "        \
+      "`done`. Without a client there is no value." WITH_START)
 
 #endif

@@ -377,8 +377,13 @@ static void set_clients(struct collector *c, const struct run_result *r)
     for (int m = METRIC_WRITE_OUTAGE_MEAN; m <= METRIC_WRITE_OUTAGE_MAX; m++)
         if (v->operations > 0 && v->accepted == 0) /* the run ended before the first success */
             c->values[m].unbounded = true;
-    if (r->knows_the_log)
+    if (r->knows_the_log || r->client.read_back == READ_BACK_COMPLETE)
         set(c, METRIC_LOST_WRITES, (double) r->lost_writes);
+    if (r->client.read_back == READ_BACK_NO_CLIENT)
+        return;
+    set(c, METRIC_ACKNOWLEDGED_WRITES, (double) r->client.acknowledged);
+    set(c, METRIC_UNREAD_WRITES,
+        (double) (r->client.acknowledged - r->client.found - r->lost_writes));
 }
 
 /* Whether the run ends after the loss of the newest leader. If so, that time was measured. */

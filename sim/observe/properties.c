@@ -52,6 +52,9 @@ const struct property_info property_infos[] = {
      "Ongaro and Ousterhout 2014, section 5.4 and figure 8, as clients see it"},
     {ONE_LEADER, "one_leader", "at no time do two nodes act as leader; a paused node does not act",
      "Gray and Cheriton 1989; Burrows 2006"},
+    {WRITES_SURVIVE, "writes_survive",
+     "the `client` of a server file finds each acknowledged write when it reads them back",
+     "Haerder and Reuter 1983, durability"},
     {0, NULL, NULL, NULL},
 };
 

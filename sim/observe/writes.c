@@ -160,7 +160,8 @@ void writes_note_losses(struct writes *w, sim_ns at)
             return;
         }
         rows = w->losses;
-        rows[w->loss_count++] = (struct write_loss_row){at, w->leader, w->newest.term, 0};
+        rows[w->loss_count++]
+            = (struct write_loss_row){.at = at, .leader = w->leader, .term = w->newest.term};
         w->has_loss_row = true;
     }
     rows[w->loss_count - 1].count += w->lost - w->noted;

@@ -115,6 +115,8 @@ static const char *why_down(const struct outcome *o)
                                          : "nobody becomes leader";
     case DOWN_NO_WRITES:
         return "there is a leader, but too few members can acknowledge its writes";
+    case DOWN_UNREADABLE:
+        return "the client cannot read its writes back";
     case DOWN_RESTLESS:
         return "outages keep returning";
     }

@@ -35,7 +35,9 @@ type serverStart struct {
 	Command     []string          `json:"command"`
 	Environment map[string]string `json:"environment"`
 	Files       map[string]string `json:"files"`
+	FirstFiles  map[string]string `json:"first_files"`
 	StartSpread time.Duration     `json:"start_spread"`
+	StartDelay  time.Duration     `json:"start_delay"`
 }
 
 // serveUnchanged hosts one life. The function has the server's init functions and its main.main.
@@ -52,13 +54,21 @@ func serveUnchanged(main func()) {
 		}
 		return &Program{Main: func(_ context.Context, n *Node) error {
 			if s.StartSpread > 0 {
-				time.Sleep(rand.N(s.StartSpread))
+				s.StartDelay += rand.N(s.StartSpread)
+			}
+			if s.StartDelay > 0 {
+				time.Sleep(s.StartDelay)
 				n.began = n.now
 			}
 			if usesCgo() {
 				n.machine.EnterFolder()
 			}
 			n.machine.KeepsWrites = true
+			for _, name := range slices.Sorted(maps.Keys(s.FirstFiles)) {
+				if _, err := os.Lstat(name); err != nil {
+					s.Files[name] = s.FirstFiles[name]
+				}
+			}
 			if err := writeFiles(s.Files); err != nil {
 				return err
 			}

@@ -153,7 +153,7 @@ void own_words_put(FILE *out, const struct scenario *s, node_id node, const char
             put_option(out, s, node, option);
             text += strlen(option->name) + 2;
         } else if (strncmp(text, "{node}", strlen("{node}")) == 0) {
-            write_node(piece, node, s->nodes);
+            write_node_of(piece, node, s);
             fputs(piece, out);
             text += strlen("{node}");
         } else {

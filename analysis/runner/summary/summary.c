@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "analysis/base/client_words.h"
 #include "analysis/base/grid.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/phrase_node.h"
@@ -87,13 +88,26 @@ void summary_print_strict(const struct run_record *record, unsigned topics, stru
             *words == '\0' ? "" : "\n");
 }
 
+static void print_client_first(const struct run_record *record, FILE *out)
+{
+    if (!client_has_bad_news(&record->result))
+        return;
+    client_write_verdict(out, record);
+    fputc('\n', out);
+}
+
 static void print_header(const struct run_record *record, struct palette p, FILE *out)
 {
     const struct scenario *s = record->scenario;
     const struct run_result *r = &record->result;
     fputs(p.strong, out);
+    print_client_first(record, out);
     (void) untested_print_misses(out, record);
     headline_print(record, out);
+    if (r->client.read_back == READ_BACK_COMPLETE && r->lost_writes == 0) {
+        fputc('\n', out);
+        client_write_verdict(out, record);
+    }
     fprintf(out, "%s\n\n%s%s%s%s\n", p.plain, s->title, *s->variant == '\0' ? "" : " [", s->variant,
             *s->variant == '\0' ? "" : "]");
     const bool named = *s->system != '\0' && !is_same_word(s->system, s->algorithm->title);
@@ -192,13 +206,14 @@ static bool is_among(const char *name, const char *const *names)
 static bool applies(const struct run_record *record, uint32_t metric)
 {
     static const char *const of_terms[] = {"split_votes", "term_growth", NULL};
-    static const char *const of_workload[] = {"stale_writes", "client_availability", NULL};
     const char *name = metric_infos[metric].name;
     const struct metric_value *value = &record->result.metrics[metric];
     if (is_among(name, of_terms))
         return own_words_have_terms(record->scenario);
-    if (is_among(name, of_workload))
+    if (strcmp(name, "stale_writes") == 0)
         return record->scenario->workload.interval > 0;
+    if (strcmp(name, "client_availability") == 0)
+        return scenario_has_load(record->scenario);
     if (strcmp(name, "hiccup_elections") == 0)
         return record->scenario->hiccup_count > 0;
     if (strcmp(name, "liveness_checks") == 0 || strcmp(name, "missed_faults") == 0)
@@ -240,18 +255,13 @@ static double measured(const struct run_record *record, const char *name)
 static void print_main_metrics(const struct run_record *record, FILE *out)
 {
     static const char *const always[]
-        = {"elections", "downtime.max", "availability", "client_availability", NULL};
-    static const char *const above_zero[] = {"needless_elections",
-                                             "effective_split_brain_time",
-                                             "stale_writes",
-                                             "lost_writes",
-                                             "safety_violations",
-                                             "double_grants",
-                                             "stale_lock_writes",
-                                             "hiccup_elections",
-                                             "harmless_hiccups",
-                                             "missed_faults",
-                                             NULL};
+        = {"elections",           "downtime.max",        "availability",
+           "client_availability", "acknowledged_writes", NULL};
+    static const char *const above_zero[]
+        = {"needless_elections", "unread_writes",     "effective_split_brain_time",
+           "stale_writes",       "lost_writes",       "safety_violations",
+           "double_grants",      "stale_lock_writes", "hiccup_elections",
+           "harmless_hiccups",   "missed_faults",     NULL};
     fputs("\nMetrics (--all shows all of them, and the elections)\n", out);
     for (uint32_t i = 0; i < metric_count(); i++) {
         const char *name = metric_infos[i].name;
@@ -397,6 +407,7 @@ bool summary_print_brief(const struct run_record *record, const struct endings *
 void summary_print_failures(const struct run_record *record, FILE *out)
 {
     struct palette p = palette(false);
+    print_client_first(record, out);
     (void) untested_print_misses(out, record);
     if (record->result.status != WORLD_ENDED)
         fprintf(out, "ended early: %s\n", world_status_names[record->result.status]);

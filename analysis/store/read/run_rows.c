@@ -22,7 +22,9 @@ static const char *const queries[] = {
        " (SELECT at_least FROM metric WHERE run_id = id AND name = 'write_outage.max') END,"
        " outcome NOT IN ('completed', 'observed'), coalesce(start.open,"
        " start.end_ns >= duration_ns, id NOT IN (SELECT run_id FROM leadership)),"
-       " (SELECT value IS NOT NULL FROM metric WHERE run_id = id AND name = 'failed_steps')"
+       " (SELECT value IS NOT NULL FROM metric WHERE run_id = id AND name = 'failed_steps'),"
+       " (SELECT value FROM metric WHERE run_id = id AND name = 'acknowledged_writes'),"
+       " (SELECT value FROM metric WHERE run_id = id AND name = 'lost_writes')"
        " FROM run LEFT JOIN outage AS start ON start.run_id = id AND start.number = 0 ORDER BY id"),
 };
 

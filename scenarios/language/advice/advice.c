@@ -305,14 +305,14 @@ static bool has_chaos(const struct scenario *s)
     return s->chaos.faults > 0;
 }
 
-static bool has_workload(const struct scenario *s)
+static bool lacks_client(const struct scenario *s)
 {
-    return s->workload.interval > 0;
+    return !scenario_has_client(s);
 }
 
 static bool has_operations(const struct scenario *s)
 {
-    return s->workload.kind == WORKLOAD_OPERATIONS && s->workload.interval > 0;
+    return s->workload.kind == WORKLOAD_OPERATIONS && scenario_has_load(s);
 }
 
 static bool has_connections(const struct scenario *s)
@@ -346,7 +346,9 @@ static const struct {
      "it needs `cluster.spares`. The time in which a follower of ZooKeeper gets its leader's data "
      "is the option `sync_time`"},
     {"chaos", "kinds subset for", has_chaos, "`chaos.faults` is 0"},
-    {"workload", "guard duration", has_workload, "`workload.interval` is 0s"},
+    {"workload", "kind interval duration acknowledged_by", lacks_client,
+     "the `client` of the server file takes the place of the workload"},
+    {"workload", "guard duration", scenario_has_load, "`workload.interval` is 0s"},
     {"workload", "timeout acknowledged_by", has_operations,
      "it needs `kind: operations` and an `interval`"},
     {"workload", "clients hold lock_lease new_leader", has_lock, "it needs `kind: lock`"},
@@ -354,6 +356,17 @@ static const struct {
     {"network", "duplicate order", has_datagrams,
      "with `transport: tcp`, each message arrives once and in order"},
 };
+
+static void look_at_client(struct look *l)
+{
+    const struct yaml *at = yaml_find(l->root, "settle", NULL);
+    if (at == NULL)
+        at = yaml_find(l->root, "duration", NULL);
+    if (scenario_has_client(l->scenario) && l->scenario->settle == 0)
+        tell(l, at != NULL ? at : l->root,
+             "without `settle`, the client never reads its writes back, so it cannot find a loss; "
+             "add `settle: 60s`");
+}
 
 static void look_at_needs(struct look *l)
 {
@@ -496,7 +509,9 @@ static void look_at_old_names(struct look *l)
       "writes of clients without a `workload`")                                                    \
     X(idle_keys, look_at_needs, FILE,                                                              \
       "keys of `cluster`, `chaos`, `workload` and `network`, and `heal`, have no effect while "    \
-      "the part that they configure is off")
+      "the part that they configure is off")                                                       \
+    X(unread_writes, look_at_client, FILE,                                                         \
+      "the `client` of a server file reads its writes back only during `settle`")
 
 #define ADVICE_KIND(name, look, topic, about) {#name, about, ADVICE_ON_##topic},
 const struct advice_kind advice_kinds[] = {ADVICE(ADVICE_KIND){NULL, NULL, 0}};

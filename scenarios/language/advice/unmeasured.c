@@ -20,7 +20,12 @@ static bool has_lock(const struct scenario *s)
 
 static bool replicates(const struct scenario *s)
 {
-    return s->algorithm->on_operation != NULL;
+    return s->algorithm->on_operation != NULL || scenario_has_client(s);
+}
+
+static bool reads_back(const struct scenario *s)
+{
+    return !scenario_has_client(s) || s->settle > 0;
 }
 
 static bool heals(const struct scenario *s)
@@ -49,8 +54,12 @@ static const struct need {
     const char *otherwise;
 } needs[] = {
     {{"client_availability", "write_outage", "lost_writes"},
-     has_workload,
+     scenario_has_load,
      "has no value without a `workload`"},
+    {{"acknowledged_writes", "unread_writes"},
+     scenario_has_client,
+     "has no value without a `client` in a server file"},
+    {{"lost_writes"}, reads_back, "has no value if the client has no `settle` to read in"},
     {{"stale_writes"}, has_workload, "is always 0 without a `workload`"},
     {{"lost_writes"}, replicates, "has no value with an algorithm that replicates no writes"},
     {{"lock_grants", "double_grant", "stale_lock_writes", "fenced_lock_writes"},

@@ -270,7 +270,7 @@ void read_overrides(struct reader *r, const struct yaml *value, void *base)
 
 bool finish_configs(struct reader *r)
 {
-    uint32_t total = r->scenario->nodes + r->scenario->services;
+    uint32_t total = scenario_node_total(r->scenario);
     const void **configs = arena_array(r->arena, total, sizeof *configs);
     if (configs == NULL)
         return false;

@@ -28,7 +28,7 @@ bool begin_cluster(struct reader *r)
     struct scenario *s = r->scenario;
     look_for_nodes(r);
     begin_algorithm(r);
-    uint32_t total = s->nodes + s->services;
+    uint32_t total = scenario_node_total(s);
     uint32_t *region_of = arena_array(r->arena, total, sizeof *region_of);
     uint32_t *weights = arena_array(r->arena, s->nodes, sizeof *weights);
     int32_t *priorities = arena_array(r->arena, s->nodes, sizeof *priorities);
@@ -176,10 +176,10 @@ void read_machines(struct reader *r, const struct yaml *value, void *base)
         return;
     struct grouping g = {.word = "machine", .of_machines = true};
     g.groups = arena_array(r->arena, value->count, sizeof *g.groups);
-    g.group_of = arena_array(r->arena, (size_t) s->nodes + s->services, sizeof *g.group_of);
+    g.group_of = arena_array(r->arena, scenario_node_total(s), sizeof *g.group_of);
     if (g.groups == NULL || g.group_of == NULL)
         return;
-    for (node_id id = 0; id < s->nodes + s->services; id++)
+    for (node_id id = 0; id < scenario_node_total(s); id++)
         g.group_of[id] = NODE_NONE;
     for (uint32_t i = 0; i < value->count; i++)
         read_group(r, &g, i, &value->entries[i]);

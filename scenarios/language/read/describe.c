@@ -46,6 +46,14 @@ void write_node(char text[NODE_TEXT_MAX], node_id id, unsigned nodes)
     text[at] = '\0';
 }
 
+void write_node_of(char text[NODE_TEXT_MAX], node_id id, const struct scenario *scenario)
+{
+    if (id != NODE_NONE && id == scenario_client(scenario))
+        memcpy(text, "client", sizeof "client");
+    else
+        write_node(text, id, scenario->nodes);
+}
+
 static void put_node(struct writer *w, node_id id, const struct scenario *scenario)
 {
     char text[NODE_TEXT_MAX];

@@ -11,6 +11,8 @@
  * members. */
 #define NODE_TEXT_MAX 16
 void write_node(char text[NODE_TEXT_MAX], node_id id, unsigned nodes);
+/* The same, but a real client is called "client". */
+void write_node_of(char text[NODE_TEXT_MAX], node_id id, const struct scenario *scenario);
 
 /* Writes the value at base + field->offset as a scenario would write it. The text is cut to `size`
  * bytes with the NUL. `scenario` gives the names of regions and services. If it is NULL, regions

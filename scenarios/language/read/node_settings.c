@@ -181,7 +181,7 @@ static bool take_machine(struct reader *r, node_id id, const struct scenario *ow
 
 static bool read_nodes_of(struct reader *r, const struct yaml *overrides, struct node_settings *s)
 {
-    uint32_t total = r->scenario->nodes + r->scenario->services;
+    uint32_t total = scenario_node_total(r->scenario);
     const struct machine **machines = arena_array(r->arena, total, sizeof *machines);
     if (machines == NULL)
         return false;

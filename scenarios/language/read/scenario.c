@@ -133,6 +133,10 @@ static bool take_acknowledgement(struct reader *r, const struct system *system)
 bool finish_guard(struct reader *r)
 {
     struct workload *load = &r->scenario->workload;
+    if (scenario_has_client(r->scenario)) { /* it takes the place of the workload */
+        load->kind = WORKLOAD_OPERATIONS;
+        load->interval = 0;
+    }
     load->guard_written = yaml_find(yaml_find(r->root, "workload", NULL), "guard", NULL) != NULL;
     if (load->guard_written || (load->interval > 0 && r->translation == NULL))
         return true;

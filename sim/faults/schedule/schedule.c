@@ -280,9 +280,10 @@ static struct fault_instance instance_of(struct world *w, uint32_t fault)
 static void select_end(struct world *w, const struct selector *end, struct rng *stream,
                        struct node_set *set)
 {
+    const uint32_t servers = w->node_count + world_service_count(w);
     select_nodes(w, end, stream, set);
     for (uint32_t i = 0; i < end->count; i++)
-        for (node_id id = 0; id < w->total && end->items[i].kind == SELECTOR_ALL; id++)
+        for (node_id id = 0; id < servers && end->items[i].kind == SELECTOR_ALL; id++)
             node_set_add(set, id);
 }
 

@@ -140,4 +140,5 @@ void settle_begin(struct world *w)
         world_note_pending(w, delivered);
     w->settled = true;
     world_note(w, RECORD_SETTLED, NODE_NONE, NODE_NONE, 0, 0);
+    client_settle(w);
 }

@@ -192,6 +192,8 @@ static _Noreturn void run_command(struct json_span server)
                            files = events_field(server, "files");
     const struct json_span environment = events_field(server, "environment");
     const long spread = events_number(events_field(server, "start_spread"));
+    const long wait = events_number(events_field(server, "start_delay"));
+    const struct json_span first_files = events_field(server, "first_files");
     struct buffer words = {0};
     for (struct json_span word = {0}; json_span_next(command, NULL, &word);)
         buffer_add(&words, &(const char *){words.length == 0 ? program : text_of(word)},
@@ -205,8 +207,12 @@ static _Noreturn void run_command(struct json_span server)
         need(setenv(text_of(name), text_of(value), 1) == 0, "the environment");
     for (struct json_span name = {0}, value = {0}; json_span_next(files, &name, &value);)
         write_file(text_of(name), text_of(value));
-    const struct timespec delay = clocks_split(spread > 0 ? machine_draw() % spread : 0);
-    if (spread > 0)
+    for (struct json_span name = {0}, value = {0};
+         first_files.at != NULL && json_span_next(first_files, &name, &value);)
+        if (access(text_of(name), F_OK) != 0)
+            write_file(text_of(name), text_of(value));
+    const struct timespec delay = clocks_split(wait + (spread > 0 ? machine_draw() % spread : 0));
+    if (wait + spread > 0)
         (void) nanosleep(&delay, NULL);
     machine->began_at = machine->now;
     (void) execv(program, (char **) words.at);
