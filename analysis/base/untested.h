@@ -47,7 +47,8 @@ bool untested_has_misses(const struct untested *u);
 bool untested_any(const struct untested *u);
 
 /* Whether one run has skipped a part of its scenario: a fault missed, there never was a leader,
- * the run ended early, or a real client checked nothing. An open outage does not count, because it is a result. */
+ * the run ended early, or a real client checked nothing. An open outage does not count, because it
+ * is a result. */
 bool untested_skips(const struct untested *one);
 
 enum untested_topic {

@@ -15,7 +15,8 @@ void why_print_twin(const struct run_record *here, const struct why_twin *twin,
 void why_print_calm(const struct run_record *record);
 /* Warns if a disk hangs in a scenario without writes; else prints nothing. */
 void why_print_hidden_stall(const struct run_record *record, const char *before, const char *after);
-/* Names what a client has lost or could not check, the faults that did not happen, and a limit that ended the run. */
+/* Names what a client has lost or could not check, the faults that did not happen, and a
+ * limit that ended the run. */
 void why_print_untested(const struct run_record *record);
 
 #endif
