@@ -53,9 +53,11 @@ bool blame_confirms(struct experiments *x, struct symptom symptom, uint32_t faul
 /* As blame_find(), for an election. Corrects *cause and *fault. */
 struct blame blame_election(struct experiments *x, const struct election_row *row,
                             enum root_cause *cause, uint32_t *fault);
-/* Looks for a second fault that made an outage much longer. */
+/* Looks for a second fault without which at least a third of an outage disappears. Random timeouts
+ * alone make outages differ, so that part must also exceed half a timeout, or a whole one if the
+ * fault had ended before. It needs no minimum if the outage ends when the fault ends. */
 void blame_length(struct experiments *x, struct blame *b);
-/* Looks for the fault that kept the cluster from electing its first leader. */
+/* Looks for the fault without which the first leader comes at least twice as soon. */
 struct blame blame_start(struct experiments *x, struct symptom symptom);
 
 /* Writes `before` and what the experiments showed, in whole sentences; or nothing if there were no
