@@ -59,6 +59,8 @@
     {NULL, "findings[].normal", "whether a healthy cluster has it, too"}, \
     {NULL, "findings[].settings[]", "key of a setting that causes it, as for --set"}, \
     {NULL, "findings[].cured", "whether it has a cure; a trade cures only a normal finding"}, \
+    {NULL, "findings[].trouble", "faults, links or disks that cause it, in words; or null"}, \
+    {NULL, "findings[].needs_repair", "whether that is a lasting defect of some machines"}, \
     {NULL, "untried[].part", "what the budget has left out: calm, scenario, crash, failures, " \
      "hiccups, checklist, defaults, cures or timeouts"}
 #define MISTAKE_KEYS \

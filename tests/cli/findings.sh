@@ -79,11 +79,11 @@ reassures
 ask tune bully-wan.yaml
 chooses bully.message_delay=100ms
 ask tune raft-slow-fsync.yaml
-holds "j ->> 'answer' LIKE 'The trouble is the disks%'"
+holds "j ->> 'answer' LIKE 'The trouble: the disks of all members%'"
 chooses 'raft.election_timeout=[12]*s..*'
 ask tune etcd-one-bad-disk.yaml
 problem leader_changes
-holds "j ->> 'answer' LIKE 'The trouble is the disk of n1%' AND j ->> 'ruling' <> 'keep'"
+holds "j ->> 'answer' LIKE 'The trouble: the disk of n1%First repair the disk of n1%' AND j ->> 'ruling' <> 'keep'"
 ask tune consul-fast-rolling.yaml
 holds "j ->> 'answer' LIKE 'The restarts overlap%' AND j ->> 'ruling' = 'no_cure'"
 ask tune etcd-mixed-timeouts.yaml

@@ -361,8 +361,7 @@ static bool search_all(struct search *s)
         return false;
     if (cures->is_normal && (r->tolerance == TOLERANCE_ONLY_BLAME || r->subject == SUBJECT_CALM))
         return true;
-    if (!cures->is_normal && r->subject != SUBJECT_TRIAL && r->payer != NULL
-        && !cure_find_weak_spot(cures, s->failure))
+    if (!cure_blame_hazards(cures, s->failure))
         return false;
     const bool by_runs = !weighs || r->scenario->fault_count + r->scenario->chaos.faults > 0
                          || (cures->problem < HARM_OUTAGE && cures->doubt == DOUBT_NONE);

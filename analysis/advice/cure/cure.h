@@ -17,6 +17,7 @@
 #include "analysis/advice/cure/range.h"
 #include "analysis/advice/cure/ruling.h"
 #include "analysis/advice/cure/stall_year.h"
+#include "analysis/advice/hazard/hazard.h"
 #include "analysis/advice/testbed/crash.h"
 
 /* In events. No further candidate begins when they are spent. */
@@ -118,12 +119,6 @@ struct cure_plan {
     uint64_t events; /* of all these seeds with the present settings */
 };
 
-/* Hardware whose repair removes the problem. */
-struct weak_spot {
-    enum weak_part { WEAK_NOTHING, WEAK_DISK, WEAK_LINK, WEAK_MACHINE } part;
-    node_id node; /* NODE_NONE: of all nodes */
-};
-
 #define CURES_MAX 6u
 
 /* What the steps of a search have shown. judge.c derives `ruling` and `is_normal` from it. */
@@ -134,6 +129,7 @@ struct cure_evidence {
     bool year_has_problem;   /* a year of hiccups has a harm, or a cure */
     bool was_in_doubt;       /* before the candidates were tried */
     bool has_tried_candidates;
+    bool has_costly_defect; /* each outage is normal, but a defect of some machines brings most */
 };
 
 struct cures {
@@ -144,7 +140,7 @@ struct cures {
     bool is_measured;       /* false: the budget did not suffice for the present settings */
     bool is_normal;         /* the present settings have only harms that are to be expected */
     struct cure_evidence evidence;
-    struct weak_spot weak_spot;
+    struct hazards hazards;
     struct restart_overlap overlap;
     struct cure *present;
     /* Cures and trades, the best first. With CURE_NO_CURE, they remove only a lesser harm. With

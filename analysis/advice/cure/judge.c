@@ -4,7 +4,7 @@
 static bool is_normal(const struct cures *cures)
 {
     const struct cure_evidence *e = &cures->evidence;
-    if (e->year_has_problem)
+    if (e->year_has_problem || e->has_costly_defect)
         return false;
     if (e->is_one_long_hiccup)
         return true;

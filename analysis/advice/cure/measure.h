@@ -55,10 +55,10 @@ bool cure_try_altered(struct cures *cures, const struct cure *c, struct scenario
 /* Fills in c->year. */
 bool cure_weigh_year(struct cures *cures, struct cure *c, struct failure *failure);
 
-/* ---- weak_spot.c */
+/* ---- blame.c */
 
-/* Fills in cures->weak_spot. */
-bool cure_find_weak_spot(struct cures *cures, struct failure *failure);
+/* Fills in cures->hazards. A defect with a high cost makes normal outages a problem. */
+bool cure_blame_hazards(struct cures *cures, struct failure *failure);
 
 /* ---- plan.c */
 

@@ -2,20 +2,29 @@
 #include <math.h>
 
 #include "analysis/advice/findings/words.h"
+#include "analysis/advice/hazard/words.h"
+#include "analysis/base/observed.h"
 #include "analysis/base/phrase_node.h"
 #include "analysis/harm/words.h"
 #include "scenarios/language/read/assumed.h"
 #include "scenarios/language/text/wording.h"
 
+#define NOTABLE_SHARE 0.01 /* of the time */
 #define SAY(cures, out, ...) wording_print(out, &(cures)->request.scenario->wording, __VA_ARGS__)
 #define TIME(seconds) phrase_estimate(seconds, ROUND_NEAREST).text
 
 uint64_t cures_fault_kinds(const struct cures *cures)
 {
     const struct scenario *s = cures->request.scenario;
+    const struct hazards *all = &cures->hazards;
     uint64_t kinds = 0;
     if (cures->request.subject == SUBJECT_CALM)
         return 0;
+    for (unsigned i = 0; i < all->count; i++)
+        if ((all->blamed >> i & 1) != 0 && all->list[i].kind == HAZARD_FAULT)
+            kinds |= UINT64_C(1) << all->list[i].fault->kind;
+    if (all->blamed != 0)
+        return kinds;
     for (uint32_t i = 0; i < s->fault_count && !cures->plan.as_year; i++)
         kinds |= UINT64_C(1) << s->faults[i].kind;
     for (uint32_t i = 0; i < s->hiccup_count; i++)
@@ -33,22 +42,33 @@ static bool has_faults(const struct cures *cures)
 
 /* ---- Causes that no setting has -------------------------------------------------------------- */
 
-static void write_weak_spot(FILE *out, const struct cures *cures)
+uint8_t cures_defects(const struct cures *cures)
 {
-    static const char *const parts[]
-        = {[WEAK_DISK] = "disk", [WEAK_LINK] = "link", [WEAK_MACHINE] = "machine"};
     const struct scenario *s = cures->request.scenario;
-    const struct weak_spot *spot = &cures->weak_spot;
-    if (spot->part != WEAK_NOTHING && spot->node == NODE_NONE)
-        fprintf(out,
-                "The trouble is the disks: a sync can take %s, and with fast disks the problem is "
-                "gone. ",
-                TIME((double) times_sync(s) / 1e9));
-    else if (spot->part != WEAK_NOTHING)
-        fprintf(out,
-                "The trouble is the %s of %s: with a sound one, the problem is gone. So repair "
-                "that first. ",
-                parts[spot->part], phrase_node(s, spot->node).text);
+    return has_guessed_fault(s) ? 0 : cures->hazards.blamed & hazards_defects(&cures->hazards, s);
+}
+
+void cures_write_hazards(FILE *out, const struct cures *cures)
+{
+    const struct scenario *s = cures->request.scenario;
+    const struct hazards *all = &cures->hazards;
+    if (has_guessed_fault(s))
+        fputs("In this scenario, ", out);
+    else
+        fputs(all->explains_all ? "The trouble: " : "The main trouble: ", out);
+    hazards_write(out, all, all->blamed, s, true);
+    fputs(". ", out);
+}
+
+void cures_write_repairs(FILE *out, const struct cures *cures)
+{
+    fputs("First ", out);
+    hazards_write_repairs(out, &cures->hazards, cures_defects(cures), cures->request.scenario);
+}
+
+static void write_overlap(FILE *out, const struct cures *cures)
+{
+    const struct scenario *s = cures->request.scenario;
     /* Logs show that members were down, but not that somebody restarted them. */
     if (cures->overlap.at > 0 && scenario_provenance(s)->observed.has_changes)
         fprintf(out, "Two members are down at once: %s goes down at %s, before %s is back. ",
@@ -68,8 +88,10 @@ static void write_subject(FILE *out, const struct cures *cures)
 {
     const struct scenario *s = cures->request.scenario;
     const uint64_t kinds = cures_fault_kinds(cures);
-    if (!has_faults(cures)) {
-        fputs("Without any fault, the cluster has ", out);
+    if (cures->hazards.blamed != 0 || !has_faults(cures)) {
+        fputs(cures->hazards.blamed != 0 ? "The cluster has "
+                                         : "Even without faults, the cluster has ",
+              out);
         return;
     }
     fputs(s->fault_count + s->chaos.faults > 0 && !cures->plan.as_year ? "The faults "
@@ -82,13 +104,40 @@ static void write_subject(FILE *out, const struct cures *cures)
     fputs("cause ", out);
 }
 
+/* Without faults, nobody has chosen the length of the runs, so only a rate means something. */
+static void write_frequency(FILE *out, const struct cures *cures)
+{
+    const struct impact *now = &cures->present->impact;
+    const double changes = now->of[HARM_LEADER_CHANGES];
+    const double duration = (double) cures->plan.duration / 1e9;
+    SAY(cures, out,
+        cures->hazards.blamed != 0 ? "The leader changes "
+                                   : "Even without faults, the leader changes ");
+    if (changes > 1.5 * duration)
+        fprintf(out, "%s times a second", cure_number(changes / duration).text);
+    else
+        fprintf(out, "about every %s", TIME(duration / changes));
+    if (now->of[HARM_OUTAGE] >= NOTABLE_SHARE * duration)
+        SAY(cures, out,
+            cures->plan.interval > 0 ? ", and writes stop for %.0f %% of the time"
+                                     : ", and there is no leader for %.0f %% of the time",
+            100 * now->of[HARM_OUTAGE] / duration);
+    fputc('.', out);
+}
+
 static void write_unrest(FILE *out, const struct cures *cures)
 {
     const struct cure *now = cures->present;
-    const double changes = now->impact.of[HARM_LEADER_CHANGES],
+    /* A rare change of leader would only distract from the outages of a defect. */
+    const bool is_about_outages = cures->evidence.has_costly_defect;
+    const double changes = is_about_outages ? 0 : now->impact.of[HARM_LEADER_CHANGES],
                  outage = now->impact.of[HARM_OUTAGE];
     const double duration = (double) cures->plan.duration / 1e9;
     const bool is_rare = changes < 0.95 && !cures->plan.as_year;
+    if (changes > 0 && !has_faults(cures)) {
+        write_frequency(out, cures);
+        return;
+    }
     write_subject(out, cures);
     if (changes > 0 && is_rare)
         SAY(cures, out, "a change of leader in %s of %s",
@@ -113,8 +162,8 @@ static void write_grave(FILE *out, const struct cures *cures, enum harm_kind kin
 {
     const struct cure *now = cures->present;
     const struct wording *wording = &cures->request.scenario->wording;
-    if (harms_have(&now->harms, kind) && is_first) {
-        fputs(has_faults(cures) ? "With the scenario's faults: " : "Without any fault: ", out);
+    if (harms_have(&now->harms, kind) && is_first && cures->hazards.blamed == 0) {
+        fputs(has_faults(cures) ? "With the scenario's faults: " : "Even without faults: ", out);
         harm_write(out, wording, &now->harms, kind);
         fputc('.', out);
     } else if (harms_have(&now->harms, kind)) {
@@ -133,7 +182,8 @@ static void write_load(FILE *out, const struct cures *cures)
     const bool other_is_normal
         = cures->other_plan.seeds > 0
           && impact_abnormal(&cures->present->other_impact, &cures->weights) == 0;
-    if (plan->as_year || cures->is_normal || (plan->is_written && !other_is_normal))
+    const bool fits_both_loads = plan->is_written && !other_is_normal;
+    if (plan->as_year || cures->is_normal || fits_both_loads || cures->evidence.has_costly_defect)
         return;
     if (plan->interval == 0)
         fputs(other_is_normal ? " That happens only while the cluster is idle."
@@ -149,14 +199,13 @@ static void write_load(FILE *out, const struct cures *cures)
                 phrase_time(plan->interval).text);
 }
 
-void cures_write_problem(FILE *out, const struct cures *cures, bool with_cause)
+void cures_write_problem(FILE *out, const struct cures *cures)
 {
     const struct cure *now = cures->present;
     /* The figures of a storm say more than that it does not end. */
     const bool is_storm = cures_have_storm(cures);
     unsigned count = 0;
-    if (with_cause)
-        write_weak_spot(out, cures);
+    write_overlap(out, cures);
     if (is_storm || cures->problem >= HARM_OUTAGE) {
         write_unrest(out, cures);
         count++;

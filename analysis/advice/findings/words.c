@@ -3,6 +3,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "analysis/advice/hazard/words.h"
 #include "analysis/base/builder.h"
 #include "scenarios/language/systems/translation.h"
 #include "scenarios/language/text/wording.h"
@@ -19,6 +20,67 @@ bool finding_is_told(const struct finding *finding)
     if (!finding->is_minor)
         return true;
     return !finding->is_normal && finding->follows == NULL && finding->goal.kind == GOAL_NONE;
+}
+
+bool finding_has_hazards(const struct finding *finding)
+{
+    const bool has_own_search = finding->has_search_result && finding->follows == NULL;
+    return has_own_search && !finding->is_normal && finding->cures->hazards.blamed != 0;
+}
+
+bool finding_needs_repair(const struct finding *finding)
+{
+    return finding_has_hazards(finding) && cures_defects(finding->cures) != 0;
+}
+
+/* Whether the cure leaves a notable part of what the hazards do. */
+static bool is_only_softened(const struct finding *finding)
+{
+    if (!finding_has_hazards(finding) || finding->cure == NULL)
+        return false;
+    const struct cure_verdict *v = &finding->cure->verdict;
+    const bool leaves_outages
+        = finding->harm == HARM_OUTAGE && (v->removes & HARM_BIT(HARM_OUTAGE)) == 0;
+    const bool leaves_some = !v->is_whole && finding->cure->impact.of[finding->harm] > 0;
+    return leaves_some || leaves_outages || v->left > CURE_EQUAL;
+}
+
+const char *finding_choice_opening(const struct finding *finding)
+{
+    if (finding_needs_repair(finding))
+        return is_only_softened(finding) ? "To soften it without a repair, choose "
+                                         : "Without a repair, choose ";
+    return is_only_softened(finding) ? "To soften it, choose " : "Choose ";
+}
+
+/* A single fault such as `crash: leader` only tests the cluster, as Conclave's own failures do. */
+static bool describes_environment(const struct hazards *all)
+{
+    for (unsigned i = 0; i < all->count; i++) {
+        const struct hazard *h = &all->list[i];
+        const bool is_test = h->kind == HAZARD_FAULT && h->named == 0 && h->gap == 0;
+        if ((all->blamed >> i & 1) != 0 && !is_test)
+            return true;
+    }
+    return false;
+}
+
+static const struct finding *opening_of(const struct findings *f)
+{
+    for (const struct finding *one = f->first; one != NULL; one = one->next)
+        if (one->cures == &f->written && finding_has_hazards(one)
+            && describes_environment(&one->cures->hazards))
+            return one;
+    return f->first;
+}
+
+const struct finding *findings_next_to_tell(const struct findings *f, const struct finding *last)
+{
+    const struct finding *opening = opening_of(f);
+    if (last == NULL)
+        return opening;
+    const struct finding *next = last == opening ? f->first : last->next;
+    return next == opening ? opening->next : next;
 }
 
 const char *findings_outage_stops(const struct scenario *scenario)
@@ -50,12 +112,17 @@ static struct cure_changes culprits_of(const struct findings *f, const struct fi
     return culprits;
 }
 
-static void write_culprits(FILE *out, const struct cure_changes *culprits)
+/* If the trouble has a cause in the environment, a setting can only let it happen. */
+static void write_culprits(FILE *out, const struct cure_changes *culprits, bool has_hazards)
 {
+    const char *opening = culprits->count == 1 ? " The setting that lets this happen is "
+                                               : " The settings that let this happen are ";
     for (unsigned i = 0; i < culprits->count; i++) {
-        const char *before = i + 1 < culprits->count ? ", " : " and ";
-        fprintf(out, "%s%s %s", i == 0 ? " The cause is " : before,
-                strchr(culprits->list[i].key, '.') + 1, culprits->list[i].value);
+        if (i == 0)
+            fputs(has_hazards ? opening : " The cause is ", out);
+        else
+            fputs(i + 1 < culprits->count ? ", " : " and ", out);
+        fprintf(out, "%s %s", strchr(culprits->list[i].key, '.') + 1, culprits->list[i].value);
     }
     fputs(culprits->count > 0 ? "." : "", out);
 }
@@ -105,14 +172,23 @@ static void write_failover(FILE *out, const struct finding *one)
                 one->is_normal ? "" : ", far longer than with the default settings");
 }
 
-static bool repeats_weak_spot(const struct findings *f, const struct finding *one)
+const char *finding_hazards_text(const struct findings *f, const struct finding *finding)
 {
-    const struct weak_spot *spot = &one->cures->weak_spot;
-    for (const struct finding *other = f->first; other != one && spot->part != WEAK_NOTHING;
-         other = other->next)
-        if (other->cures != NULL && other->goal.kind == GOAL_NONE
-            && other->cures->weak_spot.part == spot->part
-            && other->cures->weak_spot.node == spot->node)
+    const struct cures *cures = finding->cures;
+    struct builder b;
+    FILE *out = builder_open(&b, f->request.arena);
+    if (finding_has_hazards(finding))
+        hazards_write(out, &cures->hazards, cures->hazards.blamed, cures->request.scenario, false);
+    return builder_close(&b);
+}
+
+/* Each search has its own list of hazards, so only their words can show that two are the same. */
+static bool repeats_hazards(const struct findings *f, const struct finding *one)
+{
+    const char *own = finding_hazards_text(f, one);
+    for (const struct finding *other = findings_next_to_tell(f, NULL); other != one;
+         other = findings_next_to_tell(f, other))
+        if (finding_is_told(other) && strstr(finding_hazards_text(f, other), own) != NULL)
             return true;
     return false;
 }
@@ -120,6 +196,11 @@ static bool repeats_weak_spot(const struct findings *f, const struct finding *on
 void finding_write(FILE *out, const struct findings *f, const struct finding *finding)
 {
     const struct cure_changes culprits = culprits_of(f, finding);
+    /* Overlapping restarts have a sentence of their own, which says more. */
+    const bool tells_hazards = finding_has_hazards(finding) && finding->cures->overlap.at == 0
+                               && !repeats_hazards(f, finding);
+    if (tells_hazards)
+        cures_write_hazards(out, finding->cures);
     if (finding->text != NULL)
         fputs(finding->text, out);
     else if (finding->kind == FINDING_TIMEOUT)
@@ -127,12 +208,17 @@ void finding_write(FILE *out, const struct findings *f, const struct finding *fi
     else if (finding->kind == FINDING_FAILURE)
         write_failover(out, finding);
     else
-        cures_write_problem(out, finding->cures, !repeats_weak_spot(f, finding));
+        cures_write_problem(out, finding->cures);
     if (finding->kind != FINDING_WARNING && finding->follows == NULL)
-        write_culprits(out, &culprits);
+        write_culprits(out, &culprits, finding_has_hazards(finding));
     const struct tune_setting *timeout = tune_timeout(&f->home->space);
     if (timeout != NULL && cure_changes_value(&culprits, timeout->key) != NULL)
         findings_write_unit(out, f);
+    if (tells_hazards && finding_needs_repair(finding)) {
+        fputc(' ', out);
+        cures_write_repairs(out, finding->cures);
+        fputc('.', out);
+    }
 }
 
 const char *finding_text(const struct findings *f, const struct finding *finding)
@@ -241,6 +327,8 @@ void findings_write_json(struct json *j, const struct findings *f, const char *v
             json_text(j, NULL, culprits.list[i].key);
         json_end(j, ']');
         json_bool(j, "cured", finding_is_cured(one));
+        json_text(j, "trouble", finding_has_hazards(one) ? finding_hazards_text(f, one) : NULL);
+        json_bool(j, "needs_repair", finding_needs_repair(one));
         json_end(j, '}');
     }
 }

@@ -9,10 +9,22 @@
  * findings that are normal. */
 bool finding_is_told(const struct finding *finding);
 
+/* Whether experiments have traced the finding back to hazards of the scenario. */
+bool finding_has_hazards(const struct finding *finding);
+/* Whether it comes from a defect that the user should repair. */
+bool finding_needs_repair(const struct finding *finding);
+/* Answers tell the findings in this order: first what the scenario's own hazards do, because the
+ * user has that problem now, and then the others, the worst first. NULL begins and ends. */
+const struct finding *findings_next_to_tell(const struct findings *f, const struct finding *last);
+
 /* What was found and what causes it, in sentences on one line. */
 void finding_write(FILE *out, const struct findings *f, const struct finding *finding);
 /* The same as a text of the findings' arena. */
 const char *finding_text(const struct findings *f, const struct finding *finding);
+/* Its hazards in a few words: "n3 is down"; "" if it has none. */
+const char *finding_hazards_text(const struct findings *f, const struct finding *finding);
+/* The words before the name of its cure: "Choose ", or "To soften it, choose ". */
+const char *finding_choice_opening(const struct finding *finding);
 /* What its cure achieves, and what it costs: "no outage instead of 3 s. But …." */
 void finding_write_effect(FILE *out, const struct finding *finding);
 /* One sentence that names the cure; nothing if there is none. It begins with a blank. */
@@ -31,10 +43,15 @@ void findings_write_untried(struct json *j, const struct findings *f, const char
 
 /* ---- scenario_words.c */
 
-/* The harms that the search has found in its runs, the worst first, in sentences.
- * `with_cause`: they begin with a weak spot or overlapping restarts. */
-void cures_write_problem(FILE *out, const struct cures *cures, bool with_cause);
-/* Bit i: the runs of the search have faults of the kind fault_kinds[i]. */
+/* A sentence with the hazards that the search blames; it ends with a blank. */
+void cures_write_hazards(FILE *out, const struct cures *cures);
+/* The blamed hazards that need a repair. A fault that `logs` has guessed needs none. */
+uint8_t cures_defects(const struct cures *cures);
+/* "First repair the disk of n2", without a full stop. There must be defects. */
+void cures_write_repairs(FILE *out, const struct cures *cures);
+/* The harms that the search has found in its runs, the worst first, in sentences. */
+void cures_write_problem(FILE *out, const struct cures *cures);
+/* Bit i: the search blames faults of the kind fault_kinds[i]; or else its runs have them. */
 uint64_t cures_fault_kinds(const struct cures *cures);
 
 #endif

@@ -15,52 +15,6 @@ const char *review_next_line(const char **text, struct arena *arena)
 
 /* ---- The answer ------------------------------------------------------------------------------ */
 
-static const char *lack_of_cure(const struct finding *problem)
-{
-    if (problem->cure != NULL)
-        return "has no simple cure";
-    if (problem->cures != NULL && problem->kind == FINDING_SCENARIO
-        && (problem->cures->overlap.at > 0 || problem->cures->weak_spot.part != WEAK_NOTHING))
-        return "has no cure in the settings";
-    return finding_is_settled(problem) ? "has no known cure" : "has no cure so far";
-}
-
-const char *review_headline(const struct review *r, const struct review_input *input)
-{
-    const unsigned needed = changes_needed(&r->changes), options = r->changes.count - needed;
-    const struct finding *open = r->survey->findings.first;
-    struct builder b;
-    if (r->is_unrecognised)
-        return "cannot tell, because Conclave recognises no configuration in the input. What "
-               "follows is about the system's defaults";
-    FILE *out = builder_open(&b, r->arena);
-    while (open != NULL && (open->is_normal || finding_is_cured(open)))
-        open = open->next;
-    if (r->verdict == REVIEW_NO_CURE && open != NULL)
-        fprintf(out, "a problem %s", lack_of_cure(open));
-    else if (r->verdict == REVIEW_CHANGE)
-        fprintf(out, "make %s", phrase_counted(needed, "change").text);
-    else if (r->verdict == REVIEW_CANNOT_TELL)
-        fputs("cannot tell", out);
-    else if (input->warning_count > 0)
-        fprintf(out, "read the %s about the settings",
-                review_input_notes_warn(input)
-                    ? "notes"
-                    : plural(input->warning_count, "warning", "warnings"));
-    else
-        fprintf(out, "nothing to change%s",
-                r->checklist.answers[CHECK_SPLIT_BRAIN] == ANSWER_NO
-                    ? ", but split brain is possible"
-                    : "");
-    if (r->verdict == REVIEW_CHANGE && open != NULL)
-        fprintf(out, "; another problem %s", lack_of_cure(open));
-    else if (r->verdict != REVIEW_CHANGE && needed > 0)
-        fprintf(out, "; %s against other harms", phrase_counted(needed, "change").text);
-    if (options > 0)
-        fprintf(out, "; %s to consider", phrase_counted(options, "option").text);
-    return builder_close(&b);
-}
-
 /* `tune` can say why nothing helps. */
 static bool has_tune_decision(const struct review *r, const struct finding *one)
 {
@@ -77,7 +31,8 @@ const char *review_findings(const struct review *r, bool normal)
     const struct findings *f = &r->survey->findings;
     struct builder b;
     FILE *out = builder_open(&b, r->arena);
-    for (const struct finding *one = f->first; one != NULL; one = one->next) {
+    for (const struct finding *one = findings_next_to_tell(f, NULL); one != NULL;
+         one = findings_next_to_tell(f, one)) {
         if (one->is_normal != normal || !finding_is_told(one))
             continue;
         finding_write(out, f, one);
@@ -99,10 +54,21 @@ const char *review_gaps(const struct review *r)
     return builder_close(&b);
 }
 
+/* The trials begin with a whole cluster, which this user may not have. */
+static bool has_dead_member(const struct review *r)
+{
+    const struct hazards *all = &r->survey->findings.written.hazards;
+    for (const struct hazard *h = all->list; h < all->list + all->count; h++)
+        if (hazard_is_death(h) && hazard_is_defect(h, r->scenario))
+            return true;
+    return false;
+}
+
 const char *review_survival(const struct review *r)
 {
     static const enum case_kind kinds[] = {CASE_MACHINE, CASE_REGION, CASE_STORE, CASE_MAINTENANCE};
     const char *survived[sizeof kinds / sizeof *kinds + 1];
+    const char *opening = has_dead_member(r) ? "With all members up, it survives " : "Survives ";
     unsigned count = 0;
     if (r->survey->case_count == 0)
         return "";
@@ -116,7 +82,7 @@ const char *review_survival(const struct review *r)
     struct builder b;
     FILE *out = builder_open(&b, r->arena);
     for (unsigned i = 0; i < count; i++)
-        fprintf(out, "%s%s", i == 0 ? "Survives " : i + 1 < count ? ", " : ", and ", survived[i]);
+        fprintf(out, "%s%s", i == 0 ? opening : i + 1 < count ? ", " : ", and ", survived[i]);
     fputs(count > 0 ? ".\n" : "", out);
     answer_write_crash(out, r->survey);
     answer_write_ride_out(out, r->survey);

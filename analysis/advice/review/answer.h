@@ -17,7 +17,8 @@ struct reviews {
     "is "                                                                                          \
     "in trouble now, first ask `conclave logs`."
 
-/* "nothing to change", "2 changes, and 1 option"; without a capital and a full stop. */
+/* headline.c: the worst problems and their cures, or "nothing to change". It follows a title and a
+ * colon, so it has no capital and no last full stop. */
 const char *review_headline(const struct review *r, const struct review_input *input);
 /* The findings that are not normal, or those that are; the worst first, and one in each line. */
 const char *review_findings(const struct review *r, bool normal);

@@ -64,7 +64,7 @@ static void write_round_trip(FILE *out, const struct review *r)
         fprintf(out, "Without any failure, %u of %u short runs had an outage.", starts->troubled,
                 starts->plain);
     else if (calm->is_measured && !calm->is_normal)
-        cures_write_problem(out, calm, false);
+        cures_write_problem(out, calm);
     else if (now == NULL)
         fprintf(out, "None of %u short runs without a failure had an outage.", starts->plain);
     else if (now->year.deposed > 0)

@@ -205,7 +205,8 @@ void answer_write_gaps(FILE *out, const struct survey *survey)
 
 void answer_write(FILE *out, const struct survey *survey)
 {
-    for (const struct finding *one = survey->findings.first; one != NULL; one = one->next) {
+    for (const struct finding *one = findings_next_to_tell(&survey->findings, NULL); one != NULL;
+         one = findings_next_to_tell(&survey->findings, one)) {
         if (!finding_is_told(one))
             continue;
         finding_write(out, &survey->findings, one);

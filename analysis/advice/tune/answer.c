@@ -325,10 +325,10 @@ static void write_decision(const struct tune *t, FILE *out)
     } else if (t->best == NULL) {
         write_nothing(t, out);
     } else if (t->ruling == CURE_CHOOSE && t->reason == REASON_SCENARIO) {
-        fputs("Choose ", out);
+        fputs(t->finding != NULL ? finding_choice_opening(t->finding) : "Choose ", out);
         tune_write_cure(out, t->cures, t->best->cure);
     } else if (t->ruling == CURE_CHOOSE && t->reason == REASON_FINDING) {
-        fputs("Choose ", out);
+        fputs(finding_choice_opening(t->finding), out);
         tune_write_finding_cure(t, out);
     } else if (t->ruling == CURE_CHOOSE) {
         write_choice(t, out);
@@ -502,8 +502,9 @@ bool tune_answer_make(const struct tune *t, struct tune_answer *answer, struct f
     if (!tune_is_other_incident(t) && observed_write_doubt(out, t->request.scenario))
         fputc(' ', out);
     tune_write_problem(t, out);
-    answer->sentences
-        = builder_format(t->request.arena, "%s%s", builder_close(&b), answer->decision);
+    fputs(answer->decision, out);
+    tune_write_other_problems(t, out);
+    answer->sentences = builder_close(&b);
     write_notes(t, builder_open(&b, t->request.arena));
     answer->notes = builder_close(&b);
     answer->headline = headline_of(t);

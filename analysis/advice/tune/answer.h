@@ -43,6 +43,8 @@ struct phrase tune_bound(const struct tune_candidate *c);
 
 /* The findings with which the answer begins; each ends with a space. */
 void tune_write_problem(const struct tune *t, FILE *out);
+/* The findings that the decision is not about, and that follow it; each begins with a space. */
+void tune_write_other_problems(const struct tune *t, FILE *out);
 /* "nopreempt true: 1 change of master instead of 8. But …." */
 void tune_write_cure(FILE *out, const struct cures *cures, const struct cure *c);
 /* The same for the finding of the answer. */

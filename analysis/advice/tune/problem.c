@@ -20,15 +20,30 @@ static bool is_of_answer(const struct tune *t, const struct finding *one)
     return one == t->finding || (!one->is_normal && !one->is_of_survey && finding_is_told(one));
 }
 
-void tune_write_problem(const struct tune *t, FILE *out)
+/* The decision is about t->finding, so it comes right after that. */
+static void write_findings(const struct tune *t, bool after_decision, FILE *out)
 {
     const struct findings *f = t->request.findings;
-    for (const struct finding *one = f->first; one != NULL && !tune_is_other_incident(t);
-         one = one->next)
-        if (is_of_answer(t, one)) {
+    bool is_after = false;
+    for (const struct finding *one = findings_next_to_tell(f, NULL);
+         one != NULL && !tune_is_other_incident(t); one = findings_next_to_tell(f, one)) {
+        if (is_of_answer(t, one) && is_after == after_decision) {
+            fputs(is_after ? " There is another problem. " : "", out);
             finding_write(out, f, one);
-            fputc(' ', out);
+            fputs(is_after ? "" : " ", out);
         }
+        is_after |= one == t->finding;
+    }
+}
+
+void tune_write_problem(const struct tune *t, FILE *out)
+{
+    write_findings(t, false, out);
+}
+
+void tune_write_other_problems(const struct tune *t, FILE *out)
+{
+    write_findings(t, true, out);
 }
 
 static bool is_about_faults(const struct tune *t)
@@ -39,9 +54,8 @@ static bool is_about_faults(const struct tune *t)
 /* NULL if the faults have different cures, or none. */
 static const char *real_cure(const struct tune *t)
 {
-    const uint64_t kinds = is_about_faults(t) && t->cures->weak_spot.part == WEAK_NOTHING
-                               ? cures_fault_kinds(t->cures)
-                               : 0;
+    const uint64_t kinds
+        = is_about_faults(t) && cures_defects(t->cures) == 0 ? cures_fault_kinds(t->cures) : 0;
     uint32_t effects = 0;
     for (unsigned i = 0; i < 64; i++)
         effects |= (kinds >> i & 1) != 0 ? fault_kinds[i]->effects : 0;

@@ -1,0 +1,99 @@
+/* Finds the hazards behind the problem. Each experiment takes some of them out of the scenario. */
+#include <math.h>
+
+#include "analysis/advice/cure/judge.h"
+#include "analysis/advice/cure/measure.h"
+#include "analysis/base/builder.h"
+
+#define BLAMED_MAX 3 /* a longer list tells no more than "the faults" */
+#define MOST 0.5     /* at most this share of the harm remains without its cause */
+#define FAILOVERS 3  /* a defect that costs less than so many crashes is no problem of its own */
+
+struct experiments {
+    struct cures *cures;
+    struct cure_verdict without[1u << HAZARDS_MAX]; /* by the bits of the missing hazards */
+    bool is_known[1u << HAZARDS_MAX];
+    struct failure *failure;
+};
+
+static bool try_without(struct experiments *x, uint8_t bits)
+{
+    struct cures *cures = x->cures;
+    if (x->is_known[bits])
+        return true;
+    struct scenario *s = cure_plan_apply(cures, &cures->plan, cures->present, 1);
+    if (s != NULL)
+        hazards_remove(&cures->hazards, bits, s, &cures->arena);
+    x->is_known[bits] = true;
+    return cure_try_altered(cures, cures->present, s, &x->without[bits], x->failure);
+}
+
+/* Of the hazards in `suspects`, those without which at most this share of the harm is left. */
+static uint8_t those_that_leave(const struct experiments *x, uint8_t suspects, double share)
+{
+    uint8_t found = 0;
+    for (unsigned bit = 1; bit <= suspects; bit <<= 1)
+        if ((suspects & bit) != 0 && x->without[bit].left <= share)
+            found |= (uint8_t) bit;
+    return found;
+}
+
+/* The harm can need each of several hazards, or each of them can cause a part of it, or each can
+ * cause all of it. The first of these three explanations that holds counts. */
+static bool blame(struct experiments *x, uint8_t suspects)
+{
+    struct hazards *all = &x->cures->hazards;
+    if (suspects == 0 || !try_without(x, suspects))
+        return suspects == 0;
+    if (x->without[suspects].left > MOST)
+        return true;
+    for (unsigned bit = 1; bit <= suspects; bit <<= 1)
+        if ((suspects & bit) != 0 && !try_without(x, (uint8_t) bit))
+            return false;
+    const uint8_t explanations[] = {those_that_leave(x, suspects, MOST),
+                                    those_that_leave(x, suspects, 1 - CURE_EQUAL), suspects};
+    for (size_t i = 0; i < sizeof explanations && all->blamed == 0; i++) {
+        const uint8_t bits = explanations[i];
+        if (bits == 0 || __builtin_popcount(bits) > BLAMED_MAX)
+            continue;
+        if (!try_without(x, bits))
+            return false;
+        if (x->without[bits].left <= MOST) {
+            all->blamed = bits;
+            all->explains_all = x->without[bits].left <= CURE_EQUAL;
+        }
+    }
+    return true;
+}
+
+/* One failover for each fault is normal, but not if a defect brings all these faults. */
+static bool may_have_costly_defect(const struct cures *cures)
+{
+    const struct impact *now = &cures->present->impact;
+    return cures->request.subject == SUBJECT_SCENARIO
+           && now->of[HARM_OUTAGE] > FAILOVERS * fmin(now->crash, 2 * now->timeout);
+}
+
+bool cure_blame_hazards(struct cures *cures, struct failure *failure)
+{
+    const struct cure_request *r = &cures->request;
+    struct hazards *all = &cures->hazards;
+    struct experiments x = {cures, .failure = failure};
+    if (r->payer == NULL || r->subject == SUBJECT_EXAMPLES)
+        return true;
+    hazards_list(all, r->scenario, r->subject == SUBJECT_SCENARIO, &cures->arena);
+    if (!arena_check(&cures->arena, failure))
+        return false;
+    if (!cures->is_normal)
+        return blame(&x, (uint8_t) ((1u << all->count) - 1));
+    if (!may_have_costly_defect(cures) || !blame(&x, hazards_defects(all, r->scenario)))
+        return !failure->set;
+    if (all->blamed != 0 && (x.without[all->blamed].removes & HARM_BIT(HARM_OUTAGE)) != 0) {
+        cures->weights.abnormal |= HARM_BIT(HARM_OUTAGE);
+        cures->evidence.has_costly_defect = true;
+        cures_judge(cures);
+    } else {
+        all->blamed = 0;
+    }
+    return true;
+}

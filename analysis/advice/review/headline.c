@@ -1,0 +1,200 @@
+/* The first line of a review. Many readers stop after it. */
+#include <string.h>
+
+#include "analysis/advice/review/answer.h"
+#include "analysis/base/builder.h"
+#include "analysis/base/observed.h"
+#include "scenarios/language/text/wording.h"
+
+#define PROBLEMS_NAMED 2u
+
+/* ---- One problem ----------------------------------------------------------------------------- */
+
+static const char *harm_of(const struct finding *one)
+{
+    static const char *const harms[HARM_COUNT + 1]
+        = {[HARM_BROKEN_PROMISE] = "the algorithm breaks a promise",
+           [HARM_STAYS_DOWN] = "the cluster stays down",
+           [HARM_TWO_WRITERS] = "two leaders can write",
+           [HARM_LOST_WRITES] = "acknowledged writes are lost",
+           [HARM_OUTAGE] = "outages are too long",
+           [HARM_LEADER_CHANGES] = "there are too many elections",
+           [HARM_COUNT] = "the settings have a weakness"};
+    const bool is_measured = one->cures != NULL && one->cures->is_measured;
+    if (one->harm == HARM_STAYS_DOWN && is_measured
+        && harms_are_restless(&one->cures->present->harms))
+        return "the cluster does not come to rest";
+    /* Longer timeouts stop elections, but they do not shorten outages. */
+    if (one->harm == HARM_OUTAGE && one->cure != NULL && one->has_search_result
+        && (one->cure->verdict.removes & HARM_BIT(HARM_LEADER_CHANGES)) != 0)
+        return harms[one->cures->evidence.has_costly_defect ? HARM_OUTAGE : HARM_LEADER_CHANGES];
+    return harms[one->harm];
+}
+
+static void write_failed_check(FILE *out, const struct review *r, const struct finding *one)
+{
+    static const char *const failures[CHECK_COUNT]
+        = {[CHECK_SPLIT_BRAIN] = "split brain is possible",
+           [CHECK_ROUND_TRIP] = "the timeouts are too short for the round trip",
+           [CHECK_STALLS] = "the timeouts are too short for the stalls",
+           [CHECK_RENEWAL] = "one lost renewal or heartbeat deposes the leader",
+           [CHECK_HANDOVER] = "the leader does not hand over when it shuts down",
+           [CHECK_PARTITIONS] = "the cluster does not survive partitions",
+           [CHECK_MAINTENANCE] = "the cluster does not survive a failure during maintenance"};
+    for (unsigned check = 0; check < CHECK_COUNT; check++)
+        if (r->checklist.findings[check] == one)
+            wording_put(out, &r->scenario->wording, failures[check]);
+}
+
+static void write_harm(FILE *out, const struct review *r, const struct finding *one)
+{
+    if (finding_has_hazards(one))
+        fprintf(out, "%s%s, so ", has_guessed_fault(r->scenario) ? "in this scenario, " : "",
+                finding_hazards_text(&r->survey->findings, one));
+    else if (one->kind == FINDING_CALM)
+        fputs("even without faults, ", out);
+    wording_put(out, &r->scenario->wording, harm_of(one));
+    if (one->occasion != NULL)
+        fprintf(out, " after %s", one->occasion);
+}
+
+static void write_problem(FILE *out, const struct review *r, const struct finding *one)
+{
+    if (one->kind == FINDING_TIMEOUT)
+        fputs("the timeout is longer than is sensible", out);
+    else if (one->kind == FINDING_WARNING && one->setting != NULL)
+        fprintf(out, "%s has a risky value", strchr(one->setting, '.') + 1);
+    else if (one->kind == FINDING_CHECKLIST)
+        write_failed_check(out, r, one);
+    else
+        write_harm(out, r, one);
+}
+
+static const char *lack_of_cure(const struct finding *one)
+{
+    if (one->cure != NULL)
+        return "It has no simple cure";
+    if (one->cures != NULL && one->kind == FINDING_SCENARIO && one->cures->overlap.at > 0)
+        return "Restart one member at a time";
+    if (!finding_is_settled(one))
+        return "It has no cure so far";
+    return finding_has_hazards(one) ? "No setting helps against that" : "It has no known cure";
+}
+
+/* The change that the review demands for this finding; or NULL. */
+static const struct change *change_for(const struct review *r, const struct finding *one)
+{
+    for (const struct change *c = r->changes.list; c < r->changes.list + r->changes.count; c++)
+        if (c->finding == one && !c->is_optional)
+            return c;
+    const struct change *shared
+        = finding_is_cured(one) ? changes_find_cure(&r->changes, one->cure) : NULL;
+    return shared != NULL && !shared->is_optional ? shared : NULL;
+}
+
+static void write_cure(FILE *out, const struct review *r, const struct finding *one)
+{
+    const struct change *change = change_for(r, one);
+    if (finding_needs_repair(one)) {
+        cures_write_repairs(out, one->cures);
+        fputs(change != NULL ? ". " : "", out);
+    }
+    if (change != NULL)
+        fprintf(out, "%s%s", finding_choice_opening(one), change_name(r, change));
+    else if (!finding_needs_repair(one))
+        fputs(lack_of_cure(one), out);
+}
+
+/* ---- All problems ---------------------------------------------------------------------------- */
+
+struct problems {
+    const struct finding *named[PROBLEMS_NAMED];
+    unsigned count;
+};
+
+static bool have_same_answer(const struct review *r, const struct finding *a,
+                             const struct finding *b)
+{
+    const struct findings *f = &r->survey->findings;
+    const bool have_same_hazards
+        = finding_has_hazards(b)
+          && strstr(finding_hazards_text(f, a), finding_hazards_text(f, b)) != NULL;
+    if (change_for(r, b) != NULL)
+        return change_for(r, a) == change_for(r, b);
+    return have_same_hazards || (change_for(r, a) == NULL && a->harm == b->harm);
+}
+
+static struct problems problems_of(const struct review *r)
+{
+    const struct findings *f = &r->survey->findings;
+    struct problems all = {.count = 0};
+    for (const struct finding *one = findings_next_to_tell(f, NULL);
+         one != NULL && all.count < PROBLEMS_NAMED; one = findings_next_to_tell(f, one)) {
+        const bool is_problem = !one->is_normal || change_for(r, one) != NULL;
+        const bool is_named = all.count > 0 && have_same_answer(r, all.named[0], one);
+        if (is_problem && one->follows == NULL && !is_named)
+            all.named[all.count++] = one;
+    }
+    return all;
+}
+
+static unsigned changes_named(const struct review *r, const struct problems *all)
+{
+    unsigned count = 0;
+    for (unsigned i = 0; i < all->count; i++)
+        count += change_for(r, all->named[i]) != NULL;
+    return count;
+}
+
+static void write_no_problem(FILE *out, const struct review *r, const struct review_input *input)
+{
+    if (r->verdict == REVIEW_CANNOT_TELL)
+        fputs("cannot tell", out);
+    else if (input->warning_count > 0)
+        fprintf(out, "read the %s about the settings",
+                review_input_notes_warn(input)
+                    ? "notes"
+                    : plural(input->warning_count, "warning", "warnings"));
+    else if (r->checklist.answers[CHECK_SPLIT_BRAIN] == ANSWER_NO)
+        fputs("nothing to change, but split brain is possible", out);
+    else
+        fputs("nothing to change", out);
+}
+
+/* Returns the number of changes that it has named. */
+static unsigned write_problems(FILE *out, const struct review *r)
+{
+    const struct problems all = problems_of(r);
+    if (all.count == 0) { /* then only `tune` asks for a change */
+        fprintf(out, "the makers advise other timeouts for production. Choose %s",
+                change_name(r, r->changes.list));
+        return 1;
+    }
+    for (unsigned i = 0; i < all.count; i++) {
+        fputs(i > 0 ? ". Also, " : "", out);
+        write_problem(out, r, all.named[i]);
+        fputs(". ", out);
+        write_cure(out, r, all.named[i]);
+    }
+    return changes_named(r, &all);
+}
+
+const char *review_headline(const struct review *r, const struct review_input *input)
+{
+    const unsigned needed = changes_needed(&r->changes), options = r->changes.count - needed;
+    unsigned named = 0;
+    struct builder b;
+    if (r->is_unrecognised)
+        return "cannot tell, because Conclave recognises no configuration in the input. What "
+               "follows is about the system's defaults";
+    FILE *out = builder_open(&b, r->arena);
+    if (r->verdict == REVIEW_CHANGE || r->verdict == REVIEW_NO_CURE)
+        named = write_problems(out, r);
+    else
+        write_no_problem(out, r, input);
+    if (needed > named)
+        fprintf(out, "; %s against other harms", phrase_counted(needed - named, "change").text);
+    if (options > 0)
+        fprintf(out, "; %s to consider", phrase_counted(options, "option").text);
+    return builder_close(&b);
+}

@@ -1,0 +1,48 @@
+#!/usr/bin/env bash
+# troubles.sh CONCLAVE: the advice names the trouble of the environment before any setting.
+source "$(dirname "$0")/../library"
+cd "$root/tests/cli/broken"
+
+ask() { ends_with 0,1 "$@" --json; }
+begins() { holds "j ->> '\$.$1' LIKE '$2%'"; }
+# cluster LINE…: writes a scenario for three members of ZooKeeper. The lines complete it.
+cluster() {
+    printf '%s\n' 'duration: 5m' 'system: zookeeper' 'zookeeper: {syncLimit: 2}' 'cluster: {nodes: 3}' \
+        'network: {latency: 0.3ms}' "$@" >"$work/a.yaml"
+}
+
+# A bad link explains a failure that Conclave has added. More members would only hide it.
+ask tune lease-lossy-uplink.yaml --set duration=2m --set 'faults=[]'
+begins answer 'The trouble: the link of n1 loses 60 % of its packets.%First repair the link of n1.'
+is 'findings[0].needs_repair' 1
+
+# n3 leads first, but gets no blame if the others pause as it does, also in entries of their own.
+cluster 'hiccups:' '  - {pause: n1, every: 50s..70s, for: 5s..8s}' '  - {pause: n2, every: 60s, for: 7s}' \
+    '  - {pause: n3, every: 50s..70s, for: 5s..8s}'
+ask tune "$work/a.yaml" --vary zookeeper.syncLimit=2..5
+begins answer 'The trouble: all members pause'
+is 'findings[0].needs_repair' 0
+
+in_ci || exit 0
+
+# It gets the blame if it differs.
+cluster 'hiccups: [{pause: n3, every: 50s..70s, for: 5s..8s}]'
+ask tune "$work/a.yaml" --vary zookeeper.syncLimit=2..5
+says 'First end the pauses of n3'
+
+# No single outage is longer than a failover, but defects bring them all. The headline has both.
+ask review vault-dead-and-slow.yaml --set duration=20m
+begins 'verdicts[0].headline' 'n3 is down, and the disk of n2 stalls, so outages are too long. First bring n3 back, and repair'
+ends_with 0 review vault-dead-and-slow.yaml --set duration=20m
+says 'With all members up, it survives'
+
+# Of two problems, that of the scenario comes first, and each has its own answer.
+ask review keepalived-firewall.yaml
+begins 'verdicts[0].headline' 'messages from n1 do not reach n2, so two masters can write. No setting helps%Choose vrrp_script.weight 0'
+
+# Without faults, the length of a run means nothing to the user.
+ask tune raft-slow-fsync.yaml
+begins answer 'The trouble: the disks of all members take up to'
+cluster
+ask tune "$work/a.yaml" --set system=etcd --set 'etcd={heartbeat-interval: 100, election-timeout: 500}' --set network.loss=30%
+says 'The leader changes about every'
