@@ -17,6 +17,7 @@ struct hosted_run {
     FILE *trace;                 /* for what the program prints and stores; or NULL */
     void (*work)(void *context); /* handles all events */
     void *context;
+    struct server_notes **notes; /* gets what struct run_record owns */
 };
 
 struct plugin_origin {

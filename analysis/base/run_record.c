@@ -8,6 +8,7 @@
 void run_record_free(struct run_record *record)
 {
     free(record->block);
+    free(record->server_notes);
     scenario_free(record->drawn);
     *record = (struct run_record){0};
 }

@@ -36,6 +36,7 @@ struct run_record {
     void *block;             /* the memory of all arrays */
     struct scenario *drawn;  /* the scenario, if the seed has drawn it; owned; or NULL */
     double took;             /* seconds of real time; only for JUnit files and progress */
+    struct server_notes *server_notes; /* owned; NULL: no real server had a mishap */
 };
 
 void run_record_free(struct run_record *record);

@@ -62,6 +62,14 @@ void untested_note(struct untested *one, const struct miss_row *row)
                                           row->at, .runs = 1});
 }
 
+void untested_note_server(struct untested *one, enum server_note_kind kind, uint64_t seed,
+                          const char *text, const char *lines)
+{
+    sim_assert(one->runs == 1);
+    one->incomplete = 1;
+    server_tally_note(&one->servers, kind, seed, text, lines);
+}
+
 struct untested untested_of(const struct run_record *record)
 {
     const struct run_result *r = &record->result;
@@ -78,6 +86,11 @@ struct untested untested_of(const struct run_record *record)
         .unread = r->client.acknowledged > 0 && r->client.read_back != READ_BACK_COMPLETE});
     for (uint32_t i = 0; i < r->miss_count; i++)
         untested_note(&one, &r->misses[i]);
+    for (unsigned kind = 0; record->server_notes != NULL && kind < SERVER_NOTE_KINDS; kind++) {
+        const struct server_note *note = &record->server_notes->of[kind];
+        if (note->count > 0)
+            untested_note_server(&one, kind, r->seed, note->text, note->lines);
+    }
     return one;
 }
 
@@ -92,6 +105,7 @@ void untested_add(struct untested *sum, const struct untested *more)
     sum->unwritten += more->unwritten;
     sum->unread += more->unread;
     sum->incomplete += more->incomplete;
+    server_tally_add(&sum->servers, &more->servers);
     sum->has_more_entries |= more->has_more_entries;
     for (uint32_t i = 0; i < more->entry_count; i++)
         add_entry(sum, &more->entries[i]);
@@ -226,12 +240,15 @@ const char *untested_words(struct arena *arena, const struct untested *u, unsign
 {
     struct builder b;
     FILE *out = builder_open(&b, arena);
-    if ((topics & UNTESTED_MISSES) != 0)
+    const struct server_example *notes = u->servers.of; /* they say it better */
+    if ((topics & UNTESTED_MISSES) != 0) {
+        server_tally_write(out, &u->servers, u->runs);
         (void) write_misses(out, u);
-    if ((topics & UNTESTED_NEVER_LED) != 0)
+    }
+    if ((topics & UNTESTED_NEVER_LED) != 0 && notes[SERVER_UNMATCHED].runs < u->runs)
         write_fact(out, u, u->never_led, "The cluster never had a usable leader",
                    ", so no failover was tested. Check the timeouts, or increase `duration`.");
-    if ((topics & UNTESTED_ENDED_EARLY) != 0)
+    if ((topics & UNTESTED_ENDED_EARLY) != 0 && notes[SERVER_STUCK].runs < u->ended_early)
         write_fact(out, u, u->ended_early, "The simulation ended early",
                    ", so the rest of the scenario was not tested. If a limit ended it, raise "
                    "--max-events or --max-memory.");
@@ -251,7 +268,8 @@ const char *untested_words(struct arena *arena, const struct untested *u, unsign
 bool untested_print_misses(FILE *out, const struct run_record *record)
 {
     const struct untested one = untested_of(record);
-    return write_misses(out, &one);
+    const bool has_notes = server_notes_write(out, record->server_notes);
+    return write_misses(out, &one) || has_notes;
 }
 
 void untested_put(struct json *j, const struct untested *u)
@@ -276,5 +294,6 @@ void untested_put(struct json *j, const struct untested *u)
         json_end(j, '}');
     }
     json_end(j, ']');
+    server_tally_put(j, &u->servers);
     json_end(j, '}');
 }

@@ -6,6 +6,7 @@
 #include "analysis/base/json.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/run_record.h"
+#include "analysis/base/server_notes.h"
 #include "scenarios/language/text/arena.h"
 
 #define UNTESTED_ENTRIES_MAX 6u
@@ -34,6 +35,7 @@ struct untested {
     struct missed_entry entries[UNTESTED_ENTRIES_MAX];
     uint32_t entry_count;
     bool has_more_entries; /* that found no room */
+    struct server_tally servers; /* a run with a note also counts as incomplete */
 };
 
 /* One run. */
@@ -52,7 +54,7 @@ bool untested_any(const struct untested *u);
 bool untested_skips(const struct untested *one);
 
 enum untested_topic {
-    UNTESTED_MISSES = 1,
+    UNTESTED_MISSES = 1, /* and the mishaps of real servers */
     UNTESTED_NEVER_LED = 2,
     UNTESTED_ENDED_EARLY = 4,
     UNTESTED_OPEN = 8,
@@ -81,5 +83,8 @@ struct run_end {
 /* One run without misses. Add its rows with untested_note(). */
 struct untested untested_begin(struct run_end end);
 void untested_note(struct untested *one, const struct miss_row *row);
+/* The arguments are those of server_tally_note(). */
+void untested_note_server(struct untested *one, enum server_note_kind kind, uint64_t seed,
+                          const char *text, const char *lines);
 
 #endif

@@ -5,6 +5,7 @@
 #include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/phrase_node.h"
+#include "analysis/base/server_notes.h"
 #include "analysis/explain/explain.h"
 #include "analysis/explain/headline.h"
 #include "analysis/explain/obstacles.h"
@@ -176,6 +177,11 @@ static void put_slow_disks(struct search *s, sim_ns start)
             phrase_time(start).text);
 }
 
+static bool is_unmatched(const struct run_record *record)
+{
+    return record->server_notes != NULL && record->server_notes->of[SERVER_UNMATCHED].count > 0;
+}
+
 static bool explain_failed_start(struct search *s, const struct outage *outage)
 {
     const struct run_result *result = &s->record->result;
@@ -191,6 +197,8 @@ static bool explain_failed_start(struct search *s, const struct outage *outage)
         fputs(" The run may be too short for an election.", s->out);
     else if (fast_start != TIME_NONE)
         put_slow_disks(s, fast_start);
+    else if (b.outcome == BLAME_NO_FAULTS && is_unmatched(s->record))
+        fputs(" Cause: not known, because the pattern for a leader has never matched.", s->out);
     else if (b.outcome == BLAME_NO_FAULTS)
         fputs(" Cause: the settings, the network or the disks, and no fault.", s->out);
     else if (b.fault == NO_FAULT)
@@ -203,7 +211,7 @@ static bool explain_failed_start(struct search *s, const struct outage *outage)
     }
     if (result->election_count == 0)
         fputs(" No node became a candidate.", s->out);
-    if (b.outcome == BLAME_NO_FAULTS && fast_start == TIME_NONE)
+    if (b.outcome == BLAME_NO_FAULTS && fast_start == TIME_NONE && !is_unmatched(s->record))
         fputs(" `conclave check` warns of settings that do not fit.", s->out);
     s->election = outage_election(result, outage);
     if (s->election == NULL)

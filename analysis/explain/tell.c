@@ -256,10 +256,18 @@ static bool timer_matters(const struct scenario *s, const struct record *timer)
     return words == NULL || words->timer != NULL;
 }
 
+static bool is_from_leader(const struct explanation *e, const struct record *delivered)
+{
+    return delivered->peer == e->leader && e->leader != e->candidate;
+}
+
 /* Whether e->armed is the event with which the candidate's wait began. */
 static bool knows_wait(const struct scenario *s, const struct explanation *e)
 {
-    return e->timer != NULL && e->armed != NULL && timer_matters(s, e->timer)
+    /* Any message can wake a real server, also one from its own disk. */
+    const bool is_chance = s->algorithm->sends_bytes && e->armed != NULL
+                           && e->armed->kind == RECORD_DELIVERED && !is_from_leader(e, e->armed);
+    return e->timer != NULL && e->armed != NULL && timer_matters(s, e->timer) && !is_chance
            && (!own_words_of_timer(s, e->timer->detail).polls
                || (s->services == 0 && e->armed->kind != RECORD_TIMER_FIRED));
 }

@@ -20,6 +20,10 @@ static const char *const timers[] = {[TIMER_WAKE_UP] = "wake-up",
                                      [TIMER_STORE_ELECTION] = "store election",
                                      [TIMER_STORE_HEARTBEAT] = "store heartbeat"};
 
+/* A server wakes for the next of all its timers, and most of them are ticks. */
+static const struct timer_words timers_of_servers[]
+    = {{.timer = "wake-up", .event = "a timer of {node} fired", .polls = true}, {.timer = NULL}};
+
 struct member {
     const struct program_config *config; /* NULL: this is a node of the store */
     struct announcer announcer;
@@ -142,6 +146,8 @@ static bool obey(struct hosting *h, struct member *m, struct node *self, const s
         || !reading_list(v[REQUESTS], "`requests`", &h->failure)
         || !reading_error(v[ERROR], &h->failure)
         || (!json_span_is_null(v[EXIT]) && !reading_flag(v[EXIT], "`exit`", &exits, &h->failure)))
+        return false;
+    if (!m->is_client && !mishaps_watch(h, exits))
         return false;
     if (json_span_is_null(v[STORE]))
         v[STORE] = (struct json_span){0};
@@ -444,4 +450,5 @@ void adapter_complete(struct hello *h)
     a->on_campaign = h->asks[ASKS_CAMPAIGN] ? on_campaign : NULL;
     a->on_end = h->asks[ASKS_END] ? on_end : NULL;
     a->sends_bytes = h->is_server;
+    h->words.timers = h->is_server ? timers_of_servers : NULL;
 }

@@ -205,13 +205,14 @@ bool child_ask(struct child *c, const char *line, size_t length, double timeout,
     size_t written = 0;
     bool ended = false;
     c->answer.length = c->printed.length = 0;
+    c->is_late = false;
     while (end == NULL) {
         if (interrupt_came())
             return failure_set(failure, "interrupted");
         if (c->answers[READ] < 0)
             return explain_end(c, failure);
-        if (waited >= timeout && c->names_spinner) {
-            c->names_spinner = false;
+        if (waited >= timeout && c->names_spinner && !c->is_late) {
+            c->is_late = true;
             (void) kill(-c->guard, SIGURG);
             timeout_after_signal = timeout + 1;
         }

@@ -58,7 +58,7 @@ static bool replace_child(struct hosting *h, struct child **child)
     if (*child == NULL || !child_ask(*child, "", 0, p->start_timeout, &h->failure))
         return false;
     (*child)->keeps_prints = part != NULL;
-    (*child)->names_spinner = part != NULL && part->is_native;
+    (*child)->names_spinner = part != NULL;
     return is_line(&(*child)->answer, p->first_line.at, p->first_line.length)
            || failure_set_user(&h->failure, "began with another first line than before");
 }
@@ -307,6 +307,7 @@ void hosting_fail(struct hosting *h)
     struct program *p = h->program;
     const char *reason = "the machine failed";
     const bool differs = h->first_answer.at != NULL;
+    const bool is_stuck = mishaps_note_stuck(h);
     char text[1024];
     (void) snprintf(text, sizeof text, "the program %s%s",
                     differs ? "is not deterministic: in a second run, it " : "",
@@ -325,7 +326,10 @@ void hosting_fail(struct hosting *h)
     }
     pthread_mutex_unlock(&p->lock);
     h->failure.user = entry != NULL;
-    world_report_defect(h->run->world, h->turn.node, reason);
+    if (is_stuck)
+        world_report_timeout(h->run->world);
+    else
+        world_report_defect(h->run->world, h->turn.node, reason);
 }
 
 /* ---- Determinism ----------------------------------------------------------------------------- */
@@ -446,7 +450,8 @@ bool hosting_run(struct program *program, const struct hosted_run *run)
     present = NULL;
     if (!h.failure.set && !h.transcript.out_of_memory && is_first_of_its_kind(&h))
         repeat(&h);
-    const bool good = (!h.failure.set || h.failure.user) && !h.transcript.out_of_memory;
+    const bool good
+        = mishaps_end(&h) && (!h.failure.set || h.failure.user) && !h.transcript.out_of_memory;
     core_release();
     if (h.shared != NULL && !h.failure.set)
         give_idle(program, h.shared);

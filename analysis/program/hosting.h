@@ -11,6 +11,7 @@
 #include "analysis/base/program_notes.h"
 #include "analysis/program/child.h"
 #include "analysis/program/hello.h"
+#include "analysis/program/mishaps.h"
 #include "analysis/program/unsynced.h"
 #include "sim/engine/inspect.h"
 #include "sim/guest.h"
@@ -56,6 +57,7 @@ struct life {
     uint64_t term;
     char own_id[64];
     bool transfers;
+    struct bytes tail; /* the end of a server's output in this life */
 };
 
 struct hosting {
@@ -75,6 +77,7 @@ struct hosting {
     uint64_t text_bytes;
     struct bytes folder; /* for the files of the nodes; empty until the first start */
     struct bytes transcript;
+    struct mishaps mishaps;
     struct json_span first_answer; /* if the repetition gave another one */
     bool repeats;                  /* the run is over, and new processes get its events */
     bool new_process_cures;        /* two new processes agree at that event */

@@ -2,8 +2,11 @@
 
 #define PCRE2_CODE_UNIT_WIDTH 8
 #include <pcre2.h>
+#include <stdatomic.h>
 #include <stdlib.h>
 #include <string.h>
+
+#include "analysis/base/builder.h"
 
 #define GROUPS_MAX 64u
 
@@ -11,9 +14,21 @@ struct line_pattern {
     enum line_kind kind;
     pcre2_code *code;
     int groups[PART_COUNT];
+    const char *text;
+    atomic_bool has_matched;
 };
 
 extern const char *const shipped_patterns[]; /* by the build: name, text, name, text, …, NULL */
+
+static const char *list_systems(struct arena *arena)
+{
+    struct builder b;
+    FILE *out = builder_open(&b, arena);
+    fputs("write a list of patterns, or name one of these systems: ", out);
+    for (const char *const *file = shipped_patterns; *file != NULL; file += 2)
+        fprintf(out, "%s%s", file == shipped_patterns ? "" : ", ", *file);
+    return builder_close(&b);
+}
 
 static const struct yaml *shipped_list(struct reader *r, const struct yaml *name)
 {
@@ -22,7 +37,8 @@ static const struct yaml *shipped_list(struct reader *r, const struct yaml *name
     for (; *file != NULL && strcmp(*file, name->text) != 0; file += 2)
         names_add(&names, *file);
     if (*file == NULL) {
-        complain(r, name, did_you_mean(r, name->text, name->length, &names),
+        const char *nearest = did_you_mean(r, name->text, name->length, &names);
+        complain(r, name, nearest != NULL ? nearest : list_systems(r->arena),
                  "no system `%.80s` has patterns", name->text);
         return NULL;
     }
@@ -36,7 +52,7 @@ static const struct yaml *shipped_list(struct reader *r, const struct yaml *name
 
 static bool compile(struct reader *r, const struct yaml *value, struct line_pattern *into)
 {
-    const char *text = value->text;
+    const char *text = into->text = value->text;
     for (const struct line_part_info *part = line_parts; part < line_parts + PART_COUNT; part++) {
         const char *mark = arena_format(r->arena, "{%s}", part->name);
         const char *at = text != NULL && mark != NULL ? strstr(text, mark) : NULL;
@@ -100,6 +116,7 @@ bool line_patterns_read(struct line_patterns *p, struct reader *r, const struct 
     for (uint32_t i = 0; i < list->count; i++)
         if (p->list == NULL || !read_entry(p, r, list->entries[i].value, is_shipped))
             return false;
+    p->system = is_shipped ? logs->text : NULL;
     bool finds_leaders = false;
     for (const struct line_pattern *one = p->list; one < p->list + p->count; one++)
         if (one->kind == LINE_LEADS) {
@@ -109,6 +126,30 @@ bool line_patterns_read(struct line_patterns *p, struct reader *r, const struct 
     if (!finds_leaders)
         complain(r, logs, NULL, "no pattern `leads` tells when the server becomes leader");
     return finds_leaders;
+}
+
+bool line_patterns_read_plain(struct line_patterns *p, struct reader *r, const struct yaml *list)
+{
+    if (list == NULL)
+        return true;
+    if (!need_kind(r, list, YAML_LIST, "a list of patterns"))
+        return false;
+    p->list = arena_array(r->arena, list->count, sizeof *p->list);
+    for (; p->count < list->count; p->count++) {
+        const struct yaml *value = list->entries[p->count].value;
+        if (p->list == NULL || !need_scalar(r, value, "a pattern"))
+            return false;
+        p->list[p->count].kind = LINE_STOPS;
+        if (!compile(r, value, &p->list[p->count]))
+            return false;
+    }
+    return true;
+}
+
+struct line_pattern_facts line_pattern_at(const struct line_patterns *p, uint32_t index)
+{
+    struct line_pattern *one = &p->list[index];
+    return (struct line_pattern_facts){one->kind, one->text, atomic_load(&one->has_matched)};
 }
 
 static struct span part_of(const struct line_pattern *p, enum line_part part, struct span line,
@@ -155,6 +196,7 @@ int line_patterns_match(const struct line_patterns *p, struct span line,
             count = 0;
             break;
         } else if (groups > 0) {
+            atomic_store_explicit(&p->list[i].has_matched, true, memory_order_relaxed);
             events[count++] = event_of(&p->list[i], line, data, groups);
         }
     }

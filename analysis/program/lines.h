@@ -8,6 +8,7 @@ struct line_patterns {
     struct line_pattern *list;
     uint32_t count;
     bool has_terms; /* a leader tells its term */
+    const char *system; /* whose patterns these are; NULL: the user has written them */
 };
 
 /* What one pattern has found in a line. */
@@ -21,6 +22,16 @@ struct line_event {
 /* `logs` is the name of a system, or a list of patterns. They stay until the process ends. False:
  * the reader has a diagnostic, or its arena has failed. */
 bool line_patterns_read(struct line_patterns *p, struct reader *r, const struct yaml *logs);
+
+/* The same for a list of patterns without events. NULL is an empty list. */
+bool line_patterns_read_plain(struct line_patterns *p, struct reader *r, const struct yaml *list);
+
+struct line_pattern_facts {
+    enum line_kind kind;
+    const char *text;
+    bool has_matched; /* in any run so far */
+};
+struct line_pattern_facts line_pattern_at(const struct line_patterns *p, uint32_t index);
 
 /* Writes what the line says, in the order of the patterns. Returns the number of events, or -1
  * without memory. Any thread may call it. */

@@ -209,6 +209,7 @@ bool programs_end(void)
             child_dismiss(c);
             child_free(c);
         }
+        mishaps_name_idle_patterns(p);
         if (p->has_differed)
             (void) cli_say("`%s` is not deterministic, so these results may not repeat",
                            p->command);

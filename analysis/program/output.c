@@ -62,6 +62,7 @@ static bool follow(struct hosting *h, const struct node *self, const struct line
         (void) snprintf(life->own_id, sizeof life->own_id, "%.*s", (int) e->me.length, e->me.text);
     if (e->kind == LINE_LEADS || e->kind == LINE_SERVES) {
         become(s, ROLE_LEADER, node_self(self));
+        h->mishaps.has_seen_leader = true;
     } else if (e->kind == LINE_TRANSFER) {
         life->transfers = true;
     } else if (e->kind == LINE_FOLLOWS && peer != node_self(self)) {

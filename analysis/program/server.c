@@ -25,7 +25,8 @@ static const char *const declarations[]
     = {"name", "options", "patience", "needs", "assumes", "drift_bound", "promises", NULL};
 static const char *const part_keys[]
     = {"command", "environment", "files", "first_files", "start_spread", "start_at", NULL};
-static const char *const file_keys[] = {"logs", "service", "client", "overrides", NULL};
+static const char *const file_keys[]
+    = {"logs", "expected_exits", "service", "client", "overrides", NULL};
 static const char *const service_keys[] = {"count", NULL};
 
 bool server_is_named_by(const char *command)
@@ -213,7 +214,7 @@ static void choose_native(const struct server *s, struct reader *r, const struct
     if (executable_obstacle(kind) != NULL)
         complain(r, at,
                  kind == EXECUTABLE_GO ? "build a main package that does not import conclave, with "
-                                         "`go run conclave/gobuild`"
+                                         "gobuild: see program-servers.md"
                                        : "name a dynamically linked program, such as python3",
                  "%s %s", part->path, executable_obstacle(kind));
     else if (strcmp(s->folder, "/tmp") == 0)
@@ -401,6 +402,8 @@ static bool read_tree(struct server *s, struct reader *r, struct hello *hello)
                       *logs = required(r, root, "logs");
     if (logs == NULL || (service != NULL && !has_service_shape(r, service))
         || !read_declarations(r, root, hello) || !line_patterns_read(&s->patterns, r, logs))
+        return false;
+    if (!line_patterns_read_plain(&s->expected_exits, r, yaml_find(root, "expected_exits", NULL)))
         return false;
     if ((hello->algorithm.promises & PROMISES_OF_TERMS) != 0 && !s->patterns.has_terms) {
         complain(r, yaml_find(root, "promises", NULL), "without terms, promise one_leader",

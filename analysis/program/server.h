@@ -34,7 +34,7 @@ struct server {
     struct server_part members, services, client;
     struct server_override *overrides;
     uint32_t override_count;
-    struct line_patterns patterns;
+    struct line_patterns patterns, expected_exits;
 };
 
 /* Whether the value of --program names a server file. */

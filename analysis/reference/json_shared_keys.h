@@ -26,7 +26,8 @@
     {NULL, at "untested.faults[].entry", "an entry that never hit, such as faults.0 or chaos"}, \
     {NULL, at "untested.faults[].kind", "kind of its faults, or null"}, \
     {NULL, at "untested.faults[].reason", "as in the table conclave_miss of a database"}, \
-    {NULL, at "untested.faults[].runs", "number of runs in which it never hit for this reason"}
+    {NULL, at "untested.faults[].runs", "number of runs in which it never hit for this reason"}, \
+    {NULL, at "untested.servers[]", "mishaps of real servers: kind, runs, seed, text, last_line"}
 #define FAILED_STEP_KEYS \
     {NULL, "failed_step.number", "the step that failed, from 1; only with `steps`"}, \
     {NULL, "failed_step.line", "its line in the scenario"}, \

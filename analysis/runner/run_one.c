@@ -285,13 +285,13 @@ static void run_stretch(void *context)
         }
 }
 
-static bool run_events(struct worker *w, uint64_t events_max)
+static bool run_events(struct worker *w, uint64_t events_max, struct server_notes **notes)
 {
     const struct plugin_origin *origin = plugin_origin_of(w->scenario);
     struct stretch stretch = {w, events_max};
     if (origin != NULL && origin->program != NULL)
         return origin->host(origin->program,
-                            &(struct hosted_run){w->world, w->trace, run_stretch, &stretch});
+                            &(struct hosted_run){w->world, w->trace, run_stretch, &stretch, notes});
     foreign_run(run_stretch, &stretch);
     return true;
 }
@@ -305,7 +305,7 @@ bool worker_run(struct worker *w, uint64_t seed, uint64_t events_max, struct run
     waiting_reset(&w->waiting);
     world_reset(w->world, seed);
     assertion_watch(w->world);
-    const bool ran = run_events(w, events_max);
+    const bool ran = run_events(w, events_max, &record->server_notes);
     const struct run_result *result = world_finish(w->world);
     record->took = seconds_now() - begun;
     assertion_watch(NULL);

@@ -32,7 +32,8 @@ static const struct schema_column run_columns[] = {
     {"messages", COLUMN_INTEGER, .about = "number of messages that the algorithm sent"},
     {"trace_hash", COLUMN_TEXT, .about = "16 hexadecimal digits; equal hashes mean equal runs"},
     {"outcome", COLUMN_TEXT,
-     .about = "completed, event_limit, out_of_memory or broken_rule; observed: from logs",
+     .about = "completed, event_limit, out_of_memory, broken_rule or program_timeout; "
+              "observed: from logs",
      .required = true},
 };
 
@@ -197,6 +198,14 @@ static const struct schema_column regional_leader_columns[] = {
     {"end_ns", COLUMN_INTEGER, .about = "when the node stopped, or the end of the run"},
 };
 
+static const struct schema_column server_note_columns[] = {
+    RUN_ID,
+    {"kind", COLUMN_TEXT, .about = "exited, stuck or unmatched", .required = true},
+    {"count", COLUMN_INTEGER, .about = "how often it happened"},
+    {"text", COLUMN_TEXT, .about = "the first time, in words"},
+    {"lines", COLUMN_TEXT, .about = "the last lines before that exit"},
+};
+
 #define COLUMNS(columns) columns, sizeof(columns) / sizeof *(columns)
 const struct schema_table schema_tables[TABLE_COUNT] = {
     [TABLE_RUN] = {"run", "a row for each run", COLUMNS(run_columns), .since = 1, .key = "id"},
@@ -226,6 +235,8 @@ const struct schema_table schema_tables[TABLE_COUNT] = {
     [TABLE_REGIONAL_LEADER]
     = {"conclave_regional_leader", "a row for each period in which a node led its region",
        COLUMNS(regional_leader_columns), .since = 5},
+    [TABLE_SERVER_NOTE] = {"conclave_server_note", "a row for each kind of mishap of a real server",
+                           COLUMNS(server_note_columns), .since = 5},
 };
 
 unsigned schema_base_column_count(enum table_id id)

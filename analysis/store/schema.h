@@ -52,6 +52,7 @@ enum table_id {
     TABLE_HARM,
     TABLE_MISS,
     TABLE_REGIONAL_LEADER,
+    TABLE_SERVER_NOTE,
     TABLE_COUNT
 };
 

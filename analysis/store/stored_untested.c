@@ -6,10 +6,28 @@
 /* The places of the columns in schema_tables[], and in the query of RUN_ROWS_ENDS. */
 enum { ENTRY = 1, KIND, TIMED, REASON, AT, MISSED, HIT };
 enum { TOLD = 1, OPEN, EARLY, NEVER_LED, HAS_STEPS, ACKNOWLEDGED, LOST };
+enum { NOTE_KIND = 1, NOTE_SEED, NOTE_TEXT, NOTE_LINES }; /* of RUN_ROWS_SERVER_NOTES */
+
+static bool write_server_notes(struct rows *rows, const struct server_notes *notes)
+{
+    bool written = true;
+    for (unsigned kind = 0; written && notes != NULL && kind < SERVER_NOTE_KINDS; kind++) {
+        const struct server_note *note = &notes->of[kind];
+        if (note->count == 0)
+            continue;
+        struct row row = row_begin(rows, TABLE_SERVER_NOTE);
+        row_fixed_text(&row, server_note_names[kind]);
+        row_integer(&row, note->count);
+        row_copied_text(&row, note->text);
+        row_copied_text(&row, note->lines);
+        written = row_end(&row);
+    }
+    return written;
+}
 
 bool stored_untested_write(struct rows *rows, const struct run_record *record)
 {
-    bool written = true;
+    bool written = write_server_notes(rows, record->server_notes);
     for (uint32_t i = 0; written && i < record->result.miss_count; i++) {
         const struct miss_row *m = &record->result.misses[i];
         struct row row = row_begin(rows, TABLE_MISS);
@@ -36,6 +54,7 @@ bool stored_untested_open(struct stored_untested *reader, struct database *d,
 {
     *reader = (struct stored_untested){0};
     return run_rows_open(&reader->ends, d, RUN_ROWS_ENDS, NULL, failure)
+           && run_rows_open(&reader->server_notes, d, RUN_ROWS_SERVER_NOTES, NULL, failure)
            && run_rows_open(&reader->misses, d, RUN_ROWS_MISSES, NULL, failure);
 }
 
@@ -78,6 +97,15 @@ static void note_row(struct untested *one, const struct database_row *row)
     untested_note(one, &m);
 }
 
+static void note_server_row(struct untested *one, const struct database_row *row)
+{
+    const char *text = row_text(row, NOTE_TEXT), *lines = row_text(row, NOTE_LINES);
+    uint32_t kind;
+    if (find_name(row_text(row, NOTE_KIND), server_note_names, &kind))
+        untested_note_server(one, kind, (uint64_t) row_number(row, NOTE_SEED),
+                             text != NULL ? text : "", lines != NULL ? lines : "");
+}
+
 struct untested stored_untested_next(struct stored_untested *reader, int64_t run)
 {
     const struct database_row *row = run_rows_next(&reader->ends, run);
@@ -94,11 +122,14 @@ struct untested stored_untested_next(struct stored_untested *reader, int64_t run
                          .unread = has_written && row_is_null(row, LOST)});
     while ((row = run_rows_next(&reader->misses, run)) != NULL)
         note_row(&one, row);
+    while ((row = run_rows_next(&reader->server_notes, run)) != NULL)
+        note_server_row(&one, row);
     return one;
 }
 
 bool stored_untested_close(struct stored_untested *reader, struct failure *failure)
 {
-    const bool good = run_rows_close(&reader->ends, failure);
+    bool good = run_rows_close(&reader->ends, failure);
+    good = run_rows_close(&reader->server_notes, failure) && good;
     return run_rows_close(&reader->misses, failure) && good;
 }

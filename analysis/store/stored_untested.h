@@ -10,7 +10,7 @@
 bool stored_untested_write(struct rows *rows, const struct run_record *record);
 
 struct stored_untested {
-    struct run_rows ends, misses;
+    struct run_rows ends, misses, server_notes;
 };
 
 /* Reads a database of any version. False with *failure; close the reader in any case. */

@@ -15,6 +15,12 @@ void world_report_defect(struct world *w, node_id node, const char *text)
     n->must_look = true;
 }
 
+void world_report_timeout(struct world *w)
+{
+    if (w->status != WORLD_OUT_OF_MEMORY)
+        w->status = WORLD_PROGRAM_TIMEOUT;
+}
+
 bool node_rule_broken(const struct node *n, enum node_rule rule, const char *function,
                       const char *file, int line)
 {

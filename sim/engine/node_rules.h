@@ -49,6 +49,8 @@ struct world;
 /* Ends the run with a violation of `legal_calls`, for a defect that only a host of foreign code
  * can see. Call it in a callback, or before world_finish(). `text` must outlive the result. */
 void world_report_defect(struct world *w, node_id node, const char *text);
+/* Ends the run in the same way but without a violation, because the host has stopped waiting. */
+void world_report_timeout(struct world *w);
 
 /* Whether the algorithm keeps this rule now. If not, the caller returns without doing anything. */
 #define node_keeps(n, rule, condition)                                                             \

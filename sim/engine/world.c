@@ -16,8 +16,8 @@
 #include "sim/steps/cursor.h"
 
 const char *const world_status_names[]
-    = {"running", "completed", "event_limit", "out_of_memory", "broken_rule"};
-_Static_assert(sizeof world_status_names / sizeof *world_status_names == WORLD_BROKEN_RULE + 1,
+    = {"running", "completed", "event_limit", "out_of_memory", "broken_rule", "program_timeout"};
+_Static_assert(sizeof world_status_names / sizeof *world_status_names == WORLD_PROGRAM_TIMEOUT + 1,
                "one for each");
 
 /* ---- What the modules share ------------------------------------------------------------------ */
@@ -80,7 +80,7 @@ static APART void look_after_callback(struct world *w, struct node *n, const voi
     sim_assert(w->current == n->id);
     sim_assert(w->guest == NULL);
     struct node_view now = w->algorithm->view(state);
-    bool look_again = false, is_sound = w->status != WORLD_BROKEN_RULE && agrees(n, &now);
+    bool look_again = false, is_sound = world_may_enter(w) && agrees(n, &now);
     if (is_sound && !w->options.without_checks && n->id < w->node_count)
         look_again = invariants_after_callback(w->invariants, w, n->id, &now);
     w->current = NODE_NONE;

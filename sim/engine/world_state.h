@@ -226,7 +226,7 @@ void *world_append(struct world *w, struct array *array, size_t size);
 /* Whether algorithms may be called. An event that can cause several callbacks asks before each. */
 static inline bool world_may_enter(const struct world *w)
 {
-    return w->status != WORLD_BROKEN_RULE;
+    return w->status < WORLD_BROKEN_RULE;
 }
 /* Around each callback of the algorithm on a node that is awake. world_enter() returns the node's
  * state, or NULL when memory for the callback is out. */

@@ -257,8 +257,12 @@ static void tell_running(const struct sweep *s)
     if (!known)
         fprintf(text_err(), "%" PRIu64 " %s in %s, %s events/s; stored in %s\n", s->done,
                 plural(s->done, "run", "runs"), phrase_seconds(took).text, speed.text, s->db);
-    if (s->limited_runs > 0)
-        fprintf(text_err(), "%" PRIu64 " runs ended early at --max-events\n", s->limited_runs);
+    uint64_t stuck = 0; /* the answer tells of these */
+    for (unsigned v = 0; v < s->plan->variant_count; v++)
+        stuck += s->gaps[v].untested.servers.of[SERVER_STUCK].runs;
+    if (s->limited_runs > stuck)
+        fprintf(text_err(), "%" PRIu64 " runs ended early at --max-events\n",
+                s->limited_runs - stuck);
     if (s->broken_runs > 0)
         fprintf(text_err(),
                 "%" PRIu64 " run%s broke a promise of the algorithm; see table violation\n",

@@ -4,8 +4,8 @@
 #include <string.h>
 
 static const char *const queries[] = {
-    [RUN_ROWS_RUN] = ("SELECT id, duration_ns, nodes, outcome IN ('event_limit', 'out_of_memory')"
-                      " FROM run ORDER BY id"),
+    [RUN_ROWS_RUN] = ("SELECT id, duration_ns, nodes, outcome IN ('event_limit', 'out_of_memory',"
+                      " 'program_timeout') FROM run ORDER BY id"),
     [RUN_ROWS_METRIC] = ("SELECT run.id, value FROM run CROSS JOIN metric ON run_id = run.id"
                          " WHERE metric.name = %Q ORDER BY run.id"),
     [RUN_ROWS_FAULTS] = "SELECT run_id, begin_ns, kind, hit IS NOT 0 FROM fault ORDER BY run_id",
@@ -14,6 +14,8 @@ static const char *const queries[] = {
                           " WHERE number > 0 AND end_ns >= begin_ns ORDER BY run_id"),
     [RUN_ROWS_HARMS] = "SELECT * FROM harm ORDER BY run_id",
     [RUN_ROWS_MISSES] = "SELECT * FROM conclave_miss ORDER BY run_id",
+    [RUN_ROWS_SERVER_NOTES] = ("SELECT run_id, kind, seed, text, lines FROM conclave_server_note"
+                               " JOIN run ON run.id = run_id ORDER BY run_id"),
     /* Before 0.6.0, an outage that ends with its run counts as open. 0.1.0 had no outages. */
     [RUN_ROWS_ENDS]
     = ("SELECT id, outcome <> 'observed' AND start.open IS NOT NULL,"

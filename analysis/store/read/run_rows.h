@@ -12,6 +12,7 @@ enum run_rows_kind {
     RUN_ROWS_OUTAGES,
     RUN_ROWS_HARMS,
     RUN_ROWS_MISSES,
+    RUN_ROWS_SERVER_NOTES,
     RUN_ROWS_ENDS /* for stored_untested.c */
 };
 

@@ -12,15 +12,16 @@ struct selection select_runs(struct database *d, struct listed_run *row, struct 
 struct selection select_named_runs(struct database *d, struct named_run *row,
                                    struct failure *failure)
 {
-    selected_columns columns = {INTO(&row->id, "id"),
-                                INTO(&row->seed, "seed"),
-                                INTO(&row->nodes, "nodes"),
-                                INTO(&row->duration, "duration_ns / 1e9"),
-                                INTO(&row->scenario, "scenario"),
-                                INTO(&row->variant, "variant"),
-                                INTO(&row->algorithm, "algorithm"),
-                                INTO(&row->parameters, "parameters"),
-                                INTO(&row->limited, "outcome = 'event_limit'")};
+    selected_columns columns
+        = {INTO(&row->id, "id"),
+           INTO(&row->seed, "seed"),
+           INTO(&row->nodes, "nodes"),
+           INTO(&row->duration, "duration_ns / 1e9"),
+           INTO(&row->scenario, "scenario"),
+           INTO(&row->variant, "variant"),
+           INTO(&row->algorithm, "algorithm"),
+           INTO(&row->parameters, "parameters"),
+           INTO(&row->limited, "outcome IN ('event_limit', 'program_timeout')")};
     return selection_open(d, columns, ALL_RUNS, failure, "run ORDER BY id");
 }
 

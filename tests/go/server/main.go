@@ -14,6 +14,7 @@ import (
 	"fmt"
 	"hash/maphash"
 	"io"
+	"log"
 	"net"
 	"net/http"
 	"os"
@@ -39,6 +40,9 @@ var tests = map[string]func(){
 	"unhandled": func() { select {} },
 	"exit":      exitEndsAllGoroutines,
 	"usage":     func() { fmt.Println("a wrong flag"); os.Exit(2) },
+	"fatal":     func() { time.Sleep(time.Second); log.Fatal("cannot join") },
+	"spin":      func() { go spin(func() {}); select {} },
+	"yield":     func() { go spin(runtime.Gosched); select {} },
 	"refusal":   aMachineRefusesAChildProcess,
 	"unknown":   func() { syscall.Nanosleep(&syscall.Timespec{Nsec: 1}, nil) },
 	"orders":    ordersComeFromTheSeed,
@@ -290,3 +294,10 @@ func holdALock() {
 }
 
 func main() { tests[os.Args[1]]() }
+
+func spin(step func()) {
+	time.Sleep(time.Second)
+	for {
+		step()
+	}
+}

@@ -118,6 +118,9 @@ func machineEdits(processor string) []edit {
 		inLife("syscall/syscall_linux.go", "func Syscall6"+six, "return conclaveCall(trap, a1, a2, a3, a4, a5, a6)"),
 		inLife("syscall/syscall_linux.go", "func RawSyscall6"+six, "return conclaveCall(trap, a1, a2, a3, a4, a5, a6)"),
 
+		// Conclave asks a server for its stack with a signal.
+		after("runtime/signal_unix.go", "mp := gsignal.m\n\tc := &sigctxt{info, ctxt}", "; conclaveOnSignal(sig, c, gp)"),
+
 		// These calls take another way to the kernel.
 		inLife("syscall/zsyscall_linux_"+processor+".go", "func Getpid() (pid int) {", "id, _, _ := RawSyscall(SYS_GETPID, 0, 0, 0); return int(id)"),
 		inLife("runtime/vgetrandom_linux.go", "(ret int, supported bool) {", "conclaveEntropy(p); return len(p), true"),

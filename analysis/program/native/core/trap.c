@@ -1,6 +1,7 @@
 #include "analysis/program/native/core/trap.h"
 
 #include <dlfcn.h>
+#include <execinfo.h>
 #include <string.h>
 #include <sys/prctl.h>
 
@@ -112,6 +113,22 @@ static void on_fault(int signal, siginfo_t *info, void *context)
     signal_deliver_fault(signal, info, context);
 }
 
+/* Leaves out the frames of this handler, which come before the interrupted place. */
+static void print_stack(const void *interrupted)
+{
+    void *frames[32];
+    const int count = backtrace(frames, COUNT_OF(frames));
+    int first = 0;
+    while (first < count && frames[first] != interrupted)
+        first++;
+    for (int i = first; i < count; i++) {
+        Dl_info place = {.dli_fname = "code without a file"};
+        (void) dladdr(frames[i], &place);
+        note("#%d %s in %s+%#lx", i - first, place.dli_sname != NULL ? place.dli_sname : "?",
+             place.dli_fname, (long) frames[i] - (long) place.dli_fbase);
+    }
+}
+
 /* Conclave sends this signal to all processes when its time limit is over. */
 static void on_time_limit(int signal, siginfo_t *info, void *context)
 {
@@ -120,7 +137,9 @@ static void on_time_limit(int signal, siginfo_t *info, void *context)
     Dl_info place = {.dli_fname = "code without a file"};
     if (machine->awaits_event || machine->running != self)
         return;
-    (void) dladdr((void *) ((ucontext_t *) context)->uc_mcontext.gregs[REG_RIP], &place);
+    const void *interrupted = (void *) ((ucontext_t *) context)->uc_mcontext.gregs[REG_RIP];
+    (void) dladdr(interrupted, &place);
+    print_stack(interrupted);
     fail("thread %d (%s) of %s spins in %s: it has not waited for anything within "
          "--program-timeout, and no other thread can run until it does",
          self->number, self->name, self->process->program, place.dli_fname);

@@ -5,6 +5,7 @@ service: {command: "bin/leases :8001"}
 options: {release_on_cancel: false}
 promises: [one_leader]
 assumes: [no_pause, durable_storage, clean_cut]
+expected_exits: [leader election lost]
 logs:
   - leads: the controllers run
   - lost_lease: the controllers have stopped

@@ -32,6 +32,7 @@ var (
 	conclaveBubble    *synctestBubble
 	conclaveRunning   *conclaveLife // nil between events
 	conclaveDriver    guintptr      // set while the driver waits for the running life
+	conclaveChosen    guintptr      // the last goroutine of a life that got the processor
 	conclaveTimeStart int64         // the package time subtracts this from monotonic readings
 	conclaveLogs      bool          // each choice of the scheduler goes to standard error
 	conclaveOutside   conclaveStream
@@ -212,6 +213,7 @@ func conclaveNext(pp *p) *g {
 		gp := link.ptr()
 		*link = gp.schedlink
 		life.readyCount--
+		conclaveChosen.set(gp)
 		if conclaveLogs {
 			println("schedule: runs", funcname(findfunc(gp.startpc)), "before", life.readyCount, "others")
 		}

@@ -46,3 +46,33 @@ func conclaveRealCall(number uintptr, a [6]uintptr, stack [2]uintptr) (result, e
 	result, _, errno = linux.Syscall6(number, a[0], a[1], a[2], a[3], a[4], a[5])
 	return result, errno
 }
+
+var conclaveIsLate bool
+
+// conclaveOnSignal prints the goroutine that lets no time pass. Conclave sends SIGURG when its time
+// limit is over. The runtime's own SIGURG goes to a thread, and so has another code.
+func conclaveOnSignal(signal uint32, c *sigctxt, interrupted *g) {
+	if signal != _SIGURG || !conclaveIsServer() || c.sigcode() != _SI_USER && !conclaveIsLate {
+		return
+	}
+	gp := conclaveChosen.ptr()
+	if gp == nil || conclaveRunning == nil {
+		return
+	}
+	if mp := gp.m; mp != nil && mp != getg().m {
+		conclaveIsLate = true
+		signalM(mp, _SIGURG)
+		return
+	}
+	goroutineheader(gp)
+	mp, sp := getg().m, c.sigsp()
+	if gp == interrupted && (mp.vdsoSP != 0 || gp.stack.lo <= sp && sp < gp.stack.hi) {
+		tracebacktrap(c.sigpc(), sp, c.siglr(), gp)
+	} else { // the scheduler runs, and has saved where the goroutine was
+		inClock := mp.vdsoSP
+		mp.vdsoSP = 0
+		traceback(^uintptr(0), ^uintptr(0), 0, gp)
+		mp.vdsoSP = inClock
+	}
+	conclaveIsLate = false
+}

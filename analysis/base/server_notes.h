@@ -1,0 +1,54 @@
+/* What went wrong with the real servers of a run, although no promise broke, and the words for it.
+ * Every answer tells this first, because the figures of such a run describe something else than the
+ * user expects. */
+#ifndef CONCLAVE_BASE_SERVER_NOTES_H
+#define CONCLAVE_BASE_SERVER_NOTES_H
+
+#include <stdio.h>
+
+#include "analysis/base/json.h"
+
+enum server_note_kind {
+    SERVER_EXITED,    /* by itself, and its file does not expect that */
+    SERVER_STUCK,     /* it did not answer within --program-timeout */
+    SERVER_UNMATCHED, /* no line matched a pattern `leads` */
+    SERVER_NOTE_KINDS
+};
+extern const char *const server_note_names[SERVER_NOTE_KINDS + 1];
+
+#define SERVER_LAST_LINES 8u
+#define SERVER_LINE_SIZE 400u
+
+/* The first occurrence of one kind in a run. */
+struct server_note {
+    uint32_t count;              /* of all occurrences; 0: the rest is empty */
+    char text[SERVER_LINE_SIZE]; /* a clause: "n2 exited with status 1 at 11 s" */
+    char lines[SERVER_LAST_LINES * SERVER_LINE_SIZE]; /* before an exit, each with its newline */
+};
+
+struct server_notes {
+    struct server_note of[SERVER_NOTE_KINDS];
+};
+
+/* The notes of several runs. All zero: there are none. */
+struct server_tally {
+    struct server_example {
+        uint64_t runs;
+        uint64_t seed; /* the lowest of these runs; the next two describe that run */
+        char text[SERVER_LINE_SIZE], last_line[SERVER_LINE_SIZE];
+    } of[SERVER_NOTE_KINDS];
+};
+
+/* Adds one run that has a note. `text` and `lines` are as in struct server_note. */
+void server_tally_note(struct server_tally *t, enum server_note_kind kind, uint64_t seed,
+                       const char *text, const char *lines);
+void server_tally_add(struct server_tally *sum, const struct server_tally *more);
+/* Writes a line for each kind. `runs` counts all runs. */
+void server_tally_write(FILE *out, const struct server_tally *t, uint64_t runs);
+/* Writes the key "servers", if there are notes. */
+void server_tally_put(struct json *j, const struct server_tally *t);
+
+/* Writes the notes of one run, with all last lines. False: `notes` is NULL. */
+bool server_notes_write(FILE *out, const struct server_notes *notes);
+
+#endif

@@ -1,0 +1,72 @@
+#!/usr/bin/env bash
+# What goes wrong with a server is told first. tests/go/servers.sh tries the same with Go.
+source "$(dirname "$0")/library"
+runs_script() { serves 'sh start.sh' "files: {start.sh: '$1'}" "${@:2}"; } # TEXT [LINE…]
+trial=(one.yaml --program trial.yaml --program-timeout 120s)
+begins_with() { [[ $(head -n 1 out) = "$1"* ]] || fail "the answer does not begin with: $1"; }
+
+# ---- A server ends by itself ----
+dies='echo I lead; sleep 1; seq 20; sleep 1; printf "no\\033more lease"; exit 3'
+runs_script "$dies" 'start_spread: 0s'
+ends_with 0 run "${trial[@]}"
+begins_with 'A server ended by itself: n1 exited with status 3 at 2'
+says '| 14 | 15' '| no more lease' '`expected_exits`' && omits '\| 13$'
+ends_with 1 run "${trial[@]}" --strict --json
+is 'untested.servers[0].kind' exited && is 'untested.servers[0].last_line' 'no more lease'
+ends_with 0 why "${trial[@]}" && begins_with 'A server ended by itself'
+swept=(sweep "${trial[@]}" --db exits.db)
+ends_with 0 "${swept[@]}" --seeds 4..5
+says 'A server ended by itself in 2 of 2 runs. With seed 4, n1 exited with status 3'
+ends_with 1 "${swept[@]}" --seeds 4..5 --resume --strict && says 'A server ended by itself in 2 of 2 runs'
+
+for pattern in 'more lease' 'exits with status 3'; do
+    runs_script "$dies" "expected_exits: [other, '$pattern']"
+    ends_with 0 run "${trial[@]}" && omits 'A server ended'
+done
+runs_script "$dies" 'expected_exits: [I lead]'
+ends_with 0 run "${trial[@]}" && says 'A server ended'
+runs_script "$dies" "expected_exits: ['(']"
+refuses 'trial.yaml:7:19: wrong pattern' run "${trial[@]}"
+runs_script 'echo I lead; sleep 99'
+ends_with 0 run "${trial[@]}" --set 'faults=[{at: 2s, for: 1s, stop: n1}]' --strict && omits 'A server ended'
+
+# ---- Patterns ----
+runs_script 'echo I am the leader; sleep 99'
+for command in run why; do
+    ends_with 0,2 $command "${trial[@]}"
+    begins_with 'Conclave saw no leader: no line matched the pattern `leads: ^I lead` of trial.yaml'
+    omits 'the settings, the network'
+done
+sed -i 's/^logs.*/logs: [leads: leader, steps_down: resigns, ignore: never]/' trial.yaml
+ends_with 0 run "${trial[@]}" && says 'no line matched `steps_down: resigns`' && omits 'never`' 'saw no leader'
+sed -i 's/^logs.*/logs: hashicorp/' trial.yaml
+refuses 'consul, ' run "${trial[@]}"
+
+# ---- A busy loop ----
+runs_script 'echo I lead; sleep 2; while :; do :; done'
+ends_with 1 run one.yaml --program trial.yaml --program-timeout 1s
+begins_with 'A server did not answer'
+says 'ended early: program_timeout' 'spins in' '__libc_start_main' && omits legal_calls 'max-events'
+
+# ---- A tick is not the election timer ----
+cat >ticks.py <<'END'
+import socket, sys, time
+beats = socket.socket(type=socket.SOCK_DGRAM)
+beats.bind(("0.0.0.0", 7))
+beats.setblocking(False)
+silence = 0 if sys.argv[1] == "n2" else 10
+while silence < 10:
+    time.sleep(0.1)
+    try:
+        silence = 0 * len(beats.recv(9))
+    except BlockingIOError:
+        silence += 1
+print("I lead")
+while True:
+    beats.sendto(b"beat", ("n2", 7))
+    time.sleep(0.5)
+END
+serves 'python3 -S ${here}/ticks.py ${node}'
+ends_with 0 why "${trial[@]}" --set cluster.nodes=2 --set 'faults=[{at: 3s, crash: n1}]' --election 2
+matches 'UDP-datagram from n1 had last arrived 1(\.[01][0-9]*)? s earlier' && omits 'set the timer'
+echo "mishaps are told"
