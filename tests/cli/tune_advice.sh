@@ -63,9 +63,9 @@ rules choose mongodb.arbiters=0
 finds "now ->> 'lost_time_per_year' > 3600"
 known keepalived-blocked
 holds "j ->> 'ruling' = 'no_cure' AND j ->> 'found'"
-# The harm that has no cure comes first, also if another one has a cure.
+# A killed server stays away for as long with any timeout.
 known one-redis-full
-holds "j ->> 'answer' LIKE 'The cluster stays down if its master crashes%Choose down-after-milliseconds 30000%'"
+holds "j ->> 'answer' LIKE 'The cluster stays down if its master crashes%' AND j ->> 'ruling' = 'no_cure'"
 
 # Longer timeouts that keep clients waiting are a trade, which the user's preference decides.
 known etcd-slow-disk --set duration=5m
@@ -113,6 +113,7 @@ holds "json_type(j, '\$.crash') = 'null' AND j ->> '\$.harms[0].harm' = 'stays_d
 # A single server cannot outlive a crash, but its lossy way to the store has a cure.
 known one-patroni-full
 rules choose patroni.failsafe_mode=true
+holds "j ->> 'answer' LIKE '%stays down if its leader crashes%Choose failsafe_mode true%'"
 holds "json_type(j, '\$.crash') = 'null' AND j ->> '\$.harms[0].harm' = 'stays_down'"
 # Preferences decide a trade.
 known etcd-slow-disk --set duration=5m --set leader_change_cost=30s

@@ -114,10 +114,12 @@ bool cure_make(struct cures *cures, const struct cure *base, const struct remedy
     const bool is_new_point = *last == NULL && point != NULL && c.changes.count > 0;
     const bool warned
         = is_new_point && has_more_warnings(c.scenario, base != NULL ? base->scenario : present);
-    if (*last == NULL && !warned && (*last = arena_take(&cures->arena, sizeof c)) != NULL)
+    if (*last == NULL && !warned && (*last = arena_take(&cures->arena, sizeof c)) != NULL) {
         **last = c;
-    else
+        crashes_add(cures->request.crashes, &(*last)->changes, &(*last)->crash);
+    } else {
         scenario_free(c.scenario);
+    }
     *made = *last;
     return arena_check(&cures->arena, failure);
 }
@@ -126,6 +128,54 @@ bool cure_adopt(struct cures *cures, const struct cure *other, struct cure **mad
                 struct failure *failure)
 {
     return cure_make(cures, other, NULL, NULL, made, failure);
+}
+
+static struct cure *find_changes(struct cure *c, const struct cure_changes *changes)
+{
+    while (c != NULL && !cure_changes_are_equal(&c->changes, changes))
+        c = c->next;
+    return c;
+}
+
+bool cure_with_changes(struct cures *cures, const struct cure_changes *changes, struct cure **made,
+                       struct failure *failure)
+{
+    const struct scenario *present = cures->request.scenario;
+    struct diagnostics wrong = {0};
+    *made = find_changes(cures->present, changes);
+    if (*made == NULL)
+        *made = find_changes(cures->others, changes);
+    if (*made != NULL)
+        return true;
+    struct scenario *s = scenario_changed(present, changes->list, changes->count, &wrong);
+    const bool no_memory = wrong.out_of_memory;
+    diagnostics_clear(&wrong);
+    if (s == NULL)
+        return !no_memory || failure_set(failure, "out of memory");
+    *made = arena_take(&cures->arena, sizeof **made);
+    if (*made == NULL) {
+        scenario_free(s);
+        return arena_check(&cures->arena, failure);
+    }
+    **made = (struct cure){*changes, .waits = times_timeout(s) > times_timeout(present),
+                           .scenario = s, .impact = cures->present->impact, .next = cures->others};
+    cures->others = *made;
+    return true;
+}
+
+void cure_close_list(struct cure *first)
+{
+    for (struct cure *c = first; c != NULL; c = c->next) {
+        testbed_close(&c->testbed);
+        for (unsigned load = 0; load < LOAD_COUNT; load++)
+            scenario_free(c->samples[load].scenario);
+        scenario_free(c->scenario);
+    }
+}
+
+const struct crash *cure_crash(const struct cures *cures, const struct cure *c)
+{
+    return crashes_best(cures->request.crashes, &c->changes, &c->crash);
 }
 
 bool cure_is_sensible(const struct cures *cures, const struct cure *c)

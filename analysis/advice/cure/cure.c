@@ -43,7 +43,7 @@ static bool examine(struct search *s, struct cure *c)
     /* A setting that only makes the problem smaller has not caused it. */
     const bool only_softens = !cures->is_normal && cure_culprits(c) != NULL && !c->verdict.is_whole
                               && c->verdict.left > CURE_EQUAL;
-    if (c->is_too_costly)
+    if (c->is_too_costly || retests_refute(&c->last))
         c->verdict = (struct cure_verdict){RATING_NOTHING, .left = 1};
     else if (only_softens && c->verdict.rating > RATING_NOTHING)
         c->verdict.rating = RATING_NOTHING;
@@ -306,6 +306,40 @@ static bool search_round(struct search *s)
     return true;
 }
 
+/* If nothing helps against the grave harms, the user still wants to hear of a cure for the rest. */
+static bool search_lesser(struct search *s)
+{
+    struct cures *cures = s->cures;
+    const uint32_t lesser = cures->weights.abnormal & ~GRAVE_HARMS;
+    const bool is_incurable = cures->ruling == CURE_NO_CURE && cures->count == 0;
+    if (!cures->request.thorough || !is_incurable || cures->problem >= HARM_OUTAGE || lesser == 0)
+        return true;
+    cures->weights.only = cures->lesser = lesser;
+    const bool good = search_round(s);
+    cures->weights.only = cures->request.only;
+    name_problem(cures);
+    /* The search for the grave harms has reached its end. */
+    cures->doubt = DOUBT_NONE;
+    cures_judge(cures);
+    return good;
+}
+
+static bool search_year(struct search *s, bool is_rare)
+{
+    struct cures *cures = s->cures;
+    if (!search_round(s))
+        return false;
+    cures->evidence.year_has_problem = false;
+    const struct cure_verdict *best = cures->count > 0 ? &cures->list[0]->verdict : NULL;
+    const bool is_harmless
+        = best == NULL && cure_rule(&cures->present->impact, &cures->weights, NULL) == CURE_KEEP;
+    if (is_rare && is_harmless && cures->doubt == DOUBT_NONE)
+        cures->doubt = DOUBT_RARE;
+    cures->evidence.year_has_problem
+        = cures_ruling_by_candidates(cures) != CURE_KEEP || cures->count > 0;
+    return true;
+}
+
 /* ---- The search ------------------------------------------------------------------------------ */
 
 static enum doubt doubt_of(const struct cures *cures)
@@ -365,27 +399,35 @@ static bool search_all(struct search *s)
         return false;
     const bool by_runs = !weighs || r->scenario->fault_count + r->scenario->chaos.faults > 0
                          || (cures->problem < HARM_OUTAGE && cures->doubt == DOUBT_NONE);
-    cures->evidence.was_in_doubt = cures->doubt != DOUBT_NONE;
+    const bool is_rare = cures->doubt == DOUBT_RARE;
     cures->doubt = DOUBT_NONE;
-    if (by_runs && !search_round(s))
+    if (by_runs && !(search_round(s) && search_lesser(s)))
         return false;
-    if (!weighs || cures->ruling != CURE_KEEP || cures->count > 0 || cures->spent)
+    const bool runs_decide = by_runs && (cures->ruling != CURE_KEEP || cures->count > 0);
+    if (!weighs || runs_decide || cures->spent)
         return true;
-    if (!cure_turn_to_year(cures, s->failure) || !search_round(s))
-        return false;
-    cures->evidence.year_has_problem
-        = cures_ruling_by_candidates(cures) != CURE_KEEP || cures->count > 0;
-    return true;
+    return cure_turn_to_year(cures, s->failure) && search_year(s, is_rare && !by_runs);
 }
 
-bool cures_search(struct cures *cures, struct failure *failure)
+/* The runs of the candidates are still there, so only new candidates cost events. */
+static bool search_rest(struct search *s)
+{
+    struct cures *cures = s->cures;
+    cures->events = 0;
+    cures->spent = false;
+    cures->lesser = 0;
+    return cures->plan.as_year ? search_year(s, false) : search_round(s) && search_lesser(s);
+}
+
+static bool search_with(struct cures *cures, bool (*search)(struct search *),
+                        struct failure *failure)
 {
     struct search s = {cures, .failure = failure};
     if (!cures->is_measured)
         return true;
     if (!cures->request.no_waiting)
         s.step_count = cure_list_steps(cures, s.steps);
-    if (!search_all(&s)) {
+    if (!search(&s)) {
         if (!budget_forgive(cures->budget, PART_CURES, false, failure))
             return false;
         cures->doubt = DOUBT_BUDGET;
@@ -395,6 +437,22 @@ bool cures_search(struct cures *cures, struct failure *failure)
         return true;
     return budget_forgive(cures->budget, PART_CURES,
                           cure_measure_risk(cures, cures->list[0], failure), failure);
+}
+
+bool cures_search(struct cures *cures, struct failure *failure)
+{
+    return search_with(cures, search_all, failure);
+}
+
+bool cures_search_again(struct cures *cures, struct failure *failure)
+{
+    return search_with(cures, search_rest, failure);
+}
+
+void cures_keep_first(struct cures *cures, unsigned count)
+{
+    cures->count = count;
+    cures_judge(cures);
 }
 
 static bool list_remedies(struct cures *cures, struct failure *failure)
@@ -473,13 +531,9 @@ bool cures_find(struct cures *cures, const struct cure_request *request, struct 
 
 void cures_close(struct cures *cures)
 {
-    for (struct cure *c = cures->present; c != NULL; c = c->next) {
-        testbed_close(&c->testbed);
-        for (unsigned load = 0; load < LOAD_COUNT; load++)
-            scenario_free(c->samples[load].scenario);
-        scenario_free(c->scenario);
-    }
+    cure_close_list(cures->present);
+    cure_close_list(cures->others);
     stalls_close(&cures->stalls);
     arena_free(&cures->arena);
-    cures->present = NULL;
+    cures->present = cures->others = NULL;
 }

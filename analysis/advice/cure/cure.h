@@ -13,9 +13,10 @@
 #ifndef CONCLAVE_ADVICE_CURE_CURE_H
 #define CONCLAVE_ADVICE_CURE_CURE_H
 
+#include "analysis/advice/cure/crashes.h"
 #include "analysis/advice/cure/excuses.h"
 #include "analysis/advice/cure/range.h"
-#include "analysis/advice/cure/ruling.h"
+#include "analysis/advice/cure/retest_ruling.h"
 #include "analysis/advice/cure/stall_year.h"
 #include "analysis/advice/hazard/hazard.h"
 #include "analysis/advice/testbed/crash.h"
@@ -50,6 +51,8 @@ struct cure_request {
     enum tolerance tolerance;
     uint32_t only; /* HARM_BIT() of the harms to cure; 0: the worst ones */
     sim_ns setup;  /* of a trial: until then, faults only move the leadership */
+    sim_ns prepared;         /* of a trial: the time of a planned stop before the failure; or 0 */
+    struct crashes *crashes; /* that the searches of one answer have measured; or NULL */
     /* The rest is for `tune`. */
     bool thorough;   /* also runs idle or busy, lists the other cures, and weighs a year */
     bool no_waiting; /* tries no longer timeouts */
@@ -88,6 +91,9 @@ struct cure {
     double margin;      /* it also holds if the faults last so many times as long; or 0 */
     struct scores year; /* what a year of the hiccups costs, if `has_year` */
     bool has_year;
+    struct retests last;                      /* see findings/retest.h */
+    struct retest retests[RETEST_KIND_COUNT]; /* of this search's scenario */
+    bool is_cure;                             /* its retests shall show that it helps */
     struct cure *next; /* in the order of the search */
 
     /* For the search alone. */
@@ -127,7 +133,6 @@ struct cure_evidence {
     enum { DEFAULTS_NOT_COMPARED, DEFAULTS_ALIKE, DEFAULTS_BETTER } defaults;
     bool is_one_long_hiccup; /* no sensible timeout rides it out */
     bool year_has_problem;   /* a year of hiccups has a harm, or a cure */
-    bool was_in_doubt;       /* before the candidates were tried */
     bool has_tried_candidates;
     bool has_costly_defect; /* each outage is normal, but a defect of some machines brings most */
 };
@@ -148,6 +153,8 @@ struct cures {
     struct cure *list[CURES_MAX];
     unsigned count;
     struct cure *note; /* more machines would help, but are not the choice; or NULL */
+    uint32_t lesser;   /* not 0: the problem has no cure, and the list is about these harms */
+    struct cure *others; /* changes that only retests run; a list */
 
     struct cure_request request;
     struct cure_plan plan, other_plan; /* by load; the other one has no seeds if it does not run */
@@ -159,6 +166,8 @@ struct cures {
     struct timeout_range range;
     struct stalls stalls;
     uint64_t events, runs; /* so far */
+    bool
+        doubts_years; /* runs have contradicted a yearly figure, so each candidate gets such runs */
     bool spent;            /* the budget kept a candidate out */
     struct arena arena;
 };
@@ -169,7 +178,14 @@ bool cures_find(struct cures *cures, const struct cure_request *request, struct 
  * cures. */
 bool cures_open(struct cures *cures, const struct cure_request *request, struct failure *failure);
 bool cures_search(struct cures *cures, struct failure *failure);
+/* Searches once more, without the candidates that their retests have refuted. */
+bool cures_search_again(struct cures *cures, struct failure *failure);
+/* Shortens the list. */
+void cures_keep_first(struct cures *cures, unsigned count);
 void cures_close(struct cures *cures);
+
+/* The figures of a crash that an answer names for these settings; see crashes.h. */
+const struct crash *cure_crash(const struct cures *cures, const struct cure *c);
 
 /* Whether the cluster stays down because its leader keeps changing. */
 bool cures_have_storm(const struct cures *cures);

@@ -97,6 +97,18 @@ bool goal_is_met_by_defaults(struct cures *cures, const struct cure_goal *goal, 
     return c == NULL || c == cures->present || meets(cures, goal, c, met, failure);
 }
 
+bool goal_is_met_by(struct cures *cures, const struct cure_goal *goal,
+                    const struct cure_changes *changes, bool *met, struct failure *failure)
+{
+    struct cure *c;
+    if (!cure_with_changes(cures, changes, &c, failure))
+        return false;
+    *met = c != NULL;
+    return c == NULL
+           || budget_forgive(cures->budget, PART_RETEST, meets(cures, goal, c, met, failure),
+                             failure);
+}
+
 /* ---- The search ------------------------------------------------------------------------------ */
 
 /* If the present settings were too costly to run, a working failover must do as evidence. */
@@ -121,7 +133,8 @@ static bool try(const struct attempt *a, const struct cure *base, const struct r
     bool met = false, harmless = false;
     if (*a->found == NULL && !cure_make(cures, base, remedy, point, &c, a->failure))
         return false;
-    if (c == NULL || c == cures->present || c->is_too_costly || !cure_is_sensible(cures, c))
+    const bool is_new = c != NULL && c != cures->present && !c->is_too_costly;
+    if (!is_new || c->last.result == RETEST_ADDS_HARM || !cure_is_sensible(cures, c))
         return true;
     const bool good = meets(cures, a->goal, c, &met, a->failure)
                       && (!met || is_harmless(cures, c, &harmless, a->failure))

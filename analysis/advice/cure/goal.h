@@ -30,6 +30,9 @@ struct renewal renewal_of(const struct scenario *scenario);
 /* Whether the defaults meet the goal. If the user has changed nothing, they do not. */
 bool goal_is_met_by_defaults(struct cures *cures, const struct cure_goal *goal, bool *met,
                              struct failure *failure);
+/* The same for any changes. If the budget ends, they count as meeting it. */
+bool goal_is_met_by(struct cures *cures, const struct cure_goal *goal,
+                    const struct cure_changes *changes, bool *met, struct failure *failure);
 /* Tries the settings of a cure from any search of this cluster. If they do, *found becomes their
  * candidate. Nothing happens if *found is there already. */
 bool goal_try(struct cures *cures, const struct cure_goal *goal, const struct cure *other,

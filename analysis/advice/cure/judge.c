@@ -26,9 +26,7 @@ static enum cure_ruling ruling_of(const struct cures *cures)
 {
     if (cures->doubt != DOUBT_NONE)
         return CURE_CANNOT_TELL;
-    if (cures->evidence.has_tried_candidates)
-        return cures_ruling_by_candidates(cures);
-    return cures->evidence.was_in_doubt ? CURE_CANNOT_TELL : CURE_KEEP;
+    return cures->evidence.has_tried_candidates ? cures_ruling_by_candidates(cures) : CURE_KEEP;
 }
 
 void cures_judge(struct cures *cures)

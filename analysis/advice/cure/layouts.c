@@ -4,6 +4,7 @@
 
 #include "analysis/advice/cure/ruling.h"
 #include "analysis/base/builder.h"
+#include "analysis/runner/assumptions.h"
 #include "scenarios/language/read/catalog.h"
 #include "scenarios/language/systems/translation.h"
 #include "scenarios/language/text/yaml.h"
@@ -227,6 +228,12 @@ void layouts_list(struct remedies *list, const struct scenario *scenario)
                              builder_format(list->arena, "%u", next_odd(services))}},
                            1},
                .meant_for = SHORTAGE};
+        const bool is_own_single_store = services == 1 && !assumes_store_outside(scenario)
+                                         && catalog_option(a, "store", strlen("store")) != NULL;
+        if (is_own_single_store)
+            (void) cure_changes_add(
+                &r.changes,
+                (struct override){builder_format(list->arena, "%s.store", owner), "replicated"});
         grow(scenario, voters_of(scenario), counts[i].noun, next_odd(services), list->arena, &r);
         (void) remedies_add(list, &r);
     }

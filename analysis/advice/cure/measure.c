@@ -2,6 +2,8 @@
 
 #include <math.h>
 
+#include "analysis/advice/cure/retest.h"
+#include "analysis/advice/cure/runs.h"
 #include "analysis/advice/testbed/ride_out.h"
 #include "analysis/base/builder.h"
 #include "scenarios/language/systems/translation.h"
@@ -9,113 +11,16 @@
 #define SEEDS 20u
 #define SEEDS_MAX 80u      /* for a rare harm */
 #define SHARES 16u         /* of the budget; the runs of one candidate get one */
-#define PROBE_SHARES 2u    /* of the limit of a run; the other settings may need more events */
 #define CANDIDATE_SHARES 4 /* at most, if a candidate is far busier than the present settings */
 #define QUICK_CRASHES 6u
 #define UNHEALTHY_SEEDS 2u
 #define TRIAL_TIMEOUTS 16 /* about so long is a run of the testbed */
 #define RISK_PHASES 48u
 #define CALM_OUTAGE_SHARE 0.01 /* of a run; a lossy network makes some writes fail */
-#define CLEARLY_WORSE 1.5
 #define YEARS 8u
 #define YEAR_REPEATS 8u
 
-struct cure_run {
-    struct harms harms;
-    node_id leader; /* when the first fault begins */
-    bool late;
-    uint64_t failed;
-    uint32_t faults;
-    uint32_t needless; /* changes of leader */
-    uint64_t harmless; /* hiccups that have no rows */
-    struct restart_overlap overlap;
-    sim_ns open_for; /* the last fault still lasts at the end, and began so long before; or 0 */
-};
-
 /* ---- Runs ------------------------------------------------------------------------------------ */
-
-struct collecting {
-    struct cure_run *runs;
-    unsigned count;
-    sim_ns longest_timeout; /* of the sensible ones */
-    sim_ns settled;         /* the start is over */
-    sim_ns setup;           /* of a trial */
-    sim_ns cut_at;          /* above 0: a run had too many events */
-};
-
-/* Members that hand the leadership around until the first fault are only starting. */
-static struct harms harms_after_start(const struct run_record *record, sim_ns from)
-{
-    const struct harms all = harms_of(record, 0);
-    struct harms later = harms_of(record, from);
-    later.of[HARM_BROKEN_PROMISE] = all.of[HARM_BROKEN_PROMISE];
-    if (record->result.harmless.time > 0) /* such outages have no times */
-        later.of[HARM_OUTAGE] = all.of[HARM_OUTAGE];
-    return later;
-}
-
-static bool collect(void *context, const struct run_record *record)
-{
-    struct collecting *all = context;
-    const struct run_result *r = &record->result;
-    const struct scenario *s = record->scenario;
-    struct cure_run *run = &all->runs[all->count++];
-    sim_ns first = r->fault_count > 0 ? r->faults[0].begin : r->ended_at;
-    const sim_ns started = first < all->settled ? first : all->settled;
-    *run = (struct cure_run){harms_after_start(record, all->setup > started ? all->setup : started),
-                             NODE_NONE, .faults = r->fault_count, .harmless = r->harmless.count,
-                             .overlap = excuses_find_overlap(record)};
-    const uint64_t changes = run->harms.of[HARM_LEADER_CHANGES].count;
-    const uint32_t excused = excuses_count(record, all->longest_timeout);
-    run->needless = changes > excused ? (uint32_t) (changes - excused) : 0;
-    for (uint32_t i = 0; i < r->leadership_count && r->leaderships[i].begin <= first; i++)
-        run->leader = r->leaderships[i].node;
-    first = r->ended_at;
-    for (uint32_t i = r->fault_count; i-- > 0;)
-        if (r->faults[i].spec < s->fault_count + s->chaos.faults)
-            first = r->faults[i].begin;
-    if (r->fault_count > 0 && r->faults[r->fault_count - 1].end >= r->ended_at)
-        run->open_for = r->ended_at - r->faults[r->fault_count - 1].begin;
-    run->late = r->outage_count > 0 && (r->outages[0].open || r->outages[0].end > first);
-    for (uint32_t i = 0; i < s->expectation_count && i < 64; i++)
-        if (!s->expectations[i].sometimes && record->expectations[i].truth == TRUTH_FALSE)
-            run->failed |= UINT64_C(1) << i;
-    if (!run_record_is_complete(record))
-        all->cut_at = r->ended_at;
-    return true;
-}
-
-/* Adds runs until there are `count`, or until they have taken `budget` events. The first run of a
- * plan may end early, and shows how long the others can be. */
-static bool run_seeds(struct cures *cures, const struct scenario *s, struct collecting *all,
-                      unsigned count, uint64_t budget, bool is_probe, struct failure *failure)
-{
-    const struct cure_request *r = &cures->request;
-    const struct testbed *start = &cures->present->testbed;
-    const double slower = (double) times_timeout(s) / (double) start->timeout;
-    const sim_ns calm = 0; /* the usual time */
-    if (count <= all->count)
-        return true;
-    struct batch batch
-        = {s,
-           {(r->seed != 0 ? r->seed : s->seed) + all->count, count - all->count},
-           .jobs = r->jobs,
-           .events_max = is_probe ? budget_events_max(cures->budget) / PROBE_SHARES : 0,
-           .budget = budget,
-           .finds_outlooks = r->subject != SUBJECT_TRIAL,
-           .calm = r->subject == SUBJECT_TRIAL ? &calm : NULL};
-    all->settled = (sim_ns) fmin(2 * slower * (double) start->settled, (double) s->duration / 2);
-    /* In a short scenario, the start can take more than half of the run. */
-    if (slower == 1 && all->settled < start->settled)
-        all->settled = start->settled;
-    all->setup
-        = (sim_ns) ((double) r->setup * (double) s->duration / (double) r->scenario->duration);
-    all->longest_timeout = (sim_ns) (cures->range.longest * cures->range.standard);
-    const bool good = budget_run(cures->budget, &batch, collect, all, failure);
-    cures->events += batch.events;
-    cures->runs += batch.runs;
-    return good;
-}
 
 static struct cure_plan *plan_of(struct cures *cures, unsigned load)
 {
@@ -134,109 +39,15 @@ static bool run_candidate(struct cures *cures, struct cure *c, unsigned load, un
         sample->scenario = cure_plan_apply(cures, plan, c, 1);
     if (sample->runs == NULL || sample->scenario == NULL)
         return failure_set(failure, "out of memory");
-    struct collecting all = {sample->runs, .count = sample->count};
-    const bool good = run_seeds(cures, sample->scenario, &all, count, budget, is_probe, failure);
+    struct cure_runs all = {sample->runs, .count = sample->count};
+    const bool good
+        = cure_run_seeds(cures, sample->scenario, &all, count, budget, is_probe, failure);
     sample->count = all.count;
     if (all.cut_at > 0) {
         plan->duration = sample->scenario->duration = all.cut_at;
         plan->cut = true;
     }
     return good;
-}
-
-/* ---- Impacts --------------------------------------------------------------------------------- */
-
-static bool led_before(const struct cures *cures, node_id leader)
-{
-    const struct cure_sample *present = &cures->present->samples[LOAD_WORSE];
-    for (unsigned i = 0; i < present->count; i++)
-        if (present->runs[i].leader == leader)
-            return true;
-    return false;
-}
-
-static bool moves_leader(const struct cures *cures, const struct cure *c)
-{
-    for (node_id id = 0; id < cures->present->scenario->nodes && id < c->scenario->nodes; id++)
-        if (c->scenario->priorities[id] != cures->present->scenario->priorities[id])
-            return true;
-    return false;
-}
-
-/* A timeout that has not expired when the run ends has only put the failover off. Among many
- * faults, the last one does not decide. */
-static bool outlasts(const struct cure *c, const struct cure_run *run)
-{
-    return run->faults < CURE_EVIDENCE && run->open_for > 0
-           && run->open_for < 2 * times_timeout(c->scenario);
-}
-
-static void fill_impact(const struct cures *cures, const struct harms *h, struct impact *impact)
-{
-    const double runs = (double) h->runs;
-    const struct harm *lost = &h->of[HARM_LOST_WRITES];
-    /* Without a majority, any failover can lose the one write that is on its way. */
-    const bool in_flight
-        = lost->by_design && 2 * lost->runs < h->runs
-          && lost->longest < 1.5
-                                 * (double) (cures->plan.interval > 0 ? cures->plan.interval
-                                                                      : cures->other_plan.interval)
-                                 / 1e9;
-    impact->of[HARM_BROKEN_PROMISE] = (double) h->of[HARM_BROKEN_PROMISE].runs / runs;
-    impact->of[HARM_STAYS_DOWN] = (double) h->of[HARM_STAYS_DOWN].runs / runs;
-    impact->of[HARM_TWO_WRITERS] = h->of[HARM_TWO_WRITERS].seconds / runs;
-    impact->of[HARM_LOST_WRITES] = in_flight ? 0 : lost->seconds / runs;
-    impact->of[HARM_OUTAGE] = harms_time_down(h) / runs;
-    impact->of[HARM_LEADER_CHANGES] = (double) h->of[HARM_LEADER_CHANGES].count / runs;
-}
-
-/* Leaves the figures of failovers as they are. A run does not count if other priorities have given
- * it a leader that the faults never met. If no run counts, the candidate has missed all faults. */
-static struct harms sum_runs(const struct cures *cures, const struct cure *c,
-                             const struct cure_run *runs, unsigned count, struct impact *impact)
-{
-    const bool moves = moves_leader(cures, c);
-    struct harms sum = {0};
-    double late = 0, needless = 0, longest = 0, overlaps = 0;
-    impact->failed = 0;
-    for (const struct cure_run *run = runs; run < runs + count; run++) {
-        if (moves && !led_before(cures, run->leader))
-            continue;
-        harms_add(&sum, &run->harms);
-        late += run->late || (c->waits && outlasts(c, run));
-        needless += run->needless;
-        longest += fmax(run->harms.of[HARM_OUTAGE].longest, run->harms.of[HARM_OUTAGE].remaining);
-        overlaps += run->overlap.at > 0;
-        impact->failed |= run->failed;
-    }
-    impact->late = sum.runs > 0 ? late / (double) sum.runs : INFINITY;
-    impact->timeout = (double) times_timeout(c->scenario) / 1e9;
-    if (sum.runs == 0)
-        return sum;
-    impact->needless = needless / (double) sum.runs;
-    impact->longest = longest / (double) sum.runs;
-    impact->overlaps = overlaps / (double) sum.runs;
-    fill_impact(cures, &sum, impact);
-    return sum;
-}
-
-/* Harms that the caller does not ask about can only speak against a change. What the system accepts
- * by design does not speak against its defaults, if these remove something worse. */
-static struct cure_verdict judge(const struct cures *cures, const struct cure *c,
-                                 const struct harms *harms, struct impact before,
-                                 struct impact after, const struct weights *weights)
-{
-    const bool restores = cure_culprits(c) != NULL;
-    for (unsigned kind = 0; kind < HARM_OUTAGE; kind++) {
-        if (restores && kind > cures->problem && harms->of[kind].by_design)
-            before.of[kind] = after.of[kind] = 0;
-        if (weights->only != 0 && (weights->only & HARM_BIT(kind)) == 0
-            && after.of[kind] <= CLEARLY_WORSE * before.of[kind])
-            before.of[kind] = after.of[kind] = 0;
-    }
-    /* A value that ends a warning corrects a mistake. It does not just outlast the faults. */
-    const bool corrects = c->remedies[0] != NULL && c->remedies[0]->kind == REMEDY_WARNED;
-    return cure_judge(&before, &after, weights, c->waits && !weights->is_trial && !corrects);
 }
 
 /* ---- Failovers ------------------------------------------------------------------------------- */
@@ -312,16 +123,22 @@ bool cure_weigh_year(struct cures *cures, struct cure *c, struct failure *failur
     if (!cure_open_testbed(cures, c, failure))
         return false;
     const uint64_t runs = c->testbed.runs;
-    if (!stalls_year(&cures->stalls, &c->testbed, sample, &c->year, failure))
+    /* More members have more machines that stall. */
+    struct stalls stalls;
+    const bool good = stalls_open(&stalls, c->scenario)
+                          ? stalls_year(&stalls, &c->testbed, sample, &c->year, failure)
+                          : failure_set(failure, "out of memory");
+    stalls_close(&stalls);
+    if (!good)
         return false;
     count_trials(cures, c, c->testbed.runs - runs);
     c->has_year = true;
     return true;
 }
 
-static bool take_year(struct cures *cures, struct cure *c, struct failure *failure)
+bool cure_take_year(struct cures *cures, struct cure *c, bool retests, struct failure *failure)
 {
-    if (!cure_weigh_year(cures, c, failure))
+    if (!(retests ? cure_retest_year : cure_weigh_year)(cures, c, failure))
         return false;
     c->impact.of[HARM_BROKEN_PROMISE] = c->year.of[SCORE_BROKEN];
     c->impact.of[HARM_STAYS_DOWN] = !c->testbed.elects;
@@ -342,7 +159,7 @@ bool cure_turn_to_year(struct cures *cures, struct failure *failure)
     cures->weights.at_any_price = false;
     cures->weights.calm_outage = 0;
     cures->weights.least_gain = CURE_GAIN_MIN;
-    return take_year(cures, cures->present, failure);
+    return cure_take_year(cures, cures->present, true, failure);
 }
 
 /* ---- Candidates ------------------------------------------------------------------------------ */
@@ -360,11 +177,11 @@ static struct cure_verdict judge_first(const struct cures *cures, const struct c
 {
     const struct cure *present = cures->present;
     struct impact before = present->impact, after = present->impact;
-    (void) sum_runs(cures, present, present->samples[LOAD_WORSE].runs, count, &before);
-    const struct harms harms = sum_runs(cures, c, runs, count, &after);
+    (void) cure_sum_runs(cures, present, present->samples[LOAD_WORSE].runs, count, &before);
+    const struct harms harms = cure_sum_runs(cures, c, runs, count, &after);
     *shown = impact_problems(&before, &cures->weights)
              == impact_problems(&present->impact, &cures->weights);
-    return judge(cures, c, &harms, before, after, &cures->weights);
+    return cure_judge_runs(cures, c, &harms, before, after, &cures->weights);
 }
 
 /* A cure must also cure the cluster under the other load, and must not make it worse there. */
@@ -379,9 +196,10 @@ static bool judge_other_load(struct cures *cures, struct cure *c, struct failure
         return false;
     c->other_impact = c->impact;
     const struct harms harms
-        = sum_runs(cures, c, c->samples[LOAD_OTHER].runs, count, &c->other_impact);
+        = cure_sum_runs(cures, c, c->samples[LOAD_OTHER].runs, count, &c->other_impact);
     weights.abnormal = impact_abnormal(before, &weights);
-    const struct cure_verdict other = judge(cures, c, &harms, *before, c->other_impact, &weights);
+    const struct cure_verdict other
+        = cure_judge_runs(cures, c, &harms, *before, c->other_impact, &weights);
     if (other.rating == RATING_HARMFUL)
         c->verdict.rating = RATING_HARMFUL;
     if ((impact_abnormal(&c->other_impact, &weights) & UNREST) != 0 && !other.is_whole) {
@@ -416,7 +234,7 @@ bool cure_examine(struct cures *cures, struct cure *c, bool screens, struct fail
     const struct cure_sample *sample = &c->samples[LOAD_WORSE];
     const bool by_runs = !cures->plan.as_year;
     sim_assert(cures->is_measured);
-    if (screens && by_runs && !moves_leader(cures, c)) {
+    if (screens && by_runs && !cure_moves_leader(cures, c)) {
         bool shown;
         if (!run_candidate(cures, c, LOAD_WORSE, few_seeds(&cures->plan), 0, failure))
             return false;
@@ -425,20 +243,20 @@ bool cure_examine(struct cures *cures, struct cure *c, bool screens, struct fail
             return true;
     }
     if (by_runs ? !run_candidate(cures, c, LOAD_WORSE, cures->plan.seeds, 0, failure)
-                : !take_year(cures, c, failure))
+                : !cure_take_year(cures, c, cures->doubts_years, failure))
         return false;
     if (by_runs)
-        c->harms = sum_runs(cures, c, sample->runs, cures->plan.seeds, &c->impact);
+        c->harms = cure_sum_runs(cures, c, sample->runs, cures->plan.seeds, &c->impact);
     else
         c->impact.late = present->impact.late;
     if (!c->has_failovers)
         c->impact.crash = present->impact.crash;
-    c->verdict = judge(cures, c, &c->harms, present->impact, c->impact, &cures->weights);
+    c->verdict = cure_judge_runs(cures, c, &c->harms, present->impact, c->impact, &cures->weights);
     if (screens && c->verdict.rating < RATING_TRADE)
         return true;
     if (!cure_try_failovers(cures, c, failure))
         return false;
-    c->verdict = judge(cures, c, &c->harms, present->impact, c->impact, &cures->weights);
+    c->verdict = cure_judge_runs(cures, c, &c->harms, present->impact, c->impact, &cures->weights);
     /* In a few runs, the longest recorded stall can miss the leader. */
     if (c->waits && c->verdict.is_whole && cures->request.subject == SUBJECT_SCENARIO
         && !cure_rides_out_recordings(cures, c, &c->verdict.is_whole, failure))
@@ -450,11 +268,11 @@ bool cure_try_altered(struct cures *cures, const struct cure *c, struct scenario
                       struct cure_verdict *verdict, struct failure *failure)
 {
     const unsigned count = (few_seeds(&cures->plan) + cures->plan.seeds) / 2;
-    struct collecting all = {.runs = arena_array(&cures->arena, count, sizeof *all.runs)};
+    struct cure_runs all = {.runs = arena_array(&cures->arena, count, sizeof *all.runs)};
     bool shown;
     const bool good = altered == NULL || cures->arena.failed
                           ? failure_set(failure, "out of memory")
-                          : run_seeds(cures, altered, &all, count, 0, false, failure);
+                          : cure_run_seeds(cures, altered, &all, count, 0, false, failure);
     if (good)
         *verdict = judge_first(cures, c, all.runs, count, &shown);
     scenario_free(altered);
@@ -512,10 +330,10 @@ static bool run_present(struct cures *cures, unsigned load, struct impact *impac
     const uint64_t first = cures->events - before;
     if (first < share && !run_candidate(cures, c, load, SEEDS, share - first, failure))
         return false;
-    const struct harms harms = sum_runs(cures, c, sample->runs, sample->count, impact);
+    const struct harms harms = cure_sum_runs(cures, c, sample->runs, sample->count, impact);
     if (is_rare(&harms) && !run_candidate(cures, c, load, SEEDS_MAX, share, failure))
         return false;
-    (void) sum_runs(cures, c, sample->runs, sample->count, impact);
+    (void) cure_sum_runs(cures, c, sample->runs, sample->count, impact);
     plan->seeds = sample->count;
     plan->events = cures->events - before;
     return true;
@@ -566,7 +384,7 @@ bool cure_measure_present(struct cures *cures, struct failure *failure)
         return false;
     if (has_other_load && other_load_is_worse(cures))
         swap_loads(cures);
-    c->harms = sum_runs(cures, c, sample->runs, sample->count, &c->impact);
+    c->harms = cure_sum_runs(cures, c, sample->runs, sample->count, &c->impact);
     set_weights(cures);
     if (cures->request.subject != SUBJECT_TRIAL)
         cures->weights.abnormal = impact_abnormal(&c->impact, &cures->weights);

@@ -18,6 +18,11 @@ bool cure_make(struct cures *cures, const struct cure *base, const struct remedy
 /* The candidate with the changes of one from another search. */
 bool cure_adopt(struct cures *cures, const struct cure *other, struct cure **made,
                 struct failure *failure);
+/* The candidate with exactly these changes. If it is new, the search does not see it. *made is NULL
+ * if the scenario refuses them. */
+bool cure_with_changes(struct cures *cures, const struct cure_changes *changes, struct cure **made,
+                       struct failure *failure);
+void cure_close_list(struct cure *first);
 /* Whether a search may offer the candidate: it brings no new warning, and its timeouts are the
  * present ones or sensible. */
 bool cure_is_sensible(const struct cures *cures, const struct cure *c);
@@ -54,6 +59,9 @@ bool cure_try_altered(struct cures *cures, const struct cure *c, struct scenario
                       struct cure_verdict *verdict, struct failure *failure);
 /* Fills in c->year. */
 bool cure_weigh_year(struct cures *cures, struct cure *c, struct failure *failure);
+
+/* Makes that year the candidate's impact. `retests`: see cure_retest_year(). */
+bool cure_take_year(struct cures *cures, struct cure *c, bool retests, struct failure *failure);
 
 /* ---- blame.c */
 

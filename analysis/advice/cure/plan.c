@@ -129,10 +129,20 @@ static double pace_of(const struct cures *cures, const struct cure *c)
                : pace;
 }
 
-static void adapt_fault(const struct cures *cures, struct fault_spec *f, double factor)
+/* A failure must not come later after a planned stop than it did with the present settings. A
+ * system can use that time, as Consul does to remove the stopped server. The longer timeout would
+ * then look like the cure. */
+static sim_ns paced(const struct cures *cures, sim_ns time, double pace)
 {
-    const sim_ns gap = cures->plan.gap;
-    if (f->recurring && is_rare(cures->request.scenario, f) && mean_gap(f) > gap) {
+    const sim_ns stop = cures->request.prepared;
+    return stop > 0 && pace > 1 && time > stop ? sim_add(scaled(stop, pace), time - stop)
+                                               : scaled(time, pace);
+}
+
+static void adapt_fault(const struct cures *cures, sim_ns gap, struct fault_spec *f, double factor)
+{
+    const bool is_too_rare = f->recurring && is_rare(cures->request.scenario, f);
+    if (is_too_rare && gap > 0 && mean_gap(f) > gap) {
         f->at = (struct sim_range){gap - gap / 8, gap + gap / 8};
         f->gaps = NULL;
     }
@@ -174,14 +184,14 @@ struct scenario *cure_plan_apply(struct cures *cures, const struct cure_plan *pl
     struct hiccup_source *hiccups = arena_array(&cures->arena, s->hiccup_count, sizeof *hiccups);
     for (uint32_t i = 0; faults != NULL && i < s->fault_count; i++) {
         faults[i] = s->faults[i];
-        adapt_fault(cures, &faults[i], factor * pace);
-        faults[i].at
-            = (struct sim_range){scaled(faults[i].at.min, pace), scaled(faults[i].at.max, pace)};
+        adapt_fault(cures, plan->gap, &faults[i], factor * pace);
+        faults[i].at = (struct sim_range){paced(cures, faults[i].at.min, pace),
+                                          paced(cures, faults[i].at.max, pace)};
     }
     for (uint32_t i = 0; hiccups != NULL && i < s->hiccup_count; i++) {
         hiccups[i] = s->hiccups[i];
         if (hiccups[i].recording == NULL)
-            adapt_fault(cures, &hiccups[i].fault, factor);
+            adapt_fault(cures, plan->gap, &hiccups[i].fault, factor);
         else if (factor != 1)
             hiccups[i].recording = lengthen(&cures->arena, hiccups[i].recording, factor);
     }

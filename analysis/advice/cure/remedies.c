@@ -55,6 +55,24 @@ const char *cure_changes_value(const struct cure_changes *changes, const char *k
     return NULL;
 }
 
+bool cure_changes_share_keys(const struct cure_changes *a, const struct cure_changes *b)
+{
+    for (unsigned i = 0; i < a->count; i++)
+        if (cure_changes_value(b, a->list[i].key) != NULL)
+            return true;
+    return false;
+}
+
+bool cure_changes_are_equal(const struct cure_changes *a, const struct cure_changes *b)
+{
+    for (unsigned i = 0; i < a->count; i++) {
+        const char *value = cure_changes_value(b, a->list[i].key);
+        if (value == NULL || strcmp(value, a->list[i].value) != 0)
+            return false;
+    }
+    return a->count == b->count;
+}
+
 struct remedy *remedies_add(struct remedies *list, const struct remedy *remedy)
 {
     struct remedy *kept = remedy->changes.count > 0 ? arena_take(list->arena, sizeof *kept) : NULL;

@@ -53,6 +53,9 @@ bool remedies_read(struct remedies *list, const struct scenario *scenario,
 /* NULL if the key is not among the changes. */
 const char *cure_changes_value(const struct cure_changes *changes, const char *key);
 
+bool cure_changes_share_keys(const struct cure_changes *a, const struct cure_changes *b);
+bool cure_changes_are_equal(const struct cure_changes *a, const struct cure_changes *b);
+
 /* Adds a change, or replaces the one with the same key. False: the list is full. */
 bool cure_changes_add(struct cure_changes *changes, struct override change);
 

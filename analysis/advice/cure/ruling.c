@@ -100,11 +100,13 @@ static void measure_effect(struct cure_verdict *v, const struct impact *before,
     }
     v->left = (problems & GRAVE_HARMS) != 0 ? sum / count : least;
     v->is_whole = v->left <= CURE_EQUAL;
-    /* A tenth of a storm is still a storm. */
+    /* A tenth of a storm is still a storm. And the same outage is not cured just because it is
+     * normal for a longer timeout. */
+    const bool has_effect = v->left < 1 - CURE_EQUAL || (v->removes & UNREST) != 0;
+    const bool is_less = (problems & GRAVE_HARMS) == 0 && has_effect;
     if (!weights->is_trial
         && (problems & weights->abnormal & (weights->wants_all ? UINT32_MAX : UNREST)) != 0)
-        v->is_whole = (v->is_whole || (problems & GRAVE_HARMS) == 0)
-                      && (impact_abnormal(after, weights) & UNREST) == 0;
+        v->is_whole = (v->is_whole || is_less) && (impact_abnormal(after, weights) & UNREST) == 0;
     if (v->is_whole)
         v->removes |= worst_of(problems);
 }

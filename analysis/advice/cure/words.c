@@ -39,6 +39,27 @@ struct phrase cure_number(double number)
                        : phrase_format("%.0f", round(number / unit) * unit);
 }
 
+struct phrase cure_time_a_year(double seconds)
+{
+    const double a_day = seconds * (double) DAY / 1e9 / YEAR_SECONDS;
+    return a_day >= 60 ? phrase_format("%s a day", TIME(a_day))
+                       : phrase_format("%s a year", TIME(seconds));
+}
+
+/* "8 min a day instead of 12 min", or without a year "8 s instead of 12 s" */
+static struct phrase time_instead(const struct cures *cures, double is, double was)
+{
+    if (!cures->plan.as_year)
+        return phrase_format("%s instead of %s", TIME(is), TIME(was));
+    return phrase_format("%s instead of %s", cure_time_a_year(is).text, cure_time_a_year(was).text);
+}
+
+const struct impact *cure_figures(const struct cures *cures, const struct cure *c)
+{
+    const struct retest *last = &c->retests[RETEST_PLANNED];
+    return last->is_tried && !cures->plan.as_year ? &last->impact : &c->impact;
+}
+
 /* ---- Names ----------------------------------------------------------------------------------- */
 
 static bool is_named(const struct cure *c, const char *key)
@@ -78,7 +99,8 @@ void cure_write_name(FILE *out, const struct cure *c)
 static void add_harm(struct clauses *all, const struct cures *cures, const struct cure *c,
                      enum harm_kind kind)
 {
-    const double was = cures->present->impact.of[kind], is = c->impact.of[kind];
+    const double *figures = cure_figures(cures, c)->of;
+    const double was = cures->present->impact.of[kind], is = figures[kind];
     const char *per = cures->plan.as_year ? " a year" : "";
     switch (kind) {
     case HARM_BROKEN_PROMISE:
@@ -90,11 +112,11 @@ static void add_harm(struct clauses *all, const struct cures *cures, const struc
                 is > 0 ? "the cluster comes to rest in most runs" : "the cluster comes to rest");
         else if (is > 0)
             add(all, "the cluster recovers in most runs");
-        else if (c->impact.of[HARM_OUTAGE] == 0)
+        else if (figures[HARM_OUTAGE] == 0)
             add(all, "the cluster stays up");
         else
             add(all, "the cluster recovers, with %s of outages on average",
-                TIME(c->impact.of[HARM_OUTAGE]));
+                TIME(figures[HARM_OUTAGE]));
         return;
     case HARM_TWO_WRITERS:
         if (is == 0)
@@ -113,7 +135,9 @@ static void add_harm(struct clauses *all, const struct cures *cures, const struc
             is > 0 ? " of outages" : "", per, TIME(was));
         return;
     case HARM_LEADER_CHANGES:
-        if (was < 1 && is == 0 && !cures->plan.as_year)
+        if (is == 0 && cures->plan.as_year)
+            add(all, "this stops the elections");
+        else if (was < 1 && is == 0)
             add(all, "no change of leader");
         else
             add(all, "%s %s of leader%s instead of %s", is > 0 ? cure_number(is).text : "no",
@@ -126,8 +150,9 @@ static void add_harm(struct clauses *all, const struct cures *cures, const struc
     sim_unreachable();
 }
 
-static void add_effects(struct clauses *all, const struct cures *cures, const struct cure *c)
+static uint32_t effects_of(const struct cures *cures, const struct cure *c)
 {
+    const double *is = cure_figures(cures, c)->of;
     const bool is_storm = cures_have_storm(cures)
                           && (c->verdict.removes & HARM_BIT(HARM_LEADER_CHANGES)) != 0
                           && !cures->weights.is_trial;
@@ -141,9 +166,17 @@ static void add_effects(struct clauses *all, const struct cures *cures, const st
     else if (is_combined)
         told |= c->verdict.removes & HARM_BIT(HARM_LEADER_CHANGES);
     /* A cure of needless changes can lengthen the outages. That is a cost. */
-    if (told != HARM_BIT(HARM_OUTAGE)
-        && c->impact.of[HARM_OUTAGE] > cures->present->impact.of[HARM_OUTAGE])
+    const bool waits_longer = is[HARM_OUTAGE] > cures->present->impact.of[HARM_OUTAGE];
+    /* What the hiccups of a year still cost gets a sentence of its own. */
+    const bool is_told_later = cures->plan.as_year && c->last.result >= RETEST_SOFTENS;
+    if (told != HARM_BIT(HARM_OUTAGE) && (waits_longer || is_told_later))
         told &= ~HARM_BIT(HARM_OUTAGE);
+    return told;
+}
+
+static void add_effects(struct clauses *all, const struct cures *cures, const struct cure *c)
+{
+    const uint32_t told = effects_of(cures, c);
     for (unsigned kind = 0; kind < HARM_COUNT; kind++)
         if ((told & HARM_BIT(kind)) != 0)
             add_harm(all, cures, c, kind);
@@ -168,9 +201,25 @@ static bool fits_one_load(const struct cure *c)
     return false;
 }
 
+static bool lengthens_outages(const struct cures *cures, const struct cure *c)
+{
+    const double was = cures->present->impact.of[HARM_OUTAGE],
+                 is = cure_figures(cures, c)->of[HARM_OUTAGE];
+    return was > 0 ? is > DEARER * was : cures->is_measured && is > cures->weights.least_gain;
+}
+
+uint32_t cure_harms_told(const struct cures *cures, const struct cure *c)
+{
+    const uint32_t told = effects_of(cures, c);
+    const bool names_outages
+        = (told & HARM_BIT(HARM_STAYS_DOWN)) != 0 && !harms_are_restless(&cures->present->harms);
+    return names_outages || lengthens_outages(cures, c) ? told | HARM_BIT(HARM_OUTAGE) : told;
+}
+
 static void add_costs(struct clauses *all, const struct cures *cures, const struct cure *c)
 {
     const struct impact *was = &cures->present->impact, *is = &c->impact;
+    const double outage = cure_figures(cures, c)->of[HARM_OUTAGE];
     const uint64_t failed = was->late < 1 ? is->failed & ~was->failed : 0;
     if (fits_one_load(c))
         add(all, cures->plan.interval == 0
@@ -187,14 +236,14 @@ static void add_costs(struct clauses *all, const struct cures *cures, const stru
     for (uint32_t i = 0; i < 64; i++)
         if ((failed >> i & 1) != 0)
             add(all, "the expectation `%s` then fails", c->scenario->expectations[i].text);
-    if (is->of[HARM_OUTAGE] > DEARER * was->of[HARM_OUTAGE] && was->of[HARM_OUTAGE] > 0)
-        add(all, "clients wait longer (%s%s instead of %s)", TIME(is->of[HARM_OUTAGE]),
-            cures->plan.as_year ? " a year" : "", TIME(was->of[HARM_OUTAGE]));
-    else if (cures->is_measured && is->of[HARM_OUTAGE] > cures->weights.least_gain
-             && was->of[HARM_OUTAGE] == 0)
-        add(all, "clients wait for %s", TIME(is->of[HARM_OUTAGE]));
+    if (lengthens_outages(cures, c) && was->of[HARM_OUTAGE] > 0)
+        add(all, "clients wait longer (%s)",
+            time_instead(cures, outage, was->of[HARM_OUTAGE]).text);
+    else if (lengthens_outages(cures, c))
+        add(all, "clients wait for %s", TIME(outage));
     /* Samples of the same size decide. The figures are those that the rest of the answer has. */
-    const double crash = c->crash.usual, crash_now = cures->present->crash.usual;
+    const double crash = cure_crash(cures, c)->usual,
+                 crash_now = cure_crash(cures, cures->present)->usual;
     const bool is_crash_dearer = cures->is_measured && isfinite(is->crash)
                                  && is->crash > (c->waits ? 1 : DEARER) * was->crash;
     if (is_crash_dearer && crash > crash_now)
@@ -253,16 +302,38 @@ void cure_write_settings(struct json *j, const struct cure *c)
     json_end(j, ']');
 }
 
+static void write_harm_keys(struct json *j, const char *key, uint32_t harms)
+{
+    json_begin(j, key, '[');
+    for (unsigned kind = 0; kind < HARM_COUNT; kind++)
+        if ((harms & HARM_BIT(kind)) != 0)
+            json_text(j, NULL, harm_keys[kind]);
+    json_end(j, ']');
+}
+
+void cure_write_json_remains(struct json *j, uint32_t remains, enum retest_result result)
+{
+    write_harm_keys(j, "remains", remains);
+    json_bool(j, "tried", retest_is_tried(result));
+}
+
+/* An untried cure has only the runs of its search. */
+static uint32_t remains_of(const struct cure *c)
+{
+    uint32_t remains = retests_remains(&c->last);
+    for (unsigned kind = 0; kind < HARM_COUNT && !retest_is_tried(c->last.result); kind++)
+        remains |= harms_have(&c->harms, kind) ? HARM_BIT(kind) : 0;
+    return remains;
+}
+
 void cure_write_json(struct json *j, struct cures *cures, const struct cure *c)
 {
     struct builder b;
     json_begin(j, NULL, '{');
     cure_write_settings(j, c);
-    json_begin(j, "removes", '[');
-    for (unsigned kind = 0; kind < HARM_COUNT; kind++)
-        if ((c->verdict.removes & HARM_BIT(kind)) != 0)
-            json_text(j, NULL, harm_keys[kind]);
-    json_end(j, ']');
+    write_harm_keys(j, "removes", c->verdict.removes);
+    if (c->last.result != RETEST_NOT_ASKED)
+        cure_write_json_remains(j, remains_of(c), c->last.result);
     cure_write_cost(builder_open(&b, &cures->arena), cures, c);
     json_text(j, "cost", builder_close(&b));
     json_text(j, "source", c->remedies[0] != NULL ? c->remedies[0]->source : NULL);

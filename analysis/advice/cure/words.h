@@ -27,6 +27,15 @@ void cure_write_settings(struct json *j, const struct cure *c);
 /* Adds an object to an open list. */
 void cure_write_json(struct json *j, struct cures *cures, const struct cure *c);
 
+/* HARM_BIT() of each harm whose figure the effect or the cost names. */
+uint32_t cure_harms_told(const struct cures *cures, const struct cure *c);
+/* The figures of its last runs, or else those of the search. */
+const struct impact *cure_figures(const struct cures *cures, const struct cure *c);
+/* Writes the list "remains", and "tried". */
+void cure_write_json_remains(struct json *j, uint32_t remains, enum retest_result result);
+
+/* "8 min a day", or "20 min a year". */
+struct phrase cure_time_a_year(double seconds);
 /* A number with two digits. */
 struct phrase cure_number(double number);
 

@@ -19,6 +19,7 @@ static bool open_search(struct findings *f, struct cures *cures, enum cure_subje
                                          .progress = r->progress,
                                          .payer = &f->budget,
                                          .subject = subject,
+                                         .crashes = &f->crashes,
                                          .thorough = r->runs_scenario,
                                          .failures = r->failures,
                                          .ride_out = r->ride_out,

@@ -1,12 +1,12 @@
 /* The list, and the search for the cure of each finding. find.c adds the first findings. */
 #include "analysis/advice/findings/findings.h"
 
-#include <string.h>
-
+#include "analysis/advice/findings/retest.h"
 #include "analysis/base/builder.h"
 #include "analysis/runner/pool.h"
 
 #define CURE_SHARES 4u /* one of so many shares of the budget is kept for cures */
+#define RETEST_SHARES 16u /* and one of so many for the retests, as a part of that */
 /* A run of a storm can need 50 MB. More threads would only save a fraction of a second. */
 #define JOBS_MAX 4u
 
@@ -14,7 +14,7 @@ void findings_open(struct findings *f, const struct findings_request *request)
 {
     *f = (struct findings){*request, .budget = budget_of(request->scenario, request->budget)};
     f->budget.kept = f->budget.total / CURE_SHARES;
-    f->notebook.arena = request->arena;
+    f->notebook.arena = f->crashes.arena = request->arena;
     f->budget.notebook = &f->notebook;
     if (request->jobs == 0 && pool_cores() > JOBS_MAX)
         f->request.jobs = JOBS_MAX;
@@ -94,6 +94,8 @@ static bool search_trial(struct findings *f, struct finding *one, struct failure
     /* The setup can cause two writers with any settings. The writes that it loses can show only
      * after the failure, so their time does not tell them apart. */
     const bool skips_setup = *one->trial.setup != '\0' && one->harm == HARM_TWO_WRITERS;
+    const bool has_stop
+        = one->trial.failure != NULL && one->trial.failure->kind == CASE_MAINTENANCE;
     const struct cure_request request = {one->scenario,
                                          CURE_BUDGET_QUICK,
                                          one->trial.seed,
@@ -103,19 +105,33 @@ static bool search_trial(struct findings *f, struct finding *one, struct failure
                                          .tolerance = one->tolerance,
                                          .only = HARM_BIT(one->harm),
                                          .setup = skips_setup ? one->trial.ready : 0,
+                                         .prepared = has_stop ? one->trial.ready : 0,
+                                         .crashes = &f->crashes,
                                          .no_waiting = true,
                                          .ride_out = f->request.ride_out,
                                          .limits = f->request.limits,
                                          .limit_count = f->request.limit_count};
     if (one->cures == NULL)
         return arena_check(f->request.arena, failure);
-    if (!cures_find(one->cures, &request, failure))
+    if (!cures_find(one->cures, &request, failure) || !findings_retest_search(f, one, failure))
         return false;
     take_result(one);
     return true;
 }
 
 /* A cure of another finding comes first, so that the user gets few changes. */
+static bool find_goal_cure(struct findings *f, struct finding *one, struct failure *failure)
+{
+    one->cure = NULL;
+    for (const struct finding *other = f->first; other != NULL; other = other->next)
+        if (other != one && other->cure != NULL && !other->is_normal
+            && !goal_try(f->home, &one->goal, other->cure, &one->cure, failure))
+            return false;
+    one->is_minor = one->cure != NULL;
+    return goal_search(f->home, &one->goal, &one->cure, failure)
+           && (one->cure == NULL || findings_retest_choice(f, one->cure, one->harm, failure));
+}
+
 static bool search_goal(struct findings *f, struct finding *one, struct failure *failure)
 {
     bool is_the_users = true;
@@ -130,12 +146,11 @@ static bool search_goal(struct findings *f, struct finding *one, struct failure 
     judge(one);
     if (one->is_normal)
         return true;
-    for (const struct finding *other = f->first; other != NULL; other = other->next)
-        if (other != one && other->cure != NULL && !other->is_normal
-            && !goal_try(f->home, &one->goal, other->cure, &one->cure, failure))
+    do {
+        if (!find_goal_cure(f, one, failure))
             return false;
-    one->is_minor = one->cure != NULL;
-    return goal_search(f->home, &one->goal, &one->cure, failure);
+    } while (one->cure != NULL && one->cure->last.result == RETEST_ADDS_HARM);
+    return true;
 }
 
 static bool search(struct findings *f, struct finding *one, struct failure *failure)
@@ -147,7 +162,7 @@ static bool search(struct findings *f, struct finding *one, struct failure *fail
         return search_goal(f, one, failure);
     if (one->follows != NULL || one->cures == NULL)
         return true;
-    if (!cures_search(one->cures, failure))
+    if (!cures_search(one->cures, failure) || !findings_retest_search(f, one, failure))
         return false;
     take_result(one);
     return true;
@@ -196,16 +211,6 @@ static void follow(struct finding *one)
     one->is_trade = leading->is_trade;
 }
 
-static bool have_same_changes(const struct cure *a, const struct cure *b)
-{
-    for (unsigned i = 0; i < a->changes.count; i++) {
-        const char *value = cure_changes_value(&b->changes, a->changes.list[i].key);
-        if (value == NULL || strcmp(value, a->changes.list[i].value) != 0)
-            return false;
-    }
-    return a->changes.count == b->changes.count;
-}
-
 /* A change that another problem needs anyway leaves nothing to weigh. */
 static void settle_trades(struct findings *f)
 {
@@ -213,7 +218,7 @@ static void settle_trades(struct findings *f)
         for (const struct finding *other = f->first; other != NULL && one->is_trade;
              other = other->next)
             if (!other->is_normal && finding_is_cured(other)
-                && have_same_changes(one->cure, other->cure))
+                && cure_changes_are_equal(&one->cure->changes, &other->cure->changes))
                 one->is_trade = false;
 }
 
@@ -234,7 +239,7 @@ static void link_counts(struct findings *f)
 
 bool findings_cure(struct findings *f, struct failure *failure)
 {
-    f->budget.kept = 0;
+    f->budget.kept = f->budget.total / RETEST_SHARES;
     sort(f, urgency_of);
     for (struct finding *one = f->first; one != NULL; one = one->next)
         if (!one->is_searched && !search(f, one, failure))
@@ -250,15 +255,14 @@ bool findings_cure(struct findings *f, struct failure *failure)
 
 /* ---- Results --------------------------------------------------------------------------------- */
 
-void findings_share_crash(struct findings *f, const struct crash *crash)
+void findings_drop_cure(struct findings *f, const struct cure *cure)
 {
-    if (!crash_is_known(crash))
-        return;
-    if (f->home != NULL && f->home->present != NULL)
-        f->home->present->crash = *crash;
-    for (const struct finding *one = f->first; one != NULL; one = one->next)
-        if (one->cures != NULL && one->cures->present != NULL)
-            one->cures->present->crash = *crash;
+    for (struct finding *one = f->first; one != NULL; one = one->next)
+        if (one->cure != NULL && cure_changes_are_equal(&one->cure->changes, &cure->changes)) {
+            one->dropped = one->cure;
+            one->cure = NULL;
+            one->is_trade = false;
+        }
 }
 
 bool findings_are_complete(const struct findings *f)

@@ -44,6 +44,7 @@ struct finding {
     struct trial trial;
     enum tolerance tolerance; /* of a trial or a goal */
     const char *setting;      /* the key that a warning names; or NULL */
+    struct harms cases; /* of a survey: the trials of all failures that it stands for; or zero */
 
     /* Results. findings.c derives `is_normal`; nobody else writes it. */
     bool is_normal, is_searched;
@@ -52,6 +53,7 @@ struct finding {
     struct cures *cures;    /* the search; or NULL */
     struct cure *cure;      /* or NULL */
     bool is_trade;          /* the cure has a price that the owner must weigh */
+    const struct cure *dropped; /* it helps alone, but not with the other cures; or NULL */
 
     struct scenario *scenario; /* of the trial; owned */
     struct finding *next;
@@ -70,6 +72,8 @@ struct findings_request {
     unsigned limit_count;
 };
 
+struct survey;
+
 struct findings {
     struct findings_request request;
     struct budget budget;
@@ -79,6 +83,12 @@ struct findings {
     struct scenario *real; /* without the faults that `import` has invented, if it has; owned */
     struct cures calm, written;
     struct cures *home; /* one of these two; its candidates also serve the goals */
+    struct crashes crashes;
+    /* Tries the `cases` of a finding on a changed cluster with new seeds, and adds up the harms. */
+    bool (*retry_cases)(const struct survey *survey, const struct finding *one,
+                        const struct scenario *changed, struct harms *harms,
+                        struct failure *failure);
+    const struct survey *survey;
 };
 
 /* *f must not move. Call findings_close() in any case. */
@@ -89,13 +99,14 @@ void findings_close(struct findings *f);
 
 /* Adds what needs no survey: the timeouts, the calm cluster, the scenario, and the warnings. */
 bool findings_find(struct findings *f, struct failure *failure);
-/* Judges each new finding, looks for its cure with the rest of the budget, and sorts the list. */
+/* Judges each new finding, looks for its cure with the rest of the budget, retests the cure
+ * (retest.h), and sorts the list. */
 bool findings_cure(struct findings *f, struct failure *failure);
 
 /* Adds a copy at the end, and returns it. NULL: the arena has failed. */
 struct finding *findings_add(struct findings *f, const struct finding *finding);
-/* All answers shall name these figures for a crash with the present settings. */
-void findings_share_crash(struct findings *f, const struct crash *crash);
+/* Takes the cure away from each finding that has these changes as its cure. */
+void findings_drop_cure(struct findings *f, const struct cure *cure);
 
 /* Whether the budget has sufficed to look for all findings, and to judge them. */
 bool findings_are_complete(const struct findings *f);

@@ -36,13 +36,8 @@ bool finding_needs_repair(const struct finding *finding)
 /* Whether the cure leaves a notable part of what the hazards do. */
 static bool is_only_softened(const struct finding *finding)
 {
-    if (!finding_has_hazards(finding) || finding->cure == NULL)
-        return false;
-    const struct cure_verdict *v = &finding->cure->verdict;
-    const bool leaves_outages
-        = finding->harm == HARM_OUTAGE && (v->removes & HARM_BIT(HARM_OUTAGE)) == 0;
-    const bool leaves_some = !v->is_whole && finding->cure->impact.of[finding->harm] > 0;
-    return leaves_some || leaves_outages || v->left > CURE_EQUAL;
+    return finding_has_hazards(finding) && finding->cure != NULL
+           && finding->cure->last.result == RETEST_SOFTENS;
 }
 
 const char *finding_choice_opening(const struct finding *finding)
@@ -146,7 +141,7 @@ void findings_write_unit(FILE *out, const struct findings *f)
 static void write_long_timeout(FILE *out, const struct findings *f)
 {
     const struct scenario *s = f->request.scenario;
-    const struct crash *crash = &f->home->present->crash;
+    const struct crash *crash = cure_crash(f->home, f->home->present);
     const double timeout = range_factor_of(&f->home->range, s) * f->home->range.standard / 1e9;
     const bool is_of_all = range_factor_of(&f->home->range, s) <= f->home->range.present;
     if (is_of_all && crash_is_known(crash) && !crash_stays_down(crash))
@@ -193,6 +188,20 @@ static bool repeats_hazards(const struct findings *f, const struct finding *one)
     return false;
 }
 
+/* A majority of an even number is as large as that of the next odd one. */
+static void write_even_number(FILE *out, const struct findings *f, const struct finding *one)
+{
+    const struct scenario *s = f->request.scenario;
+    const uint32_t members = scenario_first_members(s);
+    const bool is_even_vote = s->services == 0 && scenario_natural_guard(s) == GUARD_QUORUM
+                              && members % 2 == 0 && members > 2;
+    const bool is_of_maintenance = one->trial.failure != NULL && one->cures != NULL
+                                   && one->trial.failure->kind == CASE_MAINTENANCE;
+    if (is_even_vote && is_of_maintenance && one->is_normal && one->cures->note != NULL)
+        fprintf(out, " The cause is the even number: %u members tolerate no more failures than %u.",
+                members, members - 1);
+}
+
 void finding_write(FILE *out, const struct findings *f, const struct finding *finding)
 {
     const struct cure_changes culprits = culprits_of(f, finding);
@@ -211,9 +220,15 @@ void finding_write(FILE *out, const struct findings *f, const struct finding *fi
         cures_write_problem(out, finding->cures);
     if (finding->kind != FINDING_WARNING && finding->follows == NULL)
         write_culprits(out, &culprits, finding_has_hazards(finding));
+    write_even_number(out, f, finding);
     const struct tune_setting *timeout = tune_timeout(&f->home->space);
     if (timeout != NULL && cure_changes_value(&culprits, timeout->key) != NULL)
         findings_write_unit(out, f);
+    if (finding->dropped != NULL && finding->follows == NULL) {
+        fputs(" There is a cure, ", out);
+        cure_write_name(out, finding->dropped);
+        fputs(", but new runs show that it does not work together with the other changes.", out);
+    }
     if (tells_hazards && finding_needs_repair(finding)) {
         fputc(' ', out);
         cures_write_repairs(out, finding->cures);
@@ -243,7 +258,8 @@ static void write_effect(FILE *out, const struct finding *one)
         wording_put(out, &c->scenario->wording, "the leader survives one lost renewal");
     } else if (one->goal.kind == GOAL_RANGE) {
         fprintf(out, "a crash usually costs %s",
-                crash_stays_down(&c->crash) ? "no more" : TIME(c->crash.usual));
+                crash_stays_down(cure_crash(cures, c)) ? "no more"
+                                                       : TIME(cure_crash(cures, c)->usual));
         if (fabs(log(range_factor_of(range, c->scenario) / range->longest)) < 0.2)
             fprintf(out, " with this longest sensible timeout (%s)", range->reason);
     } else {
@@ -271,6 +287,7 @@ void finding_write_cure(FILE *out, const struct finding *finding)
     fputs(cure_has_cost(finding->cures, finding->cure) ? "), but " : ")", out);
     cure_write_cost(out, finding->cures, finding->cure);
     fputc('.', out);
+    cure_write_remains(out, finding->cures, finding->cure);
 }
 
 /* ---- The budget ------------------------------------------------------------------------------ */

@@ -3,7 +3,7 @@
 #define CONCLAVE_ADVICE_FINDINGS_WORDS_H
 
 #include "analysis/advice/cure/words.h"
-#include "analysis/advice/findings/findings.h"
+#include "analysis/advice/findings/retest.h"
 
 /* Whether a short answer has the finding. It leaves out what repeats another finding, and minor
  * findings that are normal. */
@@ -40,6 +40,16 @@ const char *findings_outage_stops(const struct scenario *scenario);
 /* Each adds entries to an open list: "findings" and "untried". `variant` can be NULL. */
 void findings_write_json(struct json *j, const struct findings *f, const char *variant);
 void findings_write_untried(struct json *j, const struct findings *f, const char *variant);
+
+/* ---- retest_words.c: sentences that follow the effect and the cost of a cure. Each of the first
+ * two begins with a blank, and may write nothing. */
+
+/* Whether it is untried or only softens the harm, and what remains of that. */
+void cure_write_remains(FILE *out, const struct cures *cures, const struct cure *c);
+/* The same, and what it leaves of the harms of the user's scenario. */
+void cure_write_last_runs(FILE *out, const struct cures *cures, const struct cure *c);
+/* What the user's scenario shows with all changes; nothing if cure_write_remains() has said it. */
+void advice_set_write(FILE *out, const struct advice_set *set, const struct scenario *scenario);
 
 /* ---- scenario_words.c */
 

@@ -116,6 +116,18 @@ const char *change_reason(const struct review *r, const struct change *c)
     else
         fputs(c->finding->kind == FINDING_CALM ? "Without faults: " : "Then ", out);
     finding_write_effect(out, c->finding);
+    cure_write_remains(out, c->cures, c->cure);
+    return builder_close(&b);
+}
+
+const char *changes_outcome(const struct review *r)
+{
+    const struct change *first = r->changes.list;
+    struct builder b;
+    if (r->changes.needed.cure_count == 1 && first->is_of_tune && !first->is_optional)
+        return "";
+    advice_set_write(builder_open(&b, r->arena), &r->changes.needed,
+                     r->survey->findings.written.request.scenario);
     return builder_close(&b);
 }
 

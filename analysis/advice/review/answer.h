@@ -33,6 +33,8 @@ const char *change_kind(const struct change *c);
 const char *change_name(const struct review *r, const struct change *c);
 /* What the change is for, what it does, and what it costs, in sentences. */
 const char *change_reason(const struct review *r, const struct change *c);
+/* What the scenario shows with all changes, as a line; or "". */
+const char *changes_outcome(const struct review *r);
 /* Who recommends it; or NULL. */
 const char *change_source(const struct change *c);
 /* The options that repeat the review with the change: "--set etcd.pre-vote=true". */

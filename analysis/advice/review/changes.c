@@ -1,6 +1,7 @@
 #include "analysis/advice/review/changes.h"
 
 #include "analysis/advice/review/review.h"
+#include "analysis/base/builder.h"
 
 /* The number of keys of `part` that `all` sets, too. Two searches can find other values for a
  * key. */
@@ -20,6 +21,17 @@ const struct change *changes_find_cure(const struct changes *changes, const stru
     return NULL;
 }
 
+bool changes_also_cure(const struct changes *changes, const struct finding *finding)
+{
+    for (unsigned i = 0; i < changes->count; i++)
+        if (changes->list[i].finding == finding)
+            return false;
+    for (unsigned i = 0; i < changes->needed.count; i++)
+        if (changes->needed.cured[i] == finding)
+            return true;
+    return false;
+}
+
 unsigned changes_needed(const struct changes *changes)
 {
     unsigned count = 0;
@@ -28,21 +40,12 @@ unsigned changes_needed(const struct changes *changes)
     return count;
 }
 
-/* Users apply all changes together, so no two may set the same key. The earlier one stays. */
-static void add(struct review *r, struct change change)
+/* ---- The cures that are wanted --------------------------------------------------------------- */
+
+static void want(struct changes *wanted, struct change change)
 {
-    struct changes *all = &r->changes;
-    if (change.cure == NULL || all->count == CHANGES_MAX)
-        return;
-    for (unsigned i = 0; i < all->count; i++)
-        if (shared_keys(all->list[i].cure, change.cure) > 0)
-            return;
-    const unsigned needed = changes_needed(all);
-    change.number = 1 + (change.is_optional ? all->count - needed : needed);
-    if (change.harm == HARM_COUNT)
-        change.harm = HARM_OUTAGE;
-    change.steps = change_steps_of(change.cures, change.cure, r->cluster, r->arena);
-    all->list[all->count++] = change;
+    if (change.cure != NULL && wanted->count < CHANGES_MAX)
+        wanted->list[wanted->count++] = change;
 }
 
 static struct change change_of_finding(const struct review *r, const struct finding *one)
@@ -71,25 +74,109 @@ static struct change change_of_tune(const struct review *r)
     if (r->has_rows && t->ruling == CURE_CHOOSE && t->reason == REASON_MAKERS)
         c.cure = t->best->cure;
     else if (r->has_rows && t->ruling == CURE_KEEP && t->other == NULL && tune_is_doubtful(t))
-        c.cure = t->longer->cure;
+        c.cure = retests_refute(&t->longer->cure->last) ? NULL : t->longer->cure;
     return c;
 }
 
 /* The cures of problems come first, then the other changes, and then the other options. */
-void changes_find(struct review *review)
+static void list_wanted(const struct review *r, struct changes *wanted)
 {
-    const struct finding *one = review->survey->findings.first;
-    const struct change tuning = change_of_tune(review);
+    const struct finding *one = r->survey->findings.first;
+    const struct change tuning = change_of_tune(r);
     for (; one != NULL && !one->is_normal; one = one->next)
         if (one->follows == NULL)
-            add(review, change_of_finding(review, one));
+            want(wanted, change_of_finding(r, one));
     for (unsigned optional = 0; optional < 2; optional++) {
         for (const struct finding *normal = one; normal != NULL; normal = normal->next) {
-            const struct change c = change_of_finding(review, normal);
+            const struct change c = change_of_finding(r, normal);
             if (normal->follows == NULL && c.is_optional == optional)
-                add(review, c);
+                want(wanted, c);
         }
         if (tuning.is_optional == optional)
-            add(review, tuning);
+            want(wanted, tuning);
     }
+}
+
+/* ---- The cures together ---------------------------------------------------------------------- */
+
+/* The first accepted change that sets a key of this one; or NULL. */
+static const struct change *rival_of(const struct changes *wanted, const bool *accepted,
+                                     const struct change *c)
+{
+    for (unsigned i = 0; i < wanted->count; i++)
+        if (accepted[i]
+            && cure_changes_share_keys(&wanted->list[i].cure->changes, &c->cure->changes))
+            return &wanted->list[i];
+    return NULL;
+}
+
+/* Users apply all changes together, so no two may set the same key. A problem that the earlier
+ * changes cure needs no change of its own. If they do not, its change can take the place of one of
+ * them, provided that it cures both problems. */
+static bool accept(struct review *r, struct changes *wanted, bool *accepted, unsigned index,
+                   struct failure *failure)
+{
+    struct findings *f = &r->survey->findings;
+    struct advice_set *set = &r->changes.all;
+    struct change *c = &wanted->list[index];
+    const struct change *rival = rival_of(wanted, accepted, c);
+    const bool is_problem = c->finding != NULL && !c->finding->is_normal && !c->is_optional;
+    /* The user's options can ask for more than the cure of the finding. */
+    const bool may_be_cured = is_problem && set->count > 0 && c->cure == c->finding->cure;
+    bool is_cured = false;
+    if (may_be_cured && !advice_set_cures(set, f, c->finding, &is_cured, failure))
+        return false;
+    const bool is_same
+        = rival != NULL && cure_changes_are_equal(&rival->cure->changes, &c->cure->changes);
+    if (is_cured || is_same || (rival != NULL && !is_problem))
+        return true;
+    const bool covers
+        = rival == NULL || shared_keys(c->cure, rival->cure) == rival->cure->changes.count;
+    if (rival != NULL && covers)
+        accepted[rival - wanted->list] = false;
+    const bool has_room = covers && rival_of(wanted, accepted, c) == NULL;
+    if (has_room && !advice_set_add(set, f, c->finding, c->cure, &accepted[index], failure))
+        return false;
+    if (rival != NULL)
+        accepted[rival - wanted->list] = !accepted[index];
+    if (!accepted[index] && c->finding != NULL && (rival == NULL || has_room))
+        findings_drop_cure(f, c->cure);
+    c->remains = set->remains;
+    c->result = set->last.result;
+    return true;
+}
+
+static void add(struct review *r, struct change change)
+{
+    struct changes *all = &r->changes;
+    const unsigned needed = changes_needed(all);
+    change.number = 1 + (change.is_optional ? all->count - needed : needed);
+    if (change.harm == HARM_COUNT)
+        change.harm = HARM_OUTAGE;
+    if (!change.is_optional) {
+        change.remains = all->needed.remains;
+        change.result = all->needed.last.result;
+    }
+    change.steps = change_steps_of(change.cures, change.cure, r->cluster, r->arena);
+    all->list[all->count++] = change;
+}
+
+bool changes_find(struct review *review, struct failure *failure)
+{
+    struct changes *wanted = arena_take(review->arena, sizeof *wanted);
+    bool accepted[CHANGES_MAX] = {0};
+    if (wanted == NULL)
+        return arena_check(review->arena, failure);
+    list_wanted(review, wanted);
+    for (unsigned optional = 0; optional < 2; optional++) {
+        review->changes.needed = review->changes.all;
+        for (unsigned i = 0; i < wanted->count; i++)
+            if (wanted->list[i].is_optional == optional
+                && !accept(review, wanted, accepted, i, failure))
+                return false;
+    }
+    for (unsigned i = 0; i < wanted->count; i++)
+        if (accepted[i])
+            add(review, wanted->list[i]);
+    return true;
 }

@@ -1,8 +1,9 @@
 /* The changes that a review proposes: the cures of its findings and the choice of `tune`, each
- * once, and the most important first. Each cure was tried alone, against the present settings. */
+ * once, and the most important first. They have run together (findings/retest.h). */
 #ifndef CONCLAVE_ADVICE_REVIEW_CHANGES_H
 #define CONCLAVE_ADVICE_REVIEW_CHANGES_H
 
+#include "analysis/advice/findings/retest.h"
 #include "analysis/advice/review/steps.h"
 #include "analysis/advice/survive/survey.h"
 
@@ -21,18 +22,26 @@ struct change {
     bool is_of_tune; /* its answer gives the reason */
     unsigned number; /* from 1; changes and options count apart */
     struct change_steps steps;
+    /* Of the runs with all changes; for an option, also with this and the earlier options. */
+    uint32_t remains;
+    enum retest_result result;
 };
 
 struct changes {
     struct change list[CHANGES_MAX];
     unsigned count;
+    struct advice_set needed; /* those that are not optional */
+    struct advice_set all;
 };
 
-/* Fills in review->changes; the findings must have their cures. */
-void changes_find(struct review *review);
+/* Fills in review->changes; the findings must have their cures. A cure that fails together with an
+ * earlier one is dropped. False: *failure says why. */
+bool changes_find(struct review *review, struct failure *failure);
 
 /* The number of changes that are not optional. */
 unsigned changes_needed(const struct changes *changes);
+/* Whether the changes for other problems also cure this one, so that it has none of its own. */
+bool changes_also_cure(const struct changes *changes, const struct finding *finding);
 /* The change that sets each key of this cure; or NULL. */
 const struct change *changes_find_cure(const struct changes *changes, const struct cure *cure);
 

@@ -132,7 +132,9 @@ static struct problems problems_of(const struct review *r)
          one != NULL && all.count < PROBLEMS_NAMED; one = findings_next_to_tell(f, one)) {
         const bool is_problem = !one->is_normal || change_for(r, one) != NULL;
         const bool is_named = all.count > 0 && have_same_answer(r, all.named[0], one);
-        if (is_problem && one->follows == NULL && !is_named)
+        const bool has_own_answer = change_for(r, one) != NULL || finding_needs_repair(one)
+                                    || !changes_also_cure(&r->changes, one);
+        if (is_problem && one->follows == NULL && !is_named && has_own_answer)
             all.named[all.count++] = one;
     }
     return all;

@@ -121,9 +121,7 @@ static void put_answer(struct writer *w)
         put_change(w, i);
     if (r->changes.count > CHANGES_SHOWN)
         sheet_end_fold(p);
-    if (r->changes.count > 1)
-        sheet_put(p, SHEET_NOTE,
-                  "Each change was tried alone. Review the cluster again after you have made one.");
+    put_lines(p, SHEET_PARAGRAPH, changes_outcome(r));
 }
 
 /* ---- Failures -------------------------------------------------------------------------------- */

@@ -91,6 +91,8 @@ static void print_one(const struct reviews *all)
     text_printf("%s", review_gaps(r));
     for (unsigned i = 0; i < r->changes.count && i < CHANGES_SHOWN; i++)
         print_change(r, i);
+    if (*changes_outcome(r) != '\0')
+        text_line(changes_outcome(r));
     if (changes_with_edits(r) > 1)
         text_line("Each change fits the present files. Review them again after you have made one.");
 }
@@ -151,6 +153,7 @@ static void json_changes(struct json *j, const struct review *r)
         json_text(j, "reason", change_reason(r, c));
         json_text(j, "source", change_source(c));
         cure_write_settings(j, c->cure);
+        cure_write_json_remains(j, c->remains, c->result);
         change_steps_json(j, &c->steps);
         json_end(j, '}');
     }

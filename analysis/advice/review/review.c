@@ -69,10 +69,10 @@ bool review_make(struct review *review, const struct scenario *scenario, const c
     survey_add_findings(v);
     if (!checklist_try(review, failure) || !findings_cure(f, failure))
         return false;
-    findings_share_crash(f, &v->crash);
     if (!tune_settings(review, failure) || !checklist_answer(review, failure))
         return false;
-    changes_find(review);
+    if (!changes_find(review, failure))
+        return false;
     review->verdict = verdict_of(review);
     sim_assert(review->verdict != REVIEW_CHANGE || changes_needed(&review->changes) > 0
                || review->arena->failed);

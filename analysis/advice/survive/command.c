@@ -59,10 +59,7 @@ static bool survey_one(struct survey *survey, const struct findings_request *req
     if (!findings_find(&survey->findings, failure) || !survey_make(survey, name, required, failure))
         return false;
     survey_add_findings(survey);
-    if (!findings_cure(&survey->findings, failure))
-        return false;
-    findings_share_crash(&survey->findings, &survey->crash);
-    return true;
+    return findings_cure(&survey->findings, failure);
 }
 
 static enum exit_status survey_all(const struct survive_request *request, const struct plan *plan,

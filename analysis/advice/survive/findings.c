@@ -70,6 +70,7 @@ static struct finding *add_line(struct survey *v, size_t index, const struct out
         one.follows = v->outcomes[repeated].finding;
     } else {
         one.testbed = &v->testbed;
+        one.cases = line->harms;
         one.trial = one.harm == HARM_LOST_WRITES ? line->losing.trial : line->worst.trial;
         one.tolerance = tolerance_of(c, &line->harms, one.harm);
     }
@@ -105,6 +106,8 @@ void survey_add_findings(struct survey *survey)
 {
     struct finding *most = NULL;
     struct outcome line, losing = {0};
+    survey->findings.retry_cases = survey_retry_cases;
+    survey->findings.survey = survey;
     for (size_t i = 0; i < survey->case_count; i++) {
         if (!case_begins_line(survey, i, &line) || harms_worst(&line.harms) == HARM_COUNT)
             continue;

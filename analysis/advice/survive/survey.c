@@ -1,7 +1,10 @@
 #include "analysis/advice/survive/survey.h"
 
 #include <math.h>
+#include <string.h>
 
+#include "analysis/advice/cure/retest.h"
+#include "analysis/advice/survive/answer.h"
 #include "analysis/base/builder.h"
 #include "analysis/explain/shortage.h"
 #include "scenarios/language/language.h"
@@ -9,6 +12,7 @@
 
 #define WINDOW_GROWTH 4
 #define REPLACEMENT_WINDOWS 64        /* so long a new member may take to get its vote */
+#define RETRY_START_SEEDS 12u
 #define COSTLY_EVENTS 2000            /* in a timeout; such a cluster gets fewer trials */
 #define PREPARATION_MIN (10 * SECOND) /* etcd refuses changes soon after connections opened */
 
@@ -195,12 +199,13 @@ static const bool *list_cases(struct survey *v, const struct crash_sample *crash
     for (node_id id = 0; id < s->nodes; id++)
         leaders[id] = v->starts.of[id].count > 0;
     const struct trial_result *worst = NULL;
-    for (const struct trial_result *r = crashes->results; r < crashes->results + crashes->count;
-         r++)
+    for (size_t i = 0; i < crashes->count; i++) {
+        const struct trial_result *r = &crashes->results[i];
         if (worst == NULL || harms_worst(&r->harms) < harms_worst(&worst->harms)
             || (harms_worst(&r->harms) == harms_worst(&worst->harms)
                 && trial_outage(r) > trial_outage(worst)))
             worst = r;
+    }
     if (worst != NULL)
         leaders[worst->leader] = true;
     const size_t count = cases_list(s, leaders, NULL);
@@ -331,6 +336,7 @@ bool survey_make(struct survey *survey, const char *name, const struct requireme
     struct starts *starts = &survey->starts;
     struct crash_sample crashes = {starts, {1, CRASHES_CAREFUL}, required, .arena = arena};
     survey->name = name;
+    crashes_add(&survey->findings.crashes, NULL, &survey->crash);
     survey->testbed.source = survey->findings.request.scenario;
     starts->of = arena_array(arena, survey->testbed.source->nodes, sizeof *starts->of);
     if (starts->of == NULL)
@@ -348,6 +354,83 @@ bool survey_make(struct survey *survey, const char *name, const struct requireme
         return false;
     survey->is_undecided = required->count > 0 && budget_left_out(budget, PART_FAILURES);
     return true;
+}
+
+/* ---- The same failures with a cure ----------------------------------------------------------- */
+
+static const char *name_of(const struct survey *v, size_t index, struct arena *arena)
+{
+    struct builder b;
+    case_write_targets(builder_open(&b, arena), v->testbed.source, &v->cases[index]);
+    return builder_close(&b);
+}
+
+/* A setting that buys safety may cost a cluster its reserve for two failures at once. So of these,
+ * only the finding's own cases count, and those of new members. */
+static bool is_other_matter(const struct survey *v, const struct finding *one, const char *name,
+                            struct arena *arena)
+{
+    const enum case_kind kind = one->trial.failure->kind;
+    for (size_t i = 0; i < v->case_count; i++) {
+        const bool can_be_other
+            = kind == CASE_MAINTENANCE || harms_worst(&v->outcomes[i].harms) <= one->harm;
+        if (v->cases[i].kind == kind && can_be_other && strcmp(name_of(v, i, arena), name) == 0)
+            return v->outcomes[case_line_of(v, i)].finding != one;
+    }
+    return false;
+}
+
+static void keep_cases_of(struct survey *again, const struct survey *v, const struct finding *one,
+                          const bool *leaders, struct arena *arena)
+{
+    size_t kept = 0;
+    for (size_t i = 0; i < again->case_count; i++) {
+        bool is_wanted = again->cases[i].kind == one->trial.failure->kind
+                         && !is_other_matter(v, one, name_of(again, i, arena), arena);
+        for (size_t k = 0; k < kept && is_wanted; k++)
+            is_wanted = !cases_are_symmetric(again->testbed.source, leaders, &again->cases[k],
+                                             &again->cases[i]);
+        if (is_wanted)
+            again->cases[kept++] = again->cases[i];
+    }
+    again->case_count = kept;
+}
+
+static bool retry_cases(struct survey *again, const struct survey *v, const struct finding *one,
+                        struct arena *arena, struct failure *failure)
+{
+    const struct crash_sample no_crashes = {0};
+    again->testbed.skipped_seeds = RETEST_SKIPPED_SEEDS;
+    again->starts.of = arena_array(arena, again->testbed.source->nodes, sizeof *again->starts.of);
+    if (again->starts.of == NULL)
+        return failure_set(failure, "out of memory");
+    if (!starts_find(&again->starts, &again->testbed, RETRY_START_SEEDS, NULL, failure))
+        return false;
+    const bool *leaders = list_cases(again, &no_crashes, arena);
+    if (leaders == NULL)
+        return failure_set(failure, "out of memory");
+    keep_cases_of(again, v, one, leaders, arena);
+    struct work work = {again, .crashes = &no_crashes};
+    struct testbed_tasks tasks = {try_case, &work, .count = again->case_count};
+    return arena_check(arena, failure) && testbed_run_tasks(&again->testbed, &tasks, failure);
+}
+
+bool survey_retry_cases(const struct survey *survey, const struct finding *one,
+                        const struct scenario *changed, struct harms *harms,
+                        struct failure *failure)
+{
+    struct arena arena = {0};
+    struct survey *again = arena_take(&arena, sizeof *again);
+    if (again == NULL)
+        return failure_set(failure, "out of memory");
+    const bool good = testbed_open(&again->testbed, changed, survey->testbed.jobs,
+                                   survey->testbed.budget, failure)
+                      && retry_cases(again, survey, one, &arena, failure);
+    for (size_t i = 0; good && i < again->case_count; i++)
+        harms_add(harms, &again->outcomes[i].harms);
+    testbed_close(&again->testbed);
+    arena_free(&arena);
+    return good;
 }
 
 void survey_close(struct survey *survey)

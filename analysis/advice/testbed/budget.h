@@ -25,7 +25,8 @@
     X(CHECKLIST, "checklist", "the checklist")                                                     \
     X(DEFAULTS, "defaults", "whether the defaults do better")                                      \
     X(CURES, "cures", "all cures")                                                                 \
-    X(TIMEOUTS, "timeouts", "other timeouts")
+    X(TIMEOUTS, "timeouts", "other timeouts")                                                      \
+    X(RETEST, "retest", "all cures with new seeds")
 
 #define PART_ENUM(name, key, words) PART_##name,
 enum budget_part { BUDGET_PARTS(PART_ENUM) PART_COUNT };

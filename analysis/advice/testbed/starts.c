@@ -66,7 +66,7 @@ static bool keep(struct search *h, uint64_t seed)
 {
     const struct setup_run *result = &h->runs->of[seed - 1];
     struct trial *t = &h->trial;
-    t->seed = seed;
+    t->seed = h->testbed->skipped_seeds + seed;
     h->starts->plain += *t->setup == '\0';
     h->starts->troubled += *t->setup == '\0' && result->leader == NODE_NONE;
     if (result->leader == NODE_NONE)
@@ -97,21 +97,23 @@ static bool note_start(void *context, const struct run_record *record)
     const bool calm = harms_worst(&result.harms) == HARM_COUNT && leaderships == 1;
     h->runs->of[h->runs->count++]
         = (struct setup_run){calm ? result.leader : NODE_NONE, result.breaks_requirement};
-    sim_assert(h->runs->count == record->result.seed);
-    return keep(h, record->result.seed);
+    sim_assert(h->testbed->skipped_seeds + h->runs->count == record->result.seed);
+    return keep(h, h->runs->count);
 }
 
 /* Runs only the seeds that no earlier search has run. */
 static bool run_setup(struct search *h, const struct scenario *s, unsigned seeds)
 {
     struct budget *budget = h->testbed->budget;
-    char question[64];
-    (void) snprintf(question, sizeof question, "starts: %" PRId64 ", %u requirements",
+    const uint64_t skipped = h->testbed->skipped_seeds;
+    char question[96];
+    (void) snprintf(question, sizeof question,
+                    "starts after %" PRIu64 ": %" PRId64 ", %u requirements", skipped,
                     h->trial.ready, h->required != NULL ? h->required->count : 0);
     struct setup_runs own = {0}, *kept = notebook_page(budget->notebook, s, question, sizeof own);
     h->runs = kept != NULL ? kept : &own;
     const unsigned known = h->runs->count < seeds ? h->runs->count : seeds;
-    struct batch batch = {s, {known + 1, seeds - known}, .jobs = h->testbed->jobs};
+    struct batch batch = {s, {skipped + known + 1, seeds - known}, .jobs = h->testbed->jobs};
     bool good = true;
     sim_assert(seeds <= START_SEEDS);
     for (unsigned seed = 1; good && seed <= known; seed++)

@@ -29,6 +29,7 @@ struct testbed {
     bool elects;                                    /* false: nobody ever leads */
     double events_per_timeout;                      /* without faults */
     unsigned jobs;
+    uint64_t skipped_seeds; /* by starts_find() */
     struct budget *budget; /* borrowed; it pays for all runs */
     uint64_t runs;         /* so far */
 };

@@ -229,6 +229,7 @@ static void write_choice(const struct tune *t, FILE *out)
     } else if (t->cures->problem < HARM_OUTAGE) {
         fputs(" The problem above remains.", out);
     }
+    cure_write_last_runs(out, t->cures, best->cure);
 }
 
 /* A limit that comes from an assumption of the scenario, and not from the system. */

@@ -4,6 +4,8 @@
 #include <math.h>
 #include <string.h>
 
+#include "analysis/advice/cure/retest.h"
+#include "analysis/advice/findings/words.h"
 #include "analysis/base/builder.h"
 #include "scenarios/language/systems/translation.h"
 
@@ -136,6 +138,17 @@ bool tune_is_less_calm(const struct tune *t, const struct tune_candidate *c)
 {
     return c->cure->impact.of[HARM_LEADER_CHANGES]
            > MORE_CHANGES * t->now->cure->impact.of[HARM_LEADER_CHANGES];
+}
+
+bool tune_names_other_cure(const struct tune *t, const struct finding *one)
+{
+    const bool is_told = !one->is_normal && !one->is_of_survey && finding_is_told(one);
+    const bool is_of_same_search = one->cures == t->cures && one->goal.kind == GOAL_NONE;
+    const bool is_apart = one->cures != &t->request.findings->calm && !is_of_same_search;
+    for (unsigned i = 0; i < t->cures->count; i++)
+        if (t->cures->list[i] == one->cure)
+            return false;
+    return one != t->finding && is_told && is_apart && one->cure != NULL;
 }
 
 bool tune_prefers_speed(const struct tune *t)
@@ -308,13 +321,34 @@ bool tune_check(struct tune *t, struct tune_candidate *c, enum depth depth, stru
     return depth != DEPTH_FULL || (c->unmet & fatal) != 0 || try_scenario(t, c, failure);
 }
 
+bool tune_retest(struct tune *t, struct tune_candidate *c, struct failure *failure)
+{
+    struct findings *f = t->request.findings;
+    const struct finding of_search = {.harm = t->cures->problem, .cures = t->cures};
+    const bool is_cure = c->cure->verdict.rating >= RATING_TRADE;
+    const bool is_demanded = (t->now->unmet & UNMET_OPTIONS) != 0 && c->timeout >= t->now->timeout;
+    if (c == t->now)
+        return true;
+    if (is_cure ? !findings_retest_cure(f, &of_search, c->cure, failure)
+                : !findings_retest_choice(f, c->cure, HARM_COUNT, failure))
+        return false;
+    if (retests_refute(&c->cure->last) && !is_demanded)
+        c->unmet |= UNMET_SAFETY;
+    return true;
+}
+
 bool tune_complete(struct tune *t, struct tune_candidate *c, struct failure *failure)
 {
     const bool careful = c == t->now || c == t->best;
     const double asked = t->request.ride_out;
     struct testbed *testbed = &c->cure->testbed;
+    /* The careful sample has fixed seeds, so it need not run again after a survey. */
+    if (crash_is_careful(cure_crash(t->cures, c->cure)))
+        c->cure->crash = *cure_crash(t->cures, c->cure);
+    const bool runs_year = careful || t->cures->doubts_years;
     if (!tune_run(t, c, careful ? DEPTH_FULL : DEPTH_ROW, failure)
-        || !cure_weigh_year(t->cures, c->cure, failure) || !try_recordings(t, c, failure)
+        || !(runs_year ? cure_retest_year : cure_weigh_year)(t->cures, c->cure, failure)
+        || !try_recordings(t, c, failure)
         || ((careful ? !crash_is_careful(&c->cure->crash) : !c->cure->has_failovers)
             && !crash_measure(testbed, careful ? CRASHES_CAREFUL : CRASHES_QUICK, &c->cure->crash,
                               failure))

@@ -32,6 +32,9 @@ bool tune_run(struct tune *t, struct tune_candidate *c, enum depth depth, struct
 /* Fills in c->unmet. It stops at the first condition that rules the candidate out. */
 bool tune_check(struct tune *t, struct tune_candidate *c, enum depth depth,
                 struct failure *failure);
+/* The last step; see findings/retest.h. Unless the user's options demand the candidate, runs that
+ * refute it add to c->unmet. */
+bool tune_retest(struct tune *t, struct tune_candidate *c, struct failure *failure);
 /* Measures all that a row of the table shows. */
 bool tune_complete(struct tune *t, struct tune_candidate *c, struct failure *failure);
 
@@ -54,6 +57,8 @@ enum hiccup tune_risk(const struct tune *t, const struct tune_candidate *c);
 bool tune_is_less_calm(const struct tune *t, const struct tune_candidate *c);
 /* False if a recording cannot say how often its stalls come. Then no yearly figure is shown. */
 bool tune_knows_years(const struct tune *t);
+/* Whether the finding is a second problem of the answer, with a cure from another search. */
+bool tune_names_other_cure(const struct tune *t, const struct finding *one);
 /* Whether --prefer names a metric of outages. */
 bool tune_prefers_speed(const struct tune *t);
 /* Whether `cluster.overrides` gives single members settings of their own. */

@@ -73,6 +73,7 @@ void tune_write_cure(FILE *out, const struct cures *cures, const struct cure *c)
     fputs(cure_has_cost(cures, c) ? ". But " : "", out);
     cure_write_cost(out, cures, c);
     fputc('.', out);
+    cure_write_last_runs(out, cures, c);
 }
 
 void tune_write_finding_cure(const struct tune *t, FILE *out)
@@ -80,6 +81,7 @@ void tune_write_finding_cure(const struct tune *t, FILE *out)
     cure_write_name(out, t->finding->cure);
     fputs(": ", out);
     finding_write_effect(out, t->finding);
+    cure_write_last_runs(out, t->finding->cures, t->finding->cure);
 }
 
 void tune_write_trade(const struct tune *t, FILE *out)
@@ -181,15 +183,17 @@ void tune_write_other_cures(const struct tune *t, FILE *out)
 {
     const struct cures *cures = t->cures;
     for (const struct finding *one = t->request.findings->first; one != NULL; one = one->next) {
-        const bool is_of_same_search = one->cures == cures && one->goal.kind == GOAL_NONE;
-        const bool is_other_problem = one != t->finding && is_of_answer(t, one);
-        if (!is_other_problem || one->cure == NULL || one->cures == &t->request.findings->calm
-            || is_of_same_search)
+        if (!tune_names_other_cure(t, one))
             continue;
         fputs("Another problem has a cure of its own, ", out);
         cure_write_name(out, one->cure);
         fputs(": ", out);
         finding_write_effect(out, one);
+        cure_write_last_runs(out, one->cures, one->cure);
+        fputc('\n', out);
+    }
+    if (t->advice.cure_count > 1) {
+        advice_set_write(out, &t->advice, t->request.findings->written.request.scenario);
         fputc('\n', out);
     }
     for (unsigned i = 0; i < cures->count && cures->ruling != CURE_CANNOT_TELL; i++) {

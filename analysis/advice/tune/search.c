@@ -22,6 +22,8 @@ static bool offer(struct tune *t, struct tune_candidate *c, struct tune_candidat
     if (!tune_check(t, c, t->relaxed != NULL ? DEPTH_GLANCE : DEPTH_FULL, failure)
         || (c->unmet == 0 && !tune_check(t, c, DEPTH_FULL, failure)))
         return false;
+    if (c->unmet == 0 && !tune_retest(t, c, failure))
+        return false;
     *pick = c->unmet == 0 ? c : NULL;
     if (t->relaxed == NULL && c->unmet == UNMET_EXPECTATION)
         t->relaxed = c;
@@ -112,7 +114,9 @@ static bool follow_preference(struct tune *t, struct tune_grid *grid, struct fai
             if (is_eligible && is_preferred(t, c, leading) && is_affordable)
                 leading = c;
         }
-        if (leading->checked == DEPTH_FULL) {
+        if (leading->checked == DEPTH_FULL && !tune_retest(t, leading, failure))
+            return false;
+        if (leading->checked == DEPTH_FULL && (leading->unmet == 0 || leading == t->best)) {
             if (leading != t->best)
                 t->reason = REASON_OPTIONS;
             t->best = leading;
@@ -292,17 +296,14 @@ static bool choose_without_trials(struct tune *t, struct failure *failure)
     return true;
 }
 
-/* The finding must name the same cure, with the same figures. */
+/* The finding must name the same cure. */
 static void update_finding(struct tune *t)
 {
     const struct tune_candidate *named = t->ruling == CURE_CHOOSE ? t->best : t->other;
     struct finding *finding = t->finding;
-    findings_share_crash(t->request.findings, &t->now->cure->crash);
     if (finding == NULL || named == NULL || t->is_cut)
         return;
-    if (t->reason == REASON_FINDING || (tune_is_searched_apart(t, finding) && named == t->other)) {
-        finding->cure->crash = named->cure->crash;
-    } else if (!tune_is_searched_apart(t, finding) && named->cure->verdict.rating >= RATING_TRADE) {
+    if (!tune_is_searched_apart(t, finding) && named->cure->verdict.rating >= RATING_TRADE) {
         finding->cure = named->cure;
         finding->is_trade = named == t->other;
     }
@@ -450,6 +451,38 @@ static bool try_settings(struct tune *t, struct failure *failure)
     return open_present(t, failure) && add_row(t, t->now, failure);
 }
 
+/* The answer can name `relaxed` and `longer`, and the cures of other problems. Users who make
+ * several changes make them together. */
+static bool retest_rest(struct tune *t, struct failure *failure)
+{
+    struct findings *f = t->request.findings;
+    const bool is_apart = tune_is_searched_apart(t, t->finding) && t->reason != REASON_OPTIONS;
+    bool fits;
+    if (t->ruling == CURE_KEEP && t->other == NULL && tune_is_doubtful(t)
+        && !tune_retest(t, t->longer, failure))
+        return false;
+    if (t->relaxed != NULL && !tune_retest(t, t->relaxed, failure))
+        return false;
+    if (t->relaxed != NULL && retests_refute(&t->relaxed->cure->last))
+        t->relaxed = NULL;
+    if (t->ruling != CURE_CHOOSE || t->request.shows_trade)
+        return true;
+    const struct cure *best
+        = is_apart && t->finding->cure != NULL ? t->finding->cure : t->best->cure;
+    if (!advice_set_add(&t->advice, f, t->finding, best, &fits, failure))
+        return false;
+    for (const struct finding *one = f->first; one != NULL; one = one->next) {
+        if (!tune_names_other_cure(t, one) || !finding_is_cured(one)
+            || cure_changes_share_keys(&t->advice.changes, &one->cure->changes))
+            continue;
+        if (!advice_set_add(&t->advice, f, one, one->cure, &fits, failure))
+            return false;
+        if (!fits)
+            findings_drop_cure(f, one->cure);
+    }
+    return true;
+}
+
 bool tune_search(struct tune *t, struct failure *failure)
 {
     const struct tune_request *r = &t->request;
@@ -477,7 +510,7 @@ bool tune_search(struct tune *t, struct failure *failure)
         t->finding = findings_add(r->findings, &(struct finding){FINDING_CALM, HARM_LEADER_CHANGES,
                                                                  .text = tune_deposals_text(t)});
     update_finding(t);
-    if (!findings_cure(r->findings, failure))
+    if (!findings_cure(r->findings, failure) || !retest_rest(t, failure))
         return false;
     if (t->best != NULL)
         t->recipe = recipe_of(t->cures, t->best->cure, r->arena);

@@ -6,7 +6,7 @@
 #define CONCLAVE_ADVICE_TUNE_SEARCH_H
 
 #include "analysis/advice/cure/recipe.h"
-#include "analysis/advice/findings/findings.h"
+#include "analysis/advice/findings/retest.h"
 #include "analysis/advice/testbed/requirements.h"
 #include "analysis/advice/testbed/ride_out.h"
 #include "analysis/advice/tune/ruling.h"
@@ -101,6 +101,7 @@ struct tune {
     char kill_duration[UNIT_TEXT_MAX];
     const char *limit; /* what is wrong with longer settings; or NULL */
 
+    struct advice_set advice; /* `best`, and the cures of the other problems */
     struct recipe recipe; /* of `best` */
 };
 

@@ -40,7 +40,8 @@ bool tune_shows_runs(const struct tune *t)
 
 static void add_row(struct grid *g, const struct tune *t, const struct tune_candidate *c)
 {
-    const double shortest = ride_out_shortest(&c->ride_out), *impact = c->cure->impact.of;
+    const double shortest = ride_out_shortest(&c->ride_out),
+                 *impact = cure_figures(t->cures, c->cure)->of;
     const char *weakest
         = isinf(shortest) ? "all kinds" : hiccup_words[ride_out_weakest(&c->ride_out)];
     const bool runs = tune_shows_runs(t), years = tune_knows_years(t);

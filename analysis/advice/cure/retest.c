@@ -1,0 +1,231 @@
+#include "analysis/advice/cure/retest.h"
+
+#include <math.h>
+
+#include "analysis/advice/cure/measure.h"
+#include "analysis/advice/cure/runs.h"
+
+#define SHARES 8u       /* of the search's budget; a retest gets at most one */
+#define FEWER_SEEDS 4u  /* times fewer, if the search has not met a harm in such runs */
+#define TRIAL_SEEDS 10u /* the runs of a trial differ little */
+
+/* ---- The runs -------------------------------------------------------------------------------- */
+
+static bool is_in_year(const struct fault_spec *f)
+{
+    return f->has_for && f->recurring && f->lengths != NULL;
+}
+
+static bool has_only_hiccups(const struct scenario *s)
+{
+    for (uint32_t i = 0; i < s->fault_count; i++)
+        if (!is_in_year(&s->faults[i]))
+            return false;
+    return s->chaos.faults == 0;
+}
+
+enum retest_kind retest_kind_of(const struct cures *cures, enum retest_kind kind)
+{
+    const struct cure_plan *plan = &cures->plan;
+    const struct scenario *s = cures->request.scenario;
+    const bool is_as_written = plan->is_written && plan->gap == 0;
+    if (kind == RETEST_HICCUPS && has_only_hiccups(s))
+        kind = RETEST_WRITTEN;
+    return kind == RETEST_WRITTEN && is_as_written ? RETEST_PLANNED : kind;
+}
+
+static struct cure_plan plan_of(const struct cures *cures, enum retest_kind kind)
+{
+    if (kind == RETEST_PLANNED)
+        return cures->plan;
+    struct cure_plan plan = cures->plan.is_written ? cures->plan : cures->other_plan;
+    if (plan.gap > 0 && plan.duration > cures->request.scenario->duration)
+        plan.duration = cures->request.scenario->duration;
+    plan.gap = 0;
+    return plan;
+}
+
+static unsigned seeds_of(const struct cures *cures, enum retest_kind kind)
+{
+    const unsigned seeds = plan_of(cures, kind).seeds;
+    const bool meets_harm
+        = kind == RETEST_PLANNED ? cures->problem < HARM_COUNT : stalls_have_rates(&cures->stalls);
+    const struct harms *harms = &cures->present->harms;
+    if (cures->weights.is_trial && meets_harm && harms->of[cures->problem].runs == harms->runs)
+        return seeds < TRIAL_SEEDS ? seeds : TRIAL_SEEDS;
+    return meets_harm ? seeds : (seeds + FEWER_SEEDS - 1) / FEWER_SEEDS;
+}
+
+static void keep_only_hiccups(struct scenario *s, struct arena *arena)
+{
+    struct fault_spec *kept = arena_array(arena, s->fault_count, sizeof *kept);
+    uint32_t count = 0;
+    for (uint32_t i = 0; kept != NULL && i < s->fault_count; i++)
+        if (is_in_year(&s->faults[i]))
+            kept[count++] = s->faults[i];
+    s->faults = kept;
+    s->fault_count = count;
+    s->chaos.faults = 0;
+}
+
+static bool run(struct cures *cures, struct cure *c, enum retest_kind kind, struct failure *failure)
+{
+    struct retest *r = &c->retests[kind];
+    struct budget *budget = cures->budget;
+    if (r->has_run)
+        return true;
+    const struct cure_plan plan = plan_of(cures, kind);
+    const unsigned count = seeds_of(cures, kind);
+    struct cure_runs all
+        = {arena_array(&cures->arena, count, sizeof *all.runs), .skipped = RETEST_SKIPPED_SEEDS};
+    struct scenario *s = cure_plan_apply(cures, &plan, c, 1);
+    if (s != NULL && kind == RETEST_HICCUPS)
+        keep_only_hiccups(s, &cures->arena);
+    const uint64_t events = cures->events, kept = budget->kept;
+    budget->kept = 0;
+    const bool good = s == NULL || cures->arena.failed
+                          ? failure_set(failure, "out of memory")
+                          : cure_run_seeds(cures, s, &all, count, cures->request.budget / SHARES,
+                                           false, failure);
+    budget->kept = kept;
+    cures->events = events; /* the search has a limit of its own */
+    *r = (struct retest){.has_run = true,
+                         .is_tried = good,
+                         .impact = c->has_failovers ? c->impact : cures->present->impact};
+    if (good) {
+        r->duration = s->duration;
+        r->has_faults = s->fault_count + s->chaos.faults + s->hiccup_count > 0;
+        r->harms = cure_sum_all_runs(cures, c, &all, &r->impact);
+    }
+    scenario_free(s);
+    return budget_forgive(budget, PART_RETEST, good, failure);
+}
+
+/* ---- A year ---------------------------------------------------------------------------------- */
+
+static bool has_rare_lengths(const struct stalls *all)
+{
+    for (const struct stall_class *c = all->classes; c < all->classes + all->count; c++)
+        if (c->fault.lengths != NULL || (c->sources != NULL && c->sources->recording != NULL))
+            return true;
+    return false;
+}
+
+bool cure_retest_year(struct cures *cures, struct cure *c, struct failure *failure)
+{
+    const enum retest_kind kind = retest_kind_of(cures, RETEST_HICCUPS);
+    const bool has_year
+        = stalls_have_rates(&cures->stalls) && stalls_demanded(&cures->stalls) == NULL;
+    if (!cure_weigh_year(cures, c, failure))
+        return false;
+    if (!has_year || cures->request.subject != SUBJECT_SCENARIO)
+        return true;
+    if (!run(cures, c, kind, failure))
+        return false;
+    const struct retest *r = &c->retests[kind];
+    if (r->is_tried) {
+        const double years = (double) r->harms.runs * (double) r->duration / 1e9 / YEAR_SECONDS;
+        double *of = c->year.of;
+        const double changes = of[SCORE_CHANGES], outages = of[SCORE_OUTAGES];
+        of[SCORE_CHANGES] = retest_changes_a_year(of[SCORE_CHANGES], &r->harms, years);
+        of[SCORE_OUTAGES] = retest_outages_a_year(of[SCORE_OUTAGES], &r->harms, years,
+                                                  has_rare_lengths(&cures->stalls));
+        cures->doubts_years |= of[SCORE_CHANGES] != changes || of[SCORE_OUTAGES] != outages;
+    }
+    return true;
+}
+
+/* ---- The comparison -------------------------------------------------------------------------- */
+
+static struct weights weights_of(const struct cures *cures)
+{
+    struct weights weights = cures->weights;
+    if (cures->lesser != 0)
+        weights.only = cures->lesser;
+    return weights;
+}
+
+/* Other harms of the scenario are not the fault of this cure. What is left of a storm is. What a
+ * hazard still causes is not normal, because the user can remove the hazard. */
+static bool is_whole(const struct cures *cures, const struct retest *r,
+                     const struct cure_verdict *v, uint32_t sought)
+{
+    const uint32_t related = (sought & HARM_BIT(HARM_STAYS_DOWN)) != 0 ? sought | UNREST : sought;
+    const uint32_t abnormal = impact_abnormal(&r->impact, &cures->weights) & UNREST;
+    const bool leaves_outages
+        = cures->problem == HARM_OUTAGE && (v->removes & HARM_BIT(HARM_OUTAGE)) == 0;
+    if (cures->hazards.blamed != 0 && (leaves_outages || v->left > CURE_EQUAL))
+        return false;
+    return v->is_whole || (v->left <= CURE_EQUAL && (abnormal & related) == 0);
+}
+
+/* `before` comes from the same kind of runs. A year is judged by its own figures. */
+static void compare(const struct cures *cures, struct cure *c, enum retest_kind kind,
+                    struct impact before)
+{
+    struct retest *r = &c->retests[kind];
+    const struct weights weights = weights_of(cures);
+    const bool by_year = cures->plan.as_year && c->has_year;
+    const struct impact was = by_year ? cures->present->impact : before;
+    const struct cure_verdict v
+        = cure_judge_runs(cures, c, &r->harms, was, by_year ? c->impact : r->impact, &weights);
+    const uint32_t sought = impact_problems(&cures->present->impact, &weights);
+    r->before = before;
+    r->adds = retest_added_harms(&before, &r->impact, &r->harms);
+    r->has_problem = (impact_problems(&was, &weights) & sought) != 0;
+    r->helps = retest_helps(&v);
+    r->is_whole = is_whole(cures, r, &v, sought);
+}
+
+/* The figures of the present settings come from other seeds. Before they speak against a change,
+ * the present settings get its seeds, too. */
+bool cure_retest(struct cures *cures, struct cure *c, enum retest_kind kind,
+                 struct failure *failure)
+{
+    struct cure *present = cures->present;
+    const struct retest *r = &c->retests[kind], *same_seeds = &present->retests[kind];
+    const struct cure_sample *sample = &present->samples[LOAD_WORSE];
+    struct impact before = {0};
+    sim_assert(cures->is_measured && kind == retest_kind_of(cures, kind));
+    if (!run(cures, c, kind, failure))
+        return false;
+    if (!r->is_tried)
+        return true;
+    if (kind == RETEST_PLANNED) {
+        before = present->impact;
+        (void) cure_sum_runs(cures, present, sample->runs, sample->count, &before);
+    }
+    compare(cures, c, kind, before);
+    const bool is_meant_to_help = !cures->plan.as_year && (c->is_cure || cures->weights.is_trial);
+    const bool fails = is_meant_to_help && r->has_problem && !r->helps;
+    if (r->adds == 0 && !fails)
+        return true;
+    if (!run(cures, present, kind, failure))
+        return false;
+    if (same_seeds->is_tried)
+        compare(cures, c, kind, same_seeds->impact);
+    return true;
+}
+
+bool retest_scenario(const struct scenario *scenario, const struct cure_changes *changes,
+                     struct budget *payer, unsigned jobs, struct retest *result,
+                     struct failure *failure)
+{
+    const struct cure_request request
+        = {scenario, CURE_BUDGET_QUICK, .jobs = jobs, .payer = payer, .subject = SUBJECT_EXAMPLES};
+    const uint64_t kept = payer->kept;
+    struct cures cures;
+    struct cure *c = NULL;
+    *result = (struct retest){0};
+    payer->kept = 0;
+    bool good = cures_open(&cures, &request, failure);
+    payer->kept = kept;
+    good = good && (!cures.is_measured || cure_with_changes(&cures, changes, &c, failure));
+    if (good && c != NULL) {
+        c->is_cure = true;
+        good = cure_retest(&cures, c, RETEST_PLANNED, failure);
+        *result = c->retests[RETEST_PLANNED];
+    }
+    cures_close(&cures);
+    return good;
+}

@@ -1,0 +1,238 @@
+#include "analysis/advice/findings/retest.h"
+
+#include "analysis/advice/cure/measure.h"
+#include "analysis/advice/cure/retest.h"
+
+#define SEARCHES_MAX 5u /* for one finding */
+
+/* ---- One cure -------------------------------------------------------------------------------- */
+
+static bool is_refused(const struct retests *all)
+{
+    return all->result == RETEST_ADDS_HARM;
+}
+
+static bool run_scenario(struct findings *f, const struct cure_changes *changes,
+                         struct retests *all, struct failure *failure)
+{
+    struct cures *cures = &f->written;
+    struct cure *c;
+    if (!f->request.runs_scenario)
+        return true;
+    if (!cures->is_measured) {
+        all->is_incomplete = true;
+        return true;
+    }
+    const enum retest_kind written = retest_kind_of(cures, RETEST_WRITTEN);
+    if (!cure_with_changes(cures, changes, &c, failure))
+        return false;
+    if (c == NULL) {
+        all->result = RETEST_ADDS_HARM;
+        return true;
+    }
+    all->planned = &c->retests[RETEST_PLANNED];
+    all->written = &c->retests[written];
+    return cure_retest(cures, c, RETEST_PLANNED, failure)
+           && cure_retest(cures, c, written, failure);
+}
+
+static bool run_cases(struct findings *f, const struct finding *one,
+                      const struct cure_changes *changes, struct retests *all,
+                      struct failure *failure)
+{
+    struct diagnostics wrong = {0};
+    struct scenario *s
+        = scenario_changed(f->request.scenario, changes->list, changes->count, &wrong);
+    const uint64_t kept = f->budget.kept;
+    diagnostics_clear(&wrong);
+    if (s == NULL)
+        return failure_set(failure, "out of memory");
+    f->budget.kept = 0;
+    const bool good = f->retry_cases(f->survey, one, s, &all->cases, failure);
+    f->budget.kept = kept;
+    scenario_free(s);
+    all->cases_before = &one->cases;
+    all->is_incomplete |= !good;
+    return budget_forgive(&f->budget, PART_RETEST, good, failure);
+}
+
+/* Runs the failures of the finding. The cheap runs come first, because they can end the matter. */
+static bool run_own(struct findings *f, const struct finding *one, struct cure *c,
+                    struct retests *all, struct failure *failure)
+{
+    struct cures *cures = one->cures;
+    *all = (struct retests){
+        .harm = cures->problem, .is_normal = cures->is_normal, .own = &c->retests[RETEST_PLANNED]};
+    c->is_cure = true;
+    if (cures->plan.as_year
+        && !budget_forgive(&f->budget, PART_RETEST, cure_take_year(cures, c, true, failure),
+                           failure))
+        return false;
+    if (!cure_retest(cures, c, RETEST_PLANNED, failure))
+        return false;
+    all->result = retests_judge(all);
+    if (one->cases.runs > 0 && all->harm == one->harm && !retests_refute(all)
+        && !run_cases(f, one, &c->changes, all, failure))
+        return false;
+    all->result = retests_judge(all);
+    return true;
+}
+
+static bool add_scenario(struct findings *f, const struct cure_changes *changes,
+                         struct retests *all, struct failure *failure)
+{
+    if (retests_refute(all))
+        return true;
+    if (!run_scenario(f, changes, all, failure))
+        return false;
+    if (!is_refused(all))
+        all->result = retests_judge(all);
+    return true;
+}
+
+bool findings_retest_cure(struct findings *f, const struct finding *one, struct cure *c,
+                          struct failure *failure)
+{
+    if (c->last.own != NULL)
+        return true;
+    progress_say(f->request.progress, "running the cure %.60s", c->changes.list[0].key);
+    return run_own(f, one, c, &c->last, failure) && add_scenario(f, &c->changes, &c->last, failure);
+}
+
+bool findings_retest_choice(struct findings *f, struct cure *c, enum harm_kind against,
+                            struct failure *failure)
+{
+    if (c->last.result != RETEST_NOT_ASKED)
+        return true;
+    c->last.harm = against;
+    return add_scenario(f, &c->changes, &c->last, failure);
+}
+
+/* ---- The cures of a search ------------------------------------------------------------------- */
+
+static bool drop_failing(struct findings *f, const struct finding *one, struct failure *failure)
+{
+    struct cures *cures = one->cures;
+    unsigned kept = 0;
+    for (unsigned i = 0; i < cures->count; i++) {
+        if (!findings_retest_cure(f, one, cures->list[i], failure))
+            return false;
+        if (!retests_refute(&cures->list[i]->last))
+            cures->list[kept++] = cures->list[i];
+    }
+    cures_keep_first(cures, kept);
+    if (cures->note != NULL && !findings_retest_cure(f, one, cures->note, failure))
+        return false;
+    if (cures->note != NULL && retests_refute(&cures->note->last))
+        cures->note = NULL;
+    return true;
+}
+
+bool findings_retest_search(struct findings *f, const struct finding *one, struct failure *failure)
+{
+    struct cures *cures = one->cures;
+    for (unsigned round = 1; round < SEARCHES_MAX && cures->count > 0; round++) {
+        if (!findings_retest_cure(f, one, cures->list[0], failure))
+            return false;
+        if (!retests_refute(&cures->list[0]->last))
+            break;
+        if (!cures_search_again(cures, failure))
+            return false;
+    }
+    return drop_failing(f, one, failure);
+}
+
+/* ---- Together -------------------------------------------------------------------------------- */
+
+/* Whether runs have shown the finding's harm, and that its cure helps. */
+static bool is_cured_in_runs(const struct finding *one)
+{
+    return one != NULL && one->goal.kind == GOAL_NONE && one->cure != NULL
+           && one->cure->last.own != NULL;
+}
+
+static bool run_finding(struct findings *f, const struct finding *one,
+                        const struct cure_changes *changes, struct retests *all,
+                        struct failure *failure)
+{
+    struct cure *c;
+    *all = (struct retests){.result = RETEST_HOLDS};
+    bool is_met = true;
+    if (one != NULL && one->goal.kind != GOAL_NONE
+        && !goal_is_met_by(one->cures, &one->goal, changes, &is_met, failure))
+        return false;
+    if (!is_met)
+        all->result = RETEST_NO_HELP;
+    if (!is_cured_in_runs(one))
+        return true;
+    if (!cure_with_changes(one->cures, changes, &c, failure))
+        return false;
+    if (c == NULL)
+        all->result = RETEST_ADDS_HARM;
+    else if (c->last.own != NULL)
+        *all = c->last;
+    else
+        return run_own(f, one, c, all, failure);
+    return true;
+}
+
+bool advice_set_cures(struct advice_set *set, struct findings *f, const struct finding *one,
+                      bool *helps, struct failure *failure)
+{
+    struct retests all;
+    if (!run_finding(f, one, &set->changes, &all, failure))
+        return false;
+    *helps = all.result == RETEST_HOLDS && (all.own == NULL || all.own->has_problem)
+             && set->count < ADVICE_CURES_MAX;
+    if (*helps) {
+        set->cured[set->count++] = one;
+        set->remains |= retests_remains(&all);
+    }
+    return true;
+}
+
+/* Adds what the failures of each finding show to *set. */
+static bool run_together(struct advice_set *set, struct findings *f, bool *fits,
+                         struct failure *failure)
+{
+    set->last = (struct retests){.harm = set->harm};
+    set->remains = 0;
+    for (unsigned i = 0; i < set->count && *fits; i++) {
+        const struct finding *one = set->cured[i];
+        struct retests all;
+        if (!run_finding(f, one, &set->changes, &all, failure))
+            return false;
+        *fits = !retests_refute(&all);
+        set->last.is_incomplete |= all.result == RETEST_UNTRIED;
+        set->remains |= retests_remains(&all);
+    }
+    if (*fits && !add_scenario(f, &set->changes, &set->last, failure))
+        return false;
+    set->remains |= retests_remains(&set->last);
+    *fits = *fits && !retests_refute(&set->last);
+    return true;
+}
+
+bool advice_set_add(struct advice_set *set, struct findings *f, const struct finding *one,
+                    const struct cure *c, bool *fits, struct failure *failure)
+{
+    struct advice_set more = *set;
+    *fits = more.count < ADVICE_CURES_MAX;
+    for (unsigned i = 0; i < c->changes.count; i++)
+        *fits = *fits && cure_changes_add(&more.changes, c->changes.list[i]);
+    if (!*fits)
+        return true;
+    more.cured[more.count++] = one;
+    more.cure_count++;
+    if (set->count == 0 || c->last.harm < more.harm)
+        more.harm = c->last.harm;
+    if (set->count == 0) {
+        more.last = c->last;
+        more.remains = retests_remains(&c->last);
+    } else if (!run_together(&more, f, fits, failure)) {
+        return false;
+    }
+    if (*fits)
+        *set = more;
+    return true;
+}

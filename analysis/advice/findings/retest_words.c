@@ -1,0 +1,146 @@
+/* What the last runs of a cure have shown. */
+#include "analysis/advice/findings/words.h"
+#include "analysis/harm/words.h"
+#include "scenarios/language/text/wording.h"
+
+#define TIME(seconds) phrase_estimate(seconds, ROUND_NEAREST).text
+#define UNTRIED " untried: the budget has ended before the last runs."
+
+/* ---- Harms ----------------------------------------------------------------------------------- */
+
+static uint32_t harms_in(const struct impact *impact)
+{
+    uint32_t found = 0;
+    for (unsigned kind = 0; kind < HARM_COUNT; kind++)
+        found |= impact->of[kind] > 0 ? HARM_BIT(kind) : 0;
+    return found;
+}
+
+static void write_changes(FILE *out, const struct wording *wording, const struct retest *r)
+{
+    const double changes = r->impact.of[HARM_LEADER_CHANGES];
+    if (changes < 0.95)
+        wording_print(out, wording, "a change of leader in %s of them",
+                      phrase_count(r->harms.of[HARM_LEADER_CHANGES].runs).text);
+    else
+        wording_print(out, wording, "%s %s of leader", cure_number(changes).text,
+                      changes < 1.05 ? "change" : "changes");
+}
+
+/* " 20 new runs still show 9 s without writes in 40 min, and 2 changes of leader." `runs` follows
+ * "20 new runs". It leaves out the harms of `told`. */
+static void write_runs(FILE *out, const struct wording *wording, const struct retest *r,
+                       const char *runs, uint32_t told)
+{
+    const uint32_t untold = harms_in(&r->impact) & ~told;
+    const bool has_outage = (untold & HARM_BIT(HARM_OUTAGE)) != 0,
+               has_changes = (untold & HARM_BIT(HARM_LEADER_CHANGES)) != 0;
+    const bool is_left_over = untold != 0 && (untold & ~harms_in(&r->before)) == 0;
+    fprintf(out, " %s%s %s%s ", phrase_counted(r->harms.runs, "new run").text, runs,
+            is_left_over ? "still " : "", r->harms.runs == 1 ? "shows" : "show");
+    if (untold == 0)
+        fputs(harms_in(&r->impact) == 0 ? "no harm" : "no other harm", out);
+    else if (!has_outage && !has_changes)
+        fputs("a grave harm", out);
+    if (has_outage)
+        wording_print(out, wording, "%s without %s in %s", TIME(r->impact.of[HARM_OUTAGE]),
+                      r->harms.of_writes ? "writes" : "a leader", phrase_time(r->duration).text);
+    if (has_changes) {
+        fputs(has_outage ? ", and " : "", out);
+        write_changes(out, wording, r);
+    }
+    fputc('.', out);
+    for (unsigned kind = 0; kind < HARM_OUTAGE; kind++)
+        if ((untold & HARM_BIT(kind)) != 0) {
+            fputc(' ', out);
+            harm_write_sentence(out, wording, &r->harms, kind);
+        }
+}
+
+static const char *hiccups_noun(const struct cures *cures)
+{
+    const uint64_t kinds = cures_fault_kinds(cures);
+    for (unsigned i = 0; i < 64; i++)
+        if (kinds == UINT64_C(1) << i && fault_kinds[i]->effects == FAULT_PAUSES)
+            return "pauses";
+    return "hiccups";
+}
+
+static void write_year(FILE *out, const struct cures *cures, const struct cure *c, uint32_t told)
+{
+    const struct wording *wording = &c->scenario->wording;
+    const double *of = c->impact.of;
+    const uint32_t untold = harms_in(&c->impact) & ~told;
+    if ((untold & HARM_BIT(HARM_OUTAGE)) != 0)
+        wording_print(out, wording, " The %s still %s for %s.", hiccups_noun(cures),
+                      cures->plan.interval > 0 ? "block writes" : "take the leader away",
+                      cure_time_a_year(of[HARM_OUTAGE]).text);
+    if ((untold & HARM_BIT(HARM_LEADER_CHANGES)) != 0 && of[HARM_LEADER_CHANGES] >= 1.5)
+        wording_print(out, wording, " %s changes of leader a year remain.",
+                      cure_number(of[HARM_LEADER_CHANGES]).text);
+    if ((harms_in(&c->last.own->impact) & GRAVE_HARMS) != 0)
+        write_runs(out, wording, c->last.own, "", ~GRAVE_HARMS);
+}
+
+/* ---- Sentences ------------------------------------------------------------------------------- */
+
+static const char *as_written(const struct retests *all)
+{
+    return all->written->has_faults ? " of the scenario as written" : " without faults";
+}
+
+static bool is_of_scenario(const struct retests *all)
+{
+    return all->own != NULL && all->own == all->planned;
+}
+
+void cure_write_remains(FILE *out, const struct cures *cures, const struct cure *c)
+{
+    const struct retests *all = &c->last;
+    const uint32_t told = cure_harms_told(cures, c);
+    const enum harm_kind worst = harms_worst(&all->cases);
+    if (all->result == RETEST_UNTRIED)
+        fputs(" This cure is" UNTRIED, out);
+    if (all->result < RETEST_SOFTENS || all->own == NULL)
+        return;
+    /* See finding_choice_opening(). */
+    const bool is_in_opening = cures->request.thorough && cures->hazards.blamed != 0
+                               && cures->ruling == CURE_CHOOSE && c == cures->list[0];
+    if (all->result == RETEST_SOFTENS && !is_in_opening)
+        fputs(" This only softens the harm.", out);
+    if (cures->plan.as_year) {
+        write_year(out, cures, c, told);
+    } else if (is_of_scenario(all) || (all->result == RETEST_SOFTENS && worst >= HARM_OUTAGE)) {
+        write_runs(out, &c->scenario->wording, all->own, "", told);
+    } else if (all->result == RETEST_SOFTENS) {
+        fputc(' ', out);
+        harm_write_sentence(out, &c->scenario->wording, &all->cases, worst);
+    }
+}
+
+void cure_write_last_runs(FILE *out, const struct cures *cures, const struct cure *c)
+{
+    const struct retests *all = &c->last;
+    cure_write_remains(out, cures, c);
+    if (all->written == NULL || !all->written->is_tried || all->result == RETEST_UNTRIED)
+        return;
+    /* The yearly figures agree with these runs. */
+    const bool has_same_runs = all->written == all->own || cures->plan.as_year;
+    const bool is_told = is_of_scenario(all) && has_same_runs && !retests_refute(all);
+    if (!is_told)
+        write_runs(out, &c->scenario->wording, all->written, as_written(all), 0);
+}
+
+void advice_set_write(FILE *out, const struct advice_set *set, const struct scenario *scenario)
+{
+    const struct retests *all = &set->last;
+    if (set->cure_count > 1 && all->result == RETEST_UNTRIED)
+        fputs("Together, the changes are" UNTRIED, out);
+    const bool is_told = set->cure_count == 1 && is_of_scenario(all) && all->written == all->own;
+    if (set->cure_count == 0 || all->result < RETEST_SOFTENS || all->written == NULL || is_told)
+        return;
+    fputs(set->cure_count > 1 ? "The changes also help together. With all of them,"
+                              : "With change 1,",
+          out);
+    write_runs(out, &scenario->wording, all->written, as_written(all), 0);
+}
