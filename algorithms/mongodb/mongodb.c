@@ -474,6 +474,7 @@ static const struct algorithm_words words = {
 
 const struct algorithm mongodb_algorithm = {
     .name = "mongodb",
+    .all_to_all = true,
     .title = "MongoDB replica set",
     .origin = "MongoDB 3.2",
     .about
