@@ -45,7 +45,7 @@ const char *confine_process(void)
     (void) sigprocmask(SIG_SETMASK, &none, NULL);
     (void) signal(SIGCHLD, SIG_DFL);
     if (prctl(PR_SET_SYSCALL_USER_DISPATCH, PR_SYS_DISPATCH_OFF, 0, 0, 0) != 0)
-        return "the kernel has no syscall user dispatch, which came with Linux 5.11";
+        return "syscall user dispatch is missing or forbidden; it came with Linux 5.11";
     if (prctl(PR_GET_TID_ADDRESS, &address) != 0)
         return "the kernel was built without CONFIG_CHECKPOINT_RESTORE";
     if ((getauxval(AT_HWCAP2) & HWCAP2_FSGSBASE) == 0)
