@@ -17,8 +17,10 @@ for number in itertools.count(1):
         break
     print("tried", number)
     try:
-        primary.sadd("values", number)
-        if replicas == 0 or primary.wait(replicas, 500) >= replicas:
+        commands = primary.pipeline(transaction=False)  # WAIT covers only the writes of its own connection
+        commands.sadd("values", number)
+        commands.wait(replicas, 500)
+        if commands.execute()[1] >= replicas:
             print("acknowledged", number, "by", primary.connection_pool.master_address[0])
     except redis.RedisError as error:
         print(error)
