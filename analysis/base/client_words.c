@@ -49,8 +49,7 @@ void client_write_verdict(FILE *out, const struct run_record *record)
         write_unfinished(out, r);
         return;
     case READ_BACK_CLIENT_ENDED:
-        fprintf(out,
-                "No loss was tested, because the client ended at %s without `done`. " SEE_TRACE,
+        fprintf(out, "No loss was tested, because the client ended at %s without `done`.",
                 phrase_instant(r->client.ended_at).text);
         return;
     case READ_BACK_NOTHING_WRITTEN:

@@ -151,7 +151,7 @@ static bool silences(const struct scenario *s, sim_ns patience)
 struct traits traits_of(const struct scenario *s)
 {
     const struct algorithm *a = s->algorithm;
-    const bool writes = s->workload.interval > 0, fenced = s->workload.guard == GUARD_FENCING;
+    const bool writes = scenario_has_load(s), fenced = s->workload.guard == GUARD_FENCING;
     const sim_ns patience = a->patience == NULL ? 0 : a->patience(s->config, s->nodes);
     return (struct traits){.nodes = scenario_first_members(s),
                            .tolerates = tolerated_failures(s),
@@ -168,7 +168,7 @@ struct traits traits_of(const struct scenario *s)
                            .store_away = store_away(s),
                            .design = design_of(s),
                            .writes = writes,
-                           .replicates = a->on_operation != NULL,
+                           .replicates = a->on_operation != NULL || a->has_client,
                            .guard_left_out = scenario_leaves_guard_out(s),
                            .voids_promises = voids_promises(s)};
 }
@@ -201,6 +201,8 @@ struct scores scores_from(const struct readings *r, const struct harms *harms,
     const bool two_writers = harms_have(harms, HARM_TWO_WRITERS);
     const double stale = !two_writers && t->fenced ? 0 : reading(r, READING_STALE_WRITES);
     const struct harm *lost = &harms->of[HARM_LOST_WRITES];
+    /* A real client has no fixed interval, but it has counted its losses. */
+    const double counted = fmax((double) lost->count, reading(r, READING_LOST_WRITES));
     const double changes = (double) harms->of[HARM_LEADER_CHANGES].count;
     return (struct scores){
         .seed = r->seed,
@@ -213,8 +215,7 @@ struct scores scores_from(const struct readings *r, const struct harms *harms,
             [SCORE_FAILED] = (double) r->failed_expectations,
             [SCORE_TWO_WRITERS] = harms->of[HARM_TWO_WRITERS].seconds,
             [SCORE_STALE_WRITES] = stale + reading(r, READING_STALE_LOCK_WRITES),
-            [SCORE_LOST_WRITES]
-            = t->interval > 0 ? round(lost->seconds / t->interval) : (double) lost->count,
+            [SCORE_LOST_WRITES] = t->interval > 0 ? round(lost->seconds / t->interval) : counted,
             [SCORE_OUTAGES] = harms_time_down(harms),
             [SCORE_CHANGES] = changes,
             [SCORE_UNMOVED] = isnan(r->of[READING_MOVES]) ? 0 : changes - r->of[READING_MOVES],

@@ -19,6 +19,7 @@
 #include "sim/faults/fault.h"
 
 #define ROWS_MAX 40u /* in a larger cluster, only nodes that led have a row */
+#define ABOVE_ROWS 0.58 /* the first row is at 1 */
 #define NAMED_FAULTS_MAX 12u
 #define OUTLINED(fill, line) "fillcolor rgb " fill " fillstyle solid 1 border linecolor rgb " line
 
@@ -302,10 +303,11 @@ static int write_violations(struct database *database, const struct plot_run *ru
     chart_block(chart, "violations", NULL);
     while (selection_next(&violations)) {
         unsigned row = find_row(rows, violation.node);
-        if (row == rows->count)
+        const bool is_client = strcmp(violation.node, "client") == 0; /* it has no row */
+        if (row == rows->count && !is_client)
             continue;
         chart_cell(chart, violation.at / unit);
-        chart_cell(chart, row + 1);
+        chart_cell(chart, is_client ? ABOVE_ROWS : row + 1);
         chart_row_end(chart);
         count++;
     }

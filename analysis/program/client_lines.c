@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "analysis/logs/read/patterns.h"
+#include "analysis/program/mishaps.h"
 #include "analysis/program/output.h"
 #include "sim/workload/client.h"
 
@@ -90,5 +91,5 @@ bool client_lines_read(struct hosting *h, const struct node *self, bool has_ende
     }
     if (has_ended)
         (void) client_tell(h->run->world, &(struct client_word){.news = CLIENT_ENDED});
-    return true;
+    return mishaps_watch(h, has_ended && !client_is_done(h->run->world));
 }

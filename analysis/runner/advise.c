@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "analysis/base/mistake.h"
+#include "analysis/base/status.h"
 #include "analysis/base/text.h"
 #include "analysis/runner/trial.h"
 #include "scenarios/language/read/assumed.h"
@@ -116,4 +117,7 @@ void advise_on_answer(struct scenario *const *scenarios, unsigned count, bool us
         add_draws(&list, scenarios[i]);
     advice_print(&list, text_err());
     advice_clear(&list);
+    if (count > 0 && scenario_has_client(scenarios[0]))
+        (void) cli_say("these trials are too short for the client to read back, so they find no "
+                       "lost writes; `sweep` and `hunt` do");
 }

@@ -310,6 +310,6 @@
       "acknowledged writes that the `client` could not check",                                     \
       "Counts the acknowledged writes that the client had not found when its reading broke off, "  \
       "or when the run ended. Nobody knows whether they are lost. 0 if the client printed "        \
-      "`done`. Without a client there is no value." WITH_START)
+      "`done`. Without a client, or without `settle`, there is no value." WITH_START)
 
 #endif

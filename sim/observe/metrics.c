@@ -382,8 +382,9 @@ static void set_clients(struct collector *c, const struct run_result *r)
     if (r->client.read_back == READ_BACK_NO_CLIENT)
         return;
     set(c, METRIC_ACKNOWLEDGED_WRITES, (double) r->client.acknowledged);
-    set(c, METRIC_UNREAD_WRITES,
-        (double) (r->client.acknowledged - r->client.found - r->lost_writes));
+    if (r->client.read_back != READ_BACK_NOT_DUE)
+        set(c, METRIC_UNREAD_WRITES,
+            (double) (r->client.acknowledged - r->client.found - r->lost_writes));
 }
 
 /* Whether the run ends after the loss of the newest leader. If so, that time was measured. */

@@ -202,6 +202,11 @@ const char *client_tell(struct world *w, const struct client_word *word)
     sim_unreachable();
 }
 
+bool client_is_done(const struct world *w)
+{
+    return w->client->is_done;
+}
+
 /* ---- The result ------------------------------------------------------------------------------ */
 
 static enum read_back judge(const struct world *w)

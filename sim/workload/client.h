@@ -24,6 +24,9 @@ struct client_word {
 /* Returns NULL, or the rule that the client has broken. */
 const char *client_tell(struct world *w, const struct client_word *word);
 
+/* Whether it has told CLIENT_DONE. */
+bool client_is_done(const struct world *w);
+
 /* ---- For the world --------------------------------------------------------------------------- */
 
 struct client_books;

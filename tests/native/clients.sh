@@ -38,7 +38,9 @@ is_untested() { # BEFORE AFTER TEXT [OPTION…]
 is_untested "$writes" 'echo found 1; sleep 1000' 'The healed cluster could not be read: in 10 s, the client found 1 of 3' --db unread.db
 [ "$(sqlite3 unread.db "SELECT count(*) FROM harm WHERE detail = 'unreadable'")" = 1 ] || fail 'the database lacks the harm'
 is_untested 'echo tried 1' 'echo done' 'the client tried 1 write, and none was acknowledged'
-is_untested "$writes" 'echo found 1' 'without `done`'
+has_client "$writes" 'echo found 1; echo my last words'
+checks 1 run --strict
+says 'No loss was tested, because the client ended at 20.000 s without `done`' 'my last words'
 is_untested "$writes" 'echo done' 'the client reads back only during `settle`' --set settle=0s
 checks 0 check --set settle=0s
 says 'without `settle`, the client never reads its writes back'

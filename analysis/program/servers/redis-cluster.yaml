@@ -3,17 +3,16 @@
 name: real_redis_cluster
 options: {node_timeout: 5s}
 command: sh start.sh
-files:
+first_files:
   # The replicas join before the last slots have an owner. So they never serve as primaries without slots.
   join.sh: |
     sleep 1
-    if [ ${number} = 1 ]; then
-        sleep 2
-        exec redis-cli cluster addslotsrange 0 0 3 16383
-    fi
     redis-cli cluster meet 10.0.0.1 6379
     sleep 1
     redis-cli cluster replicate "$(redis-cli -h n1 cluster myid)"
+overrides:
+  n1: {first_files: {join.sh: sleep 3; redis-cli cluster addslotsrange 0 0 3 16383}}
+files:
   start.sh: |
     if [ ! -f nodes.conf ]; then sh join.sh & fi
     exec redis-server --protected-mode no --cluster-enabled yes --cluster-node-timeout ${node_timeout:ms}

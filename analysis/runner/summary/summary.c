@@ -319,11 +319,13 @@ static void print_violations(const struct run_record *record, struct palette p, 
         if (!titled)
             fputs("\nViolations: broken promises of the algorithm\n", out);
         titled = true;
-        wording_print(out, &record->scenario->wording,
-                      "  %s%12s  %-20s%s %s %s, term %" PRIu64 ": %s\n", p.bad,
+        const bool knows_term = v->property != WRITES_SURVIVE || v->term > 0;
+        const struct phrase term
+            = knows_term ? phrase_format(", term %" PRIu64, v->term) : (struct phrase){""};
+        wording_print(out, &record->scenario->wording, "  %s%12s  %-20s%s %s %s%s: %s\n", p.bad,
                       phrase_instant(v->at).text, property_name(v->property), p.plain,
                       phrase_node(record->scenario, v->node).text,
-                      phrase_node(record->scenario, v->other_node).text, v->term, v->detail);
+                      phrase_node(record->scenario, v->other_node).text, term.text, v->detail);
     }
 }
 
