@@ -3,17 +3,13 @@
 #include <inttypes.h>
 #include <stdlib.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "analysis/base/builder.h"
 #include "analysis/base/output.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
 #include "analysis/logs/read/folder.h"
-#include "analysis/logs/tell/database.h"
-#include "analysis/logs/tell/narrate.h"
-#include "analysis/logs/tell/page.h"
-#include "analysis/logs/tell/scenario.h"
+#include "analysis/logs/tell/tell.h"
 
 struct work {
     const struct logs_request *request;
@@ -22,6 +18,7 @@ struct work {
     struct diagnostics wrong;
     struct patterns patterns;
     struct log_events log;
+    struct histories histories;
     struct story story;
     struct fit fit;
     struct store *store;
@@ -65,7 +62,7 @@ static bool read_events(struct work *w)
     for (unsigned i = 0; i < r->file_count; i++)
         if (!folder_expand(&paths, r->files[i], &w->arena, &w->failure))
             return false;
-    if (!events_read(&w->log, paths.list, paths.count, !r->quiet && isatty(STDERR_FILENO)))
+    if (!events_read(&w->log, paths.list, paths.count, r->quiet))
         return false;
     const struct log_zones *zones = &w->log.two_zones;
     const int minutes = zones->minutes + w->log.calendar.offset / 60;
@@ -98,10 +95,9 @@ static const char *const doubt_texts[DOUBT_COUNT] = {
 /* Without a story, the doubts are the likely reason, so they stand before the error. */
 static void tell_doubts(struct work *w, bool has_story)
 {
-    struct story *s = &w->story;
     for (unsigned i = 0; i < DOUBT_COUNT; i++) {
         const struct log_doubt *d = &w->log.doubts[i];
-        const bool knows_members = !has_story || (s->log->logs > 1 && !s->log->writers_unknown);
+        const bool knows_members = !has_story || (w->log.logs > 1 && !w->log.writers_unknown);
         if (d->count == 0 || (i == DOUBT_MEMBER && knows_members))
             continue;
         /* Only the first lines of a file can show a missing heading. */
@@ -111,7 +107,7 @@ static void tell_doubts(struct work *w, bool has_story)
         const char *text = builder_format(&w->arena, "%s:%u%s: %s", w->log.files[d->file].name,
                                           d->line, more, doubt_texts[i]);
         if (has_story)
-            log_note(s->log, "%s.", text);
+            log_note(&w->log, "%s.", text);
         else
             (void) cli_fail(EXIT_USAGE, "%s", text);
     }
@@ -122,41 +118,29 @@ static bool read_story(struct work *w)
     const struct logs_request *r = w->request;
     struct scenario scenario = {.file = "scenario", .inputs = "{}"};
     struct reader reader = {.arena = &w->arena, .diagnostics = &w->wrong, .scenario = &scenario};
-    struct story *s = &w->story;
     w->log.arena = &w->arena;
     w->log.patterns = &w->patterns;
     w->log.failure = &w->failure;
     if (!patterns_open(&w->patterns, &reader, r->system) || !read_events(w))
         return false;
-    const bool has_story = story_make(
-        s, &w->log,
-        &(struct story_request){r->name, r->system, r->configs, r->config_count, &w->wrong});
+    const bool has_story = log_prepare(&w->log, r->name);
     tell_doubts(w, has_story);
-    if (!has_story || !narrate_list_mistakes(s))
-        return false;
-    char begin[STAMP_TEXT_MAX];
-    if ((s->log->lacks & STAMP_NO_YEAR) != 0 && r->year == 0)
-        log_note(s->log, "Lines have no year. Conclave assumes %.4s; change it with --year.",
-                 stamp_write(begin, s->log->begin));
-    if ((s->log->lacks & STAMP_NO_ZONE) != 0 && r->zone == NULL)
-        log_note(s->log,
-                 "Lines have no time zone. Conclave assumes UTC; change it with --time-zone.");
     if (r->nodes > 0 && r->output == NULL)
-        log_note(s->log, "--nodes counts only for the scenario of -o FILE.");
-    return !w->arena.failed;
+        log_note(&w->log, "--nodes counts only for the scenario of -o FILE.");
+    const struct story_request request = {r->system, r->configs, r->config_count, &w->wrong};
+    return has_story && histories_find(&w->histories, &w->log)
+           && story_make(&w->story, &w->log, &w->histories, &request);
 }
 
 static bool write_page(struct work *w)
 {
-    struct output out = {0};
-    if (!output_open(&out, w->request->output, &w->failure))
-        return false;
     const struct logs_request *r = w->request;
-    const struct page page = {&w->story, &w->fit, .markdown = ends_with(r->output, ".md"),
-                              .zone_given = r->zone != NULL, .year_given = r->year != 0};
+    struct output out = {0};
+    if (!output_open(&out, r->output, &w->failure))
+        return false;
     bool good = story_find_cure(&w->story, r, &w->fit, &w->wrong);
     if (good)
-        page_write(out.file, &page);
+        page_write(out.file, &w->story, &w->fit, ends_with(r->output, ".md"));
     good = good && !w->arena.failed;
     return output_close(&out, good, &w->failure) && good;
 }
@@ -166,8 +150,13 @@ static bool check_outputs(struct work *w)
 {
     const struct logs_request *r = w->request;
     const struct story *s = &w->story;
-    const bool carries_mistake = s->diagnosis.mistakes.count > 0 && log_system_name(s->log) != NULL;
+    const bool carries_mistake = s->is_broken && log_system_name(s->log) != NULL;
     const bool can_write = r->output == NULL || (wants_scenario(r) && carries_mistake);
+    /* Systems that share their lines have different timeouts. */
+    const bool needs_timeouts = r->output != NULL || r->database != NULL || s->total.guessed;
+    if (s->log->fitting != NULL && !s->log->is_excerpt && needs_timeouts)
+        return failure_set_user(&w->failure, "these lines fit several systems (%s); give --system",
+                                s->log->fitting);
     if (!s->log->is_excerpt || (r->database == NULL && can_write))
         return true;
     return failure_set_user(&w->failure,
@@ -220,11 +209,11 @@ enum exit_status logs_run(const struct logs_request *request)
     }
     store_close(w->store);
     story_close(&w->story);
+    histories_close(&w->histories);
     failure_clear(&w->failure);
     diagnostics_clear(&w->wrong);
     patterns_close(&w->patterns);
-    free(w->log.list);
-    free(w->log.remarks.list);
+    events_close(&w->log);
     arena_free(&w->arena);
     free(w);
     return status;

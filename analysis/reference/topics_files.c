@@ -6,7 +6,7 @@
 #include "analysis/base/text.h"
 #include "analysis/logs/read/patterns.h"
 #include "analysis/logs/read/record.h"
-#include "analysis/logs/story/story.h"
+#include "analysis/logs/read/rules.h"
 #include "scenarios/language/systems/keys.h"
 
 /* ---- The lists ------------------------------------------------------------------------------- */
@@ -73,17 +73,20 @@ static void visit_reasons(file_key_visitor *visit, void *context)
         visit(context, log_refusals[i].key, log_refusals[i].sentence);
 }
 
-static void visit_history_rules(file_key_visitor *visit, void *context)
-{
-    for (const struct log_rule *rule = history_rules; rule->name != NULL; rule++)
-        visit(context, rule->name, rule->sentence);
-}
-
-static void visit_cause_rules(file_key_visitor *visit, void *context)
-{
-    for (const struct log_rule *rule = cause_rules; rule->name != NULL; rule++)
-        visit(context, rule->name, rule->sentence);
-}
+#define VISIT_RULE(name, sentence) visit(context, #name, sentence);
+#define RULE_VISITOR(list)                                                                         \
+    static void visit_##list(file_key_visitor *visit, void *context)                               \
+    {                                                                                              \
+        list(VISIT_RULE)                                                                           \
+    }
+RULE_VISITOR(NAME_RULES)
+RULE_VISITOR(HISTORY_RULES)
+RULE_VISITOR(LEADERSHIP_RULES)
+RULE_VISITOR(CAUSE_RULES)
+RULE_VISITOR(OUTAGE_RULES)
+RULE_VISITOR(OVERLAP_RULES)
+RULE_VISITOR(MISTAKE_RULES)
+RULE_VISITOR(FINDING_RULES)
 
 static void visit_fields(file_key_visitor *visit, void *context)
 {
@@ -114,8 +117,14 @@ static const struct list {
     {"log_patterns", "Other keys", visit_log_keys},
     {"log_patterns", "Values of `reason`", visit_reasons},
     {"log_patterns", "Values of `kind`: errors about …", visit_mistakes},
-    {"log_rules", "The state of a member; of two rules, the later one counts", visit_history_rules},
-    {"log_rules", "The cause of a change; the first rule that applies counts", visit_cause_rules},
+    {"log_rules", "What a line means", visit_NAME_RULES},
+    {"log_rules", "The state of a member; of two rules, the later one counts", visit_HISTORY_RULES},
+    {"log_rules", "Who led", visit_LEADERSHIP_RULES},
+    {"log_rules", "The cause of a change; the first rule that applies counts", visit_CAUSE_RULES},
+    {"log_rules", "Outages", visit_OUTAGE_RULES},
+    {"log_rules", "Two leaders", visit_OVERLAP_RULES},
+    {"log_rules", "Errors that are blamed; the first rule counts", visit_MISTAKE_RULES},
+    {"log_rules", "Other findings; the first four forbid an all-clear", visit_FINDING_RULES},
     {"log_fields", "Fields", visit_fields},
 };
 

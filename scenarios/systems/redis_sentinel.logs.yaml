@@ -19,6 +19,7 @@ logs:
   - closed: '\d:S .* Connection with (?:master|primary) lost'
   # A replica's lines about failed connections name no master. They concern the {value} of this line.
   - dials: '\d:S .*onnecting to (?:MASTER|PRIMARY) (?<value>[\w.:-]+)'
+  - feeds: '\d:M .* (?:Replica|Slave) \S+ asks for synchronization'
   - refused: '\d:S .* Error condition on socket for SYNC: Connection refused'
   - {setting: '\+monitor master {group} .* quorum {value}', name: quorum, by: sentinel}
   - {setting: '\+set master {group} .* down-after-milliseconds {value}', name: down-after-milliseconds, by: sentinel}

@@ -93,7 +93,9 @@ at_least 19
 echo hello | refuses 'journalctl -u etcd' logs --system etcd
 echo 'a1 became leader at term 3' | ends_with 0 logs
 says 'no date and time' 'became leader (stdin:1)'
-echo '2020/01/01 10:00:00 [INFO] raft: Election won. Tally: 2' | refuses 'consul, nomad, vault' logs
+echo '2020/01/01 10:00:00 [INFO] raft: Election won. Tally: 2' | tee won.log | tell # their stories are the same
+says 'consul, nomad, vault'
+refuses 'consul, nomad, vault' logs won.log -o won.yaml # but not their timeouts
 refuses 'unknown zone' logs m1.log --time-zone Europe/Atlantis
 refuses 'FILE.html' logs m1.log -o night.txt
 
@@ -173,7 +175,7 @@ write "$redis" '20 REPLICAOF a:1 enabled (user request' >>b.log
 facts a.log b.log
 is 'harms[0].harm' two_writers
 is 'harms[0].seconds' 10
-says 'b ran as a second master beside a. The logs show no successor of a'
+says ': b beside a.'
 
 # A member that leads again, long after it lost the key, has a new leadership.
 printf '2024-05-06 07:%s:00,100 INFO: %s\n' 01 'Lock owner: a; I am a' 02 'Demoting self (offline)' 09 'no action. I am (a), the leader with the lock' | facts

@@ -48,7 +48,7 @@ redis-sentinel-port-blocked unreachable got no valid answer from each other
 vault-cert-wrong-name tls 2 members take no part in the cluster, probably because v2 and v3 met a certificate for another name
 vault-cluster-port-blocked unreachable v1, v2 and v3 could not connect to each other
 vault-sealed-after-restart nothing stays sealed after a start
-zookeeper-election-port-blocked nothing no successor of z3
+zookeeper-election-port-blocked nothing no leader from 13:03:16 on
 zookeeper-name-unresolved name because z1 could not resolve the name z1.cluster.test
 zookeeper-same-myid identity from 13:01:59 on, probably because z2 and z3 have the same id
 END
@@ -99,7 +99,7 @@ blames nothing ./?.log
 # A name that no longer resolves, or a refused connection, tells only who was away.
 outage 100 'rafthttp: health check for peer aa could not connect: dial tcp: lookup a.example: no such host'
 blames nothing ./?.log
-says 'could not reach a'
+says 'could not resolve the name a.example' 'whether that mattered'
 
 # An unknown warning that began with the trouble is shown, but not blamed. An older one is not even shown.
 outage 100 'etcdserver: something new is wrong'
@@ -132,7 +132,7 @@ says 'zk1_1, zk2_1 and zk3_1 have the same id' 'show no election'
 blames tls "$excerpts/etcd-peer-tls.log"
 blames auth "$excerpts/kube-vip-forbidden.log"
 blames nothing "$excerpts/k3s-slow-fdatasync.log" --time-zone +01:00
-says 'Look at the disk first: etcd' '7.51 s'
+says 'etcd, whose lines' '7.51 s' 'Look at the disk first'
 blames nothing "$excerpts/sentinel-same-myid.log"
 says 'held the master for down for 24 s' 'SENTINEL CKQUORUM'
 blames nothing "$excerpts/sentinel-dns-tilt.log"

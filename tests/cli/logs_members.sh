@@ -23,14 +23,12 @@ etcd() {
 refusal='rafthttp: health check for peer bb could not connect: dial tcp 192.0.2.2:2380: connect: connection refused'
 leads='1 raft: aa became leader at term 2' follows='1 raft: raft.node: bb elected leader aa at term 2'
 
-# ---- Each rule of a history has a small log that needs it ---------------------------------------------
-used=()
+# ---- The states of a member ---------------------------------------------------------------------------
 # needs_rule RULE STATES: the logs give b these states, and one of them comes from the rule.
 needs_rule() {
     tell a.log b.log
     history b "$2"
     holds "EXISTS (SELECT 1 $states WHERE value ->> 'rule' = '$1')"
-    used+=("$1")
 }
 etcd a "$leads" '90 raft: raft.node: aa elected leader aa at term 2'
 etcd b "$follows" '20 raft: bb became follower at term 2'
@@ -48,12 +46,11 @@ etcd b '1 raft: newRaft bb [peers' {5,10,15,20}' raft: bb is starting a new elec
 etcd a "$leads"
 needs_rule lone_search never_joined
 
-# ---- And so has each rule of a cause ------------------------------------------------------------------
+# ---- The causes of a change ---------------------------------------------------------------------------
 # decides RULE CAUSE FILE…: the rule gives this cause to a change.
 decides() {
     tell "${@:3}"
     holds "EXISTS (SELECT 1 FROM json_each(j, '\$.leaders') WHERE value ->> 'rule' = '$1' AND value ->> 'cause' = '$2')"
-    used+=("$1")
 }
 wins=('20 raft: bb is starting a new election at term 2' '21 raft: bb became leader at term 3')
 etcd b "$follows" "${wins[@]}"
@@ -78,24 +75,22 @@ nomad() { printf '2026-03-01T10:00:%s\n' "${@/ /Z [INFO]  nomad.raft: }"; }
 nomad '01.000 election won: term=2' '20.010 entering follower state' >a.log
 nomad '01.000 entering follower state' '20.000 entering candidate state: term=3' '20.020 election won: term=3' >b.log
 decides unprompted_candidacy transfer a.log b.log
-ends_with 0 describe log_rules
-diff <(grep -oP '^  \K[a-z_]+' out | sort) <(printf '%s\n' "${used[@]}" | sort) || fail 'a rule has no log'
 
 # ---- The story follows from the histories -------------------------------------------------------------
 tell "$logs/members/zookeeper-two-killed.log.gz" -o killed.yaml
 begins 'The logs show about 43 s without a leader'
-says 'zk13 was down from 07:40:27' 'zk11 was down from 07:40:48' 'So only 1 of 3 members was left, which is no majority.'
+says 'zk13 was down from 07:40:27' 'zk11 was down from 07:40:48' 'So at most 1 of 3 members was left, which is no majority.'
 is fit.verdict same
 inside killed.yaml says 'kill: follower'
 inside killed.yaml omits 'hiccups|isolate'
 tell "$logs/members/zookeeper-wrong-port.log.gz"
 says 'zk11 ran, but did not join' 'zk11 could not connect to 127.0.9.13:7289'
 tell "$logs/members/etcd-two-killed.log.gz"
-says 'So only 1 of 3 members was left'
+says 'So at most 1 of 3 members was left'
 tell "$logs/members/redis-two-machines-lost.log.gz"
 is leaderless.cause exit
 holds "j ->> '\$.periods[#-1].outage_min' BETWEEN 35 AND 37"
-says 'So only 1 of 3 sentinels was in reach'
+says 'So at most 1 of 3 sentinels was in reach'
 omits 'passwords'
 
 # A member that is killed three times gets three faults.
@@ -103,7 +98,7 @@ lost='rafthttp: failed to read bb on stream Message (unexpected EOF)'
 etcd a "$leads" {20,50,80}" $lost"
 etcd b "$follows" {30,60,90}' raft: newRaft bb [peers'
 tell a.log b.log -o thrice.yaml
-says 'down 3 times in all'
+says 'away 3 times in all'
 [ "$(grep -c '^  - .*for: 10s, kill: follower' thrice.yaml)" = 3 ] || fail 'three kills' thrice.yaml
 
 # A file gives no name, and the number of members is a guess.

@@ -106,7 +106,7 @@ gives 39 "SELECT CAST(sum(seconds) AS INTEGER) FROM periods WHERE key IN (3, 4)"
 holds "j ->> '\$.answer' LIKE '%at once for at least %'"
 count 1 "state = 'no_leader' AND seconds BETWEEN 5 AND 7"
 ends_with 0 logs sentinel-cut/*.log -o "$work/cut.md"
-grep -q 'With two masters: at least ' "$work/cut.md" || fail 'the page states a lower bound as exact'
+grep -q 'at once for at least ' "$work/cut.md" || fail 'the page states a lower bound as exact'
 # The master was killed 65 s before the end. The sentinels had heard it 22 s before they missed it.
 tell sentinel-killed/*.log
 is leaderless.cause exit
@@ -152,7 +152,7 @@ answers 'The logs show % s to % s without a leader, in 3 outages: about 49 s if 
 tell ../drills/redis-two-masters.log.gz # the timing of the lines suggests 5 s, which enters no bound
 is timeout.origin fitted
 is 'leaders[1].outage_max' ''
-answers '%at least % ms without a master; the length depends on down-after-milliseconds.%'
+answers '%at least % ms without a master.%'
 tell ../drills/etcd-whole-history.log.gz # the timeout was raised later, and then the majority was lost
 count 3 "p ->> 'outage_estimate' BETWEEN 0.6 AND 1.2"
 count 1 "state = 'no_leader' AND p ->> 'outage_min' > 115"

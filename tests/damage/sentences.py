@@ -17,7 +17,7 @@ PARTS = {"MEMBERS": r"MEMBER(?:(?:, | and )MEMBER)*", "MEMBER": r"[ns]\d", "TIME
 STATES = {"was down": "down", "restarted": "down", "was unreachable": "unreachable", "refused connections": "unreachable",
           "ran, but did not join,": "never_joined"}
 CAUSES = {"@ was shut down": "stop", "@ crashed or was killed": "crash", r"the process of @ ended": "exit",
-          "@ handed over": "transfer", "@ lost contact with the majority": "lost_quorum",
+          "a transfer replaced @": "transfer", "@ lost contact with the majority": "lost_quorum",
           "a member with a higher term deposed @": "higher_term", "@ stepped down for an unknown reason": "resigned",
           "the followers stopped hearing @ while its disk stalled": "disk_stall",
           "the (?:followers|sentinels) stopped hearing @(?! while|, and then)": "silence"}
@@ -28,6 +28,8 @@ NOT_ABOUT_THE_RUN = [
     r"about LENGTH if you have the default timeouts", r"nor (?:is|are) \d+ changes? whose", r"MEMBERS started again, but no later line",
     r"MEMBERS (?:could not connect to|could not reach|got no valid answer from) .*? PLACE", r"\d+ lines, the first",
     r"At TIME, MEMBER (?:reported that|began an election|did not hear from (?:MEMBER|the LEADER))", r"TILT mode lasts for 30 s",
+    r"Look for .*? shortly before TIME", r"Find out what ended the process of MEMBER", r"At TIME, MEMBER reported a problem",
+    r"MEMBER had not stepped down, so clients", r"MEMBER lost its LEADER at TIME PLACE, and no later line", r"By TIME, ",
 ]
 
 CLAIMS: list[tuple[re.Pattern[str], Check]] = []
@@ -182,7 +184,7 @@ def two_led(facts: Facts, said: re.Match[str]) -> bool:
     return bool(named) and told <= seconds(both) + slack and (bool(said["least"]) or told >= named[0] - slack)
 
 
-@claim(r"(?P<one>MEMBER) ran as a second LEADER beside (?P<other>MEMBER)")
+@claim(r"(?P<one>MEMBER) (?:ran as a second LEADER )?beside (?P<other>MEMBER)")
 def both_led(facts: Facts, said: re.Match[str]) -> bool:
     real = facts.incident
     return said["one"] != said["other"] and bool(real.leads(said["one"]) & real.works(said["one"]) & real.leads(said["other"]))

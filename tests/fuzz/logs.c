@@ -2,8 +2,7 @@
 #include <stdlib.h>
 #include <unistd.h>
 
-#include "analysis/logs/tell/narrate.h"
-#include "analysis/logs/tell/page.h"
+#include "analysis/logs/tell/tell.h"
 
 int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size);
 
@@ -24,6 +23,7 @@ int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size)
     (void) snprintf(path, sizeof path, "/dev/fd/%d", fileno(file));
     struct arena arena = {0};
     struct failure failure = {0};
+    struct histories histories = {0};
     struct story story = {0};
     struct log_events *log = arena_take(&arena, sizeof *log);
     if (log == NULL || ftruncate(fileno(file), 0) != 0
@@ -32,18 +32,19 @@ int LLVMFuzzerTestOneInput(const uint8_t *bytes, size_t size)
     log->arena = &arena;
     log->patterns = &patterns;
     log->failure = &failure;
-    if (events_read(log, (const char *const[]){path}, 1, false)
-        && story_make(&story, log, &(struct story_request){0}) && narrate_list_mistakes(&story)) {
+    if (events_read(log, (const char *const[]){path}, 1, true) && log_prepare(log, NULL)
+        && histories_find(&histories, log)
+        && story_make(&story, log, &histories, &(struct story_request){0})) {
         narrate_story(nowhere, &story, true, 80);
         narrate_json(&(struct json){.out = nowhere}, &story);
-        page_write(nowhere, &(struct page){&story, &(struct fit){0}, .markdown = size % 2 == 0});
+        page_write(nowhere, &story, &(struct fit){0}, size % 2 == 0);
     } else if (!failure.user) {
         abort(); /* memory does not end here, so this is a failure without a message */
     }
     story_close(&story);
     failure_clear(&failure);
-    free(log->list);
-    free(log->remarks.list);
+    histories_close(&histories);
+    events_close(log);
     arena_free(&arena);
     return 0;
 }

@@ -94,6 +94,8 @@ report "a step of logs includes a later step" < <(
         includes "analysis/logs/($later)/[^>\"]*" -r --include='*.[ch]' "analysis/logs/$step"
         later=${later#*|}
     done)
+report "only the first step of logs knows observers" < <(
+    grep -rni observer analysis/logs/{members,story,tell} || true)
 report "the libraries include nothing of analysis" < <(
     includes 'analysis/[^>"]*' -r --include='*.[ch]' sim algorithms scenarios)
 report "an include names its path from the top folder" < <(includes '[^>"]*\.\./[^>"]*' "${files[@]}")

@@ -17,9 +17,6 @@
 
 const char *const member_states[] = {"unknown", "up", "unreachable", "never_joined", "down"};
 
-#define HISTORY_RULE_INFO(id, name, state, sentence) {#name, sentence},
-const struct log_rule history_rules[HISTORY_NO_RULE + 1] = {HISTORY_RULES(HISTORY_RULE_INFO)};
-
 /* The sightings of a member from one start to the next. */
 struct process {
     const struct sighting *begin, *end;
@@ -193,8 +190,8 @@ static bool others_take_part(const struct log_events *log, name_id member, sim_n
 {
     const struct log_event *end = log_seek(log, at);
     for (const struct log_event *e = end; e > log->events && end - e < LINES_SEARCHED;)
-        if ((--e)->who != member && (event_joins(e->kind) || event_has(e, TRAIT_ENDS)))
-            return event_joins(e->kind);
+        if ((--e)->who != member && event_is(e, JOINING_KINDS | ENDING_KINDS))
+            return event_is(e, JOINING_KINDS);
     return false;
 }
 
@@ -291,12 +288,18 @@ static void logged_exit(struct walk *w, const struct process *p)
     }
     if (exit == NULL)
         return;
+    /* A process can go on for a while without a line. Its connections tell when it ended. */
+    const struct sighting *sign = exit;
+    while (sign < p->end && sign->kind != SEEN_CLOSING)
+        sign++;
+    if (w->log->system->slow_stop && sign < p->end && sign > last && sign->at - last->at < RETRY)
+        last = sign;
     /* If a peer hears the member later, its log lacks the next start. */
     const struct sighting *final = p->after_life - 1;
     if (p->next_start != NULL)
         claim(w, exit, p->next_start, last->at, p->next_start->at);
     else if (final->kind != SEEN_ANSWER && final->at - last->at <= w->log->system->patience)
-        claim(w, exit, exit, final->at, w->log->end);
+        claim(w, exit, exit, later(final->at, last->at), w->log->end);
 }
 
 /* ---- The history of one member --------------------------------------------------------------- */
@@ -337,24 +340,29 @@ static void cover(struct walk *w, struct span_list *spans)
 static bool add_history(struct histories *all, struct walk *w, name_id member,
                         const struct sighting *begin, const struct sighting *end)
 {
-#define HISTORY_RULE_ROW(id, name, state, sentence) {name, MEMBER_##state},
-    static const struct {
+    static const struct history_rule {
         void (*apply)(struct walk *w, const struct process *p);
+        enum log_rule rule;
         enum member_state state;
-    } rules[] = {HISTORY_RULES(HISTORY_RULE_ROW)};
+    } rules[] = {{own_lines, RULE_own_lines, MEMBER_UP},
+                 {failed_contact, RULE_failed_contact, MEMBER_UNREACHABLE},
+                 {lone_search, RULE_lone_search, MEMBER_NEVER_JOINED},
+                 {dead_port, RULE_dead_port, MEMBER_DOWN},
+                 {later_start, RULE_later_start, MEMBER_DOWN},
+                 {logged_exit, RULE_logged_exit, MEMBER_DOWN},
+                 {0}};
     struct span_list spans = {0};
-    append(w, &spans, (struct member_span){.rule = HISTORY_NO_RULE, .to = w->log->end},
-           w->log->begin);
+    append(w, &spans, (struct member_span){.to = w->log->end}, w->log->begin);
     w->has_joined = false;
-    for (enum history_rule r = 0; r < HISTORY_NO_RULE && !w->failed; r++) {
+    for (const struct history_rule *r = rules; r->apply != NULL && !w->failed; r++) {
         w->claims.count = 0;
-        for (struct process p = {.end = begin}; p.end < end;) {
+        for (struct process p = {.end = begin}; p.end < end && r->rule != w->log->without;) {
             p = process_at(w, p.end, end);
-            rules[r].apply(w, &p);
+            r->apply(w, &p);
         }
         for (uint32_t i = 0; i < w->claims.count; i++) {
-            w->claims.list[i].rule = r;
-            w->claims.list[i].state = rules[r].state;
+            w->claims.list[i].rule = r->rule;
+            w->claims.list[i].state = r->state;
         }
         if (w->claims.count > 0)
             cover(w, &spans);
@@ -438,4 +446,27 @@ sim_ns history_return(const struct history *h, const struct member_span *span)
         if (span->state == MEMBER_UP || span->state == MEMBER_NEVER_JOINED)
             return span->from;
     return TIME_NONE;
+}
+
+const struct presence *presences_until(const struct log_events *log, sim_ns until)
+{
+    struct presence *all = arena_array(log->arena, log->member_count + 1, sizeof *all);
+    const struct log_event *end = log_seek(log, until + 1);
+    for (const struct log_event *e = log->events; all != NULL && e < end; e++) {
+        struct presence *p = &all[e->who];
+        if (e->who == 0)
+            continue;
+        /* Some followers write only that they have become followers. Members without a leader
+         * write that, too, so it shows less than the other lines. */
+        if (event_is(e, JOINING_KINDS | KIND(STEPS_DOWN) | KIND(BEGINS))) {
+            p->is_in = true;
+        } else if (event_is(e, ENDING_KINDS | KIND(TIMES_OUT) | KIND(LEAVES) | KIND(LACKS))) {
+            p->left = p->is_in ? e->at : p->left;
+            p->is_in = false;
+        }
+        p->joined = event_is(e, JOINING_KINDS) ? e->at : p->joined;
+        p->start = e->kind == LINE_STARTS ? e : p->start;
+        p->latest = e;
+    }
+    return all;
 }

@@ -13,25 +13,6 @@ enum member_state {
 };
 extern const char *const member_states[]; /* for JSON */
 
-/* X(IDENTIFIER, name, state, sentence). Where two rules apply, the later one counts. The names are
- * also those of their functions. */
-#define HISTORY_RULES(X)                                                                           \
-    X(OWN_LINES, own_lines, UP, "a member runs between two lines of one process")                  \
-    X(FAILED_CONTACT, failed_contact, UNREACHABLE,                                                 \
-      "a member is unreachable for the peers that it refuses, or does not answer")                 \
-    X(LONE_SEARCH, lone_search, NEVER_JOINED,                                                      \
-      "a member never joined while it keeps asking for votes, and others lead or follow")          \
-    X(DEAD_PORT, dead_port, DOWN,                                                                  \
-      "a member is down while a port that worked refuses connections after its last line")         \
-    X(LATER_START, later_start, DOWN,                                                              \
-      "a member that starts was down, since its connections closed or its port began to refuse")   \
-    X(LOGGED_EXIT, logged_exit, DOWN,                                                              \
-      "a member is down from its last line after it logged its exit")
-#define HISTORY_RULE_ID(id, name, state, sentence) HISTORY_##id,
-enum history_rule { HISTORY_RULES(HISTORY_RULE_ID) HISTORY_NO_RULE };
-#undef HISTORY_RULE_ID
-extern const struct log_rule history_rules[HISTORY_NO_RULE + 1];
-
 /* Members in the order of their numbers. Further ones are left out. */
 struct member_list {
     name_id list[NAMED_MEMBERS_MAX];
@@ -43,7 +24,7 @@ void member_list_add(struct member_list *l, name_id member);
 struct member_span {
     name_id member;
     enum member_state state;
-    enum history_rule rule;
+    enum log_rule rule;
     sim_ns from, to;
     const struct sighting *first, *last; /* the evidence; NULL in the state MEMBER_UNKNOWN */
     /* Of MEMBER_UNREACHABLE. */
@@ -77,5 +58,14 @@ const struct member_span *history_span_in(const struct history *h, enum member_s
 bool history_was_running(const struct member_span *span);
 /* When lines show the member up again after this span; TIME_NONE if they never do. */
 sim_ns history_return(const struct history *h, const struct member_span *span);
+
+/* Whether a member led or followed up to some time, as far as its own lines show. */
+struct presence {
+    sim_ns joined, left; /* the last times at which it took part, and ceased to; or 0 */
+    bool is_in;
+    const struct log_event *start, *latest; /* its last start, and its last event; or NULL */
+};
+/* For each member, from 1. NULL: memory is out. */
+const struct presence *presences_until(const struct log_events *log, sim_ns until);
 
 #endif

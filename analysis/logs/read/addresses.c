@@ -69,12 +69,15 @@ static bool is_stranger(const struct addresses *a, const char *host)
 static bool is_open(const struct log_events *log, const struct log_remark *m)
 {
     const struct log_event *latest = NULL;
-    for (const struct log_event *e = log->list; e < log->list + log->count; e++)
-        if ((e->kind == LINE_VOTER_DOWN || e->kind == LINE_VOTER_UP) && e->who == m->who
-            && e->parts[PART_VALUE] != 0 && strcmp(log->names[e->parts[PART_VALUE]], m->peer) == 0
-            && (latest == NULL || e->at >= latest->at))
+    for (const struct log_event *e = log->list; e < log->list + log->count; e++) {
+        if (!event_is(e, KIND(VOTER_DOWN) | KIND(VOTER_UP)) || e->parts[PART_VALUE] == 0)
+            continue;
+        const bool is_same = log->stretches[e->stretch].label == m->label
+                             && strcmp(log->names[e->parts[PART_VALUE]], m->peer) == 0;
+        if (is_same && (latest == NULL || e->at >= latest->at))
             latest = e;
-    return latest != NULL && latest->kind == LINE_VOTER_DOWN && latest->at <= m->last + MICROSECOND;
+    }
+    return event_is(latest, KIND(VOTER_DOWN)) && latest->at <= m->last + MICROSECOND;
 }
 
 void remarks_find_members(struct log_events *log, const name_id *members)
@@ -86,13 +89,10 @@ void remarks_find_members(struct log_events *log, const name_id *members)
         if (e->kind == LINE_MEMBER || e->kind == LINE_ID)
             add_address(&a, log->names[e->parts[PART_VALUE]],
                         e->kind == LINE_ID ? e->who : e->peer);
-    for (struct log_event *e = log->list; e < log->list + log->count; e++) {
-        const bool names_voter = e->kind == LINE_VOTER_DOWN || e->kind == LINE_VOTER_UP;
-        if ((names_voter || e->kind == LINE_DIALS) && e->parts[PART_VALUE] != 0)
+    for (struct log_event *e = log->list; e < log->list + log->count; e++)
+        if (event_is(e, KIND(VOTER_DOWN) | KIND(VOTER_UP) | KIND(DIALS)) && e->parts[PART_VALUE])
             e->peer = member_at(&a, log->names[e->parts[PART_VALUE]]);
-    }
-    for (struct log_remark *m = log->remarks.list; m < log->remarks.list + log->remarks.count;
-         m++) {
+    for (struct log_remark *m = log->remarks.list; m < log->remarks.end; m++) {
         if (m->peer[0] == '\0')
             continue;
         m->target = member_at(&a, m->peer);

@@ -22,8 +22,8 @@ struct clock_reading clock_read(struct log_clock *clock, const struct calendar *
 {
     const bool lacks_zone = (lacks & STAMP_NO_ZONE) != 0, known = clock->last != 0;
     struct clock_reading r = {.at = at, .is_near_change = lacks_zone && c->is_near_change};
-    if (lacks_zone && c->repeats_after != 0 && known && at < clock->last - JUMP_BACK
-        && at + c->repeats_after >= clock->last - JUMP_BACK) {
+    const sim_ns step_back = known ? clock->last - JUMP_BACK - at : 0;
+    if (lacks_zone && step_back > 0 && step_back <= c->repeats_after) {
         r.at += c->named_zone ? c->repeats_after : 0;
         r.steps_back = !c->named_zone && clock->lacked_zone;
     }

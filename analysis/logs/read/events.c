@@ -1,10 +1,10 @@
-#include "analysis/logs/read/events.h"
-
+/* Makes events and remarks of lines. */
 #include <ctype.h>
 #include <stdlib.h>
 #include <string.h>
 
 #include "analysis/base/array.h"
+#include "analysis/logs/read/log.h"
 #include "scenarios/language/text/characters.h"
 
 #define NAME_LENGTH_MAX 200u
@@ -181,11 +181,9 @@ static bool fold(struct log_events *e, const struct log_event *event)
         slot = (slot * 61u + event->parts[i]) % LOG_FOLDS;
     struct log_fold *f = &e->folds[slot];
     struct log_event *old = f->event != 0 ? &e->list[f->event - 1] : NULL;
-    const bool repeats = old != NULL && old->pattern == event->pattern
-                         && old->stretch == event->stretch && old->number == event->number
-                         && memcmp(old->parts, event->parts, sizeof old->parts) == 0
-                         && (event_has(event, TRAIT_TIMELESS)
-                             || (f->event > s->changed_at && event->at - old->at <= FOLD_GAP));
+    const bool is_equal = old != NULL && old->stretch == event->stretch && event_equals(old, event);
+    const bool is_next = is_equal && f->event > s->changed_at && event->at - old->at <= FOLD_GAP;
+    const bool repeats = is_next || (is_equal && event_has(event, TRAIT_TIMELESS));
     if (repeats && f->is_repetition) {
         const uint16_t before = old->repeats;
         *old = *event;
@@ -330,8 +328,8 @@ static bool find_error(struct log_events *e, struct span text, const uint16_t *f
 static void count_unmatched(struct log_events *e, sim_ns at)
 {
     struct log_warnings *w = &e->unmatched;
-    if (w->count++ == 0
-        || (!e->file_warned && at != TIME_NONE && (w->at == TIME_NONE || at < w->at)))
+    const bool is_earlier = at != TIME_NONE && earlier(w->at, at) != w->at;
+    if (w->count++ == 0 || (!e->file_warned && is_earlier))
         *w = (struct log_warnings){w->count, e->file_count - 1, e->line, at};
     e->file_warned = true;
 }
@@ -382,6 +380,12 @@ static bool apply(struct log_events *e, const struct log_line *line, struct log_
     return true;
 }
 
+/* Most lines that are no events are not even read for their time. */
+static bool needs_time(const struct log_events *e, const struct log_line *line)
+{
+    return line->may_be_last || e->reads_every_time || e->lines % SAMPLED_LINES == 0;
+}
+
 static void match_line(struct log_events *e, struct log_line *line, const uint16_t *found,
                        unsigned count)
 {
@@ -399,9 +403,7 @@ static void match_line(struct log_events *e, struct log_line *line, const uint16
     }
     const bool errs = find_error(e, line->wrapped.message, found, count, &remark);
     const bool warns = !e->line_is_ignored && level_warns(&e->level, whole);
-    if (event.stretch == 0
-        && (line->may_be_last || errs || warns || e->reads_every_time
-            || e->lines % SAMPLED_LINES == 0))
+    if (event.stretch == 0 && (errs || warns || needs_time(e, line)))
         event.at = time_of(e, line, false, &event.lacks);
     if (line->may_be_last && event.at != TIME_NONE) {
         e->files[e->file_count - 1].end = event.at;
@@ -432,7 +434,6 @@ void events_add_line(struct log_events *e, struct log_line *line)
         return;
     if (e->lines - e->lines_before_file <= SIGN_LINES)
         remarks_count_signs(&e->remarks, e->patterns, text);
-    if (count > 0 || e->waiting_count > 0 || line->may_be_last || e->reads_every_time
-        || e->lines % SAMPLED_LINES == 0 || level_warns(&e->level, text))
+    if (count > 0 || e->waiting_count > 0 || needs_time(e, line) || level_warns(&e->level, text))
         match_line(e, line, found, count);
 }

@@ -4,9 +4,9 @@
 #define CONCLAVE_LOGS_EVENTS_H
 
 #include "analysis/logs/read/clocks.h"
-#include "analysis/logs/read/doubts.h"
 #include "analysis/logs/read/level.h"
 #include "analysis/logs/read/remarks.h"
+#include "analysis/logs/read/rules.h"
 #include "analysis/logs/read/wrapper.h"
 
 #define NO_TERM INT64_C(-1)
@@ -42,7 +42,8 @@ struct log_file {
     sim_ns end;                         /* of its last line, or TIME_NONE */
     uint8_t end_lacks;                  /* what the stamp of that line lacks */
     uint32_t steps_forward, steps_back; /* of the time, from one event to the next */
-    const struct log_file *original;    /* NULL, unless this file is a copy, and was not read */
+    bool is_copy;                       /* of another file, and so was not read */
+    bool has_events;                    /* of the chosen election */
     bool damaged;                       /* its compressed data ends too early, or is wrong */
 };
 
@@ -51,6 +52,24 @@ struct log_warnings {
     uint64_t count;
     uint32_t file, line; /* of the first; of the first ones of several files, the earliest */
     sim_ns at;           /* of that line, or TIME_NONE */
+};
+
+/* What Conclave has understood only in part of the form of the logs. */
+enum log_doubt_kind {
+    DOUBT_DAMAGED,
+    DOUBT_MESSAGE,
+    DOUBT_HEADING,
+    DOUBT_TIME,
+    DOUBT_MEMBER,
+    DOUBT_SPLIT,
+    DOUBT_BLOB,
+    DOUBT_HOUR,
+    DOUBT_COUNT
+};
+
+struct log_doubt {
+    uint64_t count;
+    uint32_t file, line; /* of the first */
 };
 
 /* A line as each form of input yields it. */
@@ -68,8 +87,8 @@ struct log_member {
     const char *name;
     const char *title;  /* in sentences: the name, or "the member in FILE" */
     sim_ns first, last; /* of the events in its own log; 0: there are none */
-    bool is_candidate;  /* false for a sentinel */
-    bool is_observer;   /* it wrote lines as a sentinel */
+    bool is_candidate;  /* it can lead */
+    bool is_voter;      /* it times out on a leader, and chooses the next one */
     bool may_be_alias;  /* it has no log, but one of the logs may be its own */
     bool is_listed;     /* a list of the members has it */
 };
@@ -95,6 +114,7 @@ struct log_events {
     struct patterns *patterns;
     struct calendar calendar;
     struct failure *failure;
+    enum log_rule without; /* for tests */
 
     struct log_event *list; /* owned */
     uint32_t count;
@@ -112,7 +132,7 @@ struct log_events {
         int minutes; /* not 0: lines without a zone are so far ahead of their neighbours */
     } two_zones;
 
-    /* log_prepare() sets these. Later steps only add notes. */
+    /* log_prepare() sets these. */
     const struct log_system *system;
     struct wording wording;
     const char *group; /* the lease, instance or master; or NULL */
@@ -122,12 +142,18 @@ struct log_events {
     uint8_t lacks;              /* what the stamps of the events lack */
     struct log_member *members; /* from 1 */
     uint32_t member_count, candidates, logs, listed;
-    bool has_aliases;     /* so the number of candidates can be too high */
-    bool writers_unknown; /* some events have no writer */
+    uint32_t voters, majority; /* that the lines name; of at least three */
+    bool voters_are_listed, voters_are_distinct;
+    bool needs_majority;         /* a leader needs most candidates, and not a store or others */
+    const char *voter, *watcher; /* what a voter is called, and one that does not lead */
+    sim_ns measured_wait;        /* the shortest whole timeout between two lines; or TIME_NONE */
+    sim_ns last_report;          /* a line shows the first leader at work then; or TIME_NONE */
+    bool has_aliases;            /* so the number of candidates can be too high */
+    bool writers_unknown;        /* some events have no writer */
     /* No line with a time is about an election. If no line has a time, `begin` and `end` are 0. If
      * none shows the system, its name is NULL. */
     bool is_excerpt;
-    const char *fitting; /* the systems that an excerpt fits equally well; or NULL */
+    const char *fitting; /* the systems that the lines fit equally well; or NULL */
     struct shared_id shared_id;
     /* The longest slow sync of another system in the same logs. Its `number` is 0 without one. */
     struct log_event store_stall;
@@ -153,9 +179,9 @@ struct log_events {
 };
 
 /* Reads plain or gzip files in any form of forms.h; "-" is standard input. Set the first four
- * fields of zeroed memory before. False: e->failure says why. In any case, the caller frees
- * e->list and e->remarks.list. */
-bool events_read(struct log_events *e, const char *const *paths, unsigned count, bool progress);
+ * fields of zeroed memory before. False: e->failure says why. Call events_close() in any case. */
+bool events_read(struct log_events *e, const char *const *paths, unsigned count, bool quiet);
+void events_close(struct log_events *e);
 
 /* The steps of events_read(). Check e->failure. */
 void events_begin_file(struct log_events *e, const char *path);
@@ -167,6 +193,11 @@ void events_doubt(struct log_events *e, enum log_doubt_kind kind, uint32_t line)
 /* The number of a name, which is added if it is new. 0 for an empty one, and after a failure. */
 name_id events_name(struct log_events *e, struct span text);
 
+/* False for NULL. */
+static inline bool event_is(const struct log_event *event, uint64_t kinds)
+{
+    return event != NULL && (kinds >> event->kind & 1) != 0;
+}
 static inline bool event_has(const struct log_event *event, unsigned trait)
 {
     return (line_kinds[event->kind].traits & trait) != 0;

@@ -1,4 +1,4 @@
-/* Replaces the folders among the inputs with their files. */
+/* Finds the files to read: those in folders, but not those that repeat another file. */
 #ifndef CONCLAVE_LOGS_FOLDER_H
 #define CONCLAVE_LOGS_FOLDER_H
 
@@ -15,5 +15,10 @@ struct paths {
  * appended files. */
 bool folder_expand(struct paths *into, const char *path, struct arena *arena,
                    struct failure *failure);
+
+/* Returns, for each path, whether it is a copy. A copy has the same text as another file, with or
+ * without gzip, or it is the beginning of that file and has at least 4 kB. Of equal files, the one
+ * with the shortest path is read. Pipes and unreadable files are no copies. NULL: memory is out. */
+const bool *copies_find(const char *const *paths, unsigned count, struct arena *arena);
 
 #endif

@@ -1,6 +1,7 @@
 /* Reads files in pieces, and cuts them into lines. */
 #include <errno.h>
 #include <fcntl.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <time.h>
@@ -9,11 +10,10 @@
 
 #include "analysis/base/array.h"
 #include "analysis/base/progress.h"
-#include "analysis/logs/read/copies.h"
+#include "analysis/logs/read/folder.h"
 #include "analysis/logs/read/forms.h"
 
 #define BUFFER_SIZE ((size_t) 4 * LOG_LINE_MAX)
-#define BAR_WIDTH 30
 
 struct input {
     struct log_events *events;
@@ -22,23 +22,17 @@ struct input {
     size_t filled;
     bool in_line; /* the buffer begins with the rest of a long line */
     char line_end;
-    bool shows_progress;
     struct progress progress;
     double bytes_done, bytes; /* of the finished files, and of all */
 };
 
 static void show_progress(struct input *in, gzFile file)
 {
-    const double now = seconds_now(), done = in->bytes_done + (double) gzoffset(file);
-    if (!in->shows_progress || now - in->progress.begun < 0.5 || now - in->progress.shown < 0.2)
-        return;
-    in->progress.shown = now;
+    const double done = in->bytes_done + (double) gzoffset(file);
     if (done > 0 && done <= in->bytes)
-        fprintf(stderr, "\r[%-*.*s] %.0f of %.0f MB", BAR_WIDTH,
-                (int) (BAR_WIDTH * done / in->bytes), "##############################", done / 1e6,
-                in->bytes / 1e6);
+        progress_say(&in->progress, "%.0f of %.0f MB read", done / 1e6, in->bytes / 1e6);
     else
-        fprintf(stderr, "\r%.0f MB read\033[K", (double) gztell(file) / 1e6);
+        progress_say(&in->progress, "%.0f MB read", (double) gztell(file) / 1e6);
 }
 
 /* The length of the mark of the byte order that begins the text; or 0. */
@@ -204,45 +198,32 @@ static bool read_file(struct input *in, const char *path)
     return !e->failure->set;
 }
 
-static bool add_copy(struct log_events *e, const char *path, const struct log_file *original)
-{
-    events_begin_file(e, path);
-    if (e->failure->set)
-        return false;
-    e->files[e->file_count - 1].original = original;
-    return true;
-}
-
 static bool read_files(struct input *in, const char *const *paths, unsigned count)
 {
     struct log_events *e = in->events;
-    const unsigned *originals = copies_find(paths, count, e->arena);
-    uint32_t *file_of = arena_array(e->arena, count, sizeof *file_of);
-    if (originals == NULL || file_of == NULL)
+    const bool *is_copy = copies_find(paths, count, e->arena);
+    if (is_copy == NULL)
         return failure_set(e->failure, "out of memory");
     for (unsigned i = 0; i < count; i++) {
         struct stat status;
-        if (originals[i] == i && stat(paths[i], &status) == 0)
+        if (!is_copy[i] && stat(paths[i], &status) == 0)
             in->bytes += (double) status.st_size;
     }
-    for (unsigned i = 0; i < count; i++) {
-        file_of[i] = e->file_count;
-        if (originals[i] == i && !read_file(in, paths[i]))
-            return false;
+    for (unsigned i = 0; i < count && !e->failure->set; i++) {
+        if (is_copy[i])
+            events_begin_file(e, paths[i]);
+        else
+            (void) read_file(in, paths[i]);
+        e->files[i].is_copy = is_copy[i];
     }
-    for (unsigned i = 0; i < count; i++)
-        if (strcmp(paths[i], paths[originals[i]]) != 0
-            && !add_copy(e, paths[i], &e->files[file_of[originals[i]]]))
-            return false;
-    return true;
+    return !e->failure->set;
 }
 
-bool events_read(struct log_events *e, const char *const *paths, unsigned count, bool progress)
+bool events_read(struct log_events *e, const char *const *paths, unsigned count, bool quiet)
 {
     struct input in = {.events = e,
                        .buffer = arena_take(e->arena, BUFFER_SIZE + 1),
-                       .shows_progress = progress,
-                       .progress = {.begun = seconds_now()}};
+                       .progress = progress_begin(quiet)};
     e->files = arena_array(e->arena, count, sizeof *e->files);
     /* Loops add the count to the list, which C forbids for NULL even with 0. */
     if (in.buffer == NULL || e->files == NULL
@@ -254,4 +235,10 @@ bool events_read(struct log_events *e, const char *const *paths, unsigned count,
     forms_destroy(in.forms);
     progress_end(&in.progress);
     return good && (!e->patterns->out_of_memory || failure_set(e->failure, "out of memory"));
+}
+
+void events_close(struct log_events *e)
+{
+    free(e->list);
+    free(e->remarks.list);
 }

@@ -7,6 +7,9 @@
 #include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
 
+#define RULE_NAME(name, sentence) #name,
+const char *const log_rule_names[RULE_COUNT] = {NULL, LOG_RULES(RULE_NAME)};
+
 void log_note(struct log_events *log, const char *format, ...)
 {
     va_list list;
@@ -15,6 +18,14 @@ void log_note(struct log_events *log, const char *format, ...)
     va_end(list);
     if (log->note_count < LOG_NOTES_MAX)
         log->notes[log->note_count++] = text;
+}
+
+void listing_add(struct listing *l, const char *name, unsigned most)
+{
+    const size_t length = strlen(l->text);
+    if (l->count++ <= most)
+        (void) snprintf(l->text + length, sizeof l->text - length, "%s%s", length > 0 ? ", " : "",
+                        l->count > most ? "…" : name);
 }
 
 const char *log_warnings(const struct log_events *log)
@@ -39,6 +50,32 @@ const struct log_event *log_seek(const struct log_events *log, sim_ns at)
             high = middle;
     }
     return low;
+}
+
+static bool fits(const struct log_event *e, uint64_t kinds, name_id who, name_id about)
+{
+    const bool is_writer = who == ANYONE || (e->who == who && who != 0);
+    return event_is(e, kinds) && is_writer && event_is_about(e, about);
+}
+
+const struct log_event *log_first(const struct log_events *log, uint64_t kinds, name_id who,
+                                  name_id about, sim_ns from, sim_ns to)
+{
+    const struct log_event *begin = log_seek(log, from), *end = log_seek(log, to + 1);
+    for (const struct log_event *e = begin; e < end && e - begin < LINES_SEARCHED; e++)
+        if (fits(e, kinds, who, about))
+            return e;
+    return NULL;
+}
+
+const struct log_event *log_last(const struct log_events *log, uint64_t kinds, name_id who,
+                                 name_id about, sim_ns from, sim_ns to)
+{
+    const struct log_event *begin = log_seek(log, from), *end = log_seek(log, to + 1);
+    for (const struct log_event *e = end; e > begin && end - e < LINES_SEARCHED;)
+        if (fits(--e, kinds, who, about))
+            return e;
+    return NULL;
 }
 
 const char *log_file_name(const struct log_events *log, const struct log_event *event)
@@ -88,12 +125,17 @@ static int by_time(const void *left, const void *right)
     return a->pattern != b->pattern ? a->pattern - b->pattern : a->peer - b->peer;
 }
 
+bool event_equals(const struct log_event *a, const struct log_event *b)
+{
+    return a->pattern == b->pattern && a->number == b->number
+           && memcmp(a->parts, b->parts, sizeof a->parts) == 0;
+}
+
 /* Rotated files can overlap. */
 static bool is_copy(const struct log_event *list, uint32_t count, const struct log_event *e)
 {
     for (uint32_t i = count; i-- > 0 && count - i < 64 && list[i].at == e->at;)
-        if (list[i].who == e->who && list[i].pattern == e->pattern && list[i].number == e->number
-            && memcmp(list[i].parts, e->parts, sizeof e->parts) == 0)
+        if (list[i].who == e->who && event_equals(&list[i], e))
             return true;
     return false;
 }
@@ -106,6 +148,7 @@ static void order_events(struct log_events *log)
     log->facts = log->events = log->list;
     for (uint32_t i = 0; i < log->count; i++) {
         const struct log_event e = log->list[i];
+        log->files[log->stretches[e.stretch].file].has_events = true;
         if (is_copy(log->list, kept, &e))
             continue;
         log->list[kept++] = e;
@@ -126,15 +169,15 @@ static void order_events(struct log_events *log)
 /* An excerpt lasts from its first to its last error or event. False: it has neither. */
 static bool measure_excerpt(struct log_events *log)
 {
-    const struct log_remarks *all = &log->remarks;
+    const bool is_known = log->system->system.name != NULL;
     bool shows = false;
     for (const struct log_event *e = log->events; e < log->events_end; e++)
-        shows |= e->kind != LINE_RUNS && e->kind != LINE_STARTS;
-    for (const struct log_remark *m = all->list; m < all->list + all->count; m++) {
+        shows |= !event_is(e, KIND(RUNS) | KIND(FEEDS) | KIND(STARTS));
+    for (const struct log_remark *m = log->remarks.list; m < log->remarks.end; m++) {
         const struct pattern *error = log_error(log, m);
-        const bool is_known = log->system->system.name != NULL;
-        if (!log_is_untimed_event(log, m) && !(is_known && m->is_fatal)
-            && (error == NULL || (!is_known && error->mistake == MISTAKE_UNREACHABLE)))
+        /* Any program can fail to connect. */
+        const bool errs = error != NULL && (is_known || error->mistake != MISTAKE_UNREACHABLE);
+        if (!errs && !log_is_untimed_event(log, m) && !(is_known && m->is_fatal))
             continue;
         shows = true;
         if (m->first != TIME_NONE && (log->begin == 0 || m->first < log->begin))
@@ -149,11 +192,13 @@ static bool measure_excerpt(struct log_events *log)
 
 bool log_prepare(struct log_events *log, const char *group)
 {
+    log->remarks.end = log->remarks.list + log->remarks.count;
     if (!subject_choose(log, group))
         return false;
     shared_id_find(log);
     if (!members_find(log))
         return false;
     order_events(log);
+    observers_translate(log);
     return !log->is_excerpt || measure_excerpt(log);
 }

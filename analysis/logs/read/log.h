@@ -5,11 +5,6 @@
 
 #include "analysis/logs/read/events.h"
 
-/* A rule of a later step, as `conclave describe log_rules` lists it. */
-struct log_rule {
-    const char *name, *sentence;
-};
-
 /* Call it after events_read(). `group` is the value of --name, or NULL. False: log->failure says
  * why, or memory is out. */
 bool log_prepare(struct log_events *log, const char *group);
@@ -18,26 +13,22 @@ bool log_prepare(struct log_events *log, const char *group);
 bool subject_choose(struct log_events *log, const char *group);
 void shared_id_find(struct log_events *log); /* the holders then count as different members */
 bool members_find(struct log_events *log);
+bool observers_separate(struct log_events *log);
 /* Sets `who` and `target` of the remarks, and finds those that concern clients. `members` has the
  * member of each name, or 0. */
 void remarks_find_members(struct log_events *log, const name_id *members);
+void observers_translate(struct log_events *log);
 bool log_refuse_empty(const struct log_events *log); /* says which log to bring */
 
 #define LINES_SEARCHED 5000 /* events; so that no search takes the square of their number */
 
-static inline bool event_is_start(const struct log_event *e)
-{
-    return e->kind == LINE_STARTS || e->kind == LINE_CRASHED;
-}
-/* Whether a leader needs the votes of most candidates, and not a store or observers. */
-static inline bool log_needs_majority(const struct log_events *log)
-{
-    return log->system->observer == NULL && !log->system->quiet_timeout;
-}
-static inline bool log_has_all_logs(const struct log_events *log)
-{
-    return log->logs > 1 && log->logs >= log->candidates;
-}
+#define ANYONE UINT16_MAX
+
+#define STARTING_KINDS (KIND(STARTS) | KIND(CRASHED))
+#define NAMING_KINDS (KIND(FOLLOWS) | KIND(ANNOUNCES) | KIND(HEARS) | KIND(PROMOTES)) /* a leader */
+#define JOINING_KINDS (NAMING_KINDS | KIND(LEADS) | KIND(SERVES) | KIND(REJOINS))
+#define ENDING_KIND(id, key, traits, says) | (((traits) &TRAIT_ENDS) != 0 ? KIND(id) : 0)
+#define ENDING_KINDS (0 LINE_KINDS(ENDING_KIND))
 
 /* Of two instants. The first one can be TIME_NONE, and then does not count. */
 static inline sim_ns earlier(sim_ns a, sim_ns b)
@@ -63,8 +54,33 @@ static inline uint32_t log_system_bit(const struct log_events *log)
 {
     return 1u << (log->system - log->patterns->systems);
 }
+/* Whether two lines say the same, whoever wrote them when. */
+bool event_equals(const struct log_event *a, const struct log_event *b);
 /* The first event at or after a time. */
 const struct log_event *log_seek(const struct log_events *log, sim_ns at);
+/* The first or the last event of these kinds that `who` wrote from `from` to `to`; or NULL. Unless
+ * `about` is 0, it must name that member or nobody. A timeout can name an older leader. */
+const struct log_event *log_first(const struct log_events *log, uint64_t kinds, name_id who,
+                                  name_id about, sim_ns from, sim_ns to);
+const struct log_event *log_last(const struct log_events *log, uint64_t kinds, name_id who,
+                                 name_id about, sim_ns from, sim_ns to);
+static inline bool event_is_about(const struct log_event *e, name_id member)
+{
+    return e->peer == 0 || member == 0 || e->peer == member || e->kind == LINE_TIMES_OUT;
+}
+static inline bool event_is_stall(const struct log_event *e)
+{
+    return event_is(e, KIND(SLOW_DISK) | KIND(LATE)) && e->number > 0;
+}
+static inline const char *log_store(const struct log_events *log)
+{
+    return log->system->store != NULL ? log->system->store : "the store";
+}
+/* How far the time of a line can be wrong, because it has only whole seconds. */
+static inline sim_ns log_blur(const struct log_events *log)
+{
+    return (log->lacks & STAMP_WHOLE_SECONDS) != 0 ? SECOND : 0;
+}
 const char *log_file_name(const struct log_events *log, const struct log_event *event);
 /* The time of the last line in the file of this event. */
 sim_ns log_file_end(const struct log_events *log, const struct log_event *event);
@@ -76,5 +92,14 @@ bool log_is_untimed_event(const struct log_events *log, const struct log_remark 
 const char *log_warnings(const struct log_events *log);
 void log_note(struct log_events *log, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
+
+#define NAMED_MAX 6u
+
+/* A short list of names for a sentence: "a, b, c, …". Begin with zeros. */
+struct listing {
+    char text[1400];
+    unsigned count;
+};
+void listing_add(struct listing *l, const char *name, unsigned most);
 
 #endif

@@ -1,5 +1,6 @@
 /* Finds out who wrote each line. A member has many names: a file, a pod, an address, an id. Names
  * that a line or a stretch puts together form one set. */
+#include <stdlib.h>
 #include <string.h>
 
 #include "analysis/base/builder.h"
@@ -15,7 +16,7 @@ struct identity {
     name_id parent, member;
     name_id owner; /* of a label: the set that wrote its stretches, 0, or MIXED */
     uint8_t rank;
-    bool writes;
+    bool writes, has_led;
 };
 
 struct writer {
@@ -25,7 +26,6 @@ struct writer {
 };
 
 struct finder {
-
     struct log_events *log;
     struct identity names[LOG_NAMES_MAX + 1];
     struct writer *writers; /* for each stretch */
@@ -191,7 +191,6 @@ static name_id writer_among_others(struct finder *f, const struct log_event *e)
 
 static void attribute_events(struct finder *f)
 {
-    uint32_t unknown = 0;
     for (struct log_event *e = f->log->list; e < f->log->list + f->log->count; e++) {
         const name_id who = f->writers[e->stretch].who;
         const bool observes = e->by_observer;
@@ -202,17 +201,10 @@ static void attribute_events(struct finder *f)
         if (e->peer != 0 && e->peer == e->parts[PART_ME]) /* also if others have the same id */
             e->peer = e->who;
         f->names[root(f, e->who)].writes = true;
-        unknown += e->who == 0 && event_has(e, TRAIT_ELECTION | TRAIT_ENDS);
+        f->log->writers_unknown |= e->who == 0 && event_has(e, TRAIT_ELECTION | TRAIT_ENDS);
     }
-    f->log->writers_unknown = unknown > 0;
-    if (unknown > 0)
-        log_note(f->log,
-                 "Lines of several members are mixed, and %u of them name no writer. Changes and "
-                 "causes can be missing; give a file for each member.",
-                 unknown);
 }
 
-/* A member becomes leader, and right afterwards a stranger is announced: that is its other name. */
 static bool join_announced(struct finder *f)
 {
     const struct log_event *list = f->log->list;
@@ -220,7 +212,7 @@ static bool join_announced(struct finder *f)
     if (wins == NULL)
         return false;
     for (uint32_t i = 0; i < f->log->count && count < LOG_NAMES_MAX; i++)
-        if (list[i].kind == LINE_LEADS)
+        if (list[i].kind == LINE_LEADS && USES(f->log, announced_name))
             wins[count++] = i;
     for (const struct log_event *e = list; e < list + f->log->count && tries < 1000; e++) {
         if (e->kind != LINE_ANNOUNCES || f->names[root(f, e->peer)].writes)
@@ -236,6 +228,26 @@ static bool join_announced(struct finder *f)
         }
     }
     return true;
+}
+
+/* No line of a leader that never won an election needs to have its address. Its first follower
+ * decides, because later ones can dial a lost leader at the same time. */
+static void join_dialled(struct finder *f)
+{
+    const struct log_event *list = f->log->list, *end = list + f->log->count;
+    for (const struct log_event *e = list; e < end; e++) {
+        struct identity *writer = &f->names[root(f, e->who)];
+        const bool is_first = e->kind == LINE_FEEDS && e->who != 0 && !writer->has_led;
+        writer->has_led |= event_is(e, KIND(FEEDS) | KIND(LEADS));
+        name_id address = 0;
+        for (const struct log_event *dial = list; is_first && dial < end; dial++)
+            if (dial->kind == LINE_DIALS && llabs(dial->at - e->at) < SECOND)
+                agree(f, &address, dial->parts[PART_VALUE]);
+        if (address != 0 && address != MIXED && !f->names[root(f, address)].writes) {
+            join(f, e->who, address);
+            f->names[root(f, address)].writes = true;
+        }
+    }
 }
 
 /* ---- Members --------------------------------------------------------------------------------- */
@@ -257,7 +269,6 @@ static void number_members(struct finder *f)
     struct log_event *list = f->log->list, *end = list + f->log->count;
     for (struct log_event *e = list; e < end; e++) {
         e->who = member_of(f, e->who);
-        log->members[e->who].is_observer |= e->by_observer;
         if (e->by_observer || e->at == TIME_NONE)
             continue;
         struct log_member *m = &log->members[e->who];
@@ -298,8 +309,8 @@ static bool find_aliases(struct log_events *log)
         has_unlinked_log |= log->members[i].last != 0 && !is_peer[i];
     for (struct log_member *m = log->members + 1; m <= log->members + log->member_count; m++) {
         const bool is_unlisted = log->listed > 2 && !m->is_listed;
-        m->may_be_alias
-            = m->is_candidate && m->last == 0 && log->logs > 1 && (has_unlinked_log || is_unlisted);
+        const bool lacks_log = m->is_candidate && m->last == 0 && log->logs > 1;
+        m->may_be_alias = lacks_log && (has_unlinked_log || is_unlisted);
         log->has_aliases |= m->may_be_alias;
     }
     return is_peer != NULL;
@@ -319,7 +330,7 @@ static bool number_remarks(struct finder *f)
     name_id *members = arena_array(log->arena, log->name_count + 1, sizeof *members);
     if (members == NULL)
         return false;
-    for (struct log_remark *m = log->remarks.list; m < log->remarks.list + log->remarks.count; m++)
+    for (struct log_remark *m = log->remarks.list; m < log->remarks.end; m++)
         m->who = writer_of_stretch(f, m->stretch, m->label);
     for (unsigned i = 0; i < shared->count; i++)
         shared->list[i].member = member_of(f, shared->list[i].label);
@@ -354,6 +365,8 @@ static void shorten_names(struct log_events *log)
 static void give_titles(struct finder *f)
 {
     struct log_events *log = f->log;
+    for (uint32_t i = 1; i <= log->member_count; i++)
+        log->members[i].title = log->members[i].name;
     for (uint32_t name = 1; name <= log->name_count; name++) {
         struct log_member *m = &log->members[f->names[name].member];
         if (m == log->members)
@@ -364,7 +377,6 @@ static void give_titles(struct finder *f)
         const char *rest = is_file ? strstr(path, m->name) : NULL;
         for (const char *again = rest; again != NULL; again = strstr(again + 1, m->name))
             rest = again;
-        m->title = m->name;
         if (rest != NULL && !(is_numbered && log->member_count > 1 && log->stretch_count > 1))
             m->title = builder_format(log->arena, LOG_TITLE "%s", rest);
     }
@@ -382,11 +394,13 @@ bool members_find(struct log_events *log)
     read_names(f);
     find_writers(f);
     attribute_events(f);
-    log->members = arena_array(log->arena, log->name_count + 1, sizeof *log->members);
+    log->members = arena_array(log->arena, 2 * (size_t) log->name_count + 1, sizeof *log->members);
     if (log->members == NULL || log->failure->set || !join_announced(f))
         return false;
+    if (USES(log, dialled_name))
+        join_dialled(f);
     number_members(f);
-    if (!find_aliases(log) || !number_remarks(f))
+    if (!observers_separate(log) || !find_aliases(log) || !number_remarks(f))
         return false;
     shorten_names(log);
     give_titles(f);

@@ -55,6 +55,10 @@ enum {
     X(FOLLOWS, "follows", TRAIT_ELECTION | TRAIT_REPEATS, "followed @")                            \
     X(ANNOUNCES, "announces", TRAIT_ELECTION, "named @ as the new leader")                         \
     X(LEAVES, "leaves", TRAIT_ELECTION, "stopped following @")                                     \
+    X(HEARS, "hears", TRAIT_ELECTION, "heard its leader @ again")                                  \
+    X(DEPOSES, "deposes", TRAIT_ELECTION, "agreed with other voters to replace @")                 \
+    X(PROMOTES, "promotes", TRAIT_ELECTION, "named @ to clients as the new leader")                \
+    X(FEEDS, "feeds", TRAIT_REPEATS, "was asked for its data by a follower")                       \
     X(RETURNS, "returns", 0, "heard @ again")                                                      \
     X(MISSES, "misses", 0, "did not hear from the follower @")                                     \
     X(FORGETS, "forgets", 0, "was told to stop watching @")                                        \
@@ -84,7 +88,10 @@ enum {
 
 #define LINE_KIND_ID(id, key, traits, says) LINE_##id,
 enum line_kind { LINE_KINDS(LINE_KIND_ID) LINE_KIND_COUNT };
-#undef LINE_KIND_ID
+
+/* Sets of kinds: KIND(STARTS) | KIND(STOPS) */
+#define KIND(id) (UINT64_C(1) << LINE_##id)
+_Static_assert(LINE_KIND_COUNT <= 64, "a set of kinds has 64 bits");
 
 struct line_kind_info {
     const char *key;
@@ -113,12 +120,15 @@ extern const struct line_kind_info line_kinds[LINE_KIND_COUNT];
 
 #define LOG_REFUSAL_ID(id, key, sentence) REFUSAL_##id,
 enum log_refusal { LOG_REFUSALS(LOG_REFUSAL_ID) REFUSAL_COUNT };
-#undef LOG_REFUSAL_ID
 
 struct log_refusal_info {
     const char *key, *sentence;
 };
 extern const struct log_refusal_info log_refusals[REFUSAL_COUNT];
+static inline bool refusal_is_about_votes(enum log_refusal refusal)
+{
+    return refusal == REFUSAL_VOTES || refusal == REFUSAL_MAJORITY;
+}
 
 /* What a pattern can take from a line. Those before PART_TERM are names. */
 enum line_part {

@@ -203,7 +203,7 @@ static enum json_found read_sign(struct record_json *j, const char **at)
         return open_level(j, c) ? FOUND_END : FOUND_NO_JSON;
     if (c == '}' || c == ']')
         return close_level(j, c);
-    if (c == ' ' || c == '\t' || c == '\r' || (c == ',' && j->depth == 0))
+    if (strchr(" \t\r", c) != NULL || (c == ',' && j->depth == 0))
         return FOUND_END;
     if (j->depth == 0)
         return FOUND_NO_JSON;

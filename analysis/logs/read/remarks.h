@@ -37,7 +37,8 @@ struct log_remark {
 #define REMARK_CONTEXT_MAX 1024u
 
 struct log_remarks {
-    struct log_remark *list; /* owned */
+    struct log_remark *list;      /* owned */
+    const struct log_remark *end; /* log_prepare() sets it */
     uint32_t count, warnings;
     uint32_t signs[LOG_SYSTEMS_MAX]; /* lines that look like those of each system */
 

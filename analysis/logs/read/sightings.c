@@ -4,29 +4,32 @@
 
 #include "analysis/base/array.h"
 
-static const uint8_t of_writer[LINE_KIND_COUNT] = {
-    [LINE_STARTS] = SEEN_START,       [LINE_STOPS] = SEEN_EXIT,       [LINE_LEADS] = SEEN_JOIN,
-    [LINE_SERVES] = SEEN_JOIN,        [LINE_FOLLOWS] = SEEN_JOIN,     [LINE_REJOINS] = SEEN_JOIN,
-    [LINE_ANNOUNCES] = SEEN_JOIN,     [LINE_STANDS] = SEEN_CANDIDACY, [LINE_SEEKS] = SEEN_CANDIDACY,
-    [LINE_TIMES_OUT] = SEEN_CANDIDACY};
+#define ANSWERING_KINDS (NAMING_KINDS | KIND(RETURNS) | KIND(VOTER_UP) | KIND(RETRACTS))
 
-static const uint8_t of_peer[LINE_KIND_COUNT]
-    = {[LINE_FOLLOWS] = SEEN_ANSWER,     [LINE_RETURNS] = SEEN_ANSWER,
-       [LINE_VOTER_UP] = SEEN_ANSWER,    [LINE_RETRACTS] = SEEN_ANSWER,
-       [LINE_CLOSED] = SEEN_CLOSING,     [LINE_DROPPED] = SEEN_CLOSING,
-       [LINE_REFUSED] = SEEN_REFUSAL,    [LINE_NO_ANSWER] = SEEN_SILENCE,
-       [LINE_TIMES_OUT] = SEEN_SILENCE,  [LINE_MISSES] = SEEN_SILENCE,
-       [LINE_VOTER_DOWN] = SEEN_SILENCE, [LINE_ANNOUNCES] = SEEN_ANSWER};
+static enum sighting_kind of_writer(const struct log_events *log, const struct log_event *e)
+{
+    if (e->by_observer || (e->kind == LINE_STOPS && log->system->quiet_start))
+        return SEEN_LINE;
+    if (event_is(e, KIND(STARTS) | KIND(STOPS)))
+        return e->kind == LINE_STARTS ? SEEN_START : SEEN_EXIT;
+    if (event_is(e, KIND(STANDS) | KIND(SEEKS) | KIND(TIMES_OUT)))
+        return SEEN_CANDIDACY;
+    return event_is(e, JOINING_KINDS) ? SEEN_JOIN : SEEN_LINE;
+}
+
+static enum sighting_kind of_peer(const struct log_event *e)
+{
+    if (event_is(e, KIND(NO_ANSWER) | KIND(TIMES_OUT) | KIND(MISSES) | KIND(VOTER_DOWN)))
+        return SEEN_SILENCE;
+    if (event_is(e, KIND(CLOSED) | KIND(DROPPED) | KIND(REFUSED)))
+        return e->kind == LINE_REFUSED ? SEEN_REFUSAL : SEEN_CLOSING;
+    return event_is(e, ANSWERING_KINDS) ? SEEN_ANSWER : SEEN_NOTHING;
+}
 
 struct witness {
     name_id dialled; /* the peer of its lines that name none */
     sim_ns started;  /* 0: it has joined since, or no line shows its start */
 };
-
-bool event_joins(enum line_kind kind)
-{
-    return of_writer[kind] == SEEN_JOIN;
-}
 
 static bool add(struct sightings *all, struct sighting s)
 {
@@ -41,8 +44,8 @@ static sim_ns end_of_suspicion(const struct log_events *log, const struct log_ev
     for (const struct log_event *e = miss + 1; e < log->events_end; e++) {
         if (e - miss == LINES_SEARCHED)
             return miss->at;
-        const bool answers = of_peer[e->kind] == SEEN_ANSWER && e->peer == miss->peer;
-        const bool watches_anew = e->kind == LINE_ANNOUNCES && miss->kind != LINE_VOTER_DOWN;
+        const bool answers = event_is(e, ANSWERING_KINDS) && e->peer == miss->peer;
+        const bool watches_anew = e->kind == LINE_PROMOTES && miss->kind != LINE_VOTER_DOWN;
         const bool ends = answers || watches_anew || e->kind == LINE_FORGETS;
         if (ends && e->who == miss->who)
             return e->at;
@@ -56,18 +59,15 @@ static bool add_event(struct sightings *all, const struct log_events *log,
     const bool observes = e->by_observer;
     struct sighting s
         = {e->at, e->at, e, log->stretches[e->stretch].file, e->line, .member = e->who};
-    s.kind = of_writer[e->kind];
+    s.kind = (uint8_t) of_writer(log, e);
     if (s.kind == SEEN_START || s.kind == SEEN_JOIN)
         w->started = s.kind == SEEN_START ? e->at : 0;
     if (e->kind == LINE_DIALS)
         w->dialled = e->peer;
-    if (s.kind == SEEN_NOTHING || observes || (s.kind == SEEN_EXIT && log->system->quiet_start))
-        s.kind = SEEN_LINE;
-    /* A sentinel can share its log with a server, and says nothing about that server's process. */
-    if (!(observes && log->members[e->who].is_candidate) && !add(all, s))
+    if (!add(all, s))
         return false;
 
-    s.kind = of_peer[e->kind];
+    s.kind = (uint8_t) of_peer(e);
     s.member = e->peer != 0 || observes ? e->peer : w->dialled;
     s.witness = e->who;
     s.is_first_try = w->started != 0 && e->at - w->started < log->system->patience;

@@ -38,7 +38,4 @@ struct sightings {
 /* Fills zeroed memory. False: memory is out. */
 bool sightings_find(struct sightings *all, const struct log_events *log);
 
-/* Whether a line of this kind shows that its writer leads or follows. */
-bool event_joins(enum line_kind kind);
-
 #endif

@@ -130,7 +130,7 @@ static const char *read_field(const char *at, char field, struct stamp *s)
     case 'w':
         return read_weekday(at);
     case 'l':
-        return *at == 'I' || *at == 'W' || *at == 'E' || *at == 'F' ? at + 1 : NULL;
+        return strspn(at, "IWEF") > 0 ? at + 1 : NULL;
     default:
         return letter(at, field);
     }
@@ -302,9 +302,9 @@ static sim_ns offset_at(sim_ns instant)
 static void guess_change(struct calendar *c, sim_ns local)
 {
     const struct tm d = date_of(local);
-    c->is_near_change = d.tm_wday == 0 && d.tm_hour < 4
-                        && (d.tm_mon == 9 ? d.tm_mday >= 25
-                                          : (d.tm_mon == 10 || d.tm_mon == 3) && d.tm_mday <= 7);
+    const bool is_early_week = (d.tm_mon == 10 || d.tm_mon == 3) && d.tm_mday <= 7;
+    const bool is_week = is_early_week || (d.tm_mon == 9 && d.tm_mday >= 25);
+    c->is_near_change = is_week && d.tm_wday == 0 && d.tm_hour < 4;
     c->repeats_after = c->is_near_change && d.tm_hour > 0 ? 4 * QUARTER : 0;
 }
 

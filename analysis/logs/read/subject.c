@@ -2,7 +2,6 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
-#include "analysis/logs/read/listing.h"
 #include "analysis/logs/read/log.h"
 
 /* ---- The system ------------------------------------------------------------------------------ */
@@ -121,11 +120,9 @@ static bool choose_system(struct log_events *log)
                      other->system.name, other->system.name);
     }
     log->wording = system_wording(&log->system->system);
-    if (equal.count > 1 && log->is_excerpt)
+    if (equal.count > 1)
         log->fitting = builder_format(log->arena, "%s", equal.text);
-    return equal.count < 2 || log->is_excerpt
-           || failure_set_user(log->failure, "these lines fit several systems (%s); give --system",
-                               equal.text);
+    return true;
 }
 
 /* k3s writes the lines of its store and those of its leases into one file. */

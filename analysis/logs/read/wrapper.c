@@ -67,7 +67,7 @@ struct span wrapper_clean(char *line, size_t length)
 static size_t word_length(const char *text)
 {
     const char *at = text;
-    while (isalnum((unsigned char) *at) || *at == '_' || *at == '-' || *at == '.' || *at == '/')
+    while (isalnum((unsigned char) *at) || (*at != '\0' && strchr("_-./", *at) != NULL))
         at++;
     return (size_t) (at - text);
 }

@@ -1,20 +1,14 @@
 /* Finds in the histories of the members why no leader had a majority. */
-#include "analysis/logs/story/story.h"
+#include "analysis/logs/story/parts.h"
 
 #define LASTS (2 * SECOND) /* a shorter lack of voters explains no outage */
 #define RETRY (6 * SECOND) /* a witness that keeps failing writes its next line sooner */
-
-static bool is_voter(const struct log_events *log, name_id member)
-{
-    const struct log_member *m = &log->members[member];
-    return log->system->observer != NULL ? m->is_observer : m->is_candidate;
-}
 
 /* The span that keeps the member from voting at this time and for a while; or NULL. A member that
  * was down stays away until a line shows it again. */
 static const struct member_span *absence_at(const struct story *s, name_id member, sim_ns at)
 {
-    const struct history *h = &s->histories.of[member];
+    const struct history *h = &s->histories->of[member];
     const sim_ns until = earlier(at + LASTS, s->log->end);
     const struct member_span *span = history_seek(h, until);
     if (span == h->spans_end)
@@ -34,8 +28,7 @@ static struct shortage_of_voters count_at(const struct story *s, sim_ns at)
     struct shortage_of_voters found = {0};
     for (uint32_t m = 1; m <= s->log->member_count; m++) {
         const struct member_span *span
-            = is_voter(s->log, (name_id) m) ? absence_at(s, (name_id) m, at) : NULL;
-        found.voters += is_voter(s->log, (name_id) m);
+            = s->members[m].is_voter ? absence_at(s, (name_id) m, at) : NULL;
         if (span == NULL || found.count == NAMED_MEMBERS_MAX)
             continue;
         unsigned i = found.count++;
@@ -43,13 +36,12 @@ static struct shortage_of_voters count_at(const struct story *s, sim_ns at)
             found.absent[i] = found.absent[i - 1];
         found.absent[i] = span;
     }
-    found.is_guess = s->log->listed < found.voters || s->log->system->observer != NULL;
     return found;
 }
 
-static bool lacks_majority(const struct shortage_of_voters *v)
+static bool lacks_majority(const struct story *s, const struct shortage_of_voters *v)
 {
-    return v->count > 0 && 2 * v->count >= v->voters;
+    return v->count > 0 && 2 * v->count >= s->log->voters;
 }
 
 /* The first time after `at` at which the state of a voter changes; INT64_MAX if none does. */
@@ -57,9 +49,9 @@ static sim_ns next_change(const struct story *s, sim_ns at)
 {
     sim_ns next = INT64_MAX;
     for (uint32_t m = 1; m <= s->log->member_count; m++) {
-        const struct history *h = &s->histories.of[m];
+        const struct history *h = &s->histories->of[m];
         const struct member_span *span = history_seek(h, at + 1);
-        if (is_voter(s->log, (name_id) m) && span + 1 < h->spans_end)
+        if (s->members[m].is_voter && span + 1 < h->spans_end)
             next = earlier(next, span->to);
     }
     return next;
@@ -69,12 +61,12 @@ const struct shortage_of_voters *absences_find_shortage(const struct story *s,
                                                         const struct period *p)
 {
     enum { MEMBERS_MAX = 64 };
-    const bool is_countable = s->system->observer != NULL || !s->log->has_aliases;
-    if (s->system->quiet_timeout || !is_countable || s->log->member_count > MEMBERS_MAX)
+    if (s->system->quiet_timeout || !s->log->voters_are_distinct
+        || s->log->member_count > MEMBERS_MAX)
         return NULL;
     /* If a leader soon wins without these members, the count has members that were removed. */
     struct shortage_of_voters v = count_at(s, p->to);
-    if (!p->open && p->to - p->from < story_long_time(s) && lacks_majority(&v))
+    if (!p->open && p->to - p->from < story_long_time(s) && lacks_majority(s, &v))
         return NULL;
     /* Members that left long after the outage began do not explain it. */
     const sim_ns begun = later(p->from, p->leadership->noticed) + story_long_time(s);
@@ -82,7 +74,7 @@ const struct shortage_of_voters *absences_find_shortage(const struct story *s,
     for (sim_ns at = later(p->from, s->log->begin); at <= last; at = next_change(s, at)) {
         v = count_at(s, at);
         struct shortage_of_voters *kept
-            = lacks_majority(&v) ? arena_take(s->log->arena, sizeof v) : NULL;
+            = lacks_majority(s, &v) ? arena_take(s->log->arena, sizeof v) : NULL;
         if (kept != NULL) {
             *kept = v;
             return kept;
@@ -96,13 +88,12 @@ const struct shortage_of_voters *absences_find_shortage(const struct story *s,
 bool absence_ends_leadership(const struct story *s, const struct member_span *span)
 {
     const struct leadership *c = story_leadership_at(s, span->from);
-    for (unsigned i = 0; c != NULL && i < NAMED_MEMBERS_MAX; i++, c = story_before(s, c)) {
+    for (unsigned i = 0; c != NULL && i < NAMED_MEMBERS_MAX; i++, c = c->old) {
         if (c->member != span->member)
             continue;
         if (span->state == MEMBER_UNREACHABLE) /* witnesses write some seconds late */
-            return span->from <= story_after(s, c)->at + RETRY;
-        const bool exits
-            = span->first->kind == SEEN_EXIT && story_after(s, c)->cause == LOG_CAUSE_LEASE;
+            return span->from <= c[1].at + RETRY;
+        const bool exits = span->first->kind == SEEN_EXIT && c[1].cause == LOG_CAUSE_LEASE;
         if (exits && c->end != NULL && span->from - c->end->at < RETRY)
             return true; /* by design */
         return c->end == NULL || c->end == span->first->event || c->end == span->last->event;
@@ -115,14 +106,14 @@ static bool is_fault_of_witness(const struct story *s, const struct member_span 
 {
     if (span->witnesses.count > 1)
         return false;
-    const struct history *h = &s->histories.of[span->witnesses.list[0]];
+    const struct history *h = &s->histories->of[span->witnesses.list[0]];
     const struct member_span *own = history_span_in(h, MEMBER_UNREACHABLE, span->from, span->to);
     return own != NULL && own->witnesses.count > 1;
 }
 
 bool absence_matters(const struct story *s, const struct member_span *span)
 {
-    const struct history *h = &s->histories.of[span->member];
+    const struct history *h = &s->histories->of[span->member];
     if (s->members[span->member].may_be_alias)
         return false;
     if (span->state == MEMBER_NEVER_JOINED)

@@ -1,103 +1,101 @@
 /* Finds the cause of a change of leader. The old leader's own words count first, then those of the
  * winner, then the old leader's history, and last what the others noticed. */
-#include "analysis/logs/story/change.h"
-
-#define LOG_CAUSE_INFO(id, name, trigger, sentence) {name, trigger, sentence},
-const struct log_cause_info log_causes[LOG_CAUSE_COUNT] = {LOG_CAUSES(LOG_CAUSE_INFO)};
-#define CAUSE_RULE_INFO(name, sentence) {#name, sentence},
-const struct log_rule cause_rules[] = {CAUSE_RULES(CAUSE_RULE_INFO){0}};
+#include "analysis/logs/story/parts.h"
 
 enum certainty { LOGGED, INFERRED };
 
-static bool conclude(const struct change *c, enum log_cause cause, enum certainty certainty,
+static bool conclude(struct leadership *c, enum log_cause cause, enum certainty certainty,
                      const struct log_event *e)
 {
-    c->next->cause = cause;
-    c->next->decisive = e;
-    c->next->inferred = certainty == INFERRED;
-    c->next->noticed = earlier(e->at, c->next->at);
-    change_cite(c, e);
+    c->cause = cause;
+    c->decisive = e;
+    c->inferred = certainty == INFERRED;
+    c->noticed = earlier(e->at, c->at);
+    cite(&c->evidence, e);
     return true;
 }
 
-static bool has_whole_seconds(const struct log_event *e)
+/* How much later than its time the line can have been written. */
+static sim_ns blur_of(const struct log_event *e)
 {
-    return e != NULL && (e->lacks & STAMP_WHOLE_SECONDS) != 0;
+    return e != NULL && (e->lacks & STAMP_WHOLE_SECONDS) != 0 ? SECOND - 1 - e->at % SECOND : 0;
+}
+
+/* The last line of a kind that belongs to this change, and not to the one before. */
+static const struct log_event *recent(const struct leadership *c, uint64_t kinds, name_id who)
+{
+    const struct log_event *e = LAST(c, kinds, who, c->at - c->log->system->patience,
+                                     earlier(c->at + MOMENT, change_next(c)));
+    if (e == NULL || c->old == NULL)
+        return e;
+    return e != c->old->decisive && (e->at > c->old->at || !story_is_change(c->old)) ? e : NULL;
 }
 
 /* ---- What lines state ------------------------------------------------------------------------ */
 
-static bool own_words(const struct change *c)
+static bool own_words(struct leadership *c)
 {
     static const enum log_cause causes[LINE_KIND_COUNT]
         = {[LINE_STOPS] = LOG_CAUSE_STOP,          [LINE_LOST_QUORUM] = LOG_CAUSE_QUORUM,
            [LINE_LOST_LEASE] = LOG_CAUSE_LEASE,    [LINE_HANDS_OVER] = LOG_CAUSE_TRANSFER,
            [LINE_UNHEALTHY] = LOG_CAUSE_UNHEALTHY, [LINE_YIELDS] = LOG_CAUSE_TAKEOVER,
            [LINE_REMOVED] = LOG_CAUSE_REMOVED,     [LINE_EXPIRED] = LOG_CAUSE_LEASE};
-    if (c->end == NULL || causes[c->end->kind] == LOG_CAUSE_UNKNOWN)
+    const struct log_event *e = c->loss;
+    const bool yields = event_is(e, KIND(YIELDS)); /* to a winner that has just begun */
+    if (!change_ended_before(c, c->at + (yields ? SECOND : blur_of(c->shown))))
         return false;
-    const bool yields = c->end->kind == LINE_YIELDS; /* to a winner that has just begun */
-    const sim_ns blur = has_whole_seconds(c->next->shown) ? SECOND - 1 : 0;
-    if (yields && c->next->member == c->leader)
+    if (causes[e->kind] == LOG_CAUSE_UNKNOWN || (yields && c->member == c->predecessor))
         return false;
-    if (!change_ended_before(c, c->next->at + (yields ? SECOND : blur)))
-        return false;
-    const sim_ns at = c->end->at, patience = c->log->system->patience;
-    if (c->end->kind == LINE_LOST_LEASE)
-        change_cite(c, change_last(c, LINE_STORE_ERROR, c->leader, at - patience, at));
-    return conclude(c, causes[c->end->kind], LOGGED, c->end);
+    if (e->kind == LINE_LOST_LEASE)
+        cite(&c->evidence,
+             LAST(c, KIND(STORE_ERROR), e->who, e->at - c->log->system->patience, e->at));
+    return conclude(c, causes[e->kind], LOGGED, e);
 }
 
-static bool expired_session(const struct change *c)
+static bool expired_session(struct leadership *c)
 {
-    if (c->end == NULL || c->end->kind != LINE_EXPIRED || !change_has_next_term(c)
-        || !c->next->exact)
+    if (!event_is(c->loss, KIND(EXPIRED)) || !change_has_next_term(c) || !c->exact)
         return false;
-    change_cite(c, c->end);
-    return conclude(c, LOG_CAUSE_LEASE, INFERRED, c->next->shown);
+    cite(&c->evidence, c->loss);
+    return conclude(c, LOG_CAUSE_LEASE, INFERRED, c->shown);
 }
 
-static bool request(const struct change *c)
+static bool request(struct leadership *c)
 {
-    const struct log_event *e = change_recent(c, LINE_TRANSFER, ANYONE), *timeout = c->timeout;
-    if (c->next->member == 0)
-        return false;
+    const struct log_event *e = c->member != 0 ? recent(c, KIND(TRANSFER), ANYONE) : NULL;
     if (e == NULL) {
-        e = c->old != NULL ? change_recent(c, LINE_TAKEOVER, c->next->member) : NULL;
+        e = c->old != NULL ? recent(c, KIND(TAKEOVER), c->member) : NULL;
         return e != NULL && conclude(c, LOG_CAUSE_TAKEOVER, LOGGED, e);
     }
-    /* An operator can force a failover after the leader was lost. */
-    if (timeout != NULL && timeout->at < e->at - MOMENT)
-        return false;
-    /* If the winner had to time out, the request has failed, unless the leader obeyed it. */
-    if (timeout != NULL && timeout->at > e->at + MOMENT
-        && !change_ended_before(c, e->at + AFTERMATH))
-        return false;
-    return conclude(c, LOG_CAUSE_TRANSFER, LOGGED, e);
+    /* An operator can force a failover after the leader was lost. If the winner had to time out
+     * later, the request has failed, unless the leader obeyed it. */
+    const sim_ns wait = c->timeout != NULL ? c->timeout->at - e->at : 0;
+    const bool has_failed = wait > MOMENT && !change_ended_before(c, e->at + AFTERMATH);
+    return wait >= -MOMENT && !has_failed && conclude(c, LOG_CAUSE_TRANSFER, LOGGED, e);
 }
 
-static bool unprompted_candidacy(const struct change *c)
+static bool unprompted_candidacy(struct leadership *c)
 {
-    const struct log_event *e = change_recent(c, LINE_STANDS, c->next->member);
-    if (!c->log->system->quiet_transfer || e == NULL || c->timeout != NULL || c->leader == e->who)
+    const struct log_event *e = recent(c, KIND(STANDS), c->member);
+    if (!c->log->system->quiet_transfer || e == NULL || c->timeout != NULL)
         return false;
     const bool would_show_timeout = c->log->members[e->who].first <= e->at - SECOND;
-    if (!would_show_timeout || !change_ended_before(c, e->at + SECOND))
+    if (e->who == c->predecessor || !would_show_timeout || !change_ended_before(c, e->at + SECOND))
         return false;
-    change_cite(c, c->end);
+    cite(&c->evidence, c->loss);
     return conclude(c, LOG_CAUSE_TRANSFER, INFERRED, e);
 }
 
-static bool first_start(const struct change *c)
+static bool first_start(struct leadership *c)
 {
-    const struct leadership *n = c->next;
-    const struct log_event *e = change_recent(c, LINE_STARTS, n->member);
-    if (c->old != NULL || e == NULL || !n->exact
-        || change_first(c, LINE_CLOSED, ANYONE, e->at, n->at) != NULL)
+    const struct log_event *e = c->old == NULL ? recent(c, KIND(STARTS), c->member) : NULL;
+    if (e == NULL || FIRST(c, KIND(CLOSED), ANYONE, e->at, c->at) != NULL)
         return false;
-    /* One log alone often cannot tell a new cluster from a member that joined an old one. */
-    const bool looks_old = n->term == NO_TERM ? n->at - e->at > AFTERMATH : n->term > 2;
-    if (!log_has_all_logs(c->log) && (looks_old || change_found_leader(c, n->member, e->at)))
+    /* One log alone often cannot tell a new cluster from a member that joined an old one. Then no
+     * later rule can tell, either. */
+    const bool has_all_logs = c->log->logs > 1 && c->log->logs >= c->log->candidates;
+    const bool looks_old = c->term == NO_TERM ? c->at - e->at > AFTERMATH : c->term > 2;
+    if (!has_all_logs && (looks_old || change_found_leader(c, c->member, e->at)))
         return true;
     return conclude(c, LOG_CAUSE_STARTUP, INFERRED, e);
 }
@@ -105,202 +103,200 @@ static bool first_start(const struct change *c)
 /* ---- The end of a process -------------------------------------------------------------------- */
 
 /* The old leader's line about an unclean shutdown; or NULL. */
-static const struct log_event *unclean_start(const struct change *c)
+static const struct log_event *unclean_start(const struct leadership *c)
 {
-    return c->end != NULL
-               ? change_first(c, LINE_CRASHED, c->leader, c->end->at, c->end->at + AFTERMATH)
-               : NULL;
+    const struct log_event *e = c->loss;
+    return e != NULL ? FIRST(c, KIND(CRASHED), e->who, e->at, e->at + AFTERMATH) : NULL;
 }
 
 /* The start of the old leader's next process, if no line of the old one ends its leadership. */
-static const struct log_event *next_start(const struct change *c)
+static const struct log_event *next_start(const struct leadership *c)
 {
-    if (c->end != NULL && c->end->kind == LINE_FOLLOWS)
+    if (event_is(c->loss, KIND(FOLLOWS)))
         return unclean_start(c);
-    return c->end != NULL && event_is_start(c->end) ? c->end : NULL;
+    return event_is(c->loss, STARTING_KINDS) ? c->loss : NULL;
 }
 
 /* A process that hangs is often killed later, and then the kill is not the cause. */
-static bool conclude_end(const struct change *c, const struct log_event *sign, sim_ns answered)
+static bool conclude_end(struct leadership *c, const struct log_event *sign, sim_ns answered)
 {
     const struct log_event *start = next_start(c), *unclean = unclean_start(c);
-    const bool stepped_down = c->end != NULL && start == NULL;
-    if (c->leader == 0 || stepped_down
-        || change_first(c, LINE_NO_ANSWER, ANYONE, c->from, answered) != NULL)
+    const bool hung = FIRST(c, KIND(NO_ANSWER), ANYONE, c->trouble, answered) != NULL;
+    if (c->predecessor == 0 || (c->loss != NULL && start == NULL) || hung)
         return false;
     /* A log that begins after the loss can lack the lines about the shutdown. */
     const bool would_show_stop = !c->log->system->quiet_stop && !c->log->writers_unknown
-                                 && c->log->members[c->leader].first < c->from;
+                                 && c->log->members[c->predecessor].first < c->trouble;
     const bool killed = start != NULL && (unclean != NULL || would_show_stop);
-    change_cite(c, start);
-    change_cite(c, unclean);
-    return conclude(c, killed ? LOG_CAUSE_CRASH : LOG_CAUSE_EXIT, INFERRED,
-                    start != NULL && start < sign ? start : sign);
+    cite(&c->evidence, start);
+    cite(&c->evidence, unclean);
+    return conclude(c, killed ? LOG_CAUSE_CRASH : LOG_CAUSE_EXIT, INFERRED, sign);
 }
 
-static sim_ns end_of_aftermath(const struct change *c)
+static sim_ns end_of_aftermath(const struct leadership *c)
 {
-    return earlier(c->next->at + AFTERMATH, c->until);
+    return earlier(c->at + AFTERMATH, change_next(c));
 }
 
-static bool leader_down(const struct change *c)
+static bool leader_down(struct leadership *c)
 {
-    const struct member_span *down = history_span_in(&c->story->histories.of[c->leader],
-                                                     MEMBER_DOWN, c->from, end_of_aftermath(c));
-    if (down == NULL || down->from <= c->old->at || down->first->event == NULL)
+    const struct member_span *down = c->down;
+    if (down == NULL || down->first->event == NULL)
         return false;
-    const bool starts_later = down->first->kind == SEEN_START && down->from > c->next->at;
-    if (starts_later || !conclude_end(c, down->first->event, down->from))
-        return false;
-    c->next->down = down;
-    return true;
+    const bool starts_later = down->first->kind == SEEN_START && down->from > c->at;
+    return !starts_later && conclude_end(c, down->first->event, down->from);
 }
 
-static bool refused_port(const struct change *c)
+static bool refused_port(struct leadership *c)
 {
-    const sim_ns after = end_of_aftermath(c);
-    const struct log_event *closed
-        = change_first(c, LINE_CLOSED, ANYONE, c->from, c->next->at - MOMENT);
-    const struct log_event *e = change_first(c, LINE_REFUSED, ANYONE, c->from, after);
-    if (c->log->system->observer == NULL)
+    const struct log_event *e = FIRST(c, KIND(REFUSED), ANYONE, c->trouble, end_of_aftermath(c));
+    if (e == NULL || c->log->members[e->who].is_voter)
         return e != NULL && conclude_end(c, e, e->at);
-    /* Replicas are also refused if they start before their master. */
-    e = closed != NULL ? change_first(c, LINE_REFUSED, closed->who, closed->at, after) : NULL;
+    /* A member without a vote is also refused if it starts before its leader. */
+    const struct log_event *closed = FIRST(c, KIND(CLOSED), ANYONE, c->trouble, c->at - MOMENT);
+    e = closed ? FIRST(c, KIND(REFUSED), closed->who, closed->at, end_of_aftermath(c)) : NULL;
     return e != NULL && conclude_end(c, closed, e->at);
 }
 
-static bool restart(const struct change *c)
+static bool restart(struct leadership *c)
 {
-    const sim_ns at = c->next->at;
     const struct log_event *start = next_start(c);
-    const struct log_event *closed = change_first(c, LINE_CLOSED, ANYONE, c->from, at - MOMENT);
-    if (start == NULL)
-        return false;
+    const struct log_event *closed = FIRST(c, KIND(CLOSED), ANYONE, c->trouble, c->at - MOMENT);
     /* A later start counts only if the winner's own log shows that it did not wait in vain. */
-    const bool unhindered
-        = c->timeout == NULL && c->next->exact && c->log->system->observer == NULL;
-    const sim_ns latest = unhindered ? at + c->log->system->patience : at;
-    return (closed != NULL || start->at <= latest)
-           && conclude_end(c, closed != NULL ? closed : start, end_of_aftermath(c));
+    const bool unhindered = c->timeout == NULL && c->exact && c->log->members[c->member].is_voter;
+    const sim_ns latest = unhindered ? c->at + c->log->system->patience : c->at;
+    if (start == NULL || (closed == NULL && start->at > latest))
+        return false;
+    return conclude_end(c, closed != NULL && closed < start ? closed : start, end_of_aftermath(c));
 }
 
 /* ---- Lost contact ---------------------------------------------------------------------------- */
 
 /* The winner's first line about the election; or NULL. */
-static const struct log_event *winners_move(const struct change *c)
+static const struct log_event *winners_move(const struct leadership *c)
 {
-    return c->timeout != NULL ? c->timeout : change_recent(c, LINE_STANDS, c->next->member);
+    return c->timeout != NULL ? c->timeout : recent(c, KIND(STANDS), c->member);
 }
 
-static bool ended_before_move(const struct change *c, sim_ns blur)
+static bool ended_before_move(const struct leadership *c, sim_ns blur)
 {
     const struct log_event *move = winners_move(c);
-    const sim_ns news = c->next->member != 0 ? SECOND : 0; /* of a successor takes so long */
-    return change_ended_before(c, move != NULL ? move->at + blur : c->next->at - news);
+    const sim_ns news = c->member != 0 ? SECOND : 0; /* of a successor takes so long */
+    return change_ended_before(c, move != NULL ? move->at + blur : c->at - news);
 }
 
-static bool higher_term(const struct change *c)
+static bool higher_term(struct leadership *c)
 {
-    const struct log_event *move = winners_move(c);
-    const sim_ns blur = has_whole_seconds(move) ? SECOND - 1 - move->at % SECOND : 0;
-    if (!ended_before_move(c, blur) || c->end->kind != LINE_OUTBID)
+    const struct log_event *move = winners_move(c), *e = c->loss;
+    if (!ended_before_move(c, blur_of(move)) || e->kind != LINE_OUTBID || change_has_next_term(c))
         return false;
-    const bool may_be_winners = c->old->term == NO_TERM && blur > 0 && c->end->at >= move->at;
-    if (change_has_next_term(c) || may_be_winners)
-        return false;
-    const sim_ns at = c->end->at;
-    change_cite(c, change_last(c, LINE_STANDS, ANYONE, c->from, at));
-    change_cite(c, change_last(c, LINE_BLOCKED, ANYONE, at - c->log->system->patience, at));
-    return conclude(c, LOG_CAUSE_OUTBID, LOGGED, c->end);
+    if (c->old->term == NO_TERM && blur_of(move) > 0 && e->at >= move->at)
+        return false; /* the term can be the winner's */
+    c->challenge = LAST(c, KIND(STANDS), ANYONE, c->trouble, e->at);
+    cite(&c->evidence, c->challenge);
+    cite(&c->evidence, LAST(c, KIND(BLOCKED), ANYONE, e->at - c->log->system->patience, e->at));
+    return conclude(c, LOG_CAUSE_OUTBID, LOGGED, e);
 }
 
-static bool step_down(const struct change *c)
+/* Some leaders do not log the higher term. A failed election shows that a follower had one. */
+static bool disruption(struct leadership *c)
 {
-    if (!ended_before_move(c, 0) || event_is_start(c->end))
+    const struct log_event *end = c->loss;
+    if (!event_is(end, KIND(HAD_LED) | KIND(STEPS_DOWN)) || !ended_before_move(c, 0))
         return false;
-    const bool heard_news = c->end->kind == LINE_FOLLOWS || c->end->kind == LINE_OUTBID;
-    return !heard_news && change_first(c, LINE_TIMES_OUT, ANYONE, c->from, c->end->at - 1) == NULL
-           && conclude(c, LOG_CAUSE_RESIGNED, LOGGED, c->end);
+    const struct log_event *e
+        = LAST(c, KIND(TIMES_OUT), ANYONE, end->at - NEAR, end->at + blur_of(end));
+    if (e == NULL || e->who == end->who || log_pattern(c->log, e)->refusal != REFUSAL_VOTES)
+        return false;
+    cite(&c->evidence, c->challenge = e);
+    return conclude(c, LOG_CAUSE_OUTBID, INFERRED, end);
+}
+
+static bool step_down(struct leadership *c)
+{
+    const uint64_t no_step = STARTING_KINDS | KIND(FOLLOWS) | KIND(OUTBID);
+    return ended_before_move(c, 0) && !event_is(c->loss, no_step)
+           && FIRST(c, KIND(TIMES_OUT), ANYONE, c->trouble, c->loss->at - 1) == NULL
+           && conclude(c, LOG_CAUSE_RESIGNED, LOGGED, c->loss);
 }
 
 /* Members also time out if they never had a leader. */
-static bool may_have_had_no_leader(const struct change *c, const struct log_event *e)
+static bool may_have_had_no_leader(const struct leadership *c, const struct log_event *e)
 {
     const bool names_lost = c->log->system->names_lost;
-    if (c->leader == 0)
-        return names_lost || (c->old == NULL && c->next->term <= 1);
-    const struct log_event *start = change_last(c, LINE_STARTS, e->who, c->old->at, e->at);
-    if (!names_lost || start == NULL
-        || change_last(c, LINE_LEAVES, e->who, start->at, c->next->at) != NULL)
+    if (c->predecessor == 0)
+        return names_lost || (c->old == NULL && c->term <= 1);
+    const struct log_event *start = LAST(c, KIND(STARTS), e->who, c->old->at, e->at);
+    if (!names_lost || start == NULL || LAST(c, KIND(LEAVES), e->who, start->at, c->at) != NULL)
         return false;
-    const struct log_event *timeout = change_first(c, LINE_TIMES_OUT, e->who, start->at, e->at);
+    const struct log_event *timeout = FIRST(c, KIND(TIMES_OUT), e->who, start->at, e->at);
     return e->peer == 0 && (timeout == NULL || timeout->peer == 0);
 }
 
-/* One observer can be wrong. After many candidacies while the majority stayed calm, the candidate
- * may have been cut off. */
-static bool may_be_alone(const struct change *c)
+/* After many candidacies while the majority stayed calm, the candidate may have been cut off. */
+static bool may_be_alone(const struct leadership *c)
 {
-    const struct log_event *end = log_seek(c->log, c->next->at + 1);
+    const struct log_event *end = log_seek(c->log, c->at + 1);
     unsigned candidacies = 0;
-    if (c->log->system->observer != NULL && c->next->member == 0)
-        return change_last(c, LINE_LEAVES, ANYONE, c->from, c->next->at) == NULL;
-    for (const struct log_event *e = log_seek(c->log, c->from); e < end; e++)
+    for (const struct log_event *e = log_seek(c->log, c->trouble); e < end; e++)
         candidacies += e->kind == LINE_STANDS;
-    return candidacies > 2 && change_majority_lost(c) == TIME_NONE;
+    return candidacies > 2 && c->majority_lost == TIME_NONE;
 }
 
 /* The line in which another member misses the old leader; or NULL. */
-static const struct log_event *find_miss(const struct change *c)
+static const struct log_event *find_miss(const struct leadership *c)
 {
-    const struct leadership *n = c->next;
+    const struct log_member *members = c->log->members;
     const struct log_event *e = c->timeout;
-    if (e == NULL && c->leader != 0)
-        e = change_last(c, LINE_NO_ANSWER, ANYONE, c->from, n->at);
+    if (e == NULL && c->predecessor != 0)
+        e = LAST(c, KIND(NO_ANSWER), ANYONE, c->trouble, c->at);
     /* Without terms, a member takes over beside a running leader only if it misses that leader. */
-    const bool takes_over = n->exact && n->term == NO_TERM && c->log->system->observer == NULL;
-    const bool runs_on = c->log->members[c->leader].last > n->at + SECOND
-                         && !change_ended_before(c, n->at + SECOND);
+    const bool takes_over = c->exact && c->term == NO_TERM && members[c->member].is_voter;
+    const bool runs_on
+        = members[c->predecessor].last > c->at + SECOND && !change_ended_before(c, c->at + SECOND);
     if (e == NULL && takes_over && runs_on)
-        e = n->shown;
-    if (e == NULL || e->who == c->leader)
+        e = c->shown;
+    if (e == NULL || e->who == c->predecessor)
         return NULL;
     return may_have_had_no_leader(c, e) || may_be_alone(c) ? NULL : e;
 }
 
 /* The old leader's line about a stall that went on at this time; or NULL. */
-static const struct log_event *find_stall(const struct change *c, enum line_kind kind, sim_ns at)
+static const struct log_event *find_stall(const struct leadership *c, uint64_t kind, sim_ns at)
 {
-    const sim_ns until = c->next->at + 6 * c->log->system->patience;
-    const struct log_event *e = change_first(c, kind, c->leader, at, until);
+    const sim_ns until = c->at + 6 * c->log->system->patience;
+    const struct log_event *e = FIRST(c, kind, c->predecessor, at, until);
     return e != NULL && e->at - e->number < at ? e : NULL;
 }
 
-static bool silence(const struct change *c)
+static bool silence(struct leadership *c)
 {
-    struct leadership *n = c->next;
     const struct log_event *miss = find_miss(c);
     if (miss == NULL)
         return false;
-    if (c->end != NULL && c->end->at > n->at + SECOND)
-        change_cite(c, c->end);
-    const struct log_event *disk = find_stall(c, LINE_SLOW_DISK, miss->at);
-    n->stall = disk != NULL ? disk : find_stall(c, LINE_LATE, miss->at);
-    change_cite(c, n->stall != NULL ? n->stall
-                                    : change_first(c, LINE_LATE, c->leader, miss->at - SECOND,
-                                                   n->at + AFTERMATH));
+    if (!change_ended_before(c, c->at + SECOND))
+        cite(&c->evidence, c->loss);
+    const struct log_event *disk = find_stall(c, KIND(SLOW_DISK), miss->at);
+    c->stall = disk != NULL ? disk : find_stall(c, KIND(LATE), miss->at);
+    cite(&c->evidence, c->stall);
     (void) conclude(c, disk != NULL ? LOG_CAUSE_DISK : LOG_CAUSE_SILENCE, INFERRED, miss);
-    n->decisive = disk != NULL ? disk : miss;
+    c->decisive = disk != NULL ? disk : miss;
     return true;
 }
 
-bool change_find_cause(struct change *c)
+bool change_find_cause(const struct story *s, struct leadership *c)
 {
-#define CAUSE_RULE_FUNCTION(name, sentence) name,
-    static bool (*const rules[])(const struct change *c) = {CAUSE_RULES(CAUSE_RULE_FUNCTION)};
+#define CAUSE_RULE_ROW(name, sentence) {name, RULE_##name},
+    static const struct {
+        bool (*applies)(struct leadership *c);
+        enum log_rule rule;
+    } rules[] = {CAUSE_RULES(CAUSE_RULE_ROW)};
+    const struct member_span *down = history_span_in(&s->histories->of[c->predecessor], MEMBER_DOWN,
+                                                     c->trouble, end_of_aftermath(c));
+    c->down = down != NULL && down->from > c->old->at ? down : NULL;
     for (size_t i = 0; i < sizeof rules / sizeof *rules; i++)
-        if (rules[i](c)) {
-            c->next->rule = c->next->cause != LOG_CAUSE_UNKNOWN ? cause_rules[i].name : NULL;
+        if (rules[i].rule != s->log->without && rules[i].applies(c)) {
+            c->rule = c->cause != LOG_CAUSE_UNKNOWN ? rules[i].rule : RULE_NONE;
             return true;
         }
     return false;

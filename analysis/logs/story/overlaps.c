@@ -1,5 +1,5 @@
-/* Finds out whether an old leader that needs no majority ran on beside its successor. */
-#include "analysis/logs/story/story.h"
+/* Finds the times with two leaders, in systems whose leaders need no majority. */
+#include "analysis/logs/story/parts.h"
 
 /* What the lines show about the old leader after its successor began. */
 struct afterlife {
@@ -9,82 +9,125 @@ struct afterlife {
     bool interrupted; /* it was down or frozen in between */
 };
 
-static bool is_heard(const struct story *s, name_id member, const struct log_event *e)
+static void take_sign(struct afterlife *a, const struct log_event *e)
 {
-    const bool answers = e->kind == LINE_RETURNS || e->kind == LINE_FOLLOWS;
-    return answers && e->by_observer && e->peer == member && s->members[member].last > e->at;
+    a->first = a->first != NULL ? a->first : e;
+    a->last = e;
 }
 
 static void take_own_line(struct afterlife *a, const struct log_event *e)
 {
-    const bool gives_way
-        = event_has(e, TRAIT_ENDS) || e->kind == LINE_SERVES || e->kind == LINE_FOLLOWS;
-    if (event_is_start(e))
+    if (event_is(e, STARTING_KINDS))
         *a = (struct afterlife){.interrupted = true};
     else if (e->kind == LINE_BEGINS) /* Redis starts as master */
         *a = (struct afterlife){e, e, .leads = true, .interrupted = true};
     else if (e->kind == LINE_LATE)
         *a = (struct afterlife){.leads = a->leads, .interrupted = true};
-    else if (a->leads && gives_way)
+    else if (a->leads && event_is(e, ENDING_KINDS | KIND(SERVES) | KIND(FOLLOWS)))
         a->end = e;
     else if (a->leads)
-        *a = (struct afterlife){a->first != NULL ? a->first : e, e, NULL, true, a->interrupted};
+        take_sign(a, e);
 }
 
 /* False: the old leader followed, so the line about its step down is missing. */
-static bool follow_old_leader(struct afterlife *a, const struct story *s,
-                              const struct leadership *c)
+static bool follow_old_leader(struct afterlife *a, const struct leadership *c)
 {
-    const struct leadership *old = story_before(s, c), *next = story_after(s, c);
-    const struct outage *o = &next->outage;
-    const sim_ns until = o->estimate != TIME_NONE ? o->end - o->estimate : next->at;
-    const struct log_event *end = log_seek(s->log, until + 1);
-    const bool has_ended = c->cause == LOG_CAUSE_CRASH || c->cause == LOG_CAUSE_EXIT;
-    a->leads = !has_ended && (old->end == NULL || old->end->at > c->at);
+    const name_id old = c->predecessor;
+    const struct log_event *end
+        = log_seek(c->log, (c[1].vacant != TIME_NONE ? c[1].vacant : c[1].at) + 1);
+    a->leads = !change_ends_process(c) && !change_ended_before(c, c->at);
     a->interrupted = !a->leads;
-    for (const struct log_event *e = log_seek(s->log, c->at + 1); e < end && a->end == NULL; e++) {
-        if (e->who == old->member && e->kind == LINE_CLOSED)
+    if (c->resumed != NULL)
+        take_own_line(a, c->resumed);
+    for (const struct log_event *e = log_seek(c->log, c->at + 1); e < end && a->end == NULL; e++) {
+        const bool is_heard = event_is(e, KIND(RETURNS) | KIND(HEARS)) && e->peer == old;
+        if (e->who == old && e->kind == LINE_CLOSED)
             return false;
-        if (e->who == old->member) {
+        if (e->who == old)
             take_own_line(a, e);
-        } else if (a->leads && is_heard(s, old->member, e)) {
-            a->first = a->first != NULL ? a->first : e;
-            a->last = e;
-        }
+        else if (a->leads && is_heard && c->log->members[old].last > e->at)
+            take_sign(a, e);
     }
     return true;
 }
 
-static sim_ns find_end(const struct afterlife *a, const struct story *s, const struct leadership *c)
-{
-    if (a->end != NULL)
-        return a->end->at;
-    if (a->last == NULL)
-        return c->outage.end;
-    /* Without observers, only its own log shows that the successor still leads. */
-    return s->system->observer != NULL ? a->last->at
-                                       : earlier(a->last->at, s->members[c->member].last);
-}
-
-struct overlap overlap_find(const struct story *s, const struct leadership *c)
+static void afterlife(struct story *s, struct leadership *c)
 {
     struct afterlife a = {0};
-    const bool is_new = c->predecessor != 0 && c->predecessor != c->member && c->exact;
-    if (!s->system->writes_alone || !is_new || !follow_old_leader(&a, s, c))
-        return (struct overlap){0};
-    struct overlap o
-        = {c->outage.end, find_end(&a, s, c), a.first, .last = a.end != NULL ? a.end : a.last};
+    if (c->predecessor == 0 || c->predecessor == c->member || !c->exact
+        || !follow_old_leader(&a, c))
+        return;
+    const struct log_event *last = a.end != NULL ? a.end : a.last;
+    struct period p = {PERIOD_UNKNOWN,
+                       PERIOD_OF_OVERLAP,
+                       c->ready,
+                       last ? last->at : c->ready,
+                       c,
+                       .other = c->predecessor,
+                       .evidence = {{c->shown}, 1}};
+    /* Unless others watch it, only its own log shows that the successor still leads. */
+    const bool is_watched = !s->members[c->member].is_voter;
+    if (a.end == NULL && !is_watched)
+        p.to = earlier(p.to, s->members[c->member].last);
     /* A line from the moment in which the old leader gave way can be that of its waking up. */
-    const bool only_woke
-        = a.first == NULL || (a.end != NULL && a.end->at - a.first->at <= HANDOVER);
-    const bool ran_all_along = s->system->observer == NULL && !a.interrupted;
-    o.is_proven = !only_woke && !s->timing.fenced;
-    if (o.is_proven && !ran_all_along)
-        o.from = later(o.from, a.first->at);
-    if (o.to - o.from <= HANDOVER || (!o.is_proven && a.interrupted))
-        return (struct overlap){0};
-    o.has_end = a.end != NULL;
-    o.was_interrupted = a.interrupted;
-    o.prevents_outage = o.is_proven && ran_all_along && c->outage.estimate != TIME_NONE;
-    return o;
+    const bool only_woke = a.first == NULL || (a.end && a.end->at - a.first->at <= AFTERMATH);
+    const bool is_proven = !only_woke && !s->timing.fenced;
+    const bool ran_all_along = is_proven && !is_watched && !a.interrupted;
+    const sim_ns from = is_proven && !ran_all_along ? later(p.from, a.first->at) : p.from;
+    if (p.to - from <= AFTERMATH || (!is_proven && a.interrupted))
+        return;
+    c->is_seamless = ran_all_along && c->vacant_late;
+    c->outage.ran_on = is_proven && !a.interrupted ? c->predecessor : 0;
+    cite(&p.evidence, a.first);
+    if (!a.interrupted && from - p.from > AFTERMATH) {
+        struct period before = p;
+        before.to = from;
+        story_add_period(s, before);
+    }
+    cite(&p.evidence, last);
+    p.state = is_proven ? PERIOD_TWO_LEADERS : PERIOD_UNKNOWN;
+    p.at_least = a.end == NULL || (from > p.from && a.first->kind != LINE_BEGINS);
+    p.at_least |= c->old->old != NULL && !change_ended_before(c->old, c->old->at); /* a third one */
+    p.open = a.end == NULL && p.to == s->log->end;
+    p.from = from;
+    story_add_period(s, p);
+}
+
+static void heard_rival(struct story *s, const struct leadership *c)
+{
+    const struct log_event *e = log_first(s->log, KIND(RIVAL), c->member, 0, c->at, c[1].at);
+    while (e != NULL) {
+        const struct log_event *first = e, *last;
+        do { /* of repeated lines, only the first and the last one remain */
+            last = e;
+            e = log_first(s->log, KIND(RIVAL), c->member, 0, last->at + 1, c[1].at);
+        } while (e != NULL
+                 && (e->repeats == UINT16_MAX || e->at - last->at <= AFTERMATH * (1 + e->repeats)));
+        if (last->at - first->at > AFTERMATH)
+            story_add_period(s, (struct period){PERIOD_TWO_LEADERS, PERIOD_OF_OVERLAP, first->at,
+                                                last->at, c, last->at == s->log->end, true,
+                                                .evidence = {{first, last}, 2}});
+    }
+}
+
+static void older_rival(struct story *s, const struct leadership *c)
+{
+    const struct log_event *e = c[1].shown;
+    if (!event_is(e, KIND(SERVES)) || !c->exact || c->predecessor == e->who)
+        return;
+    if (e->at - c->at > AFTERMATH && log_first(s->log, KIND(RIVAL), e->who, 0, e->at, e->at))
+        story_add_period(s, (struct period){PERIOD_UNKNOWN, PERIOD_OF_OVERLAP, c->at, e->at, c,
+                                            .other = e->who, .evidence = {{c->shown, e}, 2}});
+}
+
+void overlaps_find(struct story *s)
+{
+    for (struct leadership *c = s->leaderships; c < s->ending && s->system->writes_alone; c++) {
+        if (USES(s->log, afterlife))
+            afterlife(s, c);
+        if (USES(s->log, heard_rival))
+            heard_rival(s, c);
+        if (USES(s->log, older_rival))
+            older_rival(s, c);
+    }
 }

@@ -6,7 +6,7 @@
 #include "analysis/base/array.h"
 #include "analysis/base/builder.h"
 #include "analysis/import/cluster.h"
-#include "analysis/logs/story/story.h"
+#include "analysis/logs/story/parts.h"
 #include "scenarios/language/systems/formula.h"
 
 #define SETTINGS_MAX 64u
@@ -125,85 +125,43 @@ static int64_t solve(struct settings *all, const char *formula, int halves, sim_
     return low * step;
 }
 
-/* The shortest and the longest times until a follower gave up. 0: no change shows one. */
+/* The shortest and the longest times until a follower gave up. TIME_NONE: none shows. */
 struct waits {
     sim_ns after_sign, after_end, longest_after_end;
     double sum;
     uint32_t count; /* of the waits after the end of a process */
-    bool measured;  /* `after_sign` is a whole wait, not only a limit */
 };
 
-static void add_wait(struct waits *w, const struct story *s, const struct leadership *c)
+static void add_wait(struct waits *w, const struct leadership *c, sim_ns blur)
 {
-    const struct leadership *old = story_before(s, c);
-    const struct log_event *timeout = outage_timeout(s, c), *closing = outage_closing(s, c);
-    if (old == NULL || c->predecessor == 0 || !outage_has_waited(s, c))
+    const struct log_event *timeout = outage_timeout(c), *closing = outage_closing(c);
+    if (c->predecessor == 0 || !outage_has_waited(c))
         return;
-    const sim_ns blur = (s->log->lacks & STAMP_WHOLE_SECONDS) != 0 ? SECOND : CLOSE_DELAY;
     /* The first timeout can be that of a follower that never heard this leader. */
-    const sim_ns until
-        = c->vacant != TIME_NONE && c->vacant > timeout->at ? c->vacant : timeout->at;
-    const sim_ns sign = outage_last_sign(s, old, timeout->at);
-    if (sign != TIME_NONE && (w->after_sign == 0 || until - sign + blur < w->after_sign))
-        w->after_sign = until - sign + blur;
+    const sim_ns until = later(c->vacant, timeout->at),
+                 sign = outage_last_sign(c->old, timeout->at);
+    if (sign != TIME_NONE)
+        w->after_sign = earlier(w->after_sign, until - sign + blur);
     if (closing == NULL || timeout->kind != LINE_TIMES_OUT)
         return;
     const sim_ns wait = timeout->at - closing->at;
-    if (w->after_end == 0 || wait + blur < w->after_end)
-        w->after_end = wait + blur;
-    if (closing->kind == LINE_CLOSED && wait - blur > w->longest_after_end)
-        w->longest_after_end = wait - blur;
+    w->after_end = earlier(w->after_end, wait + blur);
+    if (closing->kind == LINE_CLOSED)
+        w->longest_after_end = later(w->longest_after_end, wait - blur);
     w->sum += (double) wait;
     w->count++;
 }
 
-static bool has_other_switch(const struct story *s, const struct log_event *e)
-{
-    const struct log_event *n = log_seek(s->log, e->at - s->system->patience);
-    for (n = e - n > LINES_NEARBY ? e - LINES_NEARBY : n; n < e; n++)
-        if (n->pattern == e->pattern && n->who == e->who && n->peer == e->peer)
-            return true;
-    return false;
-}
-
-static bool misses_again(const struct log_event *n, const struct log_event *e)
-{
-    return n->kind == LINE_MISSES && n->stretch == e->stretch && n->peer == e->peer;
-}
-
-/* An observer that switches to a new leader watches all followers anew, and the old leader among
- * them. So it waits for a whole timeout before it misses one. */
-static void add_new_watches(struct waits *w, const struct story *s)
-{
-    const sim_ns blur = (s->log->lacks & STAMP_WHOLE_SECONDS) != 0 ? SECOND : CLOSE_DELAY;
-    for (const struct log_event *e = s->log->events; e + 1 < s->log->events_end; e++) {
-        if (e->kind != LINE_LEAVES || e[1].kind != LINE_ANNOUNCES || e[1].line != e->line)
-            continue;
-        const struct log_event *n = e;
-        while (n + 1 < s->log->events_end && n - e < LINES_NEARBY && !misses_again(n, e))
-            n++;
-        const sim_ns wait = n->at - e->at + blur;
-        /* In a file of several observers, the two lines can have different writers. */
-        if (!misses_again(n, e) || has_other_switch(s, e)
-            || (w->after_sign > 0 && wait >= w->after_sign))
-            continue;
-        w->after_sign = wait;
-        w->measured = true;
-    }
-}
-
-static void limit_setting(struct timing *t, struct settings *all)
+static void fitted_timeout(struct timing *t, struct settings *all)
 {
     const struct story *s = all->story;
     const struct log_system *system = s->system;
-    struct waits w = {0};
-    t->least = t->most = 0;
-    t->origin = TIMING_DEFAULT;
-    if (system->timeout_min == NULL || system->timeout_max == NULL)
-        return;
-    for (uint32_t i = 0; i <= s->leadership_count; i++)
-        add_wait(&w, s, i < s->leadership_count ? &s->leaderships[i] : &s->ending);
-    add_new_watches(&w, s);
+    const sim_ns blur = later(log_blur(s->log), CLOSE_DELAY);
+    const sim_ns measured
+        = s->log->measured_wait != TIME_NONE ? s->log->measured_wait + blur : TIME_NONE;
+    struct waits w = {measured, TIME_NONE, .longest_after_end = TIME_NONE};
+    for (const struct leadership *c = s->leaderships; c <= s->ending; c++)
+        add_wait(&w, c, blur);
     if (w.after_sign > 0)
         t->most = solve(all, system->timeout_min, 0, w.after_sign);
     const int64_t most = w.after_end > 0 ? solve(all, system->timeout_min, 2, w.after_end) : 0;
@@ -215,10 +173,12 @@ static void limit_setting(struct timing *t, struct settings *all)
         t->least = t->most = 0;
     if (t->most == 0 || (t->least <= t->value && t->value <= t->most))
         return;
-    const int64_t fit = w.count > 0  ? solve(all, system->timeout, 1, (sim_ns) (w.sum / w.count))
-                        : w.measured ? t->most
-                                     : solve(all, system->timeout, 0, w.after_sign);
-    t->value = fit < t->least ? t->least : fit > t->most ? t->most : fit;
+    int64_t fit = t->most; /* for a whole wait; a sign gives only a limit */
+    if (w.count > 0)
+        fit = solve(all, system->timeout, 1, (sim_ns) (w.sum / w.count));
+    else if (w.after_sign != measured)
+        fit = solve(all, system->timeout, 0, w.after_sign);
+    t->value = earlier(later(fit, t->least), t->most);
     t->origin = TIMING_FITTED;
     all->first->value.number = t->value;
 }
@@ -291,9 +251,12 @@ bool timing_find(struct story *s)
     if (all->first != NULL) {
         t->setting = all->first->name;
         t->is_time = all->first->value.kind == FORMULA_TIME;
-        t->value = t->least = t->most = all->first->value.number;
-        if (all->guessed)
-            limit_setting(t, all);
+        t->value = all->first->value.number;
+        t->least = t->most = all->guessed ? 0 : t->value;
+        t->origin = all->guessed ? TIMING_DEFAULT : TIMING_KNOWN;
+        const bool has_limits = system->timeout_min != NULL && system->timeout_max != NULL;
+        if (all->guessed && has_limits && USES(s->log, fitted_timeout))
+            fitted_timeout(t, all);
     }
     t->timeout = evaluate(all, system->timeout, 0);
     t->fenced = evaluate(all, system->fence, 0) > 0;

@@ -1,11 +1,9 @@
-#include "analysis/logs/tell/database.h"
-
+/* Stores a story in the tables of simulated runs. */
 #include <limits.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "analysis/base/builder.h"
-#include "analysis/logs/tell/narrate.h"
+#include "analysis/logs/tell/words.h"
 #include "analysis/store/rows.h"
 #include "sim/metrics.h"
 
@@ -49,7 +47,7 @@ static bool write_run(struct rows *rows, const struct story *s)
     if (s->log->arena->failed)
         return false;
     struct row row = row_begin(rows, TABLE_RUN);
-    put_text(&row, narrate_scope(s).text);
+    put_text(&row, words_scope(s).text);
     put_text(&row, "");
     put_text(&row, s->system->system.name);
     put_text(&row, s->system->system.algorithm->name);
@@ -76,7 +74,9 @@ static bool write_election(struct rows *rows, const struct story *s, const struc
 {
     struct row row = row_begin(rows, TABLE_ELECTION);
     row_integer(&row, number);
-    put_text(&row, log_causes[c->cause].trigger);
+    put_text(&row, c->cause <= LOG_CAUSE_CRASH && c->cause != LOG_CAUSE_UNKNOWN
+                       ? log_causes[c->cause]
+                       : NULL);
     put_text(&row, "won");
     put_text(&row, c->predecessor != 0 ? s->members[c->predecessor].name : NULL);
     put_text(&row, s->members[c->member].name);
@@ -92,7 +92,7 @@ static bool write_outage(struct rows *rows, const struct story *s, const struct 
 {
     struct row row = row_begin(rows, TABLE_OUTAGE);
     row_integer(&row, number);
-    put_text(&row, c->cause != LOG_CAUSE_UNKNOWN ? log_causes[c->cause].name : NULL);
+    put_text(&row, c->cause != LOG_CAUSE_UNKNOWN ? log_causes[c->cause] : NULL);
     put_time(&row, s, c->vacant_late ? TIME_NONE : c->vacant);
     put_time(&row, s, c->at);
     return end_row(&row);
@@ -104,15 +104,14 @@ static bool write_leadership(struct rows *rows, const struct story *s, const str
         = {[LOG_CAUSE_TRANSFER] = "transfer",  [LOG_CAUSE_STOP] = "stop",
            [LOG_CAUSE_CRASH] = "crash",        [LOG_CAUSE_LEASE] = "lease_expired",
            [LOG_CAUSE_QUORUM] = "lost_quorum", [LOG_CAUSE_OUTBID] = "higher_term"};
-    const bool last = c + 1 == s->leaderships + s->leadership_count;
+    const bool leads_on = c + 1 == s->ending && !s->leaderless;
+    const sim_ns lost = c[1].vacant != TIME_NONE ? c[1].vacant : c[1].at;
     struct row row = row_begin(rows, TABLE_LEADERSHIP);
     put_text(&row, s->members[c->member].name);
     put_number(&row, c->term != NO_TERM, c->term);
     put_time(&row, s, c->at);
-    put_time(&row, s, story_end_of(s, c));
-    put_text(&row, !last           ? (c[1].predecessor != 0 ? reasons[c[1].cause] : NULL)
-                   : s->leaderless ? reasons[s->ending.cause]
-                                   : "run_ended");
+    put_time(&row, s, later(c->end != NULL ? earlier(c->end->at, lost) : lost, c->at));
+    put_text(&row, leads_on ? "run_ended" : reasons[c[1].predecessor != 0 ? c[1].cause : 0]);
     return end_row(&row);
 }
 
@@ -124,11 +123,11 @@ static bool write_metrics(struct rows *rows, const struct story *s)
         struct row row = row_begin(rows, TABLE_METRIC);
         row_fixed_text(&row, name);
         if (!s->partial && strcmp(name, "elections") == 0)
-            row_real_number(&row, story_changes(s));
+            row_real_number(&row, s->changes);
         else if (!s->partial && strcmp(name, "elections_per_hour") == 0
                  && s->log->end > s->log->begin)
-            row_real_number(&row, story_changes(s) * (double) HOUR
-                                      / (double) (s->log->end - s->log->begin));
+            row_real_number(&row,
+                            s->changes * (double) HOUR / (double) (s->log->end - s->log->begin));
         good = end_row(&row);
     }
     return good;
@@ -139,10 +138,9 @@ static bool write_rows(struct rows *rows, const void *story)
     const struct story *s = story;
     uint32_t elections = 0, outages = 0;
     bool good = write_run(rows, s) && write_metrics(rows, s);
-    for (const struct leadership *c = s->leaderships;
-         good && c < s->leaderships + s->leadership_count; c++) {
-        const bool change = story_is_change(s, c);
-        const bool elected = (change || c->exact) && !story_is_restart(s, c);
+    for (const struct leadership *c = s->leaderships; good && c < s->ending; c++) {
+        const bool change = story_is_change(c);
+        const bool elected = (change || c->exact) && !story_is_restart(c);
         good
             = write_leadership(rows, s, c) && (!elected || write_election(rows, s, c, ++elections));
         good = good && (!change || write_outage(rows, s, c, ++outages));

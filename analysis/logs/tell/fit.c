@@ -1,16 +1,13 @@
-#include "analysis/logs/tell/fit.h"
-
-#include "analysis/base/builder.h"
 #include "analysis/base/observed.h"
-#include "analysis/base/phrase.h"
 #include "analysis/base/shell.h"
-#include "analysis/logs/tell/narrate.h"
+#include "analysis/logs/tell/words.h"
 #include "analysis/runner/batch.h"
 #include "scenarios/language/text/wording.h"
 
 #define EVENTS_PER_SEED UINT64_C(200000) /* no further run begins after so many for all seeds */
 #define RUN_EVENTS UINT64_C(100000000)   /* a few seconds */
-#define CHANGES_SHARE 5                  /* a run may differ by one of so many changes */
+#define FLEETING (10 * MILLISECOND)
+#define CHANGES_SHARE 5 /* a run may differ by one of so many changes */
 
 struct comparison {
     const struct story *story;
@@ -18,20 +15,20 @@ struct comparison {
     struct fit_runs *trial;
 };
 
-/* As in the story, a master that restarts with its old epoch is no change. */
-static uint32_t count_restarts(const struct run_result *r, sim_ns from, sim_ns until)
+/* The changes of a run that the story need not count. Whether a winner is deposed at once is
+ * chance. A leader without a vote that restarts in its old term had no election. */
+static uint32_t count_optional(const struct story *s, const struct run_result *r, sim_ns from)
 {
-    uint32_t restarts = 0;
-    const struct election_row *highest = NULL;
-    for (const struct election_row *e = r->elections; e < r->elections + r->election_count; e++) {
-        if (e->outcome != ELECTION_WON || e->decided >= until)
-            continue;
-        if (highest != NULL && e->term <= highest->term)
-            restarts += e->decided >= from;
-        else
-            highest = e;
+    const bool resumes = !s->members[s->leaderships->member].is_voter;
+    uint64_t term = 0;
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < r->leadership_count; i++) {
+        const struct leadership_row *l = &r->leaderships[i];
+        const bool is_fleeting = l->end - l->begin < FLEETING && l->end < r->ended_at;
+        count += l->begin >= from && (is_fleeting || (resumes && l->term <= term));
+        term = l->term > term ? l->term : term;
     }
-    return restarts;
+    return count;
 }
 
 /* The start of a run is no part of the comparison. Nor is the end of a trouble in which the logs
@@ -39,8 +36,8 @@ static uint32_t count_restarts(const struct run_result *r, sim_ns from, sim_ns u
 static uint32_t count_changes(const struct comparison *w, const struct run_record *record)
 {
     const struct story *s = w->story;
-    const bool ends_in_outage = s->ending.noticed != TIME_NONE && !s->ends_in_change;
-    const sim_ns end = ends_in_outage                                 ? s->ending.noticed
+    const bool ends_in_outage = s->ending->noticed != TIME_NONE && !s->ends_in_change;
+    const sim_ns end = ends_in_outage                                 ? s->ending->noticed
                        : s->harms.of[HARM_TWO_WRITERS].unfinished > 0 ? s->log->end - SECOND
                                                                       : TIME_NONE;
     const sim_ns until = end != TIME_NONE ? end - w->zero : record->result.ended_at + 1;
@@ -48,19 +45,20 @@ static uint32_t count_changes(const struct comparison *w, const struct run_recor
         return 0;
     const uint64_t changes = harms_of(record, w->from).of[HARM_LEADER_CHANGES].count
                              - harms_of(record, until).of[HARM_LEADER_CHANGES].count;
-    return (uint32_t) changes
-           - (s->system->observer != NULL ? count_restarts(&record->result, w->from, until) : 0);
+    const uint64_t spare = changes > s->changes ? changes - s->changes : 0;
+    const uint64_t unlogged = count_optional(s, &record->result, w->from);
+    return (uint32_t) (changes - (spare < unlogged ? spare : unlogged));
 }
 
 /* A run can have longer outages, because the logs do not show stalls without an election. */
 static enum fit_verdict compare(const struct story *s, const struct harms *run, uint32_t distance,
                                 bool ends_in_outage)
 {
-    if (s->diagnosis.stays_leaderless && !ends_in_outage)
+    if (s->stays_leaderless && !ends_in_outage)
         return FIT_ENDING;
     if (OBSERVED_FACTOR * run->of[HARM_TWO_WRITERS].seconds < s->harms.of[HARM_TWO_WRITERS].seconds)
         return FIT_TWO_LEADERS;
-    if (distance > story_changes(s) / CHANGES_SHARE)
+    if (distance > s->changes / CHANGES_SHARE)
         return FIT_CHANGES;
     if (harms_have(&s->harms, HARM_OUTAGE)
         && OBSERVED_FACTOR * harms_time_down(run) + 1 < (double) s->total.min / 1e9)
@@ -74,7 +72,7 @@ static bool add_run(void *context, const struct run_record *record)
     struct fit_runs *t = w->trial;
     if (!run_record_is_complete(record))
         return false;
-    const uint32_t changes = count_changes(w, record), logged = story_changes(w->story);
+    const uint32_t changes = count_changes(w, record), logged = w->story->changes;
     const uint32_t distance = changes > logged ? changes - logged : logged - changes;
     const struct harms harms = harms_of(record, 0);
     const enum fit_verdict verdict
@@ -116,8 +114,8 @@ const struct log_event *fit_foreign_refusal(const struct story *s)
         if (p->refusal == NULL)
             continue;
         const enum log_refusal reason = log_pattern(s->log, p->refusal)->refusal;
-        const bool is_about_votes = reason == REFUSAL_VOTES || reason == REFUSAL_MAJORITY;
-        const bool has_faults = p->shortage != NULL && s->system->observer == NULL;
+        const bool is_about_votes = refusal_is_about_votes(reason);
+        const bool has_faults = p->leadership->shortage != NULL;
         const bool is_long = p->to - p->from > s->system->patience;
         if (is_about_votes ? p->open && !has_faults : p->open || is_long)
             return p->refusal;
@@ -127,14 +125,13 @@ const struct log_event *fit_foreign_refusal(const struct story *s)
 
 bool fit_matters(const struct story *s)
 {
-    return harms_worst(&s->harms) != HARM_COUNT && fit_foreign_refusal(s) == NULL
-           && s->diagnosis.mistakes.count == 0;
+    return harms_worst(&s->harms) != HARM_COUNT && fit_foreign_refusal(s) == NULL && !s->is_broken;
 }
 
 enum fit_verdict fit_verdict(const struct story *s, const struct fit *fit)
 {
     const struct fit_runs *t = &fit->runs;
-    if (s->diagnosis.mistakes.count > 0)
+    if (s->is_broken)
         return FIT_MISTAKE;
     if (fit_foreign_refusal(s) != NULL)
         return FIT_REFUSAL;
@@ -150,7 +147,7 @@ enum fit_verdict fit_verdict(const struct story *s, const struct fit *fit)
 
 /* ---- Words ----------------------------------------------------------------------------------- */
 
-const char *fit_describe(const struct story *s, const struct fit *fit)
+struct sentence fit_describe(const struct story *s, const struct fit *fit)
 {
     static const char *const differences[FIT_VERDICT_COUNT]
         = {[FIT_MISTAKE] = "no simulation has this mistake",
@@ -161,81 +158,71 @@ const char *fit_describe(const struct story *s, const struct fit *fit)
            [FIT_OUTAGE] = "most runs have much less time without a leader"};
     const enum fit_verdict verdict = fit_verdict(s, fit);
     const struct fit_runs *t = &fit->runs;
-    struct builder b;
-    FILE *out = builder_open(&b, s->log->arena);
+    const bool is_harmless = harms_worst(&s->harms) == HARM_COUNT;
+    char words[WORDING_TEXT_MAX];
+    struct sentence text = {""};
     if (verdict == FIT_UNTRIED)
-        fputs("Conclave cannot tell whether a scenario reproduces the incident: it could not "
-              "simulate these logs in a short time.",
-              out);
+        say(&text, s,
+            "Conclave cannot tell whether a scenario reproduces the incident: it could not "
+            "simulate these logs in a short time.");
     else if (verdict != FIT_SAME)
-        wording_print(
-            out, &s->log->wording, "The scenario does not reproduce the incident: %s.",
-            wording_text((char[WORDING_TEXT_MAX]){0}, &s->log->wording, differences[verdict]));
-    else if (harms_worst(&s->harms) == HARM_COUNT && *narrate_warning_signs(s) != '\0')
-        fputs("The scenario has no fault for the warning signs in these logs.", out);
-    else if (harms_worst(&s->harms) == HARM_COUNT && !s->leaderless)
-        fputs("The logs show no change and no outage that a scenario could reproduce.", out);
+        say(&text, s, "The scenario does not reproduce the incident: %s.",
+            wording_text(words, &s->log->wording, differences[verdict]));
+    else if (is_harmless && s->finding_count > 0 && finding_is_warning_sign(s->findings))
+        say(&text, s, "The scenario has no fault for the warning signs in these logs.");
+    else if (is_harmless && !s->leaderless)
+        say(&text, s, "The logs show no change and no outage that a scenario could reproduce.");
     else
-        fprintf(out, "The scenario reproduces the incident in %u of %s.", t->same,
-                phrase_counted(t->seeds, "run").text);
-    if (t->seeds > 0
-        && (verdict == FIT_CHANGES || (verdict != FIT_MISTAKE && story_changes(s) + t->most > 0))) {
-        fprintf(out, " The logs show %s; the simulation gives %u",
-                phrase_counted(story_changes(s), "change").text, t->least);
-        if (t->most > t->least)
-            fprintf(out, " to %u", t->most);
-        fprintf(out, " (%s).", phrase_counted(t->seeds, "seed").text);
-    }
-    return builder_close(&b);
+        say(&text, s, "The scenario reproduces the incident in %u of %s.", t->same,
+            phrase_counted(t->seeds, "run").text);
+    if (t->seeds > 0 && verdict != FIT_MISTAKE && s->changes + t->most > 0)
+        say(&text, s, "The logs show %s; the simulation gives %u%s (%s).",
+            phrase_counted(s->changes, "change").text, t->least,
+            t->most > t->least ? phrase_format(" to %u", t->most).text : "",
+            phrase_counted(t->seeds, "seed").text);
+    return text;
 }
 
-const char *fit_describe_guesses(const struct story *s, const struct fit *fit)
+struct sentence fit_describe_guesses(const struct story *s, const struct fit *fit)
 {
-    static const char *const words[POSSIBLE_FAULT_COUNT]
+    static const char *const faults[POSSIBLE_FAULT_COUNT]
         = {[POSSIBLE_PAUSE] = "a paused leader",
            [POSSIBLE_CUT] = "a leader that was cut off",
            [POSSIBLE_FOLLOWER_CUT] = "a follower that was cut off",
            [POSSIBLE_STORE] = "a store outage"};
-    struct builder b;
-    FILE *out = builder_open(&b, s->log->arena);
-    const char *before = "It assumes ";
-    unsigned count = 0;
-    for (unsigned r = 0; r < POSSIBLE_FAULT_COUNT; r++) {
-        if (fit->assumed[r] == 0)
-            continue;
-        fputs(count++ == 0 ? before : "; ", out);
-        wording_put(out, &s->log->wording, words[r]);
-        fprintf(out, " (%s)", phrase_counted(fit->assumed[r], "time").text);
-    }
+    char words[WORDING_TEXT_MAX];
+    struct sentence list = {""}, t = {""};
+    for (unsigned f = 0; f < POSSIBLE_FAULT_COUNT; f++)
+        if (fit->assumed[f] > 0)
+            say_on(&list, s, "; %s (%s)", wording_text(words, &s->log->wording, faults[f]),
+                   phrase_counted(fit->assumed[f], "time").text);
     if (fit->no_pre_vote)
-        fprintf(out, "%sthat pre-vote is off, because a lone member raised its term",
-                count++ == 0 ? before : "; ");
+        say_on(&list, s, "; that pre-vote is off, because a lone member raised its term");
     if (fit->fitted != NULL)
-        fprintf(out, "%s%s %s, which fits the timing of the logs", count++ == 0 ? before : "; ",
-                s->timing.setting, fit->fitted);
+        say_on(&list, s, "; %s %s, which fits the timing of the logs", s->timing.setting,
+               fit->fitted);
     else if (fit->defaults)
-        fprintf(out, "%sthe default timeouts", count++ == 0 ? before : "; ");
-    fputs(count > 0 ? "." : "", out);
-    if (__builtin_popcount(fit->possible) > 1) {
-        fputs(" The lines allow ", out);
-        possible_faults_write(out, fit->possible, " or ");
-        fputs(", and a good fit does not tell them apart.", out);
-    }
+        say_on(&list, s, "; the default timeouts");
+    if (*list.text != '\0')
+        say(&t, s, "It assumes %s.", list.text + 2);
+    if (__builtin_popcount(fit->possible) > 1)
+        say(&t, s, "The lines allow %s, and a good fit does not tell them apart.",
+            words_faults(s, fit->possible));
     if (fit->guessed > 0)
-        fprintf(out,
-                "%sThe length of %s is an estimate from the election itself. So a good fit proves "
-                "nothing about it, and longer timeouts may not be enough.",
-                count > 0 ? " " : "", phrase_counted(fit->guessed, "stall").text);
-    return builder_close(&b);
+        say(&t, s,
+            "The length of %s is an estimate from the election itself. So a good fit proves "
+            "nothing about it, and longer timeouts may not be enough.",
+            phrase_counted(fit->guessed, "stall").text);
+    return t;
 }
 
 void fit_print(FILE *out, const struct story *s, const struct fit *fit, const char *path)
 {
-    const char *guesses = fit_describe_guesses(s, fit);
+    const struct sentence guesses = fit_describe_guesses(s, fit);
     const enum fit_verdict verdict = fit_verdict(s, fit);
-    fprintf(out, "\n%s\n", fit_describe(s, fit));
-    if (*guesses != '\0' && verdict != FIT_MISTAKE)
-        fprintf(out, "%s%s\n", guesses,
+    fprintf(out, "\n%s\n", fit_describe(s, fit).text);
+    if (*guesses.text != '\0' && verdict != FIT_MISTAKE)
+        fprintf(out, "%s%s\n", guesses.text,
                 fit->guessed > 0 ? " `conclave probe` measures real stalls." : "");
     if (fit->left_out > 0)
         fprintf(out, "The scenario has no fault for %s; see its comments.\n",

@@ -52,11 +52,6 @@ const struct log_event *fit_foreign_refusal(const struct story *s);
 bool fit_matters(const struct story *s);
 enum fit_verdict fit_verdict(const struct story *s, const struct fit *fit);
 
-/* The verdict with its figures, and the guesses of the scenario. Both are whole sentences in the
- * story's arena, and name no option. The second text can be empty. */
-const char *fit_describe(const struct story *s, const struct fit *fit);
-const char *fit_describe_guesses(const struct story *s, const struct fit *fit);
-
 void fit_print(FILE *out, const struct story *s, const struct fit *fit, const char *path);
 void fit_json(struct json *j, const struct story *s, const struct fit *fit);
 

@@ -20,21 +20,10 @@ static void add(struct incidents *found, struct incident incident)
 
 /* ---- Stalls and cuts ------------------------------------------------------------------------- */
 
-/* The first line in which an observer hears an old leader again; or NULL. */
-static const struct log_event *heard_again(const struct story *s, const struct leadership *old,
-                                           sim_ns from)
-{
-    const struct log_event *end = old->end != NULL ? old->end : s->log->events_end;
-    for (const struct log_event *e = log_seek(s->log, from); e < end; e++)
-        if (e->kind == LINE_RETURNS && e->peer == old->member)
-            return e;
-    return old->end != NULL && old->end->kind == LINE_STARTS ? old->end : NULL;
-}
-
 bool incidents_rule_out_pre_vote(const struct story *s)
 {
-    for (const struct leadership *c = s->leaderships; c < s->leaderships + s->leadership_count; c++)
-        if (campaign_before(s, c).candidacies > 1)
+    for (const struct leadership *c = s->leaderships; c < s->ending; c++)
+        if (campaign_before(c).candidacies > 1)
             return true;
     return false;
 }
@@ -53,11 +42,10 @@ static enum possible_fault choose(struct incidents *found, const struct leadersh
 }
 
 /* A follower that is cut off raises its term, and deposes the leader when it returns. */
-static struct incident cut_of_follower(const struct incidents *found, const struct story *s,
-                                       const struct leadership *c)
+static struct incident cut_of_follower(const struct incidents *found, const struct leadership *c)
 {
-    const struct leadership *old = story_before(s, c);
-    const struct log_event *first = campaign_before(s, c).first;
+    const struct leadership *old = c->old;
+    const struct log_event *first = campaign_before(c).first;
     const sim_ns until = c->vacant != TIME_NONE ? c->vacant : c->noticed;
     sim_ns begin = (first != NULL ? first->at : until - found->timeout) - found->timeout
                    - found->stretch * found->timeout / 2;
@@ -75,19 +63,18 @@ static struct incident cut_of_follower(const struct incidents *found, const stru
 /* The last instant at which lines show that the old leader was still out of touch. */
 static sim_ns stall_end(const struct story *s, const struct leadership *c, bool lease)
 {
-    const struct leadership *old = story_before(s, c);
-    const struct log_event *end = old != NULL ? old->end : NULL;
-    sim_ns until = lease || c->member == 0 ? c->noticed : c->at;
+    const sim_ns until = lease || c->member == 0 ? c->noticed : c->at;
+    const sim_ns stepped_down = c->loss != NULL ? c->loss->at : s->log->end;
     if (c->cut != NULL)
         return c->cut->to;
-    if (s->system->observer != NULL && old != NULL) /* a master is demoted long after its return */
-        end = heard_again(s, old, until);
-    if (end != NULL) /* only then did the old leader notice */
-        return later(until, end->at);
-    for (uint32_t i = 0; c->overlap.prevents_outage && i < s->period_count; i++)
-        if (s->periods[i].state == PERIOD_TWO_LEADERS && s->periods[i].leadership == c)
-            until = s->periods[i].to;
-    return until;
+    /* An old leader without a vote is demoted long after its return. */
+    if (!s->members[c->predecessor].is_voter) {
+        const struct log_event *back
+            = log_first(s->log, KIND(RETURNS), ANYONE, c->predecessor, until, stepped_down);
+        if (back != NULL || !event_is(c->loss, KIND(STARTS)))
+            return back != NULL ? back->at : until;
+    }
+    return c->loss != NULL || c->is_seamless ? later(until, stepped_down) : until;
 }
 
 static struct incident stall_of(struct incidents *found, const struct story *s,
@@ -95,11 +82,10 @@ static struct incident stall_of(struct incidents *found, const struct story *s,
 {
     const enum possible_fault fault = choose(found, c);
     if (fault == POSSIBLE_FOLLOWER_CUT)
-        return cut_of_follower(found, s, c);
+        return cut_of_follower(found, c);
     const struct outage *o = &c->outage;
     const bool lease = c->cause == LOG_CAUSE_LEASE;
-    const bool bounded
-        = !lease && c->vacant_late && !c->overlap.prevents_outage && o->estimate != TIME_NONE;
+    const bool bounded = !lease && c->vacant_late && !c->is_seamless && o->estimate != TIME_NONE;
     const sim_ns noticed = c->vacant != TIME_NONE ? c->vacant : c->noticed;
     const sim_ns until = stall_end(s, c, lease);
     sim_ns begin = bounded ? o->end - o->estimate
@@ -109,15 +95,22 @@ static struct incident stall_of(struct incidents *found, const struct story *s,
         begin = later(begin, o->end - o->max);
     /* The leader can have been back at any time after the others gave up on it. */
     const sim_ns least = bounded && c->member != 0 ? o->min - (c->at - noticed) : 0;
+    /* A leader that learns of its successor while nobody reaches it is cut off in one direction. */
+    const bool hears
+        = c->cut != NULL && event_is(c->loss, KIND(OUTBID) | KIND(FOLLOWS) | KIND(STEPS_DOWN))
+          && c->loss->at - c->at < found->timeout && until - c->loss->at > found->timeout;
+    const enum incident_kind stall = fault == POSSIBLE_STORE ? INCIDENT_STORE : INCIDENT_LEADER;
+    const char *guess = c->possible == 1u << fault ? "length" : "kind and length";
     return (struct incident){
-        .kind = fault == POSSIBLE_STORE ? INCIDENT_STORE : INCIDENT_LEADER,
+        .kind = hears ? INCIDENT_FAULT : stall,
+        .fault = "isolate: leader, direction: out",
         .stall = fault == POSSIBLE_CUT ? STALL_CUT : STALL_WAKE,
         .at = begin,
         .length = until > begin ? until - begin : found->timeout,
         .estimated = true,
         .least = later(least, 0),
         .evidence = c->decisive,
-        .guess = c->possible == 1u << fault ? "length" : "kind and length",
+        .guess = guess,
     };
 }
 
@@ -125,10 +118,11 @@ static struct incident stall_of(struct incidents *found, const struct story *s,
 static void add_lapses(struct incidents *found, const struct story *s)
 {
     for (const struct period *p = s->periods; p < s->periods + s->period_count; p++)
-        if (p->kind == PERIOD_OF_LAPSE && p->evidence_count > 0 && p->to > p->from)
-            add(found, (struct incident){INCIDENT_LEADER, NULL, STALL_WAKE, p->from,
-                                         p->to - p->from, .estimated = true,
-                                         .evidence = p->evidence[0], .guess = "kind and length"});
+        if (p->kind == PERIOD_OF_LAPSE && p->to > p->from)
+            add(found,
+                (struct incident){INCIDENT_LEADER, NULL, STALL_WAKE, p->from, p->to - p->from,
+                                  .estimated = true, .evidence = p->evidence.list[0],
+                                  .guess = "kind and length"});
 }
 
 /* Most slow syncs of leaders change nothing with today's settings, but they can with others. */
@@ -147,21 +141,22 @@ static void add_slow_syncs(struct incidents *found, const struct story *s)
 
 /* ---- Members that were away ------------------------------------------------------------------ */
 
-/* When the old leader's own lines show it at work again; TIME_NONE if they never do. */
-static sim_ns return_after(const struct story *s, name_id member, sim_ns at)
+/* When lines show the old leader at work again; TIME_NONE if they never do. */
+static sim_ns find_return(const struct story *s, const struct leadership *c)
 {
-    for (const struct log_event *e = log_seek(s->log, at + 1); e < s->log->events_end; e++) {
-        const bool follows = e->kind == LINE_FOLLOWS || e->kind == LINE_STEPS_DOWN;
-        if (e->who == member && (event_is_start(e) || (follows && e->at - at > 3 * SECOND)))
-            return e->at;
-    }
-    return TIME_NONE;
+    const struct history *h = &s->histories->of[c->predecessor];
+    const struct member_span *down = history_span_in(h, MEMBER_DOWN, c->noticed, s->log->end);
+    const struct log_event *follows
+        = log_first(s->log, KIND(FOLLOWS) | KIND(STEPS_DOWN) | KIND(CRASHED), c->predecessor, 0,
+                    c->noticed + 3 * SECOND, s->log->end);
+    const sim_ns back = down != NULL ? history_return(h, down) : TIME_NONE;
+    return follows != NULL ? earlier(back, follows->at) : back;
 }
 
 static struct incident loss_of_leader(const struct incidents *found, const struct story *s,
                                       const struct leadership *c, struct incident i)
 {
-    const struct leadership *old = story_before(s, c);
+    const struct leadership *old = c->old;
     const bool is_dated = c->down != NULL && c->down->first->kind == SEEN_CLOSING;
     if (c->inferred && is_dated) {
         i.guess = c->cause == LOG_CAUSE_EXIT ? "kind" : NULL;
@@ -171,10 +166,10 @@ static struct incident loss_of_leader(const struct incidents *found, const struc
         if (c->at - found->timeout > old->at + found->timeout)
             i.at = earlier(i.at, c->at - found->timeout);
     }
-    const sim_ns back = return_after(s, old->member, c->noticed - c->inferred);
+    const sim_ns back = find_return(s, c);
     if (back != TIME_NONE) {
-        i.length = back - i.at;
-    } else if (s->members[old->member].last == 0 && story_shortage_before(s, c) == NULL) {
+        i.length = later(back - i.at, MILLISECOND);
+    } else if (s->members[old->member].last == 0 && c->shortage == NULL) {
         i.length = s->system->patience;
         i.guess = "kind, time and length";
     }
@@ -195,20 +190,21 @@ static void add_change(struct incidents *found, const struct story *s, const str
                               STALL_WAKE,       c->stall->at - c->stall->number,
                               c->stall->number, .evidence = c->stall};
     else if (!found->accepted[c->cause])
-        i = (struct incident){INCIDENT_LEFT_OUT, log_causes[c->cause].name, .at = c->at,
+        i = (struct incident){INCIDENT_LEFT_OUT, log_causes[c->cause], .at = c->at,
                               .evidence = c->decisive};
-    else if (!is_planned && story_before(s, c) != NULL)
+    else if (!is_planned && c->old != NULL)
         i = loss_of_leader(found, s, c, i);
     add(found, i);
 }
 
-static bool takes_majority(const struct story *s, const struct member_span *span)
+/* The place of the span among those that took the majority away, from 1; or 0. */
+static unsigned rank_in_shortage(const struct story *s, const struct member_span *span)
 {
-    for (uint32_t k = 0; k < s->short_count; k++)
-        for (unsigned i = 0; i < s->short_periods[k]->shortage->count; i++)
-            if (s->short_periods[k]->shortage->absent[i] == span)
-                return true;
-    return false;
+    for (const struct leadership *c = s->leaderships; c <= s->ending; c++)
+        for (unsigned i = 0; c->shortage != NULL && i < c->shortage->count; i++)
+            if (c->shortage->absent[i] == span)
+                return i + 1;
+    return 0;
 }
 
 /* An unreachable follower gets a fault only if the majority depended on it: the cut can also have
@@ -216,22 +212,27 @@ static bool takes_majority(const struct story *s, const struct member_span *span
 static void add_absence(struct incidents *found, const struct story *s,
                         const struct member_span *span)
 {
+    static const char *const voter_faults[] = {NULL, "kill: s1", "kill: s2", "kill: s3"};
     const bool is_cut = span->state == MEMBER_UNREACHABLE;
-    if (!s->members[span->member].is_candidate || span->state <= MEMBER_UP
-        || span->first->event == NULL)
+    const bool is_candidate = s->members[span->member].is_candidate;
+    if (span->state <= MEMBER_UP || span->first->event == NULL || absence_ends_leadership(s, span))
         return;
-    const bool counts = is_cut ? takes_majority(s, span) : absence_matters(s, span);
-    if (!counts || absence_ends_leadership(s, span))
+    const unsigned rank = rank_in_shortage(s, span);
+    if (is_cut || !is_candidate ? rank == 0 : !absence_matters(s, span))
+        return;
+    if (!is_candidate && (!found->accepts_voters || rank > 3))
         return;
     const sim_ns back
         = span->state == MEMBER_NEVER_JOINED && span->to < s->log->end - s->system->patience / 4
               ? span->to
-              : history_return(&s->histories.of[span->member], span);
+              : history_return(&s->histories->of[span->member], span);
     struct incident i
         = {INCIDENT_FAULT, "kill: follower", .at = span->from, .evidence = span->first->event};
     if (back != TIME_NONE)
         i.length = later(back - span->from, MILLISECOND);
-    if (span->first->kind == SEEN_EXIT)
+    if (!is_candidate)
+        i.fault = voter_faults[rank];
+    else if (span->first->kind == SEEN_EXIT)
         i.fault = "stop: follower";
     else if (is_cut && span->first->kind == SEEN_SILENCE)
         i.fault = "isolate: follower";
@@ -252,23 +253,23 @@ static int by_time(const void *left, const void *right)
 
 bool incidents_find(struct incidents *found, const struct story *s)
 {
-    found->room = s->leadership_count + 1 + HARMLESS_MAX;
+    found->room = s->changes + s->restarts + 2 + HARMLESS_MAX;
     found->count = 0;
     memset(found->guesses, 0, sizeof found->guesses);
     if (found->list == NULL)
         found->list = arena_array(s->log->arena, found->room, sizeof *found->list);
     if (found->list == NULL)
         return false;
-    for (const struct leadership *c = s->leaderships; c < s->leaderships + s->leadership_count; c++)
-        if (story_is_change(s, c))
+    for (const struct leadership *c = s->leaderships; c < s->ending; c++)
+        if (story_is_change(c))
             add_change(found, s, c);
-    if (s->ending.cause != LOG_CAUSE_UNKNOWN)
-        add_change(found, s, &s->ending);
+    if (s->ending->cause != LOG_CAUSE_UNKNOWN)
+        add_change(found, s, s->ending);
     add_lapses(found, s);
-    if (s->leadership_count > 0 && !s->clocks_differ) {
+    if (s->ending->old != NULL && !s->clocks_differ) {
         add_slow_syncs(found, s);
-        for (uint32_t i = 0; i < s->histories.count && found->count < found->room; i++)
-            add_absence(found, s, &s->histories.spans[i]);
+        for (uint32_t i = 0; i < s->histories->count && found->count < found->room; i++)
+            add_absence(found, s, &s->histories->spans[i]);
     }
     qsort(found->list, found->count, sizeof *found->list, by_time);
     return true;

@@ -28,6 +28,7 @@ struct incidents {
     sim_ns timeout;       /* the usual time from a leader's last sign until followers give up */
     sim_ns lease_timeout; /* the usual time until a leader without its store gives up */
     bool accepted[LOG_CAUSE_COUNT]; /* the algorithm accepts the fault of this cause */
+    bool accepts_voters;            /* it has nodes s1 to s3, which vote but cannot lead */
     unsigned playable;          /* a bit for each enum possible_fault that the scenario can have */
     enum possible_fault wanted; /* for each change that allows it; the count: the likeliest */
     unsigned stretch; /* estimated stalls begin so many half timeouts earlier, within the bounds */
@@ -39,7 +40,7 @@ struct incidents {
     unsigned alternatives; /* the same for the playable ones beside the likeliest */
 };
 
-/* Set the first six fields before. A further call replaces the result. False: memory is out. */
+/* Set the first seven fields before. A further call replaces the result. False: memory is out. */
 bool incidents_find(struct incidents *found, const struct story *s);
 
 /* Whether a member raised its term again and again while the others kept their leader. With

@@ -1,6 +1,5 @@
 /* Draws who led when, with a lane for each member and for each kind of trouble. */
-#include "analysis/logs/tell/narrate.h"
-#include "analysis/logs/tell/page.h"
+#include "analysis/logs/tell/words.h"
 #include "scenarios/language/text/wording.h"
 
 #define LANES_MAX 40u
@@ -11,25 +10,29 @@ struct picture {
     FILE *out;
     const struct story *story;
     sim_ns begin, end;
-    double drawn; /* the right end of the lane's last bar */
+    double drawn; /* the right end of the lane's last bar; below 0: the lane is not open */
+    const char *name, *remark;
 };
 
-static void open_lane(struct picture *p, const char *name, const char *remark)
+/* A lane opens with its first bar. */
+static void begin_lane(struct picture *p, const char *name, const char *remark)
+{
+    if (p->drawn >= 0)
+        fputs("</svg></div>\n", p->out);
+    *p = (struct picture){p->out, p->story, p->begin, p->end, -1, name, remark};
+}
+
+static void open_lane(struct picture *p)
 {
     fputs("<div class=\"lane\"><p><b>", p->out);
-    xml_escape(p->out, name);
+    xml_escape(p->out, p->name);
     fprintf(p->out,
             "</b><span>%s</span></p><svg viewBox=\"0 0 1000 10\" preserveAspectRatio=\"none\" "
             "role=\"img\" aria-label=\"",
-            remark);
-    xml_escape(p->out, name);
+            p->remark);
+    xml_escape(p->out, p->name);
     fputs("\">", p->out);
-    p->drawn = -1;
-}
-
-static void close_lane(const struct picture *p)
-{
-    fputs("</svg></div>\n", p->out);
+    p->drawn = 0;
 }
 
 /* Bars that would add nothing visible are left out, so a lane has a limited size. */
@@ -39,6 +42,8 @@ static void draw_bar(struct picture *p, const char *class, sim_ns from, sim_ns t
     double x = (double) (from - p->begin) * scale, width = (double) (to - from) * scale;
     width = width > BAR_MIN ? width : BAR_MIN;
     x = x < WIDTH - BAR_MIN ? x : WIDTH - BAR_MIN;
+    if (p->drawn < 0)
+        open_lane(p);
     if (x + width < p->drawn + BAR_MIN / 8)
         return;
     p->drawn = x + width;
@@ -49,54 +54,45 @@ static void draw_bar(struct picture *p, const char *class, sim_ns from, sim_ns t
 static void draw_member(struct picture *p, uint32_t member)
 {
     const struct story *s = p->story;
-    open_lane(p, s->members[member].name, s->members[member].last == 0 ? "without its log" : "");
+    begin_lane(p, s->members[member].name, s->members[member].last == 0 ? "without its log" : "");
+    open_lane(p);
     for (const struct period *t = s->periods; t < s->periods + s->period_count; t++) {
         const bool two = t->state == PERIOD_TWO_LEADERS;
         const bool led = t->state == PERIOD_LEADER || t->kind == PERIOD_OF_OVERLAP;
-        const bool is_own = t->leadership != NULL && t->leadership->member == member;
+        const bool is_own = t->leadership->member == member;
         if ((led && is_own) || (two && t->other == member))
             draw_bar(p, two ? "split" : "election", t->from, t->to);
     }
-    close_lane(p);
 }
 
 static void draw_state(struct picture *p, enum period_state state, const char *class)
 {
     const struct story *s = p->story;
-    bool open = false;
-    for (const struct period *t = s->periods; t < s->periods + s->period_count; t++) {
-        if (t->state != state || (state == PERIOD_UNKNOWN && t->to - t->from < s->timing.timeout))
-            continue;
-        if (!open)
-            open_lane(p, narrate_state(s, t).text, state == PERIOD_NO_LEADER ? "estimated" : "");
-        open = true;
-        draw_bar(p, class, t->from, t->to);
-    }
-    if (open)
-        close_lane(p);
+    const struct sentence name = words_state(s, state);
+    const sim_ns least = state == PERIOD_UNKNOWN ? s->timing.timeout : 0;
+    begin_lane(p, name.text, state == PERIOD_NO_LEADER ? "estimated" : "");
+    for (const struct period *t = s->periods; t < s->periods + s->period_count; t++)
+        if (t->state == state && t->to - t->from >= least)
+            draw_bar(p, class, t->from, t->to);
+    begin_lane(p, "", "");
 }
 
-static void draw_lines(struct picture *p, bool stalls)
+static void draw_lines(struct picture *p, const struct log_events *log)
 {
-    const struct story *s = p->story;
-    bool open = false;
-    for (const struct log_event *e = s->log->events; e < s->log->events_end; e++) {
-        const bool refusal
-            = e->kind == LINE_ABORTS || e->kind == LINE_FAILS || e->kind == LINE_BLOCKED;
-        if (stalls ? !page_shows_stall(e) : !refusal)
-            continue;
-        if (!open)
-            open_lane(p, stalls ? "Stalls" : "Refused failovers", "logged");
-        open = true;
-        draw_bar(p, stalls ? "believer" : "needless", stalls ? e->at - e->number : e->at, e->at);
-    }
-    if (open)
-        close_lane(p);
+    begin_lane(p, "Stalls", "logged");
+    for (const struct log_event *e = log->events; e < log->events_end; e++)
+        if (event_is_stall(e))
+            draw_bar(p, "believer", e->at - e->number, e->at);
+    begin_lane(p, "Refused failovers", "logged");
+    for (const struct log_event *e = log->events; e < log->events_end; e++)
+        if (event_is(e, KIND(ABORTS) | KIND(FAILS) | KIND(BLOCKED)))
+            draw_bar(p, "needless", e->at, e->at);
+    begin_lane(p, "", "");
 }
 
 void page_draw(FILE *out, const struct story *s)
 {
-    struct picture p = {out, s, s->log->begin, .end = s->log->end};
+    struct picture p = {out, s, s->log->begin, s->log->end, .drawn = -1};
     if (s->period_count > 0 && s->periods->from < p.begin)
         p.begin = s->periods->from;
     fputs("<div class=\"lanes\">\n", out);
@@ -106,13 +102,12 @@ void page_draw(FILE *out, const struct story *s)
     draw_state(&p, PERIOD_NO_LEADER, "outage");
     draw_state(&p, PERIOD_TWO_LEADERS, "split");
     draw_state(&p, PERIOD_UNKNOWN, "open");
-    draw_lines(&p, true);
-    draw_lines(&p, false);
+    draw_lines(&p, s->log);
     fprintf(out,
             "<div class=\"lane axis\"><p>UTC</p><div><span style=\"left:0.0%%\">%s</span>"
             "<span style=\"left:50%%\">%s</span><span class=\"last\">%s</span></div></div></div>\n",
-            narrate_time(s, p.begin).text, narrate_time(s, p.begin + (p.end - p.begin) / 2).text,
-            narrate_time(s, p.end).text);
+            words_time(s, p.begin).text, words_time(s, p.begin + (p.end - p.begin) / 2).text,
+            words_time(s, p.end).text);
     wording_put(out, &s->log->wording,
                 "<p class=\"note\">A member has a bar while it was the leader. Bars are to scale, "
                 "but very short ones are widened so that they show.</p>\n");

@@ -1,5 +1,4 @@
-#include "analysis/logs/tell/scenario.h"
-
+/* Turns a story into a scenario. Where lines allow several causes, runs decide. */
 #include <inttypes.h>
 #include <string.h>
 
@@ -9,7 +8,7 @@
 #include "analysis/base/output.h"
 #include "analysis/import/side_files.h"
 #include "analysis/import/write.h"
-#include "analysis/logs/tell/narrate.h"
+#include "analysis/logs/tell/words.h"
 #include "scenarios/language/systems/translation.h"
 
 #define SETTINGS_MAX 32u
@@ -124,7 +123,7 @@ static struct phrase time_text(sim_ns time)
 
 static const char *origin_of(const struct writer *w, const struct incident *i)
 {
-    return builder_format(w->arena, "%.200s%s%s", narrate_place(w->story, i->evidence).text,
+    return builder_format(w->arena, "%.200s%s%s", words_place(w->story, i->evidence).text,
                           i->guess != NULL ? "; a guess: " : "", i->guess != NULL ? i->guess : "");
 }
 
@@ -170,8 +169,7 @@ static uint32_t count_stalls(const struct story *s)
 {
     uint32_t count = s->log->store_stall.number > 0;
     for (const struct log_event *e = s->log->events; e < s->log->events_end; e++)
-        count += (e->kind == LINE_SLOW_DISK || e->kind == LINE_LATE)
-                 && e->number >= s->timing.timeout / 2;
+        count += event_is_stall(e) && e->number >= s->timing.timeout / 2;
     return count;
 }
 
@@ -187,7 +185,7 @@ static void write_fault_set(FILE *out, const char *key, unsigned set)
 static void write_doubts(FILE *out, const struct writer *w)
 {
     const struct incidents *found = &w->incidents;
-    const char *signs = narrate_warning_signs(w->story);
+    struct sentence signs = {""};
     unsigned assumed = 0;
     sim_ns silence = 0;
     for (unsigned f = 0; f < POSSIBLE_FAULT_COUNT; f++)
@@ -200,10 +198,10 @@ static void write_doubts(FILE *out, const struct writer *w)
         if (silence > 0)
             fprintf(out, ", silence: %s", time_text(silence).text);
     }
-    if (*signs != '\0') {
+    (void) say_findings(&signs, w->story, true);
+    if (*signs.text != '\0') {
         fputs(",\n  unexplained: ", out);
-        yaml_write_text(out, builder_format(w->arena, "%.*s", (int) strlen(signs) - 1,
-                                            narrate_sentences(signs).text));
+        yaml_write_text(out, signs.text);
     }
 }
 
@@ -211,28 +209,29 @@ static void write_observed(struct draft *d, const struct writer *w)
 {
     const struct story *s = w->story;
     const struct log_event *refusal = fit_foreign_refusal(s);
+    const struct mistakes mistakes = narrate_mistakes(s);
     const sim_ns two = (sim_ns) (s->harms.of[HARM_TWO_WRITERS].seconds * 1e9);
     const sim_ns none = harms_have(&s->harms, HARM_OUTAGE) ? s->total.min : 0;
     struct builder b;
     FILE *out = builder_open(&b, w->arena);
-    fprintf(out, "changes: %u", story_changes(s));
+    fprintf(out, "changes: %u", s->changes);
     if (none > 0)
         fprintf(out, ", no_leader: %s", time_text(none).text);
     if (two > 0)
         fprintf(out, ", two_leaders: %s", time_text(two).text);
-    if (s->diagnosis.stays_leaderless)
+    if (s->stays_leaderless)
         fputs(", ends_without_leader: true", out);
     if (count_stalls(s) > 0)
         fprintf(out, ", stalls: %u", count_stalls(s));
     write_doubts(out, w);
     if (refusal != NULL) {
         fputs(",\n  failed_failover: ", out);
-        yaml_write_text(out, narrate_refusal(s, refusal).text);
+        yaml_write_text(out, words_refusal(s, refusal).text);
     }
-    for (uint32_t i = 0; i < s->diagnosis.mistakes.count; i++) {
+    for (uint32_t i = 0; i < mistakes.count; i++) {
         fputs(i == 0 ? ",\n  mistakes: [" : ",\n    ", out);
-        mistake_write_yaml(out, &s->diagnosis.mistakes.list[i]);
-        fputs(i + 1 == s->diagnosis.mistakes.count ? "]" : "", out);
+        mistake_write_yaml(out, &mistakes.list[i]);
+        fputs(i + 1 == mistakes.count ? "]" : "", out);
     }
     draft_line(d, NULL, NULL, "\nobserved: {%s}", builder_close(&b));
 }
@@ -269,7 +268,7 @@ static void write_events(struct draft *d, const void *context)
 
 static bool make_draft(struct writer *w)
 {
-    const struct sentence title = narrate_scope(w->story);
+    const struct sentence title = words_scope(w->story);
     const struct scenario_parts parts = {.title = title.text,
                                          .nodes_origin = w->nodes_origin,
                                          .nodes_guessed = w->nodes_guessed,
@@ -307,8 +306,8 @@ static bool make_first_draft(struct writer *w)
     if (request.nodes > 0 || lacks_memory(w))
         return false;
     /* Two members are likely only if the loss of one took the majority away. */
-    const bool may_lack_third = s->partial || (s->log->listed == 0 && log_needs_majority(s->log));
-    const bool guess = may_lack_third && s->log->candidates < 3 && s->short_count == 0;
+    const bool may_lack_third = s->partial || (s->log->listed == 0 && s->log->needs_majority);
+    const bool guess = may_lack_third && s->log->candidates < 3 && s->short_of == NULL;
     w->nodes_origin = guess ? "a guess; give --nodes" : "as many as the logs show";
     w->nodes_guessed = guess || s->log->listed < s->log->candidates;
     request.nodes = guess ? 3 : s->log->candidates;
@@ -386,6 +385,7 @@ static bool prepare_incidents(struct writer *w)
     for (unsigned cause = 0; cause < LOG_CAUSE_COUNT; cause++)
         found->accepted[cause]
             = incident_faults[cause] != NULL && accepts(w, incident_faults[cause]);
+    found->accepts_voters = accepts(w, "kill: s3");
     found->playable = 1u << POSSIBLE_PAUSE | 1u << POSSIBLE_CUT | 1u << POSSIBLE_FOLLOWER_CUT;
     if (accepts(w, "for: 1s, pause: store"))
         found->playable |= 1u << POSSIBLE_STORE;
@@ -488,7 +488,7 @@ static bool choose_faults(struct writer *w)
 static bool make_scenario(struct writer *w)
 {
     char limit[LIMIT_TEXT_MAX];
-    if (story_changes(w->story) > limit_infos[LIMIT_LOG_FAULTS].most)
+    if (w->story->changes > limit_infos[LIMIT_LOG_FAULTS].most)
         return failure_set_user(w->story->log->failure, "-o: %s; give the logs of a shorter time",
                                 limit_write(limit, LIMIT_LOG_FAULTS));
     if (!make_first_draft(w) || !guess_settings(w) || !prepare_incidents(w) || !choose_faults(w))

@@ -1,0 +1,89 @@
+/* In some systems, observers that cannot lead watch the leader and appoint its successor: the
+ * sentinels of Redis. This file puts their lines into the terms of all systems. Later steps know
+ * only voters and candidates. */
+#include "analysis/base/builder.h"
+#include "analysis/logs/read/log.h"
+
+#define FAILOVER_TAKES (10 * SECOND) /* from the agreement of observers to the promotion */
+
+/* An observer that shares its log with a candidate has a process, and so a history, of its own. */
+bool observers_separate(struct log_events *log)
+{
+    name_id *own = arena_array(log->arena, log->member_count + 1, sizeof *own);
+    for (struct log_event *e = log->list; own != NULL && e < log->list + log->count; e++) {
+        const struct log_member *host = &log->members[e->who];
+        if (e->by_observer && host->last != 0 && own[e->who] == 0) {
+            own[e->who] = (name_id) ++log->member_count;
+            log->members[own[e->who]].name
+                = builder_format(log->arena, "%s#%s", host->name, log->system->observer);
+        }
+        if (e->by_observer && own[e->who] != 0)
+            e->who = own[e->who];
+        log->members[e->who].is_voter |= e->by_observer;
+    }
+    return own != NULL;
+}
+
+static void count_voters(struct log_events *log)
+{
+    const char *observer = log->system->observer;
+    for (struct log_member *m = log->members + 1; m <= log->members + log->member_count; m++) {
+        m->is_voter |= observer == NULL && m->is_candidate;
+        log->voters += m->is_voter;
+    }
+    log->members->is_voter = observer == NULL;
+    const uint32_t known = observer != NULL ? log->voters : log->listed;
+    log->majority = (known > 3 ? known : 3) / 2 + 1;
+    log->needs_majority = observer == NULL && !log->system->quiet_timeout;
+    log->voters_are_listed = observer == NULL && log->listed >= log->voters;
+    log->voters_are_distinct = observer != NULL || !log->has_aliases;
+    log->voter = observer != NULL ? observer : "member";
+    log->watcher = observer != NULL ? observer : "follower";
+}
+
+static bool failover_goes_on(const struct log_events *log, const struct log_event *hearing)
+{
+    const struct log_event *next = log_first(log, KIND(LEADS) | KIND(PROMOTES) | KIND(TIMES_OUT),
+                                             ANYONE, 0, hearing->at, hearing->at + FAILOVER_TAKES);
+    return event_is(next, KIND(LEADS) | KIND(PROMOTES))
+           && log_last(log, KIND(DEPOSES), ANYONE, 0, next->at - FAILOVER_TAKES, hearing->at);
+}
+
+/* After a switch, an observer watches all followers anew, and the old leader among them. So it
+ * waits for a whole timeout before it misses one. */
+static void measure_wait(struct log_events *log, const struct log_event *miss)
+{
+    const struct log_event *e = log_last(log, KIND(DEPOSES), miss->who, miss->peer, 0, miss->at);
+    if (e == NULL || e + 1 == log->events_end || e[1].kind != LINE_PROMOTES || e[1].line != e->line)
+        return;
+    log->measured_wait = earlier(log->measured_wait, miss->at - e->at);
+}
+
+/* Observers learn of followers from the leader. After a switch, they also list those they knew. */
+static void find_report(struct log_events *log)
+{
+    const struct log_event *trouble = log_first(
+        log, KIND(TIMES_OUT) | KIND(DEPOSES) | KIND(PROMOTES), ANYONE, 0, log->begin, log->end);
+    for (const struct log_event *e = log->facts; trouble != NULL && e < log->events; e++)
+        if (e->kind == LINE_MEMBER && e->by_observer && e->at < trouble->at - SECOND)
+            log->last_report = e->at;
+}
+
+void observers_translate(struct log_events *log)
+{
+    static const uint8_t meanings[LINE_KIND_COUNT] = {[LINE_FOLLOWS] = LINE_HEARS,
+                                                      [LINE_LEAVES] = LINE_DEPOSES,
+                                                      [LINE_ANNOUNCES] = LINE_PROMOTES};
+    struct log_event *const end = log->list + log->count;
+    count_voters(log);
+    log->measured_wait = log->last_report = TIME_NONE;
+    for (struct log_event *e = log->list; e < end; e++)
+        if (e->by_observer && meanings[e->kind] != 0)
+            e->kind = meanings[e->kind];
+    for (struct log_event *e = log->list; e < end; e++)
+        if (e->kind == LINE_HEARS && USES(log, running_failover) && failover_goes_on(log, e))
+            e->kind = LINE_RETURNS;
+        else if (e->kind == LINE_MISSES)
+            measure_wait(log, e);
+    find_report(log);
+}

@@ -1,0 +1,115 @@
+/* The rules of all steps, as X(name, sentence). `conclave describe log_rules` lists them. Each one
+ * has a small log in tests/logs/rules, whose story changes without it. */
+#ifndef CONCLAVE_LOGS_RULES_H
+#define CONCLAVE_LOGS_RULES_H
+
+#define NAME_RULES(X)                                                                              \
+    X(announced_name, "the stranger that is announced right after a victory is the winner")        \
+    X(dialled_name, "the address that followers dial is that of the log that feeds them")          \
+    X(running_failover, "a failover goes on even if a voter hears the old leader again")
+
+/* Of two rules, the later one counts. */
+#define HISTORY_RULES(X)                                                                           \
+    X(own_lines, "up: between two lines of one process")                                           \
+    X(failed_contact, "unreachable: for the peers that it refuses, or does not answer")            \
+    X(lone_search, "never joined: it keeps asking for votes, while others lead or follow")         \
+    X(dead_port, "down: while a port that worked refuses connections after its last line")         \
+    X(later_start, "down: before a start, since its connections closed or its port refused")       \
+    X(logged_exit, "down: from its last line after it logged its exit")
+
+#define LEADERSHIP_RULES(X)                                                                        \
+    X(victory, "a member leads from its line about its victory")                                   \
+    X(service, "a member that acts as leader leads")                                               \
+    X(hearsay, "a member that others follow leads, unless its own log would tell")                 \
+    X(mourning, "a line about the loss of a leader shows who led")                                 \
+    X(founder, "a member that starts as leader is the first leader, once another line agrees")     \
+    X(resumption, "a leader that restarts as leader before a failover leads again")                \
+    X(renewal, "a leader that takes its lease anew while it serves stays the same leader")         \
+    X(failed_victory, "a winner that finds too few followers has not led")                         \
+    X(retraction, "an old leader that wakes up claims its office for a moment, and does not lead") \
+    X(placeholder, "an address that was only missed, and then forgotten, has not led")             \
+    X(hidden_leader, "if a term or a log is missing, another member can have led in between")      \
+    X(wrong_clocks, "if the clocks contradict the terms, the order of lines means nothing")
+
+/* The first rule that applies counts. */
+#define CAUSE_RULES(X)                                                                             \
+    X(own_words, "the old leader's line states why it gave up, before its successor began")        \
+    X(expired_session, "the old leader learned later that the store had ended its session")        \
+    X(request, "somebody asked for a transfer, or the winner saw itself as the better candidate")  \
+    X(unprompted_candidacy, "the winner stood without a timeout, so the leader handed over")       \
+    X(first_start, "the first leader had just started")                                            \
+    X(leader_down, "the old leader's history says that it went down, and it did not hang before")  \
+    X(refused_port, "the old leader's port refused connections, and no line of it contradicts")    \
+    X(restart, "the old leader started again without a line about the end of its leadership")      \
+    X(higher_term, "the old leader learned of a higher term that was not the winner's")            \
+    X(disruption, "the old leader stepped down while a follower raised its term again and again")  \
+    X(step_down, "the old leader stepped down before anybody timed out")                           \
+    X(silence, "the winner, or a majority, had a leader and timed out")
+
+#define OUTAGE_RULES(X)                                                                            \
+    X(timeout_before, "an outage began one timeout before a follower gave up")                     \
+    X(closed_connection, "an outage began when the connections of the old leader closed")          \
+    X(measured_stall, "an outage began with the stall that the old leader measured")               \
+    X(lease_before, "an outage began one lease before the leader gave up")                         \
+    X(slow_stop, "a leader that shuts down can have served while it tried to hand over")           \
+    X(readiness, "an outage ends when the winner serves, or when voters name it to clients")       \
+    X(return_of_leader, "an outage ends when the old leader restarts as leader")                   \
+    X(former_leader, "a leader that never stepped down can have served during an outage")          \
+    X(lapse, "there was no leader from the timeouts of most followers until one returned")         \
+    X(desertion, "the logs end without a leader if it is down, or others keep missing it")         \
+    X(early_end, "logs that end soon after a logged loss show one change")                         \
+    X(shortage, "too few voters explain an outage if half of them are down or out of reach")       \
+    X(fitted_timeout, "the times between lines can rule out the default timeout")
+
+#define OVERLAP_RULES(X)                                                                           \
+    X(afterlife, "an old leader that needs no majority leads on until it gives way")               \
+    X(heard_rival, "a leader that keeps hearing another one has a rival")                          \
+    X(older_rival, "a leader that shows only when it hears a rival can have led before")           \
+    X(hand_promotion, "a member that only a user promoted leads beside the leader")                \
+    X(second_cluster, "two winners of one term lead separate clusters")
+
+/* The worst trouble comes first. For each one, the first rule that finds an error counts. */
+#define MISTAKE_RULES(X)                                                                           \
+    X(outage_error, "no leader: an error with members, the store or an exit keeps its writer out") \
+    X(general_error, "no leader for long, although enough members run: any new error")             \
+    X(blocked_link, "no leader to the end: a member runs but is not reached, or has no address")   \
+    X(rival_error, "two leaders: an error with members lasts as long as they do")                  \
+    X(exit_error, "a member exits with an error, and does not start again")                        \
+    X(outsider_error, "a member runs with an error, and takes no part")                            \
+    X(lasting_error, "an error with members or the store lasts to the end")                        \
+    X(excerpt_error, "an excerpt has an error with members or the store, or an exit")              \
+    X(shared_id, "with any trouble: two logs have the same id at the same time")
+
+/* None of these is called a cause. The first four forbid an all-clear. */
+#define FINDING_RULES(X)                                                                           \
+    X(store_errors, "requests to the store fail, and no change belongs to that")                   \
+    X(lasting_absence, "a member stays unreachable, or outside, to the end")                       \
+    X(lone_searcher, "a member searches for a leader to the end, and the others have one")         \
+    X(unknown_warning, "a healthy member warns about its peers, and no pattern knows the line")    \
+    X(foreign_stall, "another system in the same logs waited for the disk")                        \
+    X(vanishing_lease, "a leader takes its lease anew again and again")                            \
+    X(lone_doubt, "a voter gives up on the leader, and too few others agree")                      \
+    X(obstacle, "a line gives one more reason why no failover happens")                            \
+    X(unheard_rival, "leaders keep meeting each other")                                            \
+    X(stranger, "a member asks an address for its vote that belongs to no log")                    \
+    X(outsider, "a member that never joined fails to connect")                                     \
+    X(deaf_member, "a member is unreachable, although it writes lines")                            \
+    X(absent_member, "a member is away, and no change tells that")                                 \
+    X(idle_member, "a member starts, and takes no part in the missing election")                   \
+    X(new_warning, "an unknown warning begins with an outage, and goes on")                        \
+    X(unblamed_error, "a known error has no trouble that belongs to it")
+
+#define LOG_RULES(X)                                                                               \
+    NAME_RULES(X)                                                                                  \
+    HISTORY_RULES(X)                                                                               \
+    LEADERSHIP_RULES(X)                                                                            \
+    CAUSE_RULES(X) OUTAGE_RULES(X) OVERLAP_RULES(X) MISTAKE_RULES(X) FINDING_RULES(X)
+
+#define RULE_ID(name, sentence) RULE_##name,
+enum log_rule { RULE_NONE, LOG_RULES(RULE_ID) RULE_COUNT };
+extern const char *const log_rule_names[RULE_COUNT]; /* NULL for RULE_NONE */
+
+/* Whether a rule is in force. Only tests leave one out. */
+#define USES(log, name) ((log)->without != RULE_##name)
+
+#endif

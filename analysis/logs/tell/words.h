@@ -1,0 +1,88 @@
+/* The words that the terminal, JSON, pages and scenarios share. */
+#ifndef CONCLAVE_LOGS_WORDS_H
+#define CONCLAVE_LOGS_WORDS_H
+
+#include "analysis/base/phrase.h"
+#include "analysis/logs/tell/tell.h"
+
+/* Texts are returned by value, so that callers can escape them. */
+struct sentence {
+    char text[3072];
+};
+
+/* Like sprintf(), with the format in the system's own words. say_on() appends, and say() appends a
+ * new sentence. */
+struct sentence said(const struct story *s, const char *format, ...)
+    __attribute__((format(printf, 2, 3)));
+void say_on(struct sentence *t, const struct story *s, const char *format, ...)
+    __attribute__((format(printf, 3, 4)));
+void say(struct sentence *t, const struct story *s, const char *format, ...)
+    __attribute__((format(printf, 3, 4)));
+
+/* Parts of sentences. */
+struct phrase words_length(sim_ns time, enum rounding rounding);
+struct phrase words_time(const struct story *s, sim_ns at);
+struct phrase words_second(const struct story *s, sim_ns at); /* without a fraction */
+struct phrase words_bounds(const struct outage *outage);      /* "1.2 s to 2.5 s"; or "" */
+struct phrase words_outage(const struct story *s, const struct leadership *c); /* "~ 17 s", "?" */
+struct phrase words_total(const struct story *s);   /* without a leader: "about 49 s", or bounds */
+struct phrase words_overlap(const struct story *s); /* with two leaders: "at least 10 s" */
+/* When a period began: "02:38:02.910", "about 02:38:02.910", or "02:38:02.910 or earlier". */
+struct phrase words_start(const struct story *s, const struct period *p);
+struct sentence words_state(const struct story *s, enum period_state state);     /* "No master" */
+struct sentence words_scope(const struct story *s);                              /* system, time */
+struct sentence words_line(const struct story *s, uint32_t file, uint32_t line); /* FILE:LINE */
+struct sentence words_place(const struct story *s, const struct log_event *e);
+struct sentence words_members(const struct story *s, const struct member_list *l);
+struct sentence words_event(const struct story *s, const struct log_event *e);
+struct sentence words_refusal(const struct story *s, const struct log_event *e);
+struct sentence words_cause(const struct story *s, enum log_cause cause, name_id leader);
+struct sentence words_span(const struct story *s, const struct member_span *span, bool with_end);
+const char *words_faults(const struct story *s, unsigned possible); /* "a pause or a cut" */
+#define WORDS_LEGEND                                                                               \
+    "The outage is the time before this leader began. With ~, it is an estimate; with ?, the "     \
+    "logs do not tell. Stalls without an election do not show."
+
+/* Whether to show the estimate: it must rest on lines, known timeouts or the default. */
+bool outage_has_estimate(const struct story *s, const struct outage *outage);
+/* Whether no two lines measure the outage. */
+static inline bool outage_is_estimated(const struct leadership *c)
+{
+    return !c->is_seamless && (c->vacant_late || c->outage.end != c->at);
+}
+/* Whether the period tells something that no change does. */
+static inline bool period_is_remarkable(const struct period *p)
+{
+    const bool is_stuck = p->kind == PERIOD_OF_CHANGE && (p->open || p->leadership->shortage);
+    return is_stuck || p->kind == PERIOD_OF_LAPSE || p->kind == PERIOD_OF_OVERLAP || p->refusal;
+}
+/* The same story, in which each file has only as many folders as tell it from the others. */
+struct story story_with_short_names(const struct story *s);
+
+/* Whole sentences. Some can be empty. */
+struct sentence narrate_answer(const struct story *s); /* the next two together */
+struct sentence narrate_impact(const struct story *s);
+struct sentence narrate_explanation(const struct story *s); /* the causes, and the next step */
+struct sentence narrate_cause(const struct story *s, const struct leadership *c);
+struct sentence narrate_reason(const struct story *s, const struct period *p);
+void say_why_it_lasted(struct sentence *t, const struct story *s, const struct period *p);
+void say_mistakes(struct sentence *t, const struct story *s);
+/* Either the warning signs, or the other findings. True: one of them says what to do. */
+bool say_findings(struct sentence *t, const struct story *s, bool warning_signs);
+void say_excerpt(struct sentence *t, const struct story *s);
+
+/* The verdict with its figures, and the guesses of the scenario. They name no option. */
+struct sentence fit_describe(const struct story *s, const struct fit *fit);
+struct sentence fit_describe_guesses(const struct story *s, const struct fit *fit);
+
+/* What is blamed, in the arena. */
+struct mistakes narrate_mistakes(const struct story *s);
+
+/* What the logs lack, and what Conclave assumed. */
+struct notes {
+    const char *list[2 * LOG_NOTES_MAX];
+    unsigned count;
+};
+struct notes narrate_notes(const struct story *s, bool names_options);
+
+#endif
