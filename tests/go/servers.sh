@@ -54,6 +54,9 @@ passes datagram && says 'bytes=a\"%5c%25\r\n%ff'
 passes files '{every: 8s, for: 1s, crash: n1}' && says 'n1 prints lives: n1n1n1' 'n2 prints lives: n2'
 passes files '{at: 1s, wipe: n1}'
 [ "$(grep -c 'n1 prints lives: n1$' out)" = 2 ] || fail 'files survive the loss of their disk'
+printf '%s\n' 'first_files: {lives: first-}' 'start_at: 2s' 'overrides: {n2: {start_at: 0s}}' | cat inside.yaml - >joins.yaml
+ends_with 0 run two.yaml --program joins.yaml --trace - --set inside.test=files --set 'faults=[{at: 5s, for: 1s, crash: n1}]'
+matches '^0\.0070+ n2 prints lives: first-n2$' '^2\.0070+ n1 prints lives: first-n1$' '^6\.0070+ n1 prints lives: first-n1n1$'
 [ -z "$(ls temporary)" ] || fail "folders stay behind: $(ls temporary)"
 
 # ---- The process ----

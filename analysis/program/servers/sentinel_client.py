@@ -5,7 +5,7 @@ import signal
 import sys
 import time
 
-import redis
+import redis  # type: ignore[import]
 
 stops: list[int] = []
 signal.signal(signal.SIGTERM, lambda number, _: stops.append(number))
