@@ -166,7 +166,7 @@ ends_with 0 tune lease.yaml --json
 holds "j ->> 'ruling' IN ('choose', 'trade')"
 says 'leader-elect-renew-deadline'
 ends_with 0 tune guess.yaml --json
-matches 'The logs also allow a cut.*, and these settings ride out|No gain is promised if the fault was a cut'
+matches 'If the fault was a pause|helps against a cut'
 ends_with 0 tune - --json <<<"{$calm, observed: {changes: 0}}"
 is ruling keep
 ends_with 0 tune - --json <<<"{$calm, observed: {changes: 0, unexplained: The store failed.}}"

@@ -57,6 +57,7 @@ printed logs "$root/tests/logs/broken/etcd-disk-full.log.gz" -o broken.yaml
 if in_ci; then
     printed tune quickstart --vary raft.election_timeout=100ms..200ms --budget 1h --failures 12/year
     printed tune "$root/tests/cli/hiccups/recorded.yaml"
+    printed tune "$root/tests/cli/broken/guessed-pause.yaml"
     printed tune "$root/tests/cli/broken/mongodb-day.yaml"
     printed survive "$root/tests/cli/broken/mongodb-day.yaml"
     printed survive layouts --variant 2+1

@@ -356,8 +356,10 @@ static const char *headline_of(const struct tune *t)
                                                                    : NULL;
     if (t->best == NULL)
         return "No settings keep all conditions";
-    return builder_format(t->request.arena, "%s%s", headlines[t->ruling],
-                          named != NULL ? tune_name(t, named) : "");
+    const char *condition = tune_fault_condition(t);
+    return builder_format(t->request.arena, "%s%s%s%s", headlines[t->ruling],
+                          named != NULL ? tune_name(t, named) : "",
+                          condition != NULL ? ", if " : "", condition != NULL ? condition : "");
 }
 
 /* ---- What else the user should know ---------------------------------------------------------- */
@@ -497,8 +499,7 @@ bool tune_answer_make(const struct tune *t, struct tune_answer *answer, struct f
     struct builder b;
     FILE *out = builder_open(&b, t->request.arena);
     write_decision(t, out);
-    tune_write_other_faults(t, out);
-    answer->decision = builder_close(&b);
+    answer->decision = tune_limit_promise(t, builder_close(&b));
     out = builder_open(&b, t->request.arena);
     if (!tune_is_other_incident(t) && observed_write_doubt(out, t->request.scenario))
         fputc(' ', out);

@@ -51,7 +51,6 @@ void tune_write_cure(FILE *out, const struct cures *cures, const struct cure *c)
 void tune_write_finding_cure(const struct tune *t, FILE *out);
 void tune_write_trade(const struct tune *t, FILE *out);
 void tune_write_no_cure(const struct tune *t, FILE *out);
-void tune_write_other_faults(const struct tune *t, FILE *out); /* after a blank; or nothing */
 void tune_write_doubt(const struct tune *t, FILE *out);
 /* Notes about the cures that the answer does not name, and about the runs. */
 void tune_write_other_cures(const struct tune *t, FILE *out);

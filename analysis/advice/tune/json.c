@@ -170,6 +170,7 @@ void tune_print_json(struct tune *t, const struct tune_answer *answer, FILE *out
     findings_write_untried(&j, t->request.findings, NULL);
     json_end(&j, ']');
     write_cures(&j, t);
+    tune_write_other_faults_json(&j, t);
     write_harms(&j, t->examples.present != NULL ? t->examples.present : t->cures->present);
     crash_write_json(&j, &t->now->cure->crash);
     assumptions_json(&j, &t->assumptions);

@@ -1,38 +1,286 @@
-/* The scenario has one of the faults that the logs allow. Another one can defeat the advice. */
-#include "analysis/advice/tune/answer.h"
+#include "analysis/advice/tune/other_faults.h"
+
+#include <ctype.h>
+#include <inttypes.h>
+
+#include "analysis/advice/cure/retest.h"
+#include "analysis/advice/tune/candidate.h"
+#include "analysis/base/builder.h"
+#include "analysis/base/json.h"
 #include "analysis/base/observed.h"
 #include "analysis/base/phrase.h"
+#include "scenarios/language/language.h"
 
-/* HICCUP_COUNT: `tune` does not measure how long such a fault may last. */
-static const enum hiccup hiccup_of[POSSIBLE_FAULT_COUNT]
-    = {[POSSIBLE_PAUSE] = HICCUP_PAUSE,           [POSSIBLE_CUT] = HICCUP_CUT,
-       [POSSIBLE_FOLLOWER_CUT] = HICCUP_COUNT,    [POSSIBLE_STORE] = HICCUP_STORE,
-       [POSSIBLE_DISK_STALL] = HICCUP_DISK_STALL, [POSSIBLE_OTHERS_LOST] = HICCUP_COUNT,
-       [POSSIBLE_CRASH] = HICCUP_COUNT};
+/* The logs only estimate the length. A fault that is too short to cause the incident grows by half,
+ * and gets so many attempts. */
+#define LENGTHS 4u
+#define OFFERS_MAX 3u   /* larger changes with one more remedy, and with longer timeouts */
+#define CALM_TIMEOUTS 6 /* before the fault, and after it */
+/* Whoever is gone for good must be replaced, so no search is needed. */
+#define INCURABLE (1u << POSSIBLE_CRASH | 1u << POSSIBLE_OTHERS_LOST)
 
-void tune_write_other_faults(const struct tune *t, FILE *out)
+static const char *const fault_texts[POSSIBLE_FAULT_COUNT]
+    = {[POSSIBLE_PAUSE] = "pause: leader",
+       [POSSIBLE_CUT] = "isolate: leader",
+       [POSSIBLE_FOLLOWER_CUT] = "isolate: follower",
+       [POSSIBLE_STORE] = "pause: store",
+       [POSSIBLE_DISK_STALL] = "disk_stall: leader",
+       [POSSIBLE_OTHERS_LOST] = "crash: followers",
+       [POSSIBLE_CRASH] = "crash: leader"};
+
+static const struct observed *logs_of(const struct tune *t)
 {
-    const struct observed *logs = &scenario_provenance(t->request.scenario)->observed;
-    const struct tune_candidate *c = t->other != NULL ? t->other : t->best;
-    const unsigned others = logs->possible_faults & ~logs->assumed_faults;
-    const bool promises = t->ruling == CURE_CHOOSE || t->ruling == CURE_TRADE;
-    if (!promises || c == NULL || others == 0 || !has_guessed_fault(t->request.scenario))
-        return;
-    const bool is_measured = !t->is_cut && logs->silence > 0;
-    unsigned ridden_out = 0;
-    for (unsigned f = 0; f < POSSIBLE_FAULT_COUNT && is_measured; f++)
-        if (hiccup_of[f] != HICCUP_COUNT
-            && c->ride_out.seconds[hiccup_of[f]] >= (double) logs->silence / 1e9)
-            ridden_out |= others & 1u << f;
-    if (ridden_out != 0) {
-        fputs(" The logs also allow ", out);
-        possible_faults_write(out, ridden_out, " or ");
-        fprintf(out, ", and these settings ride out %s of that, too.",
-                phrase_estimate((double) logs->silence / 1e9, ROUND_DOWN).text);
+    return &scenario_provenance(t->request.scenario)->observed;
+}
+
+static bool allows_several(const struct tune *t)
+{
+    const struct observed *logs = logs_of(t);
+    return (logs->possible_faults & ~logs->assumed_faults) != 0
+           && has_guessed_fault(t->request.scenario) && !tune_is_other_incident(t);
+}
+
+/* ---- The runs -------------------------------------------------------------------------------- */
+
+/* *made is the user's scenario with only this fault; NULL if its algorithm has no such fault. */
+static bool make_scenario(const struct tune *t, enum possible_fault fault, sim_ns length,
+                          struct scenario **made, struct failure *failure)
+{
+    const struct scenario *base = t->request.scenario;
+    const int64_t calm = CALM_TIMEOUTS * times_timeout(base) / MILLISECOND + 1;
+    const int64_t lasting = length / MILLISECOND + 1;
+    struct arena *arena = t->request.arena;
+    const struct override changes[]
+        = {{"faults",
+            builder_format(arena, "[{at: %" PRId64 "ms..%" PRId64 "ms, for: %" PRId64 "ms, %s}]",
+                           calm, 2 * calm, lasting, fault_texts[fault])},
+           {"hiccups", "[]"},
+           {"duration", builder_format(arena, "%" PRId64 "ms", 4 * calm + lasting)}};
+    struct diagnostics wrong = {0};
+    *made = scenario_changed(base, changes, sizeof changes / sizeof *changes, &wrong);
+    const bool has_memory = !wrong.out_of_memory && !arena->failed;
+    diagnostics_clear(&wrong);
+    return has_memory || failure_set(failure, "out of memory");
+}
+
+static enum cure_effect effect_of(const struct retest *r)
+{
+    const double *before = r->before.of;
+    if (!r->is_tried)
+        return EFFECT_UNTRIED;
+    if (before[HARM_LEADER_CHANGES] < 0.5 && before[HARM_TWO_WRITERS] == 0)
+        return EFFECT_UNKNOWN;
+    if (r->adds != 0)
+        return EFFECT_HARMS;
+    if (!r->helps)
+        return EFFECT_NO_HELP;
+    return r->is_whole ? EFFECT_HELPS : EFFECT_SOFTENS;
+}
+
+static bool try_fault(struct tune *t, enum possible_fault fault, struct other_faults *found,
+                      struct failure *failure)
+{
+    const struct scenario *base = t->request.scenario;
+    sim_ns length = logs_of(t)->silence > 0 ? logs_of(t)->silence : 2 * times_timeout(base);
+    enum cure_effect effect = EFFECT_UNKNOWN;
+    for (unsigned i = 0; i < LENGTHS && effect == EFFECT_UNKNOWN; i++, length += length / 2) {
+        struct scenario *s = NULL;
+        struct retest result;
+        const bool good
+            = make_scenario(t, fault, length, &s, failure)
+              && (s == NULL
+                  || retest_scenario(s, &found->cure->changes, &t->request.findings->budget,
+                                     t->request.jobs, &result, failure));
+        if (good && s != NULL)
+            effect = effect_of(&result);
+        scenario_free(s);
+        if (!good)
+            return false;
+        found->lengths[fault] = length;
     }
-    if (ridden_out != others) {
-        fputs(" No gain is promised if the fault was ", out);
-        possible_faults_write(out, others & ~ridden_out, " or ");
-        fputs(", which the logs allow as well.", out);
+    found->with[effect] |= 1u << fault;
+    return true;
+}
+
+static bool try_faults(struct tune *t, const struct cure *cure, struct other_faults *found,
+                       struct failure *failure)
+{
+    *found = (struct other_faults){.cure = cure};
+    for (unsigned f = 0; f < POSSIBLE_FAULT_COUNT; f++)
+        if ((logs_of(t)->possible_faults >> f & 1) != 0 && !try_fault(t, f, found, failure))
+            return false;
+    return true;
+}
+
+bool tune_try_other_faults(struct tune *t, struct failure *failure)
+{
+    const struct tune_candidate *named = t->ruling == CURE_CHOOSE ? t->best : t->other;
+    if (named == NULL || !allows_several(t)) {
+        t->other_faults = (struct other_faults){0};
+        return true;
     }
+    return t->other_faults.cure == named->cure
+           || try_faults(t, named->cure, &t->other_faults, failure);
+}
+
+/* ---- A change that helps against more faults ------------------------------------------------- */
+
+static unsigned helped(const struct other_faults *found)
+{
+    return found->with[EFFECT_HELPS] | found->with[EFFECT_SOFTENS];
+}
+
+static bool is_better(const struct other_faults *a, const struct other_faults *b)
+{
+    const bool loses = (b->with[EFFECT_HELPS] & ~a->with[EFFECT_HELPS]) != 0
+                       || (helped(b) & ~helped(a)) != 0
+                       || (a->with[EFFECT_HARMS] & ~b->with[EFFECT_HARMS]) != 0;
+    return !loses && a->with[EFFECT_HELPS] != b->with[EFFECT_HELPS];
+}
+
+/* Whether t->best fails against a fault for which a larger change may do better. */
+static bool leaves_faults(const struct tune *t)
+{
+    const unsigned *with = t->other_faults.with;
+    return ((with[EFFECT_SOFTENS] | with[EFFECT_NO_HELP]) & ~INCURABLE) != 0;
+}
+
+/* Tries t->best with the remedy, or with the timeouts of the point. The result must be a cure for
+ * the user's scenario, too. */
+static bool offer(struct tune *t, const struct remedy *remedy, const struct tune_point *point,
+                  unsigned *offers, struct failure *failure)
+{
+    struct cure *larger;
+    struct other_faults found;
+    if (*offers == OFFERS_MAX || !leaves_faults(t))
+        return true;
+    if (!cure_make(t->cures, t->best->cure, remedy, point, &larger, failure))
+        return false;
+    struct tune_candidate *c = tune_candidate_of(t, larger);
+    const bool is_larger = c != NULL && c != t->best && c->timeout >= t->best->timeout;
+    if (!is_larger || !cure_is_sensible(t->cures, larger))
+        return arena_check(t->request.arena, failure);
+    ++*offers;
+    if (!try_faults(t, larger, &found, failure))
+        return false;
+    if (!is_better(&found, &t->other_faults))
+        return true;
+    if (!cure_examine(t->cures, larger, false, failure) || !tune_check(t, c, DEPTH_FULL, failure)
+        || (c->unmet == 0 && !tune_retest(t, c, failure)))
+        return false;
+    if (c->unmet == 0 && larger->verdict.rating == RATING_CURE) {
+        t->best = c;
+        t->other_faults = found;
+    }
+    return true;
+}
+
+bool tune_prefer_all_faults(struct tune *t, struct failure *failure)
+{
+    const bool has_cure = t->best != NULL && t->best != t->now && t->reason == REASON_SCENARIO;
+    if (!has_cure || !allows_several(t))
+        return true;
+    struct tune_point steps[CURE_STEPS_MAX];
+    const unsigned step_count = cure_list_steps(t->cures, steps);
+    unsigned remedies = 0, timeouts = 0;
+    if (!try_faults(t, t->best->cure, &t->other_faults, failure))
+        return false;
+    for (const struct remedy *r = t->cures->remedies.first; r != NULL; r = r->next)
+        if (r->kind != REMEDY_GROWS && !offer(t, r, NULL, &remedies, failure))
+            return false;
+    for (unsigned i = 0; i < step_count; i++)
+        if (!offer(t, NULL, &steps[i], &timeouts, failure))
+            return false;
+    return true;
+}
+
+/* ---- Words ----------------------------------------------------------------------------------- */
+
+/* The faults for which the answer's gain holds; 0 if that gain has nothing to do with them. */
+static unsigned promised_faults(const struct tune *t)
+{
+    const unsigned assumed = logs_of(t)->assumed_faults, *with = t->other_faults.with;
+    const bool is_about_them = (assumed & ~(with[EFFECT_NO_HELP] | with[EFFECT_HARMS])) != 0;
+    if (!allows_several(t) || t->best == NULL || t->ruling == CURE_CANNOT_TELL)
+        return 0;
+    if (t->ruling == CURE_KEEP || t->ruling == CURE_NO_CURE) /* no cure was sought for the others */
+        return assumed;
+    if (!is_about_them)
+        return 0;
+    /* The figures of the answer are those of the assumed faults. */
+    const bool only_softens = (assumed & ~with[EFFECT_SOFTENS]) == 0;
+    return assumed | (only_softens ? helped(&t->other_faults) : with[EFFECT_HELPS]);
+}
+
+const char *tune_fault_condition(const struct tune *t)
+{
+    const unsigned promised = promised_faults(t);
+    if (promised == 0 || (logs_of(t)->possible_faults & ~promised) == 0)
+        return NULL;
+    struct builder b;
+    FILE *out = builder_open(&b, t->request.arena);
+    fputs("the fault was ", out);
+    possible_faults_write(out, promised, " or ");
+    return builder_close(&b);
+}
+
+static void write_effects(FILE *out, const struct tune *t, unsigned others)
+{
+    static const struct {
+        const char *before, *after;
+    } words[EFFECT_COUNT]
+        = {[EFFECT_HELPS] = {"The change helps against ", ", too"},
+           [EFFECT_SOFTENS] = {"The change only softens the harm of ", ""},
+           [EFFECT_NO_HELP] = {"The change does not help against ", ""},
+           [EFFECT_HARMS] = {"The change makes ", " worse"},
+           [EFFECT_UNKNOWN] = {"The simulation cannot repeat your incident with ",
+                               ", so nothing is promised for that"},
+           [EFFECT_UNTRIED] = {"The change is untried against ", "; give a longer --budget"}};
+    for (unsigned e = 0; e < EFFECT_COUNT; e++) {
+        const unsigned faults = t->other_faults.with[e] & others;
+        if (faults == 0)
+            continue;
+        fprintf(out, " %s", words[e].before);
+        possible_faults_write(out, faults, e <= EFFECT_SOFTENS ? " and " : " or ");
+        fprintf(out, "%s.", words[e].after);
+    }
+}
+
+const char *tune_limit_promise(const struct tune *t, const char *decision)
+{
+    const unsigned others = logs_of(t)->possible_faults & ~logs_of(t)->assumed_faults;
+    if (!allows_several(t) || decision[0] == '\0')
+        return decision;
+    const char *condition = tune_fault_condition(t);
+    struct builder b;
+    FILE *out = builder_open(&b, t->request.arena);
+    if (condition != NULL)
+        fprintf(out, "If %s, %c%s", condition, tolower((unsigned char) decision[0]), decision + 1);
+    else
+        fputs(decision, out);
+    write_effects(out, t, condition != NULL ? others & ~promised_faults(t) : others);
+    if (t->other_faults.cure == NULL && condition != NULL) {
+        fputs(" The answer can differ for ", out);
+        possible_faults_write(out, others, " or ");
+        fputs("; to find out, put that fault into the scenario.", out);
+    }
+    return builder_close(&b);
+}
+
+void tune_write_other_faults_json(struct json *j, const struct tune *t)
+{
+#define CURE_EFFECT_KEY(id, key) key,
+    static const char *const keys[EFFECT_COUNT] = {CURE_EFFECTS(CURE_EFFECT_KEY)};
+    json_begin(j, "possible_faults", '[');
+    for (unsigned f = 0; f < POSSIBLE_FAULT_COUNT; f++)
+        for (unsigned e = 0; e < EFFECT_COUNT; e++) {
+            if ((t->other_faults.with[e] >> f & 1) == 0)
+                continue;
+            json_begin(j, NULL, '{');
+            json_text(j, "fault", possible_faults[f].key);
+            json_real(j, "seconds", true, (double) t->other_faults.lengths[f] / 1e9);
+            json_text(j, "effect", keys[e]);
+            json_end(j, '}');
+        }
+    json_end(j, ']');
 }

@@ -446,7 +446,8 @@ bool tune_fits(const struct tune_request *request, struct failure *failure)
 static bool try_settings(struct tune *t, struct failure *failure)
 {
     if (!tune_is_other_incident(t))
-        return open_present(t, failure) && choose_settings(t, failure) && add_rows(t, failure);
+        return open_present(t, failure) && choose_settings(t, failure)
+               && tune_prefer_all_faults(t, failure) && add_rows(t, failure);
     t->best = t->now;
     return open_present(t, failure) && add_row(t, t->now, failure);
 }
@@ -510,7 +511,8 @@ bool tune_search(struct tune *t, struct failure *failure)
         t->finding = findings_add(r->findings, &(struct finding){FINDING_CALM, HARM_LEADER_CHANGES,
                                                                  .text = tune_deposals_text(t)});
     update_finding(t);
-    if (!findings_cure(r->findings, failure) || !retest_rest(t, failure))
+    if (!findings_cure(r->findings, failure) || !retest_rest(t, failure)
+        || !tune_try_other_faults(t, failure))
         return false;
     if (t->best != NULL)
         t->recipe = recipe_of(t->cures, t->best->cure, r->arena);

@@ -9,6 +9,7 @@
 #include "analysis/advice/findings/retest.h"
 #include "analysis/advice/testbed/requirements.h"
 #include "analysis/advice/testbed/ride_out.h"
+#include "analysis/advice/tune/other_faults.h"
 #include "analysis/advice/tune/ruling.h"
 #include "analysis/advice/tune/year.h"
 #include "analysis/runner/assumptions.h"
@@ -102,7 +103,8 @@ struct tune {
     const char *limit; /* what is wrong with longer settings; or NULL */
 
     struct advice_set advice; /* `best`, and the cures of the other problems */
-    struct recipe recipe; /* of `best` */
+    struct recipe recipe;     /* of `best` */
+    struct other_faults other_faults;
 };
 
 /* Whether `tune` can answer for this scenario. False: *failure says why. */

@@ -1,0 +1,42 @@
+/* Logs can allow several faults, such as a pause or a cut, and their scenario assumes one of them.
+ * `tune` runs its advice with each of them alone, and promises a gain only where the runs have one.
+ * A function with a `failure` returns false if *failure says why. */
+#ifndef CONCLAVE_ADVICE_TUNE_OTHER_FAULTS_H
+#define CONCLAVE_ADVICE_TUNE_OTHER_FAULTS_H
+
+#include "analysis/advice/cure/cure.h"
+#include "scenarios/language/read/assumed.h"
+
+struct json;
+struct tune;
+
+/* What a change does against one fault: X(IDENTIFIER, key) */
+#define CURE_EFFECTS(X)                                                                            \
+    X(HELPS, "helps")                                                                              \
+    X(SOFTENS, "softens")                                                                          \
+    X(NO_HELP, "no_help")                                                                          \
+    X(HARMS, "harms")                                                                              \
+    X(UNKNOWN, "unknown") /* in the runs, this fault does not cause the incident */                \
+    X(UNTRIED, "untried") /* the budget has ended */
+#define CURE_EFFECT_ID(id, key) EFFECT_##id,
+enum cure_effect { CURE_EFFECTS(CURE_EFFECT_ID) EFFECT_COUNT };
+#undef CURE_EFFECT_ID
+
+struct other_faults {
+    const struct cure *cure;              /* that was run; NULL: none, and all else is zero */
+    unsigned with[EFFECT_COUNT];          /* a bit for each enum possible_fault with this effect */
+    sim_ns lengths[POSSIBLE_FAULT_COUNT]; /* in the runs */
+};
+
+/* If t->best fails against some faults, a larger change that helps against more takes its place. */
+bool tune_prefer_all_faults(struct tune *t, struct failure *failure);
+/* Fills in t->other_faults for the change that the ruling names. */
+bool tune_try_other_faults(struct tune *t, struct failure *failure);
+
+/* "the fault was a pause or a cut" if the advice needs this condition; else NULL. */
+const char *tune_fault_condition(const struct tune *t);
+/* The sentences of the decision with that condition, and with what the other faults would mean. */
+const char *tune_limit_promise(const struct tune *t, const char *decision);
+void tune_write_other_faults_json(struct json *j, const struct tune *t);
+
+#endif

@@ -1,0 +1,27 @@
+#!/usr/bin/env bash
+# tune_guesses.sh CONCLAVE: if logs allow several faults, `tune` promises a gain only for those with which its runs have one.
+source "$(dirname "$0")/../library"
+cd "$work"
+guess=$root/tests/cli/broken/guessed-pause.yaml
+
+ends_with 0 tune "$guess" --json
+says 'If the fault was a pause or a cut of another member, ' 'does not help against the end of a process' \
+    'cannot repeat your incident with an outage of the store'
+is 'possible_faults[3].effect' no_help
+
+in_ci || exit 0
+
+# No sensible timeout outlasts such a pause. But against a cut of a follower, pre-vote would help.
+sed 's/2500ms/20s/g; s/at: 25s/at: 45s/; s/40s/80s/' "$guess" >long.yaml
+ends_with 0 tune long.yaml --json
+says 'If the fault was a pause, keep' 'The answer can differ for a cut of another member'
+
+# failsafe_mode cures the assumed fault. A frozen leader needs a longer lease, too.
+store='{at: 60s, for: 25s, pause: store}'
+patroni="duration: 200s, system: patroni, cluster: {nodes: 3}, network: {latency: 1ms}, faults: [$store], assumed: {faults.0: $store}"
+if thorough; then
+    ends_with 0 tune - --json <<<"{$patroni}"
+    says 'Choose failsafe_mode true:'
+fi
+ends_with 0 tune - --json <<<"{$patroni, observed: {changes: 1, possible_faults: [pause, store], assumed_faults: [store], silence: 25s}}"
+says 'Choose failsafe_mode true, ttl' 'helps against a pause, too'
