@@ -47,6 +47,10 @@ case ${1:-} in
         breaks one_leader loss locks --set network.loss=40% --seed 1
         breaks term_monotonic loss raft --set raft_tcp.timeout=200ms --set duration=60s --seed 49
         breaks one_leader cut operator --set operator.release_on_cancel=true --seed 4
+        breaks writes_survive ../../servers/writes raft-writes --variant power --set raft_tcp.sync=false
+        results/real/make-writes --sample raft
+        build_server others "$programs"
+        vet_go "$go_servers/others" ./...
         go build -C "$go_servers/locks" -o "$programs/plain/" ./...
         python3 tests/go/without_conclave.py "$programs/plain"
         ;;

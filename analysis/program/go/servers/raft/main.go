@@ -1,4 +1,5 @@
-// A server of hashicorp/raft with the library's TCP transport and BoltDB: raft NAME ALL-NAMES TIMEOUT.
+// A server of hashicorp/raft with the library's TCP transport and BoltDB: raft NAME ALL-NAMES TIMEOUT [SYNC].
+// With SYNC, which is true or false, it stores the values of clients.
 package main
 
 import (
@@ -49,11 +50,16 @@ func main() {
 	for id := range strings.SplitSeq(os.Args[2], ",") {
 		cluster.Servers = append(cluster.Servers, raft.Server{ID: raft.ServerID(id), Address: raft.ServerAddress(id + ":8300")})
 	}
-	store := tellingStore{must(boltdb.NewBoltStore("raft.db"))}
+	hasClients := len(os.Args) > 4
+	store := tellingStore{must(boltdb.New(boltdb.Options{Path: "raft.db", NoSync: hasClients && os.Args[4] == "false"}))}
 	snapshots := must(raft.NewFileSnapshotStore(".", 2, os.Stderr))
 	transport := must(raft.NewTCPTransport(":8300", must(net.ResolveTCPAddr("tcp", name+":8300")), 3, 10*time.Second, os.Stderr))
 	raft.BootstrapCluster(config, store, store, snapshots, transport, cluster) // it refuses after a restart
-	server := must(raft.NewRaft(config, &raft.MockFSM{}, store, store, snapshots, transport))
+	applied := &raft.MockFSM{}
+	server := must(raft.NewRaft(config, applied, store, store, snapshots, transport))
 	server.RegisterObserver(raft.NewObserver(nil, false, tellRole))
+	if hasClients {
+		serveValues(server, applied)
+	}
 	select {}
 }

@@ -1,4 +1,4 @@
-# hashicorp/raft with its own transport. Build it here: go run conclave/gobuild -o bin/ .
+# hashicorp/raft with its own transport. Build it here: go run conclave/gobuild -o bin/ ./...
 name: raft_tcp
 command: bin/raft ${node} ${nodes} ${timeout}
 options: {timeout: 1s}

@@ -1,0 +1,7 @@
+scenario: No faults
+duration: 60s
+settle: 0s
+cluster: {nodes: 3}
+algorithm: raft # --program takes its place
+network: {latency: "uniform(1ms, 3ms)"}
+expect: [split_brain_time < 30s]
