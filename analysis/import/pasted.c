@@ -48,10 +48,26 @@ static void remove_marks(char *text)
     *to = '\0';
 }
 
+/* Python writes a warning and its line of source before the output of patronictl. The command can
+ * stand above them without a prompt. */
+static void remove_python_warning(char *text)
+{
+    char *warning = text;
+    if (strncmp(text, "patronictl ", 11) == 0)
+        warning += next_line(text) - text;
+    const char *source = next_line(warning), *file = strstr(warning, ".py:");
+    const char *kind = file != NULL ? strstr(file, "Warning: ") : NULL;
+    if (*warning != '/' || kind == NULL || kind >= source)
+        return;
+    for (const char *end = *source == ' ' ? next_line(source) : source; text < end; text++)
+        *text = *text == '\n' ? '\n' : ' ';
+}
+
 size_t pasted_unwrap(char *text)
 {
     for (unsigned i = 0; i < QUOTES_MAX && is_quoted(text); i++)
         remove_marks(text);
+    remove_python_warning(text);
     for (const char *line = text; *line != '\0'; line = next_line(line))
         if (strncmp(line, "```", 3) == 0)
             memset(text + (line - text), ' ', strcspn(line, "\n"));

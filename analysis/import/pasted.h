@@ -7,8 +7,8 @@
 
 #include "scenarios/language/text/arena.h"
 
-/* Removes the fences ``` of code blocks, and the marks `>` if most lines have them. Returns the new
- * length. */
+/* Removes the fences ``` of code blocks, a warning of Python at the top, and the marks `>` if most
+ * lines have them. Returns the new length. */
 size_t pasted_unwrap(char *text);
 
 /* Two readings of a terminal's text. Both are as long as the text. */

@@ -241,10 +241,13 @@ static void write_system(struct draft *d, const struct cluster *c)
 
 /* ---- Network, faults, expectation ------------------------------------------------------------ */
 
-static void write_network(struct draft *d, const struct cluster *c, const struct ping *ping,
-                          const struct machines *m)
+static void write_network(struct draft *d, const struct cluster *c,
+                          const struct scenario_parts *parts, const struct machines *m)
 {
+    const struct ping *ping = parts->ping;
     draft_line(d, NULL, NULL, "\nnetwork:");
+    if (parts->needs_datagrams)
+        draft_line(d, NULL, "so that a cut can have one direction", "  transport: datagram");
     if (c->unreachable != NULL) {
         draft_line(d, c->unreachable, "members have the same address and port", "  loss: 100%%");
         return;
@@ -377,7 +380,7 @@ static void write_scenario(struct draft *d, const struct cluster *c,
         draft_line(d, NULL, NULL, "settle: %s", draft_time(2 * pace).text);
     write_cluster(d, c, parts, m);
     write_system(d, c);
-    write_network(d, c, parts->ping, m);
+    write_network(d, c, parts, m);
     write_machines(d, c, m);
     const char *writes = profile_text(&c->profile, "writes");
     if (*writes != '\0') {

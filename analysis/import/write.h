@@ -14,6 +14,7 @@ struct scenario_parts {
     const char *title;        /* NULL: the system and the first file */
     const char *nodes_origin; /* NULL: the files or the request give the number */
     bool nodes_guessed;
+    bool needs_datagrams;            /* TCP would turn a cut of one direction into one of both */
     const struct ping *ping;         /* NULL: a guess */
     const struct machines *machines; /* NULL: nothing was measured */
     /* Writes the caller's own faults, hiccups and `observed` at the end. NULL: the usual faults,

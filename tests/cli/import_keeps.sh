@@ -112,6 +112,8 @@ has left_out.getLastErrorDefaults:
 # ---- Other spellings --------------------------------------------------------------------------------
 take zk-observer-upper.cfg
 has 'nodes: 3'
+{ printf '%s\n' 'patronictl show-config' '/lib/psycopg2/__init__.py:144: UserWarning: renamed' '  """)'; tail -n +2 patroni-with-prompt.txt; } | take - --nodes 3
+has 'ttl: 30'
 for prompt in '[admin@pg-a ~]$' 'root@pg-a:/#' '$'; do
     { echo "$prompt patronictl show-config"; tail -n +2 patroni-with-prompt.txt; echo "$prompt"; } | take - --nodes 3
     has 'ttl: 30'
