@@ -85,9 +85,12 @@ inside killed.yaml says 'kill: follower'
 inside killed.yaml omits 'hiccups|isolate'
 tell "$logs/members/zookeeper-wrong-port.log.gz"
 says 'zk11 ran, but did not join' 'zk11 could not connect to 127.0.9.13:7289'
-tell "$logs/members/etcd-two-killed.log.gz"
+tell "$logs/members/etcd-two-killed.log.gz" -o restored.yaml
+is fit.verdict same
 says 'So at most 1 of 3 members was left'
-tell "$logs/members/redis-two-machines-lost.log.gz"
+tell "$logs/members/redis-two-machines-lost.log.gz" -o lost.yaml
+is fit.verdict same
+inside lost.yaml says 'kill: s1' 'kill: s2'
 is leaderless.cause exit
 holds "j ->> '\$.periods[#-1].outage_min' BETWEEN 35 AND 37"
 says 'So at most 1 of 3 sentinels was in reach'
@@ -134,7 +137,9 @@ refuses 'control character' run - <<<"{$calm, observed: {unexplained: \"a\\e[31m
 refuses 'did you mean `pause`' run - <<<"{$calm, observed: {possible_faults: [puase]}}"
 
 # ---- A guess is never a cause -------------------------------------------------------------------------
-tell "$logs/members/etcd-port-blocked.log.gz" # the leader wrote lines while nobody reached it
+tell "$logs/members/etcd-port-blocked.log.gz" -o port.yaml # the leader wrote lines while nobody reached it
+is fit.verdict same
+inside port.yaml says 'isolate: leader, direction: out'
 is 'leaders[1].possible_faults' '["cut"]'
 says 'although it ran' 'check ports and firewalls'
 etcd a "$leads" '22 raft: aa became follower at term 3'

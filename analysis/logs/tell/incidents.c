@@ -99,6 +99,7 @@ static struct incident stall_of(struct incidents *found, const struct story *s,
     const bool hears
         = c->cut != NULL && event_is(c->loss, KIND(OUTBID) | KIND(FOLLOWS) | KIND(STEPS_DOWN))
           && c->loss->at - c->at < found->timeout && until - c->loss->at > found->timeout;
+    found->has_one_way_cut |= hears;
     const enum incident_kind stall = fault == POSSIBLE_STORE ? INCIDENT_STORE : INCIDENT_LEADER;
     const char *guess = c->possible == 1u << fault ? "length" : "kind and length";
     return (struct incident){
@@ -228,8 +229,10 @@ static void add_absence(struct incidents *found, const struct story *s,
               : history_return(&s->histories->of[span->member], span);
     struct incident i
         = {INCIDENT_FAULT, "kill: follower", .at = span->from, .evidence = span->first->event};
+    if (!is_candidate) /* voters miss each other only after a timeout */
+        i.at -= found->timeout;
     if (back != TIME_NONE)
-        i.length = later(back - span->from, MILLISECOND);
+        i.length = later(back - i.at, MILLISECOND);
     if (!is_candidate)
         i.fault = voter_faults[rank];
     else if (span->first->kind == SEEN_EXIT)

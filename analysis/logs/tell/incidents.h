@@ -37,6 +37,7 @@ struct incidents {
     uint32_t count, room;
     uint32_t guesses[POSSIBLE_FAULT_COUNT]; /* the stalls and cuts that got each fault */
     unsigned possible;                      /* a bit for each fault that some change allows */
+    bool has_one_way_cut;
     unsigned alternatives; /* the same for the playable ones beside the likeliest */
 };
 

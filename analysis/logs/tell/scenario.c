@@ -272,6 +272,7 @@ static bool make_draft(struct writer *w)
     const struct scenario_parts parts = {.title = title.text,
                                          .nodes_origin = w->nodes_origin,
                                          .nodes_guessed = w->nodes_guessed,
+                                         .needs_datagrams = w->incidents.has_one_way_cut,
                                          .events = write_events,
                                          .context = w,
                                          .duration = w->duration};

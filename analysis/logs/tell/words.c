@@ -231,7 +231,7 @@ struct sentence words_event(const struct story *s, const struct log_event *e)
 
 struct sentence words_span(const struct story *s, const struct member_span *span, bool with_end)
 {
-    const bool is_open = span->to == s->log->end;
+    const bool is_open = span->to == s->log->end && span->last->kind != SEEN_START;
     const bool is_instant = with_end && span->to - span->from < SECOND && !is_open;
     const bool refuses = span->first->kind == SEEN_REFUSAL && span->witnesses.count == 1;
     struct sentence t = said(s, "%s ", s->members[span->member].title);
