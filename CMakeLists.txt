@@ -177,6 +177,7 @@ endif()
 file(GLOB_RECURSE analysis_sources CONFIGURE_DEPENDS analysis/*.c)
 list(FILTER analysis_sources EXCLUDE REGEX "/cli/main\\.c$|/playground/wasm/")
 list(FILTER analysis_sources EXCLUDE REGEX "/program/native/([a-z]+/[a-z]+|preload)\\.c$")
+list(FILTER analysis_sources EXCLUDE REGEX "/program/servers/") # users install libraries there
 include(cmake/native.cmake)
 # Algorithms from foreign libraries. If a library is not installed, the program reports that.
 pkg_check_modules(LIBRAFT IMPORTED_TARGET raft)
