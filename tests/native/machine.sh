@@ -46,6 +46,10 @@ runs_script 'echo I lead; sleep 2; exit 3'
 tries 0,1
 says 'the process exits with status 3'
 omits 'at its start'
+runs_script '[ ! -d used ] || exit 3; mkdir used; sync; echo I lead; sleep 99'
+tries 0,1 --set 'faults=[{at: 2s, for: 1s, crash: n1}]'
+says 'the process exits with status 3'
+omits 'at its start'
 
 # The C library does not hold a line back.
 serves './odd prints'

@@ -15,7 +15,7 @@
 #include "analysis/program/native/network/host.h"
 
 #define INIT 1 /* the parent of an orphan */
-/* A program that fails sooner has a wrong command line or configuration. */
+/* A program that fails sooner in its first life has a wrong command line or configuration. */
 #define START_TIME SECOND
 #define VFORK (CLONE_VM | CLONE_VFORK)
 
@@ -142,8 +142,7 @@ static _Noreturn void end_node(int status)
 {
     const char *what = WIFEXITED(status) ? "status" : "signal";
     const int number = WIFEXITED(status) ? WEXITSTATUS(status) : WTERMSIG(status);
-    const bool is_early = machine->now - machine->began_at < START_TIME
-                          && (machine->is_first_life || !machine->has_sent);
+    const bool is_early = machine->is_first_life && machine->now - machine->began_at < START_TIME;
     if (status != 0 && is_early && !machine->is_stopping)
         fail("%s exited at its start with %s %d", machine->name, what, number);
     note("the process exits with %s %d", what, number);

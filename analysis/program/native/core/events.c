@@ -53,7 +53,6 @@ void events_send(const struct packet *p)
                                                   : "\",\"type\":\"TCP-segment\",\"body\":");
     packet_write(p, b);
     buffer_add_text(b, "}");
-    machine->has_sent = true;
 }
 
 /* Files are real, so the stored state only tells the next life that no fault has wiped them. */

@@ -113,7 +113,7 @@ struct machine {
     char windows[2][NAME_MAX + 16]; /* real folders that these would hide: see paths.c */
 
     long began_at; /* the start of the program */
-    bool is_first_life, has_sent, is_stopping;
+    bool is_first_life, is_stopping;
     bool awaits_event;
     bool wants_sync;
     long syncs_asked, syncs_done;
