@@ -1,6 +1,6 @@
-"""without_conclave.py: shows three bugs of results/bugs.md with real processes and sockets on loopback.
+"""without_conclave.py [raftos|pyraft|pysyncobj|saferedis…]: shows four bugs of results/bugs.md with real processes and sockets on loopback.
 
-It needs Debian 12's PySyncObj, and the packages that raftos.yaml and pyraft.yaml name.
+It needs Debian 12's PySyncObj, and what raftos.yaml, pyraft.yaml and saferedis.yaml name.
 """
 
 import asyncio
@@ -10,29 +10,32 @@ import pathlib
 import socket
 import sys
 import tempfile
-from asyncio.subprocess import Process
-from typing import AsyncIterator, Iterable
+from asyncio.subprocess import DEVNULL, PIPE, Process
+from typing import AsyncContextManager, AsyncIterator, Iterable
 
 SERVERS = pathlib.Path(__file__).resolve().parents[2] / "analysis/program/servers"
 HOSTS = [f"127.{os.getpid() % 250 + 1}.71.{number}" for number in range(1, 5)]
 
 
 @contextlib.asynccontextmanager
-async def started(program: str, members: Iterable[tuple[str, str]]) -> AsyncIterator[list[Process]]:
-    """Runs the program with each pair of arguments, and kills it at the end."""
+async def running(commands: Iterable[list[str]]) -> AsyncIterator[list[Process]]:
+    """Each command has a folder of its own, which it keeps at its next start."""
     processes = []
+    packages = {"PYTHONPATH": f"{SERVERS}/packages", "NODE_PATH": f"{SERVERS}/packages/node_modules"}
     try:
-        for me, others in members:
-            os.makedirs(folder := f"{program}-{me}", exist_ok=True)
+        for command in commands:
+            os.makedirs(folder := str(hash(tuple(command))), exist_ok=True)
             processes.append(await asyncio.create_subprocess_exec(
-                sys.executable, "-uB", SERVERS / program, me, others, cwd=folder,
-                stdout=asyncio.subprocess.PIPE, stderr=asyncio.subprocess.DEVNULL,
-                env={"PYTHONPATH": str(SERVERS / "packages")}))
+                *command, cwd=folder, env=os.environ | packages, stdout=PIPE, stderr=DEVNULL))
         yield processes
     finally:
         for process in processes:
             process.kill()
             await process.wait()
+
+
+def started(program: str, members: Iterable[tuple[str, str]]) -> AsyncContextManager[list[Process]]:
+    return running([sys.executable, "-uB", f"{SERVERS}/{program}", *arguments] for arguments in members)
 
 
 async def first_leader(processes: list[Process]) -> tuple[int, int] | None:
@@ -89,7 +92,40 @@ async def pysyncobj() -> None:
     print(f"PySyncObj: one node leads term {old[1]}, and after a restart, another one leads term {new[1]}")
 
 
+async def saferedis() -> None:
+    is_cut = False
+
+    async def copy(source: asyncio.StreamReader, target: asyncio.StreamWriter) -> None:
+        with contextlib.suppress(OSError, asyncio.CancelledError):
+            while data := await source.read(65536):
+                if not is_cut:
+                    target.write(data)
+
+    async def proxy(reader: asyncio.StreamReader, writer: asyncio.StreamWriter) -> None:
+        replies, requests = await asyncio.open_connection(HOSTS[0], 6379)
+        with contextlib.suppress(asyncio.CancelledError):
+            await asyncio.gather(copy(reader, requests), copy(replies, writer))
+
+    async def next_line(process: Process, seconds: float = 60) -> bytes:
+        assert process.stdout is not None
+        return await asyncio.wait_for(process.stdout.readline(), seconds)
+
+    member = ["node", f"{SERVERS}/saferedis_member.js"]
+    async with running([["redis-server", "--bind", HOSTS[0], "--protected-mode", "no"]]) as [redis]:
+        while b"Ready to accept" not in (line := await next_line(redis)):
+            assert line
+        async with await asyncio.start_server(proxy, HOSTS[1], 6379), running([member + [HOSTS[1]]]) as [first]:
+            assert await next_line(first) == b"elected\n"
+            is_cut = True
+            async with running([member + [HOSTS[0]]]) as [second]:
+                assert await next_line(second) == b"elected\n"
+                with contextlib.suppress(asyncio.TimeoutError):
+                    raise AssertionError(await next_line(first, 10))
+    print("safe-redis-leader: 10 s after the second election, the first leader has not been told")
+
+
 with tempfile.TemporaryDirectory() as work:
     os.chdir(work)
-    for check in raftos, pyraft, pysyncobj:
-        asyncio.run(check())
+    for check in raftos, pyraft, pysyncobj, saferedis:
+        if check.__name__ in sys.argv[1:] or len(sys.argv) == 1:
+            asyncio.run(check())

@@ -10,6 +10,7 @@ def print_role(old: int, new: int) -> None:
     print(["follower", "candidate", "leader"][new], "in term", node.getStatus()["raft_term"])
 
 
-node = SyncObj(sys.argv[1], sys.argv[2].split(","), SyncObjConf(onStateChanged=print_role, journalFile="journal"))
+settings = SyncObjConf(onStateChanged=print_role, journalFile="journal", bindAddress=sys.argv[1])
+node = SyncObj(sys.argv[1], sys.argv[2].split(","), settings)
 while True:
     time.sleep(3600)

@@ -1,0 +1,11 @@
+# safe-redis-leader, an election for Node.js. It needs redis-server. Install it here:
+# npm install --prefix packages safe-redis-leader@0.0.6 ioredis@6.2.0
+name: safe_redis_leader
+command: node ${here}/saferedis_member.js s1
+environment: {NODE_PATH: "${here}/packages/node_modules"}
+service: {command: redis-server --protected-mode no, start_spread: 0s}
+promises: [one_leader]
+assumes: [no_pause, durable_storage, clean_cut]
+logs:
+  - leads: ^elected
+  - lost_lease: ^(demoted|error)
