@@ -37,7 +37,7 @@ logs:
   - steps_down: '{me} became follower at term'
   - refused: 'failed to dial {peer} on .*connection refused'
   - closed: 'failed to read {peer} on stream .*unexpected EOF'
-  - closed: 'lost TCP streaming connection with remote peer.*"remote-peer-id":"{peer}","error":"unexpected EOF'
+  - closed: 'lost TCP streaming connection with remote peer.*"remote-peer-id":"{peer}","error":"(?:unexpected EOF|[^"]*connection reset by peer)'
   - no_answer: 'failed to (?:dial|read) {peer} on stream .*i/o timeout'
   - refused: 'prober detected unhealthy status.*"remote-peer-id":"{peer}".*connection refused'
   - refused: 'health check for peer {peer} could not connect.*connection refused'

@@ -146,7 +146,8 @@ class Facts:
                 if any(between(begin, end) & ~widen(real.leads(one) & real.works(one), NEAR, NEAR) for one in period["members"]):
                     yield f"{what}: they did not both lead"
             elif period["state"] == "leader":
-                if between(begin + NEAR, self.surely_until(end, after) - NEAR) & ~real.leads(period["members"][0]):
+                sure = max(self.surely_until(end, after), min(end, begin + 3 * NEAR))
+                if between(begin + NEAR, sure - NEAR) & ~real.leads(period["members"][0]):
                     yield f"{what}: {period['members'][0]} did not lead all the time"
 
     def check_mistakes(self) -> Iterator[str]:

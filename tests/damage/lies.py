@@ -66,6 +66,8 @@ WORDS: list[tuple[str, str | Callable[[re.Match[str]], str]]] = [
     (r"(?<=without a leader \()[^)]*", "55 s to 59 s"),
     (r"(?<=without a leader \()[\d.]+ s to [^)]*", "10 ms to 20 ms"),
     (r"(?<=ran at once for )(at least )?[\d.]+ s", "50 s"),
+    (r"(?<=shortly before )00:00:\d\d", "00:00:13"),
+    (r"^", "n1 lost its leader at 00:00:14 (stdin:1). "),
     (r"^", "The logs show no leader from 00:00:13 on. "),
     (r"^", "From 00:00:13.000 on, 2 elections failed. "),
     (r"^", "Two leaders ran at once for 3 s, from 00:00:13.000. "),
@@ -90,7 +92,11 @@ def main() -> int:
     for path in map(Path, sys.argv[2:]):
         incident = Incident(path)
         story = tell(sys.argv[1], incident)
-        for lie, false in lies(story) if not judge(Facts(incident, story))[0] else []:
+        # If a process is killed while it shuts down, both causes are true.
+        is_ambiguous = any(incident.under(one, ["stop"]) & incident.under(one, ["kill", "crash"]) for one in incident.runs)
+        if is_ambiguous or judge(Facts(incident, story))[0]:
+            continue
+        for lie, false in lies(story):
             planted[lie] += 1
             if not judge(Facts(incident, false))[0]:
                 missed += 1

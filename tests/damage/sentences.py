@@ -8,7 +8,7 @@ import re
 from typing import Callable
 
 from facts import ENDS_PROCESS, NEAR, RETRY, Facts
-from incident import ALWAYS, Times, at_least, between, seconds, spans_of, union, widen
+from incident import ALWAYS, CUTS, Times, at_least, between, seconds, spans_of, union, widen
 
 Check = Callable[[Facts, re.Match[str]], bool]
 
@@ -21,6 +21,9 @@ CAUSES = {"@ was shut down": "stop", "@ crashed or was killed": "crash", r"the p
           "a member with a higher term deposed @": "higher_term", "@ stepped down for an unknown reason": "resigned",
           "the followers stopped hearing @ while its disk stalled": "disk_stall",
           "the (?:followers|sentinels) stopped hearing @(?! while|, and then)": "silence"}
+# The words for a possible fault, and the kinds of faults that they mean.
+FAULTS = {"a pause": ["pause"], "a cut": CUTS, "a slow disk": ["disk_stall"], "the end of a process": ENDS_PROCESS,
+          "the loss of the other members": ["pause", *CUTS, *ENDS_PROCESS]}
 # These say what the logs have or lack, or what would hold under a condition. The run cannot refute them.
 NOT_ABOUT_THE_RUN = [
     r"stdin:\d+", r"Conclave does not know \d+ warnings?", r"MEMBER wrote \d+ warnings? about", r"If it ran all the time, .*? lasted LENGTH",
@@ -28,8 +31,7 @@ NOT_ABOUT_THE_RUN = [
     r"about LENGTH if you have the default timeouts", r"nor (?:is|are) \d+ changes? whose", r"MEMBERS started again, but no later line",
     r"MEMBERS (?:could not connect to|could not reach|got no valid answer from) .*? PLACE", r"\d+ lines, the first",
     r"At TIME, MEMBER (?:reported that|began an election|did not hear from (?:MEMBER|the LEADER))", r"TILT mode lasts for 30 s",
-    r"Look for .*? shortly before TIME", r"Find out what ended the process of MEMBER", r"At TIME, MEMBER reported a problem",
-    r"MEMBER had not stepped down, so clients", r"MEMBER lost its LEADER at TIME PLACE, and no later line", r"By TIME, ",
+    r"At TIME, MEMBER reported a problem",
 ]
 
 CLAIMS: list[tuple[re.Pattern[str], Check]] = []
@@ -119,6 +121,25 @@ def leader_was_missed(facts: Facts, said: re.Match[str]) -> bool:
     return seconds(missed) >= length(said["length"])
 
 
+@claim(r"Find out what ended the process of (?P<member>MEMBER)")
+def process_ended(facts: Facts, said: re.Match[str]) -> bool:
+    return bool(facts.incident.under(said["member"], ENDS_PROCESS))
+
+
+@claim(r"Look for (?P<faults>[^.]*?) shortly before (?P<at>TIME)")
+def fault_came_before(facts: Facts, said: re.Match[str]) -> bool:
+    kinds = {kind for words, some in FAULTS.items() if words in said["faults"] for kind in some}
+    times = union(fault.times for fault in facts.incident.faults if fault.kind in kinds)
+    return holds(widen(times, 0, facts.incident.detection), said["at"])
+
+
+@claim(r"(?P<member>MEMBER) lost its LEADER (?:at|from) (?P<at>TIME)(?: to TIME)? PLACE")
+def member_lost_leader(facts: Facts, said: re.Match[str]) -> bool:
+    real = facts.incident
+    apart = union(real.apart(one.member, said["member"]) & between(one.begin, one.end) for one in real.leaderships)
+    return holds(widen(apart | real.vacant, NEAR, real.detection), said["at"])
+
+
 # ---- Leaders
 
 
@@ -169,6 +190,11 @@ for cause_words, cause_name in CAUSES.items():
     add_cause(cause_words, cause_name)
 
 
+@claim(r"(?P<member>MEMBER) had not stepped down, so clients")
+def leader_ran_on(facts: Facts, said: re.Match[str]) -> bool:
+    return bool(facts.incident.leads(said["member"]) & doubtful(facts))
+
+
 @claim(r"its log measures a stall of (?P<length>LENGTH)")
 def leader_stalled(facts: Facts, said: re.Match[str]) -> bool:
     stalls = spans_of(union(fault.times for fault in facts.incident.faults if fault.kind in ("pause", "disk_stall")))
@@ -216,7 +242,8 @@ def elections_failed(facts: Facts, said: re.Match[str]) -> bool:
     return holds(doubtful(facts), said["begin"])
 
 
-@claim(r"At (?P<at>TIME), (?=MEMBER (?:lost contact|was shut down|handed over|stepped down)|a member with)")
+@claim(r"By (?P<at>TIME), ")
+@claim(r"At (?P<at>TIME), (?=MEMBER (?:lost contact|was shut down|stepped down)|a member with|a transfer)")
 def loss_was_then(facts: Facts, said: re.Match[str]) -> bool:
     return any(holds(change.lost, said["at"]) for change in facts.changes)
 
