@@ -19,7 +19,7 @@ command: ./server ${test} ${node}
 environment: {REAL: "127.0.0.1:${port}", PEERS: "${peers:${address}:${number}}", HERE: "${here}"}
 files: {etc/nodes: "$${kept} ${nodes:[${node}]} ${wait:ms} ${wait}\n"}
 options:
-  test: [sealed, names, stream, overtake, deadline, restart, datagram, files, signal, unhandled, exit, usage, fatal, spin, yield, refusal, unknown, orders, late]
+  test: [sealed, names, stream, overtake, deadline, restart, datagram, files, signal, unhandled, exit, usage, torn, fatal, spin, yield, refusal, unknown, orders, late]
   port: 0
   wait: 1500ms
 promises: [term_monotonic]
@@ -64,6 +64,7 @@ runs 0 signal '{at: 2s, stop: n1}' && says '3.000000000 n1 prints conclave: the 
 runs 0 unhandled '{at: 2s, stop: n1}' && says '2.000000000 n1 prints conclave: the process exits with status 143'
 runs 0 exit && says 'n1 prints passed' 'n2 prints conclave: the process exits with status 3'
 runs 1 usage && says 'n1 exited at its start with status 2' 'output | a wrong flag'
+runs 0 torn '{at: 2s, for: 1s, crash: n1}' && says 'n1 exited with status 3 at 3 s' && omits 'at its start'
 runs 0 fatal && says 'A server ended by itself: n1 exited with status 1 at 1 s. 1 more exit followed' '00:00:01 cannot join'
 for loop in spin yield; do
     runs 1 $loop '' --program-timeout 1s && says 'A server did not answer' 'main.spin(' && omits legal_calls

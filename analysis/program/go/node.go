@@ -37,6 +37,8 @@ type Node struct {
 	answer  answer
 	halted  bool // by os.Exit or a failure
 
+	isFirstLife bool // of a server: it has no files of an earlier life
+
 	view, shownView View
 	shown           bool
 	hasTerms        bool // a promise needs a term in every view
@@ -90,6 +92,7 @@ func newNode(start *event, program *Program) *Node {
 	n.hasLog = slices.Contains(program.Reports, "log")
 	n.MayCampaign, n.Initial = start.Campaigns != "manual", start.Initial
 	n.Peers = slices.DeleteFunc(slices.Clone(n.Nodes), func(id string) bool { return id == n.ID })
+	n.isFirstLife = string(start.Stored) == "null"
 	if text := string(start.Stored); text != "null" && text != onlyFiles {
 		n.stored = start.Stored
 	}

@@ -32,8 +32,9 @@ func (p process) Sync() {
 }
 
 // A server that gives up before any time has passed has a wrong command line or configuration.
+// In a later life, a crash can have torn its files, so its exit is a result of the run.
 func (p process) Exit(status int) {
-	if isServer() && status != 0 && p.now == p.began {
+	if isServer() && status != 0 && p.isFirstLife && p.now == p.began {
 		p.Fail(fmt.Sprintf("%s exited at its start with status %d", p.ID, status))
 	}
 	fmt.Fprintf(os.Stderr, "conclave: the process exits with status %d\n", status)

@@ -40,6 +40,7 @@ var tests = map[string]func(){
 	"unhandled": func() { select {} },
 	"exit":      exitEndsAllGoroutines,
 	"usage":     func() { fmt.Println("a wrong flag"); os.Exit(2) },
+	"torn":      aRestartFailsAtOnce,
 	"fatal":     func() { time.Sleep(time.Second); log.Fatal("cannot join") },
 	"spin":      func() { go spin(func() {}); select {} },
 	"yield":     func() { go spin(runtime.Gosched); select {} },
@@ -300,4 +301,11 @@ func spin(step func()) {
 	for {
 		step()
 	}
+}
+
+func aRestartFailsAtOnce() {
+	if os.Mkdir("used", 0o700) != nil {
+		os.Exit(3)
+	}
+	select {}
 }
