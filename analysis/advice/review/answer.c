@@ -49,6 +49,10 @@ const char *review_gaps(const struct review *r)
     FILE *out = builder_open(&b, r->arena);
     if (r->is_tuned && r->tune.cures->doubt == DOUBT_OBSERVED && r->tune.finding == NULL)
         fprintf(out, "%s\n", r->tune_answer.decision);
+    if (scenario_has_client(r->scenario))
+        fputs("Not tested: lost writes. The trials are too short for the client to read back; "
+              "`conclave hunt` can find them.\n",
+              out);
     answer_write_gaps(out, r->survey);
     answer_write_breaches(out, r->survey);
     return builder_close(&b);
