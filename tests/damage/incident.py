@@ -114,7 +114,9 @@ class Incident:
 
     def down(self, member: str) -> Times:
         """Also while it shuts down, if it does not lead any more."""
-        return ALWAYS & ~self.runs[member] | self.under(member, ["stop"]) & ~self.leads(member)
+        stops = [fault.begin for fault in self.faults if fault.kind == "stop" and member in fault.members]
+        stopping = union(between(at, end) for at in stops for begin, end in self.truth["lives"][member] if begin <= at <= end)
+        return ALWAYS & ~self.runs[member] | stopping & ~self.leads(member)
 
     def apart(self, member: str, peer: str) -> Times:
         """The peer gets no answer from the member, or cannot ask. A cut in one direction stops TCP in both."""

@@ -197,15 +197,17 @@ def leader_ran_on(facts: Facts, said: re.Match[str]) -> bool:
 
 @claim(r"its log measures a stall of (?P<length>LENGTH)")
 def leader_stalled(facts: Facts, said: re.Match[str]) -> bool:
-    stalls = spans_of(union(fault.times for fault in facts.incident.faults if fault.kind in ("pause", "disk_stall")))
-    return any(abs(end - begin - length(said["length"])) < facts.incident.detection for begin, end in stalls)
+    stalls = [fault.times for fault in facts.incident.faults if fault.kind in ("pause", "disk_stall")]
+    # Two faults of one member can overlap.
+    lengths = [*map(seconds, stalls), *(end - begin for begin, end in spans_of(union(stalls)))]
+    return any(abs(true - length(said["length"])) < facts.incident.detection for true in lengths)
 
 
 @claim(r"Two LEADERs ran at once for (?P<least>at least )?(?P<length>LENGTH)(?:, from| in \d+ periods; the longest began at) (?P<begin>TIME)")
 def two_led(facts: Facts, said: re.Match[str]) -> bool:
     real, told = facts.incident, length(said["length"])
     both = at_least(2, [real.leads(one) & real.works(one) for one in real.runs]) & between(0, facts.end)
-    named = [end - begin for begin, end in spans_of(both) if holds(between(begin - NEAR, end), said["begin"])]
+    named = [end - max(begin, clock(said["begin"])[1]) for begin, end in spans_of(both) if holds(between(begin - NEAR, end), said["begin"])]
     slack = NEAR + told / 20  # the sentence has two digits
     return bool(named) and told <= seconds(both) + slack and (bool(said["least"]) or told >= named[0] - slack)
 
