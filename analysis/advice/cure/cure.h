@@ -53,6 +53,7 @@ struct cure_request {
     sim_ns setup;  /* of a trial: until then, faults only move the leadership */
     sim_ns prepared;         /* of a trial: the time of a planned stop before the failure; or 0 */
     struct crashes *crashes; /* that the searches of one answer have measured; or NULL */
+    bool is_retested;        /* the caller runs the cures again; see retest.h */
     /* The rest is for `tune`. */
     bool thorough;   /* also runs idle or busy, lists the other cures, and weighs a year */
     bool no_waiting; /* tries no longer timeouts */

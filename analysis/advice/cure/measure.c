@@ -228,13 +228,26 @@ bool cure_check_cost(struct cures *cures, struct cure *c, struct failure *failur
     return true;
 }
 
+/* A harm that each run shows needs few runs to compare the candidates, if the winner gets a retest. */
+static unsigned seeds_to_compare(const struct cures *cures)
+{
+    const struct harms *harms = &cures->present->harms;
+    const bool is_certain
+        = cures->problem < HARM_COUNT && harms->of[cures->problem].runs == harms->runs;
+    const unsigned half = 2 * few_seeds(&cures->plan);
+    return cures->request.is_retested && is_certain && half < cures->plan.seeds ? half
+                                                                                : cures->plan.seeds;
+}
+
 bool cure_examine(struct cures *cures, struct cure *c, bool screens, struct failure *failure)
 {
     const struct cure *present = cures->present;
     const struct cure_sample *sample = &c->samples[LOAD_WORSE];
     const bool by_runs = !cures->plan.as_year;
+    const bool is_screened = screens && by_runs && !cure_moves_leader(cures, c);
+    const unsigned seeds = is_screened ? seeds_to_compare(cures) : cures->plan.seeds;
     sim_assert(cures->is_measured);
-    if (screens && by_runs && !cure_moves_leader(cures, c)) {
+    if (is_screened) {
         bool shown;
         if (!run_candidate(cures, c, LOAD_WORSE, few_seeds(&cures->plan), 0, failure))
             return false;
@@ -242,11 +255,11 @@ bool cure_examine(struct cures *cures, struct cure *c, bool screens, struct fail
         if (shown && c->verdict.left >= 1 - CURE_EQUAL)
             return true;
     }
-    if (by_runs ? !run_candidate(cures, c, LOAD_WORSE, cures->plan.seeds, 0, failure)
+    if (by_runs ? !run_candidate(cures, c, LOAD_WORSE, seeds, 0, failure)
                 : !cure_take_year(cures, c, cures->doubts_years, failure))
         return false;
     if (by_runs)
-        c->harms = cure_sum_runs(cures, c, sample->runs, cures->plan.seeds, &c->impact);
+        c->harms = cure_sum_runs(cures, c, sample->runs, sample->count, &c->impact);
     else
         c->impact.late = present->impact.late;
     if (!c->has_failovers)

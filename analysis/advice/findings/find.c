@@ -20,6 +20,7 @@ static bool open_search(struct findings *f, struct cures *cures, enum cure_subje
                                          .payer = &f->budget,
                                          .subject = subject,
                                          .crashes = &f->crashes,
+                                         .is_retested = true,
                                          .thorough = r->runs_scenario,
                                          .failures = r->failures,
                                          .ride_out = r->ride_out,

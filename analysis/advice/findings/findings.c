@@ -107,6 +107,7 @@ static bool search_trial(struct findings *f, struct finding *one, struct failure
                                          .setup = skips_setup ? one->trial.ready : 0,
                                          .prepared = has_stop ? one->trial.ready : 0,
                                          .crashes = &f->crashes,
+                                         .is_retested = true,
                                          .no_waiting = true,
                                          .ride_out = f->request.ride_out,
                                          .limits = f->request.limits,

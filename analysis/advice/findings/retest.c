@@ -121,7 +121,9 @@ static bool drop_failing(struct findings *f, const struct finding *one, struct f
             cures->list[kept++] = cures->list[i];
     }
     cures_keep_first(cures, kept);
-    if (cures->note != NULL && !findings_retest_cure(f, one, cures->note, failure))
+    /* `survive` does not print the note. */
+    if (cures->note != NULL && f->request.runs_scenario
+        && !findings_retest_cure(f, one, cures->note, failure))
         return false;
     if (cures->note != NULL && retests_refute(&cures->note->last))
         cures->note = NULL;

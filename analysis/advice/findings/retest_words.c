@@ -16,15 +16,19 @@ static uint32_t harms_in(const struct impact *impact)
     return found;
 }
 
-static void write_changes(FILE *out, const struct wording *wording, const struct retest *r)
+static void write_changes(FILE *out, const struct wording *wording, const struct retest *r,
+                          bool with_time)
 {
     const double changes = r->impact.of[HARM_LEADER_CHANGES];
-    if (changes < 0.95)
+    if (changes < 0.95) {
         wording_print(out, wording, "a change of leader in %s of them",
                       phrase_count(r->harms.of[HARM_LEADER_CHANGES].runs).text);
-    else
-        wording_print(out, wording, "%s %s of leader", cure_number(changes).text,
-                      changes < 1.05 ? "change" : "changes");
+        return;
+    }
+    wording_print(out, wording, "%s %s of leader", cure_number(changes).text,
+                  changes < 1.05 ? "change" : "changes");
+    if (with_time)
+        fprintf(out, " in %s", phrase_time(r->duration).text);
 }
 
 /* " 20 new runs still show 9 s without writes in 40 min, and 2 changes of leader." `runs` follows
@@ -47,7 +51,7 @@ static void write_runs(FILE *out, const struct wording *wording, const struct re
                       r->harms.of_writes ? "writes" : "a leader", phrase_time(r->duration).text);
     if (has_changes) {
         fputs(has_outage ? ", and " : "", out);
-        write_changes(out, wording, r);
+        write_changes(out, wording, r, !has_outage);
     }
     fputc('.', out);
     for (unsigned kind = 0; kind < HARM_OUTAGE; kind++)
