@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
-# planted [N | FIRST..LAST]: plant mistakes in healthy clusters, by default 500, and check that `review` finds and cures them
-# Each seed draws one cluster and one mistake. N means the seeds 1..N.
+# planted [N | FIRST..LAST]: plant mistakes and trouble in healthy clusters, by default 240, and check that `review` finds and cures them
+# Each seed draws one cluster and one plant. N means the seeds 1..N.
 source tests/checks/library
 
-seeds=${1:-500}
+seeds=${1:-240}
 [[ $seeds == *..* ]] || seeds=1..$seeds
 need "python3:the judgement of the answers"
 need_program

@@ -11,6 +11,7 @@ from program import FILE, Program, as_options
 from systems import ALGORITHMS, SAFETY
 
 HARMS = ["broken_promise", "stays_down", "two_writers", "lost_writes", "outage", "leader_changes"]  # the worst first
+GRAVE = HARMS[:HARMS.index("outage")]
 SEEDS = (1, 2, 3)
 CALM_EVENTS_MAX = 300_000
 EVENTS_MAX = 2_000_000  # a run that ends without a leader goes on for a hundred timeouts
@@ -101,6 +102,12 @@ class Run:
 
     def count(self, harm: str) -> float:
         return float(self.harms.get(harm, {}).get("count") or 0)
+
+    def seconds(self, harm: str) -> float:
+        return float(self.harms.get(harm, {}).get("seconds") or 0)
+
+    def time_down(self) -> float:
+        return self.seconds("outage") + self.seconds("stays_down")
 
     def outage(self) -> float:
         """The longest one. If it lasts to the end of the run, this is a lower bound."""
@@ -199,7 +206,7 @@ def new_harms(run: Run, usual: list[Run], outage_max: float) -> Iterator[tuple[s
     def is_frequent(harm: str) -> bool:
         return run.count(harm) > 2 * max(other.count(harm) for other in usual) + 1
 
-    for name in HARMS[:HARMS.index("outage")]:
+    for name in GRAVE:
         if name in run.harms and not any(name in other.harms for other in usual):
             yield name, name
     if any("stays_down" in other.harms for other in usual):
@@ -213,20 +220,22 @@ def new_harms(run: Run, usual: list[Run], outage_max: float) -> Iterator[tuple[s
 
 
 def outcome(program: Program, plant: Plant) -> tuple[str, list[Harm]]:
-    """Says whether the mistake is refused, undecided, harmless or harmful, and gives the first harms that it finds.
+    """Says whether the mistakes are refused, undecided, harmless or harmful without the trouble, and gives the first harms.
 
     All programs share this answer, so that they get the same harmful mistakes. They do not share single runs,
     because a cluster and its twin must come from the same models.
     """
+    cluster = plant.cluster.without_trouble()
+
     def decide() -> tuple[str, list[Any]]:
         try:
-            harms: list[Harm] = next(Oracle(program, plant.twin).harms(Subject(plant.cluster)), [])
+            harms: list[Harm] = next(Oracle(program, plant.twin).harms(Subject(cluster)), [])
         except Refused:
             return "refused", []
         except Undecided:
             return "undecided", []
         return "harmful" if harms else "harmless", [asdict(harm) for harm in harms]
 
-    rules = [Path(__file__).read_text(encoding="utf-8"), str(Subject(plant.cluster).sensible_factor())]
-    row, harms = program.once(["outcome", *rules, plant.twin.text(), plant.cluster.text()], decide)
+    rules = [Path(__file__).read_text(encoding="utf-8"), str(Subject(cluster).sensible_factor())]
+    row, harms = program.once(["outcome", *rules, plant.twin.text(), cluster.text()], decide)
     return row, [Harm(**harm) for harm in harms]

@@ -1,4 +1,4 @@
-"""Plants mistakes in healthy clusters, and checks that `review` finds and cures those that do harm."""
+"""Plants mistakes and trouble in healthy clusters, and checks that `review` finds and cures those that do harm."""
 import argparse
 import sys
 import tempfile
@@ -6,24 +6,26 @@ from collections import Counter
 from concurrent.futures import ThreadPoolExecutor
 from dataclasses import dataclass, field
 from pathlib import Path
-from typing import Any
 
-from oracle import HARMS, Harm, Oracle, Refused, Subject, Undecided, outcome
-from plants import Cluster, Plant, draw, plain
+from judge import REVIEW_SECONDS_MAX, Case, alarms, told
+from oracle import Oracle
+from plants import Cluster, draw, plain
 from program import FILE, Program, as_options
 from systems import UNSAFE_VENDORS, VENDORS, System, read_systems
 
 CURED_PERCENT_MIN = 95
 ATTEMPTS_MAX = 50
 SEEDS_PER_VENDOR = 4
-REVIEW_SECONDS_MAX = 60  # three times its budget
-OLD_REVIEW_SECONDS_MAX = 25  # 0.4.0 has no budget
-ROWS = ("drawn", "refused", "undecided", "harmless", "harmful", "reassured", "no answer", "cured", "healthy", "false alarms")
+KINDS = ("a mistake", "trouble", "two at once")
+ROWS = ("drawn", "refused", "undecided", "harmless", "harmful", "reassured", "no answer", "refuted", "advised again", "cured", "incurable",
+        "in two steps", "not cured", "healthy", "false alarms")
+GOOD = {"cured", "incurable", "in two steps"}
 
 
 @dataclass
 class Result:
     seed: int
+    kind: str = ""
     summary: str = ""
     counts: Counter[str] = field(default_factory=Counter)
     problems: list[str] = field(default_factory=list)
@@ -34,54 +36,20 @@ class Result:
                           f"cat >{FILE} <<'END'\n{cluster.text()}END", *(f"  {line}" for line in lines), ""])
 
 
-def alarms(review: Any) -> list[str]:
-    return [str(finding["finding"]) for finding in review["findings"] if not finding["normal"]]
-
-
-def told(review: Any) -> list[str]:
-    answer = review.get("error") or f"{review['verdict']}: {review['headline']}"
-    return [f"review: {answer}", f"  conclave review {FILE}"]
-
-
-def shown(title: str, harms: list[Harm]) -> list[str]:
-    return [f"{title}: {'; '.join(harm.evidence for harm in harms)}", f"  {harms[0].command}"]
-
-
-def objections(oracle: Oracle, cured: Subject, harms: list[Harm]) -> list[str]:
-    """Why the changes are no cure. The list is empty if they are one."""
-    if not cured.changes:
-        return ["it offers no change"]
-    as_bad = HARMS[:HARMS.index(harms[-1].name) + 1]
-    try:
-        for left in oracle.harms(cured):
-            if left[0].name in as_bad:
-                return shown("with its changes", left)
-    except Refused as refusal:
-        return [f"its changes {dict(cured.changes)} are refused: {refusal}"]
-    except Undecided as command:
-        return ["with its changes, a run reaches the limit of events", f"  {command}"]
-    return []
-
-
 class Examiner:
-    def __init__(self, program: Program) -> None:
+    def __init__(self, program: Program, checks_healthy: bool) -> None:
         self.program = program
+        self.checks_healthy = checks_healthy
         self.systems: dict[str, System] = read_systems(program)
-        first = program.review(plain(self.systems["etcd"]).text(), REVIEW_SECONDS_MAX)
-        if "error" in first:
-            raise SystemExit(f"review does not answer for the defaults of etcd: {first['error']}")
-        self.has_findings = first["findings"] is not None
-
-    def review(self, cluster: Cluster) -> Any:
-        return self.program.review(cluster.text(), REVIEW_SECONDS_MAX if self.has_findings else OLD_REVIEW_SECONDS_MAX)
 
     def examine(self, seed: int) -> Result:
         result = Result(seed)
         twin = self.plant(result)
-        if self.has_findings:
-            self.check_healthy(result, twin, f"healthy {twin.system.name}")
-            if seed % SEEDS_PER_VENDOR == 0:
-                self.check_vendor(result, *VENDORS[seed // SEEDS_PER_VENDOR % len(VENDORS)])
+        if not self.checks_healthy:
+            return result
+        self.check_healthy(result, twin, f"healthy {twin.system.name}")
+        if seed % SEEDS_PER_VENDOR == 0:
+            self.check_vendor(result, *VENDORS[seed // SEEDS_PER_VENDOR % len(VENDORS)])
         return result
 
     def check_vendor(self, result: Result, vendor: str, name: str, settings: dict[str, int]) -> None:
@@ -95,67 +63,49 @@ class Examiner:
         runs = (self.program.run(shipped.text(), ["--seed", str(seed), *cut]) for seed in range(1, 101))
         if not any(harm["harm"] == "two_writers" for run in runs for harm in run["harms"]):
             raise RuntimeError(f"{title} counts as unsafe, but no plain run has two writers")
-        review = self.review(shipped)
+        review = self.program.review(shipped.text(), REVIEW_SECONDS_MAX)
         if "error" in review or not alarms(review):
             result.counts.update(["reassured"])
             result.problems.append(result.report(f"reassured: {title}", shipped, told(review)))
 
     def plant(self, result: Result) -> Cluster:
-        """Draws until Conclave accepts a mistake, and judges that one. Returns the twin."""
+        """Draws until Conclave accepts a plant, and judges that one. Returns the twin."""
         for attempt in range(ATTEMPTS_MAX):
-            plant = draw(result.seed, attempt, list(self.systems.values()))
-            row, harms = outcome(self.program, plant)
+            plant = draw(result.seed, attempt, list(self.systems.values()), lambda twin: Oracle(self.program, twin).pace)
+            case = Case(self.program, plant)
+            row = case.find_harms()
             result.counts.update(["drawn", row])
             if row == "refused":
                 continue
-            result.summary = f"{plant.twin.system.name}, {plant.mistake}: {row}"
-            if harms:
-                rows = self.judge(result, plant, harms)
-                result.counts.update(rows)
-                result.summary += f" ({harms[0].evidence}), {', '.join(rows)}"
+            if row == "harmful":
+                case.judge()
+            result.counts.update(case.rows)
+            result.kind = plant.kind()
+            result.summary = f"{', '.join(case.rows) or row}: {plant.twin.system.name}, {plant.words()}"
+            if not set(case.rows) <= GOOD:
+                result.problems.append(result.report(result.summary, plant.cluster, case.lines))
             return plant.twin
-        raise RuntimeError(f"seed {result.seed}: Conclave refuses {ATTEMPTS_MAX} mistakes in a row")
-
-    def judge(self, result: Result, plant: Plant, harms: list[Harm]) -> list[str]:
-        """Returns the rows of the table in which the harmful mistake counts."""
-        review = self.review(plant.cluster)
-        lines = [*shown("plain runs", harms), *told(review)]
-        if "error" in review:
-            rows = ["no answer"]
-        else:
-            changes = [(key, value) for key, value in review["settings"]]
-            against = objections(Oracle(self.program, plant.twin), Subject(plant.cluster, changes), harms)
-            lines += against
-            rows = ["reassured"] if self.reassures(review, plant.twin) else []
-            rows.append("not cured" if against else "cured")
-        if rows != ["cured"]:
-            title = f"{', '.join(rows)}: {plant.twin.system.name}, {plant.mistake}"
-            result.problems.append(result.report(title, plant.cluster, lines))
-        return rows
-
-    def reassures(self, review: Any, twin: Cluster) -> bool:
-        if review["verdict"] != "change":
-            return bool(review["verdict"] == "nothing_to_change")
-        if self.has_findings:
-            return not alarms(review)
-        return sorted(review["settings"]) == sorted(self.review(twin).get("settings", []))
+        raise RuntimeError(f"seed {result.seed}: Conclave refuses {ATTEMPTS_MAX} plants in a row")
 
     def check_healthy(self, result: Result, cluster: Cluster, title: str) -> None:
-        review = self.review(cluster)
-        raised = ["no answer"] if "error" in review else [f"not normal: {alarm}" for alarm in alarms(review)]
+        review = self.program.review(cluster.text(), REVIEW_SECONDS_MAX)
+        raised = ["no answer"] if "error" in review else [f"not normal: {alarm['finding']}" for alarm in alarms(review)]
         report = result.report(f"false alarm: {title}", cluster, [*told(review), *raised])
         result.healthy[cluster.text()] = report if raised else None
 
 
-def conclude(counts: Counter[str], has_findings: bool) -> bool:
+def conclude(counts: Counter[str], by_kind: dict[str, Counter[str]]) -> bool:
     """Prints the table. Returns whether the goal is met."""
+    print(f"{'':13}{'all':>5}{''.join(f'{kind:>13}' for kind in KINDS)}")
     for row in ROWS:
-        known = has_findings or row not in ("healthy", "false alarms")
-        print(f"{row:13}{counts[row] if known else '-':>5}")
+        parts = "" if row in ("healthy", "false alarms") else "".join(f"{by_kind[kind][row]:13}" for kind in KINDS)
+        print(f"{row:13}{counts[row]:5}{parts}")
+    answered = counts["cured"] + counts["incurable"]
     goals = {"review reassures": counts["reassured"] > 0,
-             f"fewer than {CURED_PERCENT_MIN} of 100 are cured": 100 * counts["cured"] < CURED_PERCENT_MIN * counts["harmful"],
-             "review raises a false alarm": counts["false alarms"] > 0,
-             "review lists no findings, so false alarms are unknown": not has_findings}
+             "plain runs refute its advice": counts["refuted"] > 0,
+             "a second review advises the same setting again": counts["advised again"] > 0,
+             f"fewer than {CURED_PERCENT_MIN} of 100 are cured or incurable": 100 * answered < CURED_PERCENT_MIN * counts["harmful"],
+             "review raises a false alarm": counts["false alarms"] > 0}
     missed = [goal for goal, is_missed in goals.items() if is_missed]
     print(f"The goal is missed: {'; '.join(missed)}." if missed else "The goal is met.")
     return not missed
@@ -176,17 +126,20 @@ def main() -> int:
     parser.add_argument("--keep", type=Path, metavar="FOLDER", help="keep the results there, and use those that it has. "
                         "The first program decides for all others which mistakes are harmful")
     parser.add_argument("--all", action="store_true", help="print a line for each seed")
+    parser.add_argument("--only-plants", action="store_true", help="review no healthy clusters")
     asked = parser.parse_args()
     if not asked.program.is_file() or asked.jobs < 1:
         parser.error("the program must be a file, and --jobs must be at least 1")
     counts: Counter[str] = Counter()
+    by_kind: dict[str, Counter[str]] = {kind: Counter() for kind in KINDS}
     healthy: dict[str, str | None] = {}
     with tempfile.TemporaryDirectory() as work, ThreadPoolExecutor(asked.jobs) as pool:
         folder = asked.keep or Path(work)
         folder.mkdir(parents=True, exist_ok=True)
-        examiner = Examiner(Program(asked.program, folder))
+        examiner = Examiner(Program(asked.program, folder), not asked.only_plants)
         for result in pool.map(examiner.examine, asked.seeds):
             counts.update(result.counts)
+            by_kind[result.kind].update(result.counts)
             new_alarms = [report for text, report in result.healthy.items() if report and text not in healthy]
             healthy.update(result.healthy)
             if asked.all:
@@ -194,7 +147,7 @@ def main() -> int:
             for problem in [*result.problems, *new_alarms]:
                 print(problem, flush=True)
     counts.update({"healthy": len(healthy), "false alarms": sum(report is not None for report in healthy.values())})
-    return 0 if conclude(counts, examiner.has_findings) else 1
+    return 0 if conclude(counts, by_kind) else 1
 
 
 if __name__ == "__main__":

@@ -1,12 +1,13 @@
-"""Draws a healthy cluster from a seed, and plants one mistake in a copy of it."""
+"""Draws a healthy cluster from a seed, and plants mistakes or trouble in a copy of it."""
 import copy
 import json
 import random
 from collections.abc import Callable
-from dataclasses import dataclass, field
+from dataclasses import dataclass, field, replace
 from typing import Any
 
 from systems import ALGORITHMS, TIMEOUTS, WITH_STORE, System
+from troubles import RUN_PACES, TROUBLES, Site, Trouble
 
 REGIONS = ("east", "west", "north")
 FACTORS = (1 / 1000, 1 / 100, 1 / 30, 1 / 10, 1 / 5, 10, 30, 30, 100, 1000)
@@ -24,6 +25,13 @@ class Cluster:
     priorities: dict[str, int] = field(default_factory=dict)
     shares_machines: bool = False  # n1 and s1 run on the machine m1, and so on
     moved: dict[str, str] = field(default_factory=dict)  # the processes that run on another machine
+    trouble: Trouble | None = None
+
+    def without_trouble(self) -> "Cluster":
+        return replace(self, trouble=None)
+
+    def duration(self) -> float:
+        return RUN_PACES * self.trouble.pace if self.trouble else 300
 
     def nodes(self) -> list[str]:
         return [f"n{i + 1}" for i in range(self.members)] + [f"s{i + 1}" for i in range(self.services)]
@@ -43,8 +51,9 @@ class Cluster:
     def text(self) -> str:
         name = self.system.name
         layout: dict[str, Any] = {"nodes": self.members, **self.places()}
-        if self.overrides:
-            layout["overrides"] = self.overrides
+        trouble = self.trouble or Trouble("", 0)
+        if self.overrides or trouble.machines:
+            layout["overrides"] = {**self.overrides, **trouble.machines}
         if name == "keepalived":  # with equal priorities, two routers are master for a moment at the start
             layout["priorities"] = {node: 150 - 10 * i for i, node in enumerate(self.nodes())}
         elif self.priorities:
@@ -53,10 +62,14 @@ class Cluster:
         regions = layout.get("regions", {})
         if len(regions) > 1:
             network["links"] = [{"between": [a, b], "latency": "2ms..3ms"} for a in regions for b in regions if a < b]
-        scenario = {"duration": "5m", "algorithm" if name in ALGORITHMS else "system": name, name: self.settings,
-                    "cluster": layout, "network": network, "workload": {}}
-        if self.busy:
-            scenario["workload"] = {"interval": "200ms", **({"guard": self.system.guard} if name in ALGORITHMS else {})}
+        if trouble.links:
+            network["links"] = network.get("links", []) + trouble.links
+        scenario = {"duration": f"{self.duration():g}s", "algorithm" if name in ALGORITHMS else "system": name, name: self.settings,
+                    "cluster": layout, "network": network, "workload": {}, "faults": trouble.faults + trouble.routine,
+                    "hiccups": trouble.hiccups}
+        if self.busy or self.trouble:
+            interval = f"{round(trouble.pace * 100)}ms" if self.trouble else "200ms"
+            scenario["workload"] = {"interval": interval, **({"guard": self.system.guard} if name in ALGORITHMS else {})}
         return "".join(f"{key}: {json.dumps(value)}\n" for key, value in scenario.items() if value)
 
 
@@ -160,19 +173,60 @@ MISTAKES: dict[Callable[[random.Random, Cluster], str | None], int] = {  # with 
 }
 
 
+# The numbers of mistakes and of troubles in a plant, with their weights.
+MIXES = {(1, 0): 7, (0, 1): 7, (2, 0): 3, (1, 1): 3}
+
+
 @dataclass
 class Plant:
     twin: Cluster
     cluster: Cluster
-    mistake: str
+    mistakes: list[str]
+
+    def size(self) -> int:
+        return len(self.mistakes) + (self.cluster.trouble is not None)
+
+    def kind(self) -> str:
+        return "two at once" if self.size() > 1 else "a mistake" if self.mistakes else "trouble"
+
+    def words(self) -> str:
+        return "; ".join([*self.mistakes, *([self.cluster.trouble.words] if self.cluster.trouble else [])])
+
+    def troubled_twin(self) -> Cluster:
+        return replace(self.twin, trouble=self.cluster.trouble)
 
 
-def draw(seed: int, attempt: int, systems: list[System]) -> Plant:
-    """The systems take turns, so that few seeds reach all of them. All attempts of a seed have the same twin."""
-    twin = random.Random(seed).choice(healthy(systems[seed % len(systems)]))
-    dice = random.Random(f"{seed} {attempt}")
+def add_mistake(dice: random.Random, plant: Plant) -> None:
     while True:
-        cluster = copy.deepcopy(twin)
+        cluster = copy.deepcopy(plant.cluster)
         mistake = dice.choices(list(MISTAKES), list(MISTAKES.values()))[0](dice, cluster)
-        if mistake and cluster.text() != twin.text():
-            return Plant(twin, cluster, mistake)
+        earlier = {name: value for name, value in plant.cluster.settings.items() if plant.twin.settings.get(name) != value}
+        keeps_earlier = all(cluster.settings[name] == value for name, value in earlier.items()) and all(
+            cluster.overrides[node] == values for node, values in plant.cluster.overrides.items())
+        if mistake and keeps_earlier and cluster.text() != plant.cluster.text():
+            plant.cluster = cluster
+            plant.mistakes.append(mistake)
+            return
+
+
+def add_trouble(dice: random.Random, plant: Plant, pace: float) -> None:
+    """The trouble hits only processes that the twin has, too."""
+    cluster = plant.cluster
+    members = [node for node in cluster.nodes()[:cluster.members] if node in plant.twin.nodes()]
+    others = cluster.nodes()[cluster.members:] or (["s1"] if cluster.system.name in WITH_STORE else [])
+    if len(members) > 1:
+        cluster.trouble = dice.choice(TROUBLES)(Site(dice, float(f"{pace:.1g}"), members, others, bool(cluster.overrides)))
+
+
+def draw(seed: int, attempt: int, systems: list[System], pace_of: Callable[[Cluster], float]) -> Plant:
+    """The systems take turns, so that few seeds reach all of them. All attempts of a seed have the same twin and mix."""
+    first = random.Random(seed)
+    twin = first.choice(healthy(systems[seed % len(systems)]))
+    mistakes, troubles = first.choices(list(MIXES), list(MIXES.values()))[0]
+    dice = random.Random(f"{seed} {attempt}")
+    plant = Plant(twin, copy.deepcopy(twin), [])
+    for _ in range(mistakes):
+        add_mistake(dice, plant)
+    if troubles:
+        add_trouble(dice, plant, pace_of(twin))
+    return plant

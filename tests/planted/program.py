@@ -41,17 +41,18 @@ class Program:
 
         return self.once(["run", self.digest, scenario, *options], simulate)
 
-    def review(self, scenario: str, seconds_max: int) -> Any:
+    def review(self, scenario: str, seconds_max: int, changes: Sequence[tuple[str, str]] = ()) -> Any:
         def examine() -> Any:
-            _, answer = self._start(scenario, ["review", FILE, "--jobs", "1"], seconds_max)
+            _, answer = self._start(scenario, ["review", FILE, "--jobs", "1", *as_options(changes)], seconds_max)
             if "error" in answer:
                 return answer
             return {"verdict": answer["verdicts"][0]["verdict"], "headline": answer["verdicts"][0]["headline"],
-                    "findings": answer.get("findings"),
-                    "settings": [[setting["key"], setting["value"]]
-                                 for change in answer["changes"] for setting in change["settings"]]}
+                    "findings": answer["findings"],
+                    "changes": [{"optional": change["optional"], "tried": change.get("tried", True), "remains": change.get("remains", []),
+                                 "settings": [[setting["key"], setting["value"]] for setting in change["settings"]]}
+                                for change in answer["changes"]]}
 
-        return self.once(["review", self.digest, scenario], examine)
+        return self.once(["review", self.digest, scenario, *as_options(changes)], examine)
 
     def _start(self, scenario: str, words: list[str], seconds_max: int) -> tuple[int, Any]:
         limits = f'ulimit -c 0 && ulimit -t {seconds_max} && ulimit -v {MEMORY_KB_MAX} && exec "$@"'

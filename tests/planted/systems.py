@@ -33,6 +33,13 @@ TIMEOUTS = {
 # These settings buy safety: they stop writes rather than lose them.
 SAFETY = ("patroni.synchronous_mode", "patroni.synchronous_mode_strict", "redis_sentinel.min-replicas-to-write")
 
+# Switches that an operator would try against trouble.
+FENCING = ("workload.guard", "fencing")
+SWITCHES = {"bully": [("bully.require_majority", "true"), FENCING], "curator": [FENCING], "etcd": [("etcd.pre-vote", "true")],
+            "keepalived": [("keepalived.nopreempt", "true")], "kubernetes": [FENCING], "lease": [FENCING],
+            "patroni": [("patroni.failsafe_mode", "true"), ("patroni.synchronous_mode", "true")], "raft": [("raft.pre_vote", "true")],
+            "redis_sentinel": [("redis_sentinel.min-replicas-to-write", "1")]}
+
 
 def lease(duration: int, deadline: int, period: int) -> dict[str, int]:
     return dict(zip(TIMEOUTS["kubernetes"], (duration, deadline, period)))
