@@ -42,7 +42,8 @@ def main() -> int:
         facts = Facts(incident, tell(sys.argv[1], incident))
         false, unchecked = judge(facts)
         unnamed = [fault for fault in incident.faults if not facts.names(fault)]
-        tally.update(stories=1, false=bool(false), unchecked=bool(unchecked), faults=len(incident.faults), unnamed=len(unnamed))
+        tally.update(stories=1, false=int(bool(false)), unchecked=int(bool(unchecked)), faults=len(incident.faults),
+                     unnamed=len(unnamed))
         for line in [*(f"FALSE: {one}" for one in false), *(f"unchecked: {one}" for one in unchecked),
                      *(f"not named: {one.kind} of {' to '.join(one.members)} at {one.begin:.1f}" for one in unnamed)]:
             print(f"{path.name}: {line}")
