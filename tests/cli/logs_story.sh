@@ -19,6 +19,7 @@ count() { gives "$1" "SELECT count(*) FROM periods WHERE $2"; }
 # ---- A failover that fails has its reason ------------------------------------------------------------
 tell sentinel-not-elected.log
 ends 'no_leader|votes|3'
+says 'no valid answer from 4 sentinels' 'SENTINEL RESET'
 count 1 "state = 'no_leader' AND p ->> 'outage_min' BETWEEN 730 AND 731"
 is 'harms[0].harm' outage
 tell patroni-lagging-replica.log

@@ -14,6 +14,7 @@
 #define PROBE (35 * SECOND)  /* the slowest ones do */
 #define SEARCH (10 * SECOND) /* a member finds a leader that it can reach sooner */
 #define CANDIDACIES 3u
+#define BATCHES 4u /* of members; the sightings of all together would double the memory */
 
 const char *const member_states[] = {"unknown", "up", "unreachable", "never_joined", "down"};
 
@@ -337,6 +338,13 @@ static void cover(struct walk *w, struct span_list *spans)
     *spans = result;
 }
 
+static const struct sighting *keep(struct walk *w, const struct sighting *s)
+{
+    struct sighting *copy = s != NULL ? arena_take(w->log->arena, sizeof *s) : NULL;
+    w->failed |= w->log->arena->failed;
+    return copy != NULL ? memcpy(copy, s, sizeof *s) : NULL;
+}
+
 static bool add_history(struct histories *all, struct walk *w, name_id member,
                         const struct sighting *begin, const struct sighting *end)
 {
@@ -368,8 +376,12 @@ static bool add_history(struct histories *all, struct walk *w, name_id member,
             cover(w, &spans);
     }
     for (uint32_t i = 0; i < spans.count && !w->failed; i++) {
-        spans.list[i].member = member;
-        w->failed = !ARRAY_APPEND(NULL, all->spans, all->count, spans.list[i]);
+        struct member_span *span = &spans.list[i];
+        const bool has_one_line = span->first == span->last;
+        span->member = member;
+        span->first = keep(w, span->first);
+        span->last = has_one_line ? span->first : keep(w, span->last);
+        w->failed |= !ARRAY_APPEND(NULL, all->spans, all->count, *span);
     }
     free(spans.list);
     return !w->failed;
@@ -379,17 +391,25 @@ bool histories_find(struct histories *all, const struct log_events *log)
 {
     struct walk w = {.log = log};
     all->of = arena_array(log->arena, log->member_count + 1, sizeof *all->of);
-    bool good = all->of != NULL && sightings_find(&all->sightings, log)
-                && array_make_room(NULL, &all->spans, 0, sizeof *all->spans);
-    const struct sighting *s = all->sightings.list;
+    bool good = all->of != NULL && array_make_room(NULL, &all->spans, 0, sizeof *all->spans);
+    struct sightings batch = {0};
+    const struct sighting *s = NULL;
     for (uint32_t m = 1; good && m <= log->member_count; m++) {
+        if (m > batch.last) {
+            batch.first = (name_id) m;
+            batch.last = (name_id) (m + log->member_count / BATCHES);
+            if (!(good = sightings_find(&batch, log)))
+                break;
+            s = batch.list;
+        }
         const struct sighting *begin = s;
-        for (; s < all->sightings.list + all->sightings.count && s->member == m; s++)
+        for (; s < batch.list + batch.count && s->member == m; s++)
             if (s->kind <= SEEN_TRACE)
                 all->of[m].last_line = s->at;
         if (log->end != 0 && (s > begin || log->members[m].is_candidate))
             good = add_history(all, &w, (name_id) m, begin, s);
     }
+    free(batch.list);
     free(w.claims.list);
     const struct member_span *span = all->spans;
     for (uint32_t m = 0; good && m <= log->member_count; m++) {
@@ -404,7 +424,6 @@ bool histories_find(struct histories *all, const struct log_events *log)
 void histories_close(struct histories *all)
 {
     free(all->spans);
-    free(all->sightings.list);
 }
 
 /* ---- Questions ------------------------------------------------------------------------------- */

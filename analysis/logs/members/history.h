@@ -42,7 +42,6 @@ struct histories {
     struct history *of;        /* for each member, from 1; the one at 0 has no spans */
     struct member_span *spans; /* of all members */
     uint32_t count;
-    struct sightings sightings;
 };
 
 /* Fills zeroed memory. False: memory is out. Call histories_close() in any case. */

@@ -34,7 +34,8 @@ struct witness {
 static bool add(struct sightings *all, struct sighting s)
 {
     s.until = later(s.until, s.at);
-    return s.member == 0 || s.at == TIME_NONE || ARRAY_APPEND(NULL, all->list, all->count, s);
+    const bool is_wanted = s.member >= all->first && s.member <= all->last && s.at != TIME_NONE;
+    return !is_wanted || ARRAY_APPEND(NULL, all->list, all->count, s);
 }
 
 /* An observer writes one line when it misses a member. The suspicion ends when the member answers,
@@ -71,7 +72,7 @@ static bool add_event(struct sightings *all, const struct log_events *log,
     s.member = e->peer != 0 || observes ? e->peer : w->dialled;
     s.witness = e->who;
     s.is_first_try = w->started != 0 && e->at - w->started < log->system->patience;
-    if (observes && s.kind == SEEN_SILENCE)
+    if (observes && s.kind == SEEN_SILENCE && s.member >= all->first && s.member <= all->last)
         s.until = end_of_suspicion(log, e);
     return s.kind == SEEN_NOTHING || s.member == s.witness || add(all, s);
 }
@@ -120,6 +121,7 @@ static int by_member_and_time(const void *left, const void *right)
 bool sightings_find(struct sightings *all, const struct log_events *log)
 {
     struct witness *witnesses = arena_array(log->arena, log->member_count + 1, sizeof *witnesses);
+    all->count = 0;
     bool good = witnesses != NULL && array_make_room(NULL, &all->list, 0, sizeof *all->list);
     for (const struct log_event *e = log->events; good && e < log->events_end; e++)
         good = add_event(all, log, e, &witnesses[e->who]);

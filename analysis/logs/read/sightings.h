@@ -29,13 +29,14 @@ struct sighting {
     bool is_first_try; /* the witness has just started, so its address may never have worked */
 };
 
-/* In the order of members, and then of time. The caller frees `list`. */
+/* Those of the members from `first` to `last`, in the order of members and then of time. */
 struct sightings {
-    struct sighting *list;
+    name_id first, last;
+    struct sighting *list; /* owned */
     uint32_t count;
 };
 
-/* Fills zeroed memory. False: memory is out. */
+/* Set `first` and `last` before. A further call replaces the list. False: memory is out. */
 bool sightings_find(struct sightings *all, const struct log_events *log);
 
 #endif

@@ -33,6 +33,7 @@ void finding_add_remark(struct finding *f, const struct log_remark *m)
     member_list_add(&f->who, m->who);
     member_list_add(&f->whom, m->target);
     f->count += m->count;
+    f->missed += m->is_open;
 }
 
 /* ---- What the lines say about one error ------------------------------------------------------ */

@@ -119,7 +119,7 @@ static void narrow_unannounced(struct window *w, const struct story *s, const st
         /* A timer is late only from the time at which it was due. */
         w->likely = c->stall->at - c->stall->number - (c->stall->kind == LINE_LATE ? interval : 0);
         w->guessed = w->ambiguous = false;
-    } else if (timeout == NULL && w->latest - w->earliest < s->system->patience) {
+    } else if (timeout == NULL && w->earliest > w->latest - s->system->patience) {
         w->likely = w->earliest + earlier(interval, w->latest - w->earliest) / 2;
     }
 }

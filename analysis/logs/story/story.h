@@ -130,6 +130,7 @@ struct finding {
     sim_ns from, to;
     uint32_t file, line; /* of the first one of `count` lines */
     uint64_t count;
+    uint32_t missed; /* voters that were lost, and did not return */
     const struct log_remark *remark;
     const struct log_event *event;
     const struct member_span *span;

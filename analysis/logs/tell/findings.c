@@ -42,6 +42,8 @@ static struct sentence error_of(const struct story *s, const struct finding *f)
         say_on(&t, s, "%s", m->value);
     else if (f->whom.count > 1 && all_of(f).count == f->who.count)
         say_on(&t, s, "each other");
+    else if (f->who.count == 1 && f->missed > f->whom.count + 1)
+        say_on(&t, s, "%s", phrase_counted(f->missed, s->log->voter).text);
     else if (f->whom.count > 0)
         say_on(&t, s, "%s", words_members(s, &f->whom).text);
     else
@@ -184,7 +186,7 @@ static void fill_in(struct sentence *t, const struct story *s, const struct find
     (strncmp(at, name, strlen(name)) == 0 ? say_on(t, s, __VA_ARGS__) : (void) 0)
     const struct phrase from = words_second(s, later(f->from, 0)), to = words_second(s, f->to);
     const struct phrase times = phrase_counted(f->count, "time");
-    const bool lasts = f->to - f->from >= SECOND;
+    const bool lasts = f->to - SECOND >= f->from;
     FILL("{who}", "%s", words_members(s, &f->who).text);
     FILL("{they}", "%s", plural(f->who.count, "it", "they"));
     FILL("{from}", "%s", from.text);
@@ -214,6 +216,10 @@ static const char *advice_of(const struct story *s, const struct finding *f)
         return s->system->after_start;
     if (findings[f->rule].advice == NULL && f->event != NULL)
         return log_pattern(s->log, f->event)->hint;
+    const struct pattern *refusal
+        = s->last->refusal != NULL ? log_pattern(s->log, s->last->refusal) : NULL;
+    if (f->missed > 0 && refusal != NULL && refusal->refusal == REFUSAL_VOTES)
+        return refusal->hint; /* the votes were not only split */
     if (f->rule == RULE_outsider || (f->rule == RULE_unblamed_error && f->remark->is_open))
         return log_error(s->log, f->remark)->hint;
     return findings[f->rule].advice;

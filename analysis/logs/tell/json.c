@@ -141,7 +141,7 @@ void narrate_json(struct json *j, const struct story *s)
     for (uint32_t i = 0; i < s->histories->count; i++)
         write_span(j, s, &s->histories->spans[i]);
     json_end(j, ']');
-    write_timing(j, &s->timing);
+    write_timing(j, s->log->fitting == NULL ? &s->timing : &(struct timing){0});
     json_begin(j, "unmatched_warnings", '{');
     json_unsigned(j, "count", w->count);
     json_text(j, "first", w->count > 0 ? words_line(s, w->file, w->line).text : NULL);
