@@ -55,6 +55,10 @@ static const struct field options[] = {
     FIELD(struct fle_config, retransmission, FIELD_DURATION, "200ms",
           "wait before a connecting follower repeats its last message; the wait then grows",
           "TCP: the shortest timeout in Linux"),
+    FIELD(struct fle_config, exit_delay, FIELD_DURATION, "0s",
+          "a server that is told to stop does nothing for this time, and only then closes its "
+          "connections. Java waits 31 times for 10 ms for threads that are in system calls",
+          "HotSpot: VM_Exit::wait_for_threads_in_native_to_block"),
     FIELD_WORDS(struct fle_config, initial_zxid, FIELD_COUNTS, "equal", initial_log_words,
                 "transactions in each server's log at the start: none (equal); or n1 none, n2 one, "
                 "n3 two and so on (distinct); or a list; all of epoch 1",
@@ -134,7 +138,7 @@ static const struct message_kind messages[FLE_MESSAGE_COUNT] = {
     [FLE_FLUSHED] = MESSAGE("Flushed", struct fle_flushed, flushed_fields, false),
 };
 
-static const char *const timers[] = {"notification", "limit", "tick", "resend"};
+static const char *const timers[] = {"notification", "limit", "tick", "resend", "exit"};
 
 static size_t state_size(const void *config, unsigned nodes)
 {
@@ -315,6 +319,8 @@ static void on_learners_packet(struct fle *f, struct node *self, const struct me
 static void on_message(void *state, struct node *self, const struct message *m)
 {
     struct fle *f = state;
+    if (f->exiting)
+        return;
     if (m->kind == FLE_NOTIFICATION)
         fle_on_notification(f, self, m->from, m->body);
     else if (m->kind == FLE_FOLLOWER_INFO)
@@ -338,6 +344,28 @@ static void on_limit(struct fle *f, struct node *self)
     fle_look(f, self);
 }
 
+/* A process that ends closes its connections. */
+static void end_process(struct fle *f, struct node *self)
+{
+    if (f->state == FLE_LEADING)
+        fle_end_leading(f, self, STEP_DOWN_STOP);
+    else if (f->state == FLE_FOLLOWING)
+        fle_leave_leader(f, self);
+    node_exit(self);
+}
+
+/* ZooKeeper has no shutdown hook, so Java halts all its threads at once. */
+static void begin_exit(struct fle *f, struct node *self)
+{
+    if (f->state == FLE_LEADING)
+        fle_stop_serving(f, self, STEP_DOWN_STOP);
+    f->exiting = true;
+    node_follow(self, f->durable.accepted_epoch, NODE_NONE);
+    for (unsigned timer = 0; timer < FLE_TIMER_EXIT; timer++)
+        node_clear_timer(self, timer);
+    node_set_timer(self, FLE_TIMER_EXIT, f->config->exit_delay);
+}
+
 static void on_timer(void *state, struct node *self, unsigned timer)
 {
     struct fle *f = state;
@@ -354,6 +382,9 @@ static void on_timer(void *state, struct node *self, unsigned timer)
     case FLE_TIMER_RESEND:
         fle_on_resend(f, self);
         return;
+    case FLE_TIMER_EXIT:
+        end_process(f, self);
+        return;
     }
     sim_unreachable();
 }
@@ -361,24 +392,25 @@ static void on_timer(void *state, struct node *self, unsigned timer)
 static void on_disconnect(void *state, struct node *self, node_id peer)
 {
     struct fle *f = state;
+    if (f->exiting)
+        return;
     if (f->state == FLE_LEADING)
         fle_on_learner_gone(f, self, peer);
     else if (f->state == FLE_FOLLOWING && peer == f->decision.leader)
         fle_on_leader_gone(f, self);
 }
 
-/* ZooKeeper has no transfer of leadership. A process that ends closes its connections. */
+/* ZooKeeper has no transfer of leadership. */
 static void on_admin(void *state, struct node *self, enum admin_command command, node_id target)
 {
     struct fle *f = state;
     (void) target;
-    if (command != ADMIN_STOP)
+    if (command != ADMIN_STOP || f->exiting)
         return;
-    if (f->state == FLE_LEADING)
-        fle_end_leading(f, self, STEP_DOWN_STOP);
-    else if (f->state == FLE_FOLLOWING)
-        fle_leave_leader(f, self);
-    node_exit(self);
+    if (f->config->exit_delay == 0)
+        end_process(f, self);
+    else
+        begin_exit(f, self);
 }
 
 static struct node_view view(const void *state)
@@ -388,12 +420,12 @@ static struct node_view view(const void *state)
     sim_assert(f->state != FLE_LEADING || !broadcast || f->leader == f->self);
     sim_assert(f->history_epoch <= f->durable.accepted_epoch);
     enum role role = f->candidate ? ROLE_CANDIDATE : ROLE_PRE_CANDIDATE;
-    if (f->state == FLE_FOLLOWING)
+    if (f->state == FLE_FOLLOWING || f->exiting)
         role = ROLE_FOLLOWER;
     else if (f->state == FLE_LEADING)
         role = broadcast ? ROLE_LEADER : ROLE_CANDIDATE;
     return (struct node_view){.role = role,
-                              .leader = f->leader,
+                              .leader = f->exiting ? NODE_NONE : f->leader,
                               .voted_for = NODE_NONE,
                               .term = f->durable.accepted_epoch,
                               .last_index = raft_log_last(&f->durable.log),

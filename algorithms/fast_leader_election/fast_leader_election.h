@@ -17,7 +17,7 @@ struct fle_config {
     sim_ns leader_connect_delay, retransmission;
     struct counts_option initial_zxid;
     struct patience_options patience; /* only phi accrual's options */
-    sim_ns sync_time;
+    sim_ns sync_time, exit_delay;
 };
 
 enum fle_message {
@@ -40,7 +40,8 @@ enum fle_timer {
     FLE_TIMER_NOTIFICATION, /* time to repeat the vote, or, with a quorum, to decide */
     FLE_TIMER_LIMIT,        /* initLimit or syncLimit is over */
     FLE_TIMER_TICK,         /* of a leader, twice per tick */
-    FLE_TIMER_RESEND        /* of a follower that waits for its leader's next message */
+    FLE_TIMER_RESEND,       /* of a follower that waits for its leader's next message */
+    FLE_TIMER_EXIT          /* exit_delay is over */
 };
 
 enum fle_state { FLE_LOOKING, FLE_FOLLOWING, FLE_LEADING };
@@ -113,6 +114,7 @@ struct fle {
     uint32_t flushed, attempts;
     uint8_t state, phase;
     bool finalizing, candidate;
+    bool exiting;             /* it does nothing any more, but its connections are still open */
     bool flushing, unflushed; /* a write is under way; more must be written after it */
     bool ack_counts;          /* it had not accepted its leader's epoch before */
     uint8_t copy;             /* enum fle_copy */
@@ -165,6 +167,8 @@ void fle_on_notification_timer(struct fle *f, struct node *self);
 
 /* leader.c */
 void fle_begin_leading(struct fle *f, struct node *self);
+/* Ends the leadership if it had begun, and tells no follower. */
+void fle_stop_serving(struct fle *f, struct node *self, enum step_down_reason why);
 /* Closes every connection, and ends the leadership if it had begun. */
 void fle_end_leading(struct fle *f, struct node *self, enum step_down_reason why);
 void fle_on_follower_info(struct fle *f, struct node *self, node_id from,

@@ -229,13 +229,18 @@ void fle_begin_leading(struct fle *f, struct node *self)
         propose_epoch(f, self);
 }
 
-void fle_end_leading(struct fle *f, struct node *self, enum step_down_reason why)
+void fle_stop_serving(struct fle *f, struct node *self, enum step_down_reason why)
 {
     sim_assert(f->state == FLE_LEADING);
     if (f->phase == FLE_BROADCAST)
         node_step_down(self, f->epoch, why);
     f->phase = FLE_DISCOVERY;
     node_log_lost(self, f->durable.log.commit);
+}
+
+void fle_end_leading(struct fle *f, struct node *self, enum step_down_reason why)
+{
+    fle_stop_serving(f, self, why);
     for (node_id id = 0; id < f->count; id++)
         close_learner(f, self, id);
 }

@@ -52,7 +52,8 @@ void kraft_ask_for_votes(struct kraft *k, struct node *self)
                            .pre_vote = k->state == KRAFT_PROSPECTIVE};
     for (node_id id = 0; id < k->count; id++)
         if (w->peers[id].ballot == BALLOT_UNRECORDED)
-            node_send_after_sync(self, id, KRAFT_VOTE, &m);
+            kraft_request(k, self, id,
+                          &(struct kraft_request){KRAFT_VOTE, m.round, .body.vote = m});
     node_set_timer(self, KRAFT_TIMER_REQUEST, k->config->request_timeout);
 }
 
@@ -333,6 +334,7 @@ void kraft_on_vote_response(struct kraft *k, struct node *self, node_id from,
                             const struct kraft_vote_response *m)
 {
     sim_assert(from < k->count);
+    kraft_request_answered(k, self, from, KRAFT_VOTE, m->round);
     if (m->epoch < k->durable.epoch || kraft_learn(k, self, m->epoch, m->leader))
         return;
     if (k->state != (m->pre_vote ? KRAFT_PROSPECTIVE : KRAFT_CANDIDATE) || m->round != k->round)

@@ -26,7 +26,8 @@ static void send_fetch(struct kraft *k, struct node *self)
                             .high_watermark = k->durable.log.commit};
     /* The fetch reports this node's last offset. So everything up to there must be durable first.
      */
-    node_send_after_sync(self, k->fetch_to, KRAFT_FETCH, &m);
+    kraft_request(k, self, k->fetch_to,
+                  &(struct kraft_request){KRAFT_FETCH, m.correlation, .body.fetch = m});
 }
 
 /* Sets the timer that repeats an unanswered fetch, as TCP would, until request_timeout. */
@@ -56,6 +57,7 @@ void kraft_stop_fetching(struct kraft *k, struct node *self)
 {
     k->fetch_to = NODE_NONE;
     node_clear_timer(self, KRAFT_TIMER_FETCH);
+    kraft_drop_requests(k);
 }
 
 static void fetch_later(struct kraft *k, struct node *self)
@@ -74,6 +76,14 @@ void kraft_on_fetch_timer(struct kraft *k, struct node *self)
         await_answer(k, self, k->config->retransmission);
         return;
     }
+    /* Both timeouts end together by default. Kafka looks at the fetch timeout first, so no fetch
+     * occupies the connection that the vote needs (KafkaRaftClient.pollFollowerAsVoter). */
+    bool election_is_due
+        = k->state == KRAFT_FOLLOWER && node_monotonic(self) >= k->election_deadline;
+    if (k->config->connections && election_is_due) {
+        node_set_timer(self, KRAFT_TIMER_FETCH, MILLISECOND);
+        return;
+    }
     /* The leader did not answer. So the next fetch goes to another voter, which may know a new
      * leader.
      */
@@ -88,8 +98,10 @@ void kraft_on_disconnect(void *state, struct node *self, node_id peer)
 {
     struct kraft *k = state;
     sim_assert(peer != k->self);
+    kraft_connection_closed(k, self, peer);
     if (!fetches(k) || k->fetch_to != peer)
         return;
+    kraft_drop_requests(k);
     fetch_later(k, self);
     k->fetch_overtime = k->state == KRAFT_FOLLOWER && peer == k->durable.leader;
 }
@@ -171,6 +183,7 @@ void kraft_on_fetch_response(struct kraft *k, struct node *self, node_id from,
                              const struct kraft_fetch_response *m)
 {
     sim_assert(from != k->self);
+    kraft_request_answered(k, self, from, KRAFT_FETCH, m->correlation);
     if (k->fetch_to != from || m->correlation != k->correlation)
         return;
     if (kraft_learn(k, self, m->epoch, m->leader))

@@ -6,6 +6,8 @@
  * - If the answer to a fetch does not come within fetch_max_wait, the fetch is sent again after
  *   `retransmission`, because without `transport: tcp` nobody else repeats lost packets.
  * - After an error, a follower fetches again after retry_backoff, not at once.
+ * - Timers are exact. Kafka's clock has whole milliseconds, which puts its followers out of step.
+ * - Without the option `connections`, a request never waits for its connection.
  * - Additions, off by default: fixed timeouts, a fetch timeout estimated by phi accrual, the
  *   circuit breaker, and load-aware leadership.
  *
@@ -63,6 +65,11 @@ static const struct field options[] = {
           "a node that is told to stop works on for a random time up to this. Kafka waits for up "
           "to 200 ms for one of its threads, and only then resigns",
           "KafkaRaftManager.shutdown; TimingWheelExpirationService: WORK_TIMEOUT_MS"),
+    FIELD(struct kraft_config, connections, FIELD_BOOL, "false",
+          "a node opens a connection of its own before it asks another voter, and sends one "
+          "request at a time. A timeout closes the connection, and so do ten idle minutes. If only "
+          "one of two followers must connect first, their vote seldom splits",
+          "NetworkClient; KafkaRaftManager.buildNetworkClient"),
     FIELD(struct kraft_config, retransmission, FIELD_DURATION, "200ms",
           "how long after fetch_max_wait a follower repeats an unanswered fetch",
           "TCP: Linux's shortest retransmission timeout"),
@@ -142,6 +149,9 @@ static const struct field flushed_fields[] = {
     MESSAGE_FIELD(struct kraft_flushed, end_offset, FIELD_COUNT),
 };
 
+static const struct field connect_fields[]
+    = {MESSAGE_FIELD(struct kraft_connect, step, FIELD_COUNT)};
+
 static const struct message_kind messages[KRAFT_MESSAGE_COUNT] = {
     [KRAFT_VOTE] = MESSAGE("Vote", struct kraft_vote, vote_fields, true),
     [KRAFT_VOTE_RESPONSE]
@@ -157,17 +167,19 @@ static const struct message_kind messages[KRAFT_MESSAGE_COUNT] = {
     [KRAFT_FLUSHED] = MESSAGE("Flushed", struct kraft_flushed, flushed_fields, false),
     [KRAFT_FETCH_RESPONSE]
     = MESSAGE("FetchResponse", struct kraft_fetch_response, fetch_response_fields, false),
+    [KRAFT_CONNECT] = MESSAGE("Connect", struct kraft_connect, connect_fields, false),
+    [KRAFT_CONNECT_RESPONSE]
+    = MESSAGE("ConnectResponse", struct kraft_connect, connect_fields, false),
 };
 
 static const char *const timers[]
-    = {"election", "fetch", "request", "check_quorum", "purgatory", "shutdown", "no_op"};
-_Static_assert(sizeof timers / sizeof *timers == KRAFT_TIMER_NO_OP + 1, "each timer has a name");
+    = {"election", "fetch", "request", "check_quorum", "purgatory", "shutdown", "no_op", "connect"};
+_Static_assert(sizeof timers / sizeof *timers == KRAFT_TIMER_CONNECT + 1, "each timer has a name");
 
 static size_t state_size(const void *config, unsigned nodes)
 {
     const struct kraft_config *c = config;
-    (void) nodes;
-    return sizeof(struct kraft) + patience_size(&c->patience);
+    return sizeof(struct kraft) + patience_size(&c->patience) + kraft_connections_size(c, nodes);
 }
 
 static size_t workspace_size(const void *config, unsigned nodes)
@@ -248,6 +260,7 @@ static void on_start(void *state, struct node *self, const void *config, const v
     k->self = node_self(self);
     k->count = node_count(self);
     k->state = KRAFT_UNATTACHED;
+    k->connections_due = SIM_FOREVER;
     k->fetch_to = k->durable.voted_for = k->durable.leader = NODE_NONE;
     /* An idle leader answers a fetch with its next no-op, or else after fetch_max_wait. These
      * answers serve as heartbeats. */
@@ -316,6 +329,8 @@ static void on_epoch_response(struct kraft *k, struct node *self, node_id from,
                               const struct kraft_epoch *m, bool end)
 {
     sim_assert(from != k->self);
+    kraft_request_answered(k, self, from, end ? KRAFT_END_QUORUM_EPOCH : KRAFT_BEGIN_QUORUM_EPOCH,
+                           0);
     if (kraft_learn(k, self, m->epoch, m->leader))
         return;
     if (end && k->state == KRAFT_RESIGNED && m->epoch == k->durable.epoch)
@@ -350,6 +365,12 @@ static void on_message(void *state, struct node *self, const struct message *m)
         return;
     case KRAFT_FLUSHED:
         kraft_on_flushed(k, self, m->body);
+        return;
+    case KRAFT_CONNECT:
+        node_send(self, m->from, KRAFT_CONNECT_RESPONSE, m->body);
+        return;
+    case KRAFT_CONNECT_RESPONSE:
+        kraft_on_connected(k, self, m->from, m->body);
         return;
     case KRAFT_MESSAGE_COUNT:
         break;
@@ -409,6 +430,9 @@ static void on_timer(void *state, struct node *self, unsigned timer)
         return;
     case KRAFT_TIMER_NO_OP:
         kraft_on_no_op_timer(k, self);
+        return;
+    case KRAFT_TIMER_CONNECT:
+        kraft_on_connect_timer(k, self);
         return;
     }
     sim_unreachable();

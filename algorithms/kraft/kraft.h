@@ -17,7 +17,7 @@ struct kraft_config {
     sim_ns request_timeout, retry_backoff, fetch_max_wait, retransmission, stop_delay;
     sim_ns max_idle_interval; /* 0: no no-ops */
     uint32_t lost_election;   /* enum kraft_lost_election */
-    bool pre_vote, pre_vote_after_resignation, early_high_watermark, check_quorum;
+    bool pre_vote, pre_vote_after_resignation, early_high_watermark, check_quorum, connections;
     struct patience_options patience;
 };
 
@@ -31,6 +31,8 @@ enum kraft_message {
     KRAFT_FETCH,
     KRAFT_FETCH_RESPONSE,
     KRAFT_FLUSHED, /* to itself: the last write of a candidate or leader is durable */
+    KRAFT_CONNECT, /* one round trip of opening a connection */
+    KRAFT_CONNECT_RESPONSE,
     KRAFT_MESSAGE_COUNT
 };
 enum kraft_timer {
@@ -40,7 +42,8 @@ enum kraft_timer {
     KRAFT_TIMER_CHECK_QUORUM, /* a leader has no fetches from a majority */
     KRAFT_TIMER_PURGATORY,    /* the oldest waiting fetch needs an answer */
     KRAFT_TIMER_SHUTDOWN,     /* stop_delay is over, or the wait for a new leader after it */
-    KRAFT_TIMER_NO_OP         /* the leader's next no-op is due */
+    KRAFT_TIMER_NO_OP,        /* the leader's next no-op is due */
+    KRAFT_TIMER_CONNECT       /* a request waits for its connection */
 };
 
 struct kraft_vote { /* `epoch`: a vote has the candidate's new epoch, a pre-vote the present one */
@@ -95,6 +98,22 @@ struct kraft_flushed {
     uint32_t end_offset;
 };
 
+struct kraft_connect {
+    uint32_t step;
+};
+
+/* A message that expects an answer. */
+struct kraft_request {
+    enum kraft_message kind;
+    uint64_t number; /* the answer repeats it: a vote's round, or a fetch's correlation; else 0 */
+    union {
+        struct kraft_vote vote;
+        struct kraft_epoch begin;
+        struct kraft_end_epoch end;
+        struct kraft_fetch fetch;
+    } body;
+};
+
 struct kraft_durable { /* the quorum-state file, and the log */
     uint64_t epoch;
     node_id voted_for, leader;
@@ -115,6 +134,7 @@ struct kraft {
     struct kraft_durable durable;
     sim_ns election_deadline; /* of the election timer, on the own monotonic clock */
     sim_ns fetch_sent_at;
+    sim_ns connections_due; /* of KRAFT_TIMER_CONNECT; SIM_FOREVER: it is not set */
     uint64_t correlation;
     node_id self, count;
     node_id fetch_to; /* the receiver of the present fetch, or NODE_NONE; there is at most one */
@@ -129,7 +149,7 @@ struct kraft {
     bool stopping;
     bool was_idle; /* for load_aware: since it became leader, it was not busy at some time */
     struct patience patience;
-    sim_ns room[]; /* memory for `patience` */
+    sim_ns room[]; /* memory for `patience`, then for the connections */
 };
 
 enum kraft_ballot { BALLOT_UNRECORDED, BALLOT_GRANTED, BALLOT_REJECTED };
@@ -209,8 +229,25 @@ void kraft_on_purgatory_timer(struct kraft *k, struct node *self);
 /* The active controller writes a no-op, whether it is idle or not. */
 void kraft_on_no_op_timer(struct kraft *k, struct node *self);
 
+/* connections.c: how requests reach the other voters. */
+/* The memory that the connections of one node need. */
+size_t kraft_connections_size(const struct kraft_config *c, unsigned nodes);
+/* Sends a request when the node's writes are durable, and the connection is ready. The request
+ * replaces one that still waits for this connection. */
+void kraft_request(struct kraft *k, struct node *self, node_id to, const struct kraft_request *r);
+/* An answer to a request of this kind and number has arrived, so the next request can go. */
+void kraft_request_answered(struct kraft *k, struct node *self, node_id from,
+                            enum kraft_message kind, uint64_t number);
+/* Forgets the requests that wait for their connections. */
+void kraft_drop_requests(struct kraft *k);
+void kraft_connection_closed(struct kraft *k, struct node *self, node_id peer);
+void kraft_on_connected(struct kraft *k, struct node *self, node_id from,
+                        const struct kraft_connect *m);
+void kraft_on_connect_timer(struct kraft *k, struct node *self);
+
 /* follower.c: fetching. */
 void kraft_fetch(struct kraft *k, struct node *self);
+/* For the end of a state: also drops the other requests that still wait. */
 void kraft_stop_fetching(struct kraft *k, struct node *self);
 void kraft_on_disconnect(void *state, struct node *self, node_id peer);
 void kraft_on_fetch_timer(struct kraft *k, struct node *self);

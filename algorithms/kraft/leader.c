@@ -10,7 +10,8 @@ void kraft_send_begin_epoch(struct kraft *k, struct node *self)
     struct kraft_epoch m = {.epoch = k->durable.epoch, .leader = k->self};
     for (node_id id = 0; id < k->count; id++)
         if (id != k->self)
-            node_send_after_sync(self, id, KRAFT_BEGIN_QUORUM_EPOCH, &m);
+            kraft_request(k, self, id,
+                          &(struct kraft_request){KRAFT_BEGIN_QUORUM_EPOCH, .body.begin = m});
     node_set_timer(self, KRAFT_TIMER_REQUEST,
                    k->config->fetch_timeout / MILLISECOND / 2 * MILLISECOND);
 }

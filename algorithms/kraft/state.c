@@ -146,7 +146,7 @@ void kraft_send_end_epoch(struct kraft *k, struct node *self)
                                     .requested = k->requested};
         if (id == k->self || w->peers[id].acknowledged)
             continue;
-        node_send_after_sync(self, id, KRAFT_END_QUORUM_EPOCH, &m);
+        kraft_request(k, self, id, &(struct kraft_request){KRAFT_END_QUORUM_EPOCH, .body.end = m});
         waits = true;
     }
     if (waits)

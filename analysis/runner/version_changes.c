@@ -379,6 +379,14 @@ const struct version_change version_changes[] = {
     {"0.6.0", NULL, "invitation", ANNOUNCES_AGAIN, NULL},
     {"0.6.0", NULL, "ring", ANNOUNCES_AGAIN, NULL},
     {"0.6.0", NULL, "vrrp", ANNOUNCES_AGAIN, NULL},
+    {"0.6.0", NULL, "fast_leader_election",
+     "with `system: zookeeper`, a server that is told to stop closes its connections only after "
+     "310 ms; `exit_delay: 0s` is the old rule",
+     NULL},
+    {"0.6.0", NULL, "kraft",
+     "with `system: kafka`, a controller must open a connection before it asks another one; "
+     "`connections: false` is the old rule",
+     NULL},
     {"0.6.0", "lost_writes", NULL,
      "writes are also counted if a leader lacks them whose term has begun anew after a wipe", NULL},
     {"0.6.0", NULL, EVERY_PROGRAM,

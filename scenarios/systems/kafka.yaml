@@ -42,6 +42,7 @@ options:
   retry_backoff: "{controller.quorum.retry.backoff.ms}"
   max_idle_interval: "{metadata.max.idle.interval.ms}"
   stop_delay: 200ms
+  connections: true
   pre_vote: {"3.3": false, "4.0": true}
   check_quorum: {"3.3": false, "3.7": true}
   lost_election: {"3.3": kafka_4.0, "4.1": wait}

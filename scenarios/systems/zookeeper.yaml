@@ -42,6 +42,7 @@ options:
   min_notification_interval: "{fastleader.minNotificationInterval}"
   max_notification_interval: "{fastleader.maxNotificationInterval}"
   leader_connect_delay: "{leaderConnectDelayDuringRetryMs}"
+  exit_delay: 310ms
 # ZooKeeper does not use TCP's keep-alive. Leader and follower close a connection that is silent for syncLimit ticks.
 network: {transport: tcp, keep_alive: "{max(1ms, syncLimit * tickTime)}"}
 

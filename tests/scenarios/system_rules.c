@@ -180,3 +180,24 @@ Test(system_rules, patroni_needs_a_majority_of_a_replicated_store)
     always(STORE("kill: [s1, s2]"), "downtime.max", 39, 70);
     always(STORE("kill: [leader, store_leader]"), "downtime.max", 31, 50);
 }
+
+#define FROZEN_AGAIN_AND_AGAIN(more)                                                               \
+    "duration: 2m\nsettle: 0s\nnetwork: {latency: 600us..950us}\ncluster: {nodes: 3}\n"            \
+    "system: kafka 4.1\nfaults: [{every: 9137ms, for: 3500ms, pause: leader},\n"                   \
+    "  {at: 5s, for: 7s, latency: exponential(5ms)}]\n" more
+
+/* Uneven delays make most first elections quick. A follower has then closed its connection to the
+ * frozen leader, and does not open it again. So at each of the next 12 failovers, the old leader is
+ * elected before that follower can ask for a vote. */
+Test(system_rules, kraft_seldom_splits_a_vote_if_one_follower_must_connect_first)
+{
+    cr_expect_geq(runs_with(FROZEN_AGAIN_AND_AGAIN(""), "split_votes", 0, 0), SEEDS / 2);
+    always(FROZEN_AGAIN_AND_AGAIN("kafka: {connections: false}\n"), "split_votes", 8, 26);
+}
+
+/* Java's exit takes 310 ms, and the election 200 ms, or 300 ms if a follower connects too early. */
+Test(system_rules, a_stopped_zookeeper_leader_keeps_its_connections_until_java_has_exited)
+{
+    always(THREE("zookeeper") "faults: [{at: 20s..22s, stop: leader}]\n", "downtime.max", 0.51,
+           0.63);
+}
