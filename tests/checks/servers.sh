@@ -65,6 +65,9 @@ case ${1:-} in
         bash tests/bench/native.sh "$conclave" "${examples[@]}"
         logs_are_true "$PWD/analysis/program/servers/sentinel.yaml" 20
         logs_are_true "$PWD/analysis/program/servers/zookeeper.yaml" 10
+        need "maven:the jars of Kafka"
+        jars=$(cd results/clusters && python3 -B -c 'import java; print(java.jars("kafka"))' | grep -o '/.*/')
+        bash tests/native/kafka.sh "$conclave" "$jars"
         need "python3-redis:the client of Redis" "python3-kazoo:the client of ZooKeeper"
         bash tests/go/tutorial.sh "$conclave" analysis/manual/program-clients.md \
             'The cluster lost' 'n1 acknowledged write' 'without fault 1, this loss does not happen'
