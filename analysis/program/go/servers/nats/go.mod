@@ -4,6 +4,8 @@ go 1.26.0
 
 require conclave v0.0.0 // indirect
 
+require github.com/nats-io/nats.go v1.51.0
+
 require (
 	github.com/antithesishq/antithesis-sdk-go v0.7.2-default-no-op // indirect
 	github.com/google/go-tpm v0.9.8 // indirect
