@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # servers etcd|others|tutorials|native: check real servers under the simulator
-# etcd: compare it with our model, repeat 200 seeds, measure the speed, and let `logs` read 40 drawn incidents.
+# etcd: compare it with our model, repeat 200 seeds, measure the speed, let `logs` read 40 drawn incidents, and count lost writes.
 # others: repeat 200 seeds of the other examples, and
 # find the bugs of results/bugs.md again. tutorials: follow the manual's pages about Go from an empty folder.
 # native: repeat 100 seeds of each example that is not written in Go, and measure the speeds;
@@ -36,6 +36,9 @@ case ${1:-} in
         bash tests/go/repeat_servers.sh "$conclave" "$programs/etcd.yaml"
         bash tests/bench/go.sh "$conclave" "$programs/etcd.yaml"
         logs_are_true "$programs/etcd.yaml" 40
+        "$conclave" sweep "$go_servers/crashes.yaml" --program "$programs/etcd-writes.yaml" --set settle=30s --seeds 1..10 \
+            || die "etcd has lost writes: suspect the rule of analysis/program/unsynced.h"
+        results/real/make-writes --sample etcd
         ;;
     others)
         for name in nats locks raft dragonboat operator; do
@@ -48,7 +51,8 @@ case ${1:-} in
         breaks term_monotonic loss raft --set raft_tcp.timeout=200ms --set duration=60s --seed 49
         breaks one_leader cut operator --set operator.release_on_cancel=true --seed 4
         breaks writes_survive ../../servers/writes raft-writes --variant power --set raft_tcp.sync=false
-        results/real/make-writes --sample raft
+        breaks writes_survive lagging nats-writes --seed 2
+        results/real/make-writes --sample raft nats
         build_server others "$programs"
         vet_go "$go_servers/others" ./...
         go build -C "$go_servers/locks" -o "$programs/plain/" ./...
