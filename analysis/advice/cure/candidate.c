@@ -209,6 +209,16 @@ bool cure_open_testbed(struct cures *cures, struct cure *c, struct failure *fail
     return false;
 }
 
+/* A member's wait can grow a little less than its setting. A step for that rest would be rounded up,
+ * and so the end of the range would move on with each answer. */
+static bool is_at_upper_end(const struct cures *cures)
+{
+    const struct timeout_range *range = &cures->range;
+    const struct tune_setting *timeout = tune_timeout(&cures->space);
+    return timeout != NULL && 1.05 * timeout->of_default >= range->longest
+           && 1.25 * range->present >= range->longest;
+}
+
 unsigned cure_list_steps(const struct cures *cures, struct tune_point steps[CURE_STEPS_MAX])
 {
     static const double factors[] = {1.5, 2, 3, 5, 7, 10};
@@ -218,6 +228,8 @@ unsigned cure_list_steps(const struct cures *cures, struct tune_point steps[CURE
     const double top = limit > 0 ? limit : range->longest / range->present;
     const double bottom = limit > 0 ? 0 : range->shortest / range->present;
     unsigned count = 0;
+    if (limit == 0 && is_at_upper_end(cures))
+        return 0;
     for (size_t i = 0; top > 1.05 && tune_timeout(&cures->space) != NULL && count < CURE_STEPS_MAX;
          i++) {
         const size_t decade = i / each;

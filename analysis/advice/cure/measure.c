@@ -228,7 +228,7 @@ bool cure_check_cost(struct cures *cures, struct cure *c, struct failure *failur
     return true;
 }
 
-/* A harm that each run shows needs few runs to compare the candidates, if the winner gets a retest. */
+/* A harm that each run shows needs few runs to compare candidates, if the winner is retested. */
 static unsigned seeds_to_compare(const struct cures *cures)
 {
     const struct harms *harms = &cures->present->harms;
