@@ -8,6 +8,7 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "algorithms/shared/guard.h"
 #include "analysis/base/builder.h"
 #include "analysis/base/json.h"
 #include "analysis/program/launcher.h"
@@ -382,6 +383,10 @@ static bool read_client(struct server *s, struct reader *r, const struct yaml *r
 {
     const struct yaml *client = yaml_find(root, "client", NULL);
     hello->algorithm.has_client = client != NULL;
+    /* A leader that has lost its majority may not know it yet, but it should commit nothing. If it
+     * does, the client finds the lost writes. So its log alone proves no second writer. */
+    if (client != NULL && hello->algorithm.needs == NULL)
+        hello->algorithm.natural_guard = guard_by_quorum;
     if (client != NULL)
         return has_only_keys(r, client, (const char *const *[]){part_keys, NULL})
                && read_part(s, r, client, NULL, hello, &s->client);

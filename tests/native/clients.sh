@@ -53,6 +53,15 @@ if in_ci; then
     says 'The client did not read all of its writes back in 2 of 2 runs'
 fi
 
+# A leader without a majority commits nothing. So the logs of two leaders alone prove no second writer.
+has_client "$writes" 'echo found 1; echo found 3; echo found 4; echo done'
+promises
+sed -i '/^needs:/d' trial.yaml
+apart=(--set settle=0s --set cluster.nodes=3 --set 'faults=[{at: 0s, partition: [[n1], [n2], [n3]]}]' --set 'expect=[effective_split_brain_time < 1s]')
+checks 0 run "${apart[@]}"
+echo 'needs: nobody' >>trial.yaml
+checks 1 run "${apart[@]}"
+
 # A line that we misread could hide a loss.
 is_wrong() { has_client "$1" "$2" && checks 1 run && says "$3"; } # BEFORE AFTER TEXT
 is_wrong 'echo acknowledged 1' : 'printed `acknowledged 1`, but it has not tried this write'
