@@ -293,7 +293,7 @@ static void logged_exit(struct walk *w, const struct process *p)
     const struct sighting *sign = exit;
     while (sign < p->end && sign->kind != SEEN_CLOSING)
         sign++;
-    if (w->log->system->slow_stop && sign < p->end && sign > last && sign->at - last->at < RETRY)
+    if (sign < p->end && sign > last && sign->at - last->at < STALE)
         last = sign;
     /* If a peer hears the member later, its log lacks the next start. */
     const struct sighting *final = p->after_life - 1;

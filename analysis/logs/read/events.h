@@ -143,7 +143,7 @@ struct log_events {
     struct log_member *members; /* from 1 */
     uint32_t member_count, candidates, logs, listed;
     uint32_t voters, majority; /* that the lines name; of at least three */
-    bool voters_are_listed, voters_are_distinct;
+    bool voters_are_listed, voters_are_distinct, winners_can_fail;
     bool needs_majority;         /* a leader needs most candidates, and not a store or others */
     const char *voter, *watcher; /* what a voter is called, and one that does not lead */
     sim_ns measured_wait;        /* the shortest whole timeout between two lines; or TIME_NONE */

@@ -199,6 +199,9 @@ bool log_prepare(struct log_events *log, const char *group)
     if (!members_find(log))
         return false;
     order_events(log);
+    for (const struct pattern *p = log->patterns->list;
+         p < log->patterns->list + log->patterns->count; p++)
+        log->winners_can_fail |= p->kind == LINE_FAILS && (p->systems & log_system_bit(log)) != 0;
     observers_translate(log);
     return !log->is_excerpt || measure_excerpt(log);
 }

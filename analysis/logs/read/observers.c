@@ -49,6 +49,14 @@ static bool failover_goes_on(const struct log_events *log, const struct log_even
            && log_last(log, KIND(DEPOSES), ANYONE, 0, next->at - FAILOVER_TAKES, hearing->at);
 }
 
+static bool is_cut(const struct log_events *log, const struct log_event *closing)
+{
+    const sim_ns at = closing->at;
+    return log_first(log, KIND(DIALS), closing->who, 0, at, at + SECOND) != NULL
+           && log_first(log, KIND(REFUSED), closing->who, 0, at, at + 2 * SECOND) == NULL
+           && log_file_end(log, closing) > at + 2 * SECOND;
+}
+
 /* After a switch, an observer watches all followers anew, and the old leader among them. So it
  * waits for a whole timeout before it misses one. */
 static void measure_wait(struct log_events *log, const struct log_event *miss)
@@ -83,6 +91,8 @@ void observers_translate(struct log_events *log)
     for (struct log_event *e = log->list; e < end; e++)
         if (e->kind == LINE_HEARS && USES(log, running_failover) && failover_goes_on(log, e))
             e->kind = LINE_RETURNS;
+        else if (e->kind == LINE_CLOSED && USES(log, cut_connection) && is_cut(log, e))
+            e->kind = LINE_RUNS;
         else if (e->kind == LINE_MISSES)
             measure_wait(log, e);
     find_report(log);

@@ -28,6 +28,7 @@ static enum sighting_kind of_peer(const struct log_event *e)
 
 struct witness {
     name_id dialled; /* the peer of its lines that name none */
+    sim_ns named_at; /* its last line about its own id, which it writes when it starts */
     sim_ns started;  /* 0: it has joined since, or no line shows its start */
 };
 
@@ -73,7 +74,7 @@ static bool add_event(struct sightings *all, const struct log_events *log,
     s.witness = e->who;
     s.is_first_try = w->started != 0 && e->at - w->started < log->system->patience;
     if (observes && s.kind == SEEN_SILENCE && s.member >= all->first && s.member <= all->last)
-        s.until = end_of_suspicion(log, e);
+        s.until = earlier(w->named_at > e->at ? w->named_at : TIME_NONE, end_of_suspicion(log, e));
     return s.kind == SEEN_NOTHING || s.member == s.witness || add(all, s);
 }
 
@@ -123,6 +124,9 @@ bool sightings_find(struct sightings *all, const struct log_events *log)
     struct witness *witnesses = arena_array(log->arena, log->member_count + 1, sizeof *witnesses);
     all->count = 0;
     bool good = witnesses != NULL && array_make_room(NULL, &all->list, 0, sizeof *all->list);
+    for (const struct log_event *e = log->facts; good && e < log->events; e++)
+        if (e->kind == LINE_ID)
+            witnesses[e->who].named_at = e->at;
     for (const struct log_event *e = log->events; good && e < log->events_end; e++)
         good = add_event(all, log, e, &witnesses[e->who]);
     for (uint32_t i = 0; good && i < log->remarks.count; i++)

@@ -121,7 +121,9 @@ static const struct log_event *next_start(const struct leadership *c)
 static bool conclude_end(struct leadership *c, const struct log_event *sign, sim_ns answered)
 {
     const struct log_event *start = next_start(c), *unclean = unclean_start(c);
-    const bool hung = FIRST(c, KIND(NO_ANSWER), ANYONE, c->trouble, answered) != NULL;
+    const struct log_event *closed = FIRST(c, KIND(CLOSED), ANYONE, c->trouble, c->at + AFTERMATH);
+    const bool outlived = closed != NULL && closed->at > c->at + LINE_DELAY + blur_of(c->shown);
+    const bool hung = outlived || FIRST(c, KIND(NO_ANSWER), ANYONE, c->trouble, answered) != NULL;
     if (c->predecessor == 0 || (c->loss != NULL && start == NULL) || hung)
         return false;
     /* A log that begins after the loss can lack the lines about the shutdown. */
@@ -161,7 +163,8 @@ static bool refused_port(struct leadership *c)
 static bool restart(struct leadership *c)
 {
     const struct log_event *start = next_start(c);
-    const struct log_event *closed = FIRST(c, KIND(CLOSED), ANYONE, c->trouble, c->at - MOMENT);
+    const struct log_event *closed
+        = c->closing && c->closing->at <= c->at - MOMENT ? c->closing : NULL;
     /* A later start counts only if the winner's own log shows that it did not wait in vain. */
     const bool unhindered = c->timeout == NULL && c->exact && c->log->members[c->member].is_voter;
     const sim_ns latest = unhindered ? c->at + c->log->system->patience : c->at;
@@ -294,6 +297,7 @@ bool change_find_cause(const struct story *s, struct leadership *c)
     const struct member_span *down = history_span_in(&s->histories->of[c->predecessor], MEMBER_DOWN,
                                                      c->trouble, end_of_aftermath(c));
     c->down = down != NULL && down->from > c->old->at ? down : NULL;
+    c->closing = FIRST(c, KIND(CLOSED), ANYONE, c->trouble, c->at);
     for (size_t i = 0; i < sizeof rules / sizeof *rules; i++)
         if (rules[i].rule != s->log->without && rules[i].applies(c)) {
             c->rule = c->cause != LOG_CAUSE_UNKNOWN ? rules[i].rule : RULE_NONE;

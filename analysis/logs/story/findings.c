@@ -160,6 +160,9 @@ static bool obstacle(const struct story *s, struct finding *f)
         if (e->kind == LINE_BLOCKED && p->hint != NULL && !is_told)
             found = e;
     }
+    for (uint32_t i = 0; found != NULL && i < s->period_count; i++)
+        if (s->periods[i].refusal != NULL && s->periods[i].refusal->pattern == found->pattern)
+            return false;
     return take_event(f, s, found);
 }
 
@@ -228,8 +231,13 @@ static bool deaf_member(const struct story *s, struct finding *f)
         const unsigned most = f->span != NULL ? f->span->witnesses.count : 0;
         const bool is_worst = span->witnesses.count + is_longer(span, f->span) > most;
         const bool is_witness = span->witnesses.count > 1 || s->members[span->member].is_voter;
-        if (ran && is_worst && is_witness && !is_told(s, span))
-            f->span = span;
+        if (!ran || !is_worst || !is_witness || is_told(s, span))
+            continue;
+        /* The last lines can be those of a witness that was cut off meanwhile. */
+        const struct member_span *own
+            = history_span_in(&s->histories->of[span->last->witness], MEMBER_UNREACHABLE,
+                              span->to - AFTERMATH, span->to);
+        f->span = own == NULL || own->witnesses.count < 2 ? span : f->span;
     }
     return f->span != NULL;
 }

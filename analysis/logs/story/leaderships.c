@@ -147,6 +147,13 @@ static void victory(struct walk *w, const struct log_event *e)
     w->states[e->who].term = 0;
 }
 
+/* In a system whose winners can fail, only the line with the term shows that followers came. */
+static bool is_provisional(const struct leadership *c)
+{
+    return c->log->winners_can_fail && c->exact && c->term == NO_TERM
+           && USES(c->log, failed_victory);
+}
+
 static void service(struct walk *w, const struct log_event *e)
 {
     struct leadership *now = w->now;
@@ -158,6 +165,10 @@ static void service(struct walk *w, const struct log_event *e)
     const bool leads_on = is_of(now, e->who) && !event_is(now->end, ~KIND(STOPS));
     if (leads_on && (now->term == NO_TERM || e->number == NO_TERM)) {
         now->end = NULL;
+        if (is_provisional(now) && e->at - now->at > AFTERMATH) {
+            now->at = e->at;
+            now->shown = e;
+        }
         now->term = e->number != NO_TERM ? e->number : now->term;
     } else if (own == NULL || e->at - (own->end != NULL ? own->end->at : own->at) > SECOND) {
         /* A leader that is shutting down, or that began in the same second, is no news. */
@@ -406,7 +417,7 @@ bool leaderships_find(struct story *s)
     for (const struct log_event *e = log->events; e < log->events_end && !log->is_excerpt; e++)
         take_event(&w, e);
     for (const struct leadership *c = s->leaderships; c < s->ending; c++)
-        if (!event_is(c->end, KIND(FAILS)))
+        if (!event_is(c->end, KIND(FAILS)) && !(is_provisional(c) && c + 1 < s->ending))
             *kept++ = *c;
     s->ending = kept;
     put_in_order(s);

@@ -58,7 +58,7 @@ const struct log_event *outage_closing(const struct leadership *c)
     const struct log_event *timeout = first_of(c, KIND(TIMES_OUT), c->trouble);
     const struct log_event *e = c->cause == LOG_CAUSE_STOP ? c->decisive : NULL;
     if (change_ends_process(c))
-        e = first_of(c, KIND(CLOSED), c->trouble);
+        e = c->closing;
     return e != NULL && (timeout == NULL || e->at <= timeout->at) ? e : NULL;
 }
 
@@ -104,7 +104,11 @@ static void narrow_unannounced(struct window *w, const struct story *s, const st
         const sim_ns usual = timing_at(s, timeout->who, c->predecessor, timeout->at).usual;
         const struct log_event *near = first_of(c, KIND(TIMES_OUT), w->latest - usual);
         const struct log_event *likely = near != NULL && near > timeout ? near : timeout;
-        timeout_before(w, s, c->predecessor, timeout, likely, outage_has_waited(c));
+        /* A timeout before the end of the process can be that of a follower that was cut off. */
+        const bool may_be_alone
+            = c->closing != NULL && c->closing->at > timeout->at && c->closing->at <= w->latest;
+        timeout_before(w, s, c->predecessor, timeout, likely,
+                       outage_has_waited(c) && !may_be_alone);
         w->ambiguous = likely->at - timeout->at > s->system->patience;
     }
     const sim_ns interval = timing_at(s, c->predecessor, 0, w->latest).interval;

@@ -79,7 +79,8 @@ void change_find_possible_faults(const struct story *s, struct leadership *c)
     /* Systems log only very slow syncs, so the lack of such a line rules nothing out. */
     allow(c, POSSIBLE_DISK_STALL, may_stall && !change_gave_up(c) && s->log->needs_majority);
     allow(c, POSSIBLE_OTHERS_LOST,
-          c->cause == LOG_CAUSE_QUORUM && (c->cut == NULL || c->cut->witnesses.count < 2));
+          c->cause == LOG_CAUSE_QUORUM
+              && (c->cut == NULL || c->cut->witnesses.count < s->log->majority));
     /* A lost machine closes no connection. Only a later line of the process rules it out. */
     const bool would_show_start
         = !s->system->quiet_start && s->members[c->predecessor].first < c->noticed;

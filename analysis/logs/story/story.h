@@ -56,6 +56,7 @@ struct leadership {
     name_id predecessor; /* 0: unknown, because logs are missing */
     const struct leadership *old;
     const struct log_event *loss, *timeout; /* the predecessor's `end`; the winner's last one */
+    const struct log_event *closing;        /* of a connection, when the predecessor ended */
     const struct log_event *resumed;        /* the predecessor restarted as leader meanwhile */
     sim_ns trouble;                         /* the first line of the incident */
     sim_ns noticed;                         /* the first line about the cause */
