@@ -113,7 +113,7 @@ holds "json_type(j, '\$.crash') = 'null' AND j ->> '\$.harms[0].harm' = 'stays_d
 # A single server cannot outlive a crash, but its lossy way to the store has a cure.
 known one-patroni-full
 rules choose patroni.failsafe_mode=true
-holds "j ->> 'answer' LIKE '%stays down if its leader crashes%Choose failsafe_mode true%'"
+holds "j ->> 'answer' LIKE '%Choose failsafe_mode true%stays down if its leader crashes%'"
 holds "json_type(j, '\$.crash') = 'null' AND j ->> '\$.harms[0].harm' = 'stays_down'"
 # Preferences decide a trade.
 known etcd-slow-disk --set duration=5m --set leader_change_cost=30s

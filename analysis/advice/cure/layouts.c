@@ -195,6 +195,15 @@ static uint32_t next_odd(uint32_t count)
     return count + 1 + count % 2;
 }
 
+static bool loses_member_for_good(const struct scenario *s)
+{
+    for (const struct fault_spec *f = s->faults; f < s->faults + s->fault_count; f++)
+        if (!f->has_for
+            && (fault_kinds[f->kind]->effects & (FAULT_CRASHES | FAULT_SHUTS_DOWN)) != 0)
+            return true;
+    return false;
+}
+
 void layouts_list(struct remedies *list, const struct scenario *scenario)
 {
     const struct algorithm *a = scenario->algorithm;
@@ -210,7 +219,8 @@ void layouts_list(struct remedies *list, const struct scenario *scenario)
     struct remedy apart = {.name = "separate machines for the servers that share one",
                            .meant_for = SHORTAGE,
                            .kind = REMEDY_GROWS};
-    struct remedy more = {.meant_for = SHORTAGE};
+    /* Beside a dead member, each reboot of another one costs the majority, and so an election. */
+    struct remedy more = {.meant_for = loses_member_for_good(scenario) ? UNREST : SHORTAGE};
     if (catalog_option(a, counts[0].option, strlen(counts[0].option)) != NULL)
         site.name = "one sentinel in a third site";
     layouts_move_to_third_site(scenario, list->arena, &site.changes);
