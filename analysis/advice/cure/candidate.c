@@ -209,8 +209,8 @@ bool cure_open_testbed(struct cures *cures, struct cure *c, struct failure *fail
     return false;
 }
 
-/* A member's wait can grow a little less than its setting. A step for that rest would be rounded up,
- * and so the end of the range would move on with each answer. */
+/* A member's wait can grow a little less than its setting. A step for that rest would be rounded
+ * up, and so the end of the range would move on with each answer. */
 static bool is_at_upper_end(const struct cures *cures)
 {
     const struct timeout_range *range = &cures->range;
