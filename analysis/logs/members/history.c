@@ -13,6 +13,7 @@
 #define RETRY (6 * SECOND)   /* most witnesses try again so soon */
 #define PROBE (35 * SECOND)  /* the slowest ones do */
 #define SEARCH (10 * SECOND) /* a member finds a leader that it can reach sooner */
+#define AT_ONCE (100 * MILLISECOND) /* a new connection to a member in reach takes less */
 #define CANDIDACIES 3u
 #define BATCHES 4u /* of members; the sightings of all together would double the memory */
 
@@ -156,23 +157,37 @@ static bool goes_on(const struct member_span *span, const struct sighting *failu
     return continues(span->to, failure) || (returns_are_logged && failure->at - span->to <= PROBE);
 }
 
+/* The witness has only given up a connection that a past cut had broken. */
+static bool reconnects_at_once(const struct process *p, const struct sighting *failure)
+{
+    for (const struct sighting *s = failure; s < p->end && s->at - failure->at <= AT_ONCE; s++)
+        if (s->witness == failure->witness && event_is(s->event, KIND(RETURNS)))
+            return failure->kind == SEEN_SILENCE && failure->until == failure->at;
+    return false;
+}
+
 static void failed_contact(struct walk *w, const struct process *p)
 {
     const uint32_t before = w->claims.count;
     const sim_ns end = p->next_start != NULL ? p->next_start->at : w->log->end;
     struct member_span *span = NULL;
     bool returns_are_logged = false;
+    sim_ns renewed = 0; /* an old connection */
     for (const struct sighting *s = p->begin; s < p->end; s++) {
         returns_are_logged |= s->kind == SEEN_ANSWER && s->event->kind == LINE_RETURNS;
         if (s->kind == SEEN_ANSWER && span != NULL && span->last->kind != SEEN_ANSWER) {
             const bool had_failed = s->at - span->to <= GAP || s->event->kind == LINE_RETURNS;
             if (had_failed && s->witness == span->last->witness) {
-                span->to = later(span->to, s->at);
+                span->to = s->at - renewed > AT_ONCE ? later(span->to, s->at) : span->to;
                 span->last = s;
             }
         }
         if (s->kind < SEEN_REFUSAL || is_stale(p, s))
             continue;
+        if (reconnects_at_once(p, s)) {
+            renewed = s->at;
+            continue;
+        }
         if (span == NULL || !goes_on(span, s, returns_are_logged))
             claim(w, s, s, s->at, s->at);
         if (w->failed)
@@ -218,6 +233,24 @@ static void lone_search(struct walk *w, const struct process *p)
         |= start->kind != SEEN_START && p->last_line != NULL; /* the log begins too late to tell */
 }
 
+/* Whether the sighting is a refusal by the member's machine. If the witness was cut off from it
+ * before, and no connection has closed since, a firewall can refuse just as well. */
+static bool is_refusal(const struct process *p, const struct sighting *refusal)
+{
+    if (refusal->kind != SEEN_REFUSAL || is_stale(p, refusal))
+        return false;
+    if (closing_before(p, refusal) != refusal)
+        return true;
+    for (const struct sighting *s = refusal; refusal - s < LINES_SEARCHED; s--) {
+        const bool is_own = s->witness == refusal->witness;
+        if (s->kind == SEEN_CLOSING || (is_own && s->kind == SEEN_ANSWER) || s == p->begin)
+            return true;
+        if (is_own && (s->kind == SEEN_RESET || event_is(s->event, KIND(NO_ANSWER))))
+            return false;
+    }
+    return true;
+}
+
 /* Whether the witness of this refusal had reached the member before. */
 static bool port_worked(const struct process *p, const struct sighting *refusal)
 {
@@ -237,7 +270,7 @@ static void dead_port(struct walk *w, const struct process *p)
     if (p->last_line == NULL || p->next_start != NULL)
         return;
     for (const struct sighting *s = p->after_life; s < p->end; s++) {
-        if (s->kind != SEEN_REFUSAL || is_stale(p, s))
+        if (!is_refusal(p, s))
             continue;
         if (span == NULL && !port_worked(p, s))
             return;
@@ -263,7 +296,7 @@ static void later_start(struct walk *w, const struct process *p)
         was_silent |= s->kind == SEEN_SILENCE;
         if (s->kind == SEEN_CLOSING && !was_silent)
             closing = s;
-        if (s->kind != SEEN_REFUSAL || is_stale(p, s))
+        if (!is_refusal(p, s))
             continue;
         /* Before the member's log begins, it can have run between two refusals. */
         if (refusal == NULL || (p->last_line == NULL && !continues(refused, s)))

@@ -25,6 +25,7 @@ bool log_refuse_empty(const struct log_events *log); /* says which log to bring 
 #define ANYONE UINT16_MAX
 
 #define STARTING_KINDS (KIND(STARTS) | KIND(CRASHED))
+#define CLOSING_KINDS (KIND(CLOSED) | KIND(DROPPED))
 #define NAMING_KINDS (KIND(FOLLOWS) | KIND(ANNOUNCES) | KIND(HEARS) | KIND(PROMOTES)) /* a leader */
 #define JOINING_KINDS (NAMING_KINDS | KIND(LEADS) | KIND(SERVES) | KIND(REJOINS))
 #define ENDING_KIND(id, key, traits, says) | (((traits) &TRAIT_ENDS) != 0 ? KIND(id) : 0)

@@ -5,6 +5,7 @@
 #include "analysis/logs/read/log.h"
 
 #define FAILOVER_TAKES (10 * SECOND) /* from the agreement of observers to the promotion */
+#define CALL_TAKES (15 * SECOND)     /* if nobody answers */
 
 /* An observer that shares its log with a candidate has a process, and so a history, of its own. */
 bool observers_separate(struct log_events *log)
@@ -49,12 +50,42 @@ static bool failover_goes_on(const struct log_events *log, const struct log_even
            && log_last(log, KIND(DEPOSES), ANYONE, 0, next->at - FAILOVER_TAKES, hearing->at);
 }
 
+/* What the other members lost at the moment of a closing. */
+struct echo {
+    bool is_mutual;  /* a connection to its writer, so both ends ran */
+    bool is_general; /* one to the same peer */
+};
+
+static struct echo echo_of(const struct log_events *log, const struct log_event *closing)
+{
+    const sim_ns reach = SECOND + log_blur(log);
+    const struct log_event *begin = log_seek(log, closing->at - reach);
+    const struct log_event *end = log_seek(log, closing->at + reach);
+    struct echo echo = {0};
+    for (const struct log_event *e = begin; e < end && e - begin < LINES_SEARCHED; e++) {
+        if (e->who == closing->who || (CLOSING_KINDS >> log_pattern(log, e)->kind & 1) == 0)
+            continue;
+        if (e->peer == closing->who)
+            echo.is_mutual |= event_is_about(closing, e->who);
+        else
+            echo.is_general |= event_is_about(e, closing->peer);
+    }
+    return echo;
+}
+
+/* The end of a process closes the connections of all its peers, and its port refuses their next
+ * calls. A cut resets one connection at both ends, and the next call waits. */
 static bool is_cut(const struct log_events *log, const struct log_event *closing)
 {
-    const sim_ns at = closing->at;
-    return log_first(log, KIND(DIALS), closing->who, 0, at, at + SECOND) != NULL
-           && log_first(log, KIND(REFUSED), closing->who, 0, at, at + 2 * SECOND) == NULL
-           && log_file_end(log, closing) > at + 2 * SECOND;
+    const sim_ns at = closing->at, soon = at + 2 * SECOND;
+    const struct log_event *next = log_first(log, KIND(REFUSED) | KIND(NO_ANSWER), closing->who,
+                                             closing->peer, at, at + CALL_TAKES);
+    if (event_is(next, KIND(REFUSED)) && next->at <= soon)
+        return false;
+    if (log_first(log, KIND(DIALS), closing->who, 0, at, at + SECOND) != NULL)
+        return later(log_file_end(log, closing), log->members[closing->who].last) > soon;
+    const struct echo echo = echo_of(log, closing);
+    return echo.is_mutual || (event_is(next, KIND(NO_ANSWER)) && !echo.is_general);
 }
 
 /* After a switch, an observer watches all followers anew, and the old leader among them. So it
@@ -91,7 +122,7 @@ void observers_translate(struct log_events *log)
     for (struct log_event *e = log->list; e < end; e++)
         if (e->kind == LINE_HEARS && USES(log, running_failover) && failover_goes_on(log, e))
             e->kind = LINE_RETURNS;
-        else if (e->kind == LINE_CLOSED && USES(log, cut_connection) && is_cut(log, e))
+        else if (event_is(e, CLOSING_KINDS) && USES(log, cut_connection) && is_cut(log, e))
             e->kind = LINE_RUNS;
         else if (e->kind == LINE_MISSES)
             measure_wait(log, e);

@@ -6,7 +6,7 @@
 #define NAME_RULES(X)                                                                              \
     X(announced_name, "the stranger that is announced right after a victory is the winner")        \
     X(dialled_name, "the address that followers dial is that of the log that feeds them")          \
-    X(cut_connection, "a closed connection shows no exit if the next call is not refused at once") \
+    X(cut_connection, "a closing shows no exit if both ends log it, or the next call waits")       \
     X(running_failover, "a failover goes on even if a voter hears the old leader again")
 
 /* Of two rules, the later one counts. */

@@ -17,12 +17,14 @@ static enum sighting_kind of_writer(const struct log_events *log, const struct l
     return event_is(e, JOINING_KINDS) ? SEEN_JOIN : SEEN_LINE;
 }
 
-static enum sighting_kind of_peer(const struct log_event *e)
+static enum sighting_kind of_peer(const struct log_events *log, const struct log_event *e)
 {
+    if ((CLOSING_KINDS >> log_pattern(log, e)->kind & 1) != 0)
+        return event_is(e, CLOSING_KINDS) ? SEEN_CLOSING : SEEN_RESET;
     if (event_is(e, KIND(NO_ANSWER) | KIND(TIMES_OUT) | KIND(MISSES) | KIND(VOTER_DOWN)))
         return SEEN_SILENCE;
-    if (event_is(e, KIND(CLOSED) | KIND(DROPPED) | KIND(REFUSED)))
-        return e->kind == LINE_REFUSED ? SEEN_REFUSAL : SEEN_CLOSING;
+    if (e->kind == LINE_REFUSED)
+        return SEEN_REFUSAL;
     return event_is(e, ANSWERING_KINDS) ? SEEN_ANSWER : SEEN_NOTHING;
 }
 
@@ -69,7 +71,7 @@ static bool add_event(struct sightings *all, const struct log_events *log,
     if (!add(all, s))
         return false;
 
-    s.kind = (uint8_t) of_peer(e);
+    s.kind = (uint8_t) of_peer(log, e);
     s.member = e->peer != 0 || observes ? e->peer : w->dialled;
     s.witness = e->who;
     s.is_first_try = w->started != 0 && e->at - w->started < log->system->patience;

@@ -15,6 +15,7 @@ enum sighting_kind {
     SEEN_TRACE, /* an unknown line in its log, which another program can have written */
     /* The lines of a witness. */
     SEEN_ANSWER,
+    SEEN_RESET, /* of a connection, by a cut */
     SEEN_CLOSING,
     SEEN_REFUSAL,
     SEEN_SILENCE

@@ -2,7 +2,6 @@
 #include "analysis/logs/story/parts.h"
 
 #define LASTS (2 * SECOND) /* a shorter lack of voters explains no outage */
-#define RETRY (6 * SECOND) /* a witness that keeps failing writes its next line sooner */
 
 /* The span that keeps the member from voting at this time and for a while; or NULL. A member that
  * was down stays away until a line shows it again. */

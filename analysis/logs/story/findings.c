@@ -231,7 +231,8 @@ static bool deaf_member(const struct story *s, struct finding *f)
         const unsigned most = f->span != NULL ? f->span->witnesses.count : 0;
         const bool is_worst = span->witnesses.count + is_longer(span, f->span) > most;
         const bool is_witness = span->witnesses.count > 1 || s->members[span->member].is_voter;
-        if (!ran || !is_worst || !is_witness || is_told(s, span))
+        const bool may_have_ended = s->histories->of[span->member].last_line + RETRY < span->to;
+        if (!ran || may_have_ended || !is_worst || !is_witness || is_told(s, span))
             continue;
         /* The last lines can be those of a witness that was cut off meanwhile. */
         const struct member_span *own

@@ -4,6 +4,7 @@
 #include "analysis/logs/story/parts.h"
 
 #define STOP_DELAY (500 * MILLISECOND) /* a process stops serving before it says that it stops */
+#define PROBE_TAKES (1500 * MILLISECOND) /* a timeout runs from the last answer to a probe */
 #define START_TAKES (3 * SECOND)
 #define DEMOTION_TAKES (15 * SECOND) /* from the return of an old leader */
 
@@ -53,11 +54,20 @@ bool outage_has_waited(const struct leadership *c)
     return timeout->kind == LINE_TIMES_OUT && (!c->log->system->quick_stop || ran_on);
 }
 
+/* If a voter gave up sooner after the closing than a whole timeout, the leader can have hung before
+ * its process ended. */
+static bool may_have_hung(const struct leadership *c, const struct log_event *timeout)
+{
+    const sim_ns whole = c->log->measured_wait;
+    return timeout != NULL && c->closing != NULL && whole < c->log->system->patience
+           && timeout->at - c->closing->at + PROBE_TAKES + log_blur(c->log) < whole;
+}
+
 const struct log_event *outage_closing(const struct leadership *c)
 {
     const struct log_event *timeout = first_of(c, KIND(TIMES_OUT), c->trouble);
     const struct log_event *e = c->cause == LOG_CAUSE_STOP ? c->decisive : NULL;
-    if (change_ends_process(c))
+    if (change_ends_process(c) && !may_have_hung(c, timeout))
         e = c->closing;
     return e != NULL && (timeout == NULL || e->at <= timeout->at) ? e : NULL;
 }
@@ -72,19 +82,19 @@ sim_ns outage_last_sign(const struct leadership *c, sim_ns until)
                  report < until ? report : TIME_NONE);
 }
 
-/* `first` is the earliest timeout that can belong to the outage, and `likely` is one that does. If
- * `waited`, the writer of `likely` has waited for a whole timeout. */
+/* `first` is the earliest timeout that can belong to the outage, and `likely` is one that does. By
+ * the time `waited`, unless that is 0, a majority has waited for a whole timeout. */
 static void timeout_before(struct window *w, const struct story *s, name_id leader,
                            const struct log_event *first, const struct log_event *likely,
-                           bool waited)
+                           sim_ns waited)
 {
     const struct timeouts early = timing_at(s, first->who, leader, first->at);
     const struct timeouts t = timing_at(s, likely->who, leader, likely->at);
-    const sim_ns latest = later(likely->at, w->latest) - t.least;
+    const sim_ns latest = later(waited, w->latest) - t.least;
     w->likely = likely->at - t.usual + t.interval / 2;
     w->guessed = t.guessed;
     /* If a line shows the leader later than that, the settings are not those of this time. */
-    if (waited && latest >= w->earliest)
+    if (waited != 0 && latest >= w->earliest)
         w->latest = earlier(w->latest, latest);
     if (early.most != TIME_NONE)
         w->earliest = later(w->earliest, first->at - early.most - LINE_DELAY);
@@ -102,13 +112,16 @@ static void narrow_unannounced(struct window *w, const struct story *s, const st
     if (timeout != NULL && USES(s->log, timeout_before)) {
         /* A lone follower can have timed out long before the others lost the leader. */
         const sim_ns usual = timing_at(s, timeout->who, c->predecessor, timeout->at).usual;
+        const sim_ns last = change_ends_process(c) ? TIME_NONE : c->majority_lost;
+        if (last > w->latest + usual)
+            w->latest = last;
         const struct log_event *near = first_of(c, KIND(TIMES_OUT), w->latest - usual);
         const struct log_event *likely = near != NULL && near > timeout ? near : timeout;
         /* A timeout before the end of the process can be that of a follower that was cut off. */
         const bool may_be_alone
             = c->closing != NULL && c->closing->at > timeout->at && c->closing->at <= w->latest;
-        timeout_before(w, s, c->predecessor, timeout, likely,
-                       outage_has_waited(c) && !may_be_alone);
+        const sim_ns waited = outage_has_waited(c) && !may_be_alone ? later(likely->at, last) : 0;
+        timeout_before(w, s, c->predecessor, timeout, likely, waited);
         w->ambiguous = likely->at - timeout->at > s->system->patience;
     }
     const sim_ns interval = timing_at(s, c->predecessor, 0, w->latest).interval;
@@ -117,8 +130,11 @@ static void narrow_unannounced(struct window *w, const struct story *s, const st
     if (closing != NULL && restarts && c->loss->at - closing->at < START_TAKES) {
         w->ambiguous = true;
     } else if (closing != NULL && USES(s->log, closed_connection)) {
-        *w = (struct window){later(w->earliest, closing->at - LINE_DELAY), closing->at,
-                             .latest = closing->at};
+        /* A follower whose whole timeout began earlier was cut off, or else the leader hung. */
+        const sim_ns ended = closing->at - LINE_DELAY;
+        const bool may_be_late = w->latest < ended - log_blur(s->log);
+        *w = (struct window){may_be_late ? w->earliest : later(w->earliest, ended), closing->at,
+                             closing->at, .ambiguous = may_be_late};
     } else if (c->stall != NULL && USES(s->log, measured_stall)) {
         /* A timer is late only from the time at which it was due. */
         w->likely = c->stall->at - c->stall->number - (c->stall->kind == LINE_LATE ? interval : 0);
@@ -235,7 +251,7 @@ static void lapse(struct story *s, const struct leadership *c)
         if (first == NULL || !(follows || e->kind == LINE_REJOINS))
             continue;
         struct window w = {outage_last_sign(c, first->at), last->at, .latest = last->at};
-        timeout_before(&w, s, c->member, first, last, true);
+        timeout_before(&w, s, c->member, first, last, last->at);
         struct period p = {PERIOD_NO_LEADER,
                            PERIOD_OF_LAPSE,
                            .to = e->at,

@@ -7,6 +7,7 @@
 #define MOMENT (50 * MILLISECOND)      /* lines about one step lie so close together */
 #define LINE_DELAY (250 * MILLISECOND) /* between an event and the line about it */
 #define AFTERMATH (2 * SECOND) /* a new leader tries to reach the old one, and settles with it */
+#define RETRY (6 * SECOND)     /* a witness that keeps failing writes its next line sooner */
 #define NEAR (10 * SECOND)     /* an error and its consequence lie so close together */
 
 /* The parts of story_make(), in their order. Without memory, the arena fails. */
