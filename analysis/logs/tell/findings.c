@@ -150,11 +150,11 @@ static const struct {
 } findings[RULE_COUNT] = {
     [RULE_store_errors] = {"Requests of {who} to {store} failed {during} ({place}).",
                            "Check the store, and the way to it."},
-    [RULE_lasting_absence] = {"{span}, and no later line shows its return."},
+    [RULE_lasting_absence] = {"{span}, and no later line shows its return.", NULL},
     [RULE_lone_searcher]
     = {"{who} lost its leader {during} ({place}), and no later line shows that it found one.", ""},
     [RULE_unknown_warning] = {"{who} wrote {warnings} about its peers or its election that "
-                              "Conclave does not know; read {place}."},
+                              "Conclave does not know; read {place}.", NULL},
     [RULE_foreign_stall]
     = {"{system}, whose lines are in the same logs, waited {stall} for its disk ({place}).",
        "Look at the disk first."},
@@ -162,21 +162,21 @@ static const struct {
                               "keeps vanishing in {store}.",
                               "Check the clocks of the store's servers, and whether they restart."},
     [RULE_lone_doubt] = {"{who} held the leader for down for {length} ({place}), but too few "
-                         "{voter}s agreed, so no failover began."},
-    [RULE_obstacle] = {"At {from}, {event} ({place})."},
+                         "{voter}s agreed, so no failover began.", NULL},
+    [RULE_obstacle] = {"At {from}, {event} ({place}).", NULL},
     [RULE_unheard_rival] = {"At {from}, {event} ({place}).",
                             "If both ran all the time, they " DEAF ": check ports and firewalls."},
     [RULE_stranger] = {"{who} asked {peer} for its vote in vain ({place}).",
                        "No log belongs to this address. If no server has it, the stored list of "
                        "members is out of date."},
-    [RULE_outsider] = {"{error} ({lines})."},
+    [RULE_outsider] = {"{error} ({lines}).", NULL},
     [RULE_deaf_member]
     = {"{span}, although it ran.", "If members run but " DEAF ", check ports and firewalls."},
-    [RULE_absent_member] = {"{span}{again}."},
-    [RULE_idle_member] = {"{who} started again, but no later line shows that {they} took part."},
+    [RULE_absent_member] = {"{span}{again}.", NULL},
+    [RULE_idle_member] = {"{who} started again, but no later line shows that {they} took part.", NULL},
     [RULE_new_warning] = {"A warning that Conclave does not know began with the trouble, and need "
-                          "not be its cause; read {place}."},
-    [RULE_unblamed_error] = {"{error} ({lines}){doubt}."}};
+                          "not be its cause; read {place}.", NULL},
+    [RULE_unblamed_error] = {"{error} ({lines}){doubt}.", NULL}};
 
 /* Appends the value of the placeholder at `at`. */
 static void fill_in(struct sentence *t, const struct story *s, const struct finding *f,

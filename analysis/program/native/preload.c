@@ -18,7 +18,7 @@ unsigned draw_for_random_device(void)
 }
 
 /* The C library would ask netlink, which is not simulated. */
-__attribute__((visibility("default"))) int getifaddrs(struct ifaddrs **list)
+__attribute__((visibility("default"))) int getifaddrs(struct ifaddrs **ifap)
 {
     enum { LOOPBACK, OWN, BROADCAST, MASK, COUNT };
     const uint32_t numbers[COUNT]
@@ -43,13 +43,13 @@ __attribute__((visibility("default"))) int getifaddrs(struct ifaddrs **list)
                                            NULL}};
     for (int i = 0; i < COUNT; i++)
         at[i].ip = (struct sockaddr_in){AF_INET, 0, {htonl(numbers[i])}, {0}};
-    *list = interfaces;
+    *ifap = interfaces;
     return 0;
 }
 
-__attribute__((visibility("default"))) void freeifaddrs(struct ifaddrs *list)
+__attribute__((visibility("default"))) void freeifaddrs(struct ifaddrs *ifa)
 {
-    (void) list;
+    (void) ifa;
 }
 
 __attribute__((constructor)) static void join_machine(int count, char **words, char **environment)
