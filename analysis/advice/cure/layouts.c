@@ -197,10 +197,13 @@ static uint32_t next_odd(uint32_t count)
 
 static bool loses_member_for_good(const struct scenario *s)
 {
-    for (const struct fault_spec *f = s->faults; f < s->faults + s->fault_count; f++)
-        if (!f->has_for
-            && (fault_kinds[f->kind]->effects & (FAULT_CRASHES | FAULT_SHUTS_DOWN)) != 0)
+    for (size_t i = 0; i < s->fault_count; i++) {
+        const struct fault_spec *f = &s->faults[i];
+        const bool ends_process
+            = (fault_kinds[f->kind]->effects & (FAULT_CRASHES | FAULT_SHUTS_DOWN)) != 0;
+        if (ends_process && !f->has_for)
             return true;
+    }
     return false;
 }
 
