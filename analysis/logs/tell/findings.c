@@ -173,7 +173,8 @@ static const struct {
     [RULE_deaf_member]
     = {"{span}, although it ran.", "If members run but " DEAF ", check ports and firewalls."},
     [RULE_absent_member] = {"{span}{again}.", NULL},
-    [RULE_idle_member] = {"{who} started again, but no later line shows that {they} took part.", NULL},
+    [RULE_idle_member]
+    = {"{who} started again, but no later line shows that {they} took part.", NULL},
     [RULE_new_warning] = {"A warning that Conclave does not know began with the trouble, and need "
                           "not be its cause; read {place}.", NULL},
     [RULE_unblamed_error] = {"{error} ({lines}){doubt}.", NULL}};
