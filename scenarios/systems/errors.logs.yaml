@@ -19,11 +19,12 @@ logs:
   - {error: 'cannot validate certificate for', kind: tls, says: met a certificate for another name or address,
      hint: "Check that each certificate has all names and addresses under which the others reach that member."}
   - {error: 'No subject alternative (?:DNS )?names? ', kind: tls, says: met a certificate for another name or address}
+  - {error: 'No name matching \S+ found', kind: tls, says: met a certificate for another name or address}
   - {error: 'first record does not look like a TLS handshake', kind: tls, says: met a connection with TLS on only one side,
      hint: "Check that all members use TLS, or none."}
   - {error: 'server gave HTTP response to HTTPS client', kind: tls, says: met a connection with TLS on only one side}
   - {error: 'sent an HTTP request to an HTTPS server', kind: tls, says: met a connection with TLS on only one side}
-  - {error: 'Unsupported or unrecognized SSL message', kind: tls, says: met a connection with TLS on only one side}
+  - {error: 'Unrecognized SSL message', kind: tls, says: met a connection with TLS on only one side}
   - {error: 'not an SSL/TLS record', kind: tls, says: met a connection with TLS on only one side}
   - {error: '(?:SSL|routines).*wrong.version.number', kind: tls, says: met a connection with TLS on only one side}
   - {error: 'failed to verify (?:client.s )?certificate', kind: tls, says: could not verify a certificate}
@@ -54,9 +55,10 @@ logs:
   - {error: 'Too many open files', kind: limits, says: ran out of file descriptors,
      hint: "Check the limit of open files (ulimit -n, LimitNOFILE), and who holds the connections."}
   - {error: 'java\.lang\.OutOfMemoryError', kind: limits, says: ran out of memory or threads}
-  - {error: 'runtime: out of memory', kind: limits, says: ran out of memory}
+  - {error: '(?:runtime|fatal error): out of memory', kind: limits, says: ran out of memory}
   - {error: 'Cannot allocate memory', kind: limits, says: ran out of memory}
   - {error: 'pthread_create failed', kind: limits, says: ran out of threads}
+  - {error: 'runtime: failed to create new OS thread', kind: limits, says: ran out of threads}
 
   - {error: 'invalid user ID or password', kind: auth, says: used a user or password that etcd rejects}
   - {error: 'etcdserver: (?:permission denied|user name is empty)', kind: auth, says: lacked a permission in etcd}
@@ -77,6 +79,7 @@ logs:
   - {error: 'UnknownHostException', kind: name, says: could not resolve a name}
   - {error: 'Unresolved ?address', kind: name, says: could not resolve a name}
   - {error: 'Name or service not known', kind: name, says: could not resolve a name}
+  - {error: 'No address associated with hostname', kind: name, says: could not resolve a name}
   - {error: 'Temporary failure in name resolution', kind: name, says: could not resolve a name}
 
   - {error: '(?:dial tcp (?:\S+>)?{peer}: connect: )?Connection refused', kind: unreachable, says: could not connect to @,

@@ -17,6 +17,13 @@ redis_sentinel address 7:S # Error reply to PING from master: '-DENIED Redis is 
 redis_sentinel address 7:S # Error reply to PING from primary: '-DENIED Running in protected mode because protected mode is enabled'
 kafka_zookeeper identity ERROR The Cluster ID a doesn't match stored clusterId Some(b) in meta.properties.
 kafka_zookeeper identity ERROR java.lang.RuntimeException: Invalid cluster.id in: /data/meta.properties. Expected a, but read b
+zookeeper tls ERROR Exiting JVM with code 1: java.security.cert.CertificateException: No name matching zk2 found
+zookeeper tls ERROR Exiting JVM with code 1: javax.net.ssl.SSLException: Unsupported or unrecognized SSL message
+zookeeper tls ERROR Exiting JVM with code 1: javax.net.ssl.SSLException: Unrecognized SSL message, plaintext connection?
+etcd limits level=fatal fatal error: runtime: out of memory
+etcd limits level=fatal fatal error: out of memory allocating heap arena map
+etcd limits level=fatal runtime: failed to create new OS thread (have 9 already; errno=11)
+patroni name CRITICAL: socket.gaierror: [Errno -5] No address associated with hostname
 END
 
 # Nomad 2.0 has other words for a server that joins. They give the members their names.
