@@ -5,10 +5,10 @@ cd "$root/tests/cli/broken"
 
 ask() { ends_with 0,1 "$@" --json; }
 begins() { holds "j ->> '\$.$1' LIKE '$2%'"; }
+scenario() { printf '%s\n' "$@" >"$work/a.yaml"; }
 # cluster LINE…: writes a scenario for three members of ZooKeeper. The lines complete it.
 cluster() {
-    printf '%s\n' 'duration: 5m' 'system: zookeeper' 'zookeeper: {syncLimit: 2}' 'cluster: {nodes: 3}' \
-        'network: {latency: 0.3ms}' "$@" >"$work/a.yaml"
+    scenario 'duration: 5m' 'system: zookeeper' 'zookeeper: {syncLimit: 2}' 'cluster: {nodes: 3}' 'network: {latency: 0.3ms}' "$@"
 }
 
 # A bad link explains a failure that Conclave has added. More members would only hide it.
@@ -46,3 +46,23 @@ begins answer 'The trouble: the disks of all members take up to'
 cluster
 ask tune "$work/a.yaml" --set system=etcd --set 'etcd={heartbeat-interval: 100, election-timeout: 500}' --set network.loss=30%
 says 'The leader changes about every'
+
+# A defect counts although it does harm only in the runs in which its machine leads.
+scenario '{duration: 10m, system: vault, cluster: {nodes: 3}, workload: {interval: 1s}, faults: [{every: 60s..90s, for: 5s..7500ms, disk_stall: n1}]}'
+ask tune "$work/a.yaml" --vary vault.performance_multiplier=5..6
+begins answer 'The trouble: the disk of n1 stalls%First repair the disk of n1'
+
+# A long timeout does not excuse the outage of a defect.
+scenario '{duration: 10m, system: kubernetes, kubernetes: {leader-elect-lease-duration: 150}, cluster: {nodes: 3},' \
+    'workload: {interval: 2s}, faults: [{at: 100s, block: {from: s1, to: n1}}]}'
+ask tune "$work/a.yaml"
+begins answer '%First repair the link from s1 to n1.%leader-elect-lease-duration 15, the default%only softens the harm'
+
+# Trouble comes first even if the cluster copes with it. A fault that `logs` has guessed is called assumed.
+scenario '{duration: 1m, system: etcd, cluster: {nodes: 3}, faults: [{at: 20s, crash: n1}]}'
+ask review "$work/a.yaml"
+begins 'verdicts[0].headline' 'n1 is down, but the cluster copes.'
+cut='{at: 20s, for: 30s, isolate: leader}'
+scenario "{duration: 1m, system: etcd, cluster: {nodes: 3}, faults: [$cut], observed: {changes: 1}, assumed: {faults.0: $cut}}"
+ask tune "$work/a.yaml"
+begins answer 'The assumed trouble: the leader is cut off%Keep'

@@ -63,9 +63,9 @@ rules choose mongodb.arbiters=0
 finds "now ->> 'lost_time_per_year' > 3600"
 known keepalived-blocked
 holds "j ->> 'ruling' = 'no_cure' AND j ->> 'found'"
-# A killed server stays away for as long with any timeout.
+# A killed server stays away for as long with any timeout. A replica helps only together with a third sentinel.
 known one-redis-full
-holds "j ->> 'answer' LIKE 'The cluster stays down if its master crashes%' AND j ->> 'ruling' = 'no_cure'"
+holds "j ->> 'answer' LIKE 'The cluster stays down if its master crashes%Choose 2 members instead of 1, 3 sentinels instead of 2:%'"
 
 # Longer timeouts that keep clients waiting are a trade, which the user's preference decides.
 known etcd-slow-disk --set duration=5m

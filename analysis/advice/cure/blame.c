@@ -3,7 +3,9 @@
 
 #include "analysis/advice/cure/judge.h"
 #include "analysis/advice/cure/measure.h"
+#include "analysis/advice/cure/runs.h"
 #include "analysis/base/builder.h"
+#include "analysis/base/observed.h"
 
 #define BLAMED_MAX 3 /* a longer list tells no more than "the faults" */
 #define MOST 0.5     /* at most this share of the harm remains without its cause */
@@ -66,12 +68,27 @@ static bool blame(struct experiments *x, uint8_t suspects)
     return true;
 }
 
-/* One failover for each fault is normal, but not if a defect brings all these faults. */
+/* One failover for each fault is normal, but not if a defect brings all these faults. The worst run
+ * counts, because a defect often does harm only while its machine leads. The default timeouts are
+ * the measure, because longer ones must not excuse the outages that they prolong. */
 static bool may_have_costly_defect(const struct cures *cures)
 {
     const struct impact *now = &cures->present->impact;
-    return cures->request.subject == SUBJECT_SCENARIO
-           && now->of[HARM_OUTAGE] > FAILOVERS * fmin(now->crash, 2 * now->timeout);
+    const struct cure_sample *sample = &cures->present->samples[LOAD_WORSE];
+    const double failover = fmin(now->crash, 2 * fmin(now->timeout, cures->range.standard / 1e9));
+    double worst = 0;
+    for (unsigned i = 0; i < sample->count; i++)
+        worst = fmax(worst, harms_time_down(&sample->runs[i].harms));
+    return cures->request.subject == SUBJECT_SCENARIO && worst > FAILOVERS * failover;
+}
+
+/* The faults of a scenario from logs have really come, and a defect is still there. */
+static uint8_t worth_naming(const struct hazards *all, const struct scenario *s)
+{
+    const uint8_t bits = scenario_provenance(s)->observed.has_changes
+                             ? (uint8_t) ((1u << all->count) - 1)
+                             : hazards_defects(all, s);
+    return __builtin_popcount(bits) <= BLAMED_MAX ? bits : 0;
 }
 
 bool cure_blame_hazards(struct cures *cures, struct failure *failure)
@@ -84,6 +101,7 @@ bool cure_blame_hazards(struct cures *cures, struct failure *failure)
     hazards_list(all, r->scenario, r->subject == SUBJECT_SCENARIO, &cures->arena);
     if (!arena_check(&cures->arena, failure))
         return false;
+    all->real = worth_naming(all, r->scenario);
     if (!cures->is_normal)
         return blame(&x, (uint8_t) ((1u << all->count) - 1));
     if (!may_have_costly_defect(cures) || !blame(&x, hazards_defects(all, r->scenario)))

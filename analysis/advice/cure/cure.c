@@ -86,7 +86,7 @@ static bool try_remedies(struct search *s, const struct cure *base, enum remedy_
     const uint32_t problems = impact_problems(&cures->present->impact, &cures->weights);
     for (const struct remedy *r = cures->remedies.first; r != NULL; r = r->next) {
         const bool done
-            = is_complete(s->best, RATING_CURE) || (kind == REMEDY_GROWS && cures->note != NULL);
+            = kind == REMEDY_GROWS ? cures->note != NULL : is_complete(s->best, RATING_CURE);
         struct cure *c;
         const bool applies = r->kind == kind && (r->meant_for & problems) != 0;
         if (applies && (goes_on || !done) && !try(s, base, r, NULL, &c))
@@ -253,13 +253,43 @@ static bool try_settings(struct search *s)
            && budget_forgive(cures->budget, PART_CURES, add_margin(s), s->failure);
 }
 
+/* A second mistake can spoil more machines: two servers still share one, or a setting that was
+ * harmless in a smaller cluster causes a storm. */
+static bool try_growth(struct search *s)
+{
+    const struct cures *cures = s->cures;
+    const struct remedy *defaults = cures->suspects.defaults;
+    if (!try_remedies(s, NULL, REMEDY_GROWS, false))
+        return false;
+    for (const struct cure *c = cures->present; c != NULL && !cures->is_normal; c = c->next) {
+        struct cure *pair;
+        if (!cure_grows(c) || c->remedies[1] != NULL)
+            continue;
+        if (!try_remedies(s, c, REMEDY_GROWS, false))
+            return false;
+        if (cures->note == NULL && defaults != NULL && !try(s, c, defaults, NULL, &pair))
+            return false;
+    }
+    return true;
+}
+
+/* No timeout replaces a dead member. It can only make the outages look normal. */
+static bool only_hides_death(const struct search *s)
+{
+    const struct hazards *all = &s->cures->hazards;
+    for (unsigned i = 0; i < all->count; i++)
+        if ((all->blamed >> i & 1) != 0 && hazard_is_death(&all->list[i]))
+            return s->best->verdict.left > CURE_EQUAL;
+    return false;
+}
+
 /* More machines cost money, and a weaker setting costs safety. So both come last, in this order. */
 static bool try_last_resorts(struct search *s)
 {
     struct cures *cures = s->cures;
-    if (is_complete(s->best, RATING_CURE))
+    if (is_complete(s->best, RATING_CURE) && !only_hides_death(s))
         return true;
-    if (!try_remedies(s, NULL, REMEDY_GROWS, false))
+    if (!try_growth(s))
         return false;
     /* Against overlapping restarts, a procedure helps that costs nothing. */
     if (cures->is_normal || cures->overlap.at > 0)

@@ -145,10 +145,10 @@ static bool try(const struct attempt *a, const struct cure *base, const struct r
     return budget_forgive(cures->budget, PART_CURES, good, a->failure);
 }
 
-static bool try_remedies(const struct attempt *a, enum remedy_kind kind)
+static bool try_remedies(const struct attempt *a, const struct cure *base, enum remedy_kind kind)
 {
     for (const struct remedy *r = a->cures->remedies.first; r != NULL; r = r->next)
-        if (r->kind == kind && !try(a, NULL, r, NULL))
+        if (r->kind == kind && !try(a, base, r, NULL))
             return false;
     return true;
 }
@@ -159,6 +159,34 @@ static bool try_upper_end(const struct attempt *a, const struct tune_space *spac
     const struct remedy *end
         = range_upper_end(&cures->range, &cures->suspects, space, &cures->arena);
     return end == NULL || cures->request.limit_count > 0 || try(a, NULL, end, NULL);
+}
+
+/* The upper end keeps as much as possible of what the user has chosen. But if the scenario's own
+ * faults cost clearly less with the defaults, the next answer would only ask for those. */
+static bool try_range(const struct attempt *a)
+{
+    struct cure *restored = NULL;
+    if (!try_upper_end(a, &a->cures->space) || !try_upper_end(a, NULL))
+        return false;
+    if (*a->found == NULL || !a->cures->is_measured || a->cures->weights.faults < 1)
+        return true;
+    if (!try_remedies(&(struct attempt){a->cures, a->goal, &restored, a->failure}, NULL,
+                      REMEDY_RESTORES))
+        return false;
+    if (restored != NULL && cure_is_better(&restored->verdict, &(*a->found)->verdict))
+        *a->found = restored;
+    return true;
+}
+
+/* The mistake can hide a second one, which shows as a harm of each cure. */
+static bool try_pairs(const struct attempt *a)
+{
+    struct cure *base = NULL;
+    const struct remedy *defaults = a->cures->suspects.defaults;
+    if (*a->found != NULL || defaults == NULL || a->cures->request.limit_count > 0)
+        return true;
+    return cure_make(a->cures, NULL, defaults, NULL, &base, a->failure)
+           && try_remedies(a, base, REMEDY_ADDS) && try_remedies(a, base, REMEDY_WEAKENS);
 }
 
 bool goal_try(struct cures *cures, const struct cure_goal *goal, const struct cure *other,
@@ -172,12 +200,12 @@ bool goal_search(struct cures *cures, const struct cure_goal *goal, struct cure 
 {
     const struct attempt a = {cures, goal, found, failure};
     struct tune_point steps[CURE_STEPS_MAX];
-    if ((goal->kind == GOAL_RANGE && !(try_upper_end(&a, &cures->space) && try_upper_end(&a, NULL)))
-        || !try_remedies(&a, REMEDY_RESTORES) || !try_remedies(&a, REMEDY_ADDS))
+    if ((goal->kind == GOAL_RANGE && !try_range(&a)) || !try_remedies(&a, NULL, REMEDY_RESTORES)
+        || !try_remedies(&a, NULL, REMEDY_ADDS))
         return false;
     for (unsigned i = 0, count = cure_list_steps(cures, steps); i < count; i++)
         if (!try(&a, NULL, NULL, &steps[i]))
             return false;
-    return try_remedies(&a, REMEDY_WARNED) && try_remedies(&a, REMEDY_WEAKENS)
-           && arena_check(&cures->arena, failure);
+    return try_remedies(&a, NULL, REMEDY_WARNED) && try_remedies(&a, NULL, REMEDY_WEAKENS)
+           && try_pairs(&a) && arena_check(&cures->arena, failure);
 }

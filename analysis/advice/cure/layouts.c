@@ -70,9 +70,13 @@ static uint32_t count_in(const struct scenario *s, const struct layout *l, uint3
     return count;
 }
 
-static bool has_third_site(const struct scenario *s, const struct layout *l)
+/* The number of regions with the new sites. */
+static uint32_t count_sites(const struct scenario *s, const struct layout *l)
 {
-    return s->region_count == THIRD_SITE && count_in(s, l, THIRD_SITE) > 0;
+    uint32_t count = s->region_count;
+    while (count <= THIRD_SITE && count > 0 && count_in(s, l, count) > 0)
+        count++;
+    return count;
 }
 
 /* `index` is the node's place in its list. */
@@ -87,10 +91,11 @@ static struct override regions_of(const struct scenario *s, const struct layout 
 {
     struct builder b;
     FILE *out = builder_open(&b, arena);
-    for (uint32_t region = 0; region < s->region_count + has_third_site(s, l); region++) {
+    for (uint32_t region = 0; region < count_sites(s, l); region++) {
+        const char *new_name = region == THIRD_SITE ? "third_site" : "second_site";
         unsigned count = 0;
         fputs(region == 0 ? "{" : "], ", out);
-        yaml_write_text(out, region < s->region_count ? s->regions[region].name : "third_site");
+        yaml_write_text(out, region < s->region_count ? s->regions[region].name : new_name);
         fputs(": [", out);
         for (node_id id = 0; id < s->nodes + s->services; id++)
             if (region_of(s, l, id) == region)
@@ -154,12 +159,14 @@ static void spread_over_machines(const struct scenario *s, struct arena *arena,
 /* ---- More nodes ------------------------------------------------------------------------------ */
 
 /* Each new node goes where its group is thinnest. For voters in two regions, that is a third
- * site. */
+ * site. A single voter gets two more sites. */
 static void grow(const struct scenario *s, struct group group, const char *noun, uint32_t count,
                  struct arena *arena, struct remedy *r)
 {
     const uint32_t now = group.end - group.first;
-    const bool needs_site = s->region_count == THIRD_SITE && group.first == voters_of(s).first;
+    const bool can_span_sites = s->region_count == THIRD_SITE || (s->region_count == 1 && now == 1);
+    const uint32_t sites
+        = can_span_sites && group.first == voters_of(s).first ? THIRD_SITE + 1 : s->region_count;
     struct layout l = {group, .moved = NODE_NONE};
     struct builder b;
     FILE *out = builder_open(&b, arena);
@@ -167,18 +174,19 @@ static void grow(const struct scenario *s, struct group group, const char *noun,
     while (s->region_count > 0 && s->spares == 0 && now + l.new_count < count
            && l.new_count < NEW_MAX) {
         uint32_t best = 0;
-        for (uint32_t region = 1; region < s->region_count + needs_site; region++)
+        for (uint32_t region = 1; region < sites; region++)
             if (count_in(s, &l, region) < count_in(s, &l, best))
                 best = region;
+        const char *new_site = best == THIRD_SITE ? "a third site" : "a second site";
         l.new_regions[l.new_count++] = best;
         fprintf(out, "%s %c%u in %s", l.new_count == 1 ? ", with" : " and", group.letter,
-                now + l.new_count, best < s->region_count ? s->regions[best].name : "a third site");
+                now + l.new_count, best < s->region_count ? s->regions[best].name : new_site);
     }
     r->name = builder_close(&b);
     r->kind = REMEDY_GROWS;
     if (l.new_count > 0)
         (void) cure_changes_add(&r->changes, regions_of(s, &l, arena));
-    if (has_third_site(s, &l))
+    if (count_sites(s, &l) > s->region_count)
         r->cost = SITE_COST;
 }
 

@@ -202,12 +202,18 @@ static bool is_in_first(const struct tune_space *space, unsigned setting)
            && (space->dimensions[0].settings >> setting & 1) != 0;
 }
 
+static double default_of(const struct tune_setting *t)
+{
+    return (double) t->present.min / (t->of_default > 0 ? t->of_default : 1);
+}
+
+/* The defaults decide, because a mistake can make the timeout the shortest of the settings. */
 const struct tune_setting *tune_timeout(const struct tune_space *space)
 {
     const struct tune_setting *timeout = NULL;
     for (unsigned i = 0; i < space->setting_count; i++)
         if (is_in_first(space, i)
-            && (timeout == NULL || space->settings[i].present.min > timeout->present.min))
+            && (timeout == NULL || default_of(&space->settings[i]) > default_of(timeout)))
             timeout = &space->settings[i];
     return timeout;
 }

@@ -65,7 +65,7 @@ bool tune_space_open(struct tune_space *space, const struct scenario *scenario,
 
 /* Whether the scenario's system or algorithm names such settings. */
 bool tune_has_space(const struct scenario *scenario);
-/* The longest setting of the first dimension; NULL if that has no times or numbers. */
+/* The setting with the longest default in the first dimension; NULL if that has no numbers. */
 const struct tune_setting *tune_timeout(const struct tune_space *space);
 /* The greatest `stretch` that --vary allows; 0 if it does not limit the first dimension. */
 double tune_stretch_limit(const struct tune_space *space);

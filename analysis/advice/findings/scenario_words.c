@@ -218,3 +218,26 @@ void cures_write_problem(FILE *out, const struct cures *cures)
     }
     write_load(out, cures);
 }
+
+/* ---- Trouble that the cluster copes with ----------------------------------------------------- */
+
+uint8_t findings_borne_trouble(const struct findings *f)
+{
+    const struct cures *cures = &f->written;
+    return cures->is_normal && cures->ruling != CURE_CANNOT_TELL ? cures->hazards.real : 0;
+}
+
+void findings_write_borne_trouble(FILE *out, const struct findings *f)
+{
+    const struct cures *cures = &f->written;
+    const struct scenario *s = cures->request.scenario;
+    const double outage = cures->present->impact.of[HARM_OUTAGE];
+    fputs(has_guessed_fault(s) ? "The assumed trouble: " : "The trouble: ", out);
+    hazards_write(out, &cures->hazards, findings_borne_trouble(f), s, true);
+    fputs(". The cluster copes with that", out);
+    if (outage > 0 && !cures->plan.as_year)
+        SAY(cures, out, cures->plan.interval > 0 ? ", after %s without writes on average"
+                                                 : ", after %s without a leader on average",
+            TIME(outage));
+    fputc('.', out);
+}

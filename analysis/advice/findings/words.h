@@ -63,5 +63,9 @@ void cures_write_repairs(FILE *out, const struct cures *cures);
 void cures_write_problem(FILE *out, const struct cures *cures);
 /* Bit i: the search blames faults of the kind fault_kinds[i]; or else its runs have them. */
 uint64_t cures_fault_kinds(const struct cures *cures);
+/* The real hazards of the scenario, if they do only normal harm; else 0. */
+uint8_t findings_borne_trouble(const struct findings *f);
+/* Sentences that name them, and say what they cost. There must be some. */
+void findings_write_borne_trouble(FILE *out, const struct findings *f);
 
 #endif

@@ -38,6 +38,7 @@ struct hazards {
     /* Results of the experiments; see cure_blame_hazards(). */
     uint8_t blamed;    /* bit i: list[i]. Without them all, at least half of the harm is gone */
     bool explains_all; /* without them, the problem is gone */
+    uint8_t real;      /* they are no mere tests, so an answer names them even if all is normal */
 };
 
 /* Lists the hazards, which borrow from the scenario. If memory is out, the arena says so. */

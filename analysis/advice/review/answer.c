@@ -31,6 +31,10 @@ const char *review_findings(const struct review *r, bool normal)
     const struct findings *f = &r->survey->findings;
     struct builder b;
     FILE *out = builder_open(&b, r->arena);
+    if (!normal && findings_borne_trouble(f) != 0) {
+        findings_write_borne_trouble(out, f);
+        fputc('\n', out);
+    }
     for (const struct finding *one = findings_next_to_tell(f, NULL); one != NULL;
          one = findings_next_to_tell(f, one)) {
         if (one->is_normal != normal || !finding_is_told(one))

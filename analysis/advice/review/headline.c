@@ -1,6 +1,7 @@
 /* The first line of a review. Many readers stop after it. */
 #include <string.h>
 
+#include "analysis/advice/hazard/words.h"
 #include "analysis/advice/review/answer.h"
 #include "analysis/base/builder.h"
 #include "analysis/base/observed.h"
@@ -181,6 +182,18 @@ static unsigned write_problems(FILE *out, const struct review *r)
     return changes_named(r, &all);
 }
 
+/* A problem matters more than trouble that the cluster copes with. */
+static void write_borne_trouble(FILE *out, const struct review *r)
+{
+    const struct findings *f = &r->survey->findings;
+    const struct scenario *s = f->written.request.scenario;
+    if (findings_borne_trouble(f) == 0 || findings_first_problem(f) != NULL)
+        return;
+    fputs(has_guessed_fault(s) ? "in this scenario, " : "", out);
+    hazards_write(out, &f->written.hazards, findings_borne_trouble(f), s, false);
+    fputs(", but the cluster copes. Apart from that, ", out);
+}
+
 const char *review_headline(const struct review *r, const struct review_input *input)
 {
     const unsigned needed = changes_needed(&r->changes), options = r->changes.count - needed;
@@ -190,6 +203,7 @@ const char *review_headline(const struct review *r, const struct review_input *i
         return "cannot tell, because Conclave recognises no configuration in the input. What "
                "follows is about the system's defaults";
     FILE *out = builder_open(&b, r->arena);
+    write_borne_trouble(out, r);
     if (r->verdict == REVIEW_CHANGE || r->verdict == REVIEW_NO_CURE)
         named = write_problems(out, r);
     else

@@ -102,6 +102,19 @@ static void tell_lost_writes(struct survey *v, struct finding *most, const struc
                                           most->occasion, .is_of_survey = true, .follows = most});
 }
 
+/* A health check that is far too slow shows only here, and only beside the defaults. */
+static void add_slow_check(struct survey *v, const struct outcome *line, const char *occasion)
+{
+    const struct cures *home = v->findings.home;
+    if (home == NULL || home->suspects.defaults == NULL || outcome_is_defeat(line))
+        return;
+    (void) findings_add(&v->findings,
+                        &(struct finding){FINDING_FAILURE, HARM_OUTAGE, .occasion = occasion,
+                                          .is_minor = true, .is_of_survey = true,
+                                          .testbed = &v->testbed, .trial = line->worst.trial,
+                                          .tolerance = TOLERANCE_ONLY_BLAME});
+}
+
 void survey_add_findings(struct survey *survey)
 {
     struct finding *most = NULL;
@@ -113,6 +126,8 @@ void survey_add_findings(struct survey *survey)
             continue;
         struct finding *one = add_line(survey, i, &line);
         survey->outcomes[i].finding = one;
+        if (one != NULL && survey->cases[i].kind == CASE_UNHEALTHY)
+            add_slow_check(survey, &line, one->occasion);
         if (outcome_lost_writes(&line) > outcome_lost_writes(&losing)) {
             most = one;
             losing = line;

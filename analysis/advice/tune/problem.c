@@ -38,6 +38,10 @@ static void write_findings(const struct tune *t, bool after_decision, FILE *out)
 
 void tune_write_problem(const struct tune *t, FILE *out)
 {
+    if (findings_borne_trouble(t->request.findings) != 0 && !tune_is_other_incident(t)) {
+        findings_write_borne_trouble(out, t->request.findings);
+        fputc(' ', out);
+    }
     write_findings(t, false, out);
 }
 
