@@ -152,7 +152,8 @@ static sim_ns first_own_line(const struct process *p, const struct member_span *
 static bool goes_on(const struct member_span *span, const struct sighting *failure,
                     bool returns_are_logged)
 {
-    if (span->last->kind == SEEN_ANSWER)
+    /* A witness that logs only changes has said how long the member was away. */
+    if (span->last->kind == SEEN_ANSWER || span->last->until > span->last->at)
         return failure->at <= span->to;
     return continues(span->to, failure) || (returns_are_logged && failure->at - span->to <= PROBE);
 }
@@ -178,7 +179,8 @@ static void failed_contact(struct walk *w, const struct process *p)
         if (s->kind == SEEN_ANSWER && span != NULL && span->last->kind != SEEN_ANSWER) {
             const bool had_failed = s->at - span->to <= GAP || s->event->kind == LINE_RETURNS;
             if (had_failed && s->witness == span->last->witness) {
-                span->to = s->at - renewed > AT_ONCE ? later(span->to, s->at) : span->to;
+                const bool kept_trying = s->at - renewed > AT_ONCE && !s->is_first_try;
+                span->to = kept_trying ? later(span->to, s->at) : span->to;
                 span->last = s;
             }
         }

@@ -80,6 +80,16 @@ static bool add_event(struct sightings *all, const struct log_events *log,
     return s.kind == SEEN_NOTHING || s.member == s.witness || add(all, s);
 }
 
+/* The line with its id is the only one that shows an observer's start. */
+static bool add_id(struct sightings *all, const struct log_events *log, const struct log_event *e,
+                   struct witness *w)
+{
+    w->named_at = e->at;
+    return !e->by_observer
+           || add(all, (struct sighting){e->at, e->at, e, log->stretches[e->stretch].file, e->line,
+                                         .member = e->who, .kind = SEEN_START});
+}
+
 static bool add_remark(struct sightings *all, const struct log_remark *m)
 {
     struct sighting s = {m->first, .file = m->file, .line = m->line, .member = m->who};
@@ -128,7 +138,7 @@ bool sightings_find(struct sightings *all, const struct log_events *log)
     bool good = witnesses != NULL && array_make_room(NULL, &all->list, 0, sizeof *all->list);
     for (const struct log_event *e = log->facts; good && e < log->events; e++)
         if (e->kind == LINE_ID)
-            witnesses[e->who].named_at = e->at;
+            good = add_id(all, log, e, &witnesses[e->who]);
     for (const struct log_event *e = log->events; good && e < log->events_end; e++)
         good = add_event(all, log, e, &witnesses[e->who]);
     for (uint32_t i = 0; good && i < log->remarks.count; i++)
