@@ -67,7 +67,7 @@ WORDS: list[tuple[str, str | Callable[[re.Match[str]], str]]] = [
     (r"(?<=without a leader \()[\d.]+ s to [^)]*", "10 ms to 20 ms"),
     (r"(?<=ran at once for )(at least )?[\d.]+ s", "50 s"),
     (r"(?<=shortly before )00:00:\d\d", "00:00:13"),
-    (r"^", "n1 lost its leader at 00:00:14 (stdin:1). "),
+    (r"^", "n1 lost its leader at 00:00:13 (stdin:1). "),
     (r"^", "The logs show no leader from 00:00:13 on. "),
     (r"^", "From 00:00:13.000 on, 2 elections failed. "),
     (r"^", "Two leaders ran at once for 3 s, from 00:00:13.000. "),

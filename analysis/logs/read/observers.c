@@ -44,6 +44,11 @@ static void count_voters(struct log_events *log)
 
 static bool failover_goes_on(const struct log_events *log, const struct log_event *hearing)
 {
+    /* The observer that has promoted the successor watches the old leader until all others sync. */
+    const struct log_event *own = log_last(log, KIND(PROMOTES) | KIND(TIMES_OUT) | KIND(FORGETS),
+                                           hearing->who, 0, log->begin, hearing->at);
+    if (event_is(own, KIND(PROMOTES)) && own->peer != hearing->peer)
+        return true;
     const struct log_event *next = log_first(log, KIND(LEADS) | KIND(PROMOTES) | KIND(TIMES_OUT),
                                              ANYONE, 0, hearing->at, hearing->at + FAILOVER_TAKES);
     return event_is(next, KIND(LEADS) | KIND(PROMOTES))

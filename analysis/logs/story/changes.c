@@ -240,15 +240,24 @@ static void explain(const struct story *s, struct leadership *c)
     find_vacancy(s, c);
 }
 
-/* Whether most voters still lead or follow, as far as their own logs show. */
+/* Whether the member is down at the end, or several peers lost it and no line shows its return. */
+static bool stays_away(const struct history *h, sim_ns end)
+{
+    const struct member_span *last = h->spans_end;
+    while (last > h->spans && last[-1].state == MEMBER_UNKNOWN)
+        last--;
+    const bool is_lost = last > h->spans && last[-1].witnesses.count > 1;
+    return history_span_in(h, MEMBER_DOWN, end, end) != NULL
+           || (is_lost && history_return(h, last - 1) == TIME_NONE);
+}
+
+/* Whether most voters still lead or follow, by their own logs and their histories. */
 static bool most_stay(const struct story *s)
 {
     const struct presence *all = presences_until(s->log, s->log->end);
     uint32_t count = 0;
     for (uint32_t m = 1; all != NULL && m <= s->log->member_count; m++)
-        count += all[m].is_in
-                 && history_span_in(&s->histories->of[m], MEMBER_DOWN, s->log->end, s->log->end)
-                        == NULL;
+        count += all[m].is_in && !stays_away(&s->histories->of[m], s->log->end);
     return s->log->needs_majority && count >= s->log->majority;
 }
 

@@ -241,13 +241,24 @@ static void hand_promotion(struct walk *w, const struct log_event *e)
 
 /* ---- The lines of others --------------------------------------------------------------------- */
 
+/* A member that has started as leader writes no line when a voter puts it in the leader's place. */
+static bool wins_silently(const struct walk *w, const struct log_event *e)
+{
+    const struct leadership *now = w->now;
+    const struct log_event *role = log_last(w->log, ENDING_KINDS | KIND(LEADS) | KIND(BEGINS),
+                                            e->peer, 0, w->log->begin, e->at);
+    return e->kind == LINE_PROMOTES && event_is(role, KIND(BEGINS))
+           && log_last(w->log, KIND(DEPOSES), e->who, now->member, now->at, e->at) != NULL;
+}
+
 /* Whether a line without a term shows a leader that the story does not have yet. */
 static bool names_new_leader(const struct walk *w, const struct log_event *e)
 {
     const struct log_member *leader = &w->log->members[e->peer];
     const struct leadership *now = w->now;
     const bool log_covers = leader->first <= e->at && e->at <= leader->last;
-    if (log_covers && !w->log->writers_unknown && e->peer != e->who)
+    const bool would_tell = log_covers && !w->log->writers_unknown && e->peer != e->who;
+    if (would_tell && !wins_silently(w, e))
         return false;
     /* Right after a victory, a line can name the leader before, or the winner by another name. */
     const bool may_be_alias = now->exact && now->end == NULL && leader->last == 0;
