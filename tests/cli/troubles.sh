@@ -43,6 +43,7 @@ begins 'verdicts[0].headline' 'messages from n1 do not reach n2, so two masters 
 # Without faults, the length of a run means nothing to the user.
 ask tune raft-slow-fsync.yaml
 begins answer 'The trouble: the disks of all members take up to'
+omits 'another problem' # the cluster also stays down without the crash
 cluster
 ask tune "$work/a.yaml" --set system=etcd --set 'etcd={heartbeat-interval: 100, election-timeout: 500}' --set network.loss=30%
 says 'The leader changes about every'
@@ -51,6 +52,11 @@ says 'The leader changes about every'
 scenario '{duration: 10m, system: vault, cluster: {nodes: 3}, workload: {interval: 1s}, faults: [{every: 60s..90s, for: 5s..7500ms, disk_stall: n1}]}'
 ask tune "$work/a.yaml" --vary vault.performance_multiplier=5..6
 begins answer 'The trouble: the disk of n1 stalls%First repair the disk of n1'
+
+# Pauses that cause no election can still stop the writes for too long.
+scenario '{duration: 1m, system: etcd, cluster: {nodes: 3}, workload: {interval: 100ms}, hiccups: [{pause: all, every: 8s..14s, for: 500ms..750ms}]}'
+ask review "$work/a.yaml"
+begins 'verdicts[0].headline' 'all members pause, so outages are too long.'
 
 # A long timeout does not excuse the outage of a defect.
 scenario '{duration: 10m, system: kubernetes, kubernetes: {leader-elect-lease-duration: 150}, cluster: {nodes: 3},' \

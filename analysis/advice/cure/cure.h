@@ -135,7 +135,7 @@ struct cure_evidence {
     bool is_one_long_hiccup; /* no sensible timeout rides it out */
     bool year_has_problem;   /* a year of hiccups has a harm, or a cure */
     bool has_tried_candidates;
-    bool has_costly_defect; /* each outage is normal, but a defect of some machines brings most */
+    bool has_costly_defect; /* each outage is normal, but a defect or hiccups bring too many */
 };
 
 struct cures {

@@ -243,6 +243,16 @@ const char *finding_text(const struct findings *f, const struct finding *finding
     return builder_close(&b);
 }
 
+bool finding_adds_nothing(const struct findings *f, const struct finding *finding)
+{
+    const char *own = finding_text(f, finding);
+    for (const struct finding *other = findings_next_to_tell(f, NULL); other != finding;
+         other = findings_next_to_tell(f, other))
+        if (finding_is_told(other) && strstr(finding_text(f, other), own) != NULL)
+            return true;
+    return false;
+}
+
 /* ---- Cures ----------------------------------------------------------------------------------- */
 
 static void write_effect(FILE *out, const struct finding *one)

@@ -21,6 +21,8 @@ const struct finding *findings_next_to_tell(const struct findings *f, const stru
 void finding_write(FILE *out, const struct findings *f, const struct finding *finding);
 /* The same as a text of the findings' arena. */
 const char *finding_text(const struct findings *f, const struct finding *finding);
+/* Whether an earlier finding that is told has all of its sentences. */
+bool finding_adds_nothing(const struct findings *f, const struct finding *finding);
 /* Its hazards in a few words: "n3 is down"; "" if it has none. */
 const char *finding_hazards_text(const struct findings *f, const struct finding *finding);
 /* The words before the name of its cure: "Choose ", or "To soften it, choose ". */

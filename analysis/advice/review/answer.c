@@ -39,6 +39,8 @@ const char *review_findings(const struct review *r, bool normal)
          one = findings_next_to_tell(f, one)) {
         if (one->is_normal != normal || !finding_is_told(one))
             continue;
+        if (finding_adds_nothing(f, one) && !has_tune_decision(r, one))
+            continue;
         finding_write(out, f, one);
         if (has_tune_decision(r, one))
             fprintf(out, " %s", r->tune_answer.decision);

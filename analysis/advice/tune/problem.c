@@ -17,7 +17,8 @@ static const struct {
 
 static bool is_of_answer(const struct tune *t, const struct finding *one)
 {
-    return one == t->finding || (!one->is_normal && !one->is_of_survey && finding_is_told(one));
+    const bool is_problem = !one->is_normal && !one->is_of_survey && finding_is_told(one);
+    return one == t->finding || (is_problem && !finding_adds_nothing(t->request.findings, one));
 }
 
 /* The decision is about t->finding, so it comes right after that. */
