@@ -141,7 +141,7 @@ tell "$logs/members/etcd-port-blocked.log.gz" -o port.yaml # the leader wrote li
 is fit.verdict same
 inside port.yaml says 'isolate: leader, direction: out'
 is 'leaders[1].possible_faults' '["cut"]'
-says 'although it ran' 'check ports and firewalls'
+says 'although it still wrote lines' 'check ports and firewalls'
 etcd a "$leads" '22 raft: aa became follower at term 3'
 etcd b "$follows" "${wins[@]}"
 ends_with 0 logs a.log b.log -o guess.yaml

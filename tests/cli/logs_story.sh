@@ -210,7 +210,7 @@ for log in $(sed '1d; s/,.*//' ../outages.csv | uniq); do
     case $log in
     kafka) # a closed connection tells a kill from a freeze, and dates it
         causes 'crash stop silence silence crash stop silence silence'
-        gives 2 "SELECT count(*) FROM leaders WHERE l ->> 'cause' = 'crash' AND l ->> 'outage_max' - (l ->> 'outage_min') < 1"
+        gives 2 "SELECT count(*) FROM leaders WHERE l ->> 'cause' = 'crash' AND l ->> 'outage_estimate' - (l ->> 'outage_min') < 0.5"
         ;;
     kafka_zookeeper) # the brokers print their session timeout, but not ZooKeeper's tick
         gives '6.0|6.0' "SELECT j ->> '\$.timeout.min' + 0.0, j ->> '\$.timeout.max' + 0.0 FROM answer"

@@ -76,6 +76,9 @@ class Incident:
         self.detection = DETECTION[algorithm]
         self.faults = [Fault(kind, re.findall(r"[ns]\d", target), begin, between(begin, DURATION if end in (None, begin) else end))
                        for kind, target, begin, end in truth["faults"]]
+        for fault in self.faults:  # a frozen process cannot shut down
+            if fault.kind == "stop" and any(begin < fault.begin <= end + 0.001 for begin, end in truth["pauses"].get(fault.members[0], [])):
+                fault.kind = "kill"
         self.runs = {member: times_of(spans) for member, spans in truth["lives"].items()}
         self.sentinels = [member for member in sorted(self.runs) if member.startswith("s")]
         self.voters = self.sentinels or sorted(self.runs)

@@ -54,7 +54,7 @@ WORDS: list[tuple[str, str | Callable[[re.Match[str]], str]]] = [
     (r"(?<=was down from )00:00:\d\d", "00:00:13"),
     (r"(?<=was down from 00:00:\d\d to )00:00:[2-4]\d", "00:00:59"),
     (r"(unreachable for [^.]*? from )00:00:\d\d", r"\g<1>00:00:13"),
-    (r"was down (from \S+ to [^(]*\(\S+\))", r"was down \1, although it ran"),
+    (r"was down (from \S+ to [^(]*\(\S+\))", r"was down \1, although it still wrote lines"),
     (r"1 of 3", "1 of 5"),
     (r"1 of 3 members was left", "0 of 3 members were left"),
     (r"\d+(?= changes? of)", lambda said: str(int(said[0]) + 2)),

@@ -31,7 +31,7 @@ NOT_ABOUT_THE_RUN = [
     r"about LENGTH if you have the default timeouts", r"nor (?:is|are) \d+ changes? whose", r"MEMBERS started again, but no later line",
     r"MEMBERS (?:could not connect to|could not reach|got no valid answer from) .*? PLACE", r"\d+ lines, the first",
     r"At TIME, MEMBER (?:reported that|began an election|did not hear from (?:MEMBER|the LEADER))", r"TILT mode lasts for 30 s",
-    r"At TIME, MEMBER reported a problem",
+    r"At TIME, MEMBER reported a problem", r"a replica-priority above 0",
 ]
 
 CLAIMS: list[tuple[re.Pattern[str], Check]] = []
@@ -81,12 +81,14 @@ def doubtful(facts: Facts) -> Times:
 
 
 @claim(rf"(?P<member>MEMBER) (?P<state>{'|'.join(STATES)})(?: (?:for|of) (?P<peers>MEMBERS))? (?:from|at) (?P<begin>TIME)"
-       r"(?: to (?:at least )?(?P<end>TIME|the end of the logs))? PLACE(?P<ran>, although it ran)?"
+       r"(?: to (?:at least )?(?P<end>TIME|the end of the logs))? PLACE(?P<ran>, although it still wrote lines)?"
        r"(?:; it was \w+ (?P<count>\d+) times in all)?")
 def member_was_away(facts: Facts, said: re.Match[str]) -> bool:
     real, member, state, peers = facts.incident, said["member"], STATES[said["state"]], members(said["peers"])
     end = facts.end if said["end"] == "the end of the logs" else clock(said["end"])[0] if said["end"] else None
-    if said["ran"] and not holds(widen(real.works(member), NEAR, RETRY), said["begin"], end):
+    # A frozen member writes when it wakes up. That is no reason to look at the firewall.
+    cut_off = real.works(member) & union(real.apart(member, peer) for peer in peers)
+    if said["ran"] and seconds(cut_off & between(clock(said["begin"])[0] - real.detection, end or 0)) < NEAR:
         return False
     faults = [fault for fault in real.faults if state != "down" or (fault.kind in ENDS_PROCESS and member in fault.members)]
     return int(said["count"] or 0) <= len(faults) and holds(facts.allows(member, state, peers), said["begin"], end)

@@ -317,7 +317,7 @@ static void logged_exit(struct walk *w, const struct process *p)
     const struct sighting *exit = NULL, *last = p->last_line;
     for (const struct sighting *s = p->begin; last != NULL && s <= last; s++) {
         const bool is_old = exit != NULL && s->at - exit->at > w->log->system->patience;
-        if (is_old && s->kind < SEEN_TRACE)
+        if ((is_old && s->kind < SEEN_TRACE) || event_is(s->event, KIND(LEADS)))
             exit = NULL;
         if (exit == NULL && s->kind == SEEN_EXIT)
             exit = s;

@@ -70,7 +70,8 @@ const struct shortage_of_voters *absences_find_shortage(const struct story *s,
     /* Members that left long after the outage began do not explain it. */
     const sim_ns begun = later(p->from, p->leadership->noticed) + story_long_time(s);
     const sim_ns last = earlier(begun, p->open ? p->to : p->to - LASTS);
-    for (sim_ns at = later(p->from, s->log->begin); at <= last; at = next_change(s, at)) {
+    const sim_ns first = later(period_certain_from(s, p), s->log->begin);
+    for (sim_ns at = first; at <= last; at = next_change(s, at)) {
         v = count_at(s, at);
         struct shortage_of_voters *kept
             = lacks_majority(s, &v) ? arena_take(s->log->arena, sizeof v) : NULL;

@@ -129,7 +129,11 @@ static bool conclude_end(struct leadership *c, const struct log_event *sign, sim
     /* A log that begins after the loss can lack the lines about the shutdown. */
     const bool would_show_stop = !c->log->system->quiet_stop && !c->log->writers_unknown
                                  && c->log->members[c->predecessor].first < c->trouble;
-    const bool killed = start != NULL && (unclean != NULL || would_show_stop);
+    /* A member can also win an election while it shuts down. */
+    const struct log_event *latest
+        = LAST(c, KIND(STARTS) | KIND(STOPS), c->predecessor, c->old->at - NEAR, c->old->at);
+    const bool lacks_stop = would_show_stop && !event_is(latest, KIND(STOPS));
+    const bool killed = start != NULL && (unclean != NULL || lacks_stop);
     cite(&c->evidence, start);
     cite(&c->evidence, unclean);
     return conclude(c, killed ? LOG_CAUSE_CRASH : LOG_CAUSE_EXIT, INFERRED, sign);

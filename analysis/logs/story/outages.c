@@ -100,6 +100,20 @@ static void timeout_before(struct window *w, const struct story *s, name_id lead
         w->earliest = later(w->earliest, first->at - early.most - LINE_DELAY);
 }
 
+/* A leader can hang, or be cut off, before it ends at `end`. Only the timeouts of its followers
+ * tell for how long. Without a known timeout, Conclave assumes that it served to its end. */
+static sim_ns earliest_loss(const struct story *s, const struct leadership *c, sim_ns end)
+{
+    const struct log_event *timeout = first_of(c, KIND(TIMES_OUT), c->trouble);
+    if (timeout == NULL)
+        return end;
+    sim_ns most = timing_at(s, timeout->who, c->predecessor, timeout->at).most;
+    const sim_ns whole = s->log->measured_wait;
+    if (most == TIME_NONE && whole != TIME_NONE && whole < s->system->patience)
+        most = whole + PROBE_TAKES;
+    return most != TIME_NONE ? earlier(end, timeout->at - most) : end;
+}
+
 static void narrow_unannounced(struct window *w, const struct story *s, const struct leadership *c)
 {
     const struct log_event *timeout = outage_timeout(c), *closing = outage_closing(c);
@@ -133,8 +147,9 @@ static void narrow_unannounced(struct window *w, const struct story *s, const st
         /* A follower whose whole timeout began earlier was cut off, or else the leader hung. */
         const sim_ns ended = closing->at - LINE_DELAY;
         const bool may_be_late = w->latest < ended - log_blur(s->log);
-        *w = (struct window){may_be_late ? w->earliest : later(w->earliest, ended), closing->at,
-                             closing->at, .ambiguous = may_be_late};
+        const sim_ns earliest = may_be_late ? TIME_NONE : earliest_loss(s, c, ended);
+        *w = (struct window){later(w->earliest, earliest), closing->at, closing->at,
+                             .ambiguous = may_be_late};
     } else if (c->stall != NULL && USES(s->log, measured_stall)) {
         /* A timer is late only from the time at which it was due. */
         w->likely = c->stall->at - c->stall->number - (c->stall->kind == LINE_LATE ? interval : 0);
@@ -187,8 +202,8 @@ static struct window find_window(const struct story *s, const struct leadership 
     if (!c->vacant_late)
         w.earliest = later(w.earliest, shown - (stops ? STOP_DELAY : LINE_DELAY));
     else if (stops) /* the leader was lost at some time of its handover */
-        w = (struct window){shown - STOP_DELAY, shown, earlier(shown + s->system->patience, c->at),
-                            .ambiguous = true};
+        w = (struct window){earliest_loss(s, c, shown - STOP_DELAY), shown,
+                            earlier(shown + s->system->patience, c->at), .ambiguous = true};
     else if (is_unannounced(c))
         narrow_unannounced(&w, s, c);
     else if (change_gave_up(c) && USES(s->log, lease_before))

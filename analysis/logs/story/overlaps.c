@@ -51,6 +51,16 @@ static bool follow_old_leader(struct afterlife *a, const struct leadership *c)
     return true;
 }
 
+/* Nobody misses a leader at once, so it can have ended a whole timeout before any line shows it. */
+static sim_ns led_until(const struct story *s, const struct leadership *c)
+{
+    if (!c[1].vacant_late || c[1].vacant == TIME_NONE || c[1].closing != NULL)
+        return s->log->end;
+    const struct timeouts t = timing_at(s, 0, c->member, c[1].vacant);
+    const sim_ns lost = c[1].vacant - earlier(s->log->measured_wait, t.usual) - t.interval;
+    return later(lost, outage_last_sign(c, c[1].vacant));
+}
+
 static void afterlife(struct story *s, struct leadership *c)
 {
     struct afterlife a = {0};
@@ -69,6 +79,8 @@ static void afterlife(struct story *s, struct leadership *c)
     const bool is_watched = !s->members[c->member].is_voter;
     if (a.end == NULL && !is_watched)
         p.to = earlier(p.to, s->members[c->member].last);
+    const bool may_have_ended = is_watched && led_until(s, c) < p.to;
+    p.to = may_have_ended ? led_until(s, c) : p.to;
     /* A line from the moment in which the old leader gave way can be that of its waking up. */
     const bool only_woke = a.first == NULL || (a.end && a.end->at - a.first->at <= AFTERMATH);
     const bool is_proven = !only_woke && !s->timing.fenced;
@@ -87,6 +99,7 @@ static void afterlife(struct story *s, struct leadership *c)
     cite(&p.evidence, last);
     p.state = is_proven ? PERIOD_TWO_LEADERS : PERIOD_UNKNOWN;
     p.at_least = a.end == NULL || (from > p.from && a.first->kind != LINE_BEGINS);
+    p.at_least |= may_have_ended;
     p.at_least |= c->old->old != NULL && !change_ended_before(c->old, c->old->at); /* a third one */
     p.open = a.end == NULL && p.to == s->log->end;
     p.from = from;

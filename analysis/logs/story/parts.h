@@ -62,6 +62,13 @@ bool change_find_cause(const struct story *s, struct leadership *c);
 void change_find_possible_faults(const struct story *s, struct leadership *c);
 /* Whether another member than the old leader failed to reach the store in this time. */
 bool others_miss_store(const struct leadership *c, sim_ns from, sim_ns to);
+/* An outage can have begun later than its estimate. Only what came after this time explains it. */
+static inline sim_ns period_certain_from(const struct story *s, const struct period *p)
+{
+    if (p->state != PERIOD_NO_LEADER)
+        return p->from;
+    return later(p->from, p->to - p->outage.min - log_blur(s->log) - LINE_DELAY);
+}
 /* For a period without a known leader. NULL: enough voters ran, or the histories do not tell. */
 const struct shortage_of_voters *absences_find_shortage(const struct story *s,
                                                         const struct period *p);

@@ -18,6 +18,8 @@ static void find_refusal(const struct story *s, struct period *p)
         /* Only a member's next timeout shows that its election failed. */
         if (timed_out.count > before || refusal < worst || refusal == REFUSAL_NONE)
             continue;
+        if (refusal == REFUSAL_VOTES && e->at < period_certain_from(s, p))
+            continue; /* the others can have had a leader */
         if (refusal > worst) {
             p->refusal = e;
             p->failures = 0;

@@ -170,8 +170,8 @@ static const struct {
                        "No log belongs to this address. If no server has it, the stored list of "
                        "members is out of date."},
     [RULE_outsider] = {"{error} ({lines}).", NULL},
-    [RULE_deaf_member]
-    = {"{span}, although it ran.", "If members run but " DEAF ", check ports and firewalls."},
+    [RULE_deaf_member] = {"{span}, although it still wrote lines.",
+                          "If members run but " DEAF ", check ports and firewalls."},
     [RULE_absent_member] = {"{span}{again}.", NULL},
     [RULE_idle_member]
     = {"{who} started again, but no later line shows that {they} took part.", NULL},
