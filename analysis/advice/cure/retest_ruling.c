@@ -90,7 +90,7 @@ enum retest_result retests_judge(const struct retests *all)
 {
     if (any_adds_harm(all))
         return RETEST_ADDS_HARM;
-    if (does_not_help(all))
+    if (does_not_help(all) || (all->must_remove && only_softens(all)))
         return RETEST_NO_HELP;
     if (is_untried(all))
         return RETEST_UNTRIED;

@@ -4,6 +4,7 @@
 #include "analysis/advice/cure/retest.h"
 
 #define SEARCHES_MAX 5u /* for one finding */
+#define USUAL_SIZE 5u   /* each further member softens some harm, so that advice would never end */
 
 /* ---- One cure -------------------------------------------------------------------------------- */
 
@@ -63,6 +64,7 @@ static bool run_own(struct findings *f, const struct finding *one, struct cure *
     struct cures *cures = one->cures;
     *all = (struct retests){
         .harm = cures->problem, .is_normal = cures->is_normal, .own = &c->retests[RETEST_PLANNED]};
+    all->must_remove = cure_grows(c) && scenario_first_members(f->request.scenario) >= USUAL_SIZE;
     c->is_cure = true;
     if (cures->plan.as_year
         && !budget_forgive(&f->budget, PART_RETEST, cure_take_year(cures, c, true, failure),
