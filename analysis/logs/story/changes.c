@@ -261,6 +261,15 @@ static bool most_stay(const struct story *s)
     return s->log->needs_majority && count >= s->log->majority;
 }
 
+/* Whether the member lost its majority as the leader before, and has not found the others since. */
+static bool stays_cut_off(const struct story *s, const struct leadership *old, name_id member)
+{
+    if (old->cause != LOG_CAUSE_QUORUM || old->predecessor != member || old->member == member)
+        return false;
+    const struct presence *all = presences_until(s->log, s->log->end);
+    return all != NULL && all[member].joined < old->at;
+}
+
 static bool desertion(const struct story *s, const struct leadership *c)
 {
     const struct history *h = &s->histories->of[c->predecessor];
@@ -283,8 +292,8 @@ static bool desertion(const struct story *s, const struct leadership *c)
                         KIND(DEPOSES));
     /* One timeout counts only if no other log can contradict it. */
     const bool repeats = LAST(c, KIND(TIMES_OUT), e->who, c->trouble, e->at - 1) != NULL;
-    return !has(c, KIND(STEPS_DOWN), e->who, e->at)
-           && (s->log->logs <= 1 || (repeats && last < c->trouble));
+    const bool is_witness = repeats && last < c->trouble && !stays_cut_off(s, c->old, e->who);
+    return !has(c, KIND(STEPS_DOWN), e->who, e->at) && (s->log->logs <= 1 || is_witness);
 }
 
 static void explain_ending(struct story *s, struct leadership *c)

@@ -66,7 +66,10 @@ static struct leadership *add(struct walk *w, name_id member, const struct log_e
 {
     struct leadership *c = w->story->ending++;
     const struct log_event *begins = w->now == NULL ? w->states[member].begins : NULL;
-    const bool is_founder = begins != NULL && e->kind != LINE_LEADS;
+    /* A leader that is deposed as soon as it starts has only come back. */
+    const bool is_back
+        = begins != NULL && e->kind == LINE_DEPOSES && e->at - begins->at < NEWS_TAKE;
+    const bool is_founder = begins != NULL && e->kind != LINE_LEADS && !is_back;
     e = is_founder ? begins : e;
     *c = (struct leadership){w->log, term, e->at, .shown = e, .member = member, .old = w->now};
     c->exact = event_is(e, KIND(LEADS) | KIND(BEGINS));
@@ -276,6 +279,9 @@ static void hearsay(struct walk *w, const struct log_event *e)
     const bool is_news = w->states[e->who].followed != e->peer || e->kind == LINE_ANNOUNCES;
     w->states[e->who].followed = e->peer;
     if (e->number != NO_TERM) {
+        const bool lacks_term = is_of(w->now, e->peer) && w->now->term == NO_TERM;
+        if (lacks_term && !w->now->exact && e->at - w->now->at < SECOND)
+            w->now->term = e->number;
         if (of_term(w->story, e->peer, e->number) == NULL)
             (void) add(w, e->peer, e, e->number);
         return;
