@@ -148,7 +148,8 @@ static const struct period *find_stuck(const struct story *s)
 static void say_next_step(struct sentence *t, const struct story *s)
 {
     if (s->short_of != NULL) {
-        say(t, s, "Find out why they were away.");
+        say(t, s, "Find out why %s away.",
+            plural(s->short_of->leadership->shortage->count, "that member was", "they were"));
         return;
     }
     for (const struct leadership *c = s->ending; c != NULL; c = c->old) {
