@@ -28,12 +28,15 @@ bool observers_separate(struct log_events *log)
 static void count_voters(struct log_events *log)
 {
     const char *observer = log->system->observer;
+    uint32_t with_log = 0;
     for (struct log_member *m = log->members + 1; m <= log->members + log->member_count; m++) {
         m->is_voter |= observer == NULL && m->is_candidate;
         log->voters += m->is_voter;
+        with_log += m->is_voter && m->last != 0;
     }
     log->members->is_voter = observer == NULL;
-    const uint32_t known = observer != NULL ? log->voters : log->listed;
+    const uint32_t known
+        = observer != NULL ? log->voters : (uint32_t) later(log->listed, with_log);
     log->majority = (known > 3 ? known : 3) / 2 + 1;
     log->needs_majority = observer == NULL && !log->system->quiet_timeout;
     log->voters_are_listed = observer == NULL && log->listed >= log->voters;

@@ -3,6 +3,16 @@
 
 #define LASTS (2 * SECOND) /* a shorter lack of voters explains no outage */
 
+/* A member that is cut off reports all others. They are not unreachable for anybody else. */
+static bool is_fault_of_witness(const struct story *s, const struct member_span *span)
+{
+    if (span->witnesses.count > 1)
+        return false;
+    const struct history *h = &s->histories->of[span->witnesses.list[0]];
+    const struct member_span *own = history_span_in(h, MEMBER_UNREACHABLE, span->from, span->to);
+    return own != NULL && own->witnesses.count > 1;
+}
+
 /* The span that keeps the member from voting at this time and for a while; or NULL. A member that
  * was down stays away until a line shows it again. */
 static const struct member_span *absence_at(const struct story *s, name_id member, sim_ns at)
@@ -19,7 +29,9 @@ static const struct member_span *absence_at(const struct story *s, name_id membe
         return NULL;
     const bool is_quiet
         = span->quiet_until >= earlier(until, span->to) && until - span->to <= RETRY;
-    return span->state != MEMBER_UNREACHABLE || is_quiet ? span : NULL;
+    const bool is_sure
+        = span->state != MEMBER_UNREACHABLE || (is_quiet && !is_fault_of_witness(s, span));
+    return is_sure ? span : NULL;
 }
 
 static struct shortage_of_voters count_at(const struct story *s, sim_ns at)
@@ -99,16 +111,6 @@ bool absence_ends_leadership(const struct story *s, const struct member_span *sp
         return c->end == NULL || c->end == span->first->event || c->end == span->last->event;
     }
     return false;
-}
-
-/* A member that is cut off reports all others. They are not unreachable for anybody else. */
-static bool is_fault_of_witness(const struct story *s, const struct member_span *span)
-{
-    if (span->witnesses.count > 1)
-        return false;
-    const struct history *h = &s->histories->of[span->witnesses.list[0]];
-    const struct member_span *own = history_span_in(h, MEMBER_UNREACHABLE, span->from, span->to);
-    return own != NULL && own->witnesses.count > 1;
 }
 
 bool absence_matters(const struct story *s, const struct member_span *span)

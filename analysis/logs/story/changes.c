@@ -240,14 +240,14 @@ static void explain(const struct story *s, struct leadership *c)
     find_vacancy(s, c);
 }
 
-/* Whether the member is down at the end, or several peers lost it and no line shows its return. */
-static bool stays_away(const struct history *h, sim_ns end)
+/* Whether the member is down at the end, or a majority lost it and no line shows its return. */
+static bool stays_away(const struct log_events *log, const struct history *h)
 {
     const struct member_span *last = h->spans_end;
     while (last > h->spans && last[-1].state == MEMBER_UNKNOWN)
         last--;
-    const bool is_lost = last > h->spans && last[-1].witnesses.count > 1;
-    return history_span_in(h, MEMBER_DOWN, end, end) != NULL
+    const bool is_lost = last > h->spans && last[-1].witnesses.count >= log->majority;
+    return history_span_in(h, MEMBER_DOWN, log->end, log->end) != NULL
            || (is_lost && history_return(h, last - 1) == TIME_NONE);
 }
 
@@ -257,7 +257,7 @@ static bool most_stay(const struct story *s)
     const struct presence *all = presences_until(s->log, s->log->end);
     uint32_t count = 0;
     for (uint32_t m = 1; all != NULL && m <= s->log->member_count; m++)
-        count += all[m].is_in && !stays_away(&s->histories->of[m], s->log->end);
+        count += all[m].is_in && !stays_away(s->log, &s->histories->of[m]);
     return s->log->needs_majority && count >= s->log->majority;
 }
 

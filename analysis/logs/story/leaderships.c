@@ -433,9 +433,13 @@ bool leaderships_find(struct story *s)
     s->leaderships = s->ending = kept;
     for (const struct log_event *e = log->events; e < log->events_end && !log->is_excerpt; e++)
         take_event(&w, e);
-    for (const struct leadership *c = s->leaderships; c < s->ending; c++)
-        if (!event_is(c->end, KIND(FAILS)) && !(is_provisional(c) && c + 1 < s->ending))
+    bool logs_show_terms = false; /* if they do not, the last winner may have found followers */
+    for (const struct leadership *c = s->leaderships; c < s->ending; c++) {
+        const bool is_unconfirmed = is_provisional(c) && (c + 1 < s->ending || logs_show_terms);
+        logs_show_terms |= c->exact && c->term != NO_TERM;
+        if (!event_is(c->end, KIND(FAILS)) && !is_unconfirmed)
             *kept++ = *c;
+    }
     s->ending = kept;
     put_in_order(s);
     *s->ending = (struct leadership){log, NO_TERM, .at = log->end};

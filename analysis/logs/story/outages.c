@@ -105,13 +105,15 @@ static void timeout_before(struct window *w, const struct story *s, name_id lead
 static sim_ns earliest_loss(const struct story *s, const struct leadership *c, sim_ns end)
 {
     const struct log_event *timeout = first_of(c, KIND(TIMES_OUT), c->trouble);
-    if (timeout == NULL)
-        return end;
-    sim_ns most = timing_at(s, timeout->who, c->predecessor, timeout->at).most;
+    if (timeout == NULL && c->cause == LOG_CAUSE_STOP)
+        return end; /* it has reached the others */
+    const sim_ns missed = timeout != NULL ? timeout->at : end;
+    const name_id follower = timeout != NULL ? timeout->who : c->member;
+    sim_ns most = timing_at(s, follower, c->predecessor, missed).most;
     const sim_ns whole = s->log->measured_wait;
     if (most == TIME_NONE && whole != TIME_NONE && whole < s->system->patience)
         most = whole + PROBE_TAKES;
-    return most != TIME_NONE ? earlier(end, timeout->at - most) : end;
+    return most != TIME_NONE ? earlier(end, missed - most) : end;
 }
 
 static void narrow_unannounced(struct window *w, const struct story *s, const struct leadership *c)
@@ -200,7 +202,8 @@ static struct window find_window(const struct story *s, const struct leadership 
     struct window w
         = {old != NULL ? outage_last_sign(old, shown) : TIME_NONE, shown, .latest = shown};
     if (!c->vacant_late)
-        w.earliest = later(w.earliest, shown - (stops ? STOP_DELAY : LINE_DELAY));
+        w.earliest = later(w.earliest,
+                           stops ? earliest_loss(s, c, shown - STOP_DELAY) : shown - LINE_DELAY);
     else if (stops) /* the leader was lost at some time of its handover */
         w = (struct window){earliest_loss(s, c, shown - STOP_DELAY), shown,
                             earlier(shown + s->system->patience, c->at), .ambiguous = true};

@@ -44,7 +44,8 @@ static const struct member_span *find_cut(const struct story *s, const struct le
     const struct history *h = &s->histories->of[c->predecessor];
     const struct member_span *span
         = history_span_in(h, MEMBER_UNREACHABLE, c->noticed, c->at + s->system->patience);
-    if (span == NULL)
+    /* The span can have begun long before, with one witness that was cut off itself. */
+    if (span == NULL || (span->from < c->noticed && h->last_line < c->noticed))
         return NULL;
     struct member_span since_end = *span;
     if (event_is(c->loss, ~STARTING_KINDS) && span->from - c->loss->at < s->system->patience / 2)
