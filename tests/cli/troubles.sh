@@ -58,11 +58,6 @@ scenario '{duration: 1m, system: etcd, cluster: {nodes: 3}, workload: {interval:
 ask review "$work/a.yaml"
 begins 'verdicts[0].headline' 'all members pause, so outages are too long.'
 
-# A second review does not take back a heartbeat that the first one has advised.
-scenario '{duration: 12s, algorithm: raft, cluster: {nodes: 3}, workload: {interval: 20ms}, hiccups: [{pause: all, every: 1600ms..2800ms, for: 100ms..150ms}]}'
-ask review "$work/a.yaml"
-begins 'verdicts[0].headline' '%election_timeout 450ms..900ms, heartbeat_interval 225ms'
-
 # Five members get no advice of seven that only softens the harm.
 scenario '{duration: 10m, system: mongodb, workload: {interval: 1s}, cluster: {nodes: 5, overrides: {n3: {disk.sync: 2s..10s}},' \
     'regions: {east: [n1, n4], west: [n2, n5], north: [n3]}}, network: {latency: 200us..500us}}'

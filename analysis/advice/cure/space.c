@@ -231,15 +231,13 @@ double tune_stretch_limit(const struct tune_space *space)
 
 /* ---- Values ---------------------------------------------------------------------------------- */
 
-/* Rounds to two significant digits, because nobody writes 133.637ms into a configuration. A third
- * digit of exactly 5 stays, so that a heartbeat remains half of its timeout: 225ms and 450ms. */
+/* Rounds to two significant digits, because nobody writes 133.637ms into a configuration. */
 static sim_ns round_time(double time)
 {
     sim_ns unit = 1;
     while (time >= 100 * (double) unit)
         unit *= 10;
-    const sim_ns exact = (sim_ns) (time + 0.5);
-    return 2 * exact % unit == 0 ? exact : (sim_ns) (time / (double) unit + 0.5) * unit;
+    return (sim_ns) (time / (double) unit + 0.5) * unit;
 }
 
 /* Rounds to a whole number that people type: 7, 14, 70, 350. */
