@@ -182,7 +182,7 @@ static bool fold(struct log_events *e, const struct log_event *event)
     struct log_fold *f = &e->folds[slot];
     struct log_event *old = f->event != 0 ? &e->list[f->event - 1] : NULL;
     const bool is_equal = old != NULL && old->stretch == event->stretch && event_equals(old, event);
-    const bool is_next = is_equal && f->event > s->changed_at && event->at - old->at <= FOLD_GAP;
+    const bool is_next = is_equal && f->event > s->changed_at && event->at <= old->at + FOLD_GAP;
     const bool repeats = is_next || (is_equal && event_has(event, TRAIT_TIMELESS));
     if (repeats && f->is_repetition) {
         const uint16_t before = old->repeats;
