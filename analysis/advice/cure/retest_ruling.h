@@ -39,7 +39,7 @@ struct retests {
     enum retest_result result;
     enum harm_kind harm;      /* that the changes shall cure; HARM_COUNT: none */
     bool is_normal;           /* that harm is */
-    bool must_remove; /* the change costs too much for one that only softens the harm */
+    bool must_remove; /* the change is so costly that it must do more than soften the harm */
     const struct retest *own; /* with the faults that cause it */
     /* The user's scenario. The two can be the same, and the first can be `own`. */
     const struct retest *planned, *written;

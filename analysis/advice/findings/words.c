@@ -177,13 +177,14 @@ const char *finding_hazards_text(const struct findings *f, const struct finding 
     return builder_close(&b);
 }
 
-/* Each search has its own list of hazards, so only their words can show that two are the same. */
-static bool repeats_hazards(const struct findings *f, const struct finding *one)
+/* Each finding has its own search, so only their words can show that two say the same. */
+static bool was_told(const struct findings *f, const struct finding *one,
+                     const char *(*text_of)(const struct findings *, const struct finding *))
 {
-    const char *own = finding_hazards_text(f, one);
+    const char *own = text_of(f, one);
     for (const struct finding *other = findings_next_to_tell(f, NULL); other != one;
          other = findings_next_to_tell(f, other))
-        if (finding_is_told(other) && strstr(finding_hazards_text(f, other), own) != NULL)
+        if (finding_is_told(other) && strstr(text_of(f, other), own) != NULL)
             return true;
     return false;
 }
@@ -207,7 +208,7 @@ void finding_write(FILE *out, const struct findings *f, const struct finding *fi
     const struct cure_changes culprits = culprits_of(f, finding);
     /* Overlapping restarts have a sentence of their own, which says more. */
     const bool tells_hazards = finding_has_hazards(finding) && finding->cures->overlap.at == 0
-                               && !repeats_hazards(f, finding);
+                               && !was_told(f, finding, finding_hazards_text);
     if (tells_hazards)
         cures_write_hazards(out, finding->cures);
     if (finding->text != NULL)
@@ -245,12 +246,7 @@ const char *finding_text(const struct findings *f, const struct finding *finding
 
 bool finding_adds_nothing(const struct findings *f, const struct finding *finding)
 {
-    const char *own = finding_text(f, finding);
-    for (const struct finding *other = findings_next_to_tell(f, NULL); other != finding;
-         other = findings_next_to_tell(f, other))
-        if (finding_is_told(other) && strstr(finding_text(f, other), own) != NULL)
-            return true;
-    return false;
+    return was_told(f, finding, finding_text);
 }
 
 /* ---- Cures ----------------------------------------------------------------------------------- */
