@@ -103,7 +103,8 @@ class Incident:
 
     def serves(self, master: Leadership) -> Times:
         member = master.member
-        return between(master.begin, master.end) & self.leads(member) & self.works(member) & ~self.under(member, ["isolate"])
+        is_fit = self.works(member) & ~self.under(member, ["isolate"]) & ~self.stopping(member)
+        return between(master.begin, master.end) & self.leads(member) & is_fit
 
     def leads(self, member: str) -> Times:
         return union(between(role.begin, role.end) for role in self.roles if role.member == member)
@@ -115,11 +116,14 @@ class Incident:
         """Its process runs, and is not frozen."""
         return self.runs[member] & ~times_of(self.truth["pauses"].get(member, []))
 
-    def down(self, member: str) -> Times:
-        """Also while it shuts down, if it does not lead any more."""
+    def stopping(self, member: str) -> Times:
         stops = [fault.begin for fault in self.faults if fault.kind == "stop" and member in fault.members]
-        stopping = union(between(at, end) for at in stops for begin, end in self.truth["lives"][member] if begin <= at <= end)
-        return ALWAYS & ~self.runs[member] | stopping & ~self.leads(member)
+        return union(between(at, end) for at in stops for begin, end in self.truth["lives"][member] if begin <= at <= end)
+
+    def down(self, member: str) -> Times:
+        """Also while it shuts down, if it serves no more. Redis then keeps its role, but holds back all writes."""
+        serves = 0 if self.sentinels else self.leads(member)
+        return ALWAYS & ~self.runs[member] | self.stopping(member) & ~serves
 
     def apart(self, member: str, peer: str) -> Times:
         """The peer gets no answer from the member, or cannot ask. A cut in one direction stops TCP in both."""

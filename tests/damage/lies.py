@@ -29,7 +29,8 @@ def lasts(entry: Entry, state: str) -> bool:
 
 # The lie, the list of the story that gets it, the entries that it fits, and their change.
 DATA: list[tuple[str, str, Callable[[Entry], bool], Callable[[Entry], Entry]]] = [
-    ("a dead member runs", "member_states", lambda one: lasts(one, "down"), lambda _: {"state": "up"}),
+    ("a dead member runs", "member_states", lambda one: lasts(one, "down") and one["rule"] != "logged_exit",  # it can still shut down
+     lambda _: {"state": "up"}),
     ("a member that runs is down", "member_states", lambda one: lasts(one, "up"), lambda _: {"state": "down"}),
     ("a member is down for a second too long", "member_states", lambda one: lasts(one, "down") and one["rule"] == "later_start",
      lambda one: {"to": later(one["to"], 1)}),
