@@ -161,7 +161,7 @@ static void say_next_step(struct sentence *t, const struct story *s)
         else if (c->possible == 1u << POSSIBLE_FOLLOWER_CUT)
             say(t, s, "That follower had lost contact: check its network, and switch pre-vote on.");
         else if (c->possible != 0)
-            say(t, s, "Look for %s shortly before %s.", words_faults(s, c->possible),
+            say(t, s, "Look for %s shortly before %s.", words_faults(s, c->possible).text,
                 words_second(s, c->noticed).text);
         else
             continue;

@@ -160,7 +160,7 @@ static const struct {
        "Look at the disk first."},
     [RULE_vanishing_lease] = {"{who} took its lease anew {times} ({place}), so the lease probably "
                               "keeps vanishing in {store}.",
-                              "Check the clocks of the store's servers, and whether they restart."},
+                              "Check the clocks of its servers, and whether they restart."},
     [RULE_lone_doubt] = {"{who} held the leader for down for {length} ({place}), but too few "
                          "{voter}s agreed, so no failover began.", NULL},
     [RULE_obstacle] = {"At {from}, {event} ({place}).", NULL},
@@ -243,7 +243,7 @@ bool say_findings(struct sentence *t, const struct story *s, bool warning_signs)
         }
         say(t, s, "%s%s", filled.text, at);
         if (advice != NULL && *advice != '\0')
-            say(t, s, "%s", advice);
+            say(t, s, "%s", words_own(s, advice).text);
         advises |= advice != NULL && *advice != '\0';
     }
     for (uint32_t i = 0; !warning_signs && !s->is_broken && i < s->configured.count; i++) {

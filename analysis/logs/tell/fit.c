@@ -2,7 +2,6 @@
 #include "analysis/base/shell.h"
 #include "analysis/logs/tell/words.h"
 #include "analysis/runner/batch.h"
-#include "scenarios/language/text/wording.h"
 
 #define EVENTS_PER_SEED UINT64_C(200000) /* no further run begins after so many for all seeds */
 #define RUN_EVENTS UINT64_C(100000000)   /* a few seconds */
@@ -159,7 +158,6 @@ struct sentence fit_describe(const struct story *s, const struct fit *fit)
     const enum fit_verdict verdict = fit_verdict(s, fit);
     const struct fit_runs *t = &fit->runs;
     const bool is_harmless = harms_worst(&s->harms) == HARM_COUNT;
-    char words[WORDING_TEXT_MAX];
     struct sentence text = {""};
     if (verdict == FIT_UNTRIED)
         say(&text, s,
@@ -167,7 +165,7 @@ struct sentence fit_describe(const struct story *s, const struct fit *fit)
             "simulate these logs in a short time.");
     else if (verdict != FIT_SAME)
         say(&text, s, "The scenario does not reproduce the incident: %s.",
-            wording_text(words, &s->log->wording, differences[verdict]));
+            words_own(s, differences[verdict]).text);
     else if (is_harmless && s->finding_count > 0 && finding_is_warning_sign(s->findings))
         say(&text, s, "The scenario has no fault for the warning signs in these logs.");
     else if (is_harmless && !s->leaderless)
@@ -190,11 +188,10 @@ struct sentence fit_describe_guesses(const struct story *s, const struct fit *fi
            [POSSIBLE_CUT] = "a leader that was cut off",
            [POSSIBLE_FOLLOWER_CUT] = "a follower that was cut off",
            [POSSIBLE_STORE] = "a store outage"};
-    char words[WORDING_TEXT_MAX];
     struct sentence list = {""}, t = {""};
     for (unsigned f = 0; f < POSSIBLE_FAULT_COUNT; f++)
         if (fit->assumed[f] > 0)
-            say_on(&list, s, "; %s (%s)", wording_text(words, &s->log->wording, faults[f]),
+            say_on(&list, s, "; %s (%s)", words_own(s, faults[f]).text,
                    phrase_counted(fit->assumed[f], "time").text);
     if (fit->no_pre_vote)
         say_on(&list, s, "; that pre-vote is off, because a lone member raised its term");
@@ -207,7 +204,7 @@ struct sentence fit_describe_guesses(const struct story *s, const struct fit *fi
         say(&t, s, "It assumes %s.", list.text + 2);
     if (__builtin_popcount(fit->possible) > 1)
         say(&t, s, "The lines allow %s, and a good fit does not tell them apart.",
-            words_faults(s, fit->possible));
+            words_faults(s, fit->possible).text);
     if (fit->guessed > 0)
         say(&t, s,
             "The length of %s is an estimate from the election itself. So a good fit proves "

@@ -38,17 +38,16 @@ static void write_case(FILE *out, const struct story *s, struct sentence *t, uns
         [POSSIBLE_PAUSE] = "any line that the old leader wrote meanwhile rules out a pause",
         [POSSIBLE_DISK_STALL] = "a line about a slow write shows the disk",
         [POSSIBLE_FOLLOWER_CUT] = "repeated candidacies of one follower show that it was cut off",
-        [POSSIBLE_STORE] = "errors of another member at that time show the store",
+        [POSSIBLE_STORE] = "errors of another member at that time point to the store",
         [POSSIBLE_OTHERS_LOST] = "the logs of the others show whether they ran",
         [POSSIBLE_CRASH] = "a later line of the same process rules out its end"};
     fprintf(out, "\n%s", t->text);
     if (__builtin_popcount(possible) > 1) {
-        fprintf(out, " The lines allow %s", words_faults(s, possible));
+        fprintf(out, " The lines allow %s", words_faults(s, possible).text);
         for (unsigned f = 0, told = 0; f < POSSIBLE_FAULT_COUNT; f++)
-            if ((possible >> f & 1) != 0 && tests[f] != NULL) {
-                fputs(told++ == 0 ? ". To tell them apart: " : "; ", out);
-                wording_put(out, &s->log->wording, tests[f]);
-            }
+            if ((possible >> f & 1) != 0 && tests[f] != NULL)
+                fprintf(out, "%s%s", told++ == 0 ? ". To tell them apart: " : "; ",
+                        words_own(s, tests[f]).text);
         fputc('.', out);
     }
     fputc('\n', out);

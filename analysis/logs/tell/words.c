@@ -1,5 +1,6 @@
 #include "analysis/logs/tell/words.h"
 
+#include <ctype.h>
 #include <stdarg.h>
 #include <string.h>
 
@@ -44,6 +45,17 @@ void say(struct sentence *t, const struct story *s, const char *format, ...)
     va_end(list);
     if (strncmp(begin, "the ", 4) == 0) /* a name keeps its case */
         *begin = 'T';
+}
+
+struct sentence words_own(const struct story *s, const char *text)
+{
+    static const char usual[] = "the store";
+    char words[WORDING_TEXT_MAX];
+    const char *store = strstr(wording_text(words, &s->log->wording, text), usual);
+    if (store == NULL || isalpha((unsigned char) store[strlen(usual)]))
+        return said(s, "%s", words);
+    return said(s, "%.*s%s%s", (int) (store - words), words, log_store(s->log),
+                store + strlen(usual));
 }
 
 /* ---- Times ----------------------------------------------------------------------------------- */
@@ -197,14 +209,13 @@ struct sentence words_members(const struct story *s, const struct member_list *l
 /* In the text, @ stands for the member, or for the leader if that is 0. */
 static struct sentence about(const struct story *s, const char *text, name_id member)
 {
-    char words[WORDING_TEXT_MAX];
-    text = wording_text(words, &s->log->wording, text);
-    const size_t before = strcspn(text, "@");
-    if (text[before] == '\0')
-        return said(s, "%s", text);
-    return said(s, "%.*s%s%s", (int) before, text,
+    const struct sentence t = words_own(s, text);
+    const size_t before = strcspn(t.text, "@");
+    if (t.text[before] == '\0')
+        return t;
+    return said(s, "%.*s%s%s", (int) before, t.text,
                 member != 0 ? s->members[member].title : said(s, "the leader").text,
-                text + before + 1);
+                t.text + before + 1);
 }
 
 struct sentence words_refusal(const struct story *s, const struct log_event *e)
@@ -212,7 +223,7 @@ struct sentence words_refusal(const struct story *s, const struct log_event *e)
     const enum log_refusal refusal = log_pattern(s->log, e)->refusal;
     if (refusal == REFUSAL_NAME && e->parts[PART_VALUE] != 0)
         return said(s, "the name %s did not resolve", s->log->names[e->parts[PART_VALUE]]);
-    return about(s, log_refusals[refusal].sentence, 0);
+    return words_own(s, log_refusals[refusal].sentence);
 }
 
 struct sentence words_event(const struct story *s, const struct log_event *e)
@@ -277,22 +288,22 @@ struct sentence words_cause(const struct story *s, enum log_cause cause, name_id
     if (cause == LOG_CAUSE_LEASE)
         say_on(&t, s, " %s %s", s->system->store != NULL ? "at" : "in", log_store(s->log));
     if (cause == LOG_CAUSE_SILENCE)
-        return said(s, "the %s %s", about(s, phrase_format("%ss", s->log->watcher).text, 0).text,
+        return said(s, "the %s %s", words_own(s, phrase_format("%ss", s->log->watcher).text).text,
                     t.text);
     return t;
 }
 
-const char *words_faults(const struct story *s, unsigned possible)
+struct sentence words_faults(const struct story *s, unsigned possible)
 {
     struct builder b;
     possible_faults_write(builder_open(&b, s->log->arena), possible, " or ");
-    return builder_close(&b);
+    return words_own(s, builder_close(&b));
 }
 
 struct sentence words_state(const struct story *s, enum period_state state)
 {
     static const char *const words[] = {"One leader", "No leader", "Two leaders", "Unknown"};
-    return about(s, words[state], 0);
+    return words_own(s, words[state]);
 }
 
 struct sentence narrate_cause(const struct story *s, const struct leadership *c)

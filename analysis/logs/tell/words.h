@@ -20,6 +20,7 @@ void say(struct sentence *t, const struct story *s, const char *format, ...)
     __attribute__((format(printf, 3, 4)));
 
 /* Parts of sentences. */
+struct sentence words_own(const struct story *s, const char *text); /* in the system's words */
 struct phrase words_length(sim_ns time, enum rounding rounding);
 struct phrase words_time(const struct story *s, sim_ns at);
 struct phrase words_second(const struct story *s, sim_ns at); /* without a fraction */
@@ -38,7 +39,7 @@ struct sentence words_event(const struct story *s, const struct log_event *e);
 struct sentence words_refusal(const struct story *s, const struct log_event *e);
 struct sentence words_cause(const struct story *s, enum log_cause cause, name_id leader);
 struct sentence words_span(const struct story *s, const struct member_span *span, bool with_end);
-const char *words_faults(const struct story *s, unsigned possible); /* "a pause or a cut" */
+struct sentence words_faults(const struct story *s, unsigned possible); /* "a pause or a cut" */
 #define WORDS_LEGEND                                                                               \
     "The outage is the time before this leader began. With ~, it is an estimate; with ?, the "     \
     "logs do not tell. Stalls without an election do not show."
