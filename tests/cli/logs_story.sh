@@ -38,6 +38,7 @@ tell mongodb-minority.log
 ends 'unknown|no_majority|0'
 tell etcd-survivor-?.log
 ends 'unknown|votes|3'
+says 'etcd-survivor-2 found no leader from 07:08:10 on. Most members logged nothing about that'
 tell vault-leader-deposed.log
 is leaderless.cause higher_term
 count 1 "p ->> 'refusal' = 'name'"

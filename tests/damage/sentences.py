@@ -136,6 +136,7 @@ def fault_came_before(facts: Facts, said: re.Match[str]) -> bool:
 
 
 @claim(r"(?P<member>MEMBER) lost its LEADER (?:at|from) (?P<at>TIME)(?: to TIME)? PLACE")
+@claim(r"(?P<member>MEMBER) found no LEADER from (?P<at>TIME) on")
 def member_lost_leader(facts: Facts, said: re.Match[str]) -> bool:
     real = facts.incident
     apart = union(real.apart(one.member, said["member"]) & between(one.begin, one.end) for one in real.leaderships)

@@ -173,8 +173,10 @@ static void failed_contact(struct walk *w, const struct process *p)
     const sim_ns end = p->next_start != NULL ? p->next_start->at : w->log->end;
     struct member_span *span = NULL;
     bool returns_are_logged = false;
-    sim_ns renewed = 0; /* an old connection */
+    bool has_joined = false; /* since the last failure, so it can have been in reach meanwhile */
+    sim_ns renewed = 0;      /* an old connection */
     for (const struct sighting *s = p->begin; s < p->end; s++) {
+        has_joined |= s->kind == SEEN_JOIN;
         returns_are_logged |= s->kind == SEEN_ANSWER && s->event->kind == LINE_RETURNS;
         if (s->kind == SEEN_ANSWER && span != NULL && span->last->kind != SEEN_ANSWER) {
             const bool had_failed = s->at - span->to <= GAP || s->event->kind == LINE_RETURNS;
@@ -190,8 +192,10 @@ static void failed_contact(struct walk *w, const struct process *p)
             renewed = s->at;
             continue;
         }
-        if (span == NULL || !goes_on(span, s, returns_are_logged))
+        const bool is_new = span == NULL || (has_joined && s->at > span->to);
+        if (is_new || !goes_on(span, s, returns_are_logged))
             claim(w, s, s, s->at, s->at);
+        has_joined = false;
         if (w->failed)
             return;
         span = &w->claims.list[w->claims.count - 1];

@@ -313,6 +313,8 @@ static void explain_ending(struct story *s, struct leadership *c)
         cite(&c->evidence, e);
         c->decisive = c->decisive != NULL ? c->decisive : e;
     }
+    const bool rests_on_search = !is_proven && c->down == NULL && c->decisive != NULL;
+    s->lone_witness = rests_on_search && most_stay(s) ? c->decisive->who : 0;
 }
 
 /* A winner may have to catch up or to sync first, and clients may ask voters for its name. */

@@ -153,6 +153,7 @@ struct story {
     bool leaderless;       /* the logs end without a leader */
     bool ends_in_change;   /* they end so soon after the loss that it counts as a change */
     bool stays_leaderless; /* that lasts longer than a failover, or is all that they show */
+    name_id lone_witness;  /* not 0: it misses the leader, but the logs of most voters are silent */
     bool partial;          /* the logs of some members are missing */
     bool clocks_differ;    /* by so much that the order of lines means nothing */
     const struct log_event *early, *late; /* `early` must come after `late`; or NULL */

@@ -57,6 +57,11 @@ static void say_impact(struct sentence *t, const struct story *s)
         say_outages(t, s);
     if (s->ending->old == NULL && !has_outage)
         say(t, s, "The logs name no leader in %s.", span.text);
+    else if (s->lone_witness != 0 && s->last->state == PERIOD_UNKNOWN)
+        say(t, s,
+            "%s found no leader from %s on. Most members logged nothing about that, so the logs do "
+            "not tell whether they were down, or still had a leader.",
+            s->members[s->lone_witness].title, words_second(s, s->leaderless_since).text);
     else if (s->leaderless && s->last->state == PERIOD_UNKNOWN && !is_replaced)
         say(t, s, "%s show no leader from %s on.", has_outage ? "Besides, they" : "The logs",
             words_second(s, s->leaderless_since).text);
