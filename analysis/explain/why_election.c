@@ -54,18 +54,27 @@ static const struct election_row *choose(const uint64_t *asked, const struct run
     return NULL;
 }
 
-/* Counts the nodes in the middle of an election that took longer than a timeout. */
+/* A paused leader leaves its office only when it wakes up, so the outage can have begun earlier. */
+static sim_ns outage_begin(const struct run_result *result, sim_ns vacant)
+{
+    for (uint32_t i = 0; i < result->outage_count; i++)
+        if (result->outages[i].begin < vacant && vacant < result->outages[i].end)
+            return result->outages[i].begin;
+    return vacant;
+}
+
+/* Counts the nodes in the middle of an outage that took longer than a timeout. */
 static bool find_shortage(const struct run_record *record, uint64_t events_max,
                           const struct election_row *row, struct shortage *shortage,
                           struct failure *failure)
 {
     const sim_ns end = row->outcome == ELECTION_OPEN ? record->result.ended_at : row->decided;
     *shortage = (struct shortage){.nodes = NULL};
-    if (row->vacant == TIME_NONE || end == TIME_NONE
-        || end - row->vacant <= blame_timeout(record->scenario))
+    if (row->vacant == TIME_NONE || end == TIME_NONE)
         return true;
-    return shortage_find(record, events_max, row->vacant + (end - row->vacant) / 2, shortage,
-                         failure);
+    const sim_ns begin = outage_begin(&record->result, row->vacant);
+    return end - begin <= blame_timeout(record->scenario)
+           || shortage_find(record, events_max, begin + (end - begin) / 2, shortage, failure);
 }
 
 static bool find_printed(const struct run_record *record, uint64_t events_max,

@@ -244,6 +244,11 @@ scenario 3 3m 'system: consul' 'consul: {raft_multiplier: 1}' \
 ask why s.yaml
 says 'of 2 voters' 'Autopilot had removed n1 at'
 
+# The paused leader steps down only when it wakes up. Until then, the dead member took the majority away.
+scenario 3 1m 'system: nomad' 'faults: [{at: 10s, crash: n3}, {at: 30s, for: 12s, pause: leader}]'
+ask why s.yaml --election 2
+says 'n3 is dead'
+
 scenario 3 2m 'system: etcd' 'workload: {interval: 100ms}' \
     'faults: [{at: 20s, transfer: n1}, {at: 1m, for: 3s, disk_stall: n1}]'
 why s.yaml
