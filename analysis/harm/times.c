@@ -28,9 +28,14 @@ sim_ns times_round_trip(const struct scenario *s)
     return sim_times(longest, 2);
 }
 
+sim_ns times_usual_sync(const struct scenario *s)
+{
+    return long_latency(&s->disk_sync);
+}
+
 sim_ns times_sync(const struct scenario *s)
 {
-    sim_ns longest = long_latency(&s->disk_sync);
+    sim_ns longest = times_usual_sync(s);
     for (node_id id = 0; s->machines != NULL && id < s->nodes + s->services; id++)
         if (s->machines[id] != NULL)
             longest = longer(longest, long_latency(&s->machines[id]->disk_sync));

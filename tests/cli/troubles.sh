@@ -58,6 +58,18 @@ scenario '{duration: 1m, system: etcd, cluster: {nodes: 3}, workload: {interval:
 ask review "$work/a.yaml"
 begins 'verdicts[0].headline' 'all members pause, so outages are too long.'
 
+# Rounding does not bring the heartbeat so near to the timeout that a second review takes it back.
+scenario '{duration: 12s, algorithm: raft, cluster: {nodes: 3}, network: {latency: 200us..500us},' \
+    'workload: {interval: 20ms, guard: quorum}, hiccups: [{pause: all, every: 1600ms..2800ms, for: 100ms..150ms}]}'
+ask review "$work/a.yaml"
+begins 'verdicts[0].headline' '%election_timeout 450ms..900ms, heartbeat_interval 220ms'
+
+# With one member down, synchronous_mode would bring back the outages that a third member removes.
+scenario '{duration: 30m, system: patroni, cluster: {nodes: 2}, workload: {interval: 3s},' \
+    'faults: [{at: 90s, crash: n2}, {every: 9m..11m, for: 2m, crash: n1}]}'
+ask review "$work/a.yaml"
+says 'choose 3 members' 'synchronous_mode true, but new runs show that it does not work together with the other changes'
+
 # Five members get no advice of seven that only softens the harm.
 scenario '{duration: 10m, system: mongodb, workload: {interval: 1s}, cluster: {nodes: 5, overrides: {n3: {disk.sync: 2s..10s}},' \
     'regions: {east: [n1, n4], west: [n2, n5], north: [n3]}}, network: {latency: 200us..500us}}'

@@ -226,7 +226,9 @@ unsigned cure_list_steps(const struct cures *cures, struct tune_point steps[CURE
     const struct timeout_range *range = &cures->range;
     const double limit = tune_stretch_limit(&cures->space);
     const double top = limit > 0 ? limit : range->longest / range->present;
-    const double bottom = limit > 0 ? 0 : range->shortest / range->present;
+    /* A vote waits for two disks, and a member can give up after half of its longest wait. */
+    const double vote = 4 * (double) times_usual_sync(cures->request.scenario) / range->standard;
+    const double bottom = limit > 0 ? 0 : fmax(range->shortest, vote) / range->present;
     unsigned count = 0;
     if (limit == 0 && is_at_upper_end(cures))
         return 0;

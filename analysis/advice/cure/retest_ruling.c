@@ -16,6 +16,15 @@ bool retest_helps(const struct cure_verdict *verdict)
     return verdict->is_whole || verdict->left <= LEFT_MAX;
 }
 
+bool retest_undoes(const struct retest *earlier, const struct retest *further)
+{
+    if (earlier == NULL || further == NULL || !earlier->is_tried)
+        return false;
+    const double was = earlier->before.of[HARM_OUTAGE], cured = earlier->impact.of[HARM_OUTAGE];
+    const double is = further->impact.of[HARM_OUTAGE];
+    return cured <= LEFT_MAX * was && is > WORSE * cured && is - cured > CURE_EQUAL * was;
+}
+
 uint32_t retest_added_harms(const struct impact *before, const struct impact *after,
                             const struct harms *harms)
 {

@@ -62,6 +62,8 @@ static inline bool retests_refute(const struct retests *all)
 /* HARM_BIT() of each harm that any of the runs has. */
 uint32_t retests_remains(const struct retests *all);
 
+/* Whether further changes bring back outages that earlier ones had removed. Both can be NULL. */
+bool retest_undoes(const struct retest *earlier, const struct retest *further);
 bool retest_helps(const struct cure_verdict *verdict);
 uint32_t retest_added_harms(const struct impact *before, const struct impact *after,
                             const struct harms *harms);

@@ -231,21 +231,26 @@ double tune_stretch_limit(const struct tune_space *space)
 
 /* ---- Values ---------------------------------------------------------------------------------- */
 
+/* The value of the second significant digit. */
+static int64_t unit_of(double number)
+{
+    int64_t unit = 1;
+    while (number >= 100 * (double) unit)
+        unit *= 10;
+    return unit;
+}
+
 /* Rounds to two significant digits, because nobody writes 133.637ms into a configuration. */
 static sim_ns round_time(double time)
 {
-    sim_ns unit = 1;
-    while (time >= 100 * (double) unit)
-        unit *= 10;
+    const sim_ns unit = unit_of(time);
     return (sim_ns) (time / (double) unit + 0.5) * unit;
 }
 
 /* Rounds to a whole number that people type: 7, 14, 70, 350. */
 static int64_t round_number(double number)
 {
-    int64_t unit = 1;
-    while (number >= 100 * (double) unit)
-        unit *= 10;
+    int64_t unit = unit_of(number);
     unit *= number >= 25 * (double) unit ? 5 : 1;
     return (int64_t) (number / (double) unit + 0.5) * unit;
 }
@@ -308,6 +313,23 @@ static int64_t make_up(const struct tune_space *space, const struct tune_point *
     return count < 1e17 ? (int64_t) ceil(count) : 0;
 }
 
+/* Rounding must not bring a heartbeat nearer to its timeout: 230ms fits only once into 450ms, but
+ * 75ms fitted twice into 150ms. */
+static int64_t keep_ratio(const struct tune_space *space, const struct tune_point *point,
+                          unsigned setting)
+{
+    const struct tune_setting *t = &space->settings[setting], *timeout = tune_timeout(space);
+    const double factor = factor_of(space, point, setting);
+    const int64_t value = scale(t, factor);
+    if (timeout == NULL || timeout == t || t->kind == TUNE_UNITS || factor == 1
+        || factor != factor_of(space, point, (unsigned) (timeout - space->settings)))
+        return value;
+    const double most
+        = (double) t->present.min * (double) scale(timeout, factor) / (double) timeout->present.min;
+    const sim_ns unit = unit_of(most);
+    return (double) value <= most ? value : (sim_ns) most / unit * unit;
+}
+
 static bool write_value(const struct tune_setting *t, int64_t value, char text[TUNE_VALUE_MAX])
 {
     const sim_ns upper
@@ -340,8 +362,8 @@ bool tune_value(const struct tune_space *space, const struct tune_point *point, 
         (void) snprintf(text, TUNE_VALUE_MAX, "%s", steps == 0 ? t->written : t->other);
         return true;
     }
-    const int64_t value = t->counted_in != NULL ? make_up(space, point, t)
-                                                : scale(t, factor_of(space, point, setting));
+    const int64_t value
+        = t->counted_in != NULL ? make_up(space, point, t) : keep_ratio(space, point, setting);
     return write_value(t, value, text);
 }
 

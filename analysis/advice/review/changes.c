@@ -110,6 +110,20 @@ static const struct change *rival_of(const struct changes *wanted, const bool *a
     return NULL;
 }
 
+/* An option must not bring back the trouble that the changes have just cured. */
+static bool add_to_set(struct advice_set *set, struct findings *f, const struct change *c,
+                       bool *fits, struct failure *failure)
+{
+    struct advice_set more = *set;
+    if (!advice_set_add(&more, f, c->finding, c->cure, fits, failure))
+        return false;
+    if (c->is_optional && !f->written.is_normal)
+        *fits = *fits && !retest_undoes(set->last.written, more.last.written);
+    if (*fits)
+        *set = more;
+    return true;
+}
+
 /* Users apply all changes together, so no two may set the same key. A problem that the earlier
  * changes cure needs no change of its own. If they do not, its change can take the place of one of
  * them, provided that it cures both problems. */
@@ -135,7 +149,7 @@ static bool accept(struct review *r, struct changes *wanted, bool *accepted, uns
     if (rival != NULL && covers)
         accepted[rival - wanted->list] = false;
     const bool has_room = covers && rival_of(wanted, accepted, c) == NULL;
-    if (has_room && !advice_set_add(set, f, c->finding, c->cure, &accepted[index], failure))
+    if (has_room && !add_to_set(set, f, c, &accepted[index], failure))
         return false;
     if (rival != NULL)
         accepted[rival - wanted->list] = !accepted[index];
