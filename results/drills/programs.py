@@ -13,8 +13,8 @@ SOURCES = {"etcd": "etcd's releases have it, from 3.5 on", "etcdctl": "etcd's re
            "nomad": CONDA + "nomad", "mongod": CONDA + "mongodb", "mongosh": "npm has it",
            "redis-server": CONDA + "redis-server", "redis-cli": CONDA + "redis-server",
            "kube-apiserver": CONDA + "kubernetes-server", "kube-scheduler": CONDA + "kubernetes-server",
-           "kubectl": CONDA + "kubernetes-client", "patroni": "PyPI has it in patroni[etcd3]",
-           "patronictl": "PyPI has it in patroni[etcd3]", "arping": "Debian has it in iputils-arping",
+           "kubectl": CONDA + "kubernetes-client", "patroni": "PyPI has it in patroni[etcd3,psycopg2-binary]",
+           "patronictl": "it comes with patroni", "arping": "Debian has it in iputils-arping",
            "nc": "Debian has it in netcat-openbsd", "psql": "Debian has it in postgresql",
            "keepalived": "Debian has it", "mvn": "Debian has it in maven", "java": "Debian has it in default-jdk-headless"}
 ETCD, JAVA = ["etcd", "etcdctl", "etcdutl"], ["java", "mvn"]
@@ -34,9 +34,19 @@ JARS = {"zookeeper": ("ZooKeeper", "zookeeper-[0-9]*", ["zookeeper"]),
 NUMBER = r"\d+\.\d+\.\d+"
 
 
+def ask_version(name: str) -> subprocess.CompletedProcess[str]:
+    return subprocess.run([name, "--version"], check=False, text=True, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
+
+
 def missing(systems: set[str]) -> list[str]:
-    names = sorted({name for system in systems for name in NEEDS[system]})
-    return [f"PATH has no {name}; {SOURCES[name]}" for name in names if not shutil.which(name)]
+    """A line for each program that is absent, or does not start."""
+    lines = []
+    for name in sorted({name for system in systems for name in NEEDS[system]}):
+        if not shutil.which(name):
+            lines.append(f"PATH has no {name}; {SOURCES[name]}")
+        elif name in TITLES and (said := ask_version(name)).returncode != 0:
+            lines.append(f"`{name} --version` fails: {said.stdout.strip()}")
+    return lines
 
 
 def version(system: str) -> str:
@@ -47,6 +57,5 @@ def version(system: str) -> str:
         return f"{title} {re.findall(NUMBER, glob.glob(jar, root_dir=folder)[0])[-1]}"
     found = []
     for name in filter(TITLES.__contains__, NEEDS[system]):
-        said = subprocess.run([name, "--version"], check=True, text=True, stdout=subprocess.PIPE, stderr=subprocess.STDOUT)
-        found.append(f"{TITLES[name]} {re.findall(NUMBER, said.stdout)[0]}")
+        found.append(f"{TITLES[name]} {re.findall(NUMBER, ask_version(name).stdout)[0]}")
     return ", ".join(found)
