@@ -58,6 +58,19 @@ scenario '{duration: 1m, system: etcd, cluster: {nodes: 3}, workload: {interval:
 ask review "$work/a.yaml"
 begins 'verdicts[0].headline' 'all members pause, so outages are too long.'
 
+# The same holds for the pauses of one member, which cost that much only while it leads.
+scenario '{duration: 10m, system: mongodb, cluster: {nodes: 5}, network: {latency: 200us..500us}, workload: {interval: 1s},' \
+    'hiccups: [{pause: n2, every: 80s..140s, for: 5s..7500ms}]}'
+ask review "$work/a.yaml"
+begins 'verdicts[0].headline' 'n2 pauses, so outages are too long. First end the pauses of n2'
+
+# Separate machines would help against the loss of m1, but the slow disk spoils that cure.
+scenario '{duration: 3m, system: nomad, network: {latency: 200us..500us}, workload: {interval: 300ms},' \
+    'cluster: {nodes: 3, machines: {m1: [n1, n2], m3: [n3]}, overrides: {n1: {disk.sync: 600ms..3s}}}}'
+ask review "$work/a.yaml"
+begins 'verdicts[0].headline' 'the disk of n1%First repair the disk of n1. Also, %m1. Ask again after the repair'
+omits 'no known cure'
+
 # Rounding does not bring the heartbeat so near to the timeout that a second review takes it back.
 scenario '{duration: 12s, algorithm: raft, cluster: {nodes: 3}, network: {latency: 200us..500us},' \
     'workload: {interval: 20ms, guard: quorum}, hiccups: [{pause: all, every: 1600ms..2800ms, for: 100ms..150ms}]}'

@@ -69,25 +69,31 @@ static bool blame(struct experiments *x, uint8_t suspects)
     return true;
 }
 
-/* One failover for each fault is normal, but not if a defect brings all these faults. The worst run
- * counts, because a defect often does harm only while its machine leads. The default timeouts are
- * the measure, because longer ones must not excuse the outages that they prolong. */
-static bool may_have_costly_defect(const struct cures *cures)
+/* A defect or a hiccup often does harm only while its machine leads, so the worst run counts. */
+static double worst_time_down(const struct cures *cures)
 {
-    const struct impact *now = &cures->present->impact;
     const struct cure_sample *sample = &cures->present->samples[LOAD_WORSE];
-    const double failover = fmin(now->crash, 2 * fmin(now->timeout, cures->range.standard / 1e9));
     double worst = 0;
     for (unsigned i = 0; i < sample->count; i++)
         worst = fmax(worst, harms_time_down(&sample->runs[i].harms));
-    return cures->request.subject == SUBJECT_SCENARIO && worst > FAILOVERS * failover;
+    return worst;
+}
+
+/* One failover for each fault is normal, but not if a defect brings all these faults. The default
+ * timeouts are the measure, because longer ones must not excuse the outages that they prolong. */
+static bool may_have_costly_defect(const struct cures *cures)
+{
+    const struct impact *now = &cures->present->impact;
+    const double failover = fmin(now->crash, 2 * fmin(now->timeout, cures->range.standard / 1e9));
+    return cures->request.subject == SUBJECT_SCENARIO
+           && worst_time_down(cures) > FAILOVERS * failover;
 }
 
 /* Short hiccups need no election to stop the writes. Runs with extra hiccups tell no share. */
 static uint8_t costly_hiccups(const struct cures *cures)
 {
     const struct cure_plan *plan = &cures->plan;
-    const double share = cures->present->impact.of[HARM_OUTAGE] * 1e9 / (double) plan->duration;
+    const double share = worst_time_down(cures) * 1e9 / (double) plan->duration;
     const bool is_as_written
         = cures->request.subject == SUBJECT_SCENARIO && !plan->as_year && plan->gap == 0;
     uint8_t bits = 0;

@@ -60,13 +60,22 @@ static bool describes_environment(const struct hazards *all)
     return false;
 }
 
+const struct finding *findings_first_repair(const struct findings *f)
+{
+    const struct finding *one = f->first;
+    while (one != NULL && !finding_needs_repair(one))
+        one = one->next;
+    return one;
+}
+
 static const struct finding *opening_of(const struct findings *f)
 {
     for (const struct finding *one = f->first; one != NULL; one = one->next)
         if (one->cures == &f->written && finding_has_hazards(one)
             && describes_environment(&one->cures->hazards))
             return one;
-    return f->first;
+    const struct finding *repair = findings_first_repair(f);
+    return repair != NULL && f->first->cure == NULL ? repair : f->first;
 }
 
 const struct finding *findings_next_to_tell(const struct findings *f, const struct finding *last)

@@ -14,8 +14,11 @@ bool finding_has_hazards(const struct finding *finding);
 /* Whether it comes from a defect that the user should repair. */
 bool finding_needs_repair(const struct finding *finding);
 /* Answers tell the findings in this order: first what the scenario's own hazards do, because the
- * user has that problem now, and then the others, the worst first. NULL begins and ends. */
+ * user has that problem now, and then the others, the worst first. If the worst one has no cure, a
+ * repair comes before it. NULL begins and ends. */
 const struct finding *findings_next_to_tell(const struct findings *f, const struct finding *last);
+/* The first finding that needs a repair; or NULL. Its defect can have spoiled any other cure. */
+const struct finding *findings_first_repair(const struct findings *f);
 
 /* What was found and what causes it, in sentences on one line. */
 void finding_write(FILE *out, const struct findings *f, const struct finding *finding);

@@ -71,7 +71,7 @@ static void write_problem(FILE *out, const struct review *r, const struct findin
         write_harm(out, r, one);
 }
 
-static const char *lack_of_cure(const struct finding *one)
+static const char *lack_of_cure(const struct review *r, const struct finding *one)
 {
     if (one->cure != NULL)
         return "It has no simple cure";
@@ -79,7 +79,10 @@ static const char *lack_of_cure(const struct finding *one)
         return "Restart one member at a time";
     if (!finding_is_settled(one))
         return "It has no cure so far";
-    return finding_has_hazards(one) ? "No setting helps against that" : "It has no known cure";
+    if (finding_has_hazards(one))
+        return "No setting helps against that";
+    return findings_first_repair(&r->survey->findings) != NULL ? "Ask again after the repair"
+                                                               : "It has no known cure";
 }
 
 /* The change that the review demands for this finding; or NULL. */
@@ -103,7 +106,7 @@ static void write_cure(FILE *out, const struct review *r, const struct finding *
     if (change != NULL)
         fprintf(out, "%s%s", finding_choice_opening(one), change_name(r, change));
     else if (!finding_needs_repair(one))
-        fputs(lack_of_cure(one), out);
+        fputs(lack_of_cure(r, one), out);
 }
 
 /* ---- All problems ---------------------------------------------------------------------------- */
@@ -122,7 +125,9 @@ static bool have_same_answer(const struct review *r, const struct finding *a,
           && strstr(finding_hazards_text(f, a), finding_hazards_text(f, b)) != NULL;
     if (change_for(r, b) != NULL)
         return change_for(r, a) == change_for(r, b);
-    return have_same_hazards || (change_for(r, a) == NULL && a->harm == b->harm);
+    const bool both_lack_cure
+        = change_for(r, a) == NULL && !finding_needs_repair(a) && !finding_needs_repair(b);
+    return have_same_hazards || (both_lack_cure && a->harm == b->harm);
 }
 
 static struct problems problems_of(const struct review *r)
