@@ -23,6 +23,11 @@ ask tune "$work/a.yaml" --vary zookeeper.syncLimit=2..5
 begins answer 'The trouble: all members pause'
 is 'findings[0].needs_repair' 0
 
+# The cure of another problem does not count as the cure of timeouts that are shorter than the user has asked for.
+scenario '{duration: 10m, system: keepalived, cluster: {nodes: 3}}'
+ask review "$work/a.yaml" --ride-out=5s
+begins 'verdicts[0].headline' '%Choose a track_script%Choose advert_int 3'
+
 in_ci || exit 0
 
 # It gets the blame if it differs.

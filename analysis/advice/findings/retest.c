@@ -184,6 +184,11 @@ bool advice_set_cures(struct advice_set *set, struct findings *f, const struct f
                       bool *helps, struct failure *failure)
 {
     struct retests all;
+    /* The runs do not measure what the checklist asks for, such as --ride-out. */
+    const bool shows_in_runs = is_cured_in_runs(one) && one->kind != FINDING_CHECKLIST;
+    *helps = false;
+    if (one->goal.kind == GOAL_NONE && !shows_in_runs)
+        return true;
     if (!run_finding(f, one, &set->changes, &all, failure))
         return false;
     *helps = all.result == RETEST_HOLDS && (all.own == NULL || all.own->has_problem)

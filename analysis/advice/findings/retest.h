@@ -34,7 +34,8 @@ struct advice_set {
  * be NULL. */
 bool advice_set_add(struct advice_set *set, struct findings *f, const struct finding *one,
                     const struct cure *c, bool *fits, struct failure *failure);
-/* *helps: the changes of the set cure this finding, too. Later cures must then keep that so. */
+/* *helps: runs show that the changes of the set cure this finding, too. Later cures must then keep
+ * that so. */
 bool advice_set_cures(struct advice_set *set, struct findings *f, const struct finding *one,
                       bool *helps, struct failure *failure);
 
