@@ -63,7 +63,16 @@ scenario '{duration: 1m, system: etcd, cluster: {nodes: 3}, workload: {interval:
 ask review "$work/a.yaml"
 begins 'verdicts[0].headline' 'all members pause, so outages are too long.'
 
-# The same holds for the pauses of one member, which cost that much only while it leads.
+# A cure of rare elections is no answer to these outages, nor is one that makes them much longer.
+scenario '{duration: 20m, system: kubernetes, cluster: {nodes: 3}, workload: {interval: 2s, guard: fencing},' \
+    'hiccups: [{pause: all, every: 160s..280s, for: 10s..15s}]}'
+ask review "$work/a.yaml"
+begins 'verdicts[0].headline' 'all members pause, so outages are too long. No setting helps'
+scenario '{duration: 3m, system: nomad, cluster: {nodes: 3}, workload: {interval: 300ms}, hiccups: [{pause: all, every: 24s..42s, for: 4500ms..6750ms}]}'
+ask review "$work/a.yaml"
+omits 'raft_multiplier 10'
+
+# The pauses of one member stop the writes only while it leads.
 scenario '{duration: 10m, system: mongodb, cluster: {nodes: 5}, network: {latency: 200us..500us}, workload: {interval: 1s},' \
     'hiccups: [{pause: n2, every: 80s..140s, for: 5s..7500ms}]}'
 ask review "$work/a.yaml"

@@ -427,8 +427,11 @@ static bool search_all(struct search *s)
         return true;
     if (!cure_blame_hazards(cures, s->failure))
         return false;
-    const bool by_runs = !weighs || r->scenario->fault_count + r->scenario->chaos.faults > 0
-                         || (cures->problem < HARM_OUTAGE && cures->doubt == DOUBT_NONE);
+    /* A year would offer a cure of rare elections for the outages that each run has. */
+    const bool is_evident = cures->evidence.has_costly_defect
+                            || (cures->problem < HARM_OUTAGE && cures->doubt == DOUBT_NONE);
+    const bool by_runs
+        = !weighs || r->scenario->fault_count + r->scenario->chaos.faults > 0 || is_evident;
     const bool is_rare = cures->doubt == DOUBT_RARE;
     cures->doubt = DOUBT_NONE;
     if (by_runs && !(search_round(s) && search_lesser(s)))

@@ -154,6 +154,10 @@ struct cure_verdict cure_judge(const struct impact *before, const struct impact 
         v.rating = RATING_HARMFUL;
         return v;
     }
+    /* Half of a storm is no bargain for twice the outages. The next answer would take it back. */
+    const bool doubles_outages = before->of[HARM_OUTAGE] <= MOST * after->of[HARM_OUTAGE];
+    if (!grave && v.left > CURE_EQUAL && doubles_outages && v.lost_time > was)
+        return (struct cure_verdict){RATING_NOTHING, .left = 1, .lost_time = v.lost_time};
     if ((v.removes & problems) == 0) {
         v.rating = v.left < 1 - CURE_EQUAL ? RATING_LITTLE : RATING_NOTHING;
         return v;
