@@ -96,8 +96,14 @@ static void timeout_before(struct window *w, const struct story *s, name_id lead
     /* If a line shows the leader later than that, the settings are not those of this time. */
     if (waited != 0 && latest >= w->earliest)
         w->latest = earlier(w->latest, latest);
-    if (early.most != TIME_NONE)
-        w->earliest = later(w->earliest, first->at - early.most - LINE_DELAY);
+    if (early.most == TIME_NONE)
+        return;
+    /* A member that was away times out late. Its start, or the end of the leader, shows that. */
+    const sim_ns heard = first->at - early.most - LINE_DELAY;
+    const bool has_started
+        = log_last(s->log, KIND(STARTS), first->who, 0, heard - START_TAKES, first->at) != NULL;
+    if (!has_started && !history_span_in(&s->histories->of[leader], MEMBER_DOWN, heard, heard))
+        w->earliest = later(w->earliest, heard);
 }
 
 /* A leader can hang, or be cut off, before it ends at `end`. Only the timeouts of its followers
