@@ -53,6 +53,15 @@ static const struct member_span *find_cut(const struct story *s, const struct le
     return history_was_running(&since_end) ? span : NULL;
 }
 
+/* Whether a majority missed the old leader, and elected another one meanwhile. Members that are cut
+ * off themselves miss it, too. */
+static bool others_stay_together(const struct story *s, const struct leadership *c)
+{
+    if (c->cut == NULL || c->cut->witnesses.count < s->log->majority)
+        return false;
+    return c->member != 0 && c->member != c->predecessor && c->at < c->cut->to;
+}
+
 static void allow(struct leadership *c, enum possible_fault fault, bool is_possible)
 {
     if (is_possible && c->possible == 0)
@@ -79,9 +88,7 @@ void change_find_possible_faults(const struct story *s, struct leadership *c)
     allow(c, POSSIBLE_STORE, lease);
     /* Systems log only very slow syncs, so the lack of such a line rules nothing out. */
     allow(c, POSSIBLE_DISK_STALL, may_stall && !change_gave_up(c) && s->log->needs_majority);
-    allow(c, POSSIBLE_OTHERS_LOST,
-          c->cause == LOG_CAUSE_QUORUM
-              && (c->cut == NULL || c->cut->witnesses.count < s->log->majority));
+    allow(c, POSSIBLE_OTHERS_LOST, c->cause == LOG_CAUSE_QUORUM && !others_stay_together(s, c));
     /* A lost machine closes no connection. Only a later line of the process rules it out. */
     const bool would_show_start
         = !s->system->quiet_start && s->members[c->predecessor].first < c->noticed;
