@@ -550,7 +550,7 @@ const struct algorithm ring_algorithm = {
     .tolerates = "crashes; no partitions, losses or pauses",
 
     .options = ring_options,
-    .tunable = "heartbeat_interval",
+    .tunable = "heartbeat_interval+message_delay heartbeat_interval",
     .option_count = RING_OPTIONS,
     .config_size = sizeof(struct ring_config),
 

@@ -72,6 +72,12 @@ scenario '{duration: 3m, system: nomad, cluster: {nodes: 3}, workload: {interval
 ask review "$work/a.yaml"
 omits 'raft_multiplier 10'
 
+# Bully waits for a heartbeat only as long as a message may travel, so a longer heartbeat alone does not help against pauses.
+scenario '{duration: 6s, algorithm: bully, cluster: {nodes: 3}, network: {latency: 200us..500us}, bully: {require_majority: true},' \
+    'workload: {interval: 10ms, guard: fencing}, hiccups: [{pause: all, every: 800ms..1400ms, for: 50ms..75ms}]}'
+ask review "$work/a.yaml"
+begins 'verdicts[0].headline' 'all members pause%heartbeat_interval %, message_delay '
+
 # The pauses of one member stop the writes only while it leads.
 scenario '{duration: 10m, system: mongodb, cluster: {nodes: 5}, network: {latency: 200us..500us}, workload: {interval: 1s},' \
     'hiccups: [{pause: n2, every: 80s..140s, for: 5s..7500ms}]}'
