@@ -78,6 +78,11 @@ scenario '{duration: 6s, algorithm: bully, cluster: {nodes: 3}, network: {latenc
 ask review "$work/a.yaml"
 begins 'verdicts[0].headline' 'all members pause%heartbeat_interval %, message_delay '
 
+# Trouble that hides what failures do can also hide a mistake: here, that two members survive no failure.
+scenario '{duration: 3m, system: nomad, cluster: {nodes: 2, overrides: {n2: {disk.sync: 600ms..3s}}}, workload: {interval: 300ms}}'
+ends_with 0,1 survive "$work/a.yaml"
+says 'ask again when it is cured'
+
 # The pauses of one member stop the writes only while it leads.
 scenario '{duration: 10m, system: mongodb, cluster: {nodes: 5}, network: {latency: 200us..500us}, workload: {interval: 1s},' \
     'hiccups: [{pause: n2, every: 80s..140s, for: 5s..7500ms}]}'

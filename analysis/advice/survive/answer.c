@@ -198,7 +198,8 @@ void answer_write_gaps(FILE *out, const struct survey *survey)
     if (survey->is_troubled)
         wording_print(out, &survey->testbed.source->wording,
                       "Cannot tell what failures do: even without any, %u of %u short runs had no "
-                      "steady leader that could write.\n",
+                      "steady leader that could write. That can hide other problems, so ask again "
+                      "when it is cured.\n",
                       survey->starts.troubled, survey->starts.plain);
     findings_write_budget(out, &survey->findings);
 }
