@@ -37,6 +37,14 @@ static bool is_store_away(const struct story *s, const struct leadership *c)
     return others_miss_store(c, at - reach, at + reach / 2) || s->log->store_stall.number > 0;
 }
 
+/* Whether the old leader's process wrote a line after the others had lost it. */
+static bool wrote_on(const struct story *s, const struct leadership *c)
+{
+    if (!event_is(c->loss, STARTING_KINDS))
+        return s->histories->of[c->predecessor].last_line >= c->noticed;
+    return log_first(c->log, UINT64_MAX, c->predecessor, 0, c->noticed, c->loss->at - SECOND);
+}
+
 /* The old leader's span in which the others could not reach it, although it had written a line
  * after they lost it; or NULL. */
 static const struct member_span *find_cut(const struct story *s, const struct leadership *c)
@@ -45,7 +53,7 @@ static const struct member_span *find_cut(const struct story *s, const struct le
     const struct member_span *span
         = history_span_in(h, MEMBER_UNREACHABLE, c->noticed, c->at + s->system->patience);
     /* The span can have begun long before, with one witness that was cut off itself. */
-    if (span == NULL || (span->from < c->noticed && h->last_line < c->noticed))
+    if (span == NULL || (span->from < c->noticed && !wrote_on(s, c)))
         return NULL;
     struct member_span since_end = *span;
     if (event_is(c->loss, ~STARTING_KINDS) && span->from - c->loss->at < s->system->patience / 2)
