@@ -58,6 +58,23 @@ static bool failover_goes_on(const struct log_events *log, const struct log_even
            && log_last(log, KIND(DEPOSES), ANYONE, 0, next->at - FAILOVER_TAKES, hearing->at);
 }
 
+/* An observer that was cut off hears the old leader before it learns of the finished failover. */
+static bool missed_failover(const struct log_events *log, const struct log_event *hearing)
+{
+    const struct log_event *news = log_first(log, KIND(PROMOTES), hearing->who, 0, hearing->at,
+                                             hearing->at + FAILOVER_TAKES);
+    const struct log_event *win
+        = log_last(log, KIND(LEADS) | KIND(PROMOTES), ANYONE, 0, log->begin, hearing->at);
+    if (news == NULL || win == NULL || news->peer == hearing->peer)
+        return false;
+    return news->peer == (win->kind == LINE_LEADS ? win->who : win->peer);
+}
+
+static bool is_outdated(const struct log_events *log, const struct log_event *hearing)
+{
+    return failover_goes_on(log, hearing) || missed_failover(log, hearing);
+}
+
 /* What the other members lost at the moment of a closing. */
 struct echo {
     bool is_mutual;  /* a connection to its writer, so both ends ran */
@@ -128,7 +145,7 @@ void observers_translate(struct log_events *log)
         if (e->by_observer && meanings[e->kind] != 0)
             e->kind = meanings[e->kind];
     for (struct log_event *e = log->list; e < end; e++)
-        if (e->kind == LINE_HEARS && USES(log, running_failover) && failover_goes_on(log, e))
+        if (e->kind == LINE_HEARS && USES(log, running_failover) && is_outdated(log, e))
             e->kind = LINE_RETURNS;
         else if (event_is(e, CLOSING_KINDS) && USES(log, cut_connection) && is_cut(log, e))
             e->kind = LINE_RUNS;
