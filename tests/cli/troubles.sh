@@ -129,3 +129,16 @@ cut='{at: 20s, for: 30s, isolate: leader}'
 scenario "{duration: 1m, system: etcd, cluster: {nodes: 3}, faults: [$cut], observed: {changes: 1}, assumed: {faults.0: $cut}}"
 ask tune "$work/a.yaml"
 begins answer 'The assumed trouble: the leader is cut off%Keep'
+
+# Safety is not given up for a part of a cure, because the next review would ask for it again.
+scenario '{duration: 30m, system: patroni, patroni: {synchronous_mode: true, synchronous_mode_strict: true}, cluster: {nodes: 3},' \
+    'network: {latency: 200us..500us}, workload: {interval: 3s}, hiccups: [{pause: all, every: 4m..7m, for: 15s..22.5s}]}'
+ask review "$work/a.yaml"
+begins 'verdicts[0].headline' 'all members pause'
+omits 'choose synchronous_mode false'
+
+# A cure that leaves an election a day is not whole, even if it removes most of them.
+scenario '{duration: 10m, system: zookeeper, zookeeper: {syncLimit: 1}, cluster: {nodes: 5}, network: {latency: 200us..500us},' \
+    'workload: {interval: 1s}, hiccups: [{pause: all, every: 80s..140s, for: 10s..15s}]}'
+ask review "$work/a.yaml"
+begins 'verdicts[0].headline' '%Choose syncLimit 10'

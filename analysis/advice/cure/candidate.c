@@ -192,6 +192,11 @@ bool cure_grows(const struct cure *cure)
     return cure->remedies[0] != NULL && cure->remedies[0]->kind == REMEDY_GROWS;
 }
 
+bool cure_weakens(const struct cure *cure)
+{
+    return cure->remedies[0] != NULL && cure->remedies[0]->kind == REMEDY_WEAKENS;
+}
+
 const struct cure_changes *cure_culprits(const struct cure *cure)
 {
     for (unsigned i = 0; i < 2 && cure->remedies[i] != NULL; i++)

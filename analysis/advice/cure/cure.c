@@ -43,9 +43,11 @@ static bool examine(struct search *s, struct cure *c)
     /* A setting that only makes the problem smaller has not caused it. */
     const bool only_softens = !cures->is_normal && cure_culprits(c) != NULL && !c->verdict.is_whole
                               && c->verdict.left > CURE_EQUAL;
+    /* Safety is too dear for a part of a cure. The next answer would buy it back. */
+    const bool sells_safety = cure_weakens(c) && c->verdict.left > CURE_EQUAL;
     if (c->is_too_costly || retests_refute(&c->last))
         c->verdict = (struct cure_verdict){RATING_NOTHING, .left = 1};
-    else if (only_softens && c->verdict.rating > RATING_NOTHING)
+    else if ((only_softens || sells_safety) && c->verdict.rating > RATING_NOTHING)
         c->verdict.rating = RATING_NOTHING;
     return true;
 }

@@ -19,6 +19,7 @@
 #define CALM_OUTAGE_SHARE 0.01 /* of a run; a lossy network makes some writes fail */
 #define YEARS 8u
 #define YEAR_REPEATS 8u
+#define YEAR_STORM 365 /* changes of leader */
 
 /* ---- Runs ------------------------------------------------------------------------------------ */
 
@@ -158,6 +159,7 @@ bool cure_turn_to_year(struct cures *cures, struct failure *failure)
     cures->weights.abnormal = 0;
     cures->weights.at_any_price = false;
     cures->weights.calm_outage = 0;
+    cures->weights.storm = YEAR_STORM;
     cures->weights.least_gain = CURE_GAIN_MIN;
     return cure_take_year(cures, cures->present, true, failure);
 }

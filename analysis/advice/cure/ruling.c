@@ -107,6 +107,8 @@ static void measure_effect(struct cure_verdict *v, const struct impact *before,
     if (!weights->is_trial
         && (problems & weights->abnormal & (weights->wants_all ? UINT32_MAX : UNREST)) != 0)
         v->is_whole = (v->is_whole || is_less) && (impact_abnormal(after, weights) & UNREST) == 0;
+    if (weights->storm > 0 && after->needless >= weights->storm)
+        v->is_whole = false;
     if (v->is_whole)
         v->removes |= worst_of(problems);
 }

@@ -54,6 +54,7 @@ struct weights {
     uint32_t abnormal;  /* impact_abnormal() of the present settings */
     double faults;      /* in a run; each may cost one failover */
     double crashes;     /* so many crashes belong to the time that a run stands for */
+    double storm;       /* above 0: a cure is whole only if it leaves fewer needless changes */
     double least_gain;  /* in a run; less is not worth a change */
 };
 
