@@ -130,6 +130,15 @@ scenario "{duration: 1m, system: etcd, cluster: {nodes: 3}, faults: [$cut], obse
 ask tune "$work/a.yaml"
 begins answer 'The assumed trouble: the leader is cut off%Keep'
 
+# A member with a slow disk seldom wins an election, so Conclave makes it the leader. A disk that keeps up is no trouble.
+scenario '{duration: 1m, system: etcd, cluster: {nodes: 5, overrides: {n4: {disk.sync: 200ms..1s}}},' \
+    'network: {latency: 200us..500us}, workload: {interval: 100ms}}'
+ask tune "$work/a.yaml"
+begins answer 'The trouble: the disk of n4%After the choice of n4 as leader%First repair the disk of n4.'
+sed -i 's/200ms..1s/60ms..120ms/' "$work/a.yaml"
+ask tune "$work/a.yaml"
+begins answer Keep
+
 # Safety is not given up for a part of a cure, because the next review would ask for it again.
 scenario '{duration: 30m, system: patroni, patroni: {synchronous_mode: true, synchronous_mode_strict: true}, cluster: {nodes: 3},' \
     'network: {latency: 200us..500us}, workload: {interval: 3s}, hiccups: [{pause: all, every: 4m..7m, for: 15s..22.5s}]}'

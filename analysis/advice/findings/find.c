@@ -5,6 +5,7 @@
 #include "analysis/advice/findings/findings.h"
 #include "analysis/base/builder.h"
 #include "scenarios/language/read/assumed.h"
+#include "scenarios/language/text/units.h"
 #include "scenarios/language/text/wording.h"
 
 /* ---- Runs ------------------------------------------------------------------------------------ */
@@ -111,6 +112,27 @@ static void find_slow_failovers(struct findings *f)
                                  .tolerance = TOLERANCE_ONLY_BLAME});
 }
 
+/* A member with a slow disk seldom wins an election. So a few plain runs miss what it then does. */
+static void find_slow_leader(struct findings *f)
+{
+    const struct testbed *testbed = &f->home->present->testbed;
+    const struct scenario *s = testbed->source;
+    struct arena *arena = f->request.arena;
+    const node_id slow = hazards_slow_member(s, arena);
+    if (slow == NODE_NONE || s->workload.interval == 0 || s->algorithm->on_admin == NULL)
+        return;
+    char at[UNIT_TEXT_MAX];
+    const sim_ns settled = starts_settled(testbed), ready = settled + trial_calm(testbed);
+    write_duration(at, settled);
+    const char *setup = builder_format(arena, "{at: %s, transfer: n%u}", at, slow + 1);
+    const char *occasion = builder_format(arena, "the choice of n%u as leader", slow + 1);
+    const struct trial trial
+        = {NULL, setup, 1, ready, ready, trial_window(testbed), .has_own_load = true};
+    (void) findings_add(f, &(struct finding){FINDING_FAILURE, HARM_OUTAGE,
+                                             .occasion = worded(f, occasion), .is_minor = true,
+                                             .testbed = testbed, .trial = trial});
+}
+
 /* ---- Warnings -------------------------------------------------------------------------------- */
 
 static const char *key_of(const struct findings *f, const char *setting)
@@ -167,6 +189,8 @@ bool findings_find(struct findings *f, struct failure *failure)
     if (is_steady && f->home->suspects.defaults != NULL
         && !crash_stays_down(&f->home->present->crash))
         find_slow_failovers(f);
+    if (is_steady && f->request.runs_scenario && f->written.is_normal)
+        find_slow_leader(f);
     find_warnings(f);
     return arena_check(f->request.arena, failure);
 }

@@ -170,6 +170,8 @@ static void write_failover(FILE *out, const struct finding *one)
     fprintf(out, "After %s, ", one->occasion);
     if (one->cures == NULL || !one->cures->is_measured)
         fputs("the outage was not measured.", out);
+    else if (one->trial.has_own_load && !one->is_normal)
+        fputs("the cluster does not serve steadily, even without a fault.", out);
     else
         fprintf(out, "the outage takes %s on average%s.",
                 TIME(one->cures->present->impact.of[HARM_OUTAGE]),

@@ -336,3 +336,14 @@ uint8_t hazards_defects(const struct hazards *all, const struct scenario *s)
             bits |= (uint8_t) (1u << i);
     return bits;
 }
+
+node_id hazards_slow_member(const struct scenario *s, struct arena *arena)
+{
+    struct hazards all;
+    hazards_list(&all, s, false, arena);
+    const uint8_t defects = hazards_defects(&all, s);
+    for (node_id id = 0; defects != 0 && id < scenario_first_members(s); id++)
+        if ((all.of_disk[id] & defects) != 0)
+            return id;
+    return NODE_NONE;
+}

@@ -56,5 +56,7 @@ bool hazard_is_death(const struct hazard *h);
 bool hazard_is_defect(const struct hazard *h, const struct scenario *s);
 /* The bits of the defects. */
 uint8_t hazards_defects(const struct hazards *all, const struct scenario *s);
+/* The first member whose disk is such a defect; or NODE_NONE. */
+node_id hazards_slow_member(const struct scenario *s, struct arena *arena);
 
 #endif

@@ -271,7 +271,7 @@ static bool find_stopped_writes(struct survey *v, enum hiccup kind, struct failu
     (void) snprintf(fault, sizeof fault, "{at: %s, for: %s, %s: %s}", time, lasting,
                     fault_kinds[testbed->hiccups[kind]->kind]->name,
                     kind == HICCUP_STORE ? "store" : "leader");
-    const struct trial trial = {NULL, fault, 1, at, at, length + trial_calm(testbed)};
+    const struct trial trial = {NULL, fault, 1, at, at, .window = length + trial_calm(testbed)};
     const bool good = trial_simulate(testbed, &trial, &record, failure);
     if (good) {
         const struct harms harms = harms_of(&record, at);

@@ -125,7 +125,7 @@ static bool run_setup(struct search *h, const struct scenario *s, unsigned seeds
 
 static bool try_seeds(struct search *h, const char *setup, sim_ns ready, unsigned seeds)
 {
-    h->trial = (struct trial){NULL, setup, 0, ready, ready, trial_calm(h->testbed)};
+    h->trial = (struct trial){NULL, setup, 0, ready, ready, .window = trial_calm(h->testbed)};
     struct scenario *s = trial_scenario(h->testbed, &h->trial, h->failure);
     const bool good = s != NULL && run_setup(h, s, seeds);
     scenario_free(s);

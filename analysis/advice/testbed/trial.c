@@ -52,12 +52,11 @@ struct trial trial_plan(const struct testbed *testbed, const char *setup, sim_ns
     struct rng stream = rng_stream(~seed, RNG_LINK, repeat, 0);
     const uint64_t phase
         = rng_below(&stream, (uint64_t) at_least_a_period(testbed, testbed->timeout));
-    return (struct trial){NULL,
-                          setup,
-                          seed,
-                          ready,
-                          trial_round(testbed, ready + (sim_ns) phase),
-                          trial_round(testbed, 1)};
+    return (struct trial){.setup = setup,
+                          .seed = seed,
+                          .ready = ready,
+                          .at = trial_round(testbed, ready + (sim_ns) phase),
+                          .window = trial_round(testbed, 1)};
 }
 
 struct trial trial_of_leader(const struct testbed *testbed, sim_ns ready, const char *fault,
@@ -124,7 +123,8 @@ static void changes_make(struct changes *c, struct arena *arena, const struct te
 
     change_if(c, true, "faults", builder_close(&b));
     change_if(c, true, "duration", c->duration);
-    c->count += writes_changes(s, trial_interval(testbed), arena, c->list + c->count);
+    if (!t->has_own_load)
+        c->count += writes_changes(s, trial_interval(testbed), arena, c->list + c->count);
     change_if(c, t->failure != NULL && t->failure->kind == CASE_REPLACEMENT && s->spares == 0,
               "cluster.spares", "1");
     change_if(c, s->settle > 0, "settle", "0s");

@@ -18,6 +18,7 @@ struct trial {
     sim_ns ready;  /* the start and the setup are over */
     sim_ns at;     /* of the failure */
     sim_ns window; /* the scenario goes on for so long after `at`, and always past its faults */
+    bool has_own_load; /* the clients write as in the scenario, even if a disk cannot keep up */
 };
 
 struct trial_result {
