@@ -167,6 +167,13 @@ static bool reconnects_at_once(const struct process *p, const struct sighting *f
     return false;
 }
 
+/* Whether the answer dates the member's return. A line that only names the leader can come long
+ * after that, when an election has ended. */
+static bool dates_return(const struct sighting *answer)
+{
+    return event_is(answer->event, KIND(RETURNS) | KIND(VOTER_UP) | KIND(HEARS));
+}
+
 static void failed_contact(struct walk *w, const struct process *p)
 {
     const uint32_t before = w->claims.count;
@@ -182,7 +189,7 @@ static void failed_contact(struct walk *w, const struct process *p)
             const bool had_failed = s->at - span->to <= GAP || s->event->kind == LINE_RETURNS;
             if (had_failed && s->witness == span->last->witness) {
                 const bool kept_trying = s->at - renewed > AT_ONCE && !s->is_first_try;
-                span->to = kept_trying ? later(span->to, s->at) : span->to;
+                span->to = kept_trying && dates_return(s) ? later(span->to, s->at) : span->to;
                 span->last = s;
             }
         }
@@ -498,6 +505,8 @@ bool history_was_running(const struct member_span *span)
 
 sim_ns history_return(const struct history *h, const struct member_span *span)
 {
+    if (span->last->kind == SEEN_ANSWER && !dates_return(span->last))
+        return later(span->to, span->last->at);
     if (span->last->kind == SEEN_START || span->last->kind == SEEN_ANSWER)
         return span->to;
     while (++span < h->spans_end)
