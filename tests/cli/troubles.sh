@@ -151,3 +151,9 @@ scenario '{duration: 10m, system: zookeeper, zookeeper: {syncLimit: 1}, cluster:
     'workload: {interval: 1s}, hiccups: [{pause: all, every: 80s..140s, for: 10s..15s}]}'
 ask review "$work/a.yaml"
 begins 'verdicts[0].headline' '%Choose syncLimit 10'
+
+# The cluster does not cope with a disk whose stalls stop the writes for a twentieth of the time, even without an election.
+scenario '{duration: 10m, system: mongodb, cluster: {nodes: 3}, network: {latency: 200us..500us}, workload: {interval: 1s},' \
+    'faults: [{every: 60s..90s, for: 5s..7.5s, disk_stall: n1}]}'
+ask review "$work/a.yaml"
+begins 'verdicts[0].headline' 'the disk of n1 stalls%First repair the disk of n1'

@@ -10,7 +10,7 @@
 #define BLAMED_MAX 3 /* a longer list tells no more than "the faults" */
 #define MOST 0.5     /* at most this share of the harm remains without its cause */
 #define FAILOVERS 3  /* a defect that costs less than so many crashes is no problem of its own */
-#define COSTLY_SHARE 0.05 /* of the time; hiccups that take so much are no normal life */
+#define COSTLY_SHARE 0.05 /* of the time; trouble that takes so much is no normal life */
 
 struct experiments {
     struct cures *cures;
@@ -89,17 +89,19 @@ static bool may_have_costly_defect(const struct cures *cures)
            && worst_time_down(cures) > FAILOVERS * failover;
 }
 
-/* Short hiccups need no election to stop the writes. Runs with extra hiccups tell no share. */
-static uint8_t costly_hiccups(const struct cures *cures)
+/* Short stalls need no election to stop the writes. Runs with extra hiccups tell no share. */
+static uint8_t costly_trouble(const struct cures *cures)
 {
     const struct cure_plan *plan = &cures->plan;
     const double share = worst_time_down(cures) * 1e9 / (double) plan->duration;
     const bool is_as_written
         = cures->request.subject == SUBJECT_SCENARIO && !plan->as_year && plan->gap == 0;
-    uint8_t bits = 0;
-    for (uint32_t i = 0; is_as_written && i < cures->request.scenario->hiccup_count; i++)
+    if (!is_as_written || share < COSTLY_SHARE)
+        return 0;
+    uint8_t bits = hazards_defects(&cures->hazards, cures->request.scenario);
+    for (uint32_t i = 0; i < cures->request.scenario->hiccup_count; i++)
         bits |= cures->hazards.of_hiccup[i];
-    return share >= COSTLY_SHARE ? bits : 0;
+    return bits;
 }
 
 /* The faults of a scenario from logs have really come, and a defect is still there. */
@@ -125,7 +127,7 @@ bool cure_blame_hazards(struct cures *cures, struct failure *failure)
     if (!cures->is_normal)
         return blame(&x, (uint8_t) ((1u << all->count) - 1));
     const uint8_t defects = may_have_costly_defect(cures) ? hazards_defects(all, r->scenario) : 0;
-    if (!blame(&x, defects | costly_hiccups(cures)))
+    if (!blame(&x, defects | costly_trouble(cures)))
         return !failure->set;
     if (all->blamed != 0 && (x.without[all->blamed].removes & HARM_BIT(HARM_OUTAGE)) != 0) {
         cures->weights.abnormal |= HARM_BIT(HARM_OUTAGE);
