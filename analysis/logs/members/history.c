@@ -171,7 +171,7 @@ static bool reconnects_at_once(const struct process *p, const struct sighting *f
  * after that, when an election has ended. */
 static bool dates_return(const struct sighting *answer)
 {
-    return event_is(answer->event, KIND(RETURNS) | KIND(VOTER_UP) | KIND(HEARS));
+    return answer->event->kind != LINE_FOLLOWS;
 }
 
 static void failed_contact(struct walk *w, const struct process *p)
