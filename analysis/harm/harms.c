@@ -149,7 +149,11 @@ static void find_outages(struct harms *harms, const struct run_record *record, s
     const struct run_result *r = &record->result;
     const bool down = record->outlook == OUTLOOK_STAYS_DOWN;
     const struct period last = add_outages(&harms->of[HARM_OUTAGE], record, from);
-    add_period(&harms->of[down && last.open ? HARM_STAYS_DOWN : HARM_OUTAGE], last, from);
+    const bool start_takes_all = from >= r->ended_at;
+    if (down && last.open)
+        add_period(&harms->of[HARM_STAYS_DOWN], last, start_takes_all ? 0 : from);
+    else
+        add_period(&harms->of[HARM_OUTAGE], last, from);
     harms->restless_runs = shows_restlessness(harms, record) || (down && !last.open);
     if (harms->restless_runs > 0)
         add_incident(&harms->of[HARM_STAYS_DOWN], r->ended_at, 0, true);

@@ -157,3 +157,10 @@ scenario '{duration: 10m, system: mongodb, cluster: {nodes: 3}, network: {latenc
     'faults: [{every: 60s..90s, for: 5s..7.5s, disk_stall: n1}]}'
 ask review "$work/a.yaml"
 begins 'verdicts[0].headline' 'the disk of n1 stalls%First repair the disk of n1'
+
+# A start that never ends does not hide how long the cluster has been down.
+scenario '{duration: 4m, system: kafka, cluster: {nodes: 2}, workload: {interval: 400ms},' \
+    'network: {latency: 200us..500us, links: [{between: [n2, n1], loss: 60%}]}}'
+ask review "$work/a.yaml"
+says 'the cluster stays down: it did not recover in the remaining'
+omits 'in the remaining 0 s'
