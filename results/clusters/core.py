@@ -20,6 +20,7 @@ import sys
 import tempfile
 import threading
 import time
+from collections import deque
 from collections.abc import Callable
 from datetime import datetime, timezone
 from typing import Any
@@ -32,6 +33,7 @@ CUT = "cut"  # one more action, for clusters that have a network
 ENDED = "(ended)"  # stands in the log after the last line of a process
 HOST = "127.0.0.1"
 HOSTS: dict[int, str] = {}  # the ports whose servers listen at another address
+GIVEN_PORTS: deque[int] = deque(maxlen=5000)  # the latest of free_ports(); their servers may not listen yet
 now = time.monotonic
 real_time = False  # whether priority is real-time priority, with which busy servers can stall the machine
 
@@ -149,7 +151,8 @@ def free_ports(count):
                 trial.bind((HOST, port))
             except OSError:
                 continue
-        if port not in ports:
+        if port not in GIVEN_PORTS:
+            GIVEN_PORTS.append(port)
             ports.append(port)
     return ports
 

@@ -177,6 +177,9 @@ class Processes(unittest.TestCase):
         ports = core.free_ports(20)
         self.assertEqual(len(set(ports)), 20)
 
+    def test_two_clusters_get_different_ports_before_either_listens(self) -> None:
+        self.assertEqual(set(core.free_ports(1000)) & set(core.free_ports(1000)), set())
+
 
 class Readme(unittest.TestCase):
     """The README's accuracy comes from the page that results/clusters/make writes."""
