@@ -19,7 +19,7 @@ command: ./server ${test} ${node}
 environment: {REAL: "127.0.0.1:${port}", PEERS: "${peers:${address}:${number}}", HERE: "${here}"}
 files: {etc/nodes: "$${kept} ${nodes:[${node}]} ${wait:ms} ${wait}\n"}
 options:
-  test: [sealed, names, stream, overtake, deadline, restart, datagram, files, signal, unhandled, exit, usage, torn, fatal, spin, yield, refusal, unknown, orders, late]
+  test: [sealed, names, stream, overtake, deadline, restart, datagram, files, links, readonly, signal, unhandled, exit, usage, torn, fatal, spin, yield, refusal, unknown, orders, late]
   port: 0
   wait: 1500ms
 promises: [term_monotonic]
@@ -57,6 +57,11 @@ passes files '{at: 1s, wipe: n1}'
 printf '%s\n' 'first_files: {lives: first-}' 'start_at: 2s' 'overrides: {n2: {start_at: 0s}}' | cat inside.yaml - >joins.yaml
 ends_with 0 run two.yaml --program joins.yaml --trace - --set inside.test=files --set 'faults=[{at: 5s, for: 1s, crash: n1}]'
 matches '^0\.0070+ n2 prints lives: first-n2$' '^2\.0070+ n1 prints lives: first-n1$' '^6\.0070+ n1 prints lives: first-n1n1$'
+ln -s temporary linked
+TMPDIR=$work/linked passes links && says 'n1 prints logged'
+mkdir other && echo kept >other/kept
+passes readonly
+[ "$(ls other) $(cat other/kept)" = 'kept kept' ] || fail 'a node has changed a file outside its folder'
 [ -z "$(ls temporary)" ] || fail "folders stay behind: $(ls temporary)"
 
 # ---- The process ----

@@ -36,6 +36,8 @@ var tests = map[string]func(){
 	"restart":   aRestartedPeerResetsTheConnection,
 	"datagram":  datagramsKeepTheirBorders,
 	"files":     filesSurviveACrash,
+	"links":     linksResolveAsTheNodeSeesThem,
+	"readonly":  noPathMakesOtherFilesWritable,
 	"signal":    stopIsSIGTERM,
 	"unhandled": func() { select {} },
 	"exit":      exitEndsAllGoroutines,

@@ -4,7 +4,6 @@ package machine
 
 import (
 	"os"
-	"path"
 	"slices"
 	"strings"
 	. "syscall"
@@ -18,7 +17,7 @@ import (
 // directly after a descriptor is relative to it.
 type shape struct {
 	arguments string
-	changes   bool // what its paths name
+	changes   bool // what its arguments name
 }
 
 var fileCalls = map[uintptr]shape{
@@ -26,7 +25,7 @@ var fileCalls = map[uintptr]shape{
 	SYS_WRITE: {"f", false}, SYS_WRITEV: {"f", false}, SYS_PWRITE64: {"f", false}, SYS_PWRITEV: {"f", false},
 	SYS_LSEEK: {"f", false}, SYS_GETDENTS64: {"f", false}, SYS_FTRUNCATE: {"f", false}, SYS_FALLOCATE: {"f", false},
 	SYS_FADVISE64: {"f", false}, SYS_FLOCK: {"f", false}, SYS_FCNTL: {"f", false}, SYS_CLOSE: {"f", false},
-	SYS_FCHMOD: {"f", false}, SYS_FCHOWN: {"f", false}, SYS_FSTAT: {"f", false}, SYS_FSTATFS: {"f", false},
+	SYS_FCHMOD: {"f", true}, SYS_FCHOWN: {"f", true}, SYS_FSTAT: {"f", false}, SYS_FSTATFS: {"f", false},
 	SYS_FSYNC: {"f", false}, SYS_FDATASYNC: {"f", false}, SYS_SYNC_FILE_RANGE: {"f", false}, sysSyncfs: {"f", false},
 	SYS_MMAP: {"....f", false}, SYS_MUNMAP: {"", false}, SYS_MSYNC: {"", false}, SYS_SYNC: {"", false},
 	SYS_GETCWD: {"", false}, SYS_CHDIR: {"p", false}, SYS_STATFS: {"p", false}, SYS_TRUNCATE: {"p", true},
@@ -65,8 +64,10 @@ type target struct {
 
 // translate puts real descriptors and paths into the arguments.
 func (m *Machine) translate(s shape, c *call) (t target, errno Errno) {
-	changes := s.changes || c.number == SYS_OPENAT && c.int(2)&(O_ACCMODE|O_CREAT|O_TRUNC) != O_RDONLY
+	opens := c.number == SYS_OPENAT
+	changes := s.changes || opens && c.int(2)&(O_ACCMODE|O_CREAT|O_TRUNC) != O_RDONLY
 	base := workingFolder
+	var real [len(realPaths)]string
 	for i, kind := range s.arguments {
 		switch {
 		case kind == 'f':
@@ -78,46 +79,24 @@ func (m *Machine) translate(s shape, c *call) (t target, errno Errno) {
 				return t, EBADF
 			}
 		case kind == 'p' && c.arguments[i] != 0:
-			moves := false
-			t.name = readPath(argument[byte](*c, i))
-			if base == workingFolder && t.name != "" && !path.IsAbs(t.name) && m.workIn != "" {
-				t.name, moves = m.workIn+"/"+t.name, true
+			if real[i], errno = m.locate(&t, base, *c, i); errno != 0 {
+				return t, errno
 			}
-			if path.IsAbs(t.name) {
-				t.name = path.Clean(t.name)
-				t.isOwn = isIn(t.name, Folder)
-			}
-			if slices.ContainsFunc(hidden, func(folder string) bool { return isIn(t.name, folder) }) {
-				return t, ENOENT
-			}
-			if (moves || isIn(t.name, Folder)) && !m.replacePath(t.name, c, i) {
-				return t, ENAMETOOLONG
-			}
-			if changes && m.OwnsFiles && !t.isOwn && !slices.Contains(alwaysWritable, t.name) {
-				return t, EROFS
-			}
+		}
+		isComplete := kind != '.' && !strings.HasPrefix(s.arguments[i:], "fp")
+		isWritable := !m.OwnsFiles || t.isOwn || opens && slices.Contains(alwaysWritable, t.name)
+		if changes && isComplete && !isWritable {
+			return t, EROFS
+		}
+	}
+	// This comes last, because the calls of mount use realPaths, too.
+	for i, name := range real {
+		if name != "" {
+			copy(realPaths[i][:], name+"\x00")
+			c.arguments[i] = uintptr(unsafe.Pointer(&realPaths[i]))
 		}
 	}
 	return t, 0
-}
-
-func readPath(first *byte) string {
-	length := 0
-	for *(*byte)(unsafe.Add(unsafe.Pointer(first), length)) != 0 {
-		length++
-	}
-	return string(unsafe.Slice(first, length))
-}
-
-// replacePath reports whether the real path fits.
-func (m *Machine) replacePath(name string, c *call, i int) bool {
-	if isIn(name, Folder) {
-		m.mount()
-		name = m.Files + name[len(Folder):]
-	}
-	copy(realPaths[i][:], name+"\x00")
-	c.arguments[i] = uintptr(unsafe.Pointer(&realPaths[i]))
-	return len(name) < PathMax
 }
 
 // mount prepares the folder at its first use. Until it returns, paths lead to the real files.

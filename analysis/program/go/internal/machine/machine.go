@@ -59,6 +59,8 @@ type Machine struct {
 	workIn   string  // the working folder; "": that of the process
 	handlers []handler
 	refused  []uintptr // the calls for which the trace has a note
+
+	realFolder string // Files without links; "": not yet known
 }
 
 // current is the machine whose goroutines run.

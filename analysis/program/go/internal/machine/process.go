@@ -85,10 +85,10 @@ var realProcessID = os.Getpid() // golang.org/x/sys/unix asks the real kernel
 // EnterFolder makes the node's folder the real working folder of the process. The relative paths of
 // C code then lead there, and not into the user's own folder.
 func (m *Machine) EnterFolder() {
-	c := call{number: SYS_CHDIR}
-	errno := ENAMETOOLONG
-	if m.replacePath(Folder, &c, 0) {
-		_, errno = c.real()
+	fd, errno := openReal(m.realPath(Folder), O_RDONLY)
+	if errno == 0 {
+		_, errno = realCall(SYS_FCHDIR, fd, 0, 0, 0)
+		realCall(SYS_CLOSE, fd, 0, 0, 0)
 	}
 	if errno != 0 {
 		m.node.Fail("cannot enter its folder: " + errno.Error())
