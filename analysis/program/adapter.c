@@ -60,7 +60,7 @@ static struct store_node *store_of(void *state)
 static bool persist(struct hosting *h, struct member *m, struct node *self, struct json_span *state)
 {
     struct json_span body;
-    struct json_message synced;
+    struct synced_message synced = {.life = m->client.life};
     if (!hosting_keep(h, state))
         return false;
     hosting_note(
@@ -70,7 +70,7 @@ static bool persist(struct hosting *h, struct member *m, struct node *self, stru
         return true;
     bytes_add_number(&h->scratch, "{\"count\":", ++m->stores);
     bytes_add_text(&h->scratch, "}");
-    if (!hosting_keep_scratch(h, &body) || !hosting_keep_message(h, body, &synced))
+    if (!hosting_keep_scratch(h, &body) || !hosting_keep_message(h, body, &synced.json))
         return false;
     node_send_after_sync(self, node_self(self), h->program->hello.first_own_message - 1, &synced);
     return true;
@@ -317,6 +317,8 @@ static void on_message(void *state, struct node *self, const struct message *mes
         bytes_add_text(&h->event, hello->messages[message->kind].name);
         bytes_add_text(&h->event, "\",\"body\":");
     } else if (message->from == node_self(self)) {
+        if (((const struct synced_message *) message->body)->life != m->client.life)
+            return;
         begin_event(h, self, program_event_names[ASKS_SYNCED]);
         bytes_add_text(&h->event, ",");
         body = (struct json_span){body.at + 1, body.length - 2}; /* without its braces */

@@ -296,7 +296,7 @@ static bool read_events(struct hello *h, struct json_span list, struct failure *
     }
     if (h->asks[ASKS_SYNCED])
         h->messages[h->algorithm.message_count++] = (struct message_kind) MESSAGE(
-            "Synced", struct json_message, json_message_fields, false);
+            "Synced", struct synced_message, json_message_fields, false);
     h->first_own_message = h->algorithm.message_count;
     return reading_list(list, "`events`", failure);
 }

@@ -4,6 +4,7 @@
 
 #include "analysis/base/distinct.h"
 #include "analysis/base/failure.h"
+#include "analysis/base/message_fields.h"
 #include "analysis/program/bytes.h"
 #include "scenarios/language/text/limits.h"
 #include "sim/algorithm.h"
@@ -46,6 +47,12 @@ extern const char *const program_event_names[ASKS_COUNT + 1];
 
 #define PROGRAM_SERVICES_MAX 9
 #define ADDED_MAX 8u /* options, and kinds of messages, that Conclave adds to those of a program */
+
+/* The body of the message that a node sends to itself for the event `synced`. */
+struct synced_message {
+    struct json_message json; /* comes first */
+    uint32_t life;            /* the message can arrive after a restart */
+};
 
 /* It must not move: `algorithm` points into it. */
 struct hello {

@@ -46,6 +46,16 @@ diff <(echo 'synced 1 at 0.005' && cat replies && printf '%s\n' 'disconnect n2' 
 says '1.000000000 n2 prints end' '11.000000000 n1 prints end'
 ends_with 0 run events.yaml --program 'python3 events.py end' --set 'faults=[]' --trace - && says 'n1 prints end'
 
+# ---- A restarted node gets no `synced` from before its crash ----
+cat >synced.yaml <<'END'
+algorithm: synced
+cluster: {nodes: 3}
+disk: {sync: 10ms}
+steps: [campaign: n1, wait: n1 sends Ask, {crash: n1, as: down}, end: down, wait: 1s, campaign: n1, wait: 1s]
+END
+ends_with 0 run synced.yaml --program 'python3 synced.py' --trace -
+diff <(echo 'synced 1 of 1') <(printed)
+
 # ---- `why` shows what the program got and stored, and no step that it did not report ----
 printf 'duration: 1s\ncluster: {nodes: 3}\n' >script.yaml
 explains() { ends_with 0 why script.yaml --program 'python3 script.py' --violation 1 --set "script.bug=$1" "${@:3}" && says "$2"; }
