@@ -9,15 +9,20 @@
 void json_quote(FILE *out, const char *text)
 {
     fputc('"', out);
-    for (const unsigned char *c = (const unsigned char *) text; *c != '\0'; c++) {
-        if (*c == '"' || *c == '\\')
+    const unsigned char *c = (const unsigned char *) text, *end = c + strlen(text);
+    while (c < end) {
+        const size_t size = utf8_length(c, (size_t) (end - c));
+        if (size == 0)
+            fputs("\uFFFD", out);
+        else if (*c == '"' || *c == '\\')
             fprintf(out, "\\%c", *c);
         else if (*c == '\n')
             fputs("\\n", out);
         else if (*c < 0x20)
             fprintf(out, "\\u%04x", *c);
         else
-            fputc(*c, out);
+            (void) fwrite(c, 1, size, out);
+        c += size == 0 ? 1 : size;
     }
     fputc('"', out);
 }

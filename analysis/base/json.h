@@ -30,7 +30,7 @@ struct diagnostics; /* scenarios/language/diagnostic.h */
 /* Writes the list of a scenario's mistakes. */
 void json_diagnostics(struct json *j, const char *key, const struct diagnostics *mistakes);
 
-/* Writes a JSON string with its quotes. */
+/* Writes a JSON string with its quotes. Each byte that is not valid UTF-8 becomes U+FFFD. */
 void json_quote(FILE *out, const char *text);
 
 /* Writes text for XML and HTML, also for attributes. Escapes & < > " ' and drops control

@@ -44,6 +44,17 @@ Test(json, quotes_backslashes_and_control_characters_are_escaped)
     free(text);
 }
 
+Test(json, bytes_that_are_not_utf8_are_replaced_in_keys_and_values)
+{
+    char *text = NULL;
+    size_t size = 0;
+    struct json j = {.out = open_memstream(&text, &size)};
+    json_text(&j, "\xff", "\xed\xa0\x80 \U0001F600 \xc3\" \xc3");
+    (void) fclose(j.out);
+    cr_expect_str_eq(text, "\"\uFFFD\": \"\uFFFD\uFFFD\uFFFD \U0001F600 \uFFFD\\\" \uFFFD\"");
+    free(text);
+}
+
 Test(json, xml_has_no_raw_markup_and_no_control_characters)
 {
     char *text = escaped_xml("<a href=\"x\">'&'</a>\x01\n");
