@@ -158,4 +158,11 @@ if [ -e "${TZDIR:-/usr/share/zoneinfo}/Europe/Berlin" ]; then
     sed -i '1s/attempting.*/a line that matches no pattern/' autumn-c2.log
     leaders autumn-c?.log --time-zone Europe/Berlin | grep -qF 'autumn-c2||2026-10-25T01:00:05' || fail 'any line shows the step'
 fi
+
+# ---- An offset counts, also after GMT or UTC ----
+for zone in GMT=10:00 GMT+02:00=08:00 UTC-0330=13:30 GMT+2=08:00 UTC+5:30=04:30 +02:00=08:00; do
+    echo "2026-03-01 10:00:00.100 ${zone%=*} raft INFO: 8e9e05c52164694d became leader at term 2" >zone.log
+    tell zone.log --system etcd --json
+    is 'leaders[0].at' "2026-03-01T${zone#*=}:00.100000Z"
+done
 echo 'the form of logs does not change their story'

@@ -51,19 +51,32 @@ static const char *read_clock(const char *at, struct stamp *s)
     return at;
 }
 
+/* +02, +0200 or +02:00. After GMT or UTC, the hour can have one digit: GMT+2, GMT+5:30. */
+static const char *read_offset(const char *at, bool follows_name, struct stamp *s)
+{
+    if (*at != '+' && *at != '-')
+        return NULL;
+    int hours, minutes = 0;
+    const bool has_short_hour = follows_name && strspn(at + 1, "0123456789") % 2 == 1;
+    const char *end = digits(at + 1, has_short_hour ? 1 : 2, 0, 14, &hours);
+    if (end != NULL && is_digit(end[*end == ':']))
+        end = digits(end + (*end == ':'), 2, 0, 59, &minutes);
+    if (end != NULL)
+        s->offset = (*at == '-' ? -60 : 60) * (hours * 60 + minutes);
+    return end;
+}
+
 static const char *read_zone(const char *text, struct stamp *s)
 {
-    const char *at = text + (*text == ' '), *end = NULL;
+    const char *at = text + (*text == ' '), *end;
     if (*text == 'Z') {
         end = text + 1;
     } else if (strncmp(at, "UTC", 3) == 0 || strncmp(at, "GMT", 3) == 0) {
-        end = at + 3;
-    } else if (*at == '+' || *at == '-') {
-        int hours, minutes = 0;
-        end = digits(at + 1, 2, 0, 14, &hours);
-        if (end != NULL && is_digit(end[*end == ':']))
-            end = digits(end + (*end == ':'), 2, 0, 59, &minutes);
-        s->offset = (*at == '-' ? -60 : 60) * (hours * 60 + minutes);
+        end = read_offset(at + 3, true, s);
+        if (end == NULL)
+            end = at + 3;
+    } else {
+        end = read_offset(at, false, s);
     }
     s->has_zone = end != NULL;
     return end != NULL ? end : text;
