@@ -88,11 +88,14 @@ static struct value field_of(const struct asking *a, const struct clause *c)
     sim_unreachable();
 }
 
+/* A removed node that still acts as leader counts, or `leaders == 1` would hide it. */
 static struct value count_of(const struct world *w, enum role role)
 {
     uint64_t count = 0;
-    for (node_id id = 0; id < w->node_count; id++)
-        count += w->nodes[id].is_awake && world_view(w, id).role == role;
+    for (node_id id = 0; id < w->node_count; id++) {
+        const bool can_count = role == ROLE_LEADER || membership_has(w, id);
+        count += can_count && w->nodes[id].is_awake && world_view(w, id).role == role;
+    }
     return of_number(count);
 }
 

@@ -66,6 +66,12 @@ Test(steps, a_comparison_with_a_missing_value_is_false)
                         "- check: not all.term == 0 and all.term == none\n");
 }
 
+Test(steps, a_removed_node_is_neither_follower_nor_candidate)
+{
+    expect_passes(THREE ELECTED "- remove_member: follower\n- wait: 60ms\n"
+                                "- {check: followers == 1 and candidates == 0, for: 1s}\n");
+}
+
 Test(steps, a_comparison_holds_for_all_nodes_of_a_name_and_for_one_of_any)
 {
     expect_passes(THREE ELECTED "- {pick: follower, as: a}\n- {pick: follower, as: b}\n"
