@@ -24,6 +24,7 @@ sed 1d "$work/now.csv" | while IFS=, read -r name _ five _ _ complexity failover
     line=$(grep "^  $name " "$work/list") || fail "$name: not listed"
     [ "$complexity" = 0 ] || grep -qF "O($complexity) $(printf '%.4g' "$five")" <<< "$line" || fail "$name: listed with other messages: $line"
 done
+inside "$work/list" says 'messages: O(n log n) in the worst order' 'messages: O(n^2) in the worst order'
 [ "$(wc -L < "$work/list")" -le 100 ] || fail "list is wider than 100 columns"
 # Each algorithm names its origin, and the text fits into the column.
 "$CONCLAVE" list algorithms --json > "$work/list.json"
