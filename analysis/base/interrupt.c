@@ -11,24 +11,29 @@
 
 static _Atomic(const char *) unfinished[FILES_MAX];
 static atomic_bool caught;
+static atomic_int deferrals;
 static atomic_int came; /* number of the first signal; 0: none */
 
-static void note(int signal_number)
+static void end_by(int signal_number)
 {
-    /* timeout(1) sends SIGTERM twice: to the command and to its process group. So only a second
-     * SIGINT ends the program at once. */
-    if (caught && (came == 0 || signal_number != SIGINT)) {
-        if (came == 0)
-            came = signal_number;
-        return;
-    }
     for (unsigned i = 0; i < FILES_MAX; i++) {
         const char *path = unfinished[i];
         if (path != NULL)
             (void) unlink(path);
     }
     (void) signal(signal_number, SIG_DFL);
-    (void) raise(signal_number); /* the signal arrives when this handler returns */
+    (void) raise(signal_number); /* in a handler, the signal arrives when that returns */
+}
+
+static void note(int signal_number)
+{
+    /* timeout(1) sends SIGTERM twice: to the command and to its process group. So only a second
+     * SIGINT ends the program at once. */
+    const bool is_urgent = came != 0 && signal_number == SIGINT;
+    if (came == 0)
+        came = signal_number;
+    if (is_urgent || (!caught && deferrals == 0))
+        end_by(signal_number);
 }
 
 /* Use the alternate stack if a thread has one. The threads of Go's runtime (etcd_raft) have no
@@ -53,6 +58,18 @@ void interrupt_catch(void)
 {
     caught = true;
     listen();
+}
+
+void interrupt_defer(void)
+{
+    deferrals++;
+    listen();
+}
+
+void interrupt_allow(void)
+{
+    if (--deferrals == 0 && !caught && came != 0)
+        end_by(came);
 }
 
 bool interrupt_came(void)

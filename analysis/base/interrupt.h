@@ -12,6 +12,12 @@ bool interrupt_came(void);
  * it last. Returns if no signal came. */
 void interrupt_end(void);
 
+/* Between these calls, the first signal only sets the flag of interrupt_came(), so that the caller
+ * can do a cleanup that is unsafe in a handler. Pairs can overlap, also in several threads. The
+ * last interrupt_allow() ends the program if a signal came, except after interrupt_catch(). */
+void interrupt_defer(void);
+void interrupt_allow(void);
+
 /* A signal that ends the program removes this incomplete file. The path must stay valid until
  * interrupt_keep(), which ends that. */
 

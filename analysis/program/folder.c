@@ -8,6 +8,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "analysis/base/interrupt.h"
+
 bool run_folder_make(struct bytes *path, struct failure *failure)
 {
     const char *parent = getenv("TMPDIR");
@@ -15,11 +17,13 @@ bool run_folder_make(struct bytes *path, struct failure *failure)
         parent = "/tmp";
     bytes_add_text(path, parent);
     bytes_add_text(path, "/conclave-run-XXXXXX");
+    interrupt_defer();
     if (!path->out_of_memory && mkdtemp(path->at) != NULL)
         return true;
     (void) failure_set(failure, "cannot make a folder for the nodes in %s: %s", parent,
                        path->out_of_memory ? "out of memory" : strerror(errno));
     bytes_free(path);
+    interrupt_allow();
     return false;
 }
 
@@ -58,7 +62,9 @@ void run_folder_clear(const struct bytes *path)
 
 void run_folder_remove(struct bytes *path)
 {
-    if (path->length > 0)
+    if (path->length > 0) {
         remove_entry(AT_FDCWD, path->at);
+        interrupt_allow();
+    }
     bytes_free(path);
 }

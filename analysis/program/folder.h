@@ -5,7 +5,8 @@
 #include "analysis/base/failure.h"
 #include "analysis/program/bytes.h"
 
-/* Makes an empty folder in $TMPDIR, and writes its absolute path into the empty *path. */
+/* Makes an empty folder in $TMPDIR, and writes its absolute path into the empty *path. A signal
+ * that would end the program waits for run_folder_remove(): see interrupt_defer(). */
 bool run_folder_make(struct bytes *path, struct failure *failure);
 /* Removes the contents. An empty path is fine. */
 void run_folder_clear(const struct bytes *path);

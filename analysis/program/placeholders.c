@@ -143,7 +143,8 @@ static bool fill(const struct placeholders *p, node_id node, struct span text, s
     for (const char *at = text.text, *end = at + text.length; at < end;) {
         if (strncmp(at, "${", 2) != 0) {
             const bool is_escape = strncmp(at, "$${", 3) == 0;
-            bytes_add(out, at, 1);
+            const bool ends_word = p->splits && strchr(" \t\n", *at) != NULL;
+            bytes_add(out, ends_word ? "" : at, 1);
             at += 1 + is_escape;
             continue;
         }
@@ -182,22 +183,35 @@ void placeholders_check(const struct placeholders *p, struct reader *r, const st
 
 /* ---- JSON ------------------------------------------------------------------------------------ */
 
-/* With `splits`, each word becomes a string of its own. */
-static void add_filled(const struct placeholders *p, const struct yaml *text, bool splits,
-                       struct bytes *out)
+static struct bytes filled_in(const struct placeholders *p, const struct yaml *text,
+                              struct bytes *out)
 {
-    const char *spaces = splits ? " \t\n" : "";
     struct bytes filled = {0};
     struct placeholder wrong;
     (void) fill(p, p->self, (struct span){text->text, text->length}, &filled, &wrong);
     out->out_of_memory |= filled.out_of_memory;
-    const char *at = filled.length > 0 ? filled.at : "";
-    do {
-        const size_t length = strcspn(at, spaces);
-        bytes_add_string(out, at, length);
-        at += length + strspn(at + length, spaces);
-        bytes_add_text(out, *at != '\0' ? "," : "");
-    } while (*at != '\0');
+    return filled;
+}
+
+static void add_filled(const struct placeholders *p, const struct yaml *text, struct bytes *out)
+{
+    struct bytes filled = filled_in(p, text, out);
+    bytes_add_string(out, filled.at, filled.length);
+    bytes_free(&filled);
+}
+
+/* Only white space in the text separates words, not that in a value. Empty words are dropped. */
+static void add_words(struct placeholders p, const struct yaml *text, struct bytes *out)
+{
+    p.splits = true;
+    struct bytes filled = filled_in(&p, text, out);
+    const char *separator = "";
+    for (size_t at = 0; at < filled.length; at += strlen(filled.at + at) + 1)
+        if (filled.at[at] != '\0') {
+            bytes_add_text(out, separator);
+            bytes_add_string(out, filled.at + at, strlen(filled.at + at));
+            separator = ",";
+        }
     bytes_free(&filled);
 }
 
@@ -210,7 +224,7 @@ static void add_entries(const struct placeholders *p, const struct yaml *all, st
             bytes_add_string(out, key->text, key->length);
             bytes_add_text(out, ":");
         }
-        add_filled(p, all->entries[i].value, false, out);
+        add_filled(p, all->entries[i].value, out);
     }
 }
 
@@ -219,7 +233,7 @@ void placeholders_write(const struct placeholders *p, const struct server_part *
 {
     bytes_add_text(out, ",\"server\":{\"command\":[");
     if (part->command->kind == YAML_SCALAR)
-        add_filled(p, part->command, true, out);
+        add_words(*p, part->command, out);
     else
         add_entries(p, part->command, out);
     bytes_add_text(out, "],\"environment\":{");

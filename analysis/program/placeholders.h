@@ -16,6 +16,7 @@ struct placeholders {
     const struct hosting *hosting; /* NULL: only for placeholders_check() */
     node_id self;
     unsigned members, services;
+    bool splits; /* white space of the text becomes NUL; only placeholders.c sets this */
 };
 
 /* Adds a diagnostic if the scalar has a wrong placeholder. */

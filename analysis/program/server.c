@@ -5,12 +5,14 @@
 #include <libgen.h>
 #include <stdlib.h>
 #include <string.h>
+#include <strings.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
 #include "algorithms/shared/guard.h"
 #include "analysis/base/builder.h"
 #include "analysis/base/json.h"
+#include "analysis/base/text.h"
 #include "analysis/program/launcher.h"
 #include "analysis/program/native/executable.h"
 #include "analysis/program/placeholders.h"
@@ -34,7 +36,7 @@ bool server_is_named_by(const char *command)
 {
     const char *ending = strrchr(command, '.');
     FILE *file = NULL;
-    if (ending == NULL || (strcmp(ending, ".yaml") != 0 && strcmp(ending, ".yml") != 0))
+    if (ending == NULL || (strcasecmp(ending, ".yaml") != 0 && strcasecmp(ending, ".yml") != 0))
         return false;
     if (strpbrk(command, " \t<") == NULL)
         return true;
@@ -299,6 +301,18 @@ static const struct yaml *own_or_common(const struct yaml *own, const struct yam
     return value != NULL ? value : yaml_find(common, key, NULL);
 }
 
+static void warn_of_quotes(struct reader r, const struct yaml *command)
+{
+    struct diagnostics warning = {0};
+    if (command == NULL || command->kind != YAML_SCALAR || strpbrk(command->text, "'\"") == NULL)
+        return;
+    r.diagnostics = &warning;
+    complain(&r, command, "write the command as a list, such as [sh, -c, 'echo a b']",
+             "warning: no shell reads this command, so its quotes become part of the arguments");
+    diagnostics_print(&warning, text_err());
+    diagnostics_clear(&warning);
+}
+
 /* The keys of `own`, which can be NULL, replace those of `map`. */
 static bool read_part(struct server *s, struct reader *r, const struct yaml *map,
                       const struct yaml *own, const struct hello *hello, struct server_part *part)
@@ -322,6 +336,7 @@ static bool read_part(struct server *s, struct reader *r, const struct yaml *map
     }
     if (diagnostics_any(r->diagnostics))
         return false;
+    warn_of_quotes(*r, yaml_find(own != NULL ? own : map, "command", NULL));
     const size_t length = first == part->command ? strcspn(first->text, " \t\n") : first->length;
     return read_program(s, r, first, builder_format(r->arena, "%.*s", (int) length, first->text),
                         part)
