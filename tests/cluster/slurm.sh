@@ -7,7 +7,7 @@ cd "$root"
 needs munged slurmctld slurmd sbatch
 [ "$(id -u)" = 0 ] || skip "Slurm's daemons want to be root here"
 clusters=(east)
-if command -v slurmdbd mariadbd mariadb-install-db > /dev/null; then clusters+=(west); fi
+if { command -v slurmdbd && command -v mariadbd && command -v mariadb-install-db; } > /dev/null; then clusters+=(west); fi
 chmod 755 "$work"
 stop() {
     for pid in "$work"/slurm*.pid "$work"/munged.pid "$work"/mariadb.pid; do
