@@ -68,8 +68,10 @@ Test(steps, a_comparison_with_a_missing_value_is_false)
 
 Test(steps, a_removed_node_is_neither_follower_nor_candidate)
 {
-    expect_passes(THREE ELECTED "- remove_member: follower\n- wait: 60ms\n"
-                                "- {check: followers == 1 and candidates == 0, for: 1s}\n");
+    expect_passes(THREE ELECTED "- {remove_member: follower, as: gone}\n"
+                                "- wait: gone.role == follower and followers == 1\n"
+                                "- wait: gone.role == candidate\n"
+                                "- check: candidates == 0\n");
 }
 
 Test(steps, a_comparison_holds_for_all_nodes_of_a_name_and_for_one_of_any)
