@@ -2,11 +2,15 @@
 
 #include <errno.h>
 #include <string.h>
+#include <strings.h>
 
 #include "analysis/base/array.h"
 #include "scenarios/language/diagnostic.h"
+#include "scenarios/language/text/characters.h"
 
 #define FILE_MAX (1u << 20)
+#define CELLS_MAX 256u /* of a row; further ones are ignored */
+#define TITLE_LINES_MAX 100u
 
 static const char *const column_names[OVERLAY_COLUMNS] = {"x", "y", "label", "metric"};
 
@@ -16,6 +20,18 @@ struct reading {
     struct failure *failure;
     const char *at, *line_begin;
     unsigned line;
+    char separator;
+};
+
+struct row {
+    struct overlay_cell cells[CELLS_MAX];
+    unsigned count, used;         /* `used` leaves out empty cells at the end */
+    struct overlay_cell unclosed; /* the first cell with a wrong quote; its line is 0 if none */
+};
+
+struct header {
+    unsigned places[OVERLAY_COLUMNS]; /* in a row; CELLS_MAX: there is no such column */
+    unsigned count;
 };
 
 static const char *read_text(const char *path, struct arena *arena, struct failure *failure)
@@ -24,103 +40,169 @@ static const char *read_text(const char *path, struct arena *arena, struct failu
     if (!arena_check(arena, failure))
         return NULL;
     FILE *in = strcmp(path, "-") == 0 ? stdin : fopen(path, "rb");
-    const size_t size = in == NULL ? 0 : fread(text, 1, FILE_MAX + 1, in);
+    size_t size = in == NULL ? 0 : fread(text, 1, FILE_MAX + 1, in);
     if (in == NULL || ferror(in))
         (void) (errno == ENOMEM ? failure_set : failure_set_user)(failure, "%s: %s", path,
                                                                   strerror(errno));
-    else if (size > FILE_MAX || strlen(text) < size)
+    else if (size > FILE_MAX)
         (void) failure_set_user(failure, "%s: this is no CSV file of at most 1 MiB", path);
     if (in != NULL && in != stdin)
         (void) fclose(in);
+    if (failure->set)
+        return NULL;
+    text = text_as_utf8(arena, text, &size);
+    if (arena_check(arena, failure) && strlen(text) < size)
+        (void) failure_set_user(failure, "%s: this is no CSV file, because it is not text", path);
     return failure->set ? NULL : text;
 }
 
-/* Copies a text in quotes (RFC 4180), and moves behind it. False: it does not end in this line. */
-static bool read_quoted(struct reading *r, FILE *out)
+static bool is_blank(const struct reading *r, char c)
 {
-    for (r->at++; *r->at != '\0' && *r->at != '\n'; r->at++) {
+    return c != r->separator && (c == ' ' || c == '\t' || c == '\r');
+}
+
+static void skip_blanks(struct reading *r)
+{
+    while (is_blank(r, *r->at))
+        r->at++;
+}
+
+/* Moves behind a text in quotes (RFC 4180). False: it does not end in this line. */
+static bool skip_quoted(struct reading *r)
+{
+    for (r->at++; *r->at != '\0' && *r->at != '\n'; r->at++)
         if (*r->at == '"' && *++r->at != '"')
             return true;
-        fputc(*r->at, out);
-    }
     return false;
 }
 
-/* Afterwards, `at` is a comma or the end of the line. */
-static bool read_cell(struct reading *r, struct overlay_cell *cell)
+static const char *unquoted(struct arena *arena, const char *begin, const char *end)
 {
-    struct builder b;
-    FILE *out = builder_open(&b, r->arena);
-    bool closed = true;
-    r->at += strspn(r->at, " \t");
-    *cell = (struct overlay_cell){NULL, r->line, (unsigned) (r->at - r->line_begin) + 1};
-    if (*r->at == '"') {
-        closed = read_quoted(r, out);
-    } else {
-        size_t length = strcspn(r->at, ",\n");
-        while (length > 0 && strchr(" \t\r", r->at[length - 1]) != NULL)
-            length--;
-        fwrite(r->at, 1, length, out);
-        r->at += length;
-    }
-    cell->text = builder_close(&b);
-    r->at += strspn(r->at, " \t\r");
-    if (closed && strchr(",\n", *r->at) != NULL)
-        return arena_check(r->arena, r->failure);
-    return failure_set_user(r->failure, "%s:%u:%u: a quoted cell must end with a quote", r->path,
-                            cell->line, cell->column);
+    char *text = arena_take(arena, (size_t) (end - begin) + 1), *out = text;
+    if (text == NULL)
+        return "";
+    for (; begin < end; begin += *begin == '"' ? 2 : 1)
+        *out++ = *begin;
+    *out = '\0';
+    return text;
 }
 
-/* Reads the next line that is not empty. *count is 0 at the end of the file. */
-static bool read_row(struct reading *r, struct overlay_cell cells[OVERLAY_COLUMNS], unsigned *count)
+/* Afterwards, `at` is a separator or the end of the line. False: the cell has a wrong quote. */
+static bool read_cell(struct reading *r, struct overlay_cell *cell)
 {
-    for (; *r->at != '\0' && strchr(" \t\r\n", *r->at) != NULL; r->at++) {
-        r->line += *r->at == '\n';
-        r->line_begin = *r->at == '\n' ? r->at + 1 : r->line_begin;
-    }
-    *count = 0;
-    for (bool more = *r->at != '\0'; more; r->at += more) {
-        if (*count == OVERLAY_COLUMNS)
-            return failure_set_user(
-                r->failure, "%s:%u:%u: too many cells; the columns are x, y, label and metric",
-                r->path, r->line, (unsigned) (r->at - r->line_begin) + 1);
-        if (!read_cell(r, &cells[(*count)++]))
-            return false;
-        more = *r->at == ',';
-    }
+    skip_blanks(r);
+    const char *begin = r->at;
+    *cell = (struct overlay_cell){"", r->line, (unsigned) (begin - r->line_begin) + 1};
+    const bool is_quoted = *begin == '"' && skip_quoted(r);
+    if (is_quoted)
+        cell->text = unquoted(r->arena, begin + 1, r->at - 1);
+    skip_blanks(r);
+    size_t length = strcspn(r->at, (const char[]){r->separator, '\n', '\0'});
+    r->at += length;
+    if (*begin == '"')
+        return is_quoted && length == 0;
+    while (length > 0 && is_blank(r, begin[length - 1]))
+        length--;
+    const char *text = length > 0 ? arena_text(r->arena, begin, length) : NULL;
+    cell->text = text != NULL ? text : "";
     return true;
 }
 
-static bool fail_column(struct reading *r, const struct overlay_cell *cell)
+/* Reads a line, and moves to the next one. */
+static void read_row(struct reading *r, struct row *row)
 {
-    const char *near = nearest_name(cell->text, strlen(cell->text), column_names, OVERLAY_COLUMNS);
-    return failure_set_user(
-        r->failure, "%s:%u:%u: unknown or repeated column `%.80s`; %s", r->path, cell->line,
-        cell->column, cell->text,
-        near != NULL && strcmp(near, cell->text) != 0
-            ? builder_format(r->arena, "did you mean `%s`?", near)
-            : "the first line names the columns: x, y, and perhaps label and metric");
+    row->count = row->used = row->unclosed.line = 0;
+    for (bool more = true; more; r->at += *r->at != '\0') {
+        struct overlay_cell cell;
+        if (!read_cell(r, &cell) && row->unclosed.line == 0)
+            row->unclosed = cell;
+        if (row->count < CELLS_MAX) {
+            row->cells[row->count++] = cell;
+            row->used = *cell.text != '\0' ? row->count : row->used;
+        }
+        more = *r->at == r->separator;
+    }
+    r->line++;
+    r->line_begin = r->at;
 }
 
-/* Sets what each of the *count cells of a row is. */
-static bool read_header(struct reading *r, unsigned order[OVERLAY_COLUMNS], unsigned *count)
+/* Returns the index of the first cell with this name, in any case; CELLS_MAX if there is none. */
+static unsigned find_column(const struct row *row, const char *name)
 {
-    struct overlay_cell cells[OVERLAY_COLUMNS];
-    bool seen[OVERLAY_COLUMNS] = {false};
-    if (!read_row(r, cells, count))
-        return false;
-    for (unsigned i = 0; i < *count; i++) {
-        unsigned column = 0;
-        while (column < OVERLAY_COLUMNS && strcmp(cells[i].text, column_names[column]) != 0)
-            column++;
-        if (column == OVERLAY_COLUMNS || seen[column])
-            return fail_column(r, &cells[i]);
-        seen[column] = true;
-        order[i] = column;
+    for (unsigned i = 0; i < row->used; i++)
+        if (strcasecmp(row->cells[i].text, name) == 0)
+            return i;
+    return CELLS_MAX;
+}
+
+/* Reads up to the first line that names x and y with one of the separators. */
+static bool find_header(struct reading *r, struct row *row)
+{
+    while (*r->at != '\0' && r->line <= TITLE_LINES_MAX) {
+        const struct reading before = *r;
+        for (const char *separator = ",;\t"; *separator != '\0'; separator++) {
+            *r = before;
+            r->separator = *separator;
+            read_row(r, row);
+            if (find_column(row, "x") < CELLS_MAX && find_column(row, "y") < CELLS_MAX)
+                return true;
+        }
     }
-    return (seen[OVERLAY_X] && seen[OVERLAY_Y])
-           || failure_set_user(r->failure, "%s:%u:1: the first line must name the columns x and y",
-                               r->path, r->line);
+    return arena_check(r->arena, r->failure)
+           && failure_set_user(r->failure, "%s:1:1: the first line must name the columns x and y",
+                               r->path);
+}
+
+/* A column is not ignored if it is repeated, or looks like a misspelling of a missing one. */
+static bool check_column(struct reading *r, const struct header *header, const struct row *row,
+                         unsigned place)
+{
+    const struct overlay_cell *cell = &row->cells[place];
+    for (unsigned k = 0; k < OVERLAY_COLUMNS; k++)
+        if (strcasecmp(cell->text, column_names[k]) == 0)
+            return header->places[k] == place
+                   || failure_set_user(r->failure, "%s:%u:%u: repeated column `%s`", r->path,
+                                       cell->line, cell->column, cell->text);
+    for (unsigned k = 0; k < OVERLAY_COLUMNS; k++)
+        if (header->places[k] == CELLS_MAX
+            && nearest_name(cell->text, strlen(cell->text), &column_names[k], 1) != NULL)
+            return failure_set_user(r->failure,
+                                    "%s:%u:%u: unknown column `%.80s`; did you mean `%s`?", r->path,
+                                    cell->line, cell->column, cell->text, column_names[k]);
+    return true;
+}
+
+static bool read_header(struct reading *r, struct row *row, struct header *header)
+{
+    if (!find_header(r, row))
+        return false;
+    header->count = row->used;
+    for (unsigned k = 0; k < OVERLAY_COLUMNS; k++)
+        header->places[k] = find_column(row, column_names[k]);
+    for (unsigned i = 0; i < row->used; i++)
+        if (*row->cells[i].text != '\0' && !check_column(r, header, row, i))
+            return false;
+    return true;
+}
+
+/* The number of cells must fit, because a decimal comma without quotes would shift the columns. */
+static bool add_point(struct reading *r, const struct header *header, const struct row *row,
+                      struct overlay *overlay)
+{
+    const unsigned line = row->cells[0].line;
+    struct overlay_point point = {0};
+    if (row->used > header->count || row->count < header->count)
+        return failure_set_user(r->failure, "%s:%u:1: expected %u cells as in the header, found %u",
+                                r->path, line, header->count,
+                                row->used > header->count ? row->used : row->count);
+    if (overlay->count == OVERLAY_POINTS_MAX)
+        return failure_set_user(r->failure, "%s:%u:1: an overlay has at most %u points", r->path,
+                                line, OVERLAY_POINTS_MAX);
+    for (unsigned k = 0; k < OVERLAY_COLUMNS; k++)
+        if (header->places[k] < CELLS_MAX)
+            point.cells[k] = row->cells[header->places[k]];
+    return ARRAY_APPEND(r->arena, overlay->points, overlay->count, point)
+           || arena_check(r->arena, r->failure);
 }
 
 bool overlay_read(const char *path, struct arena *arena, struct overlay *overlay,
@@ -130,26 +212,21 @@ bool overlay_read(const char *path, struct arena *arena, struct overlay *overlay
     const char *text = read_text(path, arena, failure);
     if (text == NULL)
         return false;
-    text += strncmp(text, "\xef\xbb\xbf", 3) == 0 ? 3 : 0; /* spreadsheets write this mark */
-    struct reading r = {path, arena, failure, text, text, 1};
-    struct overlay_cell cells[OVERLAY_COLUMNS];
-    unsigned order[OVERLAY_COLUMNS] = {0}, columns, count;
-    if (!read_header(&r, order, &columns))
+    struct reading r = {path, arena, failure, text, text, 1, ','};
+    struct row row;
+    struct header header;
+    if (!read_header(&r, &row, &header))
         return false;
-    while (read_row(&r, cells, &count) && count > 0) {
-        struct overlay_point point = {0};
-        if (count != columns)
-            return failure_set_user(failure,
-                                    "%s:%u:1: expected %u cells as in the first line, found %u",
-                                    path, r.line, columns, count);
-        if (overlay->count == OVERLAY_POINTS_MAX)
-            return failure_set_user(failure, "%s:%u:1: an overlay has at most %u points", path,
-                                    r.line, OVERLAY_POINTS_MAX);
-        for (unsigned i = 0; i < count; i++)
-            point.cells[order[i]] = cells[i];
-        if (!ARRAY_APPEND(arena, overlay->points, overlay->count, point))
-            return arena_check(arena, failure);
+    while (*r.at != '\0') {
+        read_row(&r, &row);
+        if (!arena_check(arena, failure))
+            return false;
+        if (row.unclosed.line > 0)
+            return failure_set_user(failure, "%s:%u:%u: a quoted cell must end with a quote", path,
+                                    row.unclosed.line, row.unclosed.column);
+        if (row.used > 0 && !add_point(&r, &header, &row, overlay))
+            return false;
     }
-    return !failure->set
+    return arena_check(arena, failure)
            && (overlay->count > 0 || failure_set_user(failure, "%s: the file has no points", path));
 }

@@ -1,5 +1,6 @@
 /* Reads the points of --overlay: a CSV file with a header, whose columns are `x`, `y`, and perhaps
- * `label` and `metric`. */
+ * `label` and `metric`. Other columns, empty rows and lines above the header are ignored. The
+ * header decides the separator: a comma, a semicolon or a tab. */
 #ifndef CONCLAVE_PLOT_OVERLAY_H
 #define CONCLAVE_PLOT_OVERLAY_H
 

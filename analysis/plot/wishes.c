@@ -1,10 +1,10 @@
 #include "analysis/plot/wishes.h"
 
 #include <math.h>
-#include <stdlib.h>
 #include <string.h>
 
 #include "analysis/base/array.h"
+#include "scenarios/language/text/decimal.h"
 #include "scenarios/language/text/units.h"
 
 #define NUMBER_MIN 1e-12 /* the labels of an axis have no room for smaller or larger numbers */
@@ -24,10 +24,15 @@ static const char *expected_of(const struct chart_axis *axis)
 
 static bool read_number(const char *text, const char *unit, double *number)
 {
-    char *end;
-    *number = strtod(text, &end);
-    const bool in_bounds = *number == 0 || (*number >= NUMBER_MIN && *number <= NUMBER_MAX);
-    return end > text && in_bounds && strcmp(end, unit) == 0;
+    struct decimal d;
+    size_t rest;
+    const char *why;
+    if (!read_decimal(text, strlen(text), true, &d, &rest, &why) || d.negative || d.unclear_comma)
+        return false;
+    *number = (double) d.whole + (double) d.fraction / (double) power_of_ten(d.places);
+    const bool is_zero = *number == 0 && !d.is_cut;
+    const bool in_bounds = is_zero || (*number >= NUMBER_MIN && *number <= NUMBER_MAX);
+    return in_bounds && strcmp(text + rest, unit) == 0;
 }
 
 /* The data choose the unit that an axis shows, so a time or a share must name its own. */

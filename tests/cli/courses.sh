@@ -20,6 +20,23 @@ says 'series = 12' 'H=S, ' 'Chang, \0042Roberts' 'at 4, 12.3 point' 'at 32, 500 
 omits 'label "hirschberg'
 ends_with 0 "${plot[@]}" --overlay paper.csv --x-range 2..16
 omits 'at 32, 500'
+
+# Each form of a file gives the same plot.
+printf 'x,y,label\n4,12.5,A\n8,30,B\n' >plain.csv
+ends_with 0 "${plot[@]}" --overlay plain.csv
+mv out plain.gp
+while read -r text; do
+    printf '%b' "$text" >form.csv
+    ends_with 0 "${plot[@]}" --overlay form.csv
+    cmp -s out plain.gp || fail "another plot for $text"
+done <<'END'
+x;y;label\n4;12,5;A\n8;30;B\n
+x\tnote\ty\tlabel\n4\t\t12.5\tA\n8\ta, b\t30\tB
+X,Y,Label\r4,12.5,A\r8,30,B\r
+,x,y,label,page\n0,4,12.5,A,7\n1,8,30,B,9\n
+x,y,label,\n4,12.5,A,\n,,,\n8,30,B,\n,,,\n
+Table 3\n\n"x","y","label"\n4,"12,5",A,\n8,30,B\n
+END
 times=(plot ring.db --kind sensitivity --x network.latency --metric startup_time -o - --format gp)
 ends_with 0 "${times[@]}" --x-range 0..3ms --y-range 5ms..0.1s
 says 'set xrange [0:3]' 'set yrange [5:100]'
@@ -36,11 +53,14 @@ while IFS='|' read -r text message; do
 done <<'END'
 |must name the columns
 x,y\n|has no points
-x,y,lable\n|bad.csv:1:5: unknown or repeated column `lable`; did you mean `label`?
+x,y,lable\n|bad.csv:1:5: unknown column `lable`; did you mean `label`?
 x,y\n1\n|bad.csv:2:1: expected 2 cells
 x,y\n1,nan\n|bad.csv:2:3: expected a number
 x,y\n"1,2\n|must end with a quote
-x,y\n1,2,3,4,5|too many cells
+x,y\n1,2,3,4,5|bad.csv:2:1: expected 2 cells as in the header, found 5
+x,y,\n4,12,5|expected 2 cells
+x,y,Y\n1,2,3|bad.csv:1:5: repeated column `Y`
+x;y\r4;1,500|bad.csv:2:3: expected a number
 x,y,metric\n1,2,elections|a metric of the picture
 END
 
