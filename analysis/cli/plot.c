@@ -196,7 +196,6 @@ static enum exit_status run(struct cli *cli)
                                    .run = (int64_t) cli_get(cli, &option_run)->number};
     if (request.one_run && request.variants != NULL)
         return cli_fail(EXIT_USAGE, "--run selects a single run; remove --variant");
-    request.for_csv = to.csv != NULL;
     status = read_looks(cli, &request, &to);
     status = status == EXIT_WELL ? refuse_unused(kind, &request) : status;
     status = status == EXIT_WELL ? refuse_looks(cli, kind) : status;
@@ -214,13 +213,13 @@ const struct command plot_command = {
     = "`conclave list plots` shows all kinds. The ending of -o selects the format. With -o "
       "NAME.gp\n"
       "you get the gnuplot program with its data, so that you can change the picture yourself.\n"
-      "--variant, repeatable, selects variants by the names that `conclave compare` prints.\n"
+      "--variant, repeatable, selects variants by the names that `conclave compare` prints,\n"
+      "or by a part of these names: --variant raft.\n"
       "A picture fits one column of a paper, 8.5 cm. An axis is logarithmic if its values are\n"
       "positive and span more than a factor of 30. In a heatmap, --log y means the colours.\n"
       "With several --metric, `sensitivity`, `messages` and `heatmap` draw a panel for each.\n"
-      "`messages` and `election-time` leave the start out, if a run has a re-election. With "
-      "--csv,\n"
-      "they include it, unless you name --metric messages_per_reelection or reelection_time.\n"
+      "`messages` and `election-time` leave the start out, if a run has a re-election. Their CSV\n"
+      "includes it, and has the plotted values in its last columns, `drawn_*`.\n"
       "--label renames a variant, or one part of its name: --label hirschberg_sinclair=HS.\n"
       "The file of --overlay holds, for example, the points of a paper. Its first line names the\n"
       "columns: x, y, perhaps label, and metric if there are several panels. There, and in "

@@ -108,6 +108,12 @@ void chart_tag(struct chart *chart, struct chart_panel *panel, double x, double 
         (void) ARRAY_APPEND(&chart->arena, panel->tags, panel->tag_count, tag);
 }
 
+void chart_bar(struct chart *chart, struct chart_panel *panel, struct chart_bar bar)
+{
+    if (isfinite(bar.x + bar.y + bar.end_x + bar.end_y))
+        (void) ARRAY_APPEND(&chart->arena, panel->bars, panel->bar_count, bar);
+}
+
 void chart_mark(struct chart *chart, struct chart_axis *axis, double at, const char *text)
 {
     const struct chart_mark mark = {at, builder_format(&chart->arena, "%s", text)};
@@ -156,22 +162,34 @@ void chart_number(struct chart *chart, const char *name, double value)
     fprintf(chart->program, "%s = %.9g\n", name, value);
 }
 
+void chart_csv_block(struct chart *chart, const char *columns, const char *last_columns)
+{
+    chart->in_program = false;
+    chart->in_csv = true;
+    chart->column = 0;
+    if (!chart->has_columns)
+        fprintf(chart->csv, "%s%s%s%s%s\n", columns, chart->panel_metric != NULL ? ",metric" : "",
+                chart->has_caveats ? ",at_least,untested_runs" : "",
+                last_columns != NULL ? "," : "", last_columns != NULL ? last_columns : "");
+    chart->has_columns = true;
+}
+
 void chart_block(struct chart *chart, const char *name, const char *columns)
 {
+    if (columns != NULL)
+        chart_csv_block(chart, columns, NULL);
     fprintf(chart->program, "$%s << END_OF_DATA\n", name);
+    chart->in_program = true;
     chart->in_csv = columns != NULL;
     chart->column = 0;
-    if (columns != NULL && !chart->has_columns)
-        fprintf(chart->csv, "%s%s%s\n", columns, chart->panel_metric != NULL ? ",metric" : "",
-                chart->has_caveats ? ",at_least,untested_runs" : "");
-    chart->has_columns |= columns != NULL;
 }
 
 static void separate(struct chart *chart)
 {
     if (chart->column++ == 0)
         return;
-    fputc(' ', chart->program);
+    if (chart->in_program)
+        fputc(' ', chart->program);
     if (chart->in_csv)
         fputc(',', chart->csv);
 }
@@ -184,9 +202,9 @@ void chart_cell(struct chart *chart, double value)
 void chart_cell_drawn(struct chart *chart, double drawn, double value)
 {
     separate(chart);
-    if (isfinite(drawn))
+    if (chart->in_program && isfinite(drawn))
         fprintf(chart->program, "%.9g", drawn);
-    else
+    else if (chart->in_program)
         fputs("NaN", chart->program);
     if (chart->in_csv)
         csv_number(chart->csv, true, 9, value);
@@ -195,6 +213,10 @@ void chart_cell_drawn(struct chart *chart, double drawn, double value)
 void chart_cell_text(struct chart *chart, const char *text)
 {
     separate(chart);
+    if (chart->in_csv)
+        csv_text(chart->csv, text);
+    if (!chart->in_program)
+        return;
     fputc('"', chart->program);
     for (const char *c = text; *c != '\0'; c++) /* data blocks have no escape sequences */
         fputc(*c == '"'                  ? '\''
@@ -203,20 +225,28 @@ void chart_cell_text(struct chart *chart, const char *text)
                                          : *c,
               chart->program);
     fputc('"', chart->program);
+}
+
+void chart_caveat_cells(struct chart *chart, bool at_least, unsigned untested)
+{
+    if (chart->in_csv && chart->panel_metric != NULL)
+        fprintf(chart->csv, ",%s", chart->panel_metric->name);
+    if (chart->in_csv && chart->has_caveats)
+        fprintf(chart->csv, ",%d,%u", at_least, untested);
+}
+
+void chart_csv_row_end(struct chart *chart)
+{
     if (chart->in_csv)
-        csv_text(chart->csv, text);
+        fputc('\n', chart->csv);
+    chart->column = 0;
 }
 
 void chart_row_end_with(struct chart *chart, bool at_least, unsigned untested)
 {
     fputc('\n', chart->program);
-    if (chart->in_csv && chart->panel_metric != NULL)
-        fprintf(chart->csv, ",%s", chart->panel_metric->name);
-    if (chart->in_csv && chart->has_caveats)
-        fprintf(chart->csv, ",%d,%u", at_least, untested);
-    if (chart->in_csv)
-        fputc('\n', chart->csv);
-    chart->column = 0;
+    chart_caveat_cells(chart, at_least, untested);
+    chart_csv_row_end(chart);
 }
 
 void chart_row_end(struct chart *chart)
@@ -231,6 +261,7 @@ void chart_series_end(struct chart *chart)
 
 void chart_block_end(struct chart *chart)
 {
-    fputs("END_OF_DATA\n", chart->program);
-    chart->in_csv = false;
+    if (chart->in_program)
+        fputs("END_OF_DATA\n", chart->program);
+    chart->in_program = chart->in_csv = false;
 }

@@ -36,6 +36,7 @@ struct chart_axis {
     const char *label; /* or NULL */
     double from, to;   /* at the left or the bottom, and at the other end */
     bool logarithmic;
+    double zero; /* a place left of the logarithmic scale, which has the label 0; 0: none */
     enum chart_marks kind;
     struct chart_mark *marks;
     unsigned mark_count;
@@ -55,6 +56,11 @@ struct chart_dot {
     const char *style; /* in gnuplot's words */
 };
 
+/* Half of an error bar: from the estimate to one end of its interval. */
+struct chart_bar {
+    double x, y, end_x, end_y;
+};
+
 /* The script runs once for each panel. Lengths are in em, the size of the font. */
 struct chart_panel {
     size_t begin;        /* of its part of the program */
@@ -66,6 +72,8 @@ struct chart_panel {
     unsigned tag_count;
     struct chart_dot *dots;
     unsigned dot_count;
+    struct chart_bar *bars; /* the script draws them; one that leaves the axes gets an arrowhead */
+    unsigned bar_count;
     const char *metric; /* the name of what the y axis shows; or NULL */
 };
 
@@ -88,7 +96,8 @@ struct chart {
     size_t program_size, csv_size;
     FILE *program, *csv; /* NULL after chart_finish() */
     struct arena arena;  /* for the texts of the chart and of its plot */
-    bool in_csv;         /* the open block goes to CSV, too */
+    bool in_program;     /* the open block goes to gnuplot */
+    bool in_csv;         /* the open block goes to CSV */
     bool has_caveats;    /* the CSV has the columns of chart_row_end_with() */
     bool has_columns;    /* the CSV has its header */
     unsigned column;     /* of the open row */
@@ -108,7 +117,7 @@ struct chart {
     struct wording wording; /* of the texts, but not of their arguments */
     struct chart_label *own_labels;
     unsigned own_label_count;
-    bool axes_may_change; /* after the data are written, so no bar may stop at the end of an axis */
+    bool axes_may_change;   /* after the data are written, so a line can have both ends outside */
     uint64_t left_out;      /* number of runs that were ignored because they are stored twice */
 };
 
@@ -136,6 +145,8 @@ struct chart_panel *chart_panel(struct chart *chart);
 /* Adds a tag at a point, unless the text is empty or the point has no place. */
 void chart_tag(struct chart *chart, struct chart_panel *panel, double x, double y,
                const char *text);
+/* Records half of an error bar, unless it lacks a coordinate. */
+void chart_bar(struct chart *chart, struct chart_panel *panel, struct chart_bar bar);
 void chart_mark(struct chart *chart, struct chart_axis *axis, double at, const char *text);
 /* An axis for `count` names at 1, 2, 3 …, which chart_mark() adds; `downwards` from the top. */
 struct chart_axis chart_names(unsigned count, bool downwards);
@@ -143,9 +154,15 @@ struct chart_axis chart_names(unsigned count, bool downwards);
 /* Sets a variable of the gnuplot program. */
 void chart_number(struct chart *chart, const char *name, double value);
 
-/* Begins the data block $NAME. `columns` is the header of the CSV, such as "series,time_s". Exactly
+/* Begins the data block $NAME. `columns` is the header of the CSV, such as "series,time_s". At most
  * one block of a panel has it; for other blocks it is NULL, and they do not go to the CSV. */
 void chart_block(struct chart *chart, const char *name, const char *columns);
+/* Begins a block that goes only to the CSV. `last_columns`, which can be NULL, follow those of
+ * chart_caveat_cells(). Each row calls that function, and ends with chart_csv_row_end(). */
+void chart_csv_block(struct chart *chart, const char *columns, const char *last_columns);
+/* Writes the CSV's cells `metric`, `at_least` and `untested_runs`, as far as it has them. */
+void chart_caveat_cells(struct chart *chart, bool at_least, unsigned untested);
+void chart_csv_row_end(struct chart *chart);
 /* A value that is not finite means a missing one. */
 void chart_cell(struct chart *chart, double value);
 /* `drawn` goes to the picture, and `value`, in base units (s, or shares of 1), goes to the CSV. */

@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "analysis/base/output.h"
+#include "analysis/plot/choice.h"
 #include "analysis/plot/stale_writes.h"
 #include "analysis/store/query.h"
 
@@ -73,8 +74,9 @@ enum exit_status plot_to_files(const char *db, const struct plot_kind *kind,
     struct failure failure = {0};
     struct chart chart = {0};
     struct stale_writes stale = {0};
+    struct arena arena = {0};
     struct database *database = database_open_any(db, &failure);
-    bool good = database != NULL;
+    bool good = database != NULL && choice_expand(database, &request.variants, &arena, &failure);
     if (good && strcmp(kind->name, "leadership") == 0)
         good = read_stale_writes(db, database, &request, &stale, &failure);
     if (good && plot_build(kind, database, &request, &chart, &failure))
@@ -84,6 +86,7 @@ enum exit_status plot_to_files(const char *db, const struct plot_kind *kind,
     cli_say_left_out(chart.left_out);
     chart_free(&chart);
     stale_writes_free(&stale);
+    arena_free(&arena);
     database_close(database);
     return status;
 }

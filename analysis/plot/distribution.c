@@ -17,7 +17,7 @@
 #define ROWS_MAX 60u /* a picture with more rows would be higher than programs can show */
 #define POINTS_MAX 1000u
 #define STEPS 19u      /* so many percentiles tell whether two curves overlap */
-#define LEFT_EDGE 1e-6 /* s; a log axis has no 0, so shorter times are drawn here */
+#define INSTANT 1e-6   /* s; shorter times, such as 0, do not set the range of a log axis */
 
 static bool read_samples(struct database *database, const struct plot_runs *runs,
                          enum period_kind kind, struct lengths *samples, struct failure *failure)
@@ -51,16 +51,22 @@ static const char *remark(struct arena *arena, const struct lengths *s)
                           s->open > 0 ? phrase_format("; %zu did not end", s->open).text : "");
 }
 
-static double drawn_time(const struct scale *x, double time)
+struct length_axis {
+    struct scale scale;
+    double instant; /* s; where times below INSTANT are drawn, if the axis is logarithmic */
+};
+
+static double drawn_time(const struct length_axis *x, double time)
 {
-    return (x->axis.logarithmic && time < LEFT_EDGE ? LEFT_EDGE : time) * x->unit.factor;
+    const bool is_moved = x->scale.axis.logarithmic && time < INSTANT;
+    return (is_moved ? x->instant : time) * x->scale.unit.factor;
 }
 
-static void write_row(struct chart *chart, const struct scale *x, unsigned series, double time,
-                      double share)
+static void write_row(struct chart *chart, const struct length_axis *x, unsigned series,
+                      double time, double share)
 {
     chart_cell(chart, series);
-    chart_cell_drawn(chart, drawn_time(x, time), time);
+    chart_cell(chart, drawn_time(x, time));
     chart_cell(chart, share);
 }
 
@@ -70,30 +76,70 @@ static double ended_share(const struct lengths *s)
     return 100.0 * (double) (s->count - s->open) / (double) s->count;
 }
 
-/* Writes all steps of the curve, or about POINTS_MAX of them. An open time makes no step, so the
- * curve stays level up to that time. */
-static void write_curve(struct chart *chart, const struct scale *x, unsigned series,
+/* Walks along a curve: from the share 0 through all its steps, or about POINTS_MAX of them. An open
+ * time makes no step, so the curve stays level up to that time. */
+struct walk {
+    const struct lengths *s;
+    size_t row, at, ended;
+    double time, share; /* of the current point */
+};
+
+static bool walk_next(struct walk *w)
+{
+    const struct lengths *s = w->s;
+    const size_t rows = s->count < POINTS_MAX ? s->count : POINTS_MAX;
+    if (rows == 0 || w->row > rows)
+        return false;
+    const size_t end = w->row == 0 || rows == s->count
+                           ? w->row
+                           : (size_t) ((uint64_t) (w->row - 1) * (s->count - 1) / (rows - 1)) + 1;
+    for (; w->at < end; w->at++)
+        w->ended += !s->ranking.sorted[w->at].open;
+    w->time = s->ranking.sorted[end > 0 ? end - 1 : 0].value;
+    w->share = 100.0 * (double) w->ended / (double) s->count;
+    w->row++;
+    return true;
+}
+
+static void write_curve(struct chart *chart, const struct length_axis *x, unsigned series,
                         const struct lengths *s, const char *label)
 {
-    const size_t rows = s->count < POINTS_MAX ? s->count : POINTS_MAX;
-    write_row(chart, x, series, percentile(s, 0), 0);
-    chart_cell_text(chart, label);
-    chart_row_end(chart);
-    for (size_t i = 0, at = 0, ended = 0; i < rows; i++) {
-        const size_t last
-            = rows == s->count ? i : (size_t) ((uint64_t) i * (s->count - 1) / (rows - 1));
-        for (; at <= last; at++)
-            ended += !s->ranking.sorted[at].open;
-        write_row(chart, x, series, s->ranking.sorted[last].value,
-                  100.0 * (double) ended / (double) s->count);
+    for (struct walk w = {.s = s}; walk_next(&w);) {
+        write_row(chart, x, series, w.time, w.share);
         chart_cell_text(chart, label);
         chart_row_end(chart);
     }
     chart_series_end(chart);
 }
 
-/* Says at the end of a curve or a row that the longest time is a lower bound. */
-static void tag_open(struct chart *chart, struct chart_panel *panel, const struct scale *x,
+/* With `drawn`, each row also has a point of the plotted curve. That curve has a subset of the
+ * elections, so its cells can end before the rows do. */
+static void write_csv(struct chart *chart, const struct plot_runs *runs,
+                      const struct lengths *samples, const struct lengths *drawn)
+{
+    chart_csv_block(chart, "series,time_s,share_percent,label",
+                    drawn != NULL ? "drawn_time_s,drawn_share_percent" : NULL);
+    for (unsigned i = 0, series = 0; i < runs->series_count; i++) {
+        struct walk other = {.s = drawn != NULL ? &drawn[i] : NULL};
+        series += samples[i].count > 0;
+        for (struct walk w = {.s = &samples[i]}; walk_next(&w);) {
+            chart_cell(chart, series);
+            chart_cell(chart, w.time);
+            chart_cell(chart, w.share);
+            chart_cell_text(chart, runs->labels[i]);
+            if (drawn != NULL) {
+                const bool has_point = walk_next(&other);
+                chart_cell(chart, has_point ? other.time : (double) NAN);
+                chart_cell(chart, has_point ? other.share : (double) NAN);
+            }
+            chart_csv_row_end(chart);
+        }
+    }
+    chart_block_end(chart);
+}
+
+/* Says at the end of a curve that the longest time is a lower bound. */
+static void tag_open(struct chart *chart, struct chart_panel *panel, const struct length_axis *x,
                      const struct lengths *s, double y)
 {
     if (*caveats_bound(chart, s->open > 0) != '\0')
@@ -103,8 +149,9 @@ static void tag_open(struct chart *chart, struct chart_panel *panel, const struc
 static const double marked[] = {0.5, 0.9, 0.99};
 #define MARKED (sizeof marked / sizeof *marked)
 
-/* Writes a row for each variant, in their order. */
-static void write_rows(struct chart *chart, struct chart_panel *panel, const struct scale *x,
+/* Writes a row for each variant, in their order. Rows leave no room for tags, so the name
+ * counts the times that did not end. */
+static void write_rows(struct chart *chart, struct chart_panel *panel, const struct length_axis *x,
                        const struct plot_runs *runs, const struct lengths *samples)
 {
     size_t least = SIZE_MAX, most = 0;
@@ -117,6 +164,8 @@ static void write_rows(struct chart *chart, struct chart_panel *panel, const str
             name = chart_words(chart, "%s: %s", name, remark(&chart->arena, s));
         else if (s->open > 0)
             name = chart_words(chart, "%s (%zu did not end)", name, s->open);
+        if (s->open > 0)
+            chart_note(chart, "A time that did not end is drawn at its lower bound.");
         chart_mark(chart, &panel->y, i + 1, name);
         least = s->count > 0 && s->count < least ? s->count : least;
         most = s->count > most ? s->count : most;
@@ -126,7 +175,6 @@ static void write_rows(struct chart *chart, struct chart_panel *panel, const str
         chart_cell(chart, drawn_time(x, percentile(s, 0)));
         chart_cell(chart, drawn_time(x, percentile(s, 1)));
         chart_row_end(chart);
-        tag_open(chart, panel, x, s, i + 1);
     }
     chart_block_end(chart);
     chart_entry(chart, (struct chart_entry){"median", .point = "linetype 1 pointsize 0.7 * dot"});
@@ -136,7 +184,7 @@ static void write_rows(struct chart *chart, struct chart_panel *panel, const str
                least < most ? phrase_format("%zu to ", least).text : "", most);
 }
 
-static void write_marks(struct chart *chart, struct chart_panel *panel, const struct scale *x,
+static void write_marks(struct chart *chart, struct chart_panel *panel, const struct length_axis *x,
                         const struct plot_runs *runs, const struct lengths *samples)
 {
     struct legend_entry legend[CHART_COLOURS];
@@ -155,8 +203,8 @@ static void write_marks(struct chart *chart, struct chart_panel *panel, const st
         if (s->count > 0)
             tag_open(chart, panel, x, s, ended_share(s));
         for (unsigned k = 0; k < STEPS; k++)
-            places[i * STEPS + k]
-                = ticks_place(&x->axis, drawn_time(x, percentile(s, (k + 1.0) / (STEPS + 1))));
+            places[i * STEPS + k] = ticks_place(
+                &x->scale.axis, drawn_time(x, percentile(s, (k + 1.0) / (STEPS + 1))));
     }
     chart_block_end(chart);
     panel->y = (struct chart_axis){.to = 100, .unit = UNIT_RATIO, .factor = 100};
@@ -167,30 +215,60 @@ static void write_marks(struct chart *chart, struct chart_panel *panel, const st
 
 /* What a plot shows. */
 struct subject {
-    enum period_kind kind;
+    enum period_kind kind, csv_kind; /* of the plot, and of the first columns of the CSV */
     const char *time, *share; /* the labels of the axes */
     const char *things;       /* "outages" */
     enum chart_log log;
 };
 
+/* The largest of 1, 2, 5, 10, 20 … that is at most `value`. */
+static double round_down(double value)
+{
+    const double power = pow(10, floor(log10(value))), digit = value / power;
+    return power * (digit >= 5 ? 5 : digit >= 2 ? 2 : 1);
+}
+
+/* A logarithmic axis has no 0, so such times get a place just left of all others. */
+static struct length_axis make_axis(struct chart *chart, const struct lengths *samples,
+                                    unsigned count, const struct subject *subject)
+{
+    struct extent extent = {0};
+    bool has_instants = false;
+    for (const struct lengths *s = samples; s < samples + count; s++)
+        for (size_t i = 0; i < s->count; i++) {
+            const double time = s->ranking.sorted[i].value;
+            has_instants = has_instants || time < INSTANT;
+            if (time >= INSTANT)
+                extent_add(&extent, time, NAN, NAN);
+        }
+    if (extent.count == 0)
+        extent_add(&extent, INSTANT, NAN, NAN);
+    const bool logarithmic = scale_is_logarithmic(&extent, subject->log);
+    struct length_axis x = {.instant = logarithmic ? round_down(extent.least / 2) : 0};
+    if (has_instants)
+        extent_add(&extent, x.instant, NAN, NAN);
+    x.scale
+        = scale_make(chart, &extent, UNIT_SECONDS, subject->time, logarithmic ? LOG_YES : LOG_NO);
+    if (!has_instants || !logarithmic)
+        return x;
+    /* A range or an overlay can continue the scale to the left, and then leaves no place for 0. */
+    x.scale.axis.zero = chart->axes_may_change ? 0 : x.instant * x.scale.unit.factor;
+    chart_note(chart, "Times below 1\u00a0µs are drawn at %s.",
+               chart->axes_may_change ? phrase_seconds(x.instant).text
+                                      : "0, left of the logarithmic scale");
+    return x;
+}
+
 static void write_all(struct chart *chart, const struct plot_runs *runs,
                       const struct lengths *samples, const struct subject *subject)
 {
-    struct extent extent = {0};
-    bool tiny = false;
-    for (const struct lengths *s = samples; s < samples + runs->series_count; s++)
-        if (s->count > 0) {
-            tiny = tiny || percentile(s, 0) < LEFT_EDGE;
-            extent_add(&extent, fmax(percentile(s, 0), LEFT_EDGE), NAN, NAN);
-            extent_add(&extent, fmax(percentile(s, 1), LEFT_EDGE), NAN, NAN);
-        }
     const bool in_rows = runs->series_count > CHART_COLOURS;
-    const struct scale x = scale_make(chart, &extent, UNIT_SECONDS, subject->time, subject->log);
     struct chart_panel *panel = chart_panel(chart);
     chart->title = chart_words(chart, "%s", runs_title(runs));
     chart_note(chart, "%s.", phrase_counted(runs->count, "run").text);
+    const struct length_axis x = make_axis(chart, samples, runs->series_count, subject);
     chart_number(chart, "in_rows", in_rows);
-    chart_block(chart, "curves", "series,time_s,share_percent,label");
+    chart_block(chart, "curves", NULL);
     for (unsigned i = 0, series = 0; i < runs->series_count; i++)
         if (samples[i].count > 0)
             write_curve(chart, &x, ++series, &samples[i], runs->labels[i]);
@@ -199,10 +277,8 @@ static void write_all(struct chart *chart, const struct plot_runs *runs,
         write_rows(chart, panel, &x, runs, samples);
     else
         write_marks(chart, panel, &x, runs, samples);
-    panel->x = x.axis;
+    panel->x = x.scale.axis;
     panel->y.label = in_rows ? NULL : subject->share;
-    if (tiny && x.axis.logarithmic)
-        chart_note(chart, "Shorter times are drawn at 1\u00a0µs.");
 }
 
 static bool build(struct database *database, struct plot_runs *runs, const struct subject *subject,
@@ -216,10 +292,13 @@ static bool build(struct database *database, struct plot_runs *runs, const struc
             "one picture shows at most %u variants, but there are %u; choose some with "
             "--variant NAME, which can be repeated",
             ROWS_MAX, runs->series_count);
-    struct lengths samples[ROWS_MAX] = {0};
+    struct lengths samples[ROWS_MAX] = {0}, others[ROWS_MAX] = {0};
+    const bool csv_differs = subject->csv_kind != subject->kind;
     for (unsigned i = 0; i < runs->count; i++)
         samples[runs->runs[i].series].simulated += runs->runs[i].duration;
-    bool good = read_samples(database, runs, subject->kind, samples, failure);
+    bool good
+        = read_samples(database, runs, subject->kind, samples, failure)
+          && (!csv_differs || read_samples(database, runs, subject->csv_kind, others, failure));
     size_t count = 0;
     for (unsigned i = 0; i < runs->series_count; i++)
         count += samples[i].count;
@@ -228,8 +307,13 @@ static bool build(struct database *database, struct plot_runs *runs, const struc
                || failure_set(failure, "out of memory");
     else if (good)
         write_all(chart, runs, samples, subject);
-    for (unsigned i = 0; i < runs->series_count; i++)
+    if (good)
+        write_csv(chart, runs, csv_differs ? others : samples,
+                  subject->kind == PERIOD_OUTAGE ? NULL : samples);
+    for (unsigned i = 0; i < runs->series_count; i++) {
         lengths_free(&samples[i]);
+        lengths_free(&others[i]);
+    }
     return good;
 }
 
@@ -237,8 +321,9 @@ static bool build_downtime(struct database *database, struct plot_runs *runs,
                            const struct plot_request *request, struct chart *chart,
                            struct failure *failure)
 {
-    const struct subject subject = {PERIOD_OUTAGE, "Length of the outage", "Outages that ended (%)",
-                                    "outages", request->x_log};
+    const struct subject subject
+        = {PERIOD_OUTAGE, PERIOD_OUTAGE, "Length of the outage", "Outages that ended (%)",
+           "outages",     request->x_log};
     return build(database, runs, &subject, chart, failure);
 }
 
@@ -253,13 +338,20 @@ static bool build_election_time(struct database *database, struct plot_runs *run
                                 "plot kind `election-time` takes --metric reelection_time or "
                                 "election_time, which includes the start; not `%s`",
                                 name);
-    if (name == NULL && !request->for_csv
-        && !metric_has_reelections(database, runs, &after_start, failure))
+    if (name == NULL && !metric_has_reelections(database, runs, &after_start, failure))
         return false;
-    const struct subject all = {PERIOD_ELECTION, "Length of the election",
-                                "Elections that ended (%)", "elections", request->x_log};
-    const struct subject later = {PERIOD_REELECTION, "Length of the re-election",
-                                  "Re-elections that ended (%)", "re-elections", request->x_log};
+    /* Scripts read the CSV, so the data must not choose the elections of its first columns. */
+    const enum period_kind in_csv
+        = name != NULL && after_start ? PERIOD_REELECTION : PERIOD_ELECTION;
+    const struct subject all
+        = {PERIOD_ELECTION, in_csv,        "Length of the election", "Elections that ended (%)",
+           "elections",     request->x_log};
+    const struct subject later = {PERIOD_REELECTION,
+                                  in_csv,
+                                  "Length of the re-election",
+                                  "Re-elections that ended (%)",
+                                  "re-elections",
+                                  request->x_log};
     if (!after_start)
         chart_note(chart, "The start of each run is included.");
     return build(database, runs, after_start ? &later : &all, chart, failure);

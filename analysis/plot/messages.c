@@ -89,19 +89,19 @@ static bool write_chart(const struct plot_runs *runs, const struct axis *axis,
     return true;
 }
 
-static bool choose_metric(struct database *database, const struct plot_runs *runs,
-                          const struct plot_request *request, struct chart *chart, uint32_t *metric,
-                          struct failure *failure)
+/* Unless the user names a metric, the plot leaves out the start if a run has a re-election. The
+ * table stays empty if it does not. */
+static bool read_reelections(struct database *database, const struct plot_runs *runs,
+                             const struct axis *axis, const struct plot_request *request,
+                             struct table *table, struct failure *failure)
 {
-    bool after_start = false;
-    if (request->metric_count > 0)
-        return metric_named(request->metrics[0], strlen(request->metrics[0]), metric, failure);
-    if (!request->for_csv && !metric_has_reelections(database, runs, &after_start, failure))
+    static const char name[] = "messages_per_reelection";
+    bool has_any = false;
+    if (request->metric_count == 0 && !metric_has_reelections(database, runs, &has_any, failure))
         return false;
-    if (!after_start)
-        chart_note(chart, "The start of each run is included.");
-    const char *name = after_start ? "messages_per_reelection" : "messages_per_election";
-    return metric_named(name, strlen(name), metric, failure);
+    return !has_any
+           || series_read(database, runs, axis, find_size, metric_find(name, strlen(name)), table,
+                          failure);
 }
 
 static bool build(struct database *database, struct plot_runs *runs,
@@ -110,8 +110,10 @@ static bool build(struct database *database, struct plot_runs *runs,
     static const char *const keys[] = {"cluster.nodes"};
     uint32_t metric;
     struct axis axis;
-    struct table table = {0};
-    if (!choose_metric(database, runs, request, chart, &metric, failure))
+    struct table table = {0}, later = {0};
+    /* Scripts read the CSV, so the data must not choose the metric of its first columns. */
+    const char *name = request->metric_count > 0 ? request->metrics[0] : "messages_per_election";
+    if (!metric_named(name, strlen(name), &metric, failure))
         return false;
     if (!runs_group(runs, keys, 1))
         return failure_set(failure, "out of memory");
@@ -127,10 +129,17 @@ static bool build(struct database *database, struct plot_runs *runs,
                || failure_set(failure, "out of memory");
     if (!series_few(runs, &axis, find_size, failure))
         return false;
-    bool good = series_read(database, runs, &axis, find_size, metric, &table, failure);
-    good = good
-           && (write_chart(runs, &axis, &table, request, chart)
-               || failure_set(failure, "out of memory"));
+    bool good = series_read(database, runs, &axis, find_size, metric, &table, failure)
+                && read_reelections(database, runs, &axis, request, &later, failure);
+    if (good) {
+        const struct table *drawn = has_positive(&later) ? &later : &table;
+        if (request->metric_count == 0 && drawn == &table)
+            chart_note(chart, "The start of each run is included.");
+        series_write_csv(chart, runs, &axis, find_size, &table, drawn);
+        good = write_chart(runs, &axis, drawn, request, chart)
+               || failure_set(failure, "out of memory");
+    }
+    table_free(&later);
     table_free(&table);
     return good;
 }

@@ -12,6 +12,8 @@
 #define TAGS_MAX 64u    /* further ones are left out */
 #define LABEL_LINES 3u  /* of a label or a heading */
 
+#define ARROW_LENGTH 0.02 /* as a share of the axis */
+
 static double inner_width(const struct panel_box *box)
 {
     return fmax(box->width - box->left - box->right, 1);
@@ -132,6 +134,50 @@ static double write_tags(const struct sheet *s, const struct chart_panel *p,
         above = fmax(above, top - spot.y + SHEET_LINE / 2);
     }
     return above;
+}
+
+/* ---- Error bars ------------------------------------------------------------------------------ */
+
+static bool is_clipped(const struct chart_panel *p, const struct chart_bar *bar)
+{
+    return is_on(&p->x, bar->x) && is_on(&p->y, bar->y)
+           && !(is_on(&p->x, bar->end_x) && is_on(&p->y, bar->end_y));
+}
+
+bool panel_clips_bars(const struct chart_panel *p)
+{
+    for (unsigned i = 0; i < p->bar_count; i++)
+        if (is_clipped(p, &p->bars[i]))
+            return true;
+    return false;
+}
+
+static double clipped_place(const struct chart_axis *axis, double value)
+{
+    return fmin(fmax(ticks_place(axis, value), 0), 1);
+}
+
+/* Without an arrowhead, a clipped bar would show a narrower interval than the data support. */
+static void write_arrowheads(const struct sheet *s, const struct chart_panel *p)
+{
+    for (unsigned i = 0; i < p->bar_count; i++) {
+        const struct chart_bar *bar = &p->bars[i];
+        if (!is_clipped(p, bar))
+            continue;
+        const double x = clipped_place(&p->x, bar->end_x), y = clipped_place(&p->y, bar->end_y);
+        const double dx = (bar->end_x > bar->x) - (bar->end_x < bar->x);
+        const double dy = (bar->end_y > bar->y) - (bar->end_y < bar->y);
+        if (s->cells) { /* the last row of a terminal's panel can hold the label of the axis */
+            const char *head = dx != 0 ? "<>" : "v^";
+            fprintf(s->out, "set label \"%c\" at graph %.4f, %.4f front\n", head[dx + dy > 0],
+                    x - ARROW_LENGTH * dx, y - 2 * ARROW_LENGTH * dy);
+            continue;
+        }
+        fprintf(s->out,
+                "set arrow from graph %.4f, %.4f to graph %.4f, %.4f head filled size screen %.5f, "
+                "25 fixed linewidth 0.6 linecolor rgb '#444444' front\n",
+                x - ARROW_LENGTH * dx, y - ARROW_LENGTH * dy, x, y, 0.45 / s->width);
+    }
 }
 
 /* ---- Margins --------------------------------------------------------------------------------- */
@@ -263,6 +309,7 @@ void panel_write(const struct sheet *s, const struct chart_panel *p, const struc
         if (is_on(&p->x, p->dots[i].x) && is_on(&p->y, p->dots[i].y))
             fprintf(s->out, "set label \"\" at %.9g, %.9g point %s front\n", p->dots[i].x,
                     p->dots[i].y, p->dots[i].style);
+    write_arrowheads(s, p);
     (void) write_tags(s, p, box);
     write_across(s, p->heading, box, box->y);
     write_across(s, p->x.label, box, bottom + marks_height(s, p, box));

@@ -24,4 +24,7 @@ double panel_least_height(const struct sheet *s, const struct chart_panel *p, do
 /* Writes gnuplot's commands for everything but the data. */
 void panel_write(const struct sheet *s, const struct chart_panel *p, const struct panel_box *box);
 
+/* Whether an error bar continues beyond the axes. panel_write() gives it an arrowhead. */
+bool panel_clips_bars(const struct chart_panel *p);
+
 #endif

@@ -10,6 +10,7 @@
 #include "analysis/plot/gnuplot.h"
 #include "analysis/plot/names.h"
 #include "analysis/plot/observed.h"
+#include "analysis/plot/panel.h"
 #include "analysis/plot/wishes.h"
 #include "analysis/store/stored_wording.h"
 
@@ -74,6 +75,13 @@ static void take_texts(struct chart *chart, const struct plot_request *request)
     }
 }
 
+static void note_clipped_bars(struct chart *chart)
+{
+    for (unsigned i = 0; i < chart->panel_count; i++)
+        if (panel_clips_bars(&chart->panels[i]))
+            chart_note(chart, "Arrows: the interval continues beyond the axis.");
+}
+
 static void explain_emptiness(struct chart *chart, const struct plot_runs *runs)
 {
     const char *why = caveats_reasons(chart, &runs->untested);
@@ -128,6 +136,7 @@ bool plot_build(const struct plot_kind *kind, struct database *database,
     take_texts(chart, request);
     if (good && chart->empty == NULL)
         good = names_check_labels(chart, &runs, failure) && wishes_apply(chart, request, failure);
+    note_clipped_bars(chart);
     runs_free(&runs);
     runs_free(&whole);
     groups_free(&groups);

@@ -31,7 +31,6 @@ struct plot_request {
     const char *const *labels; /* VARIANT=TEXT */
     unsigned label_count;
     const struct overlay *overlay; /* or NULL */
-    bool for_csv; /* a script may read the figures, so the data must not choose the metrics */
 };
 
 struct plot_kind {

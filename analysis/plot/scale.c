@@ -32,21 +32,21 @@ void scale_keep_apart(const struct extent *e, double a, double b, enum chart_log
 struct scale scale_make(struct chart *chart, const struct extent *e, enum metric_unit unit,
                         const char *words, enum chart_log wish)
 {
-    struct scale s = {.unit = caption_unit(unit, e->most), .may_change = chart->axes_may_change};
+    struct scale s = {.unit = caption_unit(unit, e->most)};
     struct chart_axis *axis = &s.axis;
     axis->label = caption_with_unit(&chart->arena, words, s.unit);
     axis->unit = unit;
     axis->factor = s.unit.factor;
     axis->logarithmic = scale_is_logarithmic(e, wish);
     /* The wide interval of a few runs must not squeeze the curves. */
-    const double high = fmin(e->high, 2 * e->most);
+    const double high = fmin(e->high, SCALE_BAR_SPAN * e->most);
     if (axis->logarithmic) {
-        const double low = fmax(e->low, e->least_positive / 2);
+        const double low = fmax(e->low, e->least_positive / SCALE_BAR_SPAN);
         const double room = fmax(pow(high / low, 0.05), 1.05);
         axis->from = low / room;
         axis->to = high * room;
     } else if (unit == UNIT_RATIO) {
-        const double lacking = fmin(1 - e->low, 2 * (1 - e->least));
+        const double lacking = fmin(1 - e->low, SCALE_BAR_SPAN * (1 - e->least));
         axis->from = fmax(1 - (lacking > 1e-9 ? 1.08 * lacking : 0.01), 0);
     } else {
         axis->to = high > 0 ? 1.06 * high : 1;
@@ -83,7 +83,7 @@ double scale_end(const struct scale *scale, double value)
 {
     if (!isfinite(value))
         return NAN;
-    if (scale->may_change) /* gnuplot cuts the bar; but a logarithmic axis has no 0 */
-        return fmax(value * scale->unit.factor, 1e-15);
-    return fmin(fmax(value * scale->unit.factor, fmax(scale->axis.from, 0)), scale->axis.to);
+    const double least = scale->axis.logarithmic ? 1e-15 : 0;
+    const double possible = scale->axis.unit == UNIT_RATIO ? fmin(value, 1) : value;
+    return fmax(possible * scale->unit.factor, least);
 }

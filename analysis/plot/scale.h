@@ -7,6 +7,7 @@
 
 /* Values that are all positive and span more than this factor get a logarithmic axis. */
 #define SCALE_LOG_SPAN 30
+#define SCALE_BAR_SPAN 3     /* an axis grows by at most this factor to hold the error bars */
 #define SCALE_TOUCHING 0.015 /* of an axis: lines that are closer cannot be told apart */
 
 /* All zero is an extent without values. */
@@ -29,7 +30,6 @@ void scale_keep_apart(const struct extent *e, double a, double b, enum chart_log
 struct scale {
     struct chart_axis axis; /* in `unit` */
     struct caption_unit unit;
-    bool may_change; /* see `axes_may_change` of the chart */
 };
 
 /* For values in the base unit. A linear axis begins at 0, but that of a share ends at 100 %. The
@@ -41,7 +41,7 @@ struct scale scale_of_metric(struct chart *chart, const struct extent *e,
 
 /* A value in the axis's unit; NAN if the axis has no place for it. */
 double scale_value(const struct scale *scale, double value);
-/* The same for an end of an interval, which stops at the end of the axis. */
+/* The same for an end of an interval, which stops at 0 and at 100 %. It can lie beyond the axis. */
 double scale_end(const struct scale *scale, double value);
 
 #endif

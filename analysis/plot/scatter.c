@@ -17,6 +17,20 @@ static void write_value(struct chart *chart, const struct scale *scale, struct s
     chart_cell(chart, isfinite(v.low) && isfinite(v.high) ? scale_end(scale, v.high) : value);
 }
 
+static void add_bars(struct chart *chart, struct chart_panel *panel, const struct scatter *s,
+                     const struct scatter_point *p)
+{
+    const double x = scale_value(&s->x, p->x.estimate), y = scale_value(&s->y, p->y.estimate);
+    if (isfinite(p->x.low) && isfinite(p->x.high)) {
+        chart_bar(chart, panel, (struct chart_bar){x, y, scale_end(&s->x, p->x.low), y});
+        chart_bar(chart, panel, (struct chart_bar){x, y, scale_end(&s->x, p->x.high), y});
+    }
+    if (isfinite(p->y.low) && isfinite(p->y.high)) {
+        chart_bar(chart, panel, (struct chart_bar){x, y, x, scale_end(&s->y, p->y.low)});
+        chart_bar(chart, panel, (struct chart_bar){x, y, x, scale_end(&s->y, p->y.high)});
+    }
+}
+
 /* The next of the best points, to the right of `after`. */
 static const struct scatter_point *next_best(const struct scatter *s,
                                              const struct scatter_point *after)
@@ -119,6 +133,7 @@ void scatter_write(struct chart *chart, const struct scatter *s)
         const struct scatter_point *p = &s->points[i];
         write_value(chart, &s->x, p->x);
         write_value(chart, &s->y, p->y);
+        add_bars(chart, panel, s, p);
         chart_cell(chart, s->joined ? 0.55 + 0.75 * p->size : 1.15);
         chart_row_end(chart);
         if (!s->joined || i + 1 == s->count || p[1].look != p->look)

@@ -21,6 +21,7 @@ static bool write_chart(const struct plot_runs *runs, const struct axis *axis,
     const unsigned without = runs->count - runs_on(axis, runs);
     if (series_write(chart, runs, axis, axis_find, table, request->x_log, request->y_log) == NULL)
         return chart_empty(chart, "no run has a value of %s", table->metric->name);
+    series_write_csv(chart, runs, axis, axis_find, table, NULL);
     if (without > 0)
         chart_note(chart, "Left out: %s without %s.", phrase_counted(without, "run").text,
                    axis->key);

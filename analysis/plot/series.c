@@ -114,17 +114,21 @@ static unsigned write_series(const struct curve_writing *w, const struct table_r
             continue;
         points++;
         chart_cell(chart, number);
-        chart_cell_drawn(chart, x_of(w, series, i), w->axis->at[i]);
-        chart_cell_drawn(chart, y, row->estimate);
-        chart_cell_drawn(chart, scale_end(&w->y, row->low), row->low);
-        chart_cell_drawn(chart, scale_end(&w->y, row->high), row->high);
-        chart_cell(chart, (double) row->count);
+        const double x = x_of(w, series, i);
+        const double low = scale_end(&w->y, row->low), high = scale_end(&w->y, row->high);
+        const double cells[] = {x, y, low, high, (double) row->count};
+        for (size_t k = 0; k < sizeof cells / sizeof *cells; k++)
+            chart_cell(chart, cells[k]);
         chart_cell_text(chart, w->axis->texts[i]);
         chart_cell_text(chart, w->runs->labels[series]);
+        chart_row_end(chart);
+        if (isfinite(low) && isfinite(high)) {
+            chart_bar(chart, w->panel, (struct chart_bar){x, y, x, low});
+            chart_bar(chart, w->panel, (struct chart_bar){x, y, x, high});
+        }
         const struct caveats caveats = w->caveats[(size_t) series * w->axis->count + i];
         const char *bound = caveats_bound(chart, row->at_least);
-        chart_row_end_with(chart, row->at_least, caveats.untested);
-        chart_tag(chart, w->panel, x_of(w, series, i), y,
+        chart_tag(chart, w->panel, x, y,
                   phrase_format("%s%s", bound, caveats_mark(chart, w->runs, caveats).text).text);
     }
     if (points > 0)
@@ -162,8 +166,7 @@ struct chart_panel *series_write(struct chart *chart, const struct plot_runs *ru
     panel->y = w.y.axis;
     panel->metric = table->metric->name;
     const char *missing = chart_words(chart, "no value of %s", table->metric->name);
-    chart->has_caveats = true;
-    chart_block(chart, "points", "series,x,estimate,low,high,runs,value,label");
+    chart_block(chart, "points", NULL);
     for (unsigned i = 0, shown = 0; i < runs->series_count; i++) {
         const bool drawn
             = write_series(&w, &table->rows[(size_t) i * axis->count], i, shown + 1) > 0;
@@ -177,6 +180,46 @@ struct chart_panel *series_write(struct chart *chart, const struct plot_runs *ru
     if (joined)
         legend_note_overlaps(chart, runs, places, axis->count);
     return panel;
+}
+
+static void write_estimate(struct chart *chart, const struct table_row *row)
+{
+    chart_cell(chart, row->count > 0 ? row->estimate : (double) NAN);
+    chart_cell(chart, row->count > 0 ? row->low : (double) NAN);
+    chart_cell(chart, row->count > 0 ? row->high : (double) NAN);
+    chart_cell(chart, (double) row->count);
+}
+
+void series_write_csv(struct chart *chart, const struct plot_runs *runs, const struct axis *axis,
+                      axis_finder *find, const struct table *table, const struct table *drawn)
+{
+    const struct placing placing = {runs, axis, find};
+    const struct caveats *caveats
+        = caveats_count(chart, runs, (uint32_t) table->count, place, &placing);
+    chart->has_caveats = true;
+    chart_csv_block(chart, "series,x,estimate,low,high,runs,value,label",
+                    drawn != NULL ? "drawn_metric,drawn_estimate,drawn_low,drawn_high,drawn_runs"
+                                  : NULL);
+    size_t last = SIZE_MAX;
+    for (size_t i = 0, number = 0; caveats != NULL && i < table->count; i++) {
+        const size_t series = i / axis->count, at = i % axis->count;
+        if (table->rows[i].count == 0)
+            continue;
+        number += series != last;
+        last = series;
+        chart_cell(chart, (double) number);
+        chart_cell(chart, axis->at[at]);
+        write_estimate(chart, &table->rows[i]);
+        chart_cell_text(chart, axis->texts[at]);
+        chart_cell_text(chart, runs->labels[series]);
+        chart_caveat_cells(chart, table->rows[i].at_least, caveats[i].untested);
+        if (drawn != NULL) {
+            chart_cell_text(chart, drawn->metric->name);
+            write_estimate(chart, &drawn->rows[i]);
+        }
+        chart_csv_row_end(chart);
+    }
+    chart_block_end(chart);
 }
 
 static const char *no_such_key(const struct plot_runs *runs, const char *wanted,

@@ -29,6 +29,11 @@ struct chart_panel *series_write(struct chart *chart, const struct plot_runs *ru
                                  const struct table *table, enum chart_log x_log,
                                  enum chart_log y_log);
 
+/* Writes a row of the CSV for each value of `table`. If `drawn` is not NULL, it is the table that
+ * the plot shows, and its values are the last columns. */
+void series_write_csv(struct chart *chart, const struct plot_runs *runs, const struct axis *axis,
+                      axis_finder *find, const struct table *table, const struct table *drawn);
+
 /* Notes how many runs a point has, and what its bars mean. */
 void series_note_runs(struct chart *chart, const struct table *table, const char *point,
                       bool with_bars);

@@ -122,6 +122,19 @@ static void choose_values(const struct choice *c)
             t->all[i].label.text[0] = '\0';
 }
 
+/* The gap after the label 0 shows that it is no part of the scale. */
+static void add_zero(const struct choice *c)
+{
+    struct ticks *t = c->ticks;
+    const struct tick zero = {c->axis->zero, phrase_format("0")};
+    unsigned kept = 0;
+    for (unsigned i = 0; i < t->count; i++)
+        if (t->all[i].at > 1.99 * zero.at && are_apart(c, &zero, &t->all[i], 0.3))
+            t->all[kept++] = t->all[i];
+    t->count = kept;
+    add(c, zero.at, zero.label);
+}
+
 void ticks_choose(struct ticks *ticks, const struct chart_axis *axis, double length, bool upright)
 {
     const struct choice c = {ticks, axis, length, upright};
@@ -133,6 +146,8 @@ void ticks_choose(struct ticks *ticks, const struct chart_axis *axis, double len
         choose_logarithmic(&c);
     else
         choose_linear(&c);
+    if (axis->zero > 0)
+        add_zero(&c);
     for (unsigned i = 0; i < ticks->count; i++)
         ticks->widest = fmax(ticks->widest, width_of(&ticks->all[i]));
 }

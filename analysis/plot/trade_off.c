@@ -44,7 +44,7 @@ static void mark_front(struct point *points, unsigned count, uint32_t x, uint32_
 struct trade {
     struct plot_runs *runs;
     const struct plot_request *request;
-    struct table xs, ys;
+    const struct table *xs, *ys;
     struct point *points; /* one for each variant */
     unsigned count;
 };
@@ -64,12 +64,14 @@ static struct scatter_value value_of(const struct table_row *row)
     return (struct scatter_value){row->estimate, row->low, row->high};
 }
 
-static void write_csv(const struct trade *t, struct chart *chart)
+/* `t` has the default or named metrics, and `drawn` those of the plot. */
+static void write_csv(const struct trade *t, const struct trade *drawn, struct chart *chart)
 {
     chart->has_caveats = true;
-    chart_block(chart, "variants", "series,x,x_low,x_high,y,y_low,y_high,best,runs,label");
+    chart_csv_block(chart, "series,x,x_low,x_high,y,y_low,y_high,best,runs,label",
+                    "drawn_metric,drawn_y,drawn_y_low,drawn_y_high,drawn_best");
     for (unsigned i = 0, shown = 0; i < t->count; i++) {
-        const struct point *p = &t->points[i];
+        const struct point *p = &t->points[i], *q = &drawn->points[i];
         if (!is_drawn(p))
             continue;
         const double cells[]
@@ -78,7 +80,12 @@ static void write_csv(const struct trade *t, struct chart *chart)
         for (size_t k = 0; k < sizeof cells / sizeof *cells; k++)
             chart_cell(chart, cells[k]);
         chart_cell_text(chart, t->runs->labels[i]);
-        chart_row_end_with(chart, is_bound(p), p->untested);
+        chart_caveat_cells(chart, is_bound(p), p->untested);
+        chart_cell_text(chart, drawn->ys->metric->name);
+        const double last[] = {q->y->estimate, q->y->low, q->y->high, q->best};
+        for (size_t k = 0; k < sizeof last / sizeof *last; k++)
+            chart_cell(chart, last[k]);
+        chart_csv_row_end(chart);
     }
     chart_block_end(chart);
 }
@@ -140,7 +147,7 @@ static void list_points(const struct trade *t, struct scatter *s, struct chart *
 static void name_undrawn(const struct trade *t, struct chart *chart)
 {
     for (unsigned i = 0; i < t->count; i++) {
-        const struct table *lacking = t->points[i].x->count > 0 ? &t->ys : &t->xs;
+        const struct table *lacking = t->points[i].x->count > 0 ? t->ys : t->xs;
         const char *why = chart_words(chart, "no value of %s", lacking->metric->name);
         if (!is_drawn(&t->points[i]))
             chart_entry(chart, (struct chart_entry){.text = legend_text(chart, t->runs, i, why)});
@@ -171,37 +178,46 @@ static struct scale scale_of(const struct table *t, const struct extent *e, enum
     return scale_of_metric(chart, e, t->metric, wish);
 }
 
-static bool write_chart(struct trade *t, struct chart *chart, struct failure *failure)
+static bool find_points(struct trade *t, struct chart *chart, struct failure *failure)
 {
-    const struct metric_info *x = t->xs.metric, *y = t->ys.metric;
+    const struct metric_info *x = t->xs->metric, *y = t->ys->metric;
     const bool flattered = metric_is_flattered(x) || metric_is_flattered(y);
-    struct extent xs = {0}, ys = {0};
+    t->points = arena_array(&chart->arena, t->count, sizeof *t->points);
+    if (!arena_check(&chart->arena, failure))
+        return false;
     for (unsigned i = t->runs->count; i-- > 0;)
         t->points[t->runs->runs[i].series].run = &t->runs->runs[i];
     for (unsigned i = 0; i < t->count; i++) {
         struct point *p = &t->points[i];
-        p->x = &t->xs.rows[i];
-        p->y = &t->ys.rows[i];
+        p->x = &t->xs->rows[i];
+        p->y = &t->ys->rows[i];
         p->untested = caveats_of_series(t->runs, i).untested;
         const bool may_be_worse
             = is_bound(p) || p->untested > 0 || (flattered && p->run->two_writers);
         p->competes = is_drawn(p) && !may_be_worse;
+    }
+    mark_front(t->points, t->count, (uint32_t) (x - metric_infos), (uint32_t) (y - metric_infos));
+    return true;
+}
+
+static bool write_chart(struct trade *t, struct chart *chart, struct failure *failure)
+{
+    const struct metric_info *x = t->xs->metric, *y = t->ys->metric;
+    struct extent xs = {0}, ys = {0};
+    for (const struct point *p = t->points; p < t->points + t->count; p++)
         if (is_drawn(p)) {
             extent_add(&xs, p->x->estimate, p->x->low, p->x->high);
             extent_add(&ys, p->y->estimate, p->y->low, p->y->high);
         }
-    }
     if (xs.count == 0)
         return chart_empty(chart, "no variant has values of both %s and %s", x->name, y->name)
                || failure_set(failure, "out of memory");
-    mark_front(t->points, t->count, (uint32_t) (x - metric_infos), (uint32_t) (y - metric_infos));
-    write_csv(t, chart);
     chart->title = chart_words(chart, "%s", runs_title(t->runs));
-    series_note_runs(chart, &t->xs, "point", true);
+    series_note_runs(chart, t->xs, "point", true);
     struct axis axis;
     struct scatter s = {.points = arena_array(&chart->arena, t->count, sizeof *s.points)};
-    s.x = scale_of(&t->xs, &xs, t->request->x_log, chart);
-    s.y = scale_of(&t->ys, &ys, t->request->y_log, chart);
+    s.x = scale_of(t->xs, &xs, t->request->x_log, chart);
+    s.y = scale_of(t->ys, &ys, t->request->y_log, chart);
     s.joined = find_lines(t, &axis);
     if (!arena_check(&chart->arena, failure) || !arena_check(&t->runs->arena, failure))
         return false;
@@ -245,11 +261,19 @@ static uint32_t place(const void *context, int64_t id)
 static bool shows_nothing(const struct trade *t)
 {
     const struct plot_request *r = t->request;
-    bool nothing = r->y == NULL && r->metric_count < 2 && !r->for_csv
-                   && strcmp(t->xs.metric->name, SECOND_Y) != 0;
-    for (size_t i = 0; i < t->ys.count; i++)
-        nothing = nothing && t->ys.rows[i].count > 0 && t->ys.rows[i].estimate == 0;
+    bool nothing
+        = r->y == NULL && r->metric_count < 2 && strcmp(t->xs->metric->name, SECOND_Y) != 0;
+    for (size_t i = 0; i < t->ys->count; i++)
+        nothing = nothing && t->ys->rows[i].count > 0 && t->ys->rows[i].estimate == 0;
     return nothing;
+}
+
+static bool has_all_values(const struct table *table)
+{
+    for (size_t i = 0; i < table->count; i++)
+        if (table->rows[i].count == 0)
+            return false;
+    return true;
 }
 
 static bool build(struct database *database, struct plot_runs *runs,
@@ -260,19 +284,22 @@ static bool build(struct database *database, struct plot_runs *runs,
         return false;
     if (!runs_group(runs, NULL, 0))
         return failure_set(failure, "out of memory");
-    struct trade t = {runs, request, .count = runs->series_count};
-    t.points = arena_array(&chart->arena, t.count, sizeof *t.points);
-    bool good = arena_check(&chart->arena, failure)
-                && table_read_by(database, &metric_infos[x], t.count, place, runs, &t.xs, failure)
-                && table_read_by(database, &metric_infos[y], t.count, place, runs, &t.ys, failure);
+    struct table xs = {0}, ys = {0}, second = {0};
+    struct trade t = {runs, request, &xs, &ys, .count = runs->series_count}, drawn = t;
+    bool good = table_read_by(database, &metric_infos[x], t.count, place, runs, &xs, failure)
+                && table_read_by(database, &metric_infos[y], t.count, place, runs, &ys, failure);
     if (good && shows_nothing(&t)) {
         y = metric_find(SECOND_Y, strlen(SECOND_Y));
-        table_free(&t.ys);
-        good = table_read_by(database, &metric_infos[y], t.count, place, runs, &t.ys, failure);
+        good = table_read_by(database, &metric_infos[y], t.count, place, runs, &second, failure);
+        drawn.ys = good && has_all_values(&second) ? &second : &ys;
     }
-    good = good && write_chart(&t, chart, failure);
-    table_free(&t.xs);
-    table_free(&t.ys);
+    good = good && find_points(&t, chart, failure) && find_points(&drawn, chart, failure);
+    if (good)
+        write_csv(&t, &drawn, chart);
+    good = good && write_chart(&drawn, chart, failure);
+    table_free(&xs);
+    table_free(&ys);
+    table_free(&second);
     return good;
 }
 

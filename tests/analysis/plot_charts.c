@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/plot/gnuplot.h"
+#include "analysis/plot/ticks.h"
 #include "tests/analysis/store_filled.h"
 
 #define ELECTION(run, number, trigger, outcome, vacant, started, decided)                          \
@@ -108,8 +109,9 @@ Test(plot_charts, csv_has_seconds_and_shares_whatever_the_picture_s_units_are)
     expect_csv("trade-off",
                RUN_ROW(1, "v", 3, "{}") METRIC(1, "lost_time", 0.003)
                    METRIC(1, "needless_elections", 2),
-               "series,x,x_low,x_high,y,y_low,y_high,best,runs,label,at_least,untested_runs\n"
-               "1,0.003,,,2,,,1,1,\"v\",0,0\n");
+               "series,x,x_low,x_high,y,y_low,y_high,best,runs,label,at_least,untested_runs,"
+               "drawn_metric,drawn_y,drawn_y_low,drawn_y_high,drawn_best\n"
+               "1,0.003,,,2,,,1,1,\"v\",0,0,\"needless_elections\",2,,,1\n");
     expect_csv("leadership",
                RUN_ROW(1, "", 2, "{}") "UPDATE run SET duration_ns = 600000000000;" LED(1, "n1", 1,
                                                                                         0, 600),
@@ -136,9 +138,11 @@ Test(plot_charts, a_variant_that_another_one_beats_in_both_metrics_is_not_on_the
                    METRIC(1, "lost_time", 1) METRIC(1, "needless_elections", 9)
                        METRIC(2, "lost_time", 5) METRIC(2, "needless_elections", 0)
                            METRIC(3, "lost_time", 5) METRIC(3, "needless_elections", 9),
-               "series,x,x_low,x_high,y,y_low,y_high,best,runs,label,at_least,untested_runs\n"
-               "1,1,,,9,,,1,1,\"quick\",0,0\n2,5,,,0,,,1,1,\"calm\",0,0\n"
-               "3,5,,,9,,,0,1,\"bad\",0,0\n");
+               "series,x,x_low,x_high,y,y_low,y_high,best,runs,label,at_least,untested_runs,"
+               "drawn_metric,drawn_y,drawn_y_low,drawn_y_high,drawn_best\n"
+               "1,1,,,9,,,1,1,\"quick\",0,0,\"needless_elections\",9,,,1\n"
+               "2,5,,,0,,,1,1,\"calm\",0,0,\"needless_elections\",0,,,1\n"
+               "3,5,,,9,,,0,1,\"bad\",0,0,\"needless_elections\",9,,,0\n");
 }
 
 #define CALM_AND_STORMY                                                                            \
@@ -212,8 +216,10 @@ Test(plot_charts, messages_are_averaged_by_size_of_the_cluster)
                RUN_ROW(1, "cluster.nodes=5", 5, "{\"cluster.nodes\":\"5\"}")
                    RUN_ROW(2, "cluster.nodes=3", 3, "{\"cluster.nodes\":\"3\"}")
                        METRIC(1, "messages_per_election", 8) METRIC(2, "messages_per_election", 4),
-               "series,x,estimate,low,high,runs,value,label,at_least,untested_runs\n"
-               "1,3,4,,,1,\"\",\"raft\",0,0\n1,5,8,,,1,\"\",\"raft\",0,0\n");
+               "series,x,estimate,low,high,runs,value,label,at_least,untested_runs,"
+               "drawn_metric,drawn_estimate,drawn_low,drawn_high,drawn_runs\n"
+               "1,3,4,,,1,\"\",\"raft\",0,0,\"messages_per_election\",4,,,1\n"
+               "1,5,8,,,1,\"\",\"raft\",0,0,\"messages_per_election\",8,,,1\n");
 }
 
 Test(plot_charts, clusters_of_a_single_size_show_no_growth)
@@ -234,11 +240,14 @@ Test(plot_charts, more_variants_than_colours_have_a_row_each)
             RUN_ROW(4, "d", 3, "{}") RUN_ROW(5, "e", 3, "{}") RUN_ROW(6, "f", 3, "{}")
                 RUN_ROW(7, "g", 3, "{}") RUN_ROW(8, "h", 3, "{}") RUN_ROW(9, "i", 3, "{}")
                     ELECTION(2, 1, "crash", "won", 0, 1, 2000000000)
-                        ELECTION(9, 1, "crash", "won", 0, 1, 3000000000));
+                        ELECTION(9, 1, "crash", "won", 0, 1, 3000000000)
+                            ELECTION(3, 1, "crash", "open", 0, 1, NULL));
     struct chart chart = plot_chart("downtime", d, &plain);
     expect_holds(chart.program_text, "in_rows = 1\n");
     cr_assert_eq(chart.panels[0].y.mark_count, 9);
     cr_expect_str_eq(chart.panels[0].y.marks[0].text, "a: none in 60 s");
+    cr_expect_str_eq(chart.panels[0].y.marks[2].text, "c (1 did not end)");
+    cr_expect_eq(chart.panels[0].tag_count, 0, "a tag would cover the row above");
     expect_holds(chart.program_text, "\n1 NaN NaN NaN NaN\n");
     expect_holds(chart.program_text, "\n9 3 3 3 3\n");
     chart_free(&chart);
@@ -347,13 +356,32 @@ Test(plot_charts, an_election_that_took_no_time_is_told_as_it_was)
     struct database *d = plot_database(RUN_ROW(1, "v", 3, "{}") ELECTION(
         1, 1, "crash", "won", 0, 7, 7) ELECTION(1, 2, "crash", "won", 0, 1000, 1500));
     struct chart chart = plot_chart("election-time", d, &plain);
-    cr_expect_str_eq(chart.csv_text, "series,time_s,share_percent,label\n1,0,0,\"v\"\n"
-                                     "1,0,50,\"v\"\n1,5e-07,100,\"v\"\n");
+    cr_expect_str_eq(chart.csv_text,
+                     "series,time_s,share_percent,label,drawn_time_s,drawn_share_percent\n"
+                     "1,0,0,\"v\",0,0\n1,0,50,\"v\",0,50\n1,5e-07,100,\"v\",5e-07,100\n");
     expect_holds(chart.legend[0].text, "v: p50 0 s, p90 500 ns");
     chart_free(&chart);
     database_close(d);
     d = plot_database(RUN_ROW(1, "v", 3, "{}") ELECTION(1, 1, "crash", "won", 0, 7, 7));
     free(draw("election-time", d, "svg"));
+    database_close(d);
+}
+
+Test(plot_charts, times_of_0_stand_just_left_of_the_others_on_a_logarithmic_axis)
+{
+    struct database *d
+        = plot_database(RUN_ROW(1, "v", 3, "{}") ELECTION(1, 1, "crash", "won", 0, 7, 7) ELECTION(
+            1, 2, "crash", "won", 0, 0, 12000000) ELECTION(1, 3, "crash", "won", 0, 0, 2000000000));
+    struct chart chart = plot_chart("election-time", d, &plain);
+    const struct chart_axis *x = &chart.panels[0].x;
+    cr_expect(x->logarithmic && x->from / x->factor > 0.003 && x->from / x->factor < 0.005);
+    expect_holds(chart.notes, "are drawn at 0, left of the logarithmic scale.");
+    struct ticks ticks;
+    ticks_choose(&ticks, x, 25, false);
+    cr_expect_str_eq(ticks.all[ticks.count - 1].label.text, "0");
+    cr_expect_float_eq(ticks.all[ticks.count - 1].at / x->factor, 0.005, 1e-9);
+    cr_expect_geq(ticks.all[0].at / x->factor, 0.0099);
+    chart_free(&chart);
     database_close(d);
 }
 

@@ -43,6 +43,44 @@ omits 110
 ends_with 0 plot paper.db --kind sensitivity --terminal
 says 'Lost time per run (s)' viewstamped_replication
 
+# ---- The plot is the same with --csv, which has the plotted values in its last columns ----
+for kind in messages trade-off election-time; do
+    ends_with 0 plot paper.db --kind $kind -o alone.gp
+    ends_with 0 plot paper.db --kind $kind -o both.gp --csv $kind.csv
+    cmp -s alone.gp both.gp || fail "--csv changes the plot $kind"
+done
+# same KIND COLUMNS NAMED OPTION…: these columns of the default CSV equal the columns NAMED with the options.
+same() {
+    ends_with 0 plot paper.db --kind "$1" --csv named.csv "${@:4}"
+    cmp -s <(tail -n +2 "$1.csv" | cut -d, -f"$2" | grep '[0-9]') <(tail -n +2 named.csv | cut -d, -f"$3") \
+        || fail "the columns $2 of $1 differ from ${*:4}" "$1.csv" named.csv
+}
+same messages 1-10 1-10 --metric messages_per_election
+same messages 12-15 3-6 --metric messages_per_reelection
+same trade-off 1-8 1-8 --y needless_elections
+same trade-off 15-18 5-8 --y messages_per_second
+same election-time 1-3 1-3 --metric election_time
+same election-time 6-7 2-3 --metric reelection_time
+
+# ---- An error bar that leaves the axis ends in an arrow ----
+ends_with 0 plot paper.db --kind sensitivity -o - --format gp
+omits 'head filled' Arrows
+ends_with 0 sweep paper.yaml --set 'faults=[{at: 1s..19s, crash: leader}]' --set raft.election_timeout=1s..9s --set settle=0s \
+    --vary algorithm=raft,bully --vary cluster.nodes=3,5 --vary network.loss=0%,1% --seeds 1..2 --db few.db
+for kind in sensitivity trade-off; do
+    ends_with 0 plot few.db --kind $kind -o - --format gp --no-notes
+    says 'head filled' 'Arrows: the interval continues beyond the axis.'
+done
+
+# ---- --variant takes the names that a plot uses ----
+heatmap=(plot few.db --kind heatmap --x cluster.nodes --y network.loss --csv -)
+refuses 'there are several (`raft`, `bully`' "${heatmap[@]}"
+ends_with 0 "${heatmap[@]}" --variant raft
+[ "$(wc -l <out)" = 5 ] || fail "not four cells"
+ends_with 0 plot few.db --kind trade-off --variant 'bully, cluster.nodes=5' --csv -
+[ "$(grep -c 'bully.*nodes=5' out) $(wc -l <out)" = '2 3' ] || fail "not the two variants with both parts"
+refuses 'no variant is called `raf`' "${heatmap[@]}" --variant raf
+
 # ---- Options ----
 # shellcheck disable=SC2016 # the signs are the point
 odd='$1 `touch owned` @a "b" &#x <i> ]]> 5%d x_1^{2} \n'
