@@ -18,6 +18,7 @@ wrong() { # TITLE FILE : prints the file and fails, unless it is empty
     failed=1
 }
 
+./share --check || failed=1
 cmake --install "$build" --prefix "$work/prefix" >"$work/log"
 changed_after() { # RELEASE : the metrics and algorithms that later versions have changed, one in each line
     local version names
@@ -55,6 +56,10 @@ for release in "${releases[@]}"; do
         grep -vxFf "$now/$file" "$release/answers/$file" | sed "s/^/$file: /" || true
     done >"$work/differences"
     grep -vxFf "$now/headers.c" "$release/headers.c" | sed 's/^/headers.c: /' >>"$work/differences" || true
+    ./queries "$work/prefix/bin/conclave" "$release" >"$now/queries"
+    if [ -e "$release/answers/queries" ]; then
+        grep -vxFf "$now/queries" "$release/answers/queries" | cut -f1 | sed 's/^/queries: /' >>"$work/differences" || true
+    fi
     # The status of a command that did not run counts as an accepted difference.
     awk 'FILENAME == ARGV[1] { out[$0]; next } substr($0, index($0, " ") + 1) in out { print "statuses: " $0 }' \
         "$now/left_out" "$release/answers/statuses" | tee "$work/unknown" >>"$work/differences"
@@ -82,6 +87,9 @@ for release in "${releases[@]}"; do
     # What the commands said that end otherwise now.
     sed -n 's/^statuses: [0-9]* //p' "$work/new" | while IFS= read -r command; do
         COMMAND=$command awk '/^== / { shown = substr($0, 6) == ENVIRON["COMMAND"] } shown' "$now/errors"
+    done
+    sed -n 's/^queries: \(.*\)/\1\t/p' "$work/new" | while IFS= read -r query; do
+        grep -HF -- "$query" "$release/answers/queries" "$now/queries" | sed 's/:.*\t/: /'
     done
 done
 ./untried "$work/prefix/bin/conclave" "$(printf '%s\n' */answers/statuses | sort -V | tail -1)" new >"$work/untried"

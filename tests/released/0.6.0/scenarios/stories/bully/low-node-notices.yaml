@@ -1,0 +1,13 @@
+scenario: The highest node that runs wins, whoever starts the election
+about: The example of the textbooks. Of eight nodes, the highest crashes, and the fifth notices.
+algorithm: bully
+requires: [highest_leads]
+cluster: {nodes: 8}
+campaigns: manual
+steps:
+  - campaign: n8
+  - wait: all.leader == n8
+  - crash: n8
+  - campaign: n5
+  - wait: all.leader == n7
+  - check: leaders == 1

@@ -1,0 +1,209 @@
+# README.md explains this format.
+system: consul
+about: registry of services with a key-value store
+versions: ["1.19", "1.20", "1.22"]
+algorithm: hashicorp_raft
+
+settings:
+  raft_multiplier:
+    about: multiplies all timeouts of the Raft library, which are 1 s for followers and candidates, and 500 ms until a leader
+      without a majority steps down
+    default: 5
+    from: heartbeat_timeout / 1s
+  raft_prevote_disabled:
+    about: a server does not ask whether it could win before it raises the term; from 1.20 on
+    default: false
+    from: not pre_vote
+  cleanup_dead_servers:
+    about: autopilot removes dead servers. One that returns has no vote at first
+    default: true
+    weakened: autopilot removes a server that is away for long, and that server has no vote when it returns
+  min_quorum:
+    about: autopilot leaves at least this many servers
+    default: 0
+    weakened: autopilot can shrink the cluster further when it removes dead servers
+  server_stabilization_time:
+    about: autopilot gives a new server a vote when it has been healthy for this time
+    unit: s
+    default: 10
+  last_contact_threshold:
+    about: a server is not healthy if it has had no contact with the leader for this time
+    unit: ms
+    default: 200
+
+refuses:
+  - {if: raft_multiplier < 1, because: raft_multiplier must be at least 1}
+  - {if: raft_multiplier > 10, because: raft_multiplier must be at most 10}
+
+options:
+  heartbeat_timeout: "{raft_multiplier * 1s}"
+  election_timeout: "{raft_multiplier * 1s}"
+  leader_lease_timeout: "{raft_multiplier * 500ms}"
+  pre_vote: {"1.19": false, "1.20": "{not raft_prevote_disabled}"}
+  autopilot: true
+  cleanup_dead_servers: "{cleanup_dead_servers}"
+  min_quorum: "{min_quorum}"
+  server_stabilization_time: "{server_stabilization_time}"
+  last_contact_threshold: "{last_contact_threshold}"
+network: {transport: tcp}
+
+leader_change_cost:
+  time: 2s
+  because: the new leader restores the timers of sessions and checks all members again, and servers repeat forwarded requests
+
+remedies:
+  - set: {raft_prevote_disabled: false}
+    how: in the configuration of every server, then restart one server at a time. Before the next one, wait until
+      /v1/operator/autopilot/health calls all healthy
+    paste: raft_prevote_disabled = false
+    for: [leader_changes, outage]
+    source: Consul's default since it has pre-vote
+  - version: "1.20"
+    for: [leader_changes, outage]
+    cost: all servers need the upgrade, which brings pre-vote
+    source: Consul's pull request 21758, which brings hashicorp/raft 1.7
+  - set: {cleanup_dead_servers: true}
+    how: turn on the cleanup of dead servers in the configuration of autopilot. A running cluster keeps that in Raft, and no
+      longer reads it from the files
+    for: [stays_down]
+    cost: a server that autopilot has removed must join again
+    source: Consul's autopilot, which does this by default
+  - set: {min_quorum: "{members}"}
+    if: cleanup_dead_servers and min_quorum < members
+    how: set the minimum quorum to the number of servers in the configuration of autopilot. A running cluster keeps that in
+      Raft, and no longer reads it from the files
+    for: [stays_down, outage]
+    cost: autopilot removes a dead server only after a new one has joined
+    source: Consul's manual, "Bootstrap parameters"
+  - layout: third_site
+    say: one server in a third site
+    for: [stays_down]
+    cost: it needs a third site, and the simulation assumes the usual latency to it
+    source: Consul's reference architecture, three availability zones
+  - set: {cluster.nodes: "{members + 1 + members - members / 2 * 2}"}
+    for: [stays_down]
+    source: Consul's reference architecture, five servers
+
+shortest_timeout: {value: 1, source: Consul's manual recommends it for production}
+longest_timeout: {value: 10, source: Consul allows no more}
+tunable: [raft_multiplier]
+change:
+  where: in the configuration of every server
+  then: restart one server at a time. Before the next one, wait until /v1/operator/autopilot/health calls all healthy
+  each: "performance { {name} = {value} }"
+  meanwhile: servers with a smaller raft_multiplier ask for votes earlier, and can replace a leader that is only slow
+  ways:
+    - {if: ["global.*", server.replicas, server.bootstrapExpect], settings: [raft_multiplier, raft_prevote_disabled], owner: chart}
+    - {settings: [raft_multiplier], beside: [bootstrap_expect, server, data_dir], section: performance}
+    - {settings: [raft_prevote_disabled], beside: [bootstrap_expect, server, data_dir]}
+
+advice:
+  - say: raft_multiplier should be 1 in production, and greater only on slow machines or networks
+    differs: raft_multiplier > 1
+source: agent/config of Consul; its manual, "Server Performance"; hashicorp/raft 1.7.3
+
+metrics:
+  job: consul
+  needs: majority
+  # Old versions lack the gauge. A leader counts each contact with a follower.
+  # The `and` drops a former leader that has restarted: its last samples are still in the range.
+  leaders: irate(consul_raft_leader_lastContact_count{$job}[$recent]) > 0 and consul_raft_leader_lastContact_count{$job}
+    or consul_server_isLeader{$job} == 1
+  reserve: consul_autopilot_failure_tolerance{$job}
+  # In old versions, this counter exists only for a while after an election, so increase() would miss its first step.
+  changes: sum(count_over_time((consul_raft_state_leader{$job} > 0 and on (instance) up{$job} offset 30s == 1
+    unless consul_raft_state_leader{$job} <= consul_raft_state_leader{$job} offset 30s)[$window:30s]))
+  setup: Scrape /v1/agent/metrics?format=prometheus of the servers. In `telemetry`, set disable_hostname = true and
+    prometheus_retention_time = "60s". With a metrics_prefix, replace consul_ in the names.
+
+placeholders:
+  DATA_DIR: the server's `data_dir`
+  COPY: a directory that does not exist yet
+  NODE_ID: its `node_id`, or else the text of the file `node-id` there
+  ADDRESS: its IP address and `ports.server`, such as 10.0.0.1:8300
+recovery_settings:
+  node_id: {does: the file `node-id` does not exist}
+  raft_protocol: {default: 3, does: the list of peers has another form}
+  read_replica: {if: [read_replica=true, non_voting_server=true], does: such a server must not vote}
+  operator:
+    if: ["global.*", server.replicas, "@workload"]
+    does: Kubernetes starts the servers that you stop, and gives them new addresses
+recovery:
+  - after: lost_quorum
+    recognise:
+      say: All writes and this command keep failing with `No cluster leader`.
+      words: All writes keep failing with `No cluster leader`.
+      run: [consul operator raft list-peers]
+    do:
+      - Bring servers back with their data and addresses, or repair the network, until a majority is connected.
+        This loses nothing. Go on only if the missing servers will never return.
+      - say: Make sure that the missing servers stay off. Stop all surviving servers, and copy the data of each.
+        run: [cp -a <DATA_DIR> <COPY>]
+      - warning: this step can lose acknowledged writes, and commit unfinished ones.
+        say: Give all survivors the same list of peers. This list is for one survivor; add an entry for each other one.
+        words: Give all survivors the same file `raft/peers.json` in their data directory. It lists the ID and the address of each
+          survivor.
+        run:
+          - 'echo ''[{"id": "<NODE_ID>", "address": "<ADDRESS>", "non_voter": false}]'' > <DATA_DIR>/raft/peers.json'
+      - say: Start the survivors. Check that the list of peers has all of them, and one `leader`.
+        run: [consul operator raft list-peers]
+    tried_with: Consul 1.7.3
+    tried_versions: {consul: "1.7"}
+    depends_on: {tried: [node_id], untried: [raft_protocol, read_replica, operator]}
+    source: Consul's manual, "Outage Recovery"
+
+import:
+  programs: [consul]
+  images: [consul, consul-enterprise, docker-consul]
+  known_by: ["bootstrap-expect & @image=*consul*", "retry-join & @image=*consul*",
+    bootstrap_expect, server=true, server=false, retry_join, start_join, performance.raft_multiplier, raft_prevote_disabled,
+    CONSUL_LOCAL_CONFIG, server.bootstrapExpect, global.name=consul, "global.image=*consul*", connectInject.enabled, global.datacenter,
+    global.acls.manageSystemACLs, global.tls.enableAutoEncrypt, "global.gossipEncryption.*", meshGateway.enabled, syncCatalog.enabled]
+  hints: [datacenter, data_dir, node_name, client_addr, "ui_config.*", "performance.*", bootstrap-expect, retry-join, server]
+  variables: [CONSUL_]
+  sections: [performance, autopilot, ""]
+  version: ["@tag", server.image, global.image]
+  named_by: [datacenter, dc]
+  votes_if: [server, dev, bootstrap-expect, CONSUL_AGENT_MODE=server, "server.*", "global.*", "@image=*bitnami*/consul"]
+  who_votes: an agent is a client unless it has `server = true`
+  off: {server: false, server.enabled: false, CONSUL_AGENT_MODE: client}
+  count: [server.replicas, server.bootstrapExpect, bootstrap-expect, bootstrap_expect]
+  mentions: [bootstrap-expect]
+  joins: [retry_join, retry-join, start_join, join]
+  own_name: [node_name, node, advertise_addr, advertise, bind_addr, bind]
+  show: "`consul operator raft list-peers` lists them"
+  numbers: with unit
+  unknown: refused
+  defaults:
+    "@image=*bitnami*/consul": {raft_multiplier: 1}
+    "@image=consul": usual
+    "@image=*library/consul": usual
+    "@image=*hashicorp/*": usual
+  writes: 250ms
+  minor: [cleanup_dead_servers, min_quorum, server_stabilization_time, last_contact_threshold]
+  outage: 4s * raft_multiplier
+  addresses: [advertise_addr, advertise, bind_addr, bind]
+  spelling: {datacenter: any case, dc: any case}
+  must_fit:
+    - {different: [node_id, node-id], kind: identity}
+    - {different: [node_name, node], kind: identity}
+    - {equal: [datacenter], kind: identity, if_new: true}
+    - {equal: [bootstrap_expect, bootstrap-expect], kind: membership, if_new: true, unless: [bootstrap_expect=0, bootstrap-expect=0]}
+    - {equal: [encrypt], default: {node_name: "", node: ""}, kind: auth, if_new: true}
+    - {not_loopback: [advertise_addr, advertise], kind: address}
+    - {not_loopback: [bind_addr, bind], kind: address}
+  left_out:
+    read_replica: {default: false, does: this server does not vote}
+    non_voting_server: {default: false, does: this server does not vote}
+    redundancy_zone_tag: {default: "", does: "in Consul Enterprise, only one server of each zone votes"}
+    leave_on_terminate: {default: false, does: "a server that stops leaves the cluster, so the quorum shrinks"}
+    bootstrap: {default: false, does: "if this server starts without data, it founds a cluster of its own"}
+    max_trailing_logs: {default: 250, does: autopilot counts a server that lags as unhealthy}
+    read-replica: {default: false, does: this server does not vote}
+    skip_leave_on_interrupt: {default: true, does: "a server that gets SIGINT leaves the cluster, so the quorum shrinks"}
+    gossip_lan.probe_interval: {default: 1s, does: "autopilot learns sooner or later than usual that a server is dead"}
+    gossip_lan.suspicion_mult: {default: 4, does: "autopilot learns sooner or later than usual that a server is dead"}
+    rpc_hold_timeout: {default: 7s, does: a request waits for this time for a new leader before it fails}
+
+covers: autopilot, the election of the servers' leader, pre-vote and the leader's lease
+leaves_out: the random times of gossip, redundancy zones, and max_trailing_logs

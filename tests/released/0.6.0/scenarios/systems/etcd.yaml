@@ -1,0 +1,219 @@
+# README.md explains this format.
+system: etcd
+about: key-value store that keeps the data of Kubernetes and Patroni, among others
+versions: ["3.4", "3.5", "3.5.30", "3.6", "3.6.11", "3.7"]
+algorithm: raft
+
+settings:
+  heartbeat-interval:
+    about: time between two heartbeats of the leader; all servers count time in ticks of this length
+    unit: ms
+    default: 100
+  election-timeout:
+    about: a server that hears from no leader for this long, and at random for up to almost twice as long, asks for
+      votes. A leader that reaches no majority for this long steps down. Only whole ticks count
+    unit: ms
+    default: 1000
+    from: election_timeout.min
+  pre-vote:
+    about: a server asks whether it could win before it raises the term
+    default: {"3.4": false, "3.5": true}
+  initial-election-tick-advance:
+    about: a server that has just started, and has reached two others, waits for a leader for a shorter time
+    default: true
+  strict-reconfig-check:
+    about: etcd refuses to add or remove a member if the connected voters would be no majority afterwards
+    default: true
+  max-learners:
+    about: etcd refuses more learners than this; always 1 before 3.6
+    default: 1
+
+refuses:
+  - {if: heartbeat-interval < 1ms, because: heartbeat-interval must be at least 1 ms}
+  - {if: election-timeout < 5 * heartbeat-interval, because: election-timeout must be at least 5 times heartbeat-interval}
+  - {if: election-timeout > 50000ms, because: election-timeout must be at most 50000 ms}
+
+options:
+  rules: etcd
+  heartbeat_interval: "{heartbeat-interval}"
+  election_timeout: "{election-timeout / heartbeat-interval * heartbeat-interval}..{(2 * (election-timeout / heartbeat-interval) - 1) * heartbeat-interval}"
+  pre_vote: "{pre-vote}"
+  initial_tick_advance: "{initial-election-tick-advance}"
+  check_quorum: true
+  stop_transfers: true
+  strict_reconfig_check: "{strict-reconfig-check}"
+  add_needs_all: {"3.4": true, "3.5.30": false, "3.6": true, "3.6.11": false}
+  max_learners: "{max-learners}"
+# 3.4 closes a stream that is silent for 5 s (ConnReadTimeout). From 3.5 on, that timeout has no effect: NewTimeoutTransport() sets
+# Dial, and Go prefers DialContext (etcd #18052). TCP's keep-alive remains: 30 s of silence, then 9 probes, 30 s apart.
+# 3.5.37, 3.6.18 and 3.7.5 close it after 5 s again. Most clusters are older, so only a version with three numbers gets that rule.
+network: {transport: tcp, keep_alive: {"3.4": 5s, "3.5": 5m, "3.5.37+": 5s, "3.6": 5m, "3.6.18+": 5s, "3.7": 5m, "3.7.5+": 5s}}
+
+leader_change_cost:
+  time: 1s
+  because: clients keep their connections, and repeat only the requests that were under way
+
+remedies:
+  - set: {pre-vote: true}
+    for: [leader_changes, outage]
+    source: etcd's changelog of 3.5, which makes it the default
+  - set: {cluster.overrides: {}}
+    say: the same settings on all members
+    for: [outage, leader_changes]
+    cost: no member has settings of its own
+    source: etcd's manual, "Tuning"
+  - layout: third_site
+    say: one server in a third site
+    for: [stays_down]
+    cost: it needs a third site, and the simulation assumes the usual latency to it
+    source: etcd's FAQ, on deployments across data centers
+  - set: {cluster.nodes: "{members + 1 + members - members / 2 * 2}"}
+    for: [stays_down]
+    source: etcd's FAQ, "What is failure tolerance?"
+
+shortest_timeout: {value: 500, source: etcd's manual uses it in its example of tuning}
+longest_timeout: {value: 5000, source: k3s and Kubespray ship it}
+tunable: [heartbeat-interval + election-timeout, heartbeat-interval, pre-vote = true]
+change:
+  where: in the configuration file of every server
+  then: restart one server at a time
+  wait_for: etcdctl endpoint health --cluster
+  until: calls all healthy
+  each: "{name}: {value}"
+  meanwhile:
+    election-timeout: a server with a short election-timeout can replace a leader that has a long heartbeat-interval
+  ways:
+    - {if: kind=EtcdCluster, owner: operator}
+    - {if: [replicaCount, nameOverride=etcd, removeMemberOnContainerTermination, "image.repository=*/etcd"], owner: chart}
+    - if: ["*etcd.local.*", "*etcd.extraArgs.*", "etcd-arg.*", cluster-init]
+      where: in the arguments for etcd
+      then: apply it to one server at a time, and wait until that one is healthy
+    - {beside: [initial-cluster, listen-peer-urls, listen-client-urls, advertise-client-urls, name], as: [key, flag, variable]}
+
+advice:
+  - say: heartbeat-interval should be about one round trip between the servers, from half to one and a half times as long
+    if: 2 * heartbeat-interval < round-trip
+  - {say: election-timeout should be at least ten round trips, if: election-timeout < 10 * round-trip}
+  - {say: a cluster should have an odd number of servers, if: servers / 2 * 2 >= servers}
+  - {say: a cluster should have at most seven servers, if: servers > 7}
+  - all servers should have the same heartbeat-interval and election-timeout
+source: https://etcd.io/docs/v3.6/tuning/ and https://etcd.io/docs/v3.6/faq/; embed/config.go and server.go of etcd
+
+metrics:
+  job: etcd
+  needs: majority
+  leaders: etcd_server_is_leader{$job} == 1
+  members: etcd_server_has_leader{$job} == 1 unless etcd_server_is_learner{$job} == 1
+  # The median, because a member with a bad link counts each return of the same leader.
+  changes: floor(quantile(0.5, increase(etcd_server_leader_changes_seen_total{$job}[$window])))
+  setup: etcd serves /metrics on its client port, and on --listen-metrics-urls.
+
+placeholders:
+  URL: the client URL of a member that runs
+  FILE: the file for the snapshot
+  NEW_DIR: a data directory that does not exist yet
+  NEW_WAL_DIR: a directory for the log that does not exist yet; without `wal-dir`, it must be `member/wal` in the new data directory
+  NAME: this member's name
+  PEER_URL: this member's peer URL
+  MEMBERS: the names and peer URLs of all members, as in `initial-cluster`
+recovery_settings:
+  wal-dir: {if: ["wal-dir=%*", "wal-dir=.*", "*.wal-dir"], does: a member that keeps its old log replays it over the restored data}
+  discovery:
+    if: ["discovery=%*", "discovery-srv=%*", "discovery-endpoints=%*"]
+    does: the restore needs the list of members, which your files lack
+  force-new-cluster: {default: false, does: a restored member removes all others when it starts}
+  containers:
+    if: ["@image", "*etcd.local.*", replicaCount]
+    does: a member whose container lacks the new directories starts without data
+  operator: {if: kind=EtcdCluster, does: "it starts the members that you stop, and undoes your changes"}
+  k3s: {if: [cluster-init, "etcd-arg.*"], does: it has a restore of its own for its etcd}
+recovery:
+  - after: lost_quorum
+    recognise:
+      say: "Writes time out, and every member that answers keeps showing `etcdserver: no leader`."
+      run: [etcdctl --endpoints=<URL> endpoint status -w table]
+    do:
+      - Bring members back with their data, or repair the network, until a majority is connected. This loses nothing. Go on only
+        if the majority is lost for good.
+      - say: Save what is left in a snapshot before you stop anything; this needs no quorum. Take the survivor with the highest
+          raft index in its status. Use an older backup only if no member has its data.
+        run: [etcdctl --endpoints=<URL> snapshot save <FILE>]
+      - Make sure that the lost members stay off. Stop the clients (under Kubernetes, the API servers), then stop all members.
+        Keep their data and their logs.
+      - warning: this step loses all writes that the snapshot lacks.
+        say: Restore the same file on each member. Without the name and the URLs, each member becomes a cluster of its own that
+          accepts writes, and no error appears. The last two flags make clients drop their caches.
+        words: Restore the same file on each member, with its name, its peer URL and the list of all members. Without these, each
+          member becomes a cluster of its own that accepts writes, and no error appears. Restore into a new data directory and,
+          with `wal-dir`, into a new directory for the log. Raise the revision if your release can; else restart all clients that
+          have caches.
+        run:
+          - etcdutl snapshot restore <FILE> --data-dir <NEW_DIR> --wal-dir <NEW_WAL_DIR> --name <NAME>
+            --initial-advertise-peer-urls <PEER_URL> --initial-cluster <MEMBERS> --bump-revision 1000000000 --mark-compacted
+      - warning: a member with its old `wal-dir` applies old writes again, and no error appears.
+        say: Give the new directories to etcd's user. Set `data-dir` to the new one, and also `wal-dir` if the member has it. Then
+          start all members. Start the clients only when the list of members has all of them.
+        run: [etcdctl --endpoints=<URL> member list]
+    tried_with: etcd 3.7.5
+    tried_versions: {etcd: "3.7"}
+    depends_on: {tried: [wal-dir], untried: [discovery, force-new-cluster, containers, operator, k3s]}
+    source: etcd's manual, "Disaster recovery"; Kubernetes's manual, "Operating etcd clusters for Kubernetes"
+
+import:
+  programs: [etcd]
+  images: [etcd, etcd-amd64, etcd-arm64]
+  known_by: [initial-cluster, initial-advertise-peer-urls, listen-peer-urls, listen-client-urls, advertise-client-urls, ETCD_NAME,
+    election-timeout, ETCD_HEARTBEAT_INTERVAL, "*etcd.local.*", "*etcd.extraArgs.*", "etcd-arg.*", cluster-init, kind=EtcdCluster,
+    etcd.external.endpoints, nameOverride=etcd, removeMemberOnContainerTermination, "image.repository=*/etcd"]
+  hints: [data-dir, heartbeat-interval, name]
+  tools: ["@program=etcdctl"]
+  variables: [ETCD_]
+  names: {etcd_disk_wal_fsync_duration_seconds: disk.sync, etcd_network_peer_round_trip_time_seconds: network.latency}
+  sections: ["", "*etcd*xtraArgs", "*etcd.extra_args", etcd-arg]
+  version: ["@tag", etcd.local.imageTag, spec.version, image.tag]
+  off: {proxy: "on", "@argument=grpc-proxy": grpc-proxy, "@argument=gateway": gateway}
+  refused: {etcd.external.endpoints: this etcd runs elsewhere; import the unit files or the manifests of its members}
+  members: {initial-cluster: name=address, "*etcd*xtraArgs.initial-cluster": name=address}
+  count: [spec.size, spec.replicas, replicaCount]
+  mentions: [member add]
+  joins: [discovery, discovery-srv]
+  own_name: [name]
+  show: "`initial-cluster` is only the first state, and `etcdctl member list` shows that of today"
+  numbers: whole
+  twice: {"3.3": flag, "3.4": refused}
+  only_file: [config-file]
+  notes: {replicaCount: the chart can have defaults of its own; import the output of `helm template`}
+  defaults:
+    cluster-init: {heartbeat-interval: 500, election-timeout: 5000}
+    "etcd-arg.*": {heartbeat-interval: 500, election-timeout: 5000}
+    "@image=etcd": usual
+    "@image=*coreos/*": usual
+    "@image=*etcd-development/*": usual
+    "@image=*k8s*/etcd*": usual
+    "@image=*google*containers/*": usual
+    "@image=*bitnami*/*": usual
+  writes: 100ms
+  elsewhere_if: [replicaCount]
+  minor: [initial-election-tick-advance, strict-reconfig-check, max-learners]
+  outage: 4 * election-timeout
+  implies:
+    - {if: {"3.4": max-learners, "3.6": ""}, set: {max-learners: 1}, because: etcd has this setting only from 3.6 on}
+  addresses: [initial-advertise-peer-urls, listen-peer-urls, advertise-client-urls]
+  whole_if: ["initial-advertise-peer-urls & name"] # etcd ignores flags and variables beside a file
+  must_fit:
+    - {different: [name], kind: identity, if_new: true}
+    - {equal: [initial-cluster], with_addresses: true, kind: membership, if_new: true, unless: initial-cluster-state=existing}
+    - {equal: [initial-cluster-token], default: {"initial-cluster & !@image": etcd-cluster}, kind: identity, if_new: true,
+      unless: initial-cluster-state=existing}
+    - {not_loopback: [listen-peer-urls], default: {"initial-advertise-peer-urls & !@image": "http://localhost:2380"}, kind: address}
+    - {not_loopback: [initial-advertise-peer-urls], kind: address, if_new: true}
+    - {not_loopback: [initial-cluster], kind: address, if_new: true}
+  left_out:
+    force-new-cluster: {default: false, does: this member removes all others when it starts}
+    unsafe-no-fsync: {default: false, does: "a crash can lose votes and writes, and a slow disk does not stall the member"}
+    raft-read-timeout: {default: 5s, does: a member waits for this time for data on a connection that it has accepted}
+    raft-write-timeout: {default: 5s, does: a blocked connection between members ends after this time}
+
+covers: elections, ticks, the shorter first timeout, pre-vote, the leader's check for a majority, servers that wait
+  for their disk, changes of the members with learners, and the transfer of leadership when the leader stops
+leaves_out: snapshots, and leases and watches of clients
