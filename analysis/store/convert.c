@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "analysis/store/earlier.h"
+#include "analysis/store/meaning.h"
 
 #define NEW_TABLE "conclave_converted" /* a table's name while the old one still exists */
 
@@ -309,7 +310,28 @@ static bool check_uses(const struct conversion *c, const struct list *uses)
     return good;
 }
 
-static bool rebuild(const struct conversion *c)
+/* The columns of version 2 have no fallback name. They can capture only a name that the text of a
+ * view or trigger has, so this refuses one that names such a column and now reads it. */
+static bool check_captured_names(const struct conversion *c, enum table_id id,
+                                 const struct list *uses)
+{
+    const struct schema_table *table = &schema_tables[id];
+    bool good = true;
+    for (unsigned k = 0; k < schema_base_column_count(id); k++) {
+        const char *name = table->columns[k].name;
+        for (int i = 0; good && table->columns[k].since > c->version && i < uses->count; i++)
+            if (meaning_reads(c->db, text_at(uses, i), table->name, name))
+                good = refuse_any(
+                    c, sqlite3_mprintf("SELECT " SUBJECT ", 'its name `%q` would now mean the new"
+                                       " column `%q.%q`' FROM (%s) WHERE instr(%Q, '`' || name"
+                                       " || '`') AND lower(sql) || ' ' GLOB '*[^a-z_'']%q[^a-z_]*'",
+                                       name, table->name, name, c->additions, subject_at(uses, i),
+                                       name));
+    }
+    return good;
+}
+
+static bool rebuild(const struct conversion *c, const struct list *uses)
 {
     struct list attached = {0};
     bool good
@@ -318,67 +340,80 @@ static bool rebuild(const struct conversion *c)
     for (int i = 0; good && i < attached.count; i++)
         good = define(c, subject_at(&attached, i), text_at(&attached, i));
     sqlite3_free_table(attached.cells);
+    for (unsigned id = 0; good && id < TABLE_COUNT; id++)
+        good = check_captured_names(c, id, uses);
     return good;
 }
 
 /* ---- The columns that are appended ----------------------------------------------------------- */
 
-static bool all_compile(const struct conversion *c, const struct list *uses)
+static bool append(const struct conversion *c, enum table_id id, unsigned place)
 {
-    for (int i = 0; i < uses->count; i++)
-        if (compile(c, text_at(uses, i)) != SQLITE_OK)
-            return false;
-    return true;
-}
-
-/* A natural join compares all columns of equal names, so a new one could change its rows. */
-static bool is_joined_naturally(const struct conversion *c, const char *table, bool *found)
-{
-    struct list joins = {0};
-    const bool good = read_list(c, &joins,
-                                sqlite3_mprintf("SELECT name, sql FROM (%s) WHERE sql LIKE"
-                                                " '%%natural%%join%%' AND sql LIKE '%%%q%%'",
-                                                c->additions, table));
-    *found = joins.count > 0;
-    sqlite3_free_table(joins.cells);
-    return good;
-}
-
-static bool append(const struct conversion *c, const char *table, const char *prefix,
-                   const struct schema_column *column)
-{
+    const struct schema_column *column = &schema_tables[id].columns[place];
     return execute(c, "schema",
-                   sqlite3_mprintf("ALTER TABLE %s ADD COLUMN %s%s %s", table, prefix, column->name,
+                   sqlite3_mprintf("ALTER TABLE %s ADD COLUMN %s%s %s", c->names.table[id],
+                                   names_column_prefix(&c->names, id, place), column->name,
                                    column_type_names[column->type]));
 }
 
-/* The column gets its usual name, unless the user has a column of this name, or the name would make
- * one of the user's views or triggers ambiguous. */
+/* What the user's views and triggers would mean if the column had this name. Leaves the table as it
+ * is. */
+static bool try_name(struct conversion *c, enum table_id id, unsigned place,
+                     enum column_naming naming, const struct list *uses, struct meaning *meaning)
+{
+    c->names.column[id][place] = naming;
+    const char *prefix = names_column_prefix(&c->names, id, place);
+    bool good = execute(c, "schema", sqlite3_mprintf("SAVEPOINT trial")) && append(c, id, place);
+    for (int i = 0; good && i < uses->count; i++)
+        good = check(c,
+                     meaning_add(meaning, c->db, text_at(uses, i), prefix,
+                                 schema_tables[id].columns[place].name),
+                     subject_at(uses, i));
+    return good && execute(c, "schema", sqlite3_mprintf("ROLLBACK TO trial; RELEASE trial"));
+}
+
+/* A new name can hide an alias, capture the name of an outer query, or enter a natural join. The
+ * qualified name does none of that, because no user's SQL has it. So it is the reference. */
+static bool changes_uses(struct conversion *c, enum table_id id, unsigned place,
+                         const struct list *uses, bool *changes)
+{
+    struct meaning usual = {0}, reference = {0};
+    const bool good = uses->count == 0
+                      || (try_name(c, id, place, COLUMN_USUAL, uses, &usual)
+                          && try_name(c, id, place, COLUMN_QUALIFIED, uses, &reference));
+    *changes = !meaning_is_same(&usual, &reference);
+    return good;
+}
+
+/* No two tables get the same fallback name, because a natural join would compare these columns. */
+static enum column_naming fallback_of(const struct names *names, const char *name)
+{
+    for (unsigned id = 0; id < TABLE_COUNT; id++)
+        for (unsigned i = 0; i < schema_tables[id].column_count; i++)
+            if (names->column[id][i] == COLUMN_PREFIXED
+                && strcmp(schema_tables[id].columns[i].name, name) == 0)
+                return COLUMN_QUALIFIED;
+    return COLUMN_PREFIXED;
+}
+
+/* The column gets its usual name, unless the user has a column of this name, or the name would
+ * change one of the user's views or triggers. */
 static bool add_column(struct conversion *c, enum table_id id, unsigned place,
                        const struct list *uses)
 {
-    const struct schema_column *column = &schema_tables[id].columns[place];
-    const char *table = c->names.table[id];
-    bool is_taken = false, is_joined = false;
-    if (!names_find_column(c->db, table, "", column->name, &is_taken))
+    const char *table = c->names.table[id], *name = schema_tables[id].columns[place].name;
+    bool yields = false;
+    if (!names_find_column(c->db, table, "", name, &yields))
         return check(c, sqlite3_errcode(c->db), "schema");
     if (!refuse_any(c, sqlite3_mprintf("SELECT 'column `%q.' || name || '`', 'the new schema needs"
                                        " this name' FROM pragma_table_xinfo(%Q, 'main')"
-                                       " WHERE lower(name) = '" NAMES_PREFIX "%q'",
-                                       table, table, column->name))
-        || !is_joined_naturally(c, table, &is_joined))
+                                       " WHERE lower(name) IN ('" NAMES_PREFIX "%q', '%q%q')",
+                                       table, table, name, c->names.qualified_prefix[id], name)))
         return false;
-    if (!is_taken && !is_joined) {
-        if (!execute(c, "schema", sqlite3_mprintf("SAVEPOINT usual_name"))
-            || !append(c, table, "", column))
-            return false;
-        if (all_compile(c, uses))
-            return execute(c, "schema", sqlite3_mprintf("RELEASE usual_name"));
-        if (!execute(c, "schema", sqlite3_mprintf("ROLLBACK TO usual_name; RELEASE usual_name")))
-            return false;
-    }
-    c->names.prefixed_columns[id] |= 1u << place;
-    return append(c, table, NAMES_PREFIX, column);
+    if (!yields && !changes_uses(c, id, place, uses, &yields))
+        return false;
+    c->names.column[id][place] = yields ? fallback_of(&c->names, name) : COLUMN_USUAL;
+    return append(c, id, place);
 }
 
 static bool add_columns(struct conversion *c, const struct list *uses)
@@ -395,11 +430,12 @@ static void note_other_columns(const struct conversion *c, enum table_id id)
 {
     const struct schema_table *table = &schema_tables[id];
     for (unsigned i = 0; i < table->column_count; i++)
-        if (table->columns[i].since > c->version && *names_column_prefix(&c->names, id, i) != '\0')
+        if (table->columns[i].since > c->version && c->names.column[id][i] != COLUMN_USUAL)
             fprintf(stderr,
                     "note: %s keeps your own columns and views as they are, so Conclave's column "
-                    "`%s.%s` is called `" NAMES_PREFIX "%s` there\n",
-                    c->path, table->name, table->columns[i].name, table->columns[i].name);
+                    "`%s.%s` is called `%s%s` there\n",
+                    c->path, table->name, table->columns[i].name,
+                    names_column_prefix(&c->names, id, i), table->columns[i].name);
 }
 
 static void note_other_names(const struct conversion *c)
@@ -424,7 +460,7 @@ bool convert_file(struct sqlite3 *db, int version, const char *path, struct fail
         return failure_set(failure, "out of memory");
     struct list uses = {0};
     const bool good = check_names(&c) && read_uses(&c, &uses)
-                      && (version > STORE_VERSION_COMPACT ? add_tables(&c) : rebuild(&c))
+                      && (version > STORE_VERSION_COMPACT ? add_tables(&c) : rebuild(&c, &uses))
                       && add_columns(&c, &uses) && check_uses(&c, &uses);
     sqlite3_free_table(uses.cells);
     if (good)

@@ -4,12 +4,15 @@
 #include <string.h>
 
 #include "analysis/store/parameter_view.h"
+#include "sim/assert.h"
 
 void names_usual(struct names *names)
 {
-    names->is_parameter_view_taken = false;
+    *names = (struct names){0};
     for (unsigned i = 0; i < TABLE_COUNT; i++) {
-        names->prefixed_columns[i] = 0;
+        sim_assert(schema_tables[i].column_count <= NAMES_COLUMNS_MAX);
+        sqlite3_snprintf(NAME_SIZE, names->qualified_prefix[i], NAMES_PREFIX "%s_",
+                         schema_tables[i].name);
         sqlite3_snprintf(NAME_SIZE, names->table[i], "%s", schema_tables[i].name);
         sqlite3_snprintf(NAME_SIZE, names->index[i], "%s_run", schema_tables[i].name);
     }
@@ -60,19 +63,31 @@ static bool read_columns(struct names *names, sqlite3 *db, enum table_id id, int
 {
     const struct schema_table *table = &schema_tables[id];
     for (unsigned i = schema_base_column_count(id); i < table->column_count; i++) {
-        bool found = false;
-        if (table->columns[i].since <= version
-            && !names_find_column(db, names->table[id], NAMES_PREFIX, table->columns[i].name,
-                                  &found))
+        const char *name = table->columns[i].name;
+        bool is_prefixed, is_qualified;
+        if (table->columns[i].since > version)
+            continue;
+        if (!names_find_column(db, names->table[id], NAMES_PREFIX, name, &is_prefixed)
+            || !names_find_column(db, names->table[id], names->qualified_prefix[id], name,
+                                  &is_qualified))
             return false;
-        names->prefixed_columns[id] |= (unsigned) found << i;
+        if (is_prefixed || is_qualified)
+            names->column[id][i] = is_prefixed ? COLUMN_PREFIXED : COLUMN_QUALIFIED;
     }
     return true;
 }
 
 const char *names_column_prefix(const struct names *names, enum table_id id, unsigned column)
 {
-    return (names->prefixed_columns[id] >> column & 1) != 0 ? NAMES_PREFIX : "";
+    switch (names->column[id][column]) {
+    case COLUMN_USUAL:
+        return "";
+    case COLUMN_PREFIXED:
+        return NAMES_PREFIX;
+    case COLUMN_QUALIFIED:
+        return names->qualified_prefix[id];
+    }
+    sim_unreachable();
 }
 
 bool names_read(struct names *names, struct sqlite3 *db, int version)

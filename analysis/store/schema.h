@@ -6,10 +6,11 @@
  * Only `origin` is a view, because many runs share its long texts: `origin_text` holds them once,
  * and `origin_of_run` points to them. `sweep` is private, too: see analysis/store/sweep_plan.h.
  *
- * To store more, declare a table, or a column at the end of its table, with `since`. Then write its
- * values in writer.c. A released schema never changes without a new STORE_VERSION. The name of each
- * new table, view, index and trigger begins with `conclave_`, because all other names belong to the
- * users. The test `database_names` enforces this. */
+ * To store more, declare a table with `since`, and write its rows in writer.c. A released schema
+ * never changes without a new STORE_VERSION. A released table never gets another column, because
+ * its name could hide an alias in a user's query. The name of each new table, view, index and
+ * trigger begins with `conclave_`, because all other names belong to the users. The test
+ * `database_names` enforces both rules. */
 #ifndef CONCLAVE_STORE_SCHEMA_H
 #define CONCLAVE_STORE_SCHEMA_H
 

@@ -103,6 +103,44 @@ for release in 0.1.0 0.3.0 0.5.0; do
     store || fail "the second run does not find the columns"
     gives "SELECT count(*) FROM fault WHERE conclave_hit" 6
 done
+
+# A view returns the same rows after a conversion, with the same names of columns.
+while IFS= read -r view; do
+    for release in 0.2.0 0.5.0; do
+        from $release "CREATE VIEW v AS $view"
+        own=$(sqlite3 x.db "SELECT 'SELECT ' || group_concat('\"' || name || '\"') || ' FROM v' FROM pragma_table_info('v')")
+        before=$(sqlite3 x.db "$own")
+        [ -n "$before" ] || fail "$view: has no rows"
+        last=$(sql 'SELECT max(id) FROM run')
+        convert
+        gives "DELETE FROM run WHERE id > $last; $own" "$before"
+    done
+done <<'END'
+SELECT count(*) FROM outage o WHERE EXISTS (SELECT 1 FROM election e WHERE e.run_id = o.run_id AND cause = 'crash')
+SELECT count(*) FROM outage NATURAL JOIN election
+SELECT trigger AS cause, count(*) FROM election GROUP BY cause
+SELECT kind || ' ' || target AS entry, count(*) FROM fault GROUP BY entry
+SELECT * FROM election JOIN outage USING (run_id, number)
+SELECT cause FROM (SELECT * FROM election JOIN outage USING (run_id, number))
+SELECT DISTINCT "hit" AS text FROM fault
+END
+
+# A view that no new name changes costs no usual name, even if it reads the new columns through `*`.
+from 0.5.0 "CREATE VIEW v AS SELECT * FROM fault NATURAL JOIN leadership; CREATE VIEW w AS SELECT * FROM run, json_each(parameters);
+    CREATE TRIGGER t AFTER INSERT ON election BEGIN SELECT count(*) FROM outage WHERE cause = NEW.trigger; END"
+convert
+omits note:
+
+# Two tables never get the same fallback name.
+from 0.5.0 'ALTER TABLE election ADD COLUMN fault; ALTER TABLE outage ADD COLUMN fault' sweep.db
+convert
+says '`election.fault` is called `conclave_fault`' '`outage.fault` is called `conclave_outage_fault`'
+store || fail "the second run does not find the columns"
+gives 'SELECT count(fault), count(conclave_outage_fault) FROM outage' '0|6'
+sql 'DELETE FROM run WHERE id <= 12'
+ends_with 1 merge both.db x.db
+[ "$(sqlite3 both.db 'SELECT count(fault) FROM outage')" = 6 ] || fail "merge has not found the column"
+
 from 0.5.0 'ALTER TABLE metric ADD COLUMN at_least; UPDATE metric SET at_least = 7' sweep.db
 convert
 sql 'DELETE FROM run WHERE id < (SELECT max(id) FROM run); UPDATE metric SET at_least = 7'
@@ -129,6 +167,7 @@ obstacle() { # RELEASE OBSTACLE SQL
     "$conclave" compare x.db >out 2>err || fail "$3: the file does not open"
 }
 obstacle 0.1.0 'view outage' 'CREATE VIEW outage AS SELECT run_id, decided_ns - vacant_ns AS d FROM election'
+obstacle 0.1.0 'view mine' 'CREATE VIEW mine AS SELECT algorithm AS system, count(*) FROM run GROUP BY system'
 obstacle 0.1.0 'table Origin' 'CREATE TABLE Origin (x)'
 obstacle 0.1.0 'table sweep' 'CREATE TABLE sweep (x)'
 obstacle 0.1.0 'column name: system' 'ALTER TABLE run ADD COLUMN system'
