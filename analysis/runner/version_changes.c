@@ -154,6 +154,9 @@ const struct advice_change advice_changes[] = {
 static const char *const store_clients[] = {"patroni", "zookeeper_recipe", NULL};
 /* The regions of `hierarchical` can run the others. */
 static const char *const raft_replicators[] = {"raft", "hashicorp_raft", "hierarchical", NULL};
+/* Their leaders can take a new term without an election. */
+static const char *const renumbering[]
+    = {"bully", "invitation", "patroni", "redis_sentinel", "ring", "vrrp", NULL};
 
 const struct version_change version_changes[] = {
     CHANGED("downtime.mean", DOWNTIME),
@@ -392,6 +395,9 @@ const struct version_change version_changes[] = {
     {"0.6.0", NULL, EVERY_PROGRAM,
      "a crash now loses writes to files that the program has not synced; earlier versions kept all",
      NULL},
+    {"0.7.0", NULL, EVERY_ALGORITHM,
+     "an election keeps the term that its winner won; a later term of the same leader overwrote it",
+     renumbering},
     {0},
 };
 

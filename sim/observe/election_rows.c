@@ -11,7 +11,7 @@ void election_rows_reset(struct election_rows *e)
 {
     e->count = 0;
     e->open = e->against_healthy = e->out_of_memory = e->frozen = false;
-    e->messages = e->messages_before = e->messages_base = 0;
+    e->messages = e->messages_before = e->messages_base = e->winner_term = 0;
     memset(&e->round, 0, sizeof e->round);
 }
 
@@ -165,7 +165,7 @@ void election_rows_win(struct election_rows *e, const struct record *led)
     sim_assert(row->started_record <= led->number);
     row->outcome = ELECTION_WON;
     row->winner = led->node;
-    row->term = led->term;
+    row->term = e->winner_term = led->term;
     row->decided = led->at;
     row->decided_record = led->number;
     row->messages = e->messages - e->messages_base;

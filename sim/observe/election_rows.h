@@ -17,6 +17,7 @@ struct election_rows {
         uint64_t term, record;
         uint32_t candidates;
     } round;
+    uint64_t winner_term; /* of the last row's winner now; the row keeps the term that it won */
 
     bool over_store; /* see struct scenario: the algorithm has services */
     /* Election messages that the members have sent: until now; until the present callback began;

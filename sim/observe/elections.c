@@ -209,7 +209,8 @@ static void count_first_followers(struct elections *e, const struct world *w,
 static void renumber(struct elections *e, const struct world *w, const struct record *r)
 {
     sim_assert(r->node == e->leader.node);
-    election_rows_at(&e->rows, e->leader.election)->term = r->term;
+    if (e->leader.election == e->rows.count)
+        e->rows.winner_term = r->term;
     candidacies_end(&e->candidacies, r->node);
     leaderships_begin_elected(&e->leaderships, r, e->leader.election);
     look_at_leader(e, w, r);
@@ -304,7 +305,8 @@ static void on_followed(struct elections *e, const struct world *w, const struct
         return;
     if (outlasts_newest(e, w, r->peer))
         restore_leader(e, w, r);
-    if (row->number == e->leader.election && row->winner == r->peer && row->term == r->term)
+    const bool follows_winner = row->winner == r->peer && e->rows.winner_term == r->term;
+    if (row->number == e->leader.election && follows_winner)
         count_follower(e, r->node, r->at);
     note_agreement(e, w, r->at);
     if (e->rows.open && e->candidacies.open_count == 0 && r->peer == e->leader.node

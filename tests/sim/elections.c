@@ -445,7 +445,7 @@ Test(elections, a_sitting_leader_that_takes_a_fresh_number_is_no_election)
                   {510 * MS, 1, TOY_FOLLOW, 4, 0});
     toy_run(&t);
     cr_assert_eq(t.result->election_count, 1);
-    cr_assert_eq(election(1)->term, 4);
+    cr_assert_eq(election(1)->term, 1);
     cr_assert_eq(election(1)->decided, 110 * MS);
     cr_assert_eq(t.result->leadership_count, 2);
     cr_assert_eq(t.result->leaderships[0].end, 500 * MS);
@@ -473,7 +473,7 @@ Test(elections, a_fresh_number_of_the_sitting_leader_does_not_win_the_election_o
                   {510 * MS, 0, TOY_LEAD, 3, 0}, {520 * MS, 1, TOY_FOLLOW, 3, 0});
     toy_run(&t);
     cr_assert_eq(t.result->election_count, 2);
-    cr_assert_eq(election(1)->term, 3);
+    cr_assert_eq(election(1)->term, 1);
     cr_assert_eq(election(2)->outcome, ELECTION_FAILED);
     cr_assert_eq(election(2)->winner, NODE_NONE);
     toy_near(toy_metric(&t, "elections"), 0);

@@ -40,7 +40,7 @@ RULES = {
         " WHERE b.number = a.number + 1 AND b.trigger = 'startup' AND a.trigger <> 'startup'",
         "SELECT run_id FROM election WHERE previous_leader ISNULL AND trigger <> 'startup'"],
     4: ["SELECT run_id FROM won e WHERE NOT EXISTS (SELECT 1 FROM leadership WHERE run_id = e.run_id"
-        " AND election = e.number AND node = winner AND begin_ns = decided_ns)",
+        " AND election = e.number AND node = winner AND begin_ns = decided_ns AND term = e.term)",
         "SELECT run_id FROM leadership l WHERE NOT EXISTS (SELECT 1 FROM won WHERE run_id = l.run_id"
         " AND number = l.election AND winner = node AND decided_ns <= begin_ns)"],
     5: ["SELECT run_id FROM won e JOIN leadership l USING (run_id) WHERE run_id IN without_votes AND node = winner"
