@@ -485,5 +485,6 @@ const struct algorithm bully_algorithm = {
     .timing = timing,
     .obeys = OBEYS_CAMPAIGN | OBEYS_MANUAL_CAMPAIGNS | OBEYS_INITIAL_TERM,
     .view_lacks = VIEW_LOG,
+    .tells_of_changes = true,
     .on_campaign = bully_on_campaign,
 };

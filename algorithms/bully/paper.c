@@ -54,6 +54,8 @@ static void call(struct bully *b, struct node *self, node_id to, unsigned kind)
 static void rest(struct bully *b, struct node *self)
 {
     struct bully_paper *p = &b->paper;
+    if (p->step >= STEP_ASKING)
+        node_view_changed(self);
     p->step = STEP_NONE;
     p->called = NODE_NONE;
     node_clear_timer(self, TIMER_ELECTION);
@@ -390,6 +392,7 @@ static void on_new_coordinator(struct bully *b, struct node *self, node_id from,
         p->coordinator = from;
         p->status = STATUS_REORGANIZATION;
         b->term = m->counter;
+        node_view_changed(self);
     }
     answer(b, self, from, DONE, m->call, true);
 }

@@ -130,12 +130,18 @@ static sim_ns jittered(struct elector *e, struct node *self)
     return load_lengthened(&e->config->load, self, wait);
 }
 
+static void lead_for(struct elector *e, struct node *self, sim_ns time)
+{
+    e->lease_until = sim_add(node_monotonic(self), time);
+    node_view_changed(self);
+}
+
 /* One poll of renew(): attempts every RetryPeriod within RenewDeadline, the first one at once. */
 static void begin_renewal(struct elector *e, struct node *self)
 {
     sim_assert(e->phase == ELECTOR_RENEWING);
     e->polling = true;
-    e->lease_until = sim_add(node_monotonic(self), e->config->renew_deadline);
+    lead_for(e, self, e->config->renew_deadline);
     node_set_timer(self, TIMER_DEADLINE, e->config->renew_deadline);
     begin_try(e, self);
 }
@@ -165,8 +171,7 @@ static void renewed(struct elector *e, struct node *self)
     node_clear_timer(self, TIMER_DEADLINE);
     node_set_timer(self, TIMER_RETRY, e->config->retry_period);
     e->polling = false;
-    e->lease_until = sim_add(node_monotonic(self),
-                             sim_add(e->config->retry_period, e->config->renew_deadline));
+    lead_for(e, self, sim_add(e->config->retry_period, e->config->renew_deadline));
 }
 
 static void end_try(struct elector *e, struct node *self, bool success)
@@ -355,7 +360,7 @@ static void begin_release(struct elector *e, struct node *self)
 {
     sim_assert(e->phase == ELECTOR_LOST);
     e->phase = ELECTOR_RELEASING;
-    e->lease_until = sim_add(node_monotonic(self), e->config->renew_deadline);
+    lead_for(e, self, e->config->renew_deadline);
     node_set_timer(self, TIMER_DEADLINE, e->config->renew_deadline);
     send_get(e, self);
 }
@@ -400,7 +405,8 @@ static void on_error(struct elector *e, struct node *self, enum elector_step ste
 {
     sim_assert(step != STEP_NONE);
     switch (step) {
-    case STEP_FAST_UPDATE: /* "falling back to slow path" */
+    case STEP_FAST_UPDATE:       /* "falling back to slow path" */
+        node_view_changed(self); /* a candidate is none any more */
         send_get(e, self);
         return;
     case STEP_GET:

@@ -404,6 +404,7 @@ const struct algorithm lease_algorithm = {
     .on_admin = lease_on_admin,
     .on_disconnect = lease_on_disconnect,
     .view = lease_view,
+    .tells_of_changes = true,
     .needs = needs_store,
     .store_term = lease_store_term,
     .timing = timing,

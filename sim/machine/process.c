@@ -197,19 +197,8 @@ APART bool process_make_timers(struct world *w, uint32_t timer)
     return true;
 }
 
-APART void process_timer_fired(struct world *w, uint32_t slot)
+static APART void fire(struct world *w, struct timer *t, uint32_t slot)
 {
-    struct timer *t = world_timer(w, slot);
-    if (t->queued != w->now)
-        return; /* armed for earlier since, and that event has come */
-    if (t->deadline > w->now) {
-        t->queued = SIM_FOREVER;
-        if (t->deadline > w->end)
-            return;
-        t->queued = t->deadline;
-        world_push(w, t->deadline, EVENT_TIMER, slot);
-        return;
-    }
     uint32_t timer = slot >> w->node_bits;
     struct node *n = &w->nodes[world_timer_node(w, slot)];
     if (!n->is_awake && process_park(w, n, EVENT_TIMER, slot))
@@ -225,6 +214,21 @@ APART void process_timer_fired(struct world *w, uint32_t slot)
         return;
     w->algorithm->on_timer(state, n, timer);
     world_end_callback(w, n, state);
+}
+
+void process_timer_fired(struct world *w, uint32_t slot)
+{
+    struct timer *t = world_timer(w, slot);
+    if (t->queued != w->now)
+        return; /* armed for earlier since, and that event has come */
+    if (t->deadline <= w->now) {
+        fire(w, t, slot);
+    } else if (t->deadline > w->end) {
+        t->queued = SIM_FOREVER;
+    } else {
+        t->queued = t->deadline;
+        world_push(w, t->deadline, EVENT_TIMER, slot);
+    }
 }
 
 /* The receiver does not run, or is paused. */

@@ -24,6 +24,7 @@ struct message_naming {
     uint32_t plain_count; /* from the start on, so many fours of parts are two numbers in memory */
     uint16_t byte;        /* offset of the only byte; 0, if there is none */
     bool is_plain;        /* that is all: one or two such fours, and one byte at most */
+    bool is_one_number;   /* of 64 bits, at the start, and nothing else */
 };
 
 /* What enters the hash for a record of one kind. */
@@ -105,10 +106,15 @@ static uint64_t part(const unsigned char *body, uint32_t offset)
 }
 
 /* Two parts that follow each other, as one number. */
-static uint64_t pair(const struct reading *r, const unsigned char *body, uint32_t first)
+static uint64_t pair(const unsigned char *body, const uint16_t *offsets)
 {
-    sim_assert(first + 1 < r->part_count);
-    return part(body, r->parts[first]) | part(body, r->parts[first + 1]) << 32;
+    return part(body, offsets[0]) | part(body, offsets[1]) << 32;
+}
+
+/* A part that is in no four. */
+static uint64_t digest_of_single(const unsigned char *body, uint32_t offset, uint64_t place)
+{
+    return trace_hash_mix(part(body, offset) + place, UINT64_C(0x13198a2e03707344));
 }
 
 static uint64_t number_at(const unsigned char *at)
@@ -129,6 +135,7 @@ static void count_plain(struct message_naming *m, const struct reading *r)
         m->byte_digests[value] = r->byte_count == 0 ? 0 : trace_hash_mix(value, m->plain_count);
     m->is_plain = m->plain_count > 0 && m->plain_count <= 2 && m->plain_count * 4 == r->part_count
                   && r->byte_count <= 1;
+    m->is_one_number = parts == 2 && r->part_count == 2 && r->byte_count == 0;
     sim_assert(4 * m->plain_count <= r->part_count);
 }
 
@@ -136,14 +143,14 @@ static void count_plain(struct message_naming *m, const struct reading *r)
 static uint64_t digest_of_rest(const struct reading *r, const unsigned char *body, uint64_t place)
 {
     uint64_t digest = 0, bytes = 0;
-    uint32_t i = (uint32_t) place * 4;
-    for (; i + 4 <= r->part_count; i += 4)
-        digest ^= trace_hash_mix(pair(r, body, i) + place++, pair(r, body, i + 2));
-    for (; i < r->part_count; i++)
-        digest ^= trace_hash_mix(part(body, r->parts[i]) + place++, UINT64_C(0x13198a2e03707344));
+    const uint16_t *at = r->parts + 4 * place, *end = r->parts + r->part_count;
+    for (; end - at >= 4; at += 4)
+        digest ^= trace_hash_mix(pair(body, at) + place++, pair(body, at + 2));
+    for (; at < end; at++)
+        digest ^= digest_of_single(body, *at, place++);
     if (r->byte_count == 0)
         return digest;
-    for (i = 0; i < r->byte_count; i++)
+    for (uint32_t i = 0; i < r->byte_count; i++)
         bytes = bytes << 8 | body[r->bytes[i]];
     return digest ^ trace_hash_mix(bytes, place);
 }
@@ -203,9 +210,11 @@ static APART void add_sent(struct trace_hash *t, sim_ns at, uint64_t nodes, uint
                            uint32_t message, const void *body)
 {
     const struct message_naming *m = &t->messages[message];
-    sim_assert(!m->is_plain);
-    add(t, (mix_with(t, (uint64_t) at, m->sent) ^ origin_of(t, nodes, cause))
-               + digest_of_body(t, message, body));
+    uint64_t place = mix_with(t, (uint64_t) at, m->sent) ^ origin_of(t, nodes, cause);
+    if (m->is_one_number)
+        add(t, place + (digest_of_single(body, 0, 0) ^ digest_of_single(body, 4, 1)));
+    else
+        add(t, place + digest_of_body(t, message, body));
 }
 
 /* A body counts where it is sent: what happens to the message later names that record as its cause.

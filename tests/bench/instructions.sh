@@ -46,6 +46,7 @@ runs=(
     "raft-heartbeats:run heartbeats.yaml --set duration=200s --quiet"
     "kraft-crashes:run crashes.yaml --set algorithm=kraft --set duration=200s --quiet"
     "mongodb-crashes:run crashes.yaml --set algorithm=mongodb --set duration=200s --quiet"
+    "bully-crashes:run crashes.yaml --set algorithm=bully --set duration=200s --quiet"
     "lease-crashes:run crashes.yaml --set algorithm=lease --set duration=2000s --quiet"
     "storm:run mongodb-micro-partitions --variant plain --set duration=3h --quiet"
     "large-cluster:run large.yaml --set duration=40s --quiet"
