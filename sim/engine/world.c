@@ -86,7 +86,7 @@ static APART void look_after_callback(struct world *w, struct node *n, const voi
     w->current = NODE_NONE;
     w->follows = false;
     node_disk(n)->open_write = NO_SLOT;
-    n->must_look = w->options.without_checks || look_again;
+    n->must_look = look_again;
     if (is_sound)
         process_exit_if_asked(w, n);
 }
@@ -106,7 +106,7 @@ void world_end_callback(struct world *w, struct node *n, const void *state)
         look_after_callback(w, n, state);
         return;
     }
-    sim_debug_assert(shows_the_same(w, n, state));
+    sim_debug_assert(w->options.without_checks || shows_the_same(w, n, state));
     w->current = NODE_NONE;
 }
 
@@ -386,12 +386,12 @@ static void reset_node(struct world *w, node_id id)
     if (n->running)
         process_forget(w, n);
     sim_assert(n->workspace + n->annex == 0);
+    const bool may_hide_changes = !is_trusted || id >= w->node_count;
     *n = (struct node){.world = w,
                        .id = id,
                        .rng = rng_stream(w->seed, RNG_NODE, id, 0),
                        .last_send_at = -1,
-                       .must_look = w->options.without_checks,
-                       .must_ask = !is_trusted || id >= w->node_count};
+                       .must_ask = !w->options.without_checks && may_hide_changes};
     node_parts_reset(w, n);
     for (uint32_t t = 0; t < w->timer_count; t++)
         if (w->timers[t] != NULL)

@@ -115,15 +115,27 @@ static struct measured measure(const char *text, bool without_checks, uint64_t s
 }
 
 /* The fastest of five tries, because other programs can only slow a run down. */
-static struct measured best(const char *text, bool without_checks, uint64_t seeds)
+static struct measured best(const char *text, uint64_t seeds)
 {
-    struct measured least = measure(text, without_checks, seeds);
+    struct measured least = measure(text, false, seeds);
     for (int i = 0; i < 4; i++) {
-        struct measured m = measure(text, without_checks, seeds);
+        struct measured m = measure(text, false, seeds);
         if (m.seconds < least.seconds)
             least = m;
     }
     return least;
+}
+
+/* The time with all invariants, divided by the time without. Their tries alternate, so that both
+ * meet the same load. */
+static double cost_of_checks(void)
+{
+    double least[2] = {1e9, 1e9};
+    for (int i = 0; i < 10; i++) {
+        const double seconds = measure(steady, i % 2 == 1, 1).seconds;
+        least[i % 2] = seconds < least[i % 2] ? seconds : least[i % 2];
+    }
+    return least[0] / least[1];
 }
 
 /* Other programs can only slow a step down. So of several tries, the least time of each step
@@ -219,50 +231,68 @@ static const char same[] = "duration: 365d\ncluster: {nodes: 5}\nalgorithm: raft
                            "network: {latency: 'uniform(1ms, 5ms)', loss: 0.5%}\n"
                            "faults: [{every: 60s, for: 30s, crash: leader}]\n";
 
-struct cost {
-    double nanoseconds;   /* for one event, in the fastest try */
-    uint64_t allocations; /* number of allocations if the same world repeats the run */
+#define SAME_TRIES 8
+
+struct contender {
+    struct document *document;
+    struct scenario *scenario;
+    struct heap heap;
+    struct sim_memory memory;
+    struct world *world;
+    double nanoseconds; /* for one event, in the fastest try */
+    uint64_t
+        allocations; /* in the last try; the first one allocates the memory that others reuse */
 };
 
-/* The first run of a world allocates its memory, and later runs use it again. */
-static struct cost cost_of(const char *algorithm)
+static void contender_init(struct contender *c, const char *algorithm)
 {
-    struct document *document;
-    struct override override = {"algorithm", algorithm};
-    struct scenario *s = parse_with(same, &document, &override, 1);
-    struct heap heap = {0};
-    struct sim_memory memory = {.context = &heap, .resize = resize};
-    struct world *w = world_create(&memory, s, NULL, 0, NULL);
-    struct cost cost = {.nanoseconds = 1e9};
-    if (w == NULL)
+    const struct override override = {"algorithm", algorithm};
+    *c = (struct contender){.memory = {.context = &c->heap, .resize = resize}, .nanoseconds = 1e9};
+    c->scenario = parse_with(same, &c->document, &override, 1);
+    c->world = world_create(&c->memory, c->scenario, NULL, 0, NULL);
+    if (c->world == NULL)
         exit(3);
-    for (int i = 0; i < 4; i++) {
-        uint64_t calls = heap.calls;
-        world_reset(w, 1);
-        double begun = now();
-        (void) world_run(w, SIM_FOREVER, SAME_EVENTS);
-        double took = (now() - begun) * 1e9 / (double) world_finish(w)->events;
-        cost.nanoseconds = took < cost.nanoseconds ? took : cost.nanoseconds;
-        cost.allocations = heap.calls - calls;
-    }
-    world_destroy(w);
-    scenario_free(s);
-    document_free(document);
-    return cost;
 }
 
+static void contender_try(struct contender *c)
+{
+    const uint64_t calls = c->heap.calls;
+    world_reset(c->world, 1);
+    const double begun = now();
+    (void) world_run(c->world, SIM_FOREVER, SAME_EVENTS);
+    const double took = (now() - begun) * 1e9 / (double) world_finish(c->world)->events;
+    c->nanoseconds = took < c->nanoseconds ? took : c->nanoseconds;
+    c->allocations = c->heap.calls - calls;
+}
+
+static void contender_close(struct contender *c)
+{
+    world_destroy(c->world);
+    scenario_free(c->scenario);
+    document_free(c->document);
+}
+
+/* The tries of Raft and of the other algorithm alternate, so that both meet the same load. */
 static void compare_algorithms(void)
 {
-    struct cost raft = cost_of("raft");
-    printf("an event with faults, five nodes: %.0f ns with raft; times that with\n",
-           raft.nanoseconds);
+    puts("an event with faults, five nodes; times the cost of one with raft:");
     for (const struct algorithm *const *a = algorithms; *a != NULL; a++) {
-        struct cost before = cost_of("raft"), cost = cost_of((*a)->name);
-        double ratio = cost.nanoseconds / before.nanoseconds;
-        printf("  %-26s %.2f%s", (*a)->name, ratio, ratio > SLOW_RATIO ? "  SLOW: above 2" : "");
-        if (cost.allocations > 0)
-            printf("  ALLOCATES: %" PRIu64 " times in a run that has its memory", cost.allocations);
+        struct contender raft, other;
+        contender_init(&raft, "raft");
+        contender_init(&other, (*a)->name);
+        for (int i = 0; i < SAME_TRIES; i++) {
+            contender_try(&raft);
+            contender_try(&other);
+        }
+        const double ratio = other.nanoseconds / raft.nanoseconds;
+        printf("  %-26s %.2f (%.0f ns)%s", (*a)->name, ratio, other.nanoseconds,
+               ratio > SLOW_RATIO ? "  SLOW: above 2" : "");
+        if (other.allocations > 0)
+            printf("  ALLOCATES: %" PRIu64 " times in a run that has its memory",
+                   other.allocations);
         putchar('\n');
+        contender_close(&raft);
+        contender_close(&other);
     }
 }
 
@@ -278,7 +308,7 @@ static void compare_systems(void)
                         "duration: 1h\ncluster: {nodes: 3}\nsystem: %s\ndisk: {sync: 2ms}\n"
                         "network: {latency: 200us..500us}\nworkload: {interval: 100ms}\n",
                         names[i]);
-        struct measured m = best(text, false, 2);
+        struct measured m = best(text, 2);
         printf("  %-26s %.1f M events/s, %.1f simulated hours/s\n", names[i],
                (double) m.events / m.seconds / 1e6, m.simulated_hours / m.seconds);
     }
@@ -300,24 +330,23 @@ int main(int count, char **arguments)
         compare_systems();
         return 0;
     }
-    struct measured a = best(crashes, false, CRASH_SEEDS);
+    struct measured a = best(crashes, CRASH_SEEDS);
     printf("five-node Raft, a leader crash each second: %.1f M events/s, %.0f elections/s\n",
            (double) a.events / a.seconds / 1e6, (double) a.elections / a.seconds);
-    struct measured b = best(steady, false, 1);
+    struct measured b = best(steady, 1);
     printf("steady 50 ms heartbeats: %.1f simulated hours/s, %.1f M events/s\n",
            b.simulated_hours / b.seconds, (double) b.events / b.seconds / 1e6);
-    struct measured unchecked = best(steady, true, 1);
-    printf("all invariants on: %.2fx the time of none\n", b.seconds / unchecked.seconds);
+    printf("all invariants on: %.2fx the time of none\n", cost_of_checks());
     compare_storing("every row of every run stored", crashes, CRASH_SEEDS);
     compare_storing("every row of one-second runs stored", second, SECOND_SEEDS);
-    struct measured big = best(large, false, 1), few = best(small, false, 1);
+    struct measured big = best(large, 1), few = best(small, 1);
     uint64_t messages = big.message_room * big.message_size;
     printf("10 000 nodes: %.2fx the cost of an event at 5; %.0f bytes a node, and %" PRIu64
            " a message in flight (%.0f a node with room for %" PRIu64 " of them)\n",
            big.seconds / (double) big.events / (few.seconds / (double) few.events),
            (double) (big.memory - messages) / 10000, big.message_size, (double) big.memory / 10000,
            big.message_room);
-    struct measured empty = best(instant, false, 100000);
+    struct measured empty = best(instant, 100000);
     printf("one more seed: %.2f us of set-up\n", empty.seconds / 100000 * 1e6);
     compare_systems();
     compare_algorithms();
