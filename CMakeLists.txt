@@ -1,5 +1,5 @@
 cmake_minimum_required(VERSION 3.25)
-project(conclave VERSION 0.6.0 LANGUAGES C
+project(conclave VERSION 0.7.0 LANGUAGES C
         DESCRIPTION "Deterministic simulator of leader-election algorithms")
 
 set(CMAKE_C_STANDARD 17)
@@ -197,6 +197,7 @@ target_compile_options(conclave_analysis PRIVATE ${CONCLAVE_ANALYSIS_FLAGS})
 if(CONCLAVE_QUICK) # these folders decide and write sentences; the others work on every event, row or line of a log
   set(rarely_run ${analysis_sources})
   list(FILTER rarely_run INCLUDE REGEX "/analysis/(advice|cli|explain|import|playground|reference|search)/")
+  list(FILTER rarely_run EXCLUDE REGEX "/explain/history\\.c$") # it sees every record
   set_property(SOURCE ${rarely_run} APPEND PROPERTY COMPILE_OPTIONS $<$<CONFIG:Release>:-O0>)
 endif()
 target_compile_definitions(conclave_analysis PRIVATE CONCLAVE_VERSION="${PROJECT_VERSION}")
@@ -276,6 +277,11 @@ if(CONCLAVE_INSTALL)
   include(cmake/program.cmake)
 endif()
 if(CONCLAVE_TESTS)
+  pkg_check_modules(CRITERION IMPORTED_TARGET criterion)
+endif()
+if(CONCLAVE_TESTS AND CRITERION_FOUND)
   enable_testing()
   add_subdirectory(tests)
+elseif(CONCLAVE_TESTS)
+  message(STATUS "Conclave: Criterion is missing, so the tests are left out")
 endif()

@@ -1,5 +1,4 @@
 # A new folder with Criterion tests, and a new script in cli/, docs/ or tooling/, need no change here.
-pkg_check_modules(CRITERION REQUIRED IMPORTED_TARGET criterion)
 set(CMAKE_RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR})
 set(program $<TARGET_FILE:conclave>)
 set(engine conclave_algorithms conclave_sim conclave_algorithms)
@@ -159,11 +158,12 @@ conclave_label(sampled analysis scenarios foreign_scenarios foreign_sweep releas
   measured program stories words locks logs_damage witnesses)
 # once: these tests read sources, or run much that the compiler cannot change. So one build is enough.
 conclave_label(once native_examples native_tutorial tidy mutants_apply without_page subfolder papers real_clusters playground planted)
-# slow: with sanitizers, only `./bootstrap release` runs these. They simulate many runs, or mostly run other tools.
+# slow: with sanitizers, only `./bootstrap release` runs these. They simulate many runs, or mostly run other tools. Tests of
+# the parsers of untrusted input do not belong here.
 conclave_label(slow ${advice} scenarios foreign_scenarios foreign_sweep foreign_example measured advice alarms tuning
-  agreement verdict words regressions sweep mistakes examples install package released report review_alerts schema
-  logs_scenario logs_damage plugin assumed pipes completion json_keys outputs why logs_causes logs_story log_forms
-  log_variants witnesses stories recovery inputs_stay figures sizes trial_ends signals)
+  agreement verdict words regressions sweep examples install package released report review_alerts
+  logs_scenario plugin assumed pipes completion json_keys outputs why witnesses stories recovery inputs_stay figures sizes
+  trial_ends signals)
 
 # The longest tests start first, so that all processors have work until the end.
 set(cost 1000)

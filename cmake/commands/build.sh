@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
-# build: build the fastest program, build/conclave
+# build: build build/conclave with the fastest engine
 # It optimises the engine with the profile of a training run. `demo` and `test` leave that out, because it takes time.
+# Folders that only decide and print stay unoptimised (CONCLAVE_QUICK); `cmake --preset release` optimises them, too.
 source cmake/commands/library
 
 need "${program_packages[@]}"

@@ -19,6 +19,12 @@ cmake --build "$work/engine" --target help > "$work/targets"
 grep -q consumer "$work/targets" || fail "no engine without libraries"
 ! grep -q run_file "$work/targets" || fail "conclave::language without libfyaml"
 
+# Without Criterion, a plain configuration builds the program, and says that it has no tests.
+mkdir "$work/libraries"
+for library in sqlite3 libpcre2-8 zlib libfyaml; do cp "$(pkg-config --path $library)" "$work/libraries"; done
+PKG_CONFIG_LIBDIR=$work/libraries PKG_CONFIG_PATH='' cmake -S "$root" -B "$work/plain" >"$work/out" 2>"$work/err"
+says 'Criterion is missing, so the tests are left out'
+
 # FetchContent calls add_subdirectory. This project also has the programs that use every name of a release's headers.
 folder=$work/fetched
 mkdir "$folder"
