@@ -15,6 +15,6 @@ check_c_source_compiles([[
 if(NOT NATIVE_FOUND)
   return()
 endif()
-set_property(SOURCE analysis/program/launcher.c APPEND PROPERTY
+set_property(SOURCE analysis/program/server_file/launcher.c APPEND PROPERTY
   COMPILE_DEFINITIONS CONCLAVE_NATIVE_FROM_BIN="${native_from_bin}")
 add_subdirectory(analysis/program/native native)

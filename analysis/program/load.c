@@ -11,10 +11,10 @@
 #include "analysis/base/program_path.h"
 #include "analysis/base/status.h"
 #include "analysis/foreign/plugin/plugin.h"
-#include "analysis/program/adapter.h"
-#include "analysis/program/hosting.h"
-#include "analysis/program/quote.h"
-#include "analysis/program/server.h"
+#include "analysis/program/process/hosting.h"
+#include "analysis/program/process/quote.h"
+#include "analysis/program/protocol/adapter.h"
+#include "analysis/program/server_file/server.h"
 
 static struct program *programs; /* they stay, because the catalog points into them */
 

@@ -37,7 +37,7 @@ case ${1:-} in
         bash tests/bench/go.sh "$conclave" "$programs/etcd.yaml"
         logs_are_true "$programs/etcd.yaml" 40
         "$conclave" sweep "$go_servers/crashes.yaml" --program "$programs/etcd-writes.yaml" --set settle=30s --seeds 1..10 \
-            || die "etcd has lost writes: suspect the rule of analysis/program/unsynced.h"
+            || die "etcd has lost writes: suspect the rule of analysis/program/disk/unsynced.h"
         results/real/make-writes --sample etcd
         ;;
     others)

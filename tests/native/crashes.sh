@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# crashes.sh CONCLAVE [PROGRAM]: a crash gives each outcome of analysis/program/unsynced.h, and no other one.
+# crashes.sh CONCLAVE [PROGRAM]: a crash gives each outcome of analysis/program/disk/unsynced.h, and no other one.
 # PROGRAM is built from tests/go/files. Without it, the test takes files.c.
 program=${2:+$(realpath "$2")}
 source "$(dirname "$0")/library"

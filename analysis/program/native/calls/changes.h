@@ -1,11 +1,11 @@
-/* Tells Conclave what happens to the node's files: see analysis/program/file_changes.h. Each
+/* Tells Conclave what happens to the node's files: see disk/file_changes.h. Each
  * descriptor is a real one, of a file that is the node's own. */
 #ifndef CONCLAVE_NATIVE_CHANGES_H
 #define CONCLAVE_NATIVE_CHANGES_H
 
 #include <sys/stat.h>
 
-#include "analysis/program/file_changes.h"
+#include "analysis/program/disk/file_changes.h"
 
 /* For the kinds that need nothing but the present facts of the file. */
 void changes_add(enum file_change_kind kind, const struct stat *real_facts);

@@ -12,7 +12,7 @@
 #include <sys/resource.h>
 #include <unistd.h>
 
-#include "analysis/program/file_changes.h"
+#include "analysis/program/disk/file_changes.h"
 #include "analysis/program/native/calls/clocks.h"
 #include "analysis/program/native/calls/paths.h"
 #include "analysis/program/native/calls/processes.h"

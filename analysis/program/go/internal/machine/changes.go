@@ -9,7 +9,7 @@ import (
 )
 
 // The machine tells Conclave what happens to the node's files, and Conclave decides what a crash
-// loses. analysis/program/file_changes.h explains these records.
+// loses. analysis/program/disk/file_changes.h explains these records.
 
 const (
 	fileWritten = iota

@@ -1,0 +1,293 @@
+#include "analysis/program/process/child.h"
+
+#include <errno.h>
+#include <fcntl.h>
+#include <poll.h>
+#include <pthread.h>
+#include <signal.h>
+#include <spawn.h>
+#include <stdlib.h>
+#include <string.h>
+#include <sys/wait.h>
+#include <unistd.h>
+
+#include "analysis/base/interrupt.h"
+#include "analysis/base/progress.h"
+#include "analysis/logs/read/patterns.h"
+#include "scenarios/language/text/limits.h"
+
+#define DESCRIPTORS 4 /* of a child: input, output, error, answers */
+#define PRINTED_MAX ((size_t) 64 * 1024)
+#define LOOK_MS 100 /* between two looks at signals and at the time */
+
+extern char **environ;
+
+enum { READ, WRITE };
+
+/* ---- Starting -------------------------------------------------------------------------------- */
+
+static void close_end(int *end)
+{
+    if (*end >= 0)
+        (void) close(*end);
+    *end = -1;
+}
+
+static bool open_pipe(int ends[2])
+{
+    int made[2];
+    if (pipe(made) != 0)
+        return false;
+    for (int i = 0; i < 2; i++) {
+        ends[i] = fcntl(made[i], F_DUPFD_CLOEXEC, DESCRIPTORS);
+        (void) close(made[i]);
+    }
+    return ends[READ] >= 0 && ends[WRITE] >= 0;
+}
+
+/* `group` 0: a new process group. Returns 0, or the number of the error. */
+static int spawn(pid_t *process, char *script, pid_t group, const int *descriptors, int count)
+{
+    char shell[] = "sh", option[] = "-c", *arguments[] = {shell, option, script, NULL};
+    posix_spawn_file_actions_t actions;
+    posix_spawnattr_t attributes;
+    int error = posix_spawnattr_init(&attributes);
+    if (error != 0)
+        return error;
+    (void) posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETPGROUP);
+    (void) posix_spawnattr_setpgroup(&attributes, group);
+    error = posix_spawn_file_actions_init(&actions);
+    if (error == 0) {
+        for (int i = 0; error == 0 && i < count; i++)
+            error = posix_spawn_file_actions_adddup2(&actions, descriptors[i], i);
+        if (error == 0)
+            error = posix_spawn(process, "/bin/sh", &actions, &attributes, arguments, environ);
+        (void) posix_spawn_file_actions_destroy(&actions);
+    }
+    (void) posix_spawnattr_destroy(&attributes);
+    if (error != 0)
+        *process = 0;
+    return error;
+}
+
+/* The guard leads the program's process group, and waits for the end of a pipe that only we hold.
+ * So the group ends even if SIGKILL ends us while the program hangs. We keep the reading end of the
+ * events, so that writing to a dead program raises no SIGPIPE. */
+static int start_both(struct child *c, char *script)
+{
+    char guard[] = "read -r nothing; kill -KILL -$$";
+    if (!open_pipe(c->events) || !open_pipe(c->answers) || !open_pipe(c->prints)
+        || !open_pipe(c->lifeline) || fcntl(c->events[WRITE], F_SETFL, O_NONBLOCK) != 0
+        || fcntl(c->prints[READ], F_SETFL, O_NONBLOCK) != 0)
+        return errno;
+    const int descriptors[DESCRIPTORS]
+        = {c->events[READ], c->prints[WRITE], c->prints[WRITE], c->answers[WRITE]};
+    int error = spawn(&c->guard, guard, 0, &c->lifeline[READ], 1);
+    if (error == 0)
+        error = spawn(&c->process, script, c->guard, descriptors, DESCRIPTORS);
+    close_end(&c->answers[WRITE]);
+    close_end(&c->prints[WRITE]);
+    close_end(&c->lifeline[READ]);
+    return error;
+}
+
+/* Whether the program can replace the shell. Then we know its process, and the signal that ends it.
+ */
+static bool is_simple(const char *command)
+{
+    command += strspn(command, " \t");
+    return strpbrk(command, ";&|(\n") == NULL && command[strcspn(command, "= \t")] != '='
+           && strncmp(command, "exec ", 5) != 0;
+}
+
+struct child *child_start(const char *command, struct failure *failure)
+{
+    /* Else another thread's child could inherit a pipe before it is marked to close. */
+    static pthread_mutex_t one_at_a_time = PTHREAD_MUTEX_INITIALIZER;
+    struct bytes script = {0};
+    bytes_add_text(&script, is_simple(command) ? "exec " : "");
+    bytes_add_text(&script, command);
+    struct child *c = script.out_of_memory ? NULL : malloc(sizeof *c);
+    int error = ENOMEM;
+    if (c != NULL) {
+        *c = (struct child){
+            .events = {-1, -1}, .answers = {-1, -1}, .prints = {-1, -1}, .lifeline = {-1, -1}};
+        pthread_mutex_lock(&one_at_a_time);
+        error = start_both(c, script.at);
+        pthread_mutex_unlock(&one_at_a_time);
+    }
+    bytes_free(&script);
+    if (error == 0)
+        return c;
+    child_free(c);
+    (void) failure_set(failure, "cannot start the program: %s",
+                       error == ENOMEM ? "out of memory" : strerror(error));
+    return NULL;
+}
+
+/* ---- Asking ---------------------------------------------------------------------------------- */
+
+/* Reads as much as a pipe holds, and closes the pipe at its end. */
+static void receive(int *end, struct bytes *into)
+{
+    char piece[64 * 1024];
+    const ssize_t got = *end < 0 ? 0 : read(*end, piece, sizeof piece);
+    if (got > 0)
+        bytes_add(into, piece, (size_t) got);
+    else if (got == 0 || (errno != EINTR && errno != EAGAIN))
+        close_end(end);
+}
+
+static void receive_prints(struct child *c)
+{
+    struct bytes *b = &c->printed;
+    receive(&c->prints[READ], b);
+    if (b->length <= (c->keeps_prints ? limit_infos[LIMIT_PROGRAM_LINE].most : PRINTED_MAX))
+        return;
+    memmove(b->at, b->at + b->length - PRINTED_MAX, PRINTED_MAX + 1);
+    memset(b->at, '.', 3);
+    b->length = PRINTED_MAX;
+}
+
+static bool ends_within_a_second(struct child *c, int *status)
+{
+    for (int waited_ms = 0; c->process != 0 && waited_ms < 1000; waited_ms += 2) {
+        if (waitpid(c->process, status, WNOHANG) != 0)
+            c->process = 0;
+        else
+            (void) poll(NULL, 0, 2);
+        receive_prints(c);
+    }
+    return c->process == 0;
+}
+
+static bool explain_end(struct child *c, struct failure *failure)
+{
+    int status = 0;
+    if (!ends_within_a_second(c, &status))
+        return failure_set_user(failure, "closed file descriptor 3");
+    if (WIFSIGNALED(status))
+        return failure_set_user(failure, "was ended by signal %d", WTERMSIG(status));
+    return failure_set_user(failure, "ended with status %d", WEXITSTATUS(status));
+}
+
+/* Leaves the status for waitpid(). */
+static bool has_ended(const struct child *c)
+{
+    siginfo_t info = {0};
+    return waitid(P_PID, (id_t) c->process, &info, WEXITED | WNOHANG | WNOWAIT) == 0
+           && info.si_pid != 0;
+}
+
+/* The answers come first in the list. So if poll() sees an answer, it also sees all that the
+ * program printed before. Returns the seconds that have passed. */
+static double wait_and_receive(struct child *c, bool wants_to_write)
+{
+    struct pollfd ends[] = {{.fd = c->answers[READ], .events = POLLIN},
+                            {.fd = c->prints[READ], .events = POLLIN},
+                            {.fd = c->events[WRITE], .events = POLLOUT}};
+    const double begun = seconds_now();
+    (void) poll(ends, wants_to_write ? 3 : 2, LOOK_MS);
+    if (ends[0].revents != 0)
+        receive(&c->answers[READ], &c->answer);
+    if (ends[1].revents != 0)
+        receive_prints(c);
+    /* If it took longer, we were stopped ourselves, and the program is not to blame. */
+    const double took = seconds_now() - begun;
+    return took < LOOK_MS / 1e3 ? took : LOOK_MS / 1e3;
+}
+
+bool child_ask(struct child *c, const char *line, size_t length, double timeout,
+               struct failure *failure)
+{
+    char limit[LIMIT_TEXT_MAX], *end = NULL;
+    double waited = 0, timeout_after_signal = 0;
+    size_t written = 0;
+    bool ended = false;
+    c->answer.length = c->printed.length = 0;
+    c->is_late = false;
+    while (end == NULL) {
+        if (interrupt_came())
+            return failure_set(failure, "interrupted");
+        if (c->answers[READ] < 0)
+            return explain_end(c, failure);
+        if (waited >= timeout && c->names_spinner && !c->is_late) {
+            c->is_late = true;
+            (void) kill(-c->guard, SIGURG);
+            timeout_after_signal = timeout + 1;
+        }
+        if (waited >= timeout && waited >= timeout_after_signal)
+            return failure_set_user(
+                failure, "%s within %g s (--program-timeout)",
+                c->answer.length > 0 ? "did not end its line" : "did not answer", timeout);
+        const ssize_t more
+            = written < length ? write(c->events[WRITE], line + written, length - written) : 0;
+        written += more > 0 ? (size_t) more : 0;
+        const size_t seen = c->answer.length;
+        waited += wait_and_receive(c, written < length);
+        if (c->answer.out_of_memory || c->printed.out_of_memory)
+            return failure_set(failure, "out of memory");
+        if (c->answer.length > limit_infos[LIMIT_PROGRAM_LINE].most)
+            return failure_set_user(failure, "wrote too much: %s",
+                                    limit_write(limit, LIMIT_PROGRAM_LINE));
+        if (c->answer.length > seen)
+            end = memchr(c->answer.at + seen, '\n', c->answer.length - seen);
+        else if (ended) /* one more look found no last answer */
+            return explain_end(c, failure);
+        else /* the pipe stays open if a child of the program has inherited it */
+            ended = has_ended(c);
+    }
+    if (end != c->answer.at + c->answer.length - 1 || written < length)
+        return failure_set_user(failure, "wrote more than one line");
+    c->answer.at[--c->answer.length] = '\0';
+    return true;
+}
+
+bool child_next_line(const struct child *c, struct span *line)
+{
+    const size_t at
+        = line->text == NULL ? 0 : (size_t) (line->text - c->printed.at) + line->length + 1;
+    if (at >= c->printed.length)
+        return false;
+    line->text = c->printed.at + at;
+    const char *end = memchr(line->text, '\n', c->printed.length - at);
+    line->length = end != NULL ? (size_t) (end - line->text) : c->printed.length - at;
+    return true;
+}
+
+/* ---- Ending ---------------------------------------------------------------------------------- */
+
+void child_dismiss(struct child *c)
+{
+    int status;
+    close_end(&c->events[WRITE]);
+    (void) ends_within_a_second(c, &status);
+}
+
+static void end_process(pid_t process)
+{
+    if (process == 0)
+        return;
+    (void) kill(process, SIGKILL); /* it may have left its group */
+    while (waitpid(process, NULL, 0) < 0 && errno == EINTR)
+        continue;
+}
+
+void child_free(struct child *c)
+{
+    if (c == NULL)
+        return;
+    if (c->guard != 0)
+        (void) kill(-c->guard, SIGKILL);
+    end_process(c->process);
+    end_process(c->guard);
+    for (int i = 0; i < 2; i++) {
+        close_end(&c->events[i]);
+        close_end(&c->answers[i]);
+        close_end(&c->prints[i]);
+        close_end(&c->lifeline[i]);
+    }
+    bytes_free(&c->answer);
+    bytes_free(&c->printed);
+    free(c);
+}

@@ -1,0 +1,471 @@
+#include "analysis/program/process/hosting.h"
+
+#include <inttypes.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "analysis/base/interrupt.h"
+#include "analysis/base/phrase_node.h"
+#include "analysis/program/disk/folder.h"
+#include "analysis/program/disk/power.h"
+#include "analysis/program/process/core.h"
+#include "analysis/program/process/quote.h"
+#include "analysis/program/protocol/reading.h"
+#include "analysis/program/server_file/server.h"
+#include "sim/engine/node_rules.h"
+#include "sim/world.h"
+
+#define TRANSCRIPT_MAX ((size_t) 16 << 20) /* of a longer run, only the begin is repeated */
+#define TOLD_MAX 3u                        /* different failures that standard error shows */
+
+/* The first run of each kind is repeated in a new process. */
+enum kind_of_run {
+    ANY_RUN = 1u << 0,
+    IN_USED_PROCESS = 1u << 1, /* global variables of an earlier run could change it */
+    WITH_VIOLATION = 1u << 2   /* the user will want to repeat it */
+};
+
+static _Thread_local struct hosting *present;
+
+struct hosting *hosting_present(void)
+{
+    sim_assert(present != NULL);
+    return present;
+}
+
+/* ---- Processes ------------------------------------------------------------------------------- */
+
+static bool is_line(const struct bytes *line, const char *text, size_t length)
+{
+    return line->length == length && memcmp(line->at, text, length) == 0;
+}
+
+const struct server_part *hosting_part(const struct hosting *h)
+{
+    const struct server *s = h->program->server;
+    if (s == NULL)
+        return NULL;
+    return server_part_of(s, world_scenario(h->run->world), h->turn.node);
+}
+
+static bool replace_child(struct hosting *h, struct child **child)
+{
+    const struct program *p = h->program;
+    const struct server_part *part = hosting_part(h);
+    core_release();
+    child_free(*child);
+    h->asked = *child = child_start(part != NULL ? part->script : p->command, &h->failure);
+    if (*child == NULL || !child_ask(*child, "", 0, p->start_timeout, &h->failure))
+        return false;
+    (*child)->keeps_prints = part != NULL;
+    (*child)->names_spinner = part != NULL;
+    return is_line(&(*child)->answer, p->first_line.at, p->first_line.length)
+           || failure_set_user(&h->failure, "began with another first line than before");
+}
+
+static bool ask(struct hosting *h)
+{
+    char limit[LIMIT_TEXT_MAX];
+    const bool is_own = h->turn.has_own_process;
+    struct child **child = is_own ? &h->lives[h->turn.node].child : &h->shared;
+    h->asked = NULL;
+    /* Inside another algorithm, check() has seen only the size of one group. */
+    if (is_own && h->turn.node >= limit_infos[LIMIT_PROGRAM_PROCESSES].most)
+        return failure_set_user(&h->failure, "cannot start: %s",
+                                limit_write(limit, LIMIT_PROGRAM_PROCESSES));
+    if (h->event.out_of_memory || h->transcript.out_of_memory)
+        return failure_set(&h->failure, "out of memory");
+    if ((*child == NULL || (is_own && h->turn.is_start)) && !replace_child(h, child))
+        return false;
+    if (!power_prepare_files(h))
+        return false;
+    h->asked = *child;
+    core_share(h->asked);
+    return child_ask(h->asked, h->event.at, h->event.length, h->program->timeout, &h->failure);
+}
+
+/* Adds "TIME NODE words text" to the trace, if there is one. */
+static void trace(const struct hosting *h, node_id node, const char *words, const char *text,
+                  size_t length)
+{
+    char prefix[256];
+    if (h->run->trace == NULL)
+        return;
+    const sim_ns now = world_now(h->run->world);
+    (void) snprintf(prefix, sizeof prefix, "%" PRId64 ".%09" PRId64 " %s %s ", now / SECOND,
+                    now % SECOND, phrase_node(world_scenario(h->run->world), node).text, words);
+    quote_lines(h->run->trace, prefix, text, length);
+}
+
+void hosting_note_line(const struct hosting *h, const struct span *line)
+{
+    program_notes_add(&(struct program_note){.kind = NOTE_LINE_PRINTED,
+                                             .node = h->turn.node,
+                                             .at = h->turn.at,
+                                             .value = {line->text, line->length}});
+}
+
+static const struct bytes *ask_node(struct hosting *h, node_id node, bool is_start)
+{
+    h->turn = (struct turn){.number = h->turn.number + 1,
+                            .at = world_now(h->run->world),
+                            .now = h->lives[node].now,
+                            .node = node,
+                            .life = h->lives[node].number,
+                            .has_own_process = h->lives[node].has_own_process,
+                            .is_start = is_start,
+                            .event_length = h->event.length};
+    if (is_start)
+        h->turn.power_loss = world_power_loss(h->run->world, node);
+    const bool answered = ask(h);
+    if (h->asked == NULL)
+        return NULL;
+    trace(h, node, "prints", h->asked->printed.at, h->asked->printed.length);
+    for (struct span line = {0}; h->program->server == NULL && child_next_line(h->asked, &line);)
+        hosting_note_line(h, &line);
+    if (answered && h->transcript.length < TRANSCRIPT_MAX) {
+        h->turn.answer_length = h->asked->answer.length;
+        bytes_add(&h->transcript, &h->turn, sizeof h->turn);
+        bytes_add(&h->transcript, h->event.at, h->event.length);
+        bytes_add(&h->transcript, h->asked->answer.at, h->asked->answer.length);
+    }
+    return answered ? &h->asked->answer : NULL;
+}
+
+const struct bytes *hosting_ask(struct hosting *h, bool is_start, sim_ns now, bool has_own_process)
+{
+    const node_id node = world_current_node(h->run->world);
+    struct life *life = &h->lives[node];
+    life->has_own_process = has_own_process;
+    life->awaits_end = h->program->hello.asks[ASKS_END];
+    life->now = now;
+    return ask_node(h, node, is_start);
+}
+
+void hosting_end_life(node_id node)
+{
+    struct hosting *h = present;
+    struct json_span all;
+    if (h == NULL || h->failure.set || !h->lives[node].awaits_end)
+        return;
+    h->lives[node].awaits_end = false;
+    h->event.length = 0;
+    hosting_add_host(h, &h->event, "{\"event\":\"end\",\"node\":\"", node);
+    bytes_add_number(&h->event, "\",\"now\":", h->lives[node].now);
+    bytes_add_text(&h->event, "}\n");
+    const struct bytes *answer = ask_node(h, node, false);
+    if (answer != NULL && reading_line(answer, &all, &h->failure) && json_span_begins(all, '{'))
+        for (struct json_span key = {0}, item = {0}; json_span_next(all, &key, &item);)
+            if (json_span_is(key, "error"))
+                (void) reading_error(item, &h->failure);
+    if (h->failure.set)
+        hosting_fail(h);
+}
+
+/* ---- Texts ----------------------------------------------------------------------------------- */
+
+/* The simulator does not tell when the last copy of a message is gone. But most messages repeat. */
+bool hosting_keep(struct hosting *h, struct json_span *value)
+{
+    char limit[LIMIT_TEXT_MAX];
+    const uint32_t known = h->texts.count;
+    const struct distinct_text *entry = distinct_entry(&h->texts, value->at, value->length);
+    if (entry == NULL)
+        return failure_set(&h->failure, "out of memory");
+    value->at = entry->text;
+    h->text_bytes += h->texts.count > known ? value->length + sizeof *entry : 0;
+    return h->text_bytes <= limit_infos[LIMIT_PROGRAM_TEXTS].most
+           || failure_set_user(&h->failure, "wrote too much: %s",
+                               limit_write(limit, LIMIT_PROGRAM_TEXTS));
+}
+
+bool hosting_keep_scratch(struct hosting *h, struct json_span *value)
+{
+    *value = (struct json_span){h->scratch.length > 0 ? h->scratch.at : "", h->scratch.length};
+    h->scratch.length = 0;
+    return h->scratch.out_of_memory ? failure_set(&h->failure, "out of memory")
+                                    : hosting_keep(h, value);
+}
+
+/* The digest is FNV-1a, which gives the same number on every processor. */
+bool hosting_keep_message(struct hosting *h, struct json_span body, struct json_message *message)
+{
+    *message = (struct json_message){.digest = UINT64_C(0xcbf29ce484222325), .body = body};
+    for (size_t i = 0; i < body.length; i++)
+        message->digest = (message->digest ^ (unsigned char) body.at[i]) * UINT64_C(0x100000001b3);
+    return hosting_keep(h, &message->body);
+}
+
+void hosting_note(const struct hosting *h, const struct program_note *note)
+{
+    static const char *const verbs[] = {[NOTE_KEY_SET] = "sets",
+                                        [NOTE_KEY_DELETED] = "deletes",
+                                        [NOTE_KEY_EXPIRED] = "drops the expired"};
+    char key[64], words[128] = "stores";
+    program_notes_add(note);
+    if (h->run->trace == NULL)
+        return;
+    if (note->kind == NOTE_FILE_LOST)
+        (void) snprintf(words, sizeof words,
+                        "lost in its crash at %.6f s:", (double) note->at / 1e9);
+    else if (note->kind != NOTE_STATE_STORED)
+        (void) snprintf(words, sizeof words, "%s key %s =", verbs[note->kind],
+                        json_span_write(key, sizeof key, note->key));
+    trace(h, note->node, words, note->value.at, note->value.length);
+}
+
+/* ---- Names ----------------------------------------------------------------------------------- */
+
+uint32_t hosting_number_of(const struct hosting *h, node_id id)
+{
+    const struct guest_groups *g = h->groups;
+    if (g == NULL)
+        return id + 1;
+    return g->members[g->first[g->group_of[world_current_node(h->run->world)]] + id] + 1;
+}
+
+void hosting_add_name(const struct hosting *h, struct bytes *out, const char *before, node_id id)
+{
+    const uint32_t members = world_scenario(h->run->world)->nodes;
+    bytes_add_text(out, before);
+    if (id < members)
+        bytes_add_number(out, "n", hosting_number_of(h, id));
+    else
+        bytes_add_number(out, "s", id - members + 1);
+}
+
+void hosting_add_host(const struct hosting *h, struct bytes *out, const char *before, node_id node)
+{
+    const uint32_t members = world_scenario(h->run->world)->nodes;
+    bytes_add_text(out, before);
+    bytes_add_number(out, node < members ? "n" : "s", (node < members ? node : node - members) + 1);
+}
+
+unsigned hosting_host_count(const struct hosting *h, const struct node *self)
+{
+    return node_service_count(self) + h->program->hello.algorithm.has_client;
+}
+
+bool hosting_read_host(struct hosting *h, const struct node *self, struct json_span value,
+                       const char *what, node_id *id)
+{
+    uint64_t number;
+    if (h->program->hello.has_store || value.length < 4 || memcmp(value.at, "\"s", 2) != 0
+        || !json_span_count((struct json_span){value.at + 2, value.length - 3},
+                            hosting_host_count(h, self), &number)
+        || number == 0)
+        return hosting_read_node(h, self, value, what, id);
+    *id = node_count(self) + (node_id) number - 1;
+    return true;
+}
+
+bool hosting_read_node(struct hosting *h, const struct node *self, struct json_span value,
+                       const char *what, node_id *id)
+{
+    const uint32_t last = hosting_number_of(h, node_count(self) - 1);
+    char expected[64];
+    uint64_t number;
+    if (json_span_begins(value, '"') && value.at[1] == 'n' && value.at[2] != '0'
+        && json_span_count((struct json_span){value.at + 2, value.length - 3}, last, &number)) {
+        *id = h->groups == NULL ? (node_id) number - 1 : h->groups->place[number - 1];
+        if (*id < node_count(self) && hosting_number_of(h, *id) == number)
+            return true;
+    }
+    (void) snprintf(expected, sizeof expected, "one of `nodes`, from \"n%u\" to \"n%u\"",
+                    hosting_number_of(h, 0), last);
+    return reading_refuse(value, what, expected, &h->failure);
+}
+
+/* ---- Failures -------------------------------------------------------------------------------- */
+
+/* Workers call this, so it cannot use text_err(). */
+static void tell(const struct hosting *h, const char *reason)
+{
+    flockfile(stderr);
+    fprintf(stderr, "conclave: %s\n  seed %" PRIu64 ", event %" PRIu64 ", %s at %.6f s\n", reason,
+            world_seed(h->run->world), h->turn.number,
+            phrase_node(world_scenario(h->run->world), h->turn.node).text,
+            (double) h->turn.at / 1e9);
+    quote_begin(stderr, "  event  | ", h->event.at, h->event.length);
+    if (h->asked != NULL)
+        quote_child(stderr, h->asked, h->first_answer);
+    if (h->new_process_cures)
+        fprintf(stderr,
+                "  Two new processes agree, so a global variable of an earlier run is the cause.\n"
+                "  This cures it: --set %s.fresh_process=true\n",
+                h->program->hello.algorithm.name);
+    else if (h->first_answer.at != NULL)
+        fputs("  A new process does not cure it. Look for the real clock, random numbers without "
+              "the\n"
+              "  seed, threads, the order of a hash table, and files.\n",
+              stderr);
+    funlockfile(stderr);
+}
+
+void hosting_fail(struct hosting *h)
+{
+    struct program *p = h->program;
+    const char *reason = "the machine failed";
+    const bool differs = h->first_answer.at != NULL;
+    const bool is_stuck = mishaps_note_stuck(h);
+    char text[1024];
+    (void) snprintf(text, sizeof text, "the program %s%s",
+                    differs ? "is not deterministic: in a second run, it " : "",
+                    failure_text(&h->failure));
+    pthread_mutex_lock(&p->lock);
+    struct distinct_text *entry
+        = h->failure.user ? distinct_entry(&p->reasons, text, strlen(text)) : NULL;
+    if (entry != NULL) {
+        reason = entry->text;
+        p->failed_runs++;
+        p->has_differed = p->has_differed || differs;
+        if (entry->value++ == 0 && (entry->number < TOLD_MAX || differs))
+            tell(h, reason);
+    } else if (!interrupt_came()) {
+        fprintf(stderr, "conclave: `%s`: %s\n", p->command, failure_text(&h->failure));
+    }
+    pthread_mutex_unlock(&p->lock);
+    h->failure.user = entry != NULL;
+    if (is_stuck)
+        world_report_timeout(h->run->world);
+    else
+        world_report_defect(h->run->world, h->turn.node, reason);
+}
+
+/* ---- Determinism ----------------------------------------------------------------------------- */
+
+static bool is_first_of_its_kind(struct hosting *h)
+{
+    uint32_t count;
+    const struct violation_row *rows = world_violations(h->run->world, &count);
+    unsigned kinds = ANY_RUN;
+    if (h->shared != NULL && h->shared->has_run)
+        kinds |= IN_USED_PROCESS;
+    for (uint32_t i = 0; i < count; i++)
+        if (rows[i].promised)
+            kinds |= WITH_VIOLATION;
+    pthread_mutex_lock(&h->program->lock);
+    const bool first = (kinds & ~h->program->checked) != 0;
+    h->program->checked |= kinds;
+    pthread_mutex_unlock(&h->program->lock);
+    return first;
+}
+
+static void forget_unsynced_writes(struct hosting *h)
+{
+    const struct scenario *s = world_scenario(h->run->world);
+    for (node_id id = 0; id < s->nodes + s->services; id++)
+        unsynced_free(&h->lives[id].unsynced);
+}
+
+/* Gives the events up to `last` to new processes, and stops at the first answer that differs from
+ * the run's. Returns the run's answer there, or no value. The simulator is deterministic. So as
+ * long as the answers are the same, the events are, too. */
+static struct json_span replay(struct hosting *h, uint64_t last)
+{
+    child_free(h->shared);
+    h->asked = h->shared = NULL;
+    h->repeats = true;
+    run_folder_clear(&h->folder);
+    forget_unsynced_writes(h);
+    for (size_t done = 0; done < h->transcript.length && last-- > 0;) {
+        memcpy(&h->turn, h->transcript.at + done, sizeof h->turn);
+        const char *event = h->transcript.at + done + sizeof h->turn;
+        const struct json_span answer = {event + h->turn.event_length, h->turn.answer_length};
+        h->event.length = 0;
+        bytes_add(&h->event, event, h->turn.event_length);
+        if (!ask(h) || !is_line(&h->asked->answer, answer.at, answer.length))
+            return answer;
+        done += sizeof h->turn + h->turn.event_length + answer.length;
+    }
+    return (struct json_span){0};
+}
+
+/* If the run had a used process, a third run tells whether that was the cause. */
+static void repeat(struct hosting *h)
+{
+    const bool was_used = h->shared != NULL && h->shared->has_run;
+    h->first_answer = replay(h, UINT64_MAX);
+    if (h->first_answer.at == NULL)
+        return;
+    if (was_used && !h->failure.set) {
+        const struct json_span first = h->first_answer;
+        struct bytes second = {0};
+        bytes_add(&second, h->asked->answer.at, h->asked->answer.length);
+        const struct json_span again = replay(h, h->turn.number);
+        h->new_process_cures = again.at == first.at && !h->failure.set && second.at != NULL
+                               && is_line(&h->asked->answer, second.at, second.length);
+        if (again.at != NULL)
+            h->first_answer = again;
+        bytes_free(&second);
+    }
+    if (!h->failure.set)
+        (void) failure_set_user(&h->failure, "gave another answer");
+    hosting_fail(h);
+}
+
+/* ---- A run ----------------------------------------------------------------------------------- */
+
+static struct child *take_idle(struct program *p)
+{
+    pthread_mutex_lock(&p->lock);
+    struct child *c = p->idle;
+    if (c != NULL)
+        p->idle = c->next;
+    pthread_mutex_unlock(&p->lock);
+    return c;
+}
+
+static void give_idle(struct program *p, struct child *c)
+{
+    pthread_mutex_lock(&p->lock);
+    c->has_run = true;
+    c->next = p->idle;
+    p->idle = c;
+    pthread_mutex_unlock(&p->lock);
+}
+
+static const struct guest_groups *groups_of(const struct scenario *s)
+{
+    const struct field *field = guest_field(s->algorithm);
+    if (field == NULL)
+        return NULL;
+    const struct guest_option *option = (const void *) ((const char *) s->config + field->offset);
+    return option->groups;
+}
+
+bool hosting_run(struct program *program, const struct hosted_run *run)
+{
+    const uint32_t nodes = scenario_node_total(world_scenario(run->world));
+    struct hosting h
+        = {.program = program, .run = run, .lives = calloc(nodes, sizeof(struct life))};
+    if (h.lives == NULL)
+        return false;
+    h.groups = groups_of(world_scenario(run->world));
+    h.shared = take_idle(program);
+    present = &h;
+    run->work(run->context);
+    for (node_id id = 0; id < nodes; id++)
+        hosting_end_life(id);
+    present = NULL;
+    if (!h.failure.set && !h.transcript.out_of_memory && is_first_of_its_kind(&h))
+        repeat(&h);
+    const bool good
+        = mishaps_end(&h) && (!h.failure.set || h.failure.user) && !h.transcript.out_of_memory;
+    core_release();
+    if (h.shared != NULL && !h.failure.set)
+        give_idle(program, h.shared);
+    else
+        child_free(h.shared);
+    for (node_id id = 0; id < nodes; id++)
+        child_free(h.lives[id].child);
+    forget_unsynced_writes(&h);
+    free(h.lives);
+    run_folder_remove(&h.folder);
+    bytes_free(&h.scratch);
+    distinct_free(&h.texts);
+    bytes_free(&h.event);
+    bytes_free(&h.transcript);
+    failure_clear(&h.failure);
+    return good;
+}

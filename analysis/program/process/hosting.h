@@ -1,0 +1,128 @@
+/* One run with a program: the processes that host its nodes, their failures, and the check that
+ * they are deterministic. */
+#ifndef CONCLAVE_PROGRAM_HOSTING_H
+#define CONCLAVE_PROGRAM_HOSTING_H
+
+#include <pthread.h>
+
+#include "analysis/base/json_span.h"
+#include "analysis/base/message_fields.h"
+#include "analysis/base/origins.h"
+#include "analysis/base/program_notes.h"
+#include "analysis/program/disk/unsynced.h"
+#include "analysis/program/process/child.h"
+#include "analysis/program/protocol/hello.h"
+#include "analysis/program/server_file/mishaps.h"
+#include "sim/engine/inspect.h"
+#include "sim/guest.h"
+
+struct program {
+    const char *command;
+    double timeout, start_timeout; /* seconds for an answer, and for the first line */
+    struct bytes first_line;
+    struct hello hello;
+    struct server *server; /* if `command` is a server file; else NULL */
+    struct program *next;
+
+    pthread_mutex_t lock;    /* for the members below */
+    struct child *idle;      /* children between two runs */
+    struct distinct reasons; /* of failed runs; their results point to these texts */
+    uint64_t failed_runs;
+    unsigned checked; /* the kinds of runs of which one was repeated */
+    bool has_differed;
+};
+
+/* An event, without its text. */
+struct turn {
+    uint64_t number; /* from 1 */
+    sim_ns at, now;  /* in true time, and on the node's clock */
+    node_id node;
+    uint32_t life;
+    struct power_loss power_loss; /* before a start */
+    bool is_start, has_own_process;
+    size_t event_length, answer_length; /* in the transcript, both texts follow */
+};
+
+/* The present or last life of a member. */
+struct life {
+    struct child *child; /* with `fresh_process`; or NULL */
+    uint32_t number;     /* from 1 */
+    bool has_own_process;
+    bool awaits_end;   /* the program still expects the event `end` */
+    sim_ns now;        /* of its last event */
+    uint64_t led_term; /* of its last leadership, also in an earlier life */
+    struct unsynced unsynced;
+
+    /* What the lines of a server have told. Only `transfers` ends with the life. */
+    uint64_t term;
+    char own_id[64];
+    bool transfers;
+    struct bytes tail; /* the end of a server's output in this life */
+};
+
+struct hosting {
+    struct program *program;
+    const struct hosted_run *run;
+    const struct guest_groups *groups; /* if it runs inside another algorithm; else NULL */
+    struct bytes event;                /* the line for hosting_ask() */
+    struct failure failure;            /* of the user: it continues the words "the program" */
+    struct turn turn;                  /* the present one */
+
+    struct child *shared;  /* for all nodes without `fresh_process`; or NULL */
+    struct life *lives;    /* by node, services too */
+    uint64_t highest_term; /* of all leaders so far */
+    struct child *asked;   /* at the present event; or NULL */
+    struct distinct texts;
+    struct bytes scratch; /* for a text on its way to hosting_keep() */
+    uint64_t text_bytes;
+    struct bytes folder; /* for the files of the nodes; empty until the first start */
+    struct bytes transcript;
+    struct mishaps mishaps;
+    struct json_span first_answer; /* if the repetition gave another one */
+    bool repeats;                  /* the run is over, and new processes get its events */
+    bool new_process_cures;        /* two new processes agree at that event */
+};
+
+/* See struct plugin_origin. */
+bool hosting_run(struct program *program, const struct hosted_run *run);
+/* The run that this thread is in. */
+struct hosting *hosting_present(void);
+
+/* What the server file says about the node of h->turn. NULL: the program is no server. */
+const struct server_part *hosting_part(const struct hosting *h);
+
+/* Sends h->event to the present node, whose clock shows `now`. The answer is valid until the next
+ * call. NULL: h->failure says why. */
+const struct bytes *hosting_ask(struct hosting *h, bool is_start, sim_ns now, bool has_own_process);
+/* Tells the program, if it has asked for that, that a node's life is over. Does nothing outside of
+ * hosting_run(). */
+void hosting_end_life(node_id node);
+/* The number in the name of a member. Inside another algorithm, `id` is only a place in the group
+ * of the present node. */
+uint32_t hosting_number_of(const struct hosting *h, node_id id);
+/* Adds `before`, and the name of a member of that group or of a service. */
+void hosting_add_name(const struct hosting *h, struct bytes *out, const char *before, node_id id);
+/* The same for a node of the whole cluster. */
+void hosting_add_host(const struct hosting *h, struct bytes *out, const char *before, node_id node);
+/* The number of hosts besides the members. To the programs, a client is the last service. */
+unsigned hosting_host_count(const struct hosting *h, const struct node *self);
+/* Reads the name of a member of the present node's group. False: h->failure says why. */
+bool hosting_read_node(struct hosting *h, const struct node *self, struct json_span value,
+                       const char *what, node_id *id);
+/* The same, but the name can also be that of a service that runs the program's code. */
+bool hosting_read_host(struct hosting *h, const struct node *self, struct json_span value,
+                       const char *what, node_id *id);
+/* Moves *value to memory that lives until the run ends. False: h->failure says why. */
+bool hosting_keep(struct hosting *h, struct json_span *value);
+/* The same for h->scratch, which is empty afterwards. */
+bool hosting_keep_scratch(struct hosting *h, struct json_span *value);
+/* Makes a message of a body. False: h->failure says why. */
+bool hosting_keep_message(struct hosting *h, struct json_span body, struct json_message *message);
+/* Shows the note in the trace, if there is one, and to `why`. */
+void hosting_note(const struct hosting *h, const struct program_note *note);
+/* Shows a line that the present node has printed to `why`. */
+void hosting_note_line(const struct hosting *h, const struct span *line);
+/* Ends the run because of h->failure. */
+void hosting_fail(struct hosting *h);
+
+#endif

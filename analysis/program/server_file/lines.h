@@ -1,0 +1,41 @@
+/* Finds the lines of a server's output that tell its role. The patterns are those of `logs`. */
+#ifndef CONCLAVE_PROGRAM_LINES_H
+#define CONCLAVE_PROGRAM_LINES_H
+
+#include "analysis/logs/read/patterns.h"
+
+struct line_patterns {
+    struct line_pattern *list;
+    uint32_t count;
+    bool has_terms;     /* a leader tells its term */
+    const char *system; /* whose patterns these are; NULL: the user has written them */
+};
+
+/* What one pattern has found in a line. */
+struct line_event {
+    enum line_kind kind;
+    struct span me, peer;
+    bool has_term;
+    uint64_t term;
+};
+
+/* `logs` is the name of a system, or a list of patterns. They stay until the process ends. False:
+ * the reader has a diagnostic, or its arena has failed. */
+bool line_patterns_read(struct line_patterns *p, struct reader *r, const struct yaml *logs);
+
+/* The same for a list of patterns without events. NULL is an empty list. */
+bool line_patterns_read_plain(struct line_patterns *p, struct reader *r, const struct yaml *list);
+
+struct line_pattern_facts {
+    enum line_kind kind;
+    const char *text;
+    bool has_matched; /* in any run so far */
+};
+struct line_pattern_facts line_pattern_at(const struct line_patterns *p, uint32_t index);
+
+/* Writes what the line says, in the order of the patterns. Returns the number of events, or -1
+ * without memory. Any thread may call it. */
+int line_patterns_match(const struct line_patterns *p, struct span line,
+                        struct line_event events[PATTERNS_PER_LINE_MAX]);
+
+#endif

@@ -1,0 +1,190 @@
+#include "analysis/program/server_file/mishaps.h"
+
+#include <ctype.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "analysis/base/phrase_node.h"
+#include "analysis/base/status.h"
+#include "analysis/program/process/hosting.h"
+#include "analysis/program/server_file/server.h"
+#include "sim/observer.h"
+
+#define TAIL_SIZE ((size_t) 16 * 1024) /* of each life's output, at least so much is kept */
+
+/* Returns the note if this is the first of its kind. NULL: it is not, or memory is out. */
+static struct server_note *count_note(struct hosting *h, enum server_note_kind kind)
+{
+    struct mishaps *m = &h->mishaps;
+    if (m->notes == NULL && (m->notes = calloc(1, sizeof *m->notes)) == NULL) {
+        (void) failure_set(&h->failure, "out of memory");
+        return NULL;
+    }
+    return m->notes->of[kind].count++ == 0 ? &m->notes->of[kind] : NULL;
+}
+
+static struct phrase present_node(const struct hosting *h)
+{
+    return phrase_node(world_scenario(h->run->world), h->turn.node);
+}
+
+/* ---- Exits ----------------------------------------------------------------------------------- */
+
+static void keep_tail(struct bytes *tail, const struct bytes *printed)
+{
+    if (printed->length > 0)
+        bytes_add(tail, printed->at, printed->length);
+    if (tail->length <= 2 * TAIL_SIZE)
+        return;
+    memmove(tail->at, tail->at + tail->length - TAIL_SIZE, TAIL_SIZE + 1);
+    tail->length = TAIL_SIZE;
+}
+
+/* Removes the last line that is not empty from the text, and returns it. */
+static struct span take_last_line(struct span *text)
+{
+    while (text->length > 0 && isspace((unsigned char) text->text[text->length - 1]))
+        text->length--;
+    const size_t end = text->length;
+    while (text->length > 0 && text->text[text->length - 1] != '\n')
+        text->length--;
+    return (struct span){text->text + text->length, end - text->length};
+}
+
+/* Appends the line without control characters, and cuts it if it is too long. */
+static char *put_line(char *at, struct span line)
+{
+    const size_t most = SERVER_LINE_SIZE - sizeof "…\n";
+    size_t length = line.length < most ? line.length : most;
+    while (length > 0 && length < line.length && (line.text[length] & 0xc0) == 0x80)
+        length--; /* keep characters whole */
+    for (size_t i = 0; i < length; i++)
+        *at++ = iscntrl((unsigned char) line.text[i]) ? ' ' : line.text[i];
+    return stpcpy(at, length < line.length ? "…\n" : "\n");
+}
+
+/* The last lines of a life, the latest first. lines[0] is the kernel's line about the exit. */
+struct ending {
+    struct span lines[1 + SERVER_LAST_LINES];
+    unsigned count;
+    const char *status; /* "status 1", and a newline */
+};
+
+static struct ending ending_of(const struct bytes *tail)
+{
+    struct ending e = {.count = 1, .status = "an unknown status"};
+    struct span rest = {tail->length > 0 ? tail->at : "", tail->length};
+    /* The server may not have ended its own last line, and may have printed null bytes. */
+    for (size_t at = rest.length; at-- > 0 && e.lines[0].text == NULL;)
+        if (strncmp(rest.text + at, SERVER_EXIT_LINE, strlen(SERVER_EXIT_LINE)) == 0) {
+            e.lines[0] = (struct span){rest.text + at, strcspn(rest.text + at, "\n")};
+            e.status = rest.text + at + strlen(SERVER_EXIT_LINE);
+            rest.length = at;
+        }
+    for (; e.count <= SERVER_LAST_LINES; e.count++)
+        if ((e.lines[e.count] = take_last_line(&rest)).length == 0)
+            break;
+    return e;
+}
+
+static bool note_exit(struct hosting *h, const struct bytes *tail)
+{
+    const struct ending e = ending_of(tail);
+    for (unsigned i = e.lines[0].text == NULL; i < e.count; i++) {
+        struct line_event events[PATTERNS_PER_LINE_MAX];
+        const int found
+            = line_patterns_match(&h->program->server->expected_exits, e.lines[i], events);
+        if (found != 0)
+            return found > 0 || failure_set(&h->failure, "out of memory");
+    }
+    struct server_note *note = count_note(h, SERVER_EXITED);
+    if (note == NULL)
+        return !h->failure.set;
+    (void) snprintf(note->text, sizeof note->text, "%s exited with %.*s at %s",
+                    present_node(h).text, (int) strcspn(e.status, "\n"), e.status,
+                    phrase_time(h->turn.at).text);
+    char *at = note->lines;
+    for (unsigned i = e.count - 1; i > 0; i--)
+        at = put_line(at, e.lines[i]);
+    return true;
+}
+
+bool mishaps_watch(struct hosting *h, bool exits)
+{
+    struct bytes *tail = &h->lives[h->turn.node].tail;
+    if (h->program->server == NULL)
+        return true;
+    if (h->turn.is_start)
+        tail->length = 0;
+    keep_tail(tail, &h->asked->printed);
+    if (tail->out_of_memory)
+        return failure_set(&h->failure, "out of memory");
+    return !exits || world_is_stopping(h->run->world, h->turn.node) || note_exit(h, tail);
+}
+
+/* ---- Busy loops ------------------------------------------------------------------------------ */
+
+bool mishaps_note_stuck(struct hosting *h)
+{
+    const bool is_repetition = h->first_answer.at != NULL;
+    if (h->asked == NULL || !h->asked->is_late || is_repetition)
+        return false;
+    struct server_note *note = count_note(h, SERVER_STUCK);
+    if (note != NULL)
+        (void) snprintf(note->text, sizeof note->text,
+                        "at %s, %s computed for %g s of real time without waiting for anything",
+                        phrase_time(h->turn.at).text, present_node(h).text, h->program->timeout);
+    return note != NULL;
+}
+
+/* ---- Patterns -------------------------------------------------------------------------------- */
+
+static void note_unmatched(struct hosting *h)
+{
+    const struct line_patterns *patterns = &h->program->server->patterns;
+    struct server_note *note = count_note(h, SERVER_UNMATCHED);
+    uint32_t first = 0;
+    while (line_pattern_at(patterns, first).kind != LINE_LEADS)
+        first++;
+    if (note != NULL && patterns->system != NULL)
+        (void) snprintf(note->text, sizeof note->text,
+                        "no line matched a pattern `leads` of the system %s", patterns->system);
+    else if (note != NULL)
+        (void) snprintf(note->text, sizeof note->text,
+                        "no line matched the pattern `leads: %.200s` of %.100s",
+                        line_pattern_at(patterns, first).text, h->program->command);
+}
+
+bool mishaps_end(struct hosting *h)
+{
+    const struct scenario *s = world_scenario(h->run->world);
+    const bool has_other_reason = h->failure.set || h->mishaps.notes != NULL || s->step_count > 0;
+    const bool is_unmatched
+        = h->program->server != NULL && !h->mishaps.has_seen_leader && !has_other_reason;
+    if (is_unmatched)
+        note_unmatched(h);
+    for (node_id id = 0; id < scenario_node_total(s); id++)
+        bytes_free(&h->lives[id].tail);
+    *h->run->notes = h->mishaps.notes;
+    return !is_unmatched || h->mishaps.notes != NULL;
+}
+
+/* If no pattern `leads` has matched, the runs have said so, and the others could not match. */
+void mishaps_name_idle_patterns(const struct program *p)
+{
+    const struct line_patterns *patterns = p->server != NULL ? &p->server->patterns : NULL;
+    bool has_led = false;
+    if (patterns == NULL || patterns->system != NULL)
+        return;
+    for (uint32_t i = 0; i < patterns->count; i++) {
+        const struct line_pattern_facts one = line_pattern_at(patterns, i);
+        has_led |= one.kind == LINE_LEADS && one.has_matched;
+    }
+    for (uint32_t i = 0; has_led && i < patterns->count; i++) {
+        const struct line_pattern_facts one = line_pattern_at(patterns, i);
+        if (!one.has_matched && one.kind != LINE_IGNORE)
+            (void) cli_say("%s: no line matched `%s: %.200s`; if this event happened, the pattern "
+                           "is wrong",
+                           p->command, line_kinds[one.kind].key, one.text);
+    }
+}

@@ -1,0 +1,32 @@
+/* Watches the servers of one run for exits, busy loops, and patterns that match nothing.
+ * analysis/base/server_notes.h has the words. */
+#ifndef CONCLAVE_PROGRAM_MISHAPS_H
+#define CONCLAVE_PROGRAM_MISHAPS_H
+
+#include "analysis/base/server_notes.h"
+#include "analysis/program/protocol/bytes.h"
+
+/* Both simulated kernels print this as the last line of a life, then "status N" or "signal N". */
+#define SERVER_EXIT_LINE "conclave: the process exits with "
+
+struct hosting;
+struct program;
+
+/* Zeroed at the start of a run. */
+struct mishaps {
+    struct server_notes *notes; /* NULL until the first one */
+    bool has_seen_leader;       /* a pattern `leads` or `serves` has matched */
+};
+
+/* Takes what the present node has printed in this event. `exits`: its life ends. False: h->failure
+ * says why. */
+bool mishaps_watch(struct hosting *h, bool exits);
+/* Whether the failure of the run is a server that did not answer in time. That is then noted. */
+bool mishaps_note_stuck(struct hosting *h);
+/* Hands the notes to h->run. False: out of memory. */
+bool mishaps_end(struct hosting *h);
+
+/* After the last run: names those patterns of a server file that have matched in no run. */
+void mishaps_name_idle_patterns(const struct program *p);
+
+#endif

@@ -1,0 +1,488 @@
+#define _XOPEN_SOURCE 700 /* for realpath() */
+#include "analysis/program/server_file/server.h"
+
+#include <errno.h>
+#include <libgen.h>
+#include <stdlib.h>
+#include <string.h>
+#include <strings.h>
+#include <sys/stat.h>
+#include <unistd.h>
+
+#include "algorithms/shared/guard.h"
+#include "analysis/base/builder.h"
+#include "analysis/base/json.h"
+#include "analysis/base/text.h"
+#include "analysis/program/native/executable.h"
+#include "analysis/program/server_file/launcher.h"
+#include "analysis/program/server_file/placeholders.h"
+#include "scenarios/language/text/units.h"
+
+#define FILE_MAX ((size_t) 1 << 20)
+#define MARK " conclave-server-1 " /* gobuild puts it into each server */
+/* Servers that start together tick together. Most tick at least ten times in a second. */
+#define NATIVE_START_SPREAD (100 * MILLISECOND)
+
+/* These keys go into a first line. Each one depends only on those before it. */
+static const char *const declarations[]
+    = {"name", "options", "patience", "needs", "assumes", "drift_bound", "promises", NULL};
+static const char *const part_keys[]
+    = {"command", "environment", "files", "first_files", "start_spread", "start_at", NULL};
+static const char *const file_keys[]
+    = {"logs", "expected_exits", "service", "client", "overrides", NULL};
+static const char *const service_keys[] = {"count", NULL};
+
+bool server_is_named_by(const char *command)
+{
+    const char *ending = strrchr(command, '.');
+    FILE *file = NULL;
+    if (ending == NULL || (strcasecmp(ending, ".yaml") != 0 && strcasecmp(ending, ".yml") != 0))
+        return false;
+    if (strpbrk(command, " \t<") == NULL)
+        return true;
+    file = fopen(command, "r"); /* else it is a command with a file as its last argument */
+    return file != NULL && fclose(file) == 0;
+}
+
+/* Returns 0, or the number of the error. It stops a little after `most` bytes. */
+static int read_whole(const char *path, size_t most, struct bytes *into)
+{
+    char piece[64 * 1024];
+    FILE *file = fopen(path, "rb");
+    if (file == NULL)
+        return errno;
+    for (size_t got; into->length <= most && (got = fread(piece, 1, sizeof piece, file)) > 0;)
+        bytes_add(into, piece, got);
+    const int error = ferror(file) ? errno : 0;
+    (void) fclose(file);
+    if (into->length > most)
+        return EFBIG;
+    return into->out_of_memory ? ENOMEM : error;
+}
+
+static bool has_only_keys(struct reader *r, const struct yaml *map, const char *const *const *lists)
+{
+    struct names names = {0};
+    for (; *lists != NULL; lists++)
+        for (const char *const *name = *lists; *name != NULL; name++)
+            names_add(&names, *name);
+    if (!need_kind(r, map, YAML_MAP, "keys such as `command`"))
+        return false;
+    for (uint32_t i = 0; i < map->count; i++) {
+        const struct yaml *key = map->entries[i].key;
+        size_t k = 0;
+        while (k < names.count && strcmp(key->text, names.items[k]) != 0)
+            k++;
+        if (k == names.count)
+            complain(r, key, did_you_mean(r, key->text, key->length, &names), "unknown key `%.80s`",
+                     key->text);
+    }
+    return !diagnostics_any(r->diagnostics);
+}
+
+static const struct yaml *required(struct reader *r, const struct yaml *map, const char *key)
+{
+    const struct yaml *value = yaml_find(map, key, NULL);
+    if (value == NULL)
+        complain(r, map, NULL, "the key `%s` is missing", key);
+    return value;
+}
+
+/* ---- The declarations ------------------------------------------------------------------------ */
+
+static void write_json(FILE *out, const struct yaml *value)
+{
+    if (value->kind == YAML_SCALAR) {
+        const char *text = value->text;
+        const bool is_count = *text != '\0' && text[strspn(text, "0123456789")] == '\0'
+                              && (*text != '0' || text[1] == '\0');
+        if (value->plain && (is_count || strcmp(text, "true") == 0 || strcmp(text, "false") == 0))
+            fputs(text, out);
+        else
+            json_quote(out, text);
+        return;
+    }
+    fputc(value->kind == YAML_MAP ? '{' : '[', out);
+    for (uint32_t i = 0; i < value->count; i++) {
+        fputs(i == 0 ? "" : ",", out);
+        if (value->kind == YAML_MAP) {
+            json_quote(out, value->entries[i].key->text);
+            fputc(':', out);
+        }
+        write_json(out, value->entries[i].value);
+    }
+    fputc(value->kind == YAML_MAP ? '}' : ']', out);
+}
+
+/* Reads a first line with the first `count` declarations. A mistake is in the value `latest`. */
+static bool declare(struct reader *r, const struct yaml *root, size_t count,
+                    const struct yaml *latest, struct hello *hello)
+{
+    const struct yaml *service = yaml_find(root, "service", NULL);
+    const struct yaml *services = service != NULL ? yaml_find(service, "count", NULL) : NULL;
+    struct builder b;
+    FILE *out = builder_open(&b, r->arena);
+    /* Of two equal keys, the later one counts. */
+    fputs("{\"protocol\":1,\"folder\":true,\"promises\":[],"
+          "\"events\":[\"synced\",\"disconnect\",\"stop\"],"
+          "\"heartbeats\":[\"TCP-segment\",\"UDP-datagram\"]",
+          out);
+    if (service != NULL)
+        fprintf(out, ",\"needs\":\"store\",\"services\":%s", services ? services->text : "1");
+    for (size_t i = 0; i < count; i++) {
+        const struct yaml *value = yaml_find(root, declarations[i], NULL);
+        if (value != NULL) {
+            fprintf(out, ",\"%s\":", declarations[i]);
+            write_json(out, value);
+        }
+    }
+    fputc('}', out);
+    struct bytes line = {0};
+    struct failure failure = {0};
+    bytes_add_text(&line, builder_close(&b));
+    distinct_free(&hello->texts);
+    *hello = (struct hello){.is_server = true};
+    r->arena->failed |= line.out_of_memory;
+    const bool good = !r->arena->failed && hello_read(hello, &line, &failure);
+    r->arena->failed |= failure.set && !failure.user;
+    if (failure.user)
+        complain(r, latest, NULL, "the file %s", failure_text(&failure));
+    failure_clear(&failure);
+    bytes_free(&line);
+    return good;
+}
+
+/* One more key in each round tells which key is wrong. */
+static bool read_declarations(struct reader *r, const struct yaml *root, struct hello *hello)
+{
+    if (required(r, root, "name") == NULL || required(r, root, "promises") == NULL)
+        return false;
+    for (size_t i = 0; declarations[i] != NULL; i++) {
+        const struct yaml *value = yaml_find(root, declarations[i], NULL);
+        if (value != NULL && !declare(r, root, i + 1, value, hello))
+            return false;
+    }
+    if (hello->has_store)
+        complain(r, yaml_find(root, "needs", NULL), NULL, "`needs: store` requires a `service`");
+    return !hello->has_store;
+}
+
+/* ---- The programs ---------------------------------------------------------------------------- */
+
+static bool has_mark(const struct bytes *text)
+{
+    const char *dash = strchr(MARK, '-'); /* rarer than a space */
+    const size_t before = strcspn(MARK, "-"), after = strlen(dash);
+    for (size_t at = before; at + after <= text->length; at++) {
+        const char *found = memchr(text->at + at, '-', text->length - after + 1 - at);
+        if (found == NULL)
+            return false;
+        if (memcmp(found - before, MARK, before + after) == 0)
+            return true;
+        at = (size_t) (found - text->at);
+    }
+    return false;
+}
+
+static bool is_runnable(const char *path)
+{
+    struct stat facts;
+    return stat(path, &facts) == 0 && S_ISREG(facts.st_mode) && access(path, X_OK) == 0;
+}
+
+/* A name without a slash that is not beside the server file comes from the PATH. NULL: it is in
+ * neither. */
+static const char *find_program(const struct server *s, struct arena *arena, const char *name)
+{
+    const char *beside = builder_format(arena, "%s/%s", s->folder, name);
+    if (strchr(name, '/') != NULL || is_runnable(beside))
+        return *name == '/' ? name : beside;
+    for (const char *at = getenv("PATH"); at != NULL && *at != '\0'; at += strspn(at, ":")) {
+        const size_t length = strcspn(at, ":");
+        const char *path = builder_format(arena, "%.*s/%s", (int) length, at, name);
+        if (*path == '/' && length > 0 && is_runnable(path))
+            return path;
+        at += length;
+    }
+    return NULL;
+}
+
+/* Any other program would start as the real server, with real sockets and files. */
+static void choose_native(const struct server *s, struct reader *r, const struct yaml *at,
+                          enum executable_kind kind, struct server_part *part)
+{
+    const char *missing = NULL;
+    part->is_native = true;
+    part->start_spread = NATIVE_START_SPREAD;
+    if (executable_obstacle(kind) != NULL)
+        complain(r, at,
+                 kind == EXECUTABLE_GO ? "build a main package that does not import conclave, with "
+                                         "gobuild: see program-servers.md"
+                                       : "name a dynamically linked program, such as python3",
+                 "%s %s", part->path, executable_obstacle(kind));
+    else if (strcmp(s->folder, "/tmp") == 0)
+        complain(r, at, "move this file and the program into a folder of their own",
+                 "each node has its own /tmp, so it would not see the files beside this one");
+    else if ((part->script = launcher_script(r->arena, &missing)) == NULL)
+        complain(r, at, "see program-unchanged.md", "this machine cannot simulate %s: %s",
+                 part->path, missing);
+}
+
+static bool read_program(const struct server *s, struct reader *r, const struct yaml *at,
+                         const char *name, struct server_part *part)
+{
+    struct bytes text = {0};
+    part->path = find_program(s, r->arena, name);
+    const int error = part->path != NULL ? read_whole(part->path, SIZE_MAX, &text) : 0;
+    r->arena->failed |= error == ENOMEM;
+    if (part->path == NULL)
+        complain(r, at, NULL, "the program `%.80s` is neither beside this file nor in the PATH",
+                 name);
+    else if (error != 0)
+        complain(r, at, "the path is relative to this file", "cannot read the program %s: %s",
+                 part->path, strerror(error));
+    else if (has_mark(&text))
+        part->script = launcher_script_for(r->arena, part->path, NULL);
+    else
+        choose_native(s, r, at, executable_kind_of(text.at, text.length), part);
+    bytes_free(&text);
+    return !diagnostics_any(r->diagnostics);
+}
+
+static bool has_texts(struct reader *r, const struct yaml *all, enum yaml_kind kind,
+                      const char *expected, const struct placeholders *sample)
+{
+    if (all == NULL)
+        return true;
+    if (!need_kind(r, all, kind, expected))
+        return false;
+    for (uint32_t i = 0; i < all->count; i++) {
+        const struct yaml *value = all->entries[i].value;
+        if (value->kind != YAML_SCALAR)
+            complain(r, value, NULL, "expected a text");
+        else
+            placeholders_check(sample, r, value);
+    }
+    return !diagnostics_any(r->diagnostics);
+}
+
+static bool has_files(struct reader *r, const struct server_part *part,
+                      const struct placeholders *sample)
+{
+    static const char expected[] = "names and contents of files";
+    if (!has_texts(r, part->files, YAML_MAP, expected, sample)
+        || !has_texts(r, part->first_files, YAML_MAP, expected, sample))
+        return false;
+    for (uint32_t i = 0; part->first_files != NULL && i < part->first_files->count; i++) {
+        const struct yaml *name = part->first_files->entries[i].key;
+        if (yaml_find(part->files, name->text, NULL) != NULL)
+            complain(r, name, NULL, "`%.80s` is also under `files`, which each start writes",
+                     name->text);
+    }
+    return !diagnostics_any(r->diagnostics);
+}
+
+static bool read_time(struct reader *r, const struct yaml *value, sim_ns *time)
+{
+    const char *why = NULL;
+    if (value == NULL)
+        return true;
+    if (!need_scalar(r, value, "a duration, such as 2s"))
+        return false;
+    if (!read_duration(value->text, value->length, time, &why))
+        complain(r, value, why, "expected a duration, such as 2s, but found `%.80s`", value->text);
+    return !diagnostics_any(r->diagnostics);
+}
+
+static const struct yaml *own_or_common(const struct yaml *own, const struct yaml *common,
+                                        const char *key)
+{
+    const struct yaml *value = yaml_find(own, key, NULL);
+    return value != NULL ? value : yaml_find(common, key, NULL);
+}
+
+static void warn_of_quotes(struct reader r, const struct yaml *command)
+{
+    struct diagnostics warning = {0};
+    if (command == NULL || command->kind != YAML_SCALAR || strpbrk(command->text, "'\"") == NULL)
+        return;
+    r.diagnostics = &warning;
+    complain(&r, command, "write the command as a list, such as [sh, -c, 'echo a b']",
+             "warning: no shell reads this command, so its quotes become part of the arguments");
+    diagnostics_print(&warning, text_err());
+    diagnostics_clear(&warning);
+}
+
+/* The keys of `own`, which can be NULL, replace those of `map`. */
+static bool read_part(struct server *s, struct reader *r, const struct yaml *map,
+                      const struct yaml *own, const struct hello *hello, struct server_part *part)
+{
+    const struct program_config config = {0};
+    const struct placeholders sample = {.hello = hello, .config = &config, .here = s->folder};
+    const struct yaml *first = part->command = own_or_common(own, map, "command");
+    part->environment = own_or_common(own, map, "environment");
+    part->files = own_or_common(own, map, "files");
+    part->first_files = own_or_common(own, map, "first_files");
+    if (required(r, map, "command") == NULL
+        || !has_texts(r, part->environment, YAML_MAP, "names and values", &sample)
+        || !has_files(r, part, &sample))
+        return false;
+    if (first->kind == YAML_LIST && first->count > 0) {
+        if (!has_texts(r, first, YAML_LIST, "a command", &sample))
+            return false;
+        first = first->entries[0].value;
+    } else if (need_scalar(r, first, "a command, or a list of its words")) {
+        placeholders_check(&sample, r, first);
+    }
+    if (diagnostics_any(r->diagnostics))
+        return false;
+    warn_of_quotes(*r, yaml_find(own != NULL ? own : map, "command", NULL));
+    const size_t length = first == part->command ? strcspn(first->text, " \t\n") : first->length;
+    return read_program(s, r, first, builder_format(r->arena, "%.*s", (int) length, first->text),
+                        part)
+           && read_time(r, own_or_common(own, map, "start_spread"), &part->start_spread)
+           && read_time(r, own_or_common(own, map, "start_at"), &part->start_at);
+}
+
+static bool has_service_shape(struct reader *r, const struct yaml *service)
+{
+    if (!has_only_keys(r, service, (const char *const *[]){part_keys, service_keys, NULL}))
+        return false;
+    const struct yaml *count = yaml_find(service, "count", NULL);
+    if (count != NULL
+        && (count->kind != YAML_SCALAR || count->length != 1 || *count->text < '1'
+            || *count->text > '0' + PROGRAM_SERVICES_MAX))
+        complain(r, count, NULL, "expected a count from 1 to %d", PROGRAM_SERVICES_MAX);
+    return !diagnostics_any(r->diagnostics);
+}
+
+static bool read_node_name(struct reader *r, const struct yaml *name, bool has_services,
+                           struct server_override *o)
+{
+    uint64_t number = 0;
+    const char *why;
+    o->is_service = *name->text == 's';
+    const bool is_name = (o->is_service || *name->text == 'n') && name->text[1] != '0'
+                         && read_count(name->text + 1, name->length - 1, &number, &why);
+    if (!is_name || number > NODES_MAX)
+        complain(r, name, NULL, "expected a node such as n1, but found `%.80s`", name->text);
+    else if (o->is_service && !has_services)
+        complain(r, name, NULL, "unknown service %.80s; this file has no `service`", name->text);
+    o->number = (uint32_t) number;
+    return !diagnostics_any(r->diagnostics);
+}
+
+static bool read_own_parts(struct server *s, struct reader *r, const struct yaml *root,
+                           const struct hello *hello)
+{
+    const struct yaml *all = yaml_find(root, "overrides", NULL),
+                      *service = yaml_find(root, "service", NULL);
+    if (all == NULL)
+        return true;
+    if (!need_kind(r, all, YAML_MAP, "names of nodes, such as n1"))
+        return false;
+    s->overrides = arena_array(r->arena, all->count, sizeof *s->overrides);
+    for (; !r->arena->failed && s->override_count < all->count; s->override_count++) {
+        struct server_override *o = &s->overrides[s->override_count];
+        const struct yaml *own = all->entries[s->override_count].value;
+        if (!read_node_name(r, all->entries[s->override_count].key, service != NULL, o)
+            || !has_only_keys(r, own, (const char *const *[]){part_keys, NULL})
+            || !read_part(s, r, o->is_service ? service : root, own, hello, &o->part))
+            return false;
+    }
+    return !r->arena->failed;
+}
+
+static bool read_client(struct server *s, struct reader *r, const struct yaml *root,
+                        struct hello *hello)
+{
+    const struct yaml *client = yaml_find(root, "client", NULL);
+    hello->algorithm.has_client = client != NULL;
+    /* A leader that has lost its majority may not know it yet, but it should commit nothing. If it
+     * does, the client finds the lost writes. So its log alone proves no second writer. */
+    if (client != NULL && hello->algorithm.needs == NULL)
+        hello->algorithm.natural_guard = guard_by_quorum;
+    if (client != NULL)
+        return has_only_keys(r, client, (const char *const *[]){part_keys, NULL})
+               && read_part(s, r, client, NULL, hello, &s->client);
+    if ((hello->algorithm.promises & WRITES_SURVIVE) != 0)
+        complain(r, yaml_find(root, "promises", NULL), "see program-clients.md",
+                 "the promise writes_survive needs a `client`");
+    return !diagnostics_any(r->diagnostics);
+}
+
+static bool read_tree(struct server *s, struct reader *r, struct hello *hello)
+{
+    const struct yaml *root = yaml_read(r->arena, &s->source, 0, r->diagnostics);
+    if (root == NULL
+        || !has_only_keys(r, root,
+                          (const char *const *[]){declarations, part_keys, file_keys, NULL}))
+        return false;
+    const struct yaml *service = yaml_find(root, "service", NULL),
+                      *logs = required(r, root, "logs");
+    if (logs == NULL || (service != NULL && !has_service_shape(r, service))
+        || !read_declarations(r, root, hello) || !line_patterns_read(&s->patterns, r, logs))
+        return false;
+    if (!line_patterns_read_plain(&s->expected_exits, r, yaml_find(root, "expected_exits", NULL)))
+        return false;
+    if ((hello->algorithm.promises & PROMISES_OF_TERMS) != 0 && !s->patterns.has_terms) {
+        complain(r, yaml_find(root, "promises", NULL), "without terms, promise one_leader",
+                 "these promises need terms, but no pattern `leads` has {term}");
+        return false;
+    }
+    if (!read_part(s, r, root, NULL, hello, &s->members)
+        || (service != NULL && !read_part(s, r, service, NULL, hello, &s->services)))
+        return false;
+    return read_own_parts(s, r, root, hello) && read_client(s, r, root, hello);
+}
+
+static bool read_source(struct server *s, const char *path, struct failure *failure)
+{
+    struct bytes text = {0};
+    int error = read_whole(path, FILE_MAX, &text);
+    char *absolute = error == 0 ? realpath(path, NULL) : NULL;
+    if (error == 0 && absolute == NULL)
+        error = errno;
+    if (absolute != NULL) {
+        s->folder = builder_format(&s->arena, "%s", dirname(absolute));
+        s->source = (struct source){
+            path, arena_text(&s->arena, text.length > 0 ? text.at : "", text.length), text.length};
+    }
+    free(absolute);
+    bytes_free(&text);
+    if (error == ENOMEM)
+        return failure_set(failure, "out of memory");
+    return error == 0 ? arena_check(&s->arena, failure)
+                      : failure_set_user(failure, "cannot read the server file %s: %s", path,
+                                         strerror(error));
+}
+
+bool server_read(struct server *s, const char *path, struct hello *hello, struct failure *failure)
+{
+    struct diagnostics wrong = {0};
+    struct reader reader = {.arena = &s->arena, .diagnostics = &wrong};
+    if (!read_source(s, path, failure))
+        return false;
+    const bool good = read_tree(s, &reader, hello);
+    if (!good && arena_check(&s->arena, failure)) {
+        struct builder b;
+        diagnostics_print(&wrong, builder_open(&b, &s->arena));
+        const char *text = builder_close(&b);
+        (void) failure_set_user(failure, "%.*s", (int) strlen(text) - 1, text);
+    }
+    diagnostics_clear(&wrong);
+    return good && arena_check(&s->arena, failure);
+}
+
+const struct server_part *server_part_of(const struct server *s, const struct scenario *scenario,
+                                         node_id node)
+{
+    const bool is_service = node >= scenario->nodes;
+    const uint32_t number = (is_service ? node - scenario->nodes : node) + 1;
+    if (node == scenario_client(scenario))
+        return &s->client;
+    for (uint32_t i = 0; i < s->override_count; i++)
+        if (s->overrides[i].is_service == is_service && s->overrides[i].number == number)
+            return &s->overrides[i].part;
+    return is_service ? &s->services : &s->members;
+}

@@ -1,0 +1,48 @@
+/* A server file: it tells how to start an unchanged program as each node, and which lines of its
+ * output show its role. analysis/manual/program-servers.md describes it. */
+#ifndef CONCLAVE_PROGRAM_SERVER_H
+#define CONCLAVE_PROGRAM_SERVER_H
+
+#include "analysis/program/protocol/hello.h"
+#include "analysis/program/server_file/lines.h"
+#include "sim/scenario.h"
+
+/* What each process of a server writes first. */
+#define SERVER_FIRST_LINE "{\"protocol\":1,\"server\":true}"
+
+/* The members, the services, the client, or one node of `overrides`. */
+struct server_part {
+    const char *path;   /* of the executable file; NULL: no such part */
+    const char *script; /* starts it in a shell */
+    const struct yaml *command, *environment, *files,
+        *first_files; /* only the first is never NULL */
+    bool is_native;   /* it runs under the simulated kernel of native/; else gobuild has built it */
+    sim_ns start_spread; /* each start waits for a random time below this */
+    sim_ns start_at;     /* the program does not start before this time of the run */
+};
+
+struct server_override {
+    bool is_service;
+    uint32_t number; /* as in the node's name */
+    struct server_part part;
+};
+
+struct server {
+    struct arena arena;
+    struct source source;
+    const char *folder; /* of the file, as an absolute path */
+    struct server_part members, services, client;
+    struct server_override *overrides;
+    uint32_t override_count;
+    struct line_patterns patterns, expected_exits;
+};
+
+/* Whether the value of --program names a server file. */
+bool server_is_named_by(const char *command);
+/* Reads the file into zeroed memory, and fills *hello as hello_read() does. */
+bool server_read(struct server *s, const char *path, struct hello *hello, struct failure *failure);
+/* What runs on this node. */
+const struct server_part *server_part_of(const struct server *s, const struct scenario *scenario,
+                                         node_id node);
+
+#endif
