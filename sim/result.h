@@ -43,6 +43,22 @@ struct election_row {
     uint32_t in_vain; /* candidacies against a healthy leader that deposed nobody */
 };
 
+/* One term, ballot or view with a candidate. Each election has `rounds` of them. */
+struct round_row {
+    sim_ns started;
+    /* The cluster had a quorum, but no healthy leader; or the round was won, or deposed one. */
+    bool disturbs;
+    /* The first such round after the scenario crashed, stopped or transferred the leader; or a
+     * takeover by a node that the scenario has restarted. */
+    bool is_failover;
+};
+
+/* See the metric `storms`. */
+struct storm_row {
+    sim_ns begin, end; /* the start of the first round; the start or the win of the last one */
+    uint32_t rounds, won;
+};
+
 enum leadership_end {
     LEADERSHIP_HIGHER_TERM, /* the first five as enum step_down_reason */
     LEADERSHIP_LOST_QUORUM,
@@ -319,7 +335,7 @@ struct run_result {
     uint32_t write_loss_count;
     const struct stale_write_row *stale_writes; /* in the order of their first writes */
     uint32_t stale_write_count;
-    bool lacks_hash; /* the world has the option `without_hash` */
+    bool lacks_hash;               /* the world has the option `without_hash` */
     const struct miss_row *misses; /* in the order of the entries */
     uint32_t miss_count;
     struct voided_promises voided;
@@ -336,6 +352,10 @@ struct run_result {
     struct client_report client;
     const struct client_write *client_writes; /* in the order of their first tries */
     uint32_t client_write_count;
+    const struct round_row *rounds; /* those of the first election, then of the second, and so on */
+    uint32_t round_count;
+    const struct storm_row *storms; /* in the order of time */
+    uint32_t storm_count;
 };
 
 /* The row of the fault that record.fault names. NULL for 0, and for a hiccup without a row. */

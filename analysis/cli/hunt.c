@@ -53,8 +53,8 @@ const struct command hunt_command = {
     = "conclave hunt quickstart --seeds 1..100000 --for 'downtime.max > 400ms and split_votes > 0'",
     .options
     = OPTIONS(TAKES_AS(option_seeds, "A..B", "seeds from A to B, both included; default 1..10000"),
-              TAKES(option_set), TAKES(option_vary), TAKES(option_variant), TAKES(option_jobs),
-              TAKES(option_shard), TAKES(option_condition),
+              TAKES(option_runs), TAKES(option_set), TAKES(option_vary), TAKES(option_variant),
+              TAKES(option_jobs), TAKES(option_shard), TAKES(option_condition),
               TAKES_AS(option_limit, "N", "stop after N matches; default 10"),
               TAKES(option_strongest), TAKES(option_max_events), TAKES(option_max_memory),
               TAKES(option_strict), TAKES(option_json), TAKES(option_quiet), TAKES_PLUGINS),

@@ -258,6 +258,30 @@ const struct command *command_named(const char *name)
     return NULL;
 }
 
+/* --runs N is short for --seeds 1..N, so commands read only --seeds. */
+static bool take_runs(struct cli *cli)
+{
+    const struct option_value *runs = cli_get(cli, &option_runs);
+    const struct option_value *seeds = cli_get(cli, &option_seeds);
+    const bool may_mean_count = seeds->given && seeds->number > 1 && !strstr(seeds->text, "..");
+    if (may_mean_count && !runs->given)
+        (void) cli_say("note: --seeds %s is only seed %s; --runs %s runs the seeds 1..%s",
+                       seeds->text, seeds->text, seeds->text, seeds->text);
+    if (!runs->given || value_of(cli, &option_seeds) == NULL)
+        return true;
+    if (seeds->given || cli_given(cli, &option_seed)) {
+        (void) cli_say("use either --runs or %s, not both", seeds->given ? "--seeds" : "--seed");
+        return false;
+    }
+    if (runs->number == 0) {
+        (void) cli_say("--runs needs a number above 0");
+        return false;
+    }
+    *value_of(cli, &option_seeds) = (struct option_value){
+        .given = true, .text = runs->text, .number = 1, .last = runs->number};
+    return true;
+}
+
 static bool take_words(struct cli *cli, int count, char **arguments)
 {
     size_t option_count = 0;
@@ -277,7 +301,7 @@ static bool take_words(struct cli *cli, int count, char **arguments)
             good = take_option(cli, count, arguments, &next);
         }
     }
-    return good && take_run(cli) && enough_arguments(cli);
+    return good && take_run(cli) && take_runs(cli) && enough_arguments(cli);
 }
 
 struct cli *cli_parse(int count, char **arguments, enum exit_status *status)

@@ -26,7 +26,7 @@ static enum exit_status run_suite(const struct cli *cli, struct run_request requ
 {
     const struct option_value *seeds = cli_get(cli, &option_seeds);
     if (request.trace != NULL || request.all)
-        return cli_fail(EXIT_USAGE, "%s needs a single run: one scenario, and no --seeds",
+        return cli_fail(EXIT_USAGE, "%s needs a single run: one scenario, and no --runs or --seeds",
                         request.all ? "--all" : "--trace");
     if (seeds->given && request.load.seed != NULL)
         return cli_fail(EXIT_USAGE, "use either --seed or --seeds, not both");
@@ -69,20 +69,22 @@ const struct command run_command = {
     .about = "simulate one run or a suite, and print a summary",
     .details
     = "SCENARIO is a file, - for standard input, or the name of a shipped scenario.\n"
-      "The summary has the main metrics, and those that the expectations name. --all adds "
-      "the other metrics and a table of the elections.\n"
+      "The output begins with a summary (`conclave describe summary`). The main metrics and the "
+      "expectations follow. --all adds the other metrics and a table of the elections. With --runs "
+      "or --seeds, the summary covers all runs, and names the worst seeds.\n"
       "--strict also fails a run in which a fault hit nobody, that never had a leader, or "
       "that ended during an outage.\n"
       "--db adds the run to a database. The database may already hold other runs.\n"
-      "Several scenarios, a folder such as `stories`, or --seeds make a suite, with one line "
-      "for each scenario. A suite skips a scenario that the algorithm cannot obey; --strict "
+      "Several scenarios, or a folder such as `stories`, make a suite, which shows the problems "
+      "of each scenario. A suite skips a scenario that the algorithm cannot obey; --strict "
       "fails then.",
     .example = "conclave run quickstart --seed 7 --set raft.pre_vote=true --db results.db",
     .options
     = OPTIONS(TAKES(option_seed),
               TAKES_AS(option_seeds, "A..B", "run each scenario with each of these seeds"),
-              TAKES(option_set), TAKES(option_variant), TAKES(option_db), TAKES(option_max_events),
-              TAKES(option_max_memory), TAKES(option_json), TAKES(option_quiet), TAKES(option_all),
-              TAKES(option_junit), TAKES(option_strict), TAKES(option_trace), TAKES_PLUGINS),
+              TAKES(option_runs), TAKES(option_set), TAKES(option_variant), TAKES(option_db),
+              TAKES(option_max_events), TAKES(option_max_memory), TAKES(option_json),
+              TAKES(option_quiet), TAKES(option_all), TAKES(option_junit), TAKES(option_strict),
+              TAKES(option_trace), TAKES_PLUGINS),
     .run = run,
 };

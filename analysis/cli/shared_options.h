@@ -7,6 +7,7 @@
     X(seed, "--seed", VALUE_NUMBER, FILE_NONE, "N",                                                \
       "seed of the run; default: the scenario's seed")                                             \
     X(seeds, "--seeds", VALUE_SEEDS, FILE_NONE, "A..B", "seeds from A to B, both included")        \
+    X(runs, "--runs", VALUE_NUMBER, FILE_NONE, "N", "run the seeds 1..N")                          \
     X(set, "--set", VALUE_LIST, FILE_NONE, "KEY=VALUE",                                            \
       "change a field of the scenario, for example raft.pre_vote=true; repeatable")                \
     X(vary, "--vary", VALUE_LIST, FILE_NONE, "KEY=V1,V2,…",                                        \

@@ -66,14 +66,14 @@ const struct command sweep_command = {
       "too narrow, because the sweep stops as soon as they look narrow enough.",
     .example = "conclave sweep mongodb-micro-partitions --seeds 1..200 --vary network.loss=0%,2% "
                "--db storm.db",
-    .options
-    = OPTIONS(TAKES_AS(option_seed, "N", "run only this seed; default: --seeds"),
-              TAKES_AS(option_seeds, "A..B", "seeds from A to B, both included; default 1..100"),
-              TAKES(option_set), TAKES(option_vary), TAKES(option_variant), TAKES(option_db),
-              TAKES(option_jobs), TAKES(option_shard), TAKES(option_resume), TAKES(option_replace),
-              TAKES(option_fail_fast), TAKES(option_max_events), TAKES(option_max_memory),
-              TAKES(option_json), TAKES(option_quiet), TAKES(option_junit), TAKES(option_until),
-              TAKES(option_causes), TAKES(option_strict), TAKES_PLUGINS),
+    .options = OPTIONS(
+        TAKES_AS(option_seed, "N", "run only this seed; default: --seeds"),
+        TAKES_AS(option_seeds, "A..B", "seeds from A to B, both included; default 1..100"),
+        TAKES(option_runs), TAKES(option_set), TAKES(option_vary), TAKES(option_variant),
+        TAKES(option_db), TAKES(option_jobs), TAKES(option_shard), TAKES(option_resume),
+        TAKES(option_replace), TAKES(option_fail_fast), TAKES(option_max_events),
+        TAKES(option_max_memory), TAKES(option_json), TAKES(option_quiet), TAKES(option_junit),
+        TAKES(option_until), TAKES(option_causes), TAKES(option_strict), TAKES_PLUGINS),
     .many_variants = true,
     .run = run,
 };

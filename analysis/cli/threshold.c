@@ -55,7 +55,8 @@ const struct command threshold_command = {
     .example = "conclave threshold lease-fast-clock --variant 'slow holder' --vary "
                "faults.0.to=-400000ppm..0ppm --for 'split_brain_events > 0'",
     .options = OPTIONS(
-        TAKES_AS(option_seeds, "A..B", "seeds for each value; default 1..200"), TAKES(option_set),
+        TAKES_AS(option_seeds, "A..B", "seeds for each value; default 1..200"), TAKES(option_runs),
+        TAKES(option_set),
         TAKES_AS(option_vary, "KEY=A..B", "search KEY for the threshold, from value A to value B"),
         TAKES(option_variant), TAKES(option_jobs), TAKES(option_condition), TAKES(option_level),
         TAKES(option_max_events), TAKES(option_strict), TAKES(option_json), TAKES(option_quiet),

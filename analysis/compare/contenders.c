@@ -8,6 +8,7 @@
 #include "analysis/compare/conditions.h"
 #include "analysis/compare/earlier_harms.h"
 #include "analysis/store/stored_harms.h"
+#include "analysis/store/stored_problems.h"
 #include "analysis/store/stored_run.h"
 #include "analysis/store/stored_untested.h"
 #include "scenarios/language/language.h"
@@ -24,6 +25,7 @@ enum {
     ROWS_FAILED,
     ROWS_PREFERRED,
     ROWS_HARMS,
+    ROWS_SUMMARY,
     ROWS_OUTAGES,
     ROWS_COUNT
 };
@@ -277,6 +279,9 @@ static bool add_run(struct gathering *g, const struct grouped_run *run)
     if (!find_harms(g, run, &r, end, &harms))
         return false;
     harms_add(&c->harms, &harms);
+    const struct problem_sums problems
+        = stored_problems_next(&g->rows[ROWS_SUMMARY], run->id, run->seed);
+    problem_sums_add(&c->problems, &problems);
     struct scores *scores = &c->runs[c->run_count++];
     *scores = scores_from(&r, &harms, &c->traits);
     const struct untested untested = stored_untested_next(&g->untested, run->id);
@@ -297,6 +302,7 @@ static bool read_runs(struct gathering *g, const char *prefer)
     bool good = open_rows(g, ROWS_RUN, RUN_ROWS_RUN, NULL)
                 && open_rows(g, ROWS_FAULTS, RUN_ROWS_FAULTS, NULL)
                 && open_rows(g, ROWS_HARMS, RUN_ROWS_HARMS, NULL)
+                && open_rows(g, ROWS_SUMMARY, RUN_ROWS_SUMMARY, NULL)
                 && open_rows(g, ROWS_FAILED, RUN_ROWS_FAILED, NULL)
                 && stored_untested_open(&g->untested, g->database, g->failure)
                 && (prefer == NULL || open_rows(g, ROWS_PREFERRED, RUN_ROWS_METRIC, prefer));

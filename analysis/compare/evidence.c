@@ -3,10 +3,10 @@
 #include <math.h>
 #include <string.h>
 
-#include "analysis/harm/times.h"
 #include "scenarios/language/read/describe.h"
 #include "scenarios/language/text/yaml.h"
 #include "sim/cluster/needs.h"
+#include "sim/cluster/times.h"
 #include "sim/metrics.h"
 
 #define READING_METRIC(name, metric) metric,

@@ -4,7 +4,7 @@
 #define CONCLAVE_COMPARE_EVIDENCE_H
 
 #include "analysis/base/untested.h"
-#include "analysis/harm/harms.h"
+#include "analysis/harm/problems.h"
 #include "analysis/runner/run_one.h"
 
 /* The figures of a run. Less is better. Times are in seconds. Those that harms.h defines come from
@@ -59,8 +59,8 @@ struct traits {
     bool replicates;    /* the algorithm has a log, so that lost writes can be counted */
     /* The workload has no guard only because the scenario names none: the algorithm has one. */
     bool guard_left_out;
-    bool voids_promises; /* a fault erases a disk, and the algorithm assumes durable storage */
-    bool silences;       /* a fault cuts links in other words: by total loss, or by a huge delay */
+    bool voids_promises;  /* a fault erases a disk, and the algorithm assumes durable storage */
+    bool silences;        /* a fault cuts links in other words: by total loss, or by a huge delay */
     bool ends_with_steps; /* so each run has its own length */
 };
 
@@ -82,11 +82,12 @@ struct contender {
     /* The metric of --prefer over all runs and its 95 % interval, negated if more is better. */
     struct {
         double value, low, high;
-        bool at_least; /* it is only a lower bound */
+        bool at_least;   /* it is only a lower bound */
         bool is_missing; /* no run has a value */
     } preferred;
     /* judge() does not need these three. */
-    struct harms harms; /* of all runs */
+    struct harms harms;           /* of all runs */
+    struct problem_sums problems; /* the same */
     struct fingerprint fingerprint;
     struct untested untested;
 };

@@ -139,8 +139,8 @@ static void say_down(FILE *out, const struct contenders *all, const struct conte
         return;
     }
     fputs(harms_are_restless(&c->harms) ? "" : "stays down or ", out);
-    SAY(harms_have_storm(&c->harms) ? "keeps changing its leader %s"
-                                    : "has one outage after another %s",
+    SAY(harms_have_many_changes(&c->harms) ? "keeps changing its leader %s"
+                                           : "has one outage after another %s",
         runs.text);
 }
 

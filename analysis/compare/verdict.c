@@ -271,11 +271,14 @@ bool verdict_read(struct database *database, const struct run_groups *groups, co
           && (prefer != NULL || read_advice(database, groups, &contenders, arena, v, failure));
     struct harms *harms = arena_array(arena, contenders.count + 1, sizeof *harms);
     uint64_t *missed = arena_array(arena, contenders.count + 1, sizeof *missed);
-    for (size_t i = 0; harms != NULL && missed != NULL && i < contenders.count; i++) {
+    struct problem_sums *problems = arena_array(arena, contenders.count + 1, sizeof *problems);
+    for (size_t i = 0; !arena->failed && i < contenders.count; i++) {
+        problems[i] = contenders.all[i].problems;
         harms[i] = contenders.all[i].harms;
         missed[i] = contenders.all[i].untested.missed;
     }
     v->harms = harms;
+    v->problems = problems;
     v->missed = missed;
     if (good && v->text == NULL) {
         judge_variants(groups, &contenders, baseline, arena, v);

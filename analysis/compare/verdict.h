@@ -3,7 +3,7 @@
 #define CONCLAVE_COMPARE_VERDICT_H
 
 #include "analysis/compare/curves.h"
-#include "analysis/harm/harms.h"
+#include "analysis/harm/problems.h"
 #include "scenarios/language/text/arena.h"
 
 enum verdict_ruling {
@@ -20,8 +20,8 @@ struct sentences {
 
 struct verdict {
     enum verdict_ruling ruling;
-    uint32_t choice;      /* a group, or GROUP_NONE */
-    const char *text;     /* a few sentences; the first names the worst harm, or is the answer */
+    uint32_t choice;  /* a group, or GROUP_NONE */
+    const char *text; /* a few sentences; the first names the worst harm, or is the answer */
     /* What the runs did not test; or NULL. `text`, `rest` and `opening` begin with it. */
     const char *untested;
     const char *headline; /* the answer in a few words, without a full stop */
@@ -29,8 +29,9 @@ struct verdict {
     /* For an answer about one metric: the worst harms, which that metric may hide, and the doubts.
      * A space stands before each sentence. */
     const char *warnings;
-    const struct harms *harms; /* of each group */
-    const uint64_t *missed;    /* of each group: its runs in which a fault missed */
+    const struct harms *harms;           /* of each group */
+    const struct problem_sums *problems; /* the same */
+    const uint64_t *missed;              /* of each group: its runs in which a fault missed */
     /* The last sentences of `text`, which `rest` lacks: why the comparison may be unfair. */
     struct sentences doubts;
     struct curves curves;

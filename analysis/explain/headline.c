@@ -187,7 +187,7 @@ void headline_two_leaders(FILE *out, const char *before, const struct run_record
 {
     for (uint32_t i = 0; i < record->result.overlap_count && row->outcome == ELECTION_WON; i++) {
         const struct overlap_row *o = &record->result.overlaps[i];
-        if (o->begin != row->decided || !harms_count_overlap(record->scenario, o))
+        if (o->begin != row->decided || !split_brain_is_overlap(record->scenario, o))
             continue;
         fputs(before, out);
         own_words_put(out, record->scenario, o->older == row->winner ? o->newer : o->older,

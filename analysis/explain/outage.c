@@ -11,10 +11,10 @@
 #include "analysis/explain/obstacles.h"
 #include "analysis/explain/refusals.h"
 #include "analysis/explain/shortage.h"
-#include "analysis/harm/times.h"
 #include "analysis/runner/summary/own_words.h"
 #include "scenarios/language/language.h"
 #include "scenarios/language/text/wording.h"
+#include "sim/cluster/times.h"
 
 struct search {
     const struct run_record *record;

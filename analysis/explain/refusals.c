@@ -7,8 +7,8 @@
 #include "analysis/base/array.h"
 #include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
-#include "analysis/harm/times.h"
 #include "analysis/runner/summary/remark.h"
+#include "sim/cluster/times.h"
 
 #define TOLD_MAX 8u /* in a large cluster, the other votes have the same reasons */
 

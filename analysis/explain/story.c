@@ -289,11 +289,12 @@ static bool tell_writers_at(struct search *s, sim_ns at)
 {
     const struct run_result *r = &s->record->result;
     for (uint32_t i = 0; i < r->overlap_count; i++)
-        if (r->overlaps[i].begin == at && harms_count_overlap(s->record->scenario, &r->overlaps[i]))
+        if (r->overlaps[i].begin == at
+            && split_brain_is_overlap(s->record->scenario, &r->overlaps[i]))
             return tell_two_writers(s, &r->overlaps[i]);
     for (uint32_t i = 0; i < r->stale_write_count; i++)
         if (r->stale_writes[i].begin == at
-            && harms_count_stale_writes(s->record->scenario, r, &r->stale_writes[i]))
+            && split_brain_is_stale_write(s->record->scenario, r, &r->stale_writes[i]))
             return tell_stale_writes(s, &r->stale_writes[i]);
     sim_unreachable();
 }

@@ -2,11 +2,10 @@
 
 #include <math.h>
 
-#include "analysis/harm/times.h"
 #include "sim/cluster/needs.h"
 #include "sim/faults/fault.h"
 
-#define STORM_CHANGES 4u
+#define MANY_CHANGES 4u
 
 #define KEY(name, key, meaning) key,
 #define MEANING(name, key, meaning) meaning,
@@ -140,7 +139,8 @@ static void add_hiccups(struct harm *h, const struct harmless_hiccups *hiccups)
 static bool shows_restlessness(const struct harms *harms, const struct run_record *record)
 {
     return record->outlook == OUTLOOK_RESTLESS
-           && (harms_have_storm(harms) || record->result.ended_at > scenario_end(record->scenario));
+           && (harms_have_many_changes(harms)
+               || record->result.ended_at > scenario_end(record->scenario));
 }
 
 /* Needs the changes of leader. */
@@ -180,40 +180,18 @@ static void find_unreadable(struct harms *harms, const struct run_result *r)
 
 /* ---- The other harms ------------------------------------------------------------------------- */
 
-bool harms_count_overlap(const struct scenario *scenario, const struct overlap_row *overlap)
-{
-    return overlap->end - overlap->begin > times_handover(scenario);
-}
-
-bool harms_count_stale_writes(const struct scenario *scenario, const struct run_result *result,
-                              const struct stale_write_row *row)
-{
-    /* Fencing takes an old leader's write only before the first write of the new leader. And in a
-     * plain handover, the last write of the old leader may still be on its way. */
-    const struct workload *load = &scenario->workload;
-    if (load->guard == GUARD_FENCING
-        || row->end - row->begin
-               <= sim_add(times_handover(scenario), distribution_upper(&load->duration)))
-        return false;
-    for (uint32_t i = 0; i < result->overlap_count && result->overlaps[i].begin <= row->end; i++)
-        if (result->overlaps[i].end >= row->begin
-            && harms_count_overlap(scenario, &result->overlaps[i]))
-            return false;
-    return true;
-}
-
 static void find_two_writers(struct harm *h, const struct run_record *record, sim_ns from)
 {
     const struct run_result *r = &record->result;
     for (uint32_t i = 0; i < r->overlap_count; i++) {
         const struct overlap_row *row = &r->overlaps[i];
-        if (harms_count_overlap(record->scenario, row))
+        if (split_brain_is_overlap(record->scenario, row))
             add_period(h, (struct period){row->begin, row->end, row->open}, from);
     }
     h->by_design = h->runs > 0 && needs_of(record->scenario).what == NEEDS_NOBODY;
     for (uint32_t i = 0; i < r->stale_write_count; i++) {
         const struct stale_write_row *row = &r->stale_writes[i];
-        if (row->end <= from || !harms_count_stale_writes(record->scenario, r, row))
+        if (row->end <= from || !split_brain_is_stale_write(record->scenario, r, row))
             continue;
         add_period(h, (struct period){row->begin, row->end, false}, from);
         h->stale_writes += row->count;
@@ -327,10 +305,10 @@ enum harm_kind harms_worst(const struct harms *harms)
     return kind;
 }
 
-bool harms_have_storm(const struct harms *harms)
+bool harms_have_many_changes(const struct harms *harms)
 {
     const struct harm *changes = &harms->of[HARM_LEADER_CHANGES];
-    return changes->runs > 0 && changes->count >= STORM_CHANGES * changes->runs;
+    return changes->runs > 0 && changes->count >= MANY_CHANGES * changes->runs;
 }
 
 double harms_time_down(const struct harms *harms)

@@ -4,6 +4,7 @@
 #define CONCLAVE_HARM_HARMS_H
 
 #include "analysis/base/run_record.h"
+#include "sim/observe/split_brain.h"
 
 /* X(NAME, key in JSON, meaning), the worst first. */
 #define HARMS(X)                                                                                   \
@@ -35,14 +36,14 @@ struct harm {
     sim_ns at;
     uint64_t seed;
     bool by_design; /* the system accepts this harm; see words.c for the reasons */
-    /* Of HARM_TWO_WRITERS, in all runs together: the writes of harms_count_stale_writes(). */
+    /* Of HARM_TWO_WRITERS, in all runs together: the writes of split_brain_is_stale_write(). */
     uint64_t stale_writes;
     uint64_t stale_incidents; /* so many of `count` are such writes, and no overlap */
     uint64_t same_leader; /* of HARM_LEADER_CHANGES: so many of `count` elected the last winner */
 };
 
-/* How a cluster stays down. DOWN_RESTLESS is a storm that does not end: the cluster serves between
- * the elections, so no sentence may say that it stays down. DOWN_UNREADABLE: a real client could
+/* How a cluster stays down. DOWN_RESTLESS: outages keep returning, but the cluster serves between
+ * them, so no sentence may say that it stays down. DOWN_UNREADABLE: a real client could
  * not read from the healed cluster until the run ended; nobody has waited any longer. */
 enum down_kind { DOWN_NO_LEADER, DOWN_NO_WRITES, DOWN_NEVER_LED, DOWN_RESTLESS, DOWN_UNREADABLE };
 
@@ -75,24 +76,17 @@ enum harm_kind harms_worst(const struct harms *harms);
 /* The seconds without service in all runs together: outages, and staying down. */
 double harms_time_down(const struct harms *harms);
 
-/* Whether the runs have HARM_STAYS_DOWN, but only as storms. */
+/* Whether the runs have HARM_STAYS_DOWN, but only as DOWN_RESTLESS. */
 static inline bool harms_are_restless(const struct harms *harms)
 {
     return harms->restless_runs > 0 && harms->restless_runs == harms->of[HARM_STAYS_DOWN].runs;
 }
-/* Whether the leader changed as often as in a storm, in the mean of the runs with a change. */
-bool harms_have_storm(const struct harms *harms);
+/* Whether the leader changed four times or more, in the mean of the runs with a change. */
+bool harms_have_many_changes(const struct harms *harms);
 
 /* Whether the run ends without a usable leader, or while writes fail. */
 bool harms_end_in_outage(const struct run_record *record);
 /* When that outage began; SIM_FOREVER if there is none. */
 sim_ns harms_down_since(const struct run_record *record);
-/* Whether the overlap is longer than a handover, and so a part of HARM_TWO_WRITERS. */
-bool harms_count_overlap(const struct scenario *scenario, const struct overlap_row *overlap);
-/* Whether these writes are an incident of HARM_TWO_WRITERS of their own: they came later than a
- * handover explains, although the two leaders did not overlap. An old leader does so if it is
- * paused between its check and its write. The incident lasts from row->begin to row->end. */
-bool harms_count_stale_writes(const struct scenario *scenario, const struct run_result *result,
-                              const struct stale_write_row *row);
 
 #endif

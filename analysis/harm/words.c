@@ -40,10 +40,10 @@ static struct phrase times(uint64_t count, uint64_t runs)
 static void say_down(struct speaker *s, const struct harm *h)
 {
     const struct phrase remaining = phrase_seconds(h->remaining);
-    const bool is_storm = harms_have_storm(s->harms);
+    const bool keeps_changing = harms_have_many_changes(s->harms);
     if (s->harms->restless_runs > 0 && !harms_are_restless(s->harms)) {
         say(s, "the cluster stays down or %s, and waiting does not help",
-            is_storm ? "keeps changing its leader" : "has one outage after another");
+            keeps_changing ? "keeps changing its leader" : "has one outage after another");
         return;
     }
     switch (s->harms->down) {
@@ -59,8 +59,7 @@ static void say_down(struct speaker *s, const struct harm *h)
         say(s, "the cluster stays down: it never had a usable leader");
         break;
     case DOWN_RESTLESS:
-        say(s, is_storm ? "the leader keeps changing in a storm of elections"
-                        : "outages keep returning");
+        say(s, keeps_changing ? "the leader keeps changing" : "outages keep returning");
         break;
     case DOWN_UNREADABLE:
         say(s, "the healed cluster could not be read until the end of the run");

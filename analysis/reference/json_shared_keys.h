@@ -4,6 +4,19 @@
 
 /* The same in all commands. "harms[].variant" stands where a command has variants. */
 // clang-format off
+#define SUMMARY_KEYS(at) \
+    {NULL, at "summary[].topic", "see `conclave describe summary`; problems come first"}, \
+    {NULL, at "summary[].problem_runs", "number of runs in which this is a problem"}, \
+    {NULL, at "summary[].worst_seed", "seed of the worst of these runs, or null"}, \
+    {NULL, at "summary[].text", "the row in words"}, \
+    {NULL, at "summary[].missing_expectation", "what would forbid the problem, or null"}
+
+#define STORM_KEYS \
+    {NULL, "storms[].begin_ns", "start of the first round of an election storm"}, \
+    {NULL, "storms[].end_ns", "start of its last round, or when that was won"}, \
+    {NULL, "storms[].rounds", "number of its rounds"}, \
+    {NULL, "storms[].won", "number of its rounds with a winner"}
+
 #define HARM_KEYS \
     {NULL, "harms[].harm", "what went wrong, the worst first: see `conclave describe harms`"}, \
     {NULL, "harms[].runs", "number of runs with this harm"}, \
@@ -13,7 +26,7 @@
     {NULL, "harms[].longest", "seconds of the longest incident that ended, or null"}, \
     {NULL, "harms[].remaining", "seconds from an incident to the end, if it lasted; or null"}, \
     {NULL, "harms[].by_design", "whether the system accepts this harm"}, \
-    {NULL, "harms[].restless_runs", "of stays_down: runs with a storm, which still serve; else 0"}
+    {NULL, "harms[].restless_runs", "of stays_down: runs that serve between outages; else 0"}
 /* `at` is "", or the path of the object that has the key "untested", with its dot. */
 #define UNTESTED_KEYS(at) \
     {NULL, at "untested.runs", "number of runs that are counted in any of the next four keys"}, \

@@ -12,6 +12,7 @@
 #include "analysis/reference/topics_language.h"
 #include "analysis/runner/version_changes.h"
 #include "scenarios/language/text/limits.h"
+#include "sim/metrics.h"
 #include "sim/result.h"
 
 static void print_causes(void)
@@ -19,6 +20,15 @@ static void print_causes(void)
     text_line("");
     for (unsigned i = 0; i < ROOT_CAUSE_COUNT; i++)
         text_printf("  %-10s  %s\n", root_cause_names[i], root_cause_abouts[i]);
+}
+
+static void print_storm(void)
+{
+    text_print(metric_infos[metric_find("storms", strlen("storms"))].definition, 0, 92);
+    text_line("\nThe metric `storms` counts them, and the table `conclave_storm` lists them.\n\n"
+              "  conclave hunt SCENARIO --for 'storms > 0'    find seeds with a storm\n"
+              "  conclave why SCENARIO --seed N               find its root cause\n"
+              "  conclave plot DB --kind storm                plot the rounds over time");
 }
 
 static void print_harms(void)
@@ -237,7 +247,7 @@ static const struct topic topics[] = {
      "\n"
      "If a run ends in trouble, Conclave lets it go on, without new faults. The cluster stays down "
      "if it does not serve again within about a hundred timeouts; with heavy loss, the wait is "
-     "half an hour longer. A storm of elections that does not end in this time is the same harm, "
+     "half an hour longer. Outages that keep returning for this time count as the same, "
      "although the cluster serves between the elections. Otherwise the run only ended "
      "during an outage. Such an outage has no length, so the answer names the remaining time of "
      "the run.\n"
@@ -249,6 +259,21 @@ static const struct topic topics[] = {
      "second writer if it makes a stale write later than a handover and a write take, as after a "
      "long pause. That incident lasts from the begin of the new leader to this write.\n",
      print_harms},
+    {"storm", "what counts as an election storm, and how to find one", "", print_storm},
+    {"summary", "the table that run, sweep and report begin with",
+     "The summary has the same rows for one run and for many: invariants, split brain, lost writes "
+     "where they can be measured, election storms, downtime and leader changes. Problems are "
+     "marked with `!`, and come first. With many runs, a row says in how many runs it was a "
+     "problem, and names the worst seed. A mark does not change the exit status; an expectation "
+     "such as `split_brain == 0` or `storms == 0` does.\n"
+     "\n"
+     "Downtime and leader changes are marked only beyond plain failovers. An outage is a plain "
+     "failover if a fault began it, and it ended within five election timeouts, plus the time for "
+     "messages, disks and clients. The same limit holds for the start. Each node that a fault "
+     "affects explains two leader changes: the "
+     "failover and the return. Spurious elections, which depose a healthy leader, and elections "
+     "after `hiccups` are never explained. A scenario with `steps` gets neither mark.\n",
+     NULL},
     {"causes", "the root causes that why and sweep --causes name",
      "To find the cause of an election, Conclave starts at its first candidate and goes back in "
      "time: which timer expired, what had set the timer, what happened to the messages of the "

@@ -141,8 +141,9 @@ static bool write_verdict(struct report *r, const struct verdict *v)
     write_each(r->out, v->doubts, "<p class=\"doubt\">", "</p>\n");
     if (v->curves.count > 0)
         return write_curves(r, v);
-    if (r->groups.count > 1) /* the verdict on a single variant begins with its harms */
-        report_harms(r);
+    if (r->groups.count == 1 && v->ruling == VERDICT_OPEN)
+        return true; /* the summary has the rest */
+    report_harms(r);
     if (chooses && !report_choice(r, v->choice))
         return false;
     while (*rest != '\0')
@@ -156,9 +157,11 @@ bool report_answer(struct report *r)
     if (!verdict_read(r->database, &r->groups, NULL, NULL, &r->arena, &verdict, r->failure))
         return false;
     r->harms = verdict.harms;
+    r->problems = verdict.problems;
     r->curves = verdict.curves;
     if (!write_verdict(r, &verdict))
         return false;
+    report_summaries(r);
     const char *text = r->groups.groups[0].texts[GROUP_SCENARIO_TEXT];
     bool several = false;
     for (uint32_t i = 0; i < r->groups.count; i++)

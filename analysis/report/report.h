@@ -10,7 +10,7 @@
 #include "analysis/base/failure.h"
 #include "analysis/base/grid.h"
 #include "analysis/compare/verdict.h"
-#include "analysis/harm/harms.h"
+#include "analysis/harm/problem_table.h"
 #include "analysis/store/read/runs.h"
 
 struct writer_time {
@@ -23,10 +23,11 @@ struct report {
     struct database *database;
     FILE *out;
     struct failure *failure;
-    const char *playground;    /* the page that plays runs, without a run; or NULL */
-    struct run_groups groups;  /* the variants; report_write() reads them, the caller frees them */
-    const struct harms *harms; /* of each of these variants; report_answer() reads them */
-    struct curves curves;      /* of all variants; report_answer() finds them */
+    const char *playground;   /* the page that plays runs, without a run; or NULL */
+    struct run_groups groups; /* the variants; report_write() reads them, the caller frees them */
+    const struct problem_sums *problems; /* as `harms` */
+    const struct harms *harms;           /* of each of these variants; report_answer() reads them */
+    struct curves curves;                /* of all variants; report_answer() finds them */
     const struct writer_time *writer_times; /* of all runs, by id; see report_writer_time() */
     size_t writer_time_count;
     struct stored_overview overview; /* report_write() reads it */
@@ -46,6 +47,8 @@ bool report_write(struct report *report);
 bool report_choice(struct report *r, uint32_t choice);
 /* Another part: the harms that are worse than an outage, the worst first. */
 void report_harms(struct report *r);
+/* Another part: the summary of each variant. With several variants, readers open them. */
+void report_summaries(struct report *r);
 /* Another part, for curves: their picture, and their table. */
 bool report_curve_picture(struct report *r);
 bool report_curve_table(struct report *r);

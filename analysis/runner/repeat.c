@@ -19,7 +19,7 @@ void repeat_write(FILE *out, const struct repeat *repeat)
     const struct scenario *s = repeat->scenario;
     unsigned own_count;
     const struct override *own = scenario_overrides(s, &own_count);
-    fputs("conclave run", out);
+    fprintf(out, "conclave %s", repeat->command != NULL ? repeat->command : "run");
     shell_put_word(out, repeat->path != NULL ? repeat->path : s->file);
     plugin_put_options(out, s);
     if (repeat->seed != NULL)
@@ -36,5 +36,13 @@ const char *repeat_command(struct arena *arena, const struct scenario *scenario,
 {
     struct builder b;
     repeat_write(builder_open(&b, arena), &(struct repeat){scenario, .seed = &seed});
+    return builder_close(&b);
+}
+
+const char *repeat_why(struct arena *arena, const struct scenario *scenario, uint64_t seed)
+{
+    struct builder b;
+    repeat_write(builder_open(&b, arena),
+                 &(struct repeat){scenario, .seed = &seed, .command = "why"});
     return builder_close(&b);
 }

@@ -14,11 +14,14 @@ struct repeat {
     const uint64_t *seed;            /* NULL: no --seed */
     const struct override *changes;  /* more --set */
     unsigned change_count;
+    const char *command; /* NULL: run */
 };
 
 /* Writes "conclave run …", without a line break. */
 void repeat_write(FILE *out, const struct repeat *repeat);
 /* The command for a scenario as it is. Without memory it is empty, as in builder.h. */
 const char *repeat_command(struct arena *arena, const struct scenario *scenario, uint64_t seed);
+/* The same, but for `conclave why`. */
+const char *repeat_why(struct arena *arena, const struct scenario *scenario, uint64_t seed);
 
 #endif

@@ -58,7 +58,7 @@ static bool tell(const struct run_request *request, const struct run_record *rec
 {
     bool json = request->json, quiet = request->quiet, whole = true;
     if (json)
-        summary_print_json(record, endings, request->strict, stdout);
+        whole = summary_print_json(record, endings, request->strict, stdout);
     else if (quiet)
         summary_print_failures(record, text_err());
     else if (request->all)

@@ -122,6 +122,8 @@ void worker_free(struct worker *w)
     X(leaderships, leadership_count)                                                               \
     X(misses, miss_count)                                                                          \
     X(group_leaders, group_leader_count)                                                           \
+    X(rounds, round_count)                                                                         \
+    X(storms, storm_count)                                                                         \
     X(comebacks, comeback_count)                                                                   \
     X(faults, fault_count)                                                                         \
     X(traffic, traffic_count)                                                                      \

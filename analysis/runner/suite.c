@@ -10,7 +10,9 @@
 #include "analysis/runner/advise.h"
 #include "analysis/runner/suite_files.h"
 #include "analysis/runner/suite_report.h"
+#include "analysis/runner/summary/heading.h"
 #include "analysis/runner/summary/summary.h"
+#include "analysis/runner/summary/tally.h"
 #include "analysis/store/path.h"
 #include "analysis/store/writer.h"
 #include "scenarios/language/read/variants.h"
@@ -83,49 +85,108 @@ static void note_tests(struct suite *s, const struct run_record *record, bool st
     arena_free(&arena);
 }
 
-static bool take_run(struct suite *s, struct run_record *record, struct untested *sum,
-                     uint64_t *skipping, struct suite_case *c)
+/* The runs of one scenario so far. */
+struct sums {
+    struct untested untested;
+    uint64_t skipping; /* runs that --strict would not pass */
+    struct harms harms;
+    struct problem_sums problems;
+    struct tally *tallies; /* by expectation */
+};
+
+static bool add_to_summary(struct suite *s, struct run_record *record, struct sums *sums)
+{
+    /* What follows a scripted test is no part of it. */
+    const bool shows_outlook = (s->json || !s->quiet) && record->scenario->step_count == 0;
+    if ((shows_outlook || s->store != NULL) && !run_find_outlook(record, &s->failure))
+        return false;
+    const struct harms harms = harms_of(record, 0);
+    const struct problem_sums problems = problem_sums_of(record, &harms);
+    harms_add(&sums->harms, &harms);
+    problem_sums_add(&sums->problems, &problems);
+    for (uint32_t i = 0; i < record->scenario->expectation_count; i++)
+        tally_add_expectation(&sums->tallies[i], record, i);
+    return true;
+}
+
+static const char *verdict_of(const struct expectation *e, const struct tally *tally)
+{
+    if (tally->failures > 0 && !e->sometimes)
+        return "FAIL";
+    return tally->shown > tally->unmeasured ? "PASS" : "SKIP";
+}
+
+static const char *expectation_lines(struct suite *s, const struct scenario *scenario,
+                                     const struct tally *tallies)
+{
+    struct builder b;
+    FILE *out = builder_open(&b, &s->arena);
+    for (uint32_t i = 0; i < scenario->expectation_count; i++) {
+        const struct expectation *e = &scenario->expectations[i];
+        const bool has_failed = tallies[i].failures > 0 && !e->sometimes;
+        if (has_failed || (s->report.is_single && e->step == 0))
+            tally_print(out, verdict_of(e, &tallies[i]), e->sometimes, e->text, tallies[i]);
+    }
+    return builder_close(&b);
+}
+
+static void sum_up(struct suite *s, const struct scenario *scenario, const struct sums *sums,
+                   struct suite_case *c)
+{
+    const uint64_t seed = load_seed(&s->run->load, scenario);
+    struct builder b;
+    heading_print(builder_open(&b, &s->arena), scenario, c->runs, seed, seed + c->runs - 1);
+    c->heading = builder_close(&b);
+    c->summary = problem_table_of(&s->arena, &scenario->wording, &sums->harms, &sums->problems);
+    c->expectations = expectation_lines(s, scenario, sums->tallies);
+    c->untested = untested_words(&s->arena, &sums->untested,
+                                 UNTESTED_MISSES | UNTESTED_ENDED_EARLY | UNTESTED_CLIENT);
+    if (c->outcome == SUITE_PASSED)
+        c->detail = c->untested;
+}
+
+static bool take_run(struct suite *s, struct run_record *record, struct sums *sums,
+                     struct suite_case *c)
 {
     int64_t id;
     if (record->result.status == WORLD_OUT_OF_MEMORY)
         return failure_set(&s->failure, "%s: the run needs more memory than --max-memory allows",
                            c->file);
     const struct untested untested = untested_of(record);
-    untested_add(sum, &untested);
+    untested_add(&sums->untested, &untested);
     c->runs++;
     /* As in a sweep, one run that measures an expectation is enough. */
-    *skipping += !summary_passes(record, true);
-    const bool strict = s->strict && (untested_any(&untested) || *skipping == s->seed_count);
+    sums->skipping += !summary_passes(record, true);
+    const bool strict = s->strict && (untested_any(&untested) || sums->skipping == s->seed_count);
     if (s->junit != NULL)
         note_tests(s, record, strict, c);
     if (!summary_passes(record, strict) && c->failed_runs++ == 0)
         note_failure(s, record, c);
-    return s->store == NULL
-           || (run_find_outlook(record, &s->failure)
-               && store_write(s->store, record, 0, &id, &s->failure));
+    return add_to_summary(s, record, sums)
+           && (s->store == NULL || store_write(s->store, record, 0, &id, &s->failure));
 }
 
 static bool run_seeds(struct suite *s, const struct scenario *scenario, struct suite_case *c)
 {
     struct worker *worker = worker_create(scenario, s->run->memory_max, NULL, 0);
-    struct untested untested = {0};
-    uint64_t skipping = 0;
+    struct sums sums = {
+        .tallies = arena_array(&s->arena, scenario->expectation_count + 1, sizeof *sums.tallies)};
     bool good
         = worker != NULL
           || failure_set(&s->failure, "%s: the cluster needs more memory than --max-memory allows",
                          c->file);
+    good = good && arena_check(&s->arena, &s->failure);
     for (uint64_t i = 0; good && i < s->seed_count; i++) {
         struct run_record record = {0};
         good = (worker_run(worker, load_seed(&s->run->load, scenario) + i, s->run->events_max,
                            &record)
                 || run_failed(&s->failure))
-               && take_run(s, &record, &untested, &skipping, c);
+               && take_run(s, &record, &sums, c);
         run_record_free(&record);
     }
     worker_free(worker);
-    if (c->outcome == SUITE_PASSED)
-        c->detail = untested_words(&s->arena, &untested,
-                                   UNTESTED_MISSES | UNTESTED_ENDED_EARLY | UNTESTED_CLIENT);
+    if (good)
+        sum_up(s, scenario, &sums, c);
     return good;
 }
 
@@ -251,6 +312,7 @@ enum exit_status suite_run(const struct run_request *request, struct text_list a
 {
     struct suite s = {.run = request,
                       .seed_count = seed_count,
+                      .report.is_single = !suite_is_meant(arguments) && !request->quiet,
                       .junit = request->junit,
                       .json = request->json,
                       .quiet = request->quiet,

@@ -32,20 +32,56 @@ static void print_folder(const struct suite_report *r, FILE *out)
         fprintf(out, "%.*s\n", length > 0 ? length : 2, length > 0 ? file : "./");
 }
 
+static void print_lines(const char *lines, const char *indent, FILE *out)
+{
+    for (const char *line = lines; *line != '\0';) {
+        const int length = (int) strcspn(line, "\n");
+        if (length > 0)
+            fprintf(out, "%s%.*s\n", indent, length, line);
+        line += length + (line[length] == '\n');
+    }
+}
+
+static void print_single(const struct suite_case *c, FILE *out)
+{
+    print_lines(c->untested, "", out);
+    fprintf(out, "%s%s\n\n", *c->untested == '\0' ? "" : "\n", c->heading);
+    problem_table_print(out, &c->summary, (struct problem_style){.indent = 2});
+    fprintf(out, "%s%s", *c->expectations == '\0' ? "" : "\n", c->expectations);
+    problem_table_print_hints(out, &c->summary, 0);
+    if (c->outcome == SUITE_PASSED) {
+        fprintf(out, "\nPASS: %s\n", phrase_counted(c->runs, "run").text);
+        return;
+    }
+    fprintf(out, "\nFAIL: failed in %" PRIu64 " of %s. The first failure:\n", c->failed_runs,
+            phrase_counted(c->runs, "run").text);
+    print_lines(c->detail, "  ", out);
+    fprintf(out, "Repeat it: %s\n", c->command);
+}
+
+static bool has_whole_summary(const struct suite_report *r)
+{
+    return r->is_single && r->cases[0].runs > 0;
+}
+
 void suite_print_case(const struct suite_report *r, FILE *out)
 {
     const struct suite_case *c = &r->cases[r->count - 1];
+    if (has_whole_summary(r)) {
+        print_single(c, out);
+        return;
+    }
     print_folder(r, out);
     fprintf(out, "  %-6s %s", outcomes[c->outcome].mark, c->title);
     if (c->failed_runs > 0 && c->runs > 1)
         fprintf(out, " (failed in %" PRIu64 " of %" PRIu64 " runs)", c->failed_runs, c->runs);
     fputc('\n', out);
-    for (const char *line = c->detail; *line != '\0';) {
-        const int length = (int) strcspn(line, "\n");
-        if (length > 0)
-            fprintf(out, INDENT "%.*s\n", length, line);
-        line += length + (line[length] == '\n');
-    }
+    problem_table_print(out, &c->summary,
+                        (struct problem_style){.indent = sizeof INDENT - 1, .only_problems = true});
+    problem_table_print_hints(out, &c->summary, sizeof INDENT - 1);
+    if (c->runs > 1)
+        print_lines(c->expectations, INDENT, out);
+    print_lines(c->detail, INDENT, out);
     if (*c->command != '\0')
         fprintf(out, INDENT "Repeat it: %s\n", c->command);
 }
@@ -53,13 +89,18 @@ void suite_print_case(const struct suite_report *r, FILE *out)
 void suite_print_total(const struct suite_report *r, FILE *out)
 {
     const char *between = ":";
+    uint64_t runs = 0;
+    if (has_whole_summary(r))
+        return;
+    for (size_t i = 0; i < r->count; i++)
+        runs += r->cases[i].runs;
     fprintf(out, "\n%s", phrase_counted(r->count, "scenario").text);
     for (unsigned i = 0; i < SUITE_OUTCOME_COUNT; i++)
         if (r->counts[i] > 0) {
             fprintf(out, "%s %zu %s", between, r->counts[i], outcomes[i].counted);
             between = ",";
         }
-    fputs(".\n", out);
+    fprintf(out, runs > 0 ? " (%s).\n" : ".\n", phrase_counted(runs, "run").text);
 }
 
 static const char *or_null(const char *text)
@@ -81,6 +122,8 @@ void suite_print_json(const struct suite_report *r, FILE *out)
         json_text(&j, "command", or_null(c->command));
         json_unsigned(&j, "runs", c->runs);
         json_unsigned(&j, "failed_runs", c->failed_runs);
+        if (c->runs > 0)
+            problem_table_write_json(&j, &c->summary);
         json_end(&j, '}');
     }
     json_end(&j, ']');

@@ -7,11 +7,12 @@
 #include <stdio.h>
 
 #include "analysis/base/junit.h"
+#include "analysis/harm/problem_table.h"
 #include "scenarios/language/text/arena.h"
 
 enum suite_outcome { SUITE_PASSED, SUITE_FAILED, SUITE_SKIPPED, SUITE_WRONG, SUITE_OUTCOME_COUNT };
 
-/* No text is NULL. */
+/* No text is NULL, unless the scenario did not run. */
 struct suite_case {
     const char *file, *title;
     enum suite_outcome outcome;
@@ -19,12 +20,16 @@ struct suite_case {
     const char *detail;
     const char *command; /* repeats the first failure */
     uint64_t runs, failed_runs;
+    /* For the text, if it ran. Each is empty, or has whole lines. */
+    const char *untested, *heading, *expectations;
+    struct problem_table summary;
     struct junit tests; /* of all its runs; empty without --junit, or if it did not run */
 };
 
 struct suite_report {
     struct suite_case *cases;
     size_t count;
+    bool is_single; /* one scenario with --runs or --seeds, which gets the whole summary */
     size_t counts[SUITE_OUTCOME_COUNT];
 };
 

@@ -1,7 +1,7 @@
 #include "analysis/runner/waiting.h"
 
 #include "analysis/harm/harms.h"
-#include "analysis/harm/times.h"
+#include "sim/cluster/times.h"
 #include "sim/observe/clients.h"
 
 #define CALM_TIMEOUTS 3

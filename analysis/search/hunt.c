@@ -35,6 +35,7 @@ struct hunt {
     uint64_t limit, searched;
     struct untested untested;
     uint64_t skipping, skipping_matches; /* of the searched runs, and of the matches */
+    uint64_t storm_runs;
 };
 
 static bool consume(void *context, uint64_t index, struct run_record *record)
@@ -47,6 +48,7 @@ static bool consume(void *context, uint64_t index, struct run_record *record)
         = {.index = index, .skips = untested_skips(&untested), .open = untested.open > 0};
     untested_add(&h->untested, &untested);
     h->skipping += m.skips;
+    h->storm_runs += record->result.storm_count > 0;
     m.has_value = expression_value(h->expression, record->result.metrics, &m.value);
     m.strength = h->less_is_stronger ? -m.value : m.value;
     if (m.has_value && (!h->nearest.has_value || m.strength > h->nearest.strength))
@@ -113,6 +115,20 @@ static void print_count(const struct hunt *h, const char *text)
                     h->skipping);
 }
 
+/* A storm without a winner does not show in the counts of elections. */
+static void print_storm_hint(const struct hunt *h)
+{
+    static const char *const of_wins[]
+        = {"elections", "elections_per_hour", "leader_moves", "needless_elections"};
+    for (size_t i = 0; h->storm_runs > 0 && i < sizeof of_wins / sizeof *of_wins; i++)
+        if (expression_has_metric(h->expression, of_wins[i])) {
+            text_printf("%s had an election storm, whose failed rounds `%s` does not count. Try "
+                        "--for 'storms > 0'.\n",
+                        phrase_counted(h->storm_runs, "run").text, of_wins[i]);
+            return;
+        }
+}
+
 /* `command` repeats the strongest run. `nearest` is NULL if there is a match. */
 static void print_text(const struct hunt *h, const char *text, const char *nearest,
                        const char *command)
@@ -131,6 +147,8 @@ static void print_text(const struct hunt *h, const char *text, const char *neare
         text_printf("No run matches: %s.\n", nearest);
     else if (!h->searches_all && h->count == h->limit && h->searched < plan_run_count(h->plan))
         text_line("The search stopped here; --strongest looks at all seeds.");
+    if (nearest != NULL)
+        print_storm_hint(h);
     if (command != NULL)
         text_printf("\nRepeat %s: %s\n", nearest != NULL ? "that run" : "the strongest match",
                     command);

@@ -7,6 +7,7 @@
 #include "analysis/base/phrase_node.h"
 #include "analysis/store/links.h"
 #include "analysis/store/stored_harms.h"
+#include "analysis/store/stored_problems.h"
 #include "analysis/store/stored_untested.h"
 #include "scenarios/language/read/describe.h"
 #include "sim/metrics.h"
@@ -67,6 +68,36 @@ static bool write_elections(struct rows *rows, const struct run_record *record)
             row_null(&row);
         else
             row_fixed_text(&row, record->cause_names[record->causes[i]]);
+        written = row_end(&row);
+    }
+    return written;
+}
+
+static bool write_rounds(struct rows *rows, const struct run_result *r)
+{
+    bool written = true;
+    const struct round_row *first = r->rounds;
+    for (uint32_t i = 0; i < r->election_count; first += r->elections[i++].rounds)
+        for (uint32_t k = 1; written && k < r->elections[i].rounds; k++) {
+            struct row row = row_begin(rows, TABLE_ROUND);
+            row_integer(&row, r->elections[i].number);
+            row_integer(&row, k + 1);
+            time(&row, first[k].started);
+            written = row_end(&row);
+        }
+    return written;
+}
+
+static bool write_storms(struct rows *rows, const struct run_result *r)
+{
+    bool written = true;
+    for (uint32_t i = 0; written && i < r->storm_count; i++) {
+        struct row row = row_begin(rows, TABLE_STORM);
+        row_integer(&row, i + 1);
+        time(&row, r->storms[i].begin);
+        time(&row, r->storms[i].end);
+        row_integer(&row, r->storms[i].rounds);
+        row_integer(&row, r->storms[i].won);
         written = row_end(&row);
     }
     return written;
@@ -244,12 +275,21 @@ static bool write_metrics(struct rows *rows, const struct run_record *record)
     return written;
 }
 
+/* Only a record with an outlook can stay down. */
+static bool write_summary(struct rows *rows, const struct run_record *record)
+{
+    const struct harms harms = harms_of(record, 0);
+    const struct problem_sums problems = problem_sums_of(record, &harms);
+    return stored_harms_write(rows, &harms) && stored_problems_write(rows, &problems);
+}
+
 bool result_rows_write(struct rows *rows, const struct run_record *record)
 {
-    return write_elections(rows, record) && write_leaderships(rows, record)
+    return write_elections(rows, record) && write_rounds(rows, &record->result)
+           && write_storms(rows, &record->result) && write_leaderships(rows, record)
            && write_regional_leaders(rows, record) && write_faults(rows, record)
            && write_nonvoters(rows, record) && write_traffic(rows, record)
            && write_outages(rows, record) && write_violations(rows, record)
            && write_expectations(rows, record) && write_metrics(rows, record)
-           && stored_harms_write(rows, record) && stored_untested_write(rows, record);
+           && write_summary(rows, record) && stored_untested_write(rows, record);
 }

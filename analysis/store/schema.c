@@ -206,6 +206,43 @@ static const struct schema_column server_note_columns[] = {
     {"lines", COLUMN_TEXT, .about = "the last lines before that exit"},
 };
 
+static const struct schema_column storm_columns[] = {
+    RUN_ID,
+    {"number", COLUMN_INTEGER, .about = "from 1", .required = true},
+    {"begin_ns", COLUMN_INTEGER, .about = "start of the first round"},
+    {"end_ns", COLUMN_INTEGER, .about = "start of the last round, or when it was won"},
+    {"rounds", COLUMN_INTEGER, .about = "rounds that count: see `conclave describe storms`"},
+    {"won", COLUMN_INTEGER, .about = "how many of them had a winner"},
+};
+
+static const struct schema_column round_columns[] = {
+    RUN_ID,
+    {"election", COLUMN_INTEGER, .about = "`number` of the election", .required = true},
+    {"number", COLUMN_INTEGER, .about = "from 2; round 1 begins at `election.started_ns`",
+     .required = true},
+    {"started_ns", COLUMN_INTEGER, .about = "when the first node became a candidate in this round"},
+};
+
+static const struct schema_column summary_columns[] = {
+    RUN_ID,
+    {"outages", COLUMN_INTEGER, .about = "number of outages after the start"},
+    {"downtime_ns", COLUMN_INTEGER, .about = "their total time"},
+    {"longest_ns", COLUMN_INTEGER, .about = "length of the longest one, or 0"},
+    {"availability", COLUMN_REAL, .about = "as the metric"},
+    {"slow_start_ns", COLUMN_INTEGER,
+     .about = "`startup_time` if it exceeds a plain failover, or 0"},
+    {"bad_outages", COLUMN_INTEGER, .about = "outages that are no plain failovers"},
+    {"bad_longest_ns", COLUMN_INTEGER, .about = "length of the longest of these, or 0"},
+    {"bad_elections", COLUMN_INTEGER, .about = "won elections that are no plain failovers"},
+    {"spurious", COLUMN_INTEGER, .about = "of these, elections against a healthy leader"},
+    {"stale_leader_ns", COLUMN_INTEGER, .about = "time with a stale leader that could not commit"},
+    {"double_grants", COLUMN_INTEGER, .about = "as the metric, or 0"},
+    {"lost_writes", COLUMN_INTEGER, .about = "as the metric; NULL if they cannot be measured"},
+    {"allows_split", COLUMN_INTEGER,
+     .about = "1 if the run had split brain, and did not fail for it"},
+    {"allows_loss", COLUMN_INTEGER, .about = "1 if the run lost writes, and did not fail for that"},
+};
+
 #define COLUMNS(columns) columns, sizeof(columns) / sizeof *(columns)
 const struct schema_table schema_tables[TABLE_COUNT] = {
     [TABLE_RUN] = {"run", "a row for each run", COLUMNS(run_columns), .since = 1, .key = "id"},
@@ -237,6 +274,12 @@ const struct schema_table schema_tables[TABLE_COUNT] = {
        COLUMNS(regional_leader_columns), .since = 5},
     [TABLE_SERVER_NOTE] = {"conclave_server_note", "a row for each kind of mishap of a real server",
                            COLUMNS(server_note_columns), .since = 5},
+    [TABLE_STORM] = {"conclave_storm", "a row for each election storm", COLUMNS(storm_columns),
+                     .since = 6, .key = "run_id, number"},
+    [TABLE_ROUND] = {"conclave_round", "a row for each round that follows a failed one",
+                     COLUMNS(round_columns), .since = 6, .key = "run_id, election, number"},
+    [TABLE_SUMMARY] = {"conclave_summary", "a row for each run: see `conclave describe summary`",
+                       COLUMNS(summary_columns), .since = 6, .key = "run_id"},
 };
 
 unsigned schema_base_column_count(enum table_id id)

@@ -16,7 +16,7 @@
 
 #include <stdbool.h>
 
-#define STORE_VERSION 5                 /* PRAGMA user_version */
+#define STORE_VERSION 6                 /* PRAGMA user_version */
 #define STORE_VERSION_OLDEST 1          /* the first version that this program reads */
 #define STORE_APPLICATION_ID 0x436e636c /* PRAGMA application_id: "Cncl" */
 
@@ -54,6 +54,9 @@ enum table_id {
     TABLE_MISS,
     TABLE_REGIONAL_LEADER,
     TABLE_SERVER_NOTE,
+    TABLE_STORM,
+    TABLE_ROUND,
+    TABLE_SUMMARY,
     TABLE_COUNT
 };
 

@@ -68,16 +68,15 @@ static bool write_harm(struct rows *rows, const char *kind, const struct harm *h
     return row_end(&row);
 }
 
-bool stored_harms_write(struct rows *rows, const struct run_record *record)
+bool stored_harms_write(struct rows *rows, const struct harms *harms)
 {
-    const struct harms harms = harms_of(record, 0);
-    if (harms_worst(&harms) == HARM_COUNT)
+    if (harms_worst(harms) == HARM_COUNT)
         return write_harm(rows, "none", &(struct harm){0}, NULL);
     bool written = true;
     for (unsigned kind = 0; written && kind < HARM_COUNT; kind++)
-        if (harms_have(&harms, kind))
-            written = write_harm(rows, harm_keys[kind], &harms.of[kind],
-                                 kind == HARM_STAYS_DOWN ? down_names[harms.down] : NULL);
+        if (harms_have(harms, kind))
+            written = write_harm(rows, harm_keys[kind], &harms->of[kind],
+                                 kind == HARM_STAYS_DOWN ? down_names[harms->down] : NULL);
     return written;
 }
 

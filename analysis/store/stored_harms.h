@@ -6,8 +6,8 @@
 #include "analysis/store/read/run_rows.h"
 #include "analysis/store/rows.h"
 
-/* Writes at least one row. Only a record with an outlook can stay down. False: as in rows.h. */
-bool stored_harms_write(struct rows *rows, const struct run_record *record);
+/* Writes at least one row for the harms of one run. False: as in rows.h. */
+bool stored_harms_write(struct rows *rows, const struct harms *harms);
 
 /* Reads the next run from rows of the kind RUN_ROWS_HARMS, except for `of_writes`. False: the run
  * has no rows, because it comes from logs or from a version before 0.4.0. */

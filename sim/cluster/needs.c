@@ -55,6 +55,12 @@ static bool reaches(const struct world *w, node_id leader, node_id member)
     return acts_on_messages(w, member) && world_passes_both_ways(w, leader, member);
 }
 
+static bool reaches_in_the_end(const struct world *w, node_id leader, node_id member)
+{
+    return acts_on_messages(w, member) && silence_lets_arrive(w, leader, member)
+           && silence_lets_arrive(w, member, leader);
+}
+
 static bool hears(const struct world *w, node_id leader, node_id member)
 {
     return w->nodes[member].running && world_passes(w, leader, member);
@@ -107,16 +113,16 @@ static bool have_groups(const struct world *w, node_id leader, member_test *test
 }
 
 /* The store answers through any of its nodes that is connected to a majority of them. */
-static bool reaches_store(const struct world *w, node_id leader)
+static bool reaches_store(const struct world *w, node_id leader, member_test *test)
 {
     const uint32_t services = w->scenario->services, end = w->node_count + services;
     sim_assert(services > 0);
     for (node_id at = w->node_count; at < end; at++) {
         uint32_t connected = 0;
-        if (!reaches(w, leader, at))
+        if (!test(w, leader, at))
             continue;
         for (node_id other = w->node_count; other < end; other++)
-            connected += reaches(w, at, other);
+            connected += test(w, at, other);
         if (connected > services / 2)
             return true;
     }
@@ -135,7 +141,7 @@ static bool are_enough(const struct world *w, node_id leader, member_test *test)
     case NEEDS_GROUPS:
         return have_groups(w, leader, test);
     case NEEDS_STORE:
-        return reaches_store(w, leader);
+        return reaches_store(w, leader, reaches);
     case NEEDS_NOBODY:
         return true;
     }
@@ -162,6 +168,16 @@ bool world_can_lead(const struct world *w, node_id node)
     return are_enough(w, node, reaches);
 }
 
+bool needs_has_delayed_quorum(const struct world *w)
+{
+    const bool needs_store = w->needs.what == NEEDS_STORE;
+    for (node_id id = 0; w->silence.is_possible && id < w->node_count; id++)
+        if (acts_on_messages(w, id)
+            && (needs_store ? reaches_store : are_enough)(w, id, reaches_in_the_end))
+            return true;
+    return false;
+}
+
 /* Whether the network joins `node` with most of the nodes from `first` to before `end`. These nodes
  * need not run. */
 static bool is_linked_to_most(const struct world *w, node_id node, node_id first, node_id end)
@@ -185,7 +201,7 @@ bool world_is_usable(const struct world *w, node_id node)
     if (!w->algorithm->serves_without_store || w->total == w->node_count
         || !acts_on_messages(w, node))
         return world_can_lead(w, node);
-    return reaches_store(w, node) || is_linked_to_most(w, node, w->node_count, w->total)
+    return reaches_store(w, node, reaches) || is_linked_to_most(w, node, w->node_count, w->total)
            || (w->node_count > 1 && is_linked_to_most(w, node, 0, w->node_count));
 }
 

@@ -11,6 +11,10 @@ extern const char *const leader_need_texts[];
 /* With the cluster's own options. */
 struct leader_needs needs_of(const struct scenario *scenario);
 
+/* Whether a member reaches what a leader needs, if delayed links count as connected. Ask only if no
+ * member reaches it otherwise. */
+bool needs_has_delayed_quorum(const struct world *w);
+
 /* Finds out what the world's leaders need. False when memory is out. */
 bool needs_create(struct world *w);
 void needs_destroy(struct world *w);

@@ -484,8 +484,7 @@ const struct run_result *world_finish(struct world *w)
     r->group_leaders = group_leaders_finish(w, &r->group_leader_count);
     r->misses = misses_finish(w, &r->miss_count);
     steps_put_result(w, r);
-    r->elections = elections_rows(w->elections, &r->election_count);
-    r->comebacks = elections_comebacks(w->elections, &r->comeback_count);
+    elections_put_result(w->elections, r);
     r->vacant_since = elections_vacant_since(w->elections);
     r->leaderships = elections_leaderships(w->elections, &r->leadership_count);
     r->violations = invariants_rows(w->invariants, &r->violation_count);

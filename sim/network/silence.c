@@ -63,14 +63,24 @@ static bool may_be_late(const struct silence *s)
     return slowed(slowed(latency, s->slowness), s->slowness) > s->shortest_patience;
 }
 
+static bool holds_or_loses_all(const struct world *w, node_id from, node_id to)
+{
+    if (world_holds(w, from, to))
+        return true;
+    const struct active_condition *loss = conditions_on_link(w, CONDITION_LOSS, from, to);
+    return loss != NULL ? loss->rate >= CERTAIN : loses_all(link_table_at(w, from, to));
+}
+
+bool silence_lets_arrive(const struct world *w, node_id from, node_id to)
+{
+    return world_connected(w, from, to) && (from == to || !holds_or_loses_all(w, from, to));
+}
+
 /* Until when the link is silent, unless a fault changes it; not after now, if it is not silent. */
 static sim_ns silent_until(const struct world *w, node_id from, node_id to)
 {
     sim_assert(from != to);
-    if (world_holds(w, from, to))
-        return SIM_FOREVER;
-    const struct active_condition *loss = conditions_on_link(w, CONDITION_LOSS, from, to);
-    if (loss != NULL ? loss->rate >= CERTAIN : loses_all(link_table_at(w, from, to)))
+    if (holds_or_loses_all(w, from, to))
         return SIM_FOREVER;
     return may_be_late(&w->silence) ? late_until(w, from, to) : 0;
 }

@@ -52,5 +52,7 @@ void silence_due(struct world *w);
 
 /* Whether messages from one node to another one meet silence. Ask only while it is possible. */
 bool silence_covers(const struct world *w, node_id from, node_id to);
+/* Whether messages can arrive, however late: the link is not cut, held, or losing everything. */
+bool silence_lets_arrive(const struct world *w, node_id from, node_id to);
 
 #endif

@@ -9,7 +9,7 @@ void election_rows_open(struct election_rows *e, const struct sim_memory *memory
 
 void election_rows_reset(struct election_rows *e)
 {
-    e->count = 0;
+    e->count = e->round_count = 0;
     e->open = e->against_healthy = e->out_of_memory = e->frozen = false;
     e->messages = e->messages_before = e->messages_base = e->winner_term = 0;
     memset(&e->round, 0, sizeof e->round);
@@ -18,6 +18,7 @@ void election_rows_reset(struct election_rows *e)
 void election_rows_close(struct election_rows *e)
 {
     memory_release(e->memory, e->rows, e->capacity * sizeof(struct election_row));
+    memory_release(e->memory, e->rounds, e->round_capacity * sizeof(struct round_row));
 }
 
 struct election_row *election_rows_last(const struct election_rows *e)
@@ -100,9 +101,34 @@ static uint64_t first_message(const struct election_rows *e, const struct candid
 /* ---- Elections ---------------------------------------------------------------------------------
  */
 
+struct round_row *election_rows_round(const struct election_rows *e)
+{
+    sim_assert(e->round_count > 0);
+    return (struct round_row *) e->rounds + (e->round_count - 1);
+}
+
+void election_rows_drop_round(struct election_rows *e)
+{
+    sim_assert(e->open);
+    sim_assert(election_rows_last(e)->rounds > 1);
+    election_rows_last(e)->rounds--;
+    e->round_count--;
+}
+
+static bool reserve_round(struct election_rows *e)
+{
+    const bool good = memory_reserve(e->memory, &e->rounds, &e->round_capacity,
+                                     sizeof(struct round_row), e->round_count + 1);
+    e->out_of_memory |= !good;
+    return good;
+}
+
 static void begin_round(struct election_rows *e, const struct candidacy *first)
 {
     sim_assert(e->open);
+    sim_assert(e->round_count < e->round_capacity);
+    e->round_count++;
+    *election_rows_round(e) = (struct round_row){.started = first->at};
     e->round.term = first->term;
     e->round.record = first->record;
     e->round.candidates = 1;
@@ -113,6 +139,8 @@ void election_rows_begin(struct election_rows *e, struct candidacy *opener,
 {
     sim_assert(!e->open);
     move_base(e, first_message(e, opener));
+    if (!reserve_round(e))
+        return;
     if (!memory_reserve(e->memory, &e->rows, &e->capacity, sizeof(struct election_row),
                         e->count + 1)) {
         e->out_of_memory = true;
@@ -140,7 +168,7 @@ void election_rows_begin(struct election_rows *e, struct candidacy *opener,
     begin_round(e, opener);
 }
 
-void election_rows_add(struct election_rows *e, struct candidacy *candidacy)
+bool election_rows_add(struct election_rows *e, struct candidacy *candidacy)
 {
     struct election_row *row = election_rows_last(e);
     sim_assert(e->open);
@@ -148,13 +176,13 @@ void election_rows_add(struct election_rows *e, struct candidacy *candidacy)
         candidacy->election = row->number;
         row->candidates++;
     }
-    if (candidacy->term > e->round.term) {
-        row->rounds++;
-        row->term = candidacy->term;
-        begin_round(e, candidacy);
-    } else if (candidacy->term == e->round.term) {
-        e->round.candidates++;
-    }
+    e->round.candidates += candidacy->term == e->round.term;
+    if (candidacy->term <= e->round.term || !reserve_round(e))
+        return false;
+    row->rounds++;
+    row->term = candidacy->term;
+    begin_round(e, candidacy);
+    return true;
 }
 
 void election_rows_win(struct election_rows *e, const struct record *led)

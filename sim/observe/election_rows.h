@@ -17,6 +17,8 @@ struct election_rows {
         uint64_t term, record;
         uint32_t candidates;
     } round;
+    void *rounds; /* of struct round_row, for all elections */
+    uint32_t round_capacity, round_count;
     uint64_t winner_term; /* of the last row's winner now; the row keeps the term that it won */
 
     bool over_store; /* see struct scenario: the algorithm has services */
@@ -35,12 +37,18 @@ struct election_row *election_rows_last(const struct election_rows *e);
 /* The row of this number; the first election has number 1. */
 struct election_row *election_rows_at(const struct election_rows *e, uint32_t number);
 
+/* The latest round of the last election, which must exist. */
+struct round_row *election_rows_round(const struct election_rows *e);
+/* Takes the latest round out of the open election, which has several. */
+void election_rows_drop_round(struct election_rows *e);
+
 /* Begins an election by this candidate's latest campaign. `vacant` is when the previous leader was
  * lost, or TIME_NONE. When memory is out, `open` stays false. */
 void election_rows_begin(struct election_rows *e, struct candidacy *opener,
                          enum election_trigger trigger, node_id previous_leader, sim_ns vacant);
-/* Adds a campaign to the open election: one more candidate, or one more round. */
-void election_rows_add(struct election_rows *e, struct candidacy *candidacy);
+/* Adds a campaign to the open election: one more candidate, or one more round. True: the
+ * campaign has begun a round. */
+bool election_rows_add(struct election_rows *e, struct candidacy *candidacy);
 /* Ends the open election: `led` announces the winner, or nobody won. */
 void election_rows_win(struct election_rows *e, const struct record *led);
 void election_rows_fail(struct election_rows *e);

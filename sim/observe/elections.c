@@ -32,6 +32,7 @@ static void charge_election(struct elections *e)
         return;
     election_rows_last(&e->rows)->deposed = e->leader.charged = true;
     election_rows_last(&e->rows)->in_vain = 0;
+    rounds_note_disturbance(e);
 }
 
 static void open_election(struct elections *e, struct candidacy *opener)
@@ -51,7 +52,7 @@ static void keep_latest_round(struct elections *e)
     struct election_row *row = election_rows_last(&e->rows);
     if (!e->rows.open || !e->rows.against_healthy || row->rounds < 2)
         return;
-    row->rounds--;
+    election_rows_drop_round(&e->rows);
     row->in_vain
         -= row->in_vain < e->rows.round.candidates ? row->in_vain : e->rows.round.candidates;
     sim_assert(row->outcome == ELECTION_OPEN);
@@ -141,6 +142,12 @@ static bool is_hopeless(struct elections *e, const struct world *w, node_id node
     return !world_could_win(w, node) && is_electable(e, w);
 }
 
+/* Whether a quorum is up and connected. For storms, a delay is no disconnection. */
+static bool has_quorum(struct elections *e, const struct world *w)
+{
+    return is_electable(e, w) || (!e->leader.needs_nobody && needs_has_delayed_quorum(w));
+}
+
 static void on_pre_campaign(struct elections *e, const struct record *r)
 {
     struct candidacy *c = candidacies_of(&e->candidacies, r->node);
@@ -174,14 +181,19 @@ static void on_campaign(struct elections *e, const struct world *w, const struct
         return;
     if (e->rows.open && tries_anew(e, c))
         election_rows_fail(&e->rows);
+    bool begins_round = true;
     if (e->rows.open)
-        election_rows_add(&e->rows, c);
+        begins_round = election_rows_add(&e->rows, c);
     else
         open_election(e, c);
+    if (!e->rows.open)
+        return; /* memory is out */
     const struct newest_leader *l = &e->leader;
-    if (e->rows.open && l->node != NODE_NONE && !l->lost && !l->deposed
-        && election_rows_last(&e->rows)->trigger == TRIGGER_TIMEOUT)
-        election_rows_last(&e->rows)->in_vain++;
+    struct election_row *row = election_rows_last(&e->rows);
+    if (l->node != NODE_NONE && !l->lost && !l->deposed)
+        row->in_vain += row->trigger == TRIGGER_TIMEOUT;
+    else if (begins_round && has_quorum(e, w))
+        rounds_note_disturbance(e);
 }
 
 /* ---- Records that concern leaders ------------------------------------------------------------ */
@@ -252,6 +264,8 @@ static void on_led(struct elections *e, const struct world *w, const struct reco
         return;
     if (e->leader.node != NODE_NONE)
         charge_election(e);
+    rounds_note_disturbance(e);
+    e->rounds.leader_exited = false;
     election_rows_win(&e->rows, r);
     start_note_win(&e->start, w, r->at);
     /* The candidacy is used up. The node may lead in this term once more, after it stepped down. */
@@ -385,6 +399,8 @@ static void take_record(struct elections *e, const struct world *w, const struct
     }
     if (of_service)
         return; /* services elect a leader of their own */
+    if (comes_or_goes)
+        rounds_note_process(e, r);
     switch (r->kind) {
     case RECORD_PRE_CAMPAIGNED:
         on_pre_campaign(e, r);
@@ -458,6 +474,7 @@ void elections_reset(struct elections *e)
 {
     e->knows_electable = false;
     e->comeback_count = 0;
+    e->rounds = (struct rounds){0};
     start_reset(&e->start);
     election_rows_reset(&e->rows);
     candidacies_reset(&e->candidacies);
@@ -472,6 +489,7 @@ void elections_destroy(struct elections *e)
     if (e == NULL)
         return;
     election_rows_close(&e->rows);
+    storms_close(&e->storms, e->memory);
     candidacies_close(&e->candidacies);
     newest_leader_close(&e->leader);
     leaderships_close(&e->leaderships);
@@ -501,6 +519,19 @@ bool elections_out_of_memory(const struct elections *e)
     return e->rows.out_of_memory || e->candidacies.out_of_memory || e->leaderships.out_of_memory;
 }
 
+void elections_put_result(struct elections *e, struct run_result *r)
+{
+    r->elections = e->rows.rows;
+    r->election_count = e->rows.count;
+    r->rounds = e->rows.rounds;
+    r->round_count = e->rows.round_count;
+    r->comebacks = e->comebacks;
+    r->comeback_count = e->comeback_count;
+    e->rows.out_of_memory |= !storms_find(&e->storms, e->memory, e->scenario, r);
+    r->storms = e->storms.rows;
+    r->storm_count = e->storms.count;
+}
+
 const struct election_row *elections_rows(const struct elections *e, uint32_t *count)
 {
     *count = e->rows.count;
@@ -511,12 +542,6 @@ const struct leadership_row *elections_leaderships(const struct elections *e, ui
 {
     *count = e->leaderships.count;
     return e->leaderships.rows;
-}
-
-const sim_ns *elections_comebacks(const struct elections *e, uint32_t *count)
-{
-    *count = e->comeback_count;
-    return e->comebacks;
 }
 
 sim_ns elections_vacant_since(const struct elections *e)

@@ -15,14 +15,15 @@ struct elections *elections_create(const struct sim_memory *memory,
 void elections_reset(struct elections *e);
 void elections_destroy(struct elections *e); /* NULL is fine */
 struct observer elections_observer(struct elections *e);
-/* Whether a row is missing because memory was out. */
 /* Whether the start of the cluster is not over, and several members lead. */
 bool elections_start_is_contested(const struct elections *e);
+/* Whether a row is missing because memory was out. */
 bool elections_out_of_memory(const struct elections *e);
 /* The rows, after on_end(). The observer owns them until the next reset. */
 const struct election_row *elections_rows(const struct elections *e, uint32_t *count);
 const struct leadership_row *elections_leaderships(const struct elections *e, uint32_t *count);
-const sim_ns *elections_comebacks(const struct elections *e, uint32_t *count);
+/* Sets the elections, rounds, storms and comebacks of the result. */
+void elections_put_result(struct elections *e, struct run_result *r);
 /* Whether a leader needs neither votes nor a store, as in Bully and VRRP. */
 bool elections_are_without_votes(const struct elections *e);
 /* When the newest leader was lost, if there has been no candidate since; or TIME_NONE. */

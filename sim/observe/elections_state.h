@@ -8,6 +8,14 @@
 #include "sim/observe/leaderships.h"
 #include "sim/observe/newest_leader.h"
 #include "sim/observe/start.h"
+#include "sim/observe/storms.h"
+
+/* What rounds.c remembers. */
+struct rounds {
+    uint32_t excused_election; /* the last one that has had its failover round */
+    uint32_t restarts;         /* by the scenario; each excuses one takeover */
+    bool leader_exited;        /* the newest leader ended by itself, and not by a fault */
+};
 
 struct elections {
     const struct sim_memory *memory;
@@ -20,6 +28,8 @@ struct elections {
     void *comebacks; /* of sim_ns */
     uint32_t comeback_count, comeback_capacity;
     bool knows_electable, is_electable; /* see is_electable() in elections.c */
+    struct rounds rounds;
+    struct storms storms;
 };
 
 /* The trigger of the election that this candidacy opens. All elections of the start have its
@@ -27,5 +37,10 @@ struct elections {
 enum election_trigger triggers_of_election(struct elections *e, const struct candidacy *c);
 /* The trigger after this record has taken a leader, or what the leader needs. */
 enum election_trigger triggers_of_loss(const struct record *r);
+
+/* The latest round of the open election disturbs the cluster: see struct round_row. */
+void rounds_note_disturbance(struct elections *e);
+/* A member's process has started or ended. */
+void rounds_note_process(struct elections *e, const struct record *r);
 
 #endif

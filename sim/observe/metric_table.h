@@ -310,6 +310,24 @@
       "acknowledged writes that the `client` could not check",                                     \
       "Counts the acknowledged writes that the client had not found when its reading broke off, "  \
       "or when the run ended. Nobody knows whether they are lost. 0 if the client printed "        \
-      "`done`. Without a client, or without `settle`, there is no value." WITH_START)
+      "`done`. Without a client, or without `settle`, there is no value." WITH_START)              \
+    X(STORMS, "storms", UNIT_COUNT, true, "election storms: series of ten or more rounds",         \
+      "An election storm is ten or more election rounds, won or failed, each within 30 election "  \
+      "timeouts of the one before: terms race, or the leader keeps changing. These rounds do not " \
+      "count: those that disturb no healthy leader, such as the rounds of an isolated node; "      \
+      "those while no quorum is up and connected, where a delay is no disconnection; the first "   \
+      "one after the scenario has crashed, killed, stopped or transferred the leader; and one "    \
+      "takeover for each restart. Where a leader needs no votes, rounds within half a timeout "    \
+      "count once." WITH_START)                                                                    \
+    X(ELECTION_ROUNDS, "election_rounds", UNIT_COUNT, true, "election rounds, won or failed",      \
+      "Counts the terms, ballots or views in which a node was a candidate; `elections` counts "    \
+      "only those with a winner. It leaves out a round that is open at the end, and the rounds "   \
+      "of a node that cannot win while other nodes can." WITHOUT_START)                            \
+    X(SPLIT_BRAIN, "split_brain", UNIT_COUNT, true, "periods in which two leaders could commit",   \
+      "Counts the periods in which the guard would accept writes of two leaders for longer than "  \
+      "a handover takes: four long round trips, and with fencing one interval of the workload. A " \
+      "write that an old leader completes later than that counts, too. Unlike "                    \
+      "split_brain_events, it leaves out stale leaders that cannot commit, so it is 0 for a "      \
+      "correct Raft." WITH_START)
 
 #endif

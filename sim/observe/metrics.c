@@ -4,6 +4,7 @@
 
 #include "sim/observe/collector_state.h"
 #include "sim/observe/metric_table.h"
+#include "sim/observe/split_brain.h"
 #include "sim/steps/step.h"
 
 #define METRIC_ENUM(id, name, unit, less, about, definition) METRIC_##id,
@@ -257,7 +258,7 @@ static void set_times(struct collector *c, const struct run_result *r, int which
 
 static void set_election_counts(struct collector *c, const struct run_result *r)
 {
-    uint64_t won = 0, split = 0, needless = 0, in_vain = 0, messages = 0;
+    uint64_t won = 0, split = 0, needless = 0, in_vain = 0, messages = 0, rounds = 0;
     uint64_t won_later = 0, later_messages = 0, moves = r->comeback_count; /* after the start */
     for (uint32_t i = 0; i < r->election_count; i++) {
         const struct election_row *row = &r->elections[i];
@@ -272,6 +273,8 @@ static void set_election_counts(struct collector *c, const struct run_result *r)
             moves += row->winner != row->previous_leader;
             later_messages += row->messages;
         }
+        if (row->trigger != TRIGGER_STARTUP)
+            rounds += row->rounds - (row->outcome == ELECTION_OPEN);
         needless += row->trigger == TRIGGER_TIMEOUT && row->deposed;
         in_vain += row->in_vain;
         split += row->outcome == ELECTION_FAILED ? row->rounds : row->rounds - 1;
@@ -281,6 +284,8 @@ static void set_election_counts(struct collector *c, const struct run_result *r)
     set(c, METRIC_ELECTIONS, elections);
     if (hours > 0)
         set(c, METRIC_ELECTIONS_PER_HOUR, elections / hours);
+    set(c, METRIC_ELECTION_ROUNDS, (double) rounds);
+    set(c, METRIC_STORMS, r->storm_count);
     set(c, METRIC_LEADER_MOVES, (double) moves);
     set(c, METRIC_SPLIT_VOTES, elections_are_without_votes(c->elections) ? 0 : (double) split);
     set(c, METRIC_NEEDLESS_ELECTIONS, (double) needless);
@@ -533,6 +538,7 @@ void metrics_compute(struct collector *c, const struct run_result *r)
     set_agreement(c, r);
     set(c, METRIC_AVAILABILITY, ratio(c->available_time, c->ended_at));
     set(c, METRIC_STABILITY, ratio(longest_leadership(r), c->ended_at));
+    set(c, METRIC_SPLIT_BRAIN, split_brain_count(c->scenario, r));
     set(c, METRIC_SPLIT_BRAIN_EVENTS, (double) c->split_events);
     set(c, METRIC_SPLIT_BRAIN_TIME, seconds(c->split_time));
     set(c, METRIC_EFFECTIVE_SPLIT_BRAIN_TIME, seconds(c->effective_split_time));

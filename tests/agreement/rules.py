@@ -6,7 +6,7 @@ import shlex
 from collections.abc import Iterator
 from typing import Any
 
-from inquiry import FILE, Answer, Inquiry
+from inquiry import Answer, Inquiry
 
 HARMS = ["broken_promise", "stays_down", "two_writers", "lost_writes", "outage", "leader_changes"]
 ONE_JOB = ("--jobs", "1")
@@ -74,15 +74,19 @@ def databases_agree(q: Inquiry) -> None:
 
 
 def grave_harms_are_told_alike(q: Inquiry) -> None:
-    """The first clause of `run` is the worst harm."""
-    if HARMS.index(next(iter(q.json("run").harms()), "outage")) not in (1, 2, 3):
+    """`run`, `sweep` and the report have one summary, which marks each grave harm."""
+    topics = {"stays_down": "downtime", "two_writers": "split_brain", "lost_writes": "lost_writes"}
+    run = q.json("run")
+    grave = {topics[harm] for harm in run.harms() if harm in topics}
+    if not grave:
         return
-    run, sweep = q.ask("run", FILE), sweep_of(q)
-    clause = re.split(r";|\.$", run.text.splitlines()[0])[0][1:]
-    why, report = q.ask("why", FILE), q.ask("report", "sweep.db", "-o", "-")
-    for answer, text in ((why, why.text), (sweep, sweep.data["verdict"]), (report, html.unescape(report.text))):
-        q.expect("a grave harm has the same words everywhere", clause in words(text),
-                 f"the last command lacks: …{clause}", run, sweep, answer)
+    sweep, report = sweep_of(q), q.ask("report", "sweep.db", "-o", "-")
+    rows = run.data["summary"]
+    q.expect("the summary marks each grave harm", grave <= {row["topic"] for row in rows if row["problem_runs"]},
+             f"it should mark {sorted(grave)}", run)
+    q.expect("run and sweep have the same summary", rows == sweep.data["variants"][0]["summary"], "the rows differ", run, sweep)
+    missing = [row["text"] for row in rows if row["text"] not in html.unescape(report.text)]
+    q.expect("the report has the summary of run", not missing, f"it lacks: {missing}", run, sweep, report)
 
 
 def end_of_election(run: Any, number: int) -> int:

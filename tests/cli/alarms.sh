@@ -32,10 +32,10 @@ done
 # A cut-off leader of Raft cannot write. One of Bully can.
 cut='faults: [{at: 10s, for: 5s, isolate: leader}]'
 scenario 'algorithm: raft' "$cut"
-call run cluster.yaml --db raft.db; matches 'only believed'; omits 'Split brain'
+call run cluster.yaml --db raft.db; matches '^    split brain +none; a stale leader'
 call plot raft.db --kind leadership --format svg -o -; matches 'old leader that cannot write'; omits 'split brain'
 call report raft.db -o -; matches 'both write</td><td><strong>OK'; matches '<strong>NOTE'; matches '>lost time<'
 scenario 'algorithm: bully' "$cut"
-call run cluster.yaml --db bully.db; matches 'Split brain: two leaders could write'; omits 'only believed'
+call run cluster.yaml --db bully.db; matches '! split brain +two leaders could commit'; omits 'a stale leader'
 call plot bully.db --kind leadership --format svg -o -; matches 'both can write'; omits 'cannot write'
 call report bully.db -o -; matches 'both write</td><td><strong>ALERT'; omits '<strong>NOTE'; matches 'two writers for'

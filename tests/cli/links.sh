@@ -48,8 +48,7 @@ gives 'SELECT region FROM conclave_regional_leader WHERE end_ns = 1e10 ORDER BY 
 printf '%s\n' 'duration: 10s' 'cluster: {nodes: 3, overrides: {n1: {raft.election_timeout: 200ms}}}' 'algorithm: raft' \
     'raft: {election_timeout: 2s..3s}' 'faults: [{at: 3s, for: 100ms, crash: leader}]' >s.yaml
 ends_with 0 run s.yaml
-says 'the same leader was elected again'
-omits 'leader changed'
+matches 'leader changes +none; re-elections of the same leader: 1'
 
 # `why` says why the first candidate lost.
 printf '%s\n' 'duration: 2s' 'algorithm: raft' 'raft: {initial_log: [1, 3, 3]}' 'network: {latency: 10ms}' 'cluster:' '  nodes: 3' \

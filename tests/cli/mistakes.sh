@@ -107,7 +107,7 @@ expect 0 "" "$conclave" sweep $quick --set raft.phi_threshold=9 --set expect=[] 
 ! grep -q warning "$work/err" || fail "told though a variant uses it"
 expect 0 "" "$conclave" check $quick --set raft.phi_threshold=9 --quiet
 [ ! -s "$work/err" ] || fail "--quiet warns"
-expect 0 "only seed 100: 1 run in" "$conclave" sweep $quick --seeds 100 --db "$work/hundred.db"
+expect 0 "is only seed 100; --runs 100" "$conclave" sweep $quick --seeds 100 --db "$work/hundred.db"
 expect 1 "means 100%" "$conclave" check $quick --set network.loss=1 --strict
 expect 1 "" "$conclave" check $quick --set network.loss=1 --strict --quiet
 expect 0 "means 100%" "$conclave" check $quick --set network.loss=1

@@ -28,4 +28,4 @@ echo 'variants: [{name: a}, {name: b, set: {algorithm: bully}}]' >>s.yaml
 "$conclave" run s.yaml >out
 grep -q 'none of the 2 variants' out || fail "$(cat out)"
 "$conclave" run s.yaml --variant a >out
-! grep -q variants out || fail "$(cat out)"
+! grep -q "of the 2 variants" out || fail "$(cat out)"

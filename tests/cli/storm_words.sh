@@ -19,7 +19,7 @@ raft: {election_timeout: 300ms..600ms, heartbeat_interval: 100ms}
 network: {latency: 5ms}
 faults: [{at: 1s, isolate: n3, direction: in}]
 YAML
-says '^The leader keeps changing in a storm of elections' run deaf.yaml
+says '^  ! election storms' run deaf.yaml
 lacks 'stays down|remaining|higher_term'
 says 'isolate n3 \(cannot receive\) until' run deaf.yaml
 says 'needless_elections also counts elections without a winner' run deaf.yaml
@@ -50,8 +50,8 @@ algorithm: lease
 network: {latency: 1ms..5ms, loss: 20%}
 faults: [{at: 20s..25s, crash: leader}]
 YAML
-says 'did not recover from the last outage in the remaining' run lossy.yaml
+says 'the run ended during an outage' run lossy.yaml
 lacks 'stays down|waiting does not help'
 says 'In a longer run, it does, but never for long' why lossy.yaml
 
-says '^The cluster stays down' run deaf.yaml --set 'faults=[{at: 1s, crash: [n1, n2]}]'
+says 'the cluster stays down' run deaf.yaml --set 'faults=[{at: 1s, crash: [n1, n2]}]'

@@ -9,21 +9,25 @@ begins() { # pattern of the first line, options
     "$conclave" run quickstart "${@:2}" >"$work/said" 2>/dev/null || [ $? = 1 ]
     head -1 "$work/said" | grep -qE "$1" || fail "no \`$1' in: $(head -1 "$work/said")"
 }
-begins '^The cluster was without writes for [0-9]+ ms .*; the leader changed 3 times; all expectations passed\.$'
+shows() { # PATTERN ARGUMENT…: a line of the summary, which stands above the timeline
+    begins . "${@:2}"
+    sed '/^What happened/,$d' "$work/said" | grep -qE "$1" || fail "no \`$1' in the summary" "$work/said"
+}
+shows '^    downtime +[0-9]+ ms in 3 outages, longest'
 ! grep -q term_growth "$work/said" || fail "the short summary has a minor metric"
-begins 'kept its first leader; the expectation failed' --set 'faults=[]' --set 'expect=[1 < 2*term_growth]'
+shows '^    leader changes +none' --set 'faults=[]' --set 'expect=[1 < 2*term_growth]'
 grep -q '^  term_growth ' "$work/said" || fail "the metric of an expectation is missing"
-begins 'kept its first leader' --set 'faults=[]' --all
+shows '^    downtime +none after the start' --set 'faults=[]' --all
 grep -q '^  term_growth ' "$work/said" || fail "--all lacks a metric"
 ! grep -q ' -$' "$work/said" || fail "a figure without a value is shown"
-begins '^The cluster stays down: it never had a usable leader' --set network.loss=100% --set settle=0s --set 'faults=[]'
+shows 'stays down: it never had a usable leader' --set network.loss=100% --set settle=0s --set 'faults=[]'
 begins '^The crash at 5 s hit nobody' --set network.loss=100% --set settle=0s
-grep -q '^The cluster stays down: it never had a usable leader' "$work/said" || fail "the misses hide the answer"
-begins '^The run ended after 10 ms, before the cluster had' --set duration=10ms --set 'faults=[]' --set settle=0s
-begins 'did not recover in the remaining 1 ms' --set 'faults=[{at: 5s, crash: leader}]' --set duration=5001ms --set settle=0s
-begins '^The cluster stays down: it did not recover in the remaining' --set 'faults=[{at: 5s, crash: all}]' --set settle=0s
-begins '^Two leaders could write' --set algorithm=bully --set workload.guard=none
-begins 'the run ended early' --max-events 500
+grep -q 'stays down: it never had a usable leader' "$work/said" || fail "the misses hide the answer"
+shows '^  ! downtime +never had a usable leader' --set duration=10ms --set 'faults=[]' --set settle=0s
+shows 'the run ended during an outage' --set 'faults=[{at: 5s, crash: leader}]' --set duration=5001ms --set settle=0s
+shows 'stays down: it did not recover in the remaining' --set 'faults=[{at: 5s, crash: all}]' --set settle=0s
+shows '^  ! split brain +two leaders could commit' --set algorithm=bully --set workload.guard=none
+begins '^The run ended early' --max-events 500
 ! grep -q 'begin sooner' "$work/said" || fail "a fault is blamed for the limit"
 
 # Only a command for copying and quoted source may be longer.

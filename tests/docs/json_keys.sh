@@ -16,6 +16,7 @@ printed() {
 printed run quickstart --set network.loss=1%
 printed run quickstart --set faults.0.at=1ms
 printed run quickstart --set 'faults=[{at: 1s, wipe: n1}]'
+printed run fixed-timeouts --set duration=20s
 printed why quickstart --set faults.0.at=1ms
 # Two plug-ins: one makes a forbidden call, which breaks a promise, and one ends its own process.
 for start in 'node_set_timer(self, BEAT, -1)' 'node_exit(self)'; do

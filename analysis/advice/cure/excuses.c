@@ -1,6 +1,6 @@
 #include "analysis/advice/cure/excuses.h"
 
-#include "analysis/harm/times.h"
+#include "sim/cluster/times.h"
 
 #define ENDS_PROCESS (FAULT_CRASHES | FAULT_SHUTS_DOWN)
 #define ENDS_LEADERSHIP (ENDS_PROCESS | FAULT_SICKENS | FAULT_REMOVES)

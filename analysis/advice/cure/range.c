@@ -5,8 +5,8 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
-#include "analysis/harm/times.h"
 #include "scenarios/language/systems/translation.h"
+#include "sim/cluster/times.h"
 
 #define SHORTEST 0.5 /* of the default, if the file of a system names no value */
 #define LONGEST 7.0

@@ -2,8 +2,8 @@
 
 #include <math.h>
 
-#include "analysis/harm/times.h"
 #include "scenarios/language/read/assumed.h"
+#include "sim/cluster/times.h"
 
 #define ALIKE 2.0            /* sizes and gaps that differ by a smaller factor are alike */
 #define SLOW_SYNC_SHARE 10   /* of the timeout */

@@ -4,7 +4,7 @@
 #define CONCLAVE_ADVICE_TESTBED_TESTBED_H
 
 #include "analysis/advice/testbed/budget.h"
-#include "analysis/harm/times.h"
+#include "sim/cluster/times.h"
 
 /* X(NAME, key in JSON, words): the faults that a testbed brings along. */
 #define HICCUPS(X)                                                                                 \
@@ -30,8 +30,8 @@ struct testbed {
     double events_per_timeout;                      /* without faults */
     unsigned jobs;
     uint64_t skipped_seeds; /* by starts_find() */
-    struct budget *budget; /* borrowed; it pays for all runs */
-    uint64_t runs;         /* so far */
+    struct budget *budget;  /* borrowed; it pays for all runs */
+    uint64_t runs;          /* so far */
 };
 
 struct experiment {

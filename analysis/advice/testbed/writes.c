@@ -1,8 +1,8 @@
 #include "analysis/advice/testbed/writes.h"
 
 #include "analysis/base/builder.h"
-#include "analysis/harm/times.h"
 #include "scenarios/language/text/units.h"
+#include "sim/cluster/times.h"
 
 #define SYNCS_APART 2 /* else the writes pile up, and all of them fail */
 

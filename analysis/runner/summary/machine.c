@@ -8,6 +8,7 @@
 #include "analysis/base/phrase.h"
 #include "analysis/base/phrase_node.h"
 #include "analysis/base/untested.h"
+#include "analysis/harm/problem_table.h"
 #include "analysis/harm/words.h"
 #include "analysis/runner/summary/caveats.h"
 #include "analysis/runner/summary/steps.h"
@@ -172,7 +173,7 @@ static void add_expectations(struct json *j, const struct run_record *record)
     json_end(j, ']');
 }
 
-void summary_print_json(const struct run_record *record, const struct endings *endings, bool strict,
+bool summary_print_json(const struct run_record *record, const struct endings *endings, bool strict,
                         FILE *out)
 {
     const struct scenario *s = record->scenario;
@@ -197,11 +198,17 @@ void summary_print_json(const struct run_record *record, const struct endings *e
     json_bool(&j, "passed", summary_passes(record, strict));
     const struct harms harms = harms_of(record, 0);
     harms_write_json(&j, &harms);
+    struct arena arena = {0};
+    const struct problem_table table = problem_table_of_run(&arena, record);
+    problem_table_write_json(&j, &table);
+    const bool whole = !arena.failed;
+    arena_free(&arena);
     const struct untested untested = untested_of(record);
     untested_put(&j, &untested);
     add_faults(&j, record);
     add_endings(&j, record, endings);
     add_elections(&j, record);
+    problem_write_storms_json(&j, r);
     add_leaderships(&j, record);
     add_outages(&j, record);
     add_traffic(&j, record);
@@ -211,4 +218,5 @@ void summary_print_json(const struct run_record *record, const struct endings *e
     steps_put_json(&j, record);
     add_expectations(&j, record);
     json_end(&j, '}');
+    return whole;
 }

@@ -9,16 +9,15 @@
 #include "analysis/base/phrase_node.h"
 #include "analysis/base/text.h"
 #include "analysis/base/untested.h"
-#include "analysis/harm/words.h"
+#include "analysis/harm/problem_table.h"
 #include "analysis/runner/repeat.h"
 #include "analysis/runner/summary/caveats.h"
 #include "analysis/runner/summary/happenings.h"
-#include "analysis/runner/summary/headline.h"
+#include "analysis/runner/summary/heading.h"
 #include "analysis/runner/summary/own_words.h"
 #include "analysis/runner/summary/steps.h"
 #include "scenarios/language/language.h"
 #include "scenarios/language/text/wording.h"
-#include "scenarios/language/text/words.h"
 #include "sim/observe/properties.h"
 
 #define ELECTIONS_MAX 20u /* rows of the table; the database has all elections */
@@ -98,27 +97,20 @@ static void print_client_first(const struct run_record *record, FILE *out)
 
 static void print_header(const struct run_record *record, struct palette p, FILE *out)
 {
-    const struct scenario *s = record->scenario;
     const struct run_result *r = &record->result;
     fputs(p.strong, out);
     print_client_first(record, out);
-    (void) untested_print_misses(out, record);
-    headline_print(record, out);
-    if (r->client.read_back == READ_BACK_COMPLETE && r->lost_writes == 0) {
-        fputc('\n', out);
-        client_write_verdict(out, record);
-    }
-    fprintf(out, "%s\n\n%s%s%s%s\n", p.plain, s->title, *s->variant == '\0' ? "" : " [", s->variant,
-            *s->variant == '\0' ? "" : "]");
-    const bool named = *s->system != '\0' && !is_same_word(s->system, s->algorithm->title);
-    fprintf(out, "%s%s%s%s, %s, seed %" PRIu64 ", %s simulated: %s events, %s messages\n",
-            named ? s->system : "", named ? " (" : "", s->algorithm->title, named ? ")" : "",
-            phrase_counted(scenario_first_members(s), "node").text, r->seed,
-            phrase_time(r->ended_at).text, phrase_count(r->events).text,
-            phrase_count(r->messages).text);
-    fprintf(out, "trace hash %016" PRIx64 "\n", run_record_hash(record));
+    bool has_preface = untested_print_misses(out, record) || client_has_bad_news(r);
+    if (r->step_count > 0)
+        heading_print_steps(out, record);
     if (r->status != WORLD_ENDED)
-        fprintf(out, "%sended early: %s%s\n", p.bad, world_status_names[r->status], p.plain);
+        fprintf(out, "%sThe run ended early: %s.\n", p.bad, world_status_names[r->status]);
+    has_preface |= r->step_count > 0 || r->status != WORLD_ENDED;
+    fprintf(out, "%s%s", p.plain, has_preface ? "\n" : "");
+    heading_print(out, record->scenario, 1, r->seed, r->seed);
+    fprintf(out, ", %s simulated: %s events, %s messages\ntrace hash %016" PRIx64 "\n\n",
+            phrase_time(r->ended_at).text, phrase_count(r->events).text,
+            phrase_count(r->messages).text, run_record_hash(record));
 }
 
 /* A time as an offset from the first time of its row. */
@@ -238,12 +230,8 @@ static void print_metrics(const struct run_record *record, FILE *out)
 static bool is_expected(const struct scenario *s, const char *metric)
 {
     for (uint32_t i = 0; i < scenario_expect_count(s); i++)
-        for (const char *at = s->expectations[i].text; *at != '\0';) {
-            const size_t length = strspn(at, "abcdefghijklmnopqrstuvwxyz0123456789_.");
-            if (length == strlen(metric) && strncmp(at, metric, length) == 0)
-                return true;
-            at += length > 0 ? length : 1;
-        }
+        if (expression_has_metric(s->expectations[i].expression, metric))
+            return true;
     return false;
 }
 
@@ -254,14 +242,27 @@ static double measured(const struct run_record *record, const char *name)
 
 static void print_main_metrics(const struct run_record *record, FILE *out)
 {
-    static const char *const always[]
-        = {"elections",           "downtime.max",        "availability",
-           "client_availability", "acknowledged_writes", NULL};
-    static const char *const above_zero[]
-        = {"needless_elections", "unread_writes",     "effective_split_brain_time",
-           "stale_writes",       "lost_writes",       "safety_violations",
-           "double_grants",      "stale_lock_writes", "hiccup_elections",
-           "harmless_hiccups",   "missed_faults",     NULL};
+    static const char *const always[] = {"elections",
+                                         "downtime.max",
+                                         "availability",
+                                         "write_outage.max",
+                                         "client_availability",
+                                         "acknowledged_writes",
+                                         NULL};
+    static const char *const above_zero[] = {"needless_elections",
+                                             "unread_writes",
+                                             "effective_split_brain_time",
+                                             "stale_writes",
+                                             "lost_writes",
+                                             "safety_violations",
+                                             "double_grants",
+                                             "stale_lock_writes",
+                                             "hiccup_elections",
+                                             "harmless_hiccups",
+                                             "missed_faults",
+                                             "storms",
+                                             "split_brain",
+                                             NULL};
     fputs("\nMetrics (--all shows all of them, and the elections)\n", out);
     for (uint32_t i = 0; i < metric_count(); i++) {
         const char *name = metric_infos[i].name;
@@ -275,37 +276,6 @@ static void print_main_metrics(const struct run_record *record, FILE *out)
     }
     if (measured(record, "needless_elections") > measured(record, "elections"))
         fputs("  needless_elections also counts elections without a winner.\n", out);
-}
-
-/* Says what the two metrics of split brain mean for this run. */
-static void print_two_leaders(const struct run_record *record, struct palette p, FILE *out)
-{
-    const struct scenario *s = record->scenario;
-    const struct harms harms = harms_of(record, 0);
-    const double acting = measured(record, "split_brain_time"),
-                 writing = measured(record, "effective_split_brain_time"),
-                 harmful = harms.of[HARM_TWO_WRITERS].seconds;
-    if (acting > 0)
-        fputc('\n', out);
-    if (harmful > 0) {
-        fprintf(out, "  %sSplit brain: ", p.bad);
-        harm_write(out, &s->wording, &harms, HARM_TWO_WRITERS);
-        fprintf(out, "%s.%s\n",
-                s->workload.interval > 0 && s->workload.guard == GUARD_NONE
-                    ? " (`workload.guard` is `none`)"
-                    : "",
-                p.plain);
-    }
-    if (writing - harmful > 1e-9) {
-        wording_print(out, &s->wording,
-                      "  Handovers took %s in all, in which an old and a new leader overlapped.\n",
-                      phrase_seconds(writing - harmful).text);
-    }
-    if (acting > writing) {
-        wording_print(out, &s->wording,
-                      "  For %s, an old leader only believed that it led: it could not write.\n",
-                      phrase_seconds(acting - writing).text);
-    }
 }
 
 static void print_violations(const struct run_record *record, struct palette p, FILE *out)
@@ -373,14 +343,32 @@ static void print_checks(const struct run_record *record, struct palette p, FILE
         print_expectation(record, i, p, out);
 }
 
+static void print_advice(struct arena *arena, const struct run_record *record,
+                         const struct problem_table *table, FILE *out)
+{
+    if (table->problem_count == 0)
+        return;
+    fputc('\n', out);
+    problem_table_print_hints(out, table, 0);
+    if (strcmp(record->scenario->file, "-") != 0)
+        fprintf(out, "Next: %s\n", repeat_why(arena, record->scenario, record->result.seed));
+}
+
 static bool print(const struct run_record *record, const struct endings *endings, bool colour,
                   bool brief, FILE *out)
 {
     struct arena arena = {0};
     struct palette p = palette(colour);
+    const struct problem_table table = problem_table_of_run(&arena, record);
     print_header(record, p, out);
+    problem_table_print(out, &table,
+                        (struct problem_style){.indent = 2, .mark = p.bad, .plain = p.plain});
+    if (record->result.client.read_back == READ_BACK_COMPLETE && record->result.lost_writes == 0) {
+        fputc('\n', out);
+        client_write_verdict(out, record);
+        fputc('\n', out);
+    }
     happenings_print(&arena, record, endings, brief, out);
-    print_two_leaders(record, p, out);
     caveats_print(record, out);
     if (brief) {
         print_main_metrics(record, out);
@@ -389,6 +377,7 @@ static bool print(const struct run_record *record, const struct endings *endings
         print_metrics(record, out);
     }
     print_checks(record, p, out);
+    print_advice(&arena, record, &table, out);
     const bool whole = !arena.failed;
     arena_free(&arena);
     return whole;
@@ -420,5 +409,3 @@ void summary_print_failures(const struct run_record *record, FILE *out)
             && record->expectations[i].truth != TRUTH_TRUE)
             print_expectation(record, i, p, out);
 }
-
-/* ---- The command that repeats the run -------------------------------------------------------- */

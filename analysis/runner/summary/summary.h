@@ -18,7 +18,8 @@ bool summary_print_brief(const struct run_record *record, const struct endings *
                          bool colour, FILE *out);
 /* Prints only problems: an early end, broken promises, and expectations that did not pass. */
 void summary_print_failures(const struct run_record *record, FILE *out);
-void summary_print_json(const struct run_record *record, const struct endings *endings, bool strict,
+/* False: as above. */
+bool summary_print_json(const struct run_record *record, const struct endings *endings, bool strict,
                         FILE *out);
 
 /* Whether the run passes. With `strict`, it must also have tested everything. */

@@ -126,11 +126,14 @@ bool figures_read(struct sweep *s, struct figures *figures, struct failure *fail
         read = table_read(d, figures->tables[LOST_TIME].metric, &figures->groups,
                           &figures->curve_table, failure);
     figures->harms = arena_array(figures->arena, s->plan->variant_count, sizeof *figures->harms);
+    figures->problems
+        = arena_array(figures->arena, s->plan->variant_count, sizeof *figures->problems);
     figures->missed = arena_array(figures->arena, s->plan->variant_count, sizeof *figures->missed);
     read = read && arena_check(figures->arena, failure);
     for (uint32_t i = 0; read && i < figures->groups.count; i++)
         if (figures->variants[i] != GROUP_NONE) {
             harms_add(&figures->harms[figures->variants[i]], &verdict.harms[i]);
+            problem_sums_add(&figures->problems[figures->variants[i]], &verdict.problems[i]);
             figures->missed[figures->variants[i]] += verdict.missed[i];
         }
     if (verdict.choice != GROUP_NONE)
@@ -168,6 +171,12 @@ void figures_print(const struct figures *figures, FILE *out)
         overview_print_curves(out, figures->arena, &figures->verdict, &figures->curve_table, false);
     else
         overview_print(out, figures->arena, &overview, false);
+}
+
+struct problem_table figures_summary(const struct figures *figures, unsigned variant)
+{
+    return problem_table_of(figures->arena, &figures->plan->scenarios[variant]->wording,
+                            &figures->harms[variant], &figures->problems[variant]);
 }
 
 void figures_write_harms(const struct figures *figures, struct json *j)

@@ -5,6 +5,7 @@
 
 #include "analysis/base/json.h"
 #include "analysis/compare/verdict.h"
+#include "analysis/harm/problem_table.h"
 #include "analysis/search/sweep/sweep.h"
 
 #define FIGURE_TABLES 9
@@ -16,6 +17,7 @@ struct figures {
     uint32_t *variants; /* by group: its variant in the plan */
     struct verdict verdict;
     const char *choice;                 /* the variant that wins, or NULL; borrowed */
+    struct problem_sums *problems;      /* of each variant of the plan */
     struct harms *harms;                /* of each variant of the plan */
     uint64_t *missed;                   /* the same, for verdict.missed */
     struct table tables[FIGURE_TABLES]; /* with a row for each variant of the plan */
@@ -31,6 +33,8 @@ void figures_print(const struct figures *figures, FILE *out);
 /* Writes members of a JSON object, in base units; null if the variant has nothing to measure. */
 void figures_write_json(const struct figures *figures, unsigned variant, struct json *j);
 
+/* The summary of a variant that has runs. Its texts live in the arena of the sweep. */
+struct problem_table figures_summary(const struct figures *figures, unsigned variant);
 /* Writes the list "harms" of all variants, the worst first. */
 void figures_write_harms(const struct figures *figures, struct json *j);
 

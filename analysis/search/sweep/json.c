@@ -80,6 +80,9 @@ static void add_variant(const struct sweep *s, const struct figures *figures, st
     json_unsigned(j, "broken_runs", s->promises[v].failures);
     add_first(s, j, v, &s->promises[v], "first_broken_seed", "broken_command");
     untested_put(j, &s->gaps[v].untested);
+    const struct problem_table table
+        = figures->harms[v].runs > 0 ? figures_summary(figures, v) : (struct problem_table){0};
+    problem_table_write_json(j, &table);
     add_variant_expectations(s, j, v);
     json_begin(j, "metrics", '{');
     figures_write_json(figures, v, j);

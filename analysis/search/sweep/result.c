@@ -8,6 +8,7 @@
 #include "analysis/base/progress.h"
 #include "analysis/base/shell.h"
 #include "analysis/base/text.h"
+#include "analysis/runner/summary/heading.h"
 #include "analysis/runner/summary/summary.h"
 #include "analysis/search/sweep/figures.h"
 
@@ -28,35 +29,6 @@ static void print_wrong(const struct sweep *s, unsigned variant, const char *how
         text_printf(", undecided in %" PRIu64, tally->undecided);
     text_printf(", first: %s\n", arena.failed ? "out of memory" : command);
     arena_free(&arena);
-}
-
-/* The counts say what they count: runs that passed, or runs that did not. */
-static void print_line(const char *verdict, bool sometimes, const char *text, struct tally all)
-{
-    uint64_t runs = all.shown + all.failures, failed = all.failures - all.undecided;
-    text_printf("  %-5s %s%s   (", verdict, sometimes ? "sometimes: " : "", text);
-    const struct phrase of = phrase_format("of %" PRIu64 " runs", runs);
-    if (runs == 1 && sometimes)
-        text_printf("%s in the only run", all.shown > 0 ? "true" : "not shown");
-    else if (runs == 1)
-        text_printf("the only run %s", all.shown > 0 ? "passed"
-                                       : failed > 0  ? "failed"
-                                                     : "is undecided");
-    else if (sometimes)
-        text_printf("true in %" PRIu64 " %s", all.shown, of.text);
-    else if (runs == 0)
-        text_printf("no run reached it");
-    else if (all.failures == 0)
-        text_printf("%" PRIu64 " %s passed", all.shown, of.text);
-    else if (failed == 0)
-        text_printf("%" PRIu64 " %s undecided", all.undecided, of.text);
-    else
-        text_printf("%" PRIu64 " %s failed", failed, of.text);
-    if (!sometimes && failed > 0 && all.undecided > 0)
-        text_printf(", %" PRIu64 " undecided", all.undecided);
-    if (all.unmeasured > 0 && (sometimes || all.failures == 0))
-        text_printf("; %" PRIu64 " had nothing to measure", all.unmeasured);
-    text_line(")");
 }
 
 /* Why the variant skips this expectation; NULL if it does not, or lacks it. */
@@ -82,7 +54,7 @@ static void print_judged(const struct sweep *s, const struct expectation *e,
 {
     const bool is_empty = judged->all.unmeasured == judged->all.shown && is_skipped(s, judged);
     const char *passed = is_empty ? "SKIP" : "PASS", *failed = judged->open ? "OPEN" : "FAIL";
-    print_line(judged->good ? passed : failed, e->sometimes, e->text, judged->all);
+    tally_print(text_out(), judged->good ? passed : failed, e->sometimes, e->text, judged->all);
     for (unsigned v = 0; v < s->plan->variant_count; v++) {
         const struct tally *tally = sweep_tally_like(s, v, judged);
         const char *skipped = is_empty ? NULL : skipped_by(s, v, judged);
@@ -103,7 +75,7 @@ static void print_promises(const struct sweep *s)
     }
     if (all.failures == 0)
         return;
-    print_line("FAIL", false, "promises of the algorithm", all);
+    tally_print(text_out(), "FAIL", false, "promises of the algorithm", all);
     for (unsigned v = 0; v < s->plan->variant_count; v++)
         print_wrong(s, v, "broken", &s->promises[v]);
 }
@@ -176,6 +148,41 @@ static void print_next_step(const struct sweep *s)
     fputc('\n', text_out());
 }
 
+static bool has_expectation_lines(const struct sweep *s)
+{
+    return s->width > 0 || s->broken_runs > 0 || (s->request->strict && sweep_is_untested(s));
+}
+
+/* A single variant has nothing to be compared with, so it gets the summary of `run`. */
+static void print_one_variant(struct sweep *s, const struct figures *figures)
+{
+    const struct problem_table table = figures_summary(figures, 0);
+    if (figures->verdict.untested != NULL) {
+        text_print(figures->verdict.untested, 0, 100);
+        text_line("");
+    }
+    heading_print(text_out(), s->plan->scenarios[0], table.runs,
+                  plan_seed(s->plan, plan_mine(s->plan, 0)),
+                  plan_seed(s->plan, plan_mine(s->plan, table.runs - 1)));
+    text_line("\n");
+    problem_table_print(text_out(), &table, (struct problem_style){.indent = 2});
+    if (has_expectation_lines(s))
+        text_line("");
+    print_expectations(s, false);
+    print_untested(s);
+    problem_table_print_hints(text_out(), &table, 0);
+}
+
+static void print_variants(struct sweep *s, const struct figures *figures)
+{
+    text_print(figures->verdict.opening, 0, 100);
+    if (has_expectation_lines(s))
+        text_line("");
+    print_expectations(s, false);
+    print_untested(s);
+    figures_print(figures, text_out());
+}
+
 /* The figures need memory for the time of every election. If memory runs out, the expectations are
  * printed nevertheless. The results of --causes and --until are printed even with --quiet. */
 static bool print_text(struct sweep *s)
@@ -185,15 +192,14 @@ static bool print_text(struct sweep *s)
     bool good = !has_figures || figures_read(s, &figures, &s->failure);
     if (is_story && !quiet)
         print_story_opening(s);
-    if (has_figures && good) {
-        text_print(figures.verdict.opening, 0, 100);
-        if (s->width > 0 || s->broken_runs > 0 || (s->request->strict && sweep_is_untested(s)))
-            text_line("");
+    if (!has_figures || !good) {
+        print_expectations(s, quiet);
+        print_untested(s);
+    } else if (s->plan->variant_count == 1 && figures.harms[0].runs > 0) {
+        print_one_variant(s, &figures);
+    } else {
+        print_variants(s, &figures);
     }
-    print_expectations(s, quiet);
-    print_untested(s);
-    if (has_figures && good)
-        figures_print(&figures, text_out());
     figures_free(&figures);
     if (s->causes != NULL)
         cause_tally_print(s->causes, s->plan->scenarios, s->plan->names, s->plan->variant_count,
@@ -212,7 +218,7 @@ static bool print_json(struct sweep *s, bool passed)
     if (good)
         sweep_print_json(s, &figures, passed, stdout);
     figures_free(&figures);
-    return good;
+    return good && arena_check(&s->arena, &s->failure);
 }
 
 static bool has_passed(const struct sweep *s)
@@ -249,8 +255,6 @@ static void tell_running(const struct sweep *s)
     if (s->progress)
         fputc('\n', stderr);
     bool known = s->quiet && s->request->db != NULL;
-    if (s->plan->seed_count == 1 && !known) /* users write `--seeds 100` when they mean 100 seeds */
-        fprintf(text_err(), "only seed %" PRIu64 ": ", s->plan->seed_first);
     const double rate = took > 0 ? (double) s->events / took : 0;
     const struct phrase speed
         = rate >= 1e6 ? phrase_format("%.1f M", rate / 1e6) : phrase_count((uint64_t) rate);

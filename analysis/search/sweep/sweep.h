@@ -9,18 +9,12 @@
 #include "analysis/compare/until.h"
 #include "analysis/explain/tally.h"
 #include "analysis/runner/pool.h"
+#include "analysis/runner/summary/tally.h"
 #include "analysis/search/sweep/command.h"
 #include "analysis/store/writer.h"
 #include "scenarios/language/text/arena.h"
 
 /* Counts runs that passed and runs that failed, for one expectation of one variant. */
-struct tally {
-    uint64_t shown, failures; /* runs that passed, and runs that failed or are undecided */
-    uint64_t undecided;       /* of the failures: runs that could not decide */
-    uint64_t unmeasured;      /* of those that passed: runs that had nothing to measure */
-    uint64_t first_failed;    /* the lowest seed of the failures, if there are any */
-};
-
 struct sweep {
     const struct sweep_request *request;
     const struct plan *plan;

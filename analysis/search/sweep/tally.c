@@ -32,17 +32,6 @@ struct tally *sweep_tally_of(const struct sweep *s, size_t variant, uint32_t i)
     return &s->tallies[variant * s->width + i];
 }
 
-static void add(struct tally *tally, enum truth truth, uint64_t seed)
-{
-    tally->shown += truth == TRUTH_TRUE;
-    if (truth == TRUTH_TRUE)
-        return;
-    tally->undecided += truth == TRUTH_UNDECIDED;
-    if (tally->failures == 0 || seed < tally->first_failed)
-        tally->first_failed = seed;
-    tally->failures++;
-}
-
 const char *sweep_repeat(const struct sweep *s, struct arena *arena, unsigned variant,
                          uint64_t seed)
 {
@@ -77,17 +66,11 @@ void sweep_count(struct sweep *s, unsigned variant, const struct run_record *rec
                        || record->result.status == WORLD_PROGRAM_TIMEOUT;
     if (!kept && s->broken_runs++ < TOLD)
         tell_broken(s, variant, record);
-    add(&s->promises[variant], kept ? TRUTH_TRUE : TRUTH_FALSE, seed);
+    tally_add(&s->promises[variant], kept ? TRUTH_TRUE : TRUTH_FALSE, seed);
     if (s->causes != NULL)
         cause_tally_add(&s->causes[variant], record);
     const struct untested untested = untested_of(record);
     untested_add(&s->gaps[variant].untested, &untested);
-    for (uint32_t i = 0; i < sc->expectation_count; i++) {
-        const struct expectation_outcome *outcome = &record->expectations[i];
-        struct tally *tally = sweep_tally_of(s, variant, i);
-        if (sc->expectations[i].step != 0 && outcome->truth == TRUTH_UNDECIDED)
-            continue; /* a step counts only the runs that have reached its end */
-        add(tally, outcome->truth, seed);
-        tally->unmeasured += outcome->truth == TRUTH_TRUE && !outcome->measured;
-    }
+    for (uint32_t i = 0; i < sc->expectation_count; i++)
+        tally_add_expectation(sweep_tally_of(s, variant, i), record, i);
 }

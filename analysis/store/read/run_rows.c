@@ -13,6 +13,14 @@ static const char *const queries[] = {
     [RUN_ROWS_OUTAGES] = ("SELECT run_id, begin_ns, end_ns FROM outage"
                           " WHERE number > 0 AND end_ns >= begin_ns ORDER BY run_id"),
     [RUN_ROWS_HARMS] = "SELECT * FROM harm ORDER BY run_id",
+    /* With max(), SQLite takes the other columns from the row of the largest storm. */
+    [RUN_ROWS_SUMMARY]
+    = ("SELECT conclave_summary.run_id, outages, downtime_ns,"
+       " longest_ns, availability, slow_start_ns, bad_outages, bad_longest_ns,"
+       " bad_elections, spurious, stale_leader_ns, double_grants, lost_writes, allows_split,"
+       " allows_loss, storm.* FROM conclave_summary LEFT JOIN (SELECT count(*), begin_ns, end_ns,"
+       " max(rounds), won, run_id FROM conclave_storm GROUP BY run_id) AS storm USING (run_id)"
+       " ORDER BY conclave_summary.run_id"),
     [RUN_ROWS_MISSES] = "SELECT * FROM conclave_miss ORDER BY run_id",
     [RUN_ROWS_SERVER_NOTES] = ("SELECT run_id, kind, seed, text, lines FROM conclave_server_note"
                                " JOIN run ON run.id = run_id ORDER BY run_id"),

@@ -11,6 +11,7 @@ enum run_rows_kind {
     RUN_ROWS_FAILED,
     RUN_ROWS_OUTAGES,
     RUN_ROWS_HARMS,
+    RUN_ROWS_SUMMARY,
     RUN_ROWS_MISSES,
     RUN_ROWS_SERVER_NOTES,
     RUN_ROWS_ENDS /* for stored_untested.c */

@@ -267,6 +267,20 @@ bool expression_value(const struct expression *expression, const struct metric_v
     return measured;
 }
 
+static bool has_metric(const struct term *t, const char *name)
+{
+    if (t == NULL)
+        return false;
+    if (t->kind == TERM_METRIC)
+        return strcmp(metric_infos[t->metric].name, name) == 0;
+    return has_metric(t->left, name) || has_metric(t->right, name);
+}
+
+bool expression_has_metric(const struct expression *expression, const char *name)
+{
+    return has_metric(expression->root, name);
+}
+
 const char *expression_undefined(const struct expression *expression,
                                  const struct metric_value *metrics)
 {

@@ -55,6 +55,8 @@ bool expression_value(const struct expression *expression, const struct metric_v
 bool expression_value_unit(const struct expression *expression, enum metric_unit *unit);
 /* Whether the expression contains a metric with this unit. */
 bool expression_has_unit(const struct expression *expression, enum metric_unit unit);
+/* Whether the expression reads the metric of this name. */
+bool expression_has_metric(const struct expression *expression, const char *name);
 /* The name of the first undefined metric in the expression; NULL if all are defined. */
 const char *expression_undefined(const struct expression *expression,
                                  const struct metric_value *metrics);

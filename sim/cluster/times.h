@@ -1,6 +1,7 @@
-/* The times of a cluster by which harms are judged. They follow from the scenario alone. */
-#ifndef CONCLAVE_HARM_TIMES_H
-#define CONCLAVE_HARM_TIMES_H
+/* The times of a cluster by which storms, split brain and outages are judged.
+ * They follow from the scenario alone. */
+#ifndef CONCLAVE_SIM_TIMES_H
+#define CONCLAVE_SIM_TIMES_H
 
 #include "sim/scenario.h"
 

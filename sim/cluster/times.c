@@ -1,4 +1,4 @@
-#include "analysis/harm/times.h"
+#include "sim/cluster/times.h"
 
 /* News of a new leader needs so many round trips to reach the old one, and to be answered. */
 #define HANDOVER_ROUND_TRIPS 4

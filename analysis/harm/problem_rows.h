@@ -1,0 +1,12 @@
+/* The rows of the summary, in words. Only problem_table.c uses this. */
+#ifndef CONCLAVE_HARM_PROBLEM_ROWS_H
+#define CONCLAVE_HARM_PROBLEM_ROWS_H
+
+#include "analysis/harm/problem_table.h"
+
+/* The arguments are those of problem_table_of(). */
+struct problem_row problem_row_of(struct arena *arena, const struct wording *wording,
+                                  const struct harms *harms, const struct problem_sums *problems,
+                                  enum problem_topic topic);
+
+#endif

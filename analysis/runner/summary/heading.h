@@ -1,0 +1,16 @@
+/* The lines above the summary's table. */
+#ifndef CONCLAVE_RUNNER_SUMMARY_HEADING_H
+#define CONCLAVE_RUNNER_SUMMARY_HEADING_H
+
+#include <stdio.h>
+
+#include "analysis/base/run_record.h"
+
+/* Prints the title in one line, and the cluster and the seeds in another one: "Raft, 5 nodes, 20
+ * runs (seeds 1..20)". The second line gets no newline. */
+void heading_print(FILE *out, const struct scenario *scenario, uint64_t runs, uint64_t seed_first,
+                   uint64_t seed_last);
+/* Prints a line that says how far a run of a scenario with steps has come. */
+void heading_print_steps(FILE *out, const struct run_record *record);
+
+#endif

@@ -1,0 +1,98 @@
+#include "analysis/store/stored_problems.h"
+
+#include <math.h>
+
+/* The columns of RUN_ROWS_SUMMARY: those of the table, then those of the largest storm. */
+enum {
+    OUTAGES = 1,
+    DOWNTIME,
+    LONGEST,
+    AVAILABILITY,
+    SLOW_START,
+    UNEXPLAINED_OUTAGES,
+    LONGEST_UNEXPLAINED,
+    UNEXPLAINED_CHANGES,
+    SPURIOUS_CHANGES,
+    STALE_LEADER,
+    DOUBLE_GRANTS,
+    LOST_WRITES,
+    ALLOWS_SPLIT_BRAIN,
+    ALLOWS_LOST_WRITES,
+    STORMS,
+    STORM_BEGIN,
+    STORM_END,
+    STORM_ROUNDS,
+    STORM_WON
+};
+
+static void row_time(struct row *row, double seconds)
+{
+    row_integer(row, llround(seconds * 1e9));
+}
+
+bool stored_problems_write(struct rows *rows, const struct problem_sums *p)
+{
+    struct row row = row_begin(rows, TABLE_SUMMARY);
+    row_integer(&row, (int64_t) p->outages.count);
+    row_time(&row, p->downtime);
+    row_time(&row, p->outages.worst);
+    row_real_number(&row, p->availability);
+    row_time(&row, p->slow_starts.worst);
+    row_integer(&row, (int64_t) p->unexplained_outages.count);
+    row_time(&row, p->unexplained_outages.worst);
+    row_integer(&row, (int64_t) p->unexplained_changes.count);
+    row_integer(&row, (int64_t) p->spurious_changes);
+    row_time(&row, p->stale_leader_time);
+    row_integer(&row, (int64_t) p->double_grants.count);
+    if (p->runs_checking_writes > 0)
+        row_integer(&row, (int64_t) p->lost_writes.count);
+    else
+        row_null(&row);
+    row_integer(&row, p->allows_split_brain);
+    row_integer(&row, p->allows_lost_writes);
+    return row_end(&row);
+}
+
+static uint64_t count_at(const struct database_row *row, int column)
+{
+    return (uint64_t) row_number(row, column);
+}
+
+static double seconds_at(const struct database_row *row, int column)
+{
+    return row_real(row, column) / 1e9;
+}
+
+static struct incidence counted(const struct database_row *row, int column, uint64_t seed)
+{
+    return incidence_of(count_at(row, column), (double) count_at(row, column), seed);
+}
+
+struct problem_sums stored_problems_next(struct run_rows *rows, int64_t run, uint64_t seed)
+{
+    const struct database_row *row = run_rows_next(rows, run);
+    if (row == NULL)
+        return (struct problem_sums){0};
+    const bool has_outage = count_at(row, OUTAGES) > 0 || row_number(row, DOWNTIME) > 0;
+    return (struct problem_sums){
+        .runs = 1,
+        .storms = incidence_of(count_at(row, STORMS), (double) count_at(row, STORM_ROUNDS), seed),
+        .largest_storm
+        = {row_number(row, STORM_BEGIN), row_number(row, STORM_END),
+           (uint32_t) count_at(row, STORM_ROUNDS), (uint32_t) count_at(row, STORM_WON)},
+        .outages = {has_outage, count_at(row, OUTAGES), seconds_at(row, LONGEST), seed},
+        .downtime = seconds_at(row, DOWNTIME),
+        .availability = row_real(row, AVAILABILITY),
+        .slow_starts
+        = incidence_of(row_number(row, SLOW_START) > 0, seconds_at(row, SLOW_START), seed),
+        .unexplained_outages = incidence_of(count_at(row, UNEXPLAINED_OUTAGES),
+                                            seconds_at(row, LONGEST_UNEXPLAINED), seed),
+        .unexplained_changes = counted(row, UNEXPLAINED_CHANGES, seed),
+        .spurious_changes = count_at(row, SPURIOUS_CHANGES),
+        .stale_leader_time = seconds_at(row, STALE_LEADER),
+        .double_grants = counted(row, DOUBLE_GRANTS, seed),
+        .runs_checking_writes = !row_is_null(row, LOST_WRITES),
+        .lost_writes = counted(row, LOST_WRITES, seed),
+        .allows_split_brain = row_number(row, ALLOWS_SPLIT_BRAIN) != 0,
+        .allows_lost_writes = row_number(row, ALLOWS_LOST_WRITES) != 0};
+}
