@@ -398,6 +398,14 @@ const struct version_change version_changes[] = {
     {"0.7.0", NULL, EVERY_ALGORITHM,
      "an election keeps the term that its winner won; a later term of the same leader overwrote it",
      renumbering},
+    {"0.7.0", NULL, EVERY_ALGORITHM,
+     "a recurring fault, a hiccup or the next node of a rolling restart no longer begins in the "
+     "last instant of `duration`",
+     NULL},
+    {"0.7.0", NULL, EVERY_ALGORITHM,
+     "in a partition, a node that a role such as `leader` selects is no longer in two groups; it "
+     "swaps places with a node that no group names",
+     NULL},
     {0},
 };
 

@@ -2,6 +2,7 @@
  * in no group (services too) form one more group; in drawn shapes services stay with the first. */
 #include "sim/cluster/membership.h"
 #include "sim/faults/fault.h"
+#include "sim/faults/schedule/groups.h"
 
 static const struct field fields[] = {
     FIELD_NAMED("partition", struct fault_arguments, groups, FIELD_GROUPS, NULL,
@@ -49,10 +50,11 @@ static void begin_listed(struct world *w, struct fault_instance *fault)
     const struct groups *g = &fault->arguments->groups;
     enum fault_miss miss = MISS_NO_LINK;
     bool divides = false;
+    struct grouping grouping = grouping_open(w, g, fault->stream);
     clear(&fault->target); /* gathers everyone who is in a group */
     for (uint32_t i = 0; i < g->count; i++) {
         clear(&fault->from);
-        select_nodes(w, &g->listed[i], fault->stream, &fault->from);
+        grouping_select(&grouping, &g->listed[i], fault->stream, &fault->from);
         complement(w, &fault->from, &fault->to);
         name_members(w, &fault->from, i == 0);
         if (node_set_next(&fault->from, 0) == NODE_NONE)
@@ -63,6 +65,7 @@ static void begin_listed(struct world *w, struct fault_instance *fault)
         for (uint32_t word = 0; word < fault->from.word_count; word++)
             fault->target.words[word] |= fault->from.words[word];
     }
+    grouping_close(&grouping);
     complement(w, &fault->target, &fault->from);
     connectivity_begin_cut(w, fault->number, &fault->from, &fault->target);
     if (!divides)

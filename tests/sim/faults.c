@@ -281,14 +281,14 @@ Test(faults, a_slow_node_is_slow_in_both_directions)
     toy_close(&t);
 }
 
-Test(faults, a_recurring_fault_comes_again_and_again)
+Test(faults, a_fault_recurs_until_before_the_last_instant)
 {
     toy_init(&t, 2);
     struct fault_spec *pause = toy_fault(&t, "pause", 100 * MILLISECOND, 20 * MILLISECOND, 1);
     pause->recurring = true;
     toy_run(&t);
-    cr_assert_eq(toy_count(&t, RECORD_PAUSED, 1), 10);
-    cr_assert_eq(t.result->fault_count, 10);
+    cr_assert_eq(toy_count(&t, RECORD_PAUSED, 1), 9);
+    cr_assert_eq(t.result->fault_count, 9);
     toy_close(&t);
 }
 

@@ -498,6 +498,9 @@ static void look_at_old_names(struct look *l)
     X(left_out_services, look_at_groups, FAULTS,                                                   \
       "if the groups of a partition leave out the algorithm's service, no node can reach the "     \
       "service")                                                                                   \
+    X(roles_without_place, look_at_group_roles, FAULTS,                                            \
+      "if the groups of a partition name every member, a role such as `leader` changes their "     \
+      "sizes")                                                                                     \
     X(services_without_region, look_at_homeless, FILE,                                             \
       "a service that is in no region survives the loss of every region")                          \
     X(members_without_region, look_at_unplaced, GAPS,                                              \

@@ -2,6 +2,7 @@
 #include "scenarios/language/advice/look.h"
 #include "scenarios/language/read/reader.h"
 #include "sim/faults/fault.h"
+#include "sim/faults/schedule/groups.h"
 
 const struct yaml *entry_of(const struct look *l, uint32_t fault)
 {
@@ -112,6 +113,47 @@ void look_at_groups(struct look *l)
                  "groups; add it to a group",
                  id - s->nodes + 1, s->algorithm->name, id - s->nodes + 1);
         }
+    }
+}
+
+static bool has_fixed_group(const struct scenario *s, const struct groups *g, node_id id)
+{
+    for (const struct selector *group = g->listed; group < g->listed + g->count; group++)
+        for (uint32_t i = 0; i < group->count; i++)
+            if (group_claim_of(&group->items[i]) == CLAIM_NAME
+                && names_node(s, &(struct selector){&group->items[i], 1}, id))
+                return true;
+    return false;
+}
+
+/* The first word of the groups that selects a member by its role, or NULL. */
+static const char *member_role_in(const struct groups *g)
+{
+    for (const struct selector *group = g->listed; group < g->listed + g->count; group++)
+        for (uint32_t i = 0; i < group->count; i++) {
+            const uint32_t kind = group->items[i].kind;
+            if (kind == SELECTOR_LEADER || kind == SELECTOR_FOLLOWER)
+                return selector_words[kind - SELECTOR_LEADER];
+        }
+    return NULL;
+}
+
+void look_at_group_roles(struct look *l)
+{
+    const struct scenario *s = l->scenario;
+    for (uint32_t i = 0; i < s->fault_count && i < FAULTS_LOOKED_AT; i++) {
+        const struct field *value = &fault_kinds[s->faults[i].kind]->fields[0];
+        const struct groups *g = &s->faults[i].arguments.groups;
+        const bool has_lists = value->type == FIELD_GROUPS && g->kind == GROUPS_LISTED;
+        const char *role = has_lists && g->count > 1 ? member_role_in(g) : NULL;
+        node_id named = 0;
+        while (role != NULL && named < s->nodes && has_fixed_group(s, g, named))
+            named++;
+        if (role != NULL && named == s->nodes)
+            tell(l, yaml_find(entry_of(l, i), value->name, NULL),
+                 "these groups name every member, so no node can swap places with `%s`, and the "
+                 "group sizes depend on the seed; leave one member out",
+                 role);
     }
 }
 

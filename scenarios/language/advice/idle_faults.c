@@ -11,6 +11,8 @@ static const char *idle_by_time(const struct scenario *s, const struct fault_spe
         return "misses many runs: on average, `every` is longer than `duration`";
     if (f->gaps == NULL && f->at.min > s->duration)
         return "never begins: `every` is longer than `duration`";
+    if (f->gaps == NULL && f->recurring && f->at.min == s->duration)
+        return "never begins: `every` must be shorter than `duration`";
     if (f->gaps == NULL && f->at.max > s->duration)
         return "misses some runs: `every` can be longer than `duration`";
     if (f->gaps == NULL && f->at.min == s->duration && s->settle == 0)

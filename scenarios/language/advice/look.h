@@ -68,6 +68,7 @@ void look_at_unmeasured(struct look *l);
 void look_at_answers(struct look *l);
 void look_at_restarts(struct look *l);
 void look_at_groups(struct look *l);
+void look_at_group_roles(struct look *l);
 void look_at_stalls(struct look *l);
 /* These are in health.c. */
 void look_at_health_weights(struct look *l);

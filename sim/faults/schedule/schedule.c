@@ -388,6 +388,12 @@ static sim_ns begin_occurrence(struct world *w, uint32_t spec, struct rng *strea
     return end;
 }
 
+/* A fault that began then would count as a failover of 0 s. Only `at` can ask for that. */
+static bool is_last_instant(const struct world *w)
+{
+    return w->now == w->scenario->duration;
+}
+
 /* ---- One node after the other ---------------------------------------------------------------- */
 
 /* Adds the nodes that one item of a selector means and that are not in the series yet. */
@@ -405,6 +411,18 @@ static void add_to_series(struct world *w, const struct selector_item *item, str
         *added = id;
         node_set_add(listed, id);
     }
+}
+
+static void begin_next_node(struct world *w, uint32_t series)
+{
+    sim_assert(series < w->series.count);
+    struct series *s = (struct series *) w->series.items + series;
+    const node_id *nodes = w->series_nodes.items;
+    node_id node = s->next < s->end ? nodes[s->next++] : NODE_NONE;
+    sim_ns end = begin_occurrence(w, s->spec, &s->stream, &node);
+    sim_ns next = sim_add(end, spec_at(w, s->spec)->arguments.pause_between);
+    if (s->next < s->end && next <= w->scenario->duration)
+        world_push(w, next, EVENT_FAULT_NEXT, series);
 }
 
 /* The nodes are chosen now, in the order in which the scenario names them. */
@@ -426,21 +444,13 @@ static void begin_series(struct world *w, uint32_t spec, struct rng *stream)
         add_to_series(w, &target->items[i], stream, &listed, &found);
     *s = (struct series){
         .stream = *stream, .spec = spec, .next = first, .end = w->series_nodes.count};
-    schedule_next_node(w, number);
+    begin_next_node(w, number);
 }
 
 void schedule_next_node(struct world *w, uint32_t series)
 {
-    sim_assert(series < w->series.count);
-    struct series *s = (struct series *) w->series.items + series;
-    const node_id *nodes = w->series_nodes.items;
-    if (w->settled)
-        return;
-    node_id node = s->next < s->end ? nodes[s->next++] : NODE_NONE;
-    sim_ns end = begin_occurrence(w, s->spec, &s->stream, &node);
-    sim_ns next = sim_add(end, spec_at(w, s->spec)->arguments.pause_between);
-    if (s->next < s->end && next <= w->scenario->duration)
-        world_push(w, next, EVENT_FAULT_NEXT, series);
+    if (!w->settled && !is_last_instant(w))
+        begin_next_node(w, series);
 }
 
 void schedule_begin(struct world *w, uint32_t spec)
@@ -448,7 +458,8 @@ void schedule_begin(struct world *w, uint32_t spec)
     const struct fault_spec *s = spec_at(w, spec);
     struct rng stream = occurrence_stream(w, spec);
     sim_assert(s->at.min <= s->at.max);
-    if (w->settled)
+    const bool has_written_time = !s->recurring && spec < w->scenario->fault_count;
+    if (w->settled || (is_last_instant(w) && !has_written_time))
         return;
     (void) draw_gap(s, &stream); /* spent on the instant */
     w->occurrences[spec]++;
