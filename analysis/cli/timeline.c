@@ -72,6 +72,7 @@ const struct command timeline_command = {
       "point at a message or a band to see its fields. Beside a message stands whether it grants\n"
       "or refuses a vote, or whose id it carries.\n"
       "If the algorithm broke a promise, the picture shows that; --violation N selects one.\n"
+      "Failed election rounds and election storms have rows below the time axis.\n"
       "The ending of -o, or --format, selects the format:\n"
       "  svg       .svg   a space-time diagram\n"
       "  png       .png   the same; needs gnuplot\n"

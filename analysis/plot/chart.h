@@ -81,6 +81,7 @@ struct chart_entry { /* of the legend */
     const char *text;
     /* Its sample: gnuplot's words for the style of a line, a point or a box. Each can be NULL. */
     const char *line, *point, *box;
+    const char *letter; /* its sample in a terminal; or NULL */
 };
 
 struct chart_label {

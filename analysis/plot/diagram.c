@@ -8,6 +8,7 @@
 #include "analysis/base/phrase.h"
 #include "analysis/plot/drawing.h"
 #include "analysis/plot/events.h"
+#include "analysis/plot/round_rows.h"
 #include "analysis/plot/step_rows.h"
 #include "analysis/plot/timeline.h"
 #include "analysis/runner/summary/fault_words.h"
@@ -308,7 +309,7 @@ static bool shows_votes(const struct drawing *d)
 static int draw_legend(const struct drawing *d)
 {
     const struct algorithm *a = d->run->scenario->algorithm;
-    int x = LEFT, y = TOP + (int) d->lanes * LANE + 40 + step_rows_height(d);
+    int x = LEFT, y = TOP + (int) d->lanes * LANE + 40 + round_rows_height(d) + step_rows_height(d);
     char name[WORDING_TEXT_MAX];
     for (enum role role = ROLE_FOLLOWER; role <= ROLE_LEADER; role++)
         if (shows_role(d, role))
@@ -318,6 +319,8 @@ static int draw_legend(const struct drawing *d)
         put_legend_item(d, &x, &y, SYMBOL_VOTE, NULL, "vote");
     put_legend_item(d, &x, &y, SYMBOL_TIMER, NULL, "timer fired");
     put_legend_item(d, &x, &y, SYMBOL_CROSS, "#000000", "lost");
+    if (round_rows_have_failures(d))
+        put_legend_item(d, &x, &y, SYMBOL_BAND, FAILED_ROUND_COLOUR, "failed round");
     x = LEFT;
     y += LEGEND_LINE;
     for (uint32_t kind = 0; kind < a->message_count; kind++) {
@@ -373,7 +376,9 @@ void timeline_paint(FILE *out, const struct painter *painter, const struct timel
     draw_nonvoters(&d);
     for (node_id node = 0; node < d.lanes; node++)
         draw_violations(&d, node);
-    step_rows_draw(&d, TOP + (int) d.lanes * LANE + 28);
+    const int below_axis = TOP + (int) d.lanes * LANE + 28;
+    round_rows_draw(&d, below_axis);
+    step_rows_draw(&d, below_axis + round_rows_height(&d));
     draw_legend(&d);
     painter->end(out);
 }

@@ -28,6 +28,11 @@ static struct lines entry_text(const struct sheet *s, const struct chart *chart,
 static void write_sample(const struct sheet *s, const struct chart_entry *entry, double x, double y,
                          double width)
 {
+    if (entry->letter != NULL && s->cells) {
+        const struct lines letter = letters_wrap(entry->letter, width, 1, true);
+        (void) sheet_put_lines(s, &letter, x, y - SHEET_LINE / 2, "left");
+        return;
+    }
     if (entry->line != NULL && !s->cells) {
         fputs("set arrow from ", s->out);
         sheet_put_place(s, x, y);

@@ -371,6 +371,21 @@ static bool write_regional(struct database *database, const struct plot_run *run
     return selection_close(&periods);
 }
 
+static bool write_storms(struct database *database, const struct plot_run *run,
+                         struct time_scale scale, struct chart *chart, struct failure *failure)
+{
+    struct stored_storm storm;
+    struct selection storms = select_storms(database, run->id, &storm, failure);
+    chart_block(chart, "storms", NULL);
+    shade_write_period(chart, -1, -1, scale); /* gnuplot refuses an empty block */
+    while (selection_next(&storms)) {
+        shade_write_period(chart, storm.begin, storm.end, scale);
+        chart_entry(chart, (struct chart_entry){"election storm", .box = BOX("vermillion")});
+    }
+    chart_block_end(chart);
+    return selection_close(&storms);
+}
+
 /* Writes the stale writes of the request with their times and nodes. */
 static void write_stale(const struct plot_request *request, const struct rows *rows, double unit,
                         struct chart *chart)
@@ -487,6 +502,7 @@ static bool write_chart(struct database *database, const struct plot_run *run,
            && write_violations(database, run, &rows, scale.seconds, chart, failure) >= 0
            && write_nonvoters(database, run, &rows, scale.seconds, chart, failure)
            && write_regional(database, run, &rows, scale.seconds, chart, failure)
+           && write_storms(database, run, scale, chart, failure)
            && write_note(database, run, split, overlap, chart, failure);
     free(rows.names);
     return good;

@@ -4,6 +4,7 @@
 #   $nonvoters    row, begin, end, status
 #   $regional     row, begin, end: leaders of regions
 #   $faults       begin, end: shaded
+#   $storms       begin, end
 #   $violations   time, row
 #   $stale        time, row: stale writes
 #   rows, duration
@@ -17,6 +18,7 @@ fitting(text, begin, end) = across * (end - begin) / duration > 0.65 * strlen(te
 seen(begin, end) = end - begin < duration / 300.0 ? begin + duration / 300.0 : end
 only(part, wanted, begin) = drawn(part) == wanted ? begin : NaN
 plot $faults using 1:(1):1:2:(rows + 0.5):(0.5) with boxxyerror linecolor rgb shade, \
+     $storms using 1:(1):1:(seen($1, $2)):(0.5):(0.5 + 0.03 * rows) with boxxyerror linecolor rgb vermillion, \
      $nonvoters using 2:1:2:3:($1 - 0.3):($1 + 0.3) with boxxyerror \
          fillcolor rgb '#f7f0d8' fillstyle solid 1 border linecolor rgb '#8a7a40' linewidth 1 dashtype solid, \
      $nonvoters using (0.5 * ($2 + $3)):1:(fitting(strcol(4), $2, $3)) with labels textcolor rgb '#555555', \

@@ -40,7 +40,8 @@ const char *legend_row_name(struct chart *chart, const struct plot_runs *runs, u
 void legend_add(struct chart *chart, const char *text, unsigned look, bool with_line)
 {
     const char *style = builder_format(&chart->arena, "linetype %u", look % CHART_LOOKS + 1);
-    chart_entry(chart, (struct chart_entry){text, with_line ? style : NULL, style, NULL});
+    chart_entry(chart,
+                (struct chart_entry){text, .line = with_line ? style : NULL, .point = style});
 }
 
 void legend_write(struct chart *chart, const struct plot_runs *runs,

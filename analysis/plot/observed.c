@@ -9,7 +9,7 @@
 #define ROWS_MAX 40u /* further members share the last row */
 #define NAME_SIZE 256
 
-extern const char observed_leaders_gp[], observed_storm_gp[];
+extern const char observed_leaders_gp[];
 
 static const char *logs_label(struct chart *chart, const struct plot_run *run)
 {
@@ -75,13 +75,9 @@ bool observed_build(const struct plot_kind *kind, struct database *database, str
                || failure_set(failure, "out of memory");
     if (kind == plot_find("leadership"))
         return build_leaders(database, run, chart, failure);
-    chart->script = observed_storm_gp;
     if (!kind->build(database, runs, &(struct plot_request){.one_run = true, .run = run->id}, chart,
                      failure))
         return false;
-    /* Logs tell neither the faults, nor which elections were needless. */
-    chart->legend_count = 0;
-    chart->panels[0].heading = NULL;
     chart->panels[0].x.label = logs_label(chart, run);
     return true;
 }

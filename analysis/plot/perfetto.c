@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
+#include "analysis/base/failed_rounds.h"
 #include "analysis/base/json.h"
 #include "analysis/base/message_fields.h"
 #include "analysis/plot/timeline.h"
@@ -245,6 +246,17 @@ static void write_elections(struct perfetto *p)
     }
 }
 
+static void write_rounds(struct perfetto *p)
+{
+    const struct run_result *r = &p->run->result;
+    uint64_t id = r->election_count; /* the elections have the ids up to this one */
+    for (uint32_t i = 0; i < r->storm_count; i++)
+        write_span(p, PROCESS_ELECTIONS, ++id, r->storms[i].begin, r->storms[i].end,
+                   storm_row_words(&r->storms[i]).text, "storm");
+    for (struct failed_round round = {0}; failed_round_next(r, &round);)
+        write_span(p, PROCESS_ELECTIONS, ++id, round.begin, round.end, "failed round", "round");
+}
+
 /* False: out of memory. */
 static bool write_faults(struct perfetto *p)
 {
@@ -309,6 +321,7 @@ bool timeline_write_perfetto(FILE *out, const struct timeline *t, const struct r
         write_roles(&p, node);
     }
     write_elections(&p);
+    write_rounds(&p);
     bool whole = write_faults(&p) && write_steps(&p);
     for (size_t i = 0; i < t->count; i++)
         write_record(&p, &t->records[i]);

@@ -19,10 +19,10 @@ struct chart_axis time_axis(struct chart *chart, double duration, struct time_sc
                                .to = duration > 0 ? duration / scale.seconds : 1};
 }
 
-static void write_stretch(struct chart *chart, double begin, double end, double scale)
+void shade_write_period(struct chart *chart, double begin, double end, struct time_scale scale)
 {
-    chart_cell(chart, begin / scale);
-    chart_cell(chart, end / scale);
+    chart_cell(chart, begin / scale.seconds);
+    chart_cell(chart, end / scale.seconds);
     chart_row_end(chart);
 }
 
@@ -40,13 +40,13 @@ bool shade_write(struct database *database, int64_t run, double duration, struct
             continue;
         }
         if (!isnan(begin))
-            write_stretch(chart, begin, end, scale.seconds);
+            shade_write_period(chart, begin, end, scale);
         begin = from;
         end = to;
     }
     /* gnuplot reports an empty block as an error, so write a row left of the picture */
     if (isnan(begin))
         begin = end = -1;
-    write_stretch(chart, begin, end, scale.seconds);
+    shade_write_period(chart, begin, end, scale);
     return selection_close(&faults);
 }

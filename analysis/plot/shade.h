@@ -17,10 +17,12 @@ struct chart_axis time_axis(struct chart *chart, double duration, struct time_sc
 /* The sample of a legend's entry, in a colour of style.gp. */
 #define BOX(colour) "fillcolor rgb " colour " fillstyle solid 1 noborder"
 
+/* Writes a row into the open block: two times in s, in the unit of `scale`. */
+void shade_write_period(struct chart *chart, double begin, double end, struct time_scale scale);
+
 /* Writes rows into the open block: begin and end of each time with at least one active fault, in
  * the unit of `scale`. A fault without duration gets a small width, so that it is visible. Without
  * any fault, there is one row outside the picture. False: *failure says why. */
-
 bool shade_write(struct database *database, int64_t run, double duration, struct time_scale scale,
                  struct chart *chart, struct failure *failure);
 

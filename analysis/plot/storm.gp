@@ -1,15 +1,20 @@
-# storm: elections over time, for one run or in a row for each run.
-#   $bins      row, time, elections in the bar, needless ones; one index for each of the `rows`
-#   $faults    begin, end: shaded; one index a row
-#   bin: the width of a bar; most: the highest bar
+# storm: the election rounds of one run so far. The steeper the curve, the more rounds.
+#   $sums      time, all rounds, won elections, spurious elections
+#   $bins      as in storm-rows.gp
+#   $storms    begin, end
+#   $faults    begin, end
+#   top: the end of the y axis; first_sum, last_sum: the columns of $sums to draw
 set style fill solid 1 noborder
 set grid noxtics
-if (rows > 1) { unset grid }
-level(row, count) = rows > 1 ? row + 0.42 - 0.84 * count / most : count
-half = bin * (rows > 1 ? 0.6 : 0.45)
-plot for [i = 1:rows] $faults index i - 1 using 1:(level(i, 0)):1:2:(level(i, 0)):(level(i, 1.1 * most)) \
-         with boxxyerror linecolor rgb shade, \
-     for [i = 1:rows] $bins index i - 1 using 2:(level(i, 0)) with lines linecolor rgb '#cccccc' linewidth 0.6 dashtype solid, \
-     for [i = 1:rows] for [c = 3:4] $bins index i - 1 \
-         using 2:(column(c) > 0 ? level(i, 0) : NaN):($2 - half):($2 + half):(level(i, 0)):(level(i, column(c))) \
-         with boxxyerror linecolor rgb (c == 3 ? sky : dark_red)
+array curve[4] = [0, 5, 1, 2]
+# Faults and storms have a strip each, so that neither hides the other. A terminal cannot shade.
+if (GPVAL_TERM eq "dumb") {
+    plot $faults using 1:(0):1:2:(0.9 * top):(0.9 * top) with boxxyerror linetype 4, \
+         $bins using 2:($8 == 1 ? top : NaN) with linespoints linetype 7 pointtype "=", \
+         for [c = last_sum:first_sum:-1] $sums using 1:c with lines linetype curve[c]
+} else {
+    plot $storms using 1:(0):1:2:(0):(top) with boxxyerror linecolor rgb storm_shade, \
+         $storms using 1:(0):1:2:(0.96 * top):(top) with boxxyerror linecolor rgb vermillion, \
+         $faults using 1:(0):1:2:(-0.07 * top):(-0.02 * top) with boxxyerror linecolor rgb grey, \
+         for [c = first_sum:last_sum] $sums using 1:c with lines linetype curve[c] linewidth 1.8
+}

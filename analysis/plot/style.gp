@@ -4,7 +4,7 @@
 set encoding utf8
 blue = '#0072B2'; vermillion = '#D55E00'; green = '#009E73'; purple = '#CC79A7'
 orange = '#E69F00'; sky = '#56B4E9'; black = '#000000'; grey = '#777777'
-dark_red = '#8F2400'; shade = '#e6e6e6'
+dark_red = '#8F2400'; shade = '#e6e6e6'; storm_shade = '#FBE3D0'
 set linetype 1 linecolor rgb blue       linewidth 1.6 dashtype solid        pointtype 7 pointsize dot
 set linetype 2 linecolor rgb vermillion linewidth 1.6 dashtype (8,4)        pointtype 4 pointsize dot
 set linetype 3 linecolor rgb green      linewidth 1.6 dashtype (2,3)        pointtype 9 pointsize dot

@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
+#include "analysis/base/failed_rounds.h"
 #include "analysis/base/message_fields.h"
 #include "analysis/base/phrase.h"
 #include "analysis/runner/summary/steps.h"
@@ -189,6 +190,37 @@ void timeline_around_election(const struct run_result *result, const struct elec
     *to = end + margin < result->ended_at ? end + margin : result->ended_at;
 }
 
+static void begin_mark(FILE *out, sim_ns at)
+{
+    fprintf(out, "%" PRId64 ".%09" PRId64 " ! ", at / SECOND, at % SECOND);
+}
+
+struct round_marks {
+    uint32_t next_storm;
+    struct failed_round round; /* the next one */
+    bool has_round;
+};
+
+/* Writes a line for each further storm and failed round that has begun by `until`. A storm that
+ * began before the window has its line at the begin of the window. */
+static void mark_rounds(FILE *out, const struct timeline *t, const struct run_result *r,
+                        struct round_marks *m, sim_ns until)
+{
+    for (; m->next_storm < r->storm_count && r->storms[m->next_storm].begin <= until;
+         m->next_storm++) {
+        const struct storm_row *storm = &r->storms[m->next_storm];
+        if (storm->end < t->from)
+            continue;
+        begin_mark(out, storm->begin < t->from ? t->from : storm->begin);
+        fprintf(out, "%s\n", storm_row_words(storm).text);
+    }
+    for (; m->has_round && m->round.begin <= until; m->has_round = failed_round_next(r, &m->round))
+        if (m->round.begin >= t->from) {
+            begin_mark(out, m->round.begin);
+            fprintf(out, "%s\n", failed_round_words(&m->round).text);
+        }
+}
+
 /* Writes a line for each step from *next on that has ended by `until`, and moves *next on. */
 static void mark_steps(FILE *out, const struct timeline *t, const struct run_record *run,
                        uint32_t *next, sim_ns until)
@@ -199,7 +231,7 @@ static void mark_steps(FILE *out, const struct timeline *t, const struct run_rec
             return;
         if (row->end < t->from)
             continue;
-        fprintf(out, "%" PRId64 ".%09" PRId64 " ! ", row->end / SECOND, row->end % SECOND);
+        begin_mark(out, row->end);
         steps_write_outcome(out, run, *next);
         fputc('\n', out);
     }
@@ -209,6 +241,8 @@ void timeline_write_text(FILE *out, const struct timeline *t, const struct run_r
 {
     const struct violation_row *rows = run->result.violations;
     uint32_t next = 0, next_step = 0, count = run->result.violation_count;
+    struct round_marks rounds = {0};
+    rounds.has_round = failed_round_next(&run->result, &rounds.round);
     while (next < count && rows[next].at < t->from)
         next++;
     for (size_t i = 0; i < t->count; i++) {
@@ -218,10 +252,12 @@ void timeline_write_text(FILE *out, const struct timeline *t, const struct run_r
         r.body = timeline_body(t, &t->records[i]);
         trace_text_mark(out, t->scenario, rows, count, &next, r.at - 1);
         mark_steps(out, t, run, &next_step, r.at - 1);
+        mark_rounds(out, t, &run->result, &rounds, r.at - 1);
         trace_text_write(out, t->scenario, &r);
     }
     trace_text_mark(out, t->scenario, rows, count, &next, t->to);
     mark_steps(out, t, run, &next_step, t->to);
+    mark_rounds(out, t, &run->result, &rounds, t->to);
 }
 
 struct sim_range timeline_focus(const struct election_row *row, const struct explanation *e)

@@ -73,12 +73,12 @@ void timeline_paint(FILE *out, const struct painter *painter, const struct timel
                     const struct run_record *run);
 void timeline_write_svg(FILE *out, const struct timeline *t, const struct run_record *run);
 /* Writes trace-event JSON, which Perfetto and chrome://tracing can open. Each node has a track with
- * its roles, and arrows show messages. Elections and faults have their own tracks. False: out of
- * memory. */
+ * its roles, and arrows show messages. Elections, failed rounds, storms and faults have their own
+ * tracks. False: out of memory. */
 bool timeline_write_perfetto(FILE *out, const struct timeline *t, const struct run_record *run);
 /* Writes a log with vector clocks for ShiViz. False: out of memory. */
 bool timeline_write_shiviz(FILE *out, const struct timeline *t);
-/* Writes one line for each record, violation and step of the window. */
+/* Writes one line for each record, violation, step, storm and failed round of the window. */
 void timeline_write_text(FILE *out, const struct timeline *t, const struct run_record *run);
 
 #endif

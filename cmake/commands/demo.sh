@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# demo: build, simulate an election storm and its cure, and compare three algorithms
+# demo: build, simulate an election storm and its fix, and compare three algorithms
 source cmake/commands/library
 
 need "${program_packages[@]}"

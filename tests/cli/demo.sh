@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# The demo fits one screen, its figures support its story, and a log appears only after a failure.
+# The demo fits one screen, its measurements support its text, and a log appears only after a failure.
 source "$(dirname "$0")/../library"
 needs gnuplot
 cd "$work"
@@ -9,9 +9,10 @@ ln -s "$root/scenarios" scenarios
 
 said=$(bash "$root/cmake/commands/story" build/conclave build/demo 2>&1) || fail "the demo failed: $said"
 (($(wc -l <<<"$said") <= 20 && $(wc -L <<<"$said") <= 80)) || fail "more than one screen: $said"
-[[ $said =~ ([0-9]+)\ elections\;\ with\ pre-vote\ ([0-9]+) ]] || fail "no storm: $said"
-((BASH_REMATCH[1] > 2 * BASH_REMATCH[2])) || fail "pre-vote is no cure: $said"
-[[ $said == *Raft*"only one leader"*Bully*"two could write"*lease* ]] || fail "no comparison: $said"
+[[ $said == *"Storms: "[1-9]*" rounds"*"Storms: none."* ]] || fail "pre-vote ends no storm: $said"
+[[ $said =~ changes\ ([0-9]+)\ times.*changes\ ([0-9]+)\ times ]] || fail "no leader changes: $said"
+((BASH_REMATCH[1] > 2 * BASH_REMATCH[2])) || fail "pre-vote is no fix: $said"
+[[ $said == *Raft*"no split brain"*Bully*"split brain for"*lease* ]] || fail "no comparison: $said"
 [[ -s build/demo/storm.svg && -s build/demo/report.html ]] || fail "a file is missing: $said"
 
 # shellcheck source=cmake/commands/library

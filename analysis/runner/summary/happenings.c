@@ -4,6 +4,7 @@
 #include <stdlib.h>
 
 #include "analysis/base/builder.h"
+#include "analysis/base/failed_rounds.h"
 #include "analysis/base/member_words.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/phrase_node.h"
@@ -21,6 +22,7 @@ enum happening_kind {
     PROCESS_ENDED,
     MEMBER_CHANGED,
     LEADERSHIP_ENDED,
+    STORM_BEGAN,
     GROUP_LED,
     LEADERSHIP_BEGAN,
     LEADERSHIP_WENT_ON,
@@ -89,6 +91,10 @@ static void write_words(const struct run_record *record, const struct endings *e
     }
     if (h->kind == STEP_ENDED) {
         steps_write_outcome(out, record, h->index);
+        return;
+    }
+    if (h->kind == STORM_BEGAN) {
+        fputs(storm_row_words(&r->storms[h->index]).text, out);
         return;
     }
     if (h->kind == PROCESS_ENDED) {
@@ -186,6 +192,8 @@ static uint32_t gather(const struct run_record *record, const struct endings *en
     uint32_t count = gather_groups(r, all);
     for (uint32_t i = 0; i < r->fault_count; i++)
         all[count++] = (struct happening){r->faults[i].begin, FAULT_BEGAN, i, 0, 0};
+    for (uint32_t i = 0; i < r->storm_count; i++)
+        all[count++] = (struct happening){r->storms[i].begin, STORM_BEGAN, i, 0, 0};
     for (uint32_t i = 0; endings != NULL && i < endings->count && i < ENDINGS_MAX; i++)
         all[count++] = (struct happening){endings->items[i].at, PROCESS_ENDED, i, 0, 0};
     for (uint32_t i = 0; i < r->member_event_count; i++) {
@@ -227,7 +235,7 @@ static struct happening *list(struct arena *arena, const struct run_record *reco
 {
     const struct run_result *r = &record->result;
     size_t room = (size_t) r->fault_count + 2 * (size_t) r->leadership_count + r->member_event_count
-                  + r->step_count + GROUP_LINES_MAX + ENDINGS_MAX;
+                  + r->step_count + r->storm_count + GROUP_LINES_MAX + ENDINGS_MAX;
     struct happening *all = arena_array(arena, room, sizeof *all);
     struct happening **last_end
         = arena_array(arena, record->scenario->nodes, sizeof(struct happening *));
@@ -264,6 +272,16 @@ void happenings_write_json(struct arena *arena, struct json *j, const struct run
     json_end(j, ']');
 }
 
+/* The index of the first storm with the most rounds. */
+static uint32_t largest_storm(const struct run_result *r)
+{
+    uint32_t largest = 0;
+    for (uint32_t i = 1; i < r->storm_count; i++)
+        if (r->storms[i].rounds > r->storms[largest].rounds)
+            largest = i;
+    return largest;
+}
+
 void happenings_print(struct arena *arena, const struct run_record *record,
                       const struct endings *endings, bool brief, FILE *out)
 {
@@ -280,7 +298,8 @@ void happenings_print(struct arena *arena, const struct run_record *record,
                     "  no leader was elected, and no fault began\n");
     if (count > most)
         fprintf(out, "  … and %" PRIu32 " more; --trace FILE writes everything\n", count - most);
+    const uint32_t largest = largest_storm(&record->result);
     for (uint32_t i = most; i < count; i++)
-        if (all[i].kind == PROCESS_ENDED)
+        if (all[i].kind == PROCESS_ENDED || (all[i].kind == STORM_BEGAN && all[i].index == largest))
             print_one(record, endings, &all[i], out);
 }

@@ -48,6 +48,45 @@ struct selection select_won_elections(struct database *d, int64_t run, struct wo
     return selection_open(d, columns, run, failure, WON_ELECTIONS " AND %s", of_run(run));
 }
 
+/* The last round of an election has failed only if the election has. */
+#define FAILED_ROUNDS "(rounds - (election.outcome <> 'failed'))"
+
+static const char failed_rounds_sql[]
+    = "SELECT started_ns AS begin_ns, started_ns AS end_ns, 1 AS failed FROM election"
+      " WHERE run_id = ?1 AND " FAILED_ROUNDS " > 0"
+      " UNION ALL SELECT r.started_ns, r.started_ns, 1 FROM conclave_round AS r JOIN election"
+      " ON election.run_id = ?1 AND election.number = r.election"
+      " WHERE r.run_id = ?1 AND r.number <= " FAILED_ROUNDS
+      " UNION ALL SELECT started_ns, ifnull(" ENDED ", started_ns), " FAILED_ROUNDS " - 1"
+      " FROM " ELECTIONS " WHERE run_id = ?1 AND " FAILED_ROUNDS " > 1"
+      " AND NOT EXISTS (SELECT 1 FROM conclave_round WHERE run_id = ?1)";
+
+struct selection select_failed_rounds(struct database *d, int64_t run, struct failed_rounds *row,
+                                      struct failure *failure)
+{
+    selected_columns columns = {INTO(&row->begin, "begin_ns / 1e9"),
+                                INTO(&row->end, "end_ns / 1e9"), INTO(&row->count, "failed")};
+    return selection_open(d, columns, run, failure, "(%s) WHERE begin_ns NOT NULL",
+                          failed_rounds_sql);
+}
+
+struct selection select_storms(struct database *d, int64_t run, struct stored_storm *row,
+                               struct failure *failure)
+{
+    selected_columns columns
+        = {INTO(&row->begin, "begin_ns / 1e9"), INTO(&row->end, "end_ns / 1e9")};
+    return selection_open(d, columns, run, failure,
+                          "conclave_storm WHERE run_id = ?1 ORDER BY number");
+}
+
+bool select_has_measured_storms(struct database *d, int64_t run, bool *measured,
+                                struct failure *failure)
+{
+    selected_columns columns = {INTO(measured, "count(*)")};
+    return selection_first(
+        selection_open(d, columns, run, failure, "conclave_summary WHERE run_id = ?1"));
+}
+
 struct selection select_happenings(struct database *d, struct stored_happening *row,
                                    struct failure *failure)
 {

@@ -38,6 +38,24 @@ struct won_election {
 struct selection select_won_elections(struct database *d, int64_t run, struct won_election *row,
                                       struct failure *failure);
 
+struct failed_rounds {
+    double begin, end; /* they began within this time */
+    double count;
+};
+/* The rounds of a run that had no winner, in no order. Each has a row, with `begin` = `end`. But a
+ * run that was stored before 0.7.0 has only one row for all later rounds of an election. */
+struct selection select_failed_rounds(struct database *d, int64_t run, struct failed_rounds *row,
+                                      struct failure *failure);
+
+struct stored_storm {
+    double begin, end;
+};
+struct selection select_storms(struct database *d, int64_t run, struct stored_storm *row,
+                               struct failure *failure);
+/* *measured is false if the run comes from logs, or was stored before 0.7.0. */
+bool select_has_measured_storms(struct database *d, int64_t run, bool *measured,
+                                struct failure *failure);
+
 struct stored_happening {
     int64_t run, seed;
     double duration;   /* of the run */
