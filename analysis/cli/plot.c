@@ -10,7 +10,7 @@ static const struct cli_option option_kind
     = {"--kind", VALUE_TEXT, FILE_NONE, "KIND", "kind of plot; see `conclave list plots`"};
 static const struct cli_option option_csv
     = {"--csv", VALUE_TEXT, FILE_WRITTEN, "FILE",
-       "write the data of the plot as CSV, in seconds and shares of 1"};
+       "write the data of the plot as CSV, in seconds and fractions of 1"};
 static const struct cli_option option_terminal
     = {"--terminal", VALUE_FLAG, FILE_NONE, NULL, "draw in the terminal"};
 static const struct cli_option option_x_axis
@@ -81,7 +81,7 @@ static enum exit_status choose_format(const struct cli *cli, const char **pictur
     if (named == NULL && strcmp(path, "-") == 0)
         return cli_fail(EXIT_USAGE, "-o - needs --format svg, png, pdf or gp");
     return cli_fail(EXIT_USAGE,
-                    "unknown picture format `%s`; use svg, png or pdf, or gp for a gnuplot program",
+                    "unknown plot format `%s`; use svg, png or pdf, or gp for a gnuplot program",
                     named != NULL ? named : path);
 }
 
@@ -108,7 +108,7 @@ static enum exit_status read_looks(const struct cli *cli, struct plot_request *r
             return cli_fail(EXIT_USAGE, "--log takes x, y, xy or none, not `%s`", axes);
     }
     if (size != NULL && to->picture == NULL)
-        return cli_fail(EXIT_USAGE, "--size needs a picture; add -o FILE.svg (or .png, .pdf)");
+        return cli_fail(EXIT_USAGE, "--size needs an image file; add -o FILE.svg (or .png, .pdf)");
     if (size != NULL && !canvas_size_read(size, &to->format.size, &failure))
         return cli_fail_with(&failure);
     return EXIT_WELL;
@@ -208,23 +208,23 @@ const struct command plot_command = {
     .arguments_min = 1,
     .arguments_max = 1,
     .first_argument = FILE_READ,
-    .about = "draw a picture of one kind (--kind): SVG, PNG or PDF",
+    .about = "plot the runs of a database (--kind) as SVG, PNG or PDF",
     .details
-    = "`conclave list plots` shows all kinds. The ending of -o selects the format. With -o "
-      "NAME.gp\n"
-      "you get the gnuplot program with its data, so that you can change the picture yourself.\n"
+    = "`conclave list plots` shows all kinds. The extension of -o selects the format; -o NAME.gp\n"
+      "writes the gnuplot program with its data, for you to edit.\n"
       "--variant, repeatable, selects variants by the names that `conclave compare` prints,\n"
       "or by a part of these names: --variant raft.\n"
-      "A picture fits one column of a paper, 8.5 cm. An axis is logarithmic if its values are\n"
-      "positive and span more than a factor of 30. In a heatmap, --log y means the colours.\n"
+      "A plot fits one column of a paper, 8.5 cm. An axis is logarithmic if its values are\n"
+      "positive and span more than a factor of 30. In a heatmap, --log y sets the colour scale.\n"
       "With several --metric, `sensitivity`, `messages` and `heatmap` draw a panel for each.\n"
-      "`messages` and `election-time` leave the start out, if a run has a re-election. Their CSV\n"
-      "includes it, and has the plotted values in its last columns, `drawn_*`.\n"
+      "`messages` and `election-time` exclude the first election if a run has a re-election. "
+      "Their\n"
+      "CSV includes it, and has the plotted values in its last columns, `drawn_*`.\n"
       "--label renames a variant, or one part of its name: --label hirschberg_sinclair=HS.\n"
-      "The file of --overlay holds, for example, the points of a paper. Its first line names the\n"
-      "columns: x, y, perhaps label, and metric if there are several panels. There, and in "
-      "ranges,\n"
-      "times and shares have their units: 150ms, 5%.\n"
+      "--overlay adds points from a CSV file, such as the results of a paper. Its columns are x, "
+      "y,\n"
+      "optionally label, and metric if there are several panels. Times and percentages need their\n"
+      "units there and in ranges: 150ms, 5%.\n"
       "This command needs gnuplot (package gnuplot-nox).",
     .example = "conclave plot results.db --kind downtime -o downtime.svg --csv downtime.csv",
     .options = OPTIONS(
@@ -234,7 +234,7 @@ const struct command plot_command = {
         TAKES(option_y_range), TAKES(option_label), TAKES(option_overlay), TAKES(option_log),
         TAKES(option_size), TAKES(option_no_notes),
         TAKES_AS(option_run, "ID", "draw only this run of the database; short form: DB ID"),
-        TAKES_AS(option_format, "FORMAT", "svg, png or pdf; default: by the ending of -o"),
+        TAKES_AS(option_format, "FORMAT", "svg, png or pdf; default: by the extension of -o"),
         TAKES_PLUGINS),
     .many_variants = true,
     .run = run,

@@ -65,15 +65,13 @@ const struct command timeline_command = {
     .first_argument = FILE_SCENARIO,
     .about = "draw the messages of one run as a space-time diagram",
     .details
-    = "The picture shows election --election N, or else the first election after the start, "
-      "together\n"
-      "with the events that led to it. --from and --to choose another time window. In a "
-      "browser,\n"
-      "point at a message or a band to see its fields. Beside a message stands whether it grants\n"
-      "or refuses a vote, or whose id it carries.\n"
-      "If the algorithm broke a promise, the picture shows that; --violation N selects one.\n"
+    = "The diagram shows one election (--election N; default: the first after the start) with the\n"
+      "events that led to it. If the run has a violation, it shows that instead; --violation N\n"
+      "selects one. --from and --to choose another time window.\n"
+      "A message is labelled with the vote that it grants or refuses, or with the id that it\n"
+      "carries. In a browser, hover over a message or a role to see its fields.\n"
       "Failed election rounds and election storms have rows below the time axis.\n"
-      "The ending of -o, or --format, selects the format:\n"
+      "The extension of -o, or --format, selects the format:\n"
       "  svg       .svg   a space-time diagram\n"
       "  png       .png   the same; needs gnuplot\n"
       "  pdf       .pdf   the same; needs gnuplot\n"
@@ -86,7 +84,7 @@ const struct command timeline_command = {
     = OPTIONS(TAKES(option_seed), TAKES(option_set), TAKES(option_variant), TAKES(option_output),
               TAKES_AS(option_run, "ID", "show this run of the database; short form: DB ID"),
               TAKES_AS(option_format, "FORMAT",
-                       "svg, png, pdf, text, perfetto or shiviz; default: by the ending of -o"),
+                       "svg, png, pdf, text, perfetto or shiviz; default: by the extension of -o"),
               TAKES(option_from), TAKES(option_to), TAKES(option_violation), TAKES(option_election),
               TAKES_PLUGINS),
     .run = run,

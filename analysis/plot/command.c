@@ -32,8 +32,8 @@ static void warn_of_small_letters(const struct chart *chart, const struct plot_f
 {
     const struct canvas canvas = canvas_make(chart, format->medium, format->size);
     if (canvas.shrunk < 0.85)
-        (void) cli_say("warning: the letters have only %.0f %% of their usual size, so that all "
-                       "fits; give a larger --size or only a width, or choose fewer variants",
+        (void) cli_say("warning: the font is reduced to %.0f %% of its size to fit the plot; "
+                       "give a larger --size or only a width, or choose fewer variants",
                        100 * canvas.shrunk);
 }
 

@@ -179,7 +179,7 @@ static void write_rows(struct chart *chart, struct chart_panel *panel, const str
     chart_block_end(chart);
     chart_entry(chart, (struct chart_entry){"median", .point = "linetype 1 pointsize 0.7 * dot"});
     chart_entry(chart, (struct chart_entry){"p90", .point = "linetype 2"});
-    chart_entry(chart, (struct chart_entry){"shortest to longest", .line = "linetype 5"});
+    chart_entry(chart, (struct chart_entry){"minimum to maximum", .line = "linetype 5"});
     chart_note(chart, "n = %s%zu per row.",
                least < most ? phrase_format("%zu to ", least).text : "", most);
 }
@@ -289,7 +289,7 @@ static bool build(struct database *database, struct plot_runs *runs, const struc
     if (runs->series_count > ROWS_MAX)
         return failure_set_user(
             failure,
-            "one picture shows at most %u variants, but there are %u; choose some with "
+            "one plot shows at most %u variants, but there are %u; choose some with "
             "--variant NAME, which can be repeated",
             ROWS_MAX, runs->series_count);
     struct lengths samples[ROWS_MAX] = {0}, others[ROWS_MAX] = {0};
@@ -361,7 +361,7 @@ extern const char distribution_gp[];
 
 const struct plot_kind downtime_plot = {
     .name = "downtime",
-    .about = "share of outages that ended within a time, for each variant, with p50, p90, p99",
+    .about = "cumulative distribution of outage lengths for each variant, with p50, p90, p99",
     .script = distribution_gp,
     .logs_x = true,
     .has_scales = true,
@@ -371,7 +371,7 @@ const struct plot_kind downtime_plot = {
 
 const struct plot_kind election_time_plot = {
     .name = "election-time",
-    .about = "share of re-elections that ended within a time, for each variant, with p50, p90, p99",
+    .about = "cumulative distribution of re-election times for each variant, with p50, p90, p99",
     .script = distribution_gp,
     .metrics_max = 1,
     .logs_x = true,

@@ -120,7 +120,7 @@ static bool hand_over(FILE *from, FILE *to, struct failure *failure)
                || errno == EPIPE; /* the reader of a pipe has left, as in `… | head` */
     }
     free(picture);
-    return good || failure_set(failure, "writing the picture: %s", strerror(errno));
+    return good || failure_set(failure, "writing the plot: %s", strerror(errno));
 }
 
 static bool draw(FILE *input, FILE *drawn, FILE *complaints, struct failure *failure)

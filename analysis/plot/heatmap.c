@@ -81,7 +81,7 @@ static double write_figures(struct chart *chart, const struct placing *placing,
         const uint32_t at = place(placing, placing->runs->runs[i].id);
         if (at != GROUP_NONE && placing->runs->runs[i].two_writers) {
             starred[at] = true;
-            chart_note(chart, "*\u00a0Two leaders can write.");
+            chart_note(chart, "*\u00a0Split brain occurred.");
         }
     }
     chart_block(chart, "figures", NULL);
@@ -132,7 +132,7 @@ static void write_colours(struct chart *chart, const struct extent *e, const str
     fputc('\n', chart->program);
     chart_note(chart, "Darker is worse.");
     if (logarithmic)
-        chart_note(chart, "%s: the shades are logarithmic.", caption_metric(metric).text);
+        chart_note(chart, "%s: the colour scale is logarithmic.", caption_metric(metric).text);
 }
 
 static bool write_chart(const struct placing *placing, const struct table *table,

@@ -1,6 +1,6 @@
 /* The plot `leadership`: the leaders of one run over time, with a row for each node. If two nodes
  * acted as leaders at the same time, both bars have the warning colour. But if only one of them
- * could write, the old leader has an outline instead. A paused leader does not act. */
+ * could commit, the stale leader has an outline instead. A paused leader does not act. */
 #include "analysis/plot/leadership.h"
 
 #include <math.h>
@@ -251,12 +251,12 @@ static bool has_successor(const struct bars *bars, unsigned index)
     return false;
 }
 
-/* Writes how to draw overlaps, and the bars of old leaders that cannot write. */
-static void write_believers(struct chart *chart, const struct bars *bars, const struct rows *rows,
-                            double unit, enum overlap_writers writers)
+/* Writes how to draw overlaps, and the bars of stale leaders. */
+static void write_stale_leaders(struct chart *chart, const struct bars *bars,
+                                const struct rows *rows, double unit, enum overlap_writers writers)
 {
     chart_number(chart, "one_writer", writers == WRITERS_ONE);
-    chart_block(chart, "believers", NULL);
+    chart_block(chart, "stale_leaders", NULL);
     for (unsigned i = 0; i < 3; i++) /* outside the picture: gnuplot refuses an empty block */
         chart_cell(chart, -9);
     chart_row_end(chart);
@@ -318,7 +318,7 @@ static int write_violations(struct database *database, const struct plot_run *ru
     }
     chart_block_end(chart);
     if (count > 0)
-        chart_entry(chart, (struct chart_entry){"broken promise", .point = "linetype 5"});
+        chart_entry(chart, (struct chart_entry){"violation", .point = "linetype 5"});
     return selection_close(&violations) ? count : -1;
 }
 
@@ -343,7 +343,7 @@ static bool write_nonvoters(struct database *database, const struct plot_run *ru
     chart_block_end(chart);
     if (count > 1)
         chart_entry(chart,
-                    (struct chart_entry){"no vote", .box = OUTLINED("'#f7f0d8'", "'#8a7a40'")});
+                    (struct chart_entry){"non-voter", .box = OUTLINED("'#f7f0d8'", "'#8a7a40'")});
     return selection_close(&periods);
 }
 
@@ -418,10 +418,10 @@ static void explain_parts(const struct bars *bars, enum overlap_writers writers,
                           struct chart *chart)
 {
     static const char *const titles[] = {
-        [WRITERS_UNKNOWN] = "two leaders at once",
-        [WRITERS_ONE] = "old leader that cannot write",
-        [WRITERS_SOMETIMES_TWO] = "two leaders; at times both can write",
-        [WRITERS_TWO] = "split brain: both can write",
+        [WRITERS_UNKNOWN] = "overlapping leaders",
+        [WRITERS_ONE] = "stale leader: cannot commit",
+        [WRITERS_SOMETIMES_TWO] = "overlapping leaders, at times split brain",
+        [WRITERS_TWO] = "split brain: both can commit",
     };
     char title[WORDING_TEXT_MAX];
     unsigned paused = 0, split = 0;
@@ -453,13 +453,12 @@ static bool write_note(struct database *database, const struct plot_run *run, do
     if (stale > 0)
         noted = phrase_format(", %s", phrase_counted((uint64_t) stale, "stale write").text);
     if (split > 0 && overlap.writers == WRITERS_ONE)
-        two = phrase_format("for %s, an old leader only believes that it leads",
+        two = phrase_format("a stale leader acted for %s, but could not commit",
                             phrase_seconds(split).text);
     else if (split > 0 && overlap.writers == WRITERS_UNKNOWN)
-        two = phrase_format("two leaders for %s", phrase_seconds(split).text);
+        two = phrase_format("leaders overlapped for %s", phrase_seconds(split).text);
     else if (split > 0)
-        two = phrase_format("split brain, two leaders can write for %s",
-                            phrase_seconds(overlap.writing).text);
+        two = phrase_format("split brain for %s", phrase_seconds(overlap.writing).text);
     char words[WORDING_TEXT_MAX];
     chart_note(chart, "%s%s %lld: %s%s.", caption_variant(&chart->arena, run->variant),
                *run->variant != '\0' ? ", seed" : "Seed", (long long) run->seed,
@@ -484,7 +483,7 @@ static bool write_chart(struct database *database, const struct plot_run *run,
     struct time_scale scale = time_scale(run->duration);
     struct chart_panel *panel = chart_panel(chart);
     write_bars(chart, bars, &rows, scale.seconds);
-    write_believers(chart, bars, &rows, scale.seconds, overlap.writers);
+    write_stale_leaders(chart, bars, &rows, scale.seconds, overlap.writers);
     panel->x = time_axis(chart, run->duration, scale);
     panel->y = chart_names(rows.count, true);
     panel->y.label = "Node";
@@ -531,8 +530,7 @@ extern const char leadership_gp[];
 
 const struct plot_kind leadership_plot = {
     .name = "leadership",
-    .about
-    = "the leaders of one run (--run) over time, with terms, split brain, faults, violations",
+    .about = "leaders of one run (--run) over time, with terms, split brain, faults and violations",
     .script = leadership_gp,
     .build = build,
 };

@@ -1,6 +1,6 @@
 # leadership: who led when in one run.
 #   $bars         row, begin, end, term, part (0 acting, 1 paused, 2 beside another leader)
-#   $believers    row, begin, end: old leaders that cannot write; one_writer: part 2 is harmless
+#   $stale_leaders  row, begin, end; one_writer: part 2 is no split brain
 #   $nonvoters    row, begin, end, status
 #   $regional     row, begin, end: leaders of regions
 #   $faults       begin, end: shaded
@@ -29,7 +29,7 @@ plot $faults using 1:(1):1:2:(rows + 0.5):(0.5) with boxxyerror linecolor rgb sh
      $bars using (only($5, 2, $2)):1:2:(seen($2, $3)):($1 - 0.4):($1 + 0.4) with boxxyerror linecolor rgb dark_red, \
      $bars using (0.5 * ($2 + $3)):1:($5 == 1 ? "" : fitting(sprintf("%d", $4), $2, $3)):(drawn($5) == 2 ? 0xffffff : 0) \
          with labels textcolor rgb variable, \
-     $believers using 2:1:2:3:($1 - 0.34):($1 + 0.34) with boxxyerror \
+     $stale_leaders using 2:1:2:3:($1 - 0.34):($1 + 0.34) with boxxyerror \
          fillcolor rgb '#ffffff' fillstyle solid 1 border linecolor rgb '#444444' linewidth 1 dashtype solid, \
      $violations using 1:2 with points linetype 5 pointsize 1.3 * dot, \
      $stale using 1:($2 + 0.44) with points linetype 5 pointtype 9 pointsize 0.8 * dot

@@ -25,7 +25,7 @@ const char *legend_text(struct chart *chart, const struct plot_runs *runs, unsig
                         const char *remark)
 {
     return chart_words(
-        chart, runs_have_two_writers(runs, series) ? "%s (two leaders can write)%s%s" : "%s%s%s",
+        chart, runs_have_two_writers(runs, series) ? "%s (split brain)%s%s" : "%s%s%s",
         marked_name(chart, runs, series), remark == NULL ? "" : ": ", remark == NULL ? "" : remark);
 }
 
@@ -33,7 +33,7 @@ const char *legend_row_name(struct chart *chart, const struct plot_runs *runs, u
 {
     if (!runs_have_two_writers(runs, series))
         return marked_name(chart, runs, series);
-    chart_note(chart, "*\u00a0Two leaders can write.");
+    chart_note(chart, "*\u00a0Split brain occurred.");
     return builder_format(&chart->arena, "*%s", marked_name(chart, runs, series));
 }
 

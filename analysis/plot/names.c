@@ -95,7 +95,7 @@ static bool fail_unused(struct chart *chart, const struct plot_runs *runs, const
         = runs->series_count < SUGGESTIONS_MAX ? runs->series_count : SUGGESTIONS_MAX;
     const char *near = nearest_name(given, (size_t) (equals - given), runs->labels, count);
     return failure_set_user(
-        failure, "--label `%s` names no variant of this picture; %s", given,
+        failure, "--label `%s` names no variant of this plot; %s", given,
         near != NULL ? builder_format(&chart->arena, "did you mean `%s`?", near)
                      : builder_format(&chart->arena, "the first one is `%s`", runs->labels[0]));
 }

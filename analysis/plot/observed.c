@@ -51,7 +51,7 @@ static bool build_leaders(struct database *database, const struct plot_run *run,
     panel->height = fmin(2.5 * count, 15);
     panel->x = time_axis(chart, run->duration, scale);
     panel->x.label = logs_label(chart, run);
-    panel->heading = "Who led when?";
+    panel->heading = "Leaders over time";
     chart->title = chart_words(chart, "%s", run->scenario);
     chart_number(chart, "duration", run->duration / scale.seconds);
     chart->script = observed_leaders_gp;
@@ -66,12 +66,13 @@ bool observed_build(const struct plot_kind *kind, struct database *database, str
     if (kind == plot_find("election-time"))
         return kind->build(database, runs, request, chart, failure);
     if (kind != plot_find("leadership") && kind != plot_find("storm"))
-        return failure_set_user(failure,
-                                "logs do not tell the figures of the plot `%s`; for observed runs, "
-                                "give --kind leadership, storm or election-time",
-                                kind->name);
+        return failure_set_user(
+            failure,
+            "logs lack the metrics that the plot `%s` needs; for observed runs, "
+            "give --kind leadership, storm or election-time",
+            kind->name);
     if (!(run->duration > 0))
-        return chart_empty(chart, "the logs cover only one moment")
+        return chart_empty(chart, "the logs cover only one instant")
                || failure_set(failure, "out of memory");
     if (kind == plot_find("leadership"))
         return build_leaders(database, run, chart, failure);

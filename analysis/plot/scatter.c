@@ -107,7 +107,7 @@ static void note_covered(struct chart *chart, const struct scatter *s)
     for (unsigned i = 0; i < s->count; i++)
         for (unsigned k = 0; k < i; k++)
             if (s->points[i].look != s->points[k].look && touch(s, i, k))
-                chart_note(chart, "Some marks cover others.");
+                chart_note(chart, "Some markers overlap.");
 }
 
 void scatter_write(struct chart *chart, const struct scatter *s)

@@ -49,7 +49,7 @@ bool series_few(const struct plot_runs *runs, const struct axis *axis, axis_find
     free(seen);
     return count <= SERIES_SHOWN_MAX
            || failure_set_user(failure,
-                               "one picture shows at most %u curves, but there are %u; choose "
+                               "one plot shows at most %u curves, but there are %u; choose "
                                "variants with --variant NAME, which can be repeated, or use a "
                                "heatmap for two varied parameters",
                                SERIES_SHOWN_MAX, count);
@@ -73,9 +73,9 @@ void series_note_runs(struct chart *chart, const struct table *table, const char
                                             : (struct phrase){""};
     chart_note(chart, "%s%s per %s.", from.text, phrase_counted(most, "run").text, point);
     if (with_bars && some)
-        chart_note(chart, "Bars: 95\u00a0%% confidence.");
+        chart_note(chart, "Bars: 95\u00a0%% confidence intervals.");
     if (with_bars && some && !all)
-        chart_note(chart, "Some points have too few values for a bar.");
+        chart_note(chart, "Some points have too few values for an interval.");
     if (open > 0)
         chart_note(chart, "%s: %llu did not end within a run.", caption_metric(table->metric).text,
                    (unsigned long long) open);

@@ -128,7 +128,7 @@ static void list_lines(const struct trade *t, const struct axis *axis, struct sc
                                    .text = legend_text(chart, t->runs, series, "no value")});
     }
     const char *ends = chart_words(chart, "%s to %s", axis->texts[0], axis->texts[axis->count - 1]);
-    chart_note(chart, "Along each line, the marks grow from %s.",
+    chart_note(chart, "Along each line, the markers grow from %s.",
                caption_setting(&chart->arena, axis->key, ends));
 }
 
@@ -223,7 +223,7 @@ static bool write_chart(struct trade *t, struct chart *chart, struct failure *fa
         return false;
     if (!s.joined && t->count > SCATTER_NAMES_MAX)
         return failure_set_user(failure,
-                                "one picture shows at most %u variants, but there are %u; choose "
+                                "one plot shows at most %u variants, but there are %u; choose "
                                 "some with --variant NAME, which can be repeated",
                                 SCATTER_NAMES_MAX, t->count);
     if (s.joined)
@@ -307,7 +307,7 @@ extern const char trade_off_gp[];
 
 const struct plot_kind trade_off_plot = {
     .name = "trade-off",
-    .about = "two metrics (--x, --y; default: lost time and needless elections) of each variant",
+    .about = "two metrics (--x, --y; default: lost time and spurious elections) of each variant",
     .script = trade_off_gp,
     .metrics_max = 2,
     .takes_x = true,

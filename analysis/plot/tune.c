@@ -49,13 +49,13 @@ static void write_chart(const struct tune *t, const struct point *points, unsign
         extent_add(&xs, x, x, x);
         extent_add(&ys, y, y, y);
     }
-    const struct scale x
-        = scale_make(chart, &xs, UNIT_SECONDS, "Longest hiccup that is ridden out", LOG_AUTOMATIC);
+    const struct scale x = scale_make(chart, &xs, UNIT_SECONDS,
+                                      "Longest hiccup without a leader change", LOG_AUTOMATIC);
     const struct scale y
         = scale_make(chart, &ys, UNIT_SECONDS, "Outage after a crash", LOG_AUTOMATIC);
-    chart->title = "What does it cost to ride out longer hiccups?";
+    chart->title = "Hiccup tolerance against failover time";
     chart->wide = true;
-    chart_note(chart, "The worst kind of hiccup, and the usual outage. The lower right is better.");
+    chart_note(chart, "Worst kind of hiccup; median outage. The lower right is better.");
     scatter_write(chart, &(struct scatter){drawn, count, x, y, false});
 }
 

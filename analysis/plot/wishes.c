@@ -18,7 +18,7 @@ static const char *expected_of(const struct chart_axis *axis)
         return "one of the names on the axis";
     if (axis->unit == UNIT_SECONDS)
         return "a time with its unit, such as 150ms";
-    return axis->unit == UNIT_RATIO ? "a share in percent, such as 99.5%"
+    return axis->unit == UNIT_RATIO ? "a percentage, such as 99.5%"
                                     : "a number without a unit, such as 20";
 }
 
@@ -116,7 +116,7 @@ static struct chart_panel *panel_of(const struct laying *l, const struct overlay
             return p;
     const char *first = chart->panels[0].metric;
     (void) fail_at(l, metric,
-                   first != NULL ? chart_words(chart, "a metric of the picture, such as %s", first)
+                   first != NULL ? chart_words(chart, "a metric of the plot, such as %s", first)
                                  : "no column `metric` for this kind of plot");
     return NULL;
 }

@@ -61,7 +61,7 @@ x,y\n1,2,3,4,5|bad.csv:2:1: expected 2 cells as in the header, found 5
 x,y,\n4,12,5|expected 2 cells
 x,y,Y\n1,2,3|bad.csv:1:5: repeated column `Y`
 x;y\r4;1,500|bad.csv:2:3: expected a number
-x,y,metric\n1,2,elections|a metric of the picture
+x,y,metric\n1,2,elections|a metric of the plot
 END
 
 ends_with 0 timeline ring.yaml --format svg -o -

@@ -98,7 +98,7 @@ for axes in x y xy none; do
     [ "$(sed -n 's/^set logscale //p' picture.gp | tr -d '\n')" = "${axes/none/}" ] || fail "--log $axes" picture.gp
 done
 ends_with 0 plot paper.db --kind downtime --size 8.5cmx5cm -o picture.svg
-says 'warning: the letters have only'
+says 'warning: the font is reduced to'
 refuses '--log takes x, y, xy or none, not `z`' plot paper.db --kind sensitivity --log z -o wrong.svg
 refuses '`storm` has no logarithmic y axis' plot paper.db --kind storm --log y -o wrong.svg
 refuses 'or have a unit: cm or in' plot paper.db --kind storm --size 8x6 -o wrong.svg

@@ -221,7 +221,7 @@ refuses 'observed in logs' replay real.db 1
 inside report.html says '19 changes of leader in 11 min'
 "$conclave" plot odd.db --kind leadership -o leaders.svg # Kubernetes has no terms
 inside leaders.svg says '>c2<'
-refuses 'logs do not tell' plot real.db --kind downtime -o downtime.svg
+refuses 'logs lack the metrics' plot real.db --kind downtime -o downtime.svg
 
 # ---- The scenario -----------------------------------------------------------------------------------
 facts "$logs/zookeeper.log.gz" -o night.yaml
