@@ -147,7 +147,7 @@ why s.yaml
 is storm.remaining 0
 is storm.upgrade 4.0
 ask why s.yaml
-says '12 faults' 'Cure: kafka 4.0' 'would have prevented all 11 elections'
+says '11 `isolate` faults' 'Cure: kafka 4.0' 'would have prevented all 11 elections'
 omits pre_vote
 
 scenario 2 1m 'system: keepalived' 'faults: [{at: 20s, for: 9s, isolate: leader}]'
