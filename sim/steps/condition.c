@@ -99,12 +99,23 @@ static struct value count_of(const struct world *w, enum role role)
     return of_number(count);
 }
 
+/* The same leaders as those that end an outage. */
+static struct value usable_leaders(const struct world *w)
+{
+    uint64_t count = 0;
+    for (node_id id = 0; id < w->node_count; id++)
+        count += world_serves(w, id) && world_is_usable(w, id);
+    return of_number(count);
+}
+
 static struct value value_of(const struct asking *a, const struct clause *c)
 {
     if (c->kind == CLAUSE_CONSTANT || c->kind == CLAUSE_NONE)
         return (struct value){c->kind == CLAUSE_CONSTANT, c->number};
     if (c->kind == CLAUSE_COUNT)
         return count_of(a->world, (enum role) c->number);
+    if (c->kind == CLAUSE_USABLE_LEADERS)
+        return usable_leaders(a->world);
     if (c->kind == CLAUSE_NODE)
         return of_node(node_of(a, c->who));
     if (c->kind == CLAUSE_FIELD)

@@ -44,9 +44,10 @@ enum node_field { NODE_FIELDS(NODE_FIELD_ENUM) NODE_FIELD_COUNT };
 enum clause_kind {
     CLAUSE_CONSTANT, /* `number`: a number, or an enum role */
     CLAUSE_NONE,
-    CLAUSE_COUNT, /* of the members that run, are not paused, and have the role `number` */
-    CLAUSE_NODE,  /* `who` itself */
-    CLAUSE_FIELD, /* the field `number` of `who` */
+    CLAUSE_COUNT,          /* of the members that run, are not paused, and have the role `number` */
+    CLAUSE_USABLE_LEADERS, /* their number */
+    CLAUSE_NODE,           /* `who` itself */
+    CLAUSE_FIELD,          /* the field `number` of `who` */
     CLAUSE_ADD,
     CLAUSE_SUBTRACT,
     CLAUSE_LESS,

@@ -43,6 +43,23 @@ Test(steps, a_leader_that_was_cut_off_follows_when_the_cut_ends)
                                 "- wait: leaders == 1 and first.role == follower\n");
 }
 
+Test(steps, an_isolated_or_paused_leader_is_not_usable)
+{
+    expect_passes(THREE ELECTED "- check: usable_leaders == 1\n"
+                                "- {isolate: leader, as: first}\n"
+                                "- check: leaders == 1 and usable_leaders == 0\n"
+                                "- wait: usable_leaders == 1\n"
+                                "- check: leaders == 2 and leader != first\n"
+                                "- pause: leader\n"
+                                "- check: usable_leaders == 0\n");
+}
+
+Test(steps, a_name_wins_over_the_word_usable_leaders)
+{
+    expect_passes(THREE ELECTED "- {pick: leader, as: usable_leaders}\n"
+                                "- check: usable_leaders == leader\n");
+}
+
 Test(steps, each_way_to_fail_ends_the_run_at_its_step)
 {
     expect_end(THREE ELECTED "- check: leaders == 2\n- wait: 1s\n", 2, STEP_FALSE);

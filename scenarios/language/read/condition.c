@@ -35,6 +35,9 @@ static const struct {
     {"followers", ROLE_FOLLOWER, "how many members are followers, and not paused"},
 };
 
+/* Not a reserved word: a region or a name that is spelled like this wins. */
+static const char usable_leaders[] = "usable_leaders";
+
 static const struct action {
     const char *word;
     enum record_kind record;
@@ -129,6 +132,8 @@ static void fail_unknown_word(struct condition_text *t, const char *word, bool o
         names_add(&names, s->step_names[i]);
     for (size_t i = 0; !only_nodes && i < COUNT(counts); i++)
         names_add(&names, counts[i].word);
+    if (!only_nodes)
+        names_add(&names, usable_leaders);
     for (size_t i = 0; !only_nodes && condition_roles[i] != NULL; i++)
         names_add(&names, condition_roles[i]);
     for (uint32_t i = 0; i < s->region_count; i++)
@@ -326,6 +331,9 @@ static struct clause *parse_value(struct condition_text *t)
     for (size_t i = 0; i < COUNT(counts); i++)
         if (condition_take_word(t, counts[i].word))
             return new_clause(t, (struct clause){.kind = CLAUSE_COUNT, .number = counts[i].role});
+    struct who named = {WHO_NODE, 0};
+    if (!find_who(t->reader->scenario, word, &named) && condition_take_word(t, usable_leaders))
+        return new_clause(t, (struct clause){.kind = CLAUSE_USABLE_LEADERS});
     for (int role = 0; role < ROLE_LEADER; role++) /* `leader` is a node until it meets a role */
         if (condition_take_word(t, condition_roles[role]))
             return new_clause(
@@ -499,6 +507,7 @@ void condition_visit_words(void (*visitor)(void *context, const char *word, cons
     char word[40];
     for (size_t i = 0; i < COUNT(counts); i++)
         visitor(context, counts[i].word, counts[i].about);
+    visitor(context, usable_leaders, "how many leaders can serve; it is 0 during an outage");
     for (size_t i = 0; i < COUNT(fields); i++) {
         snprintf(word, sizeof word, "%s.%s", i == NODE_FIELD_TERM_BEFORE ? "NAME" : "n2",
                  fields[i].word);
