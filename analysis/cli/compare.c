@@ -57,6 +57,9 @@ static enum exit_status run_against(const struct cli *cli, bool markdown)
     if (cli_given(cli, &option_baseline) || cli_given(cli, &option_prefer))
         return cli_fail(EXIT_USAGE, "--against compares each variant with its old runs, so it "
                                     "takes neither --baseline nor --prefer");
+    if (cli_given(cli, &option_all))
+        return cli_fail(EXIT_USAGE, "--against takes no --all; to see unchanged metrics, name them "
+                                    "with --metric, or use --json");
     if (tolerance != NULL && !read_tolerance(tolerance, &request.tolerance))
         return cli_fail(EXIT_USAGE, "--tolerance takes a share such as 10%%, not `%s`", tolerance);
     const struct against_outputs to
@@ -84,6 +87,7 @@ static enum exit_status run(struct cli *cli)
         .variants = cli_list(cli, &option_variant),
         .baseline = cli_text(cli, &option_baseline),
         .prefer = cli_text(cli, &option_prefer),
+        .all = cli_given(cli, &option_all),
         .json = cli_given(cli, &option_json),
     };
     return compare_variants(&request);
@@ -97,9 +101,13 @@ const struct command compare_command = {
     .first_argument = FILE_READ,
     .about = "compare variants or two sweeps, with confidence intervals",
     .details
-    = "Begins with the variant to choose, and why (`conclave describe verdict`); with --metric, it "
-      "begins with that metric instead. Then prints a "
-      "table for each metric, with a row for each variant. The columns are:\n"
+    = "Begins with the variant to choose, or with the trade-off (`conclave describe verdict`). The "
+      "first table has each variant's availability, failover time, leader changes, storms and "
+      "split "
+      "brain. Downtime and `lost_time` follow. If there were takeovers or transfers, another table "
+      "separates them from failovers. For up to 12 variants, all this fits into 80 lines.\n\n"
+      "--all, --baseline and the other formats add a table for each metric. --metric answers "
+      "only for the metrics that it names. The columns of these tables are:\n"
       "  runs      number of runs\n"
       "  no data   runs in which there was nothing to measure\n"
       "  open      outages or elections that the end of the run cut off; a figure that they could\n"
@@ -107,6 +115,7 @@ const struct command compare_command = {
       "  mean      mean over the runs, with its 95 % confidence interval (Student's t)\n"
       "  p50, p99  quantiles over all elections of all runs, with 95 % confidence intervals;\n"
       "            `or more` means that there are too few elections for an upper end\n"
+      "  p1        replaces p99 if more is better, as for availability\n"
       "  worst     the worst value, and the seed that shows it\n"
       "  above 0   number of runs with a value above 0, and the interval of their share (Wilson)\n"
       "  change    difference to --baseline, computed from pairs of runs with the same seed. Both\n"
@@ -131,7 +140,8 @@ const struct command compare_command = {
     = OPTIONS(TAKES(option_variant), TAKES(option_json), TAKES(option_junit), TAKES(option_metric),
               TAKES_AS(option_format, "FORMAT", "text, markdown, csv or latex; default text"),
               TAKES(option_baseline), TAKES(option_against), TAKES(option_tolerance),
-              TAKES(option_prefer), TAKES(option_strict)),
+              TAKES(option_prefer), TAKES(option_strict),
+              TAKES_AS(option_all, NULL, "also print a table for each metric")),
     .many_variants = true,
     .run = run,
 };

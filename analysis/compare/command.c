@@ -1,12 +1,14 @@
 #include "analysis/compare/command.h"
 
 #include <inttypes.h>
+#include <limits.h>
 #include <string.h>
 
 #include "analysis/base/json.h"
 #include "analysis/base/markdown.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
+#include "analysis/compare/curve_table.h"
 #include "analysis/compare/gaps.h"
 #include "analysis/compare/latex.h"
 #include "analysis/compare/metric_answer.h"
@@ -15,9 +17,11 @@
 
 /* People first see the figures that grow with the trouble: the mean outage falls in a storm. JSON
  * and CSV keep their order, because scripts may count on it. */
-static const char *const usual_for_people[] = {"lost_time",
-                                               "availability",
+static const char *const usual_for_people[] = {"availability",
+                                               "failover_time.mean",
                                                "leader_moves",
+                                               "storms",
+                                               "split_brain",
                                                "effective_split_brain_time",
                                                "safety_violations",
                                                "needless_elections",
@@ -26,6 +30,8 @@ static const char *const usual_for_people[] = {"lost_time",
                                                "messages_per_reelection",
                                                "split_votes",
                                                "split_brain_time",
+                                               "messages_per_second",
+                                               "lost_time",
                                                NULL};
 static const char *const usual[] = {"downtime.mean",
                                     "election_time.mean",
@@ -50,6 +56,11 @@ static const struct {
 
 #define ANSWERS_MAX 3u /* metrics that get a sentence */
 
+/* Without --all, the answer for up to SHORT_VARIANTS variants has at most SHORT_LINES lines. */
+#define SHORT_VARIANTS 12u
+#define SHORT_LINES 80u
+#define MORE_WITH_ALL "\nAdd --all for more: a table for each metric, with its worst seed.\n"
+
 struct comparison {
     const struct compare_request *request;
     struct database *database;
@@ -57,6 +68,7 @@ struct comparison {
     struct json *json; /* NULL: print text */
     struct arena arena;
     const struct harms *harms; /* of each group; NULL if no person reads the answer */
+    bool mixes_elections;      /* see overview_mixes_elections() */
 };
 
 static bool read_table(struct comparison *c, const char *name, struct table *t,
@@ -113,6 +125,10 @@ static enum exit_status print_one(struct comparison *c, const char *name, bool f
         table_print_json(c->json, &t, table_find(&t, baseline));
     else if (!table_print(&t, table_find(&t, baseline), c->request->form, first))
         status = cli_fail(EXIT_MACHINE, "out of memory");
+    else if (c->mixes_elections && metric_mixes_elections(t.metric))
+        text_printf(
+            "%sThis mixes failovers with takeovers or transfers; see the elections by cause.\n",
+            c->request->form == TABLE_AS_MARKDOWN ? "\n" : "  ");
     table_free(&t);
     return status;
 }
@@ -152,41 +168,117 @@ static bool read_answer(struct comparison *c, struct verdict *v, struct failure 
     return !asks_for_figures(r) || answer_metrics(c, v, failure);
 }
 
-static enum exit_status print_curves(struct comparison *c, const struct verdict *verdict)
+static enum grid_form form_of(const struct comparison *c)
 {
-    struct failure failure = {0};
-    struct table table = {0};
-    const bool markdown = c->request->form == TABLE_AS_MARKDOWN;
-    const struct compare_request *r = c->request;
-    const char *metric = asks_for_figures(r) ? r->metrics.texts[0] : r->prefer;
-    const bool read = read_table(c, metric != NULL ? metric : "lost_time", &table, &failure);
-    if (read)
-        overview_print_curves(markdown ? stdout : text_out(), &c->arena, verdict, &table, markdown);
-    table_free(&table);
-    return read && arena_check(&c->arena, &failure) ? EXIT_WELL : cli_fail_with(&failure);
+    return c->request->form == TABLE_AS_MARKDOWN ? GRID_AS_MARKDOWN : GRID_AS_TEXT;
 }
 
-static enum exit_status print_overview(struct comparison *c, const struct verdict *verdict)
+static FILE *stream_of(const struct comparison *c)
 {
-    struct failure failure = {0};
-    struct table lost_time = {0}, availability = {0}, startup = {0}, lost_writes = {0}, moves = {0};
-    const bool markdown = c->request->form == TABLE_AS_MARKDOWN;
-    const bool read = read_table(c, "lost_time", &lost_time, &failure)
-                      && read_table(c, "availability", &availability, &failure)
-                      && read_table(c, "startup_time", &startup, &failure)
-                      && read_table(c, "lost_writes", &lost_writes, &failure)
-                      && read_table(c, "leader_moves", &moves, &failure);
+    return c->request->form == TABLE_AS_MARKDOWN ? stdout : text_out();
+}
+
+/* The differences to a baseline are columns of the metrics' tables, so it asks for these. */
+static bool is_short(const struct comparison *c)
+{
+    const struct compare_request *r = c->request;
+    const bool asks_for_tables = r->all || r->metrics.count > 0 || r->baseline != NULL;
+    return r->form == TABLE_AS_TEXT && !r->json && !asks_for_tables;
+}
+
+static bool print_curves(struct comparison *c, const struct verdict *verdict, const char *metric,
+                         struct failure *failure)
+{
+    struct table table = {0};
+    if (verdict->curves.count == 0)
+        return true;
+    const bool read = read_table(c, metric, &table, failure);
     if (read)
-        overview_print(markdown ? stdout : text_out(), &c->arena,
-                       &(struct overview){c->harms, &lost_time, &availability, &startup,
-                                          &lost_writes, &moves, verdict->missed},
-                       markdown);
-    table_free(&lost_time);
-    table_free(&availability);
-    table_free(&startup);
-    table_free(&lost_writes);
-    table_free(&moves);
-    return read && arena_check(&c->arena, &failure) ? EXIT_WELL : cli_fail_with(&failure);
+        curve_table_write(stream_of(c), &c->arena, form_of(c), verdict, &table);
+    table_free(&table);
+    return read;
+}
+
+static size_t lines_of(struct arena *arena, const char *text)
+{
+    struct builder b;
+    size_t count = 0;
+    text_fit(builder_open(&b, arena), text, NOTED_COLUMNS);
+    for (const char *at = builder_close(&b); *at != '\0'; at++)
+        count += *at == '\n';
+    return count;
+}
+
+enum part { PART_FIRST, PART_CURVES, PART_ELECTIONS, PART_DOWNTIME, PART_COUNT };
+
+static void write_part(FILE *out, const struct comparison *c, const struct verdict *verdict,
+                       const struct overview *o, enum part part)
+{
+    const bool fits_pipe = is_short(c) && text_columns() == INT_MAX;
+    const int width = fits_pipe ? NOTED_COLUMNS : text_columns();
+    if (part == PART_CURVES) {
+        curve_details_write(out, o->arena, form_of(c), verdict);
+    } else if (part != PART_ELECTIONS || c->mixes_elections || !is_short(c)) {
+        const struct noted_grid table = part == PART_FIRST ? overview_first(o, form_of(c))
+                                        : part == PART_DOWNTIME
+                                            ? overview_downtime(o, form_of(c))
+                                            : overview_elections(o, form_of(c), !is_short(c));
+        noted_grid_write(out, &table, width);
+    }
+}
+
+/* Long names make the tables longer. A short answer leaves out the parts that then do not fit. */
+static void print_overview(struct comparison *c, const struct verdict *verdict,
+                           const struct overview *o)
+{
+    const bool is_limited = is_short(c) && o->count <= SHORT_VARIANTS;
+    size_t lines = lines_of(&c->arena, verdict->opening) + 1 + lines_of(&c->arena, MORE_WITH_ALL);
+    for (enum part part = 0; part < PART_COUNT; part++) {
+        struct builder b;
+        write_part(builder_open(&b, &c->arena), c, verdict, o, part);
+        const char *text = builder_close(&b);
+        const size_t more = lines_of(&c->arena, text);
+        if (is_limited && part != PART_FIRST && lines + more > SHORT_LINES)
+            continue;
+        fputs(text, stream_of(c));
+        lines += more;
+    }
+    if (is_short(c))
+        fputs(MORE_WITH_ALL, text_out());
+}
+
+static bool names_mixed_metric(const struct compare_request *r)
+{
+    for (unsigned i = 0; i < r->metrics.count; i++) {
+        const char *name = r->metrics.texts[i];
+        if (metric_mixes_elections(&metric_infos[metric_find(name, strlen(name))]))
+            return true;
+    }
+    return false;
+}
+
+/* What stands between the answer and the tables of the metrics. */
+static bool print_middle(struct comparison *c, const struct verdict *verdict,
+                         struct failure *failure)
+{
+    const struct compare_request *r = c->request;
+    const char *curve_metric = asks_for_figures(r) ? r->metrics.texts[0] : r->prefer;
+    const bool has_overview = r->metrics.count == 0 || r->all;
+    struct overview o = {0};
+    if ((has_overview || names_mixed_metric(r))
+        && !overview_read(c->database, &c->groups, verdict, &c->arena, &o, failure))
+        return false;
+    c->mixes_elections = overview_mixes_elections(&o);
+    if (has_overview)
+        print_overview(c, verdict, &o);
+    if (!is_short(c)
+        && !print_curves(c, verdict, curve_metric != NULL ? curve_metric : "availability", failure))
+        return false;
+    if (!has_overview)
+        write_part(stream_of(c), c, verdict, &o, PART_CURVES);
+    if (!has_overview && c->mixes_elections)
+        write_part(stream_of(c), c, verdict, &o, PART_ELECTIONS);
+    return arena_check(&c->arena, failure);
 }
 
 /* A paper has room for few figures. */
@@ -237,18 +329,17 @@ static enum exit_status print_verdict(struct comparison *c)
         markdown_escape(stdout, verdict.opening);
         fputs("**\n", stdout);
     } else {
-        text_print(verdict.opening, 0, 100);
+        text_print(verdict.opening, 0, is_short(c) ? NOTED_COLUMNS : 100);
     }
-    const enum exit_status status
-        = verdict.curves.count > 0 ? print_curves(c, &verdict) : EXIT_WELL;
-    return status == EXIT_WELL && c->request->metrics.count == 0 ? print_overview(c, &verdict)
-                                                                 : status;
+    return print_middle(c, &verdict, &failure) ? EXIT_WELL : cli_fail_with(&failure);
 }
 
 static enum exit_status print_all(struct comparison *c)
 {
     const struct text_list *wanted = &c->request->metrics;
     enum exit_status status = print_verdict(c);
+    if (is_short(c))
+        return status;
     const char *const *names = c->harms != NULL ? usual_for_people : usual;
     unsigned count = wanted->count;
     while (wanted->count == 0 && names[count] != NULL)

@@ -1,4 +1,4 @@
-/* `conclave compare`: the variant to choose, and a table for each metric. */
+/* `conclave compare`: the variant to choose, an overview, and a table for each metric. */
 #ifndef CONCLAVE_COMPARE_COMMAND_H
 #define CONCLAVE_COMPARE_COMMAND_H
 
@@ -12,6 +12,7 @@ struct compare_request {
     struct text_list variants;     /* none: all */
     const char *baseline, *prefer; /* see verdict_read() */
     enum table_form form;
+    bool all;  /* a table for each usual metric, also in text */
     bool json; /* instead of `form` */
 };
 

@@ -12,6 +12,8 @@
 #include "analysis/store/stored_run.h"
 #include "analysis/store/stored_untested.h"
 #include "scenarios/language/language.h"
+#include "scenarios/language/systems/translation.h"
+#include "scenarios/language/text/yaml.h"
 
 /* A database travels without the files of samples that its scenario names. They hardly matter for
  * the traits. */
@@ -34,6 +36,7 @@ enum {
 struct group_facts {
     bool known;
     bool guarded;         /* it names no guard, and gets the quorum by nature */
+    bool priced;          /* it sets leader_change_cost, and not through its system */
     const char **binding; /* its expectations that must hold in every run */
     size_t binding_count;
 };
@@ -97,7 +100,9 @@ static struct scenario *rebuild(struct gathering *g, uint32_t group, const struc
 static void note_facts(struct gathering *g, const struct scenario *s, const struct traits *traits,
                        struct group_facts *facts)
 {
+    const struct yaml *key, *price = yaml_find(scenario_tree(s), "leader_change_cost", &key);
     facts->known = true;
+    facts->priced = price != NULL && !is_system_default(scenario_translation(s), key);
     facts->guarded = !s->workload.guard_written && !traits->guard_left_out
                      && scenario_natural_guard(s) == GUARD_QUORUM;
     for (uint32_t i = 0; i < s->expectation_count; i++)
@@ -134,7 +139,8 @@ static bool begin_contender(struct gathering *g, const struct grouped_run *first
         c->traits.patience = 0;
         if (first->seed != g->groups->runs[0].seed) /* its draw does not compare with the first */
             c->fingerprint.conditions = g->into->all[0].fingerprint.conditions;
-        g->into->facts[first->group] = (struct group_facts){0};
+        struct group_facts *facts = &g->into->facts[first->group];
+        *facts = (struct group_facts){.priced = facts->priced};
     }
     const bool has_memory = c->runs != NULL && !d.out_of_memory && !g->into->arena.failed;
     scenario_free(s);
@@ -368,9 +374,21 @@ bool contenders_read(struct database *database, const struct run_groups *groups,
     for (size_t i = 0; good && i < into->count; i++)
         if (into->all[i].runs != NULL)
             qsort(into->all[i].runs, into->all[i].run_count, sizeof(struct scores), by_seed);
+    into->has_own_price = good;
+    for (size_t i = 0; good && i < into->count; i++)
+        into->has_own_price &= into->facts[i].priced;
     into->trial = trial_of(&g);
     document_free(g.document);
     return good;
+}
+
+struct judgement_request contenders_request(const struct contenders *c,
+                                            const struct contender *some, size_t count)
+{
+    return (struct judgement_request){.contenders = some,
+                                      .count = count,
+                                      .prefers = c->preferred != NULL,
+                                      .has_own_price = c->has_own_price};
 }
 
 bool contenders_read_harms(struct database *database, const struct run_groups *groups,

@@ -4,6 +4,7 @@
 
 #include "analysis/compare/evidence.h"
 #include "analysis/compare/fairness.h"
+#include "analysis/compare/judgement.h"
 #include "analysis/compare/table.h"
 
 /* The first expectation that a variant failed. */
@@ -25,6 +26,7 @@ struct contenders {
     /* "after crashes; no partition was tried". NULL if the runs tried crashes and partitions. */
     const char *trial;
     bool have_heading;          /* their short names leave out a key or a setting */
+    bool has_own_price;         /* every scenario sets leader_change_cost */
     struct group_facts *facts;  /* one for each group */
     struct arena arena;
 };
@@ -34,6 +36,10 @@ struct contenders {
 bool contenders_read(struct database *database, const struct run_groups *groups, const char *prefer,
                      struct contenders *contenders, struct failure *failure);
 void contenders_free(struct contenders *contenders);
+
+/* The request to judge `count` of these contenders. */
+struct judgement_request contenders_request(const struct contenders *contenders,
+                                            const struct contender *some, size_t count);
 
 /* Whether each run of the group must meet an expectation with this text. */
 bool contenders_is_binding(const struct contenders *contenders, const struct run_groups *groups,

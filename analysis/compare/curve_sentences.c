@@ -6,6 +6,7 @@
 #include "analysis/base/array.h"
 #include "analysis/compare/captions.h"
 #include "analysis/compare/flaws.h"
+#include "analysis/compare/sentences.h"
 
 #define CROSSINGS_MAX 6u /* that are told */
 #define FLAWS_MAX 5u
@@ -61,8 +62,8 @@ static const char *stretch(const struct telling *t, unsigned first, unsigned las
 
 static bool are_alike(const struct lead *a, const struct lead *b)
 {
-    return a->ruling == b->ruling && a->left == b->left && a->frugal == b->frugal
-           && a->fragile == b->fragile;
+    const bool same_curves = a->left == b->left && a->frugal == b->frugal && a->stable == b->stable;
+    return a->ruling == b->ruling && same_curves && a->fragile == b->fragile;
 }
 
 static void say_lead(FILE *out, const struct telling *t, const struct lead *lead)
@@ -86,6 +87,10 @@ static void say_lead(FILE *out, const struct telling *t, const struct lead *lead
         return;
     case RULING_TRADE:
         SAY(out, t, "of %s, one protects writes better and the other loses less time", names);
+        return;
+    case RULING_PRICE:
+        SAY(out, t, "there is a trade-off: %s has less downtime, and %s has fewer elections",
+            names_of(t, lead->left & ~lead->stable), names_of(t, lead->stable));
         return;
     case RULING_ASK_GUARD:
         SAY(out, t, "the answer depends on `workload.guard`, which the scenario does not set");
@@ -176,13 +181,18 @@ static void add_details(const struct telling *t, uint32_t choice, struct sentenc
         add(t, list,
             builder_format(t->arena, "The best of all variants is %s.",
                            caption_variant(t->arena, t->contenders->all[choice].name)));
-    if (t->standings->price_decides) {
+    if (t->standings->price_decides && !t->standings->has_price_trade) {
         SAY(builder_open(&b, t->arena), t,
             "The choice assumes that a change of leader costs %s (`leader_change_cost`).",
             phrase_seconds(t->contenders->all[0].traits.change_cost).text);
         add(t, list, builder_close(&b));
     }
-    add_crossings(t, list);
+    /* After a trade-off, the order by lost time would only repeat the assumed price. */
+    if (t->standings->has_price_trade)
+        add(t, list,
+            "Only the assumed price of an election would decide a trade-off. " HOW_TO_DECIDE);
+    else
+        add_crossings(t, list);
 }
 
 /* ---- Flaws ----------------------------------------------------------------------------------- */

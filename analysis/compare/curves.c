@@ -144,6 +144,11 @@ static struct lead lead_of(const struct judgement *j, const struct contender *fi
         = flaws_at(STEP_WORKS) | flaws_at(STEP_PROMISES) | flaws_at(STEP_EXPECTATIONS);
     if ((flaws_of(&field[j->best], j->standings[j->best].defect) & basics) != 0)
         return (struct lead){.ruling = RULING_UNFIT};
+    if (j->ruling == RULING_PRICE) {
+        lead.stable = 1u << j->price_trade.stable;
+        lead.left = lead.stable | 1u << j->price_trade.available;
+        return lead;
+    }
     if (j->ruling == RULING_WINNER && j->standings[j->rival].out_at == STEP_MESSAGES) {
         /* As a winner, it would suggest a crossing where two curves only run close together. */
         lead = (struct lead){.ruling = RULING_TIE, .frugal = lead.left};
@@ -174,11 +179,11 @@ static bool judge_at(const struct curves *c, const struct contenders *all, unsig
     struct judgement j;
     for (unsigned i = 0; i < c->count; i++)
         field[i] = all->all[curves_group(c, i, at)];
-    const struct judgement_request request
-        = {.contenders = field, .count = c->count, .prefers = all->preferred != NULL};
+    const struct judgement_request request = contenders_request(all, field, c->count);
     const bool judged = judge(&request, &j);
     if (judged) {
         s->leads[at] = lead_of(&j, field, c->count, request.prefers);
+        s->has_price_trade |= s->leads[at].ruling == RULING_PRICE;
         s->price_decides |= s->leads[at].ruling == RULING_WINNER && j.price_decides;
         for (unsigned i = 0; i < c->count; i++)
             s->defects[curves_group(c, i, at)] = j.standings[i].defect;

@@ -29,6 +29,7 @@ struct lead { /* the judgement at one value */
     enum ruling ruling;
     uint32_t left;   /* the set of curves that the ruling is about: the winner, or its equals */
     uint32_t frugal; /* of a tie in lost time: the set of the one with the fewest messages; or 0 */
+    uint32_t stable; /* with RULING_PRICE: the set of the one with fewer elections */
     bool fragile;    /* the winner only has shorter timeouts than its rival */
 };
 
@@ -43,6 +44,7 @@ struct curve_standings {
     struct crossing *crossings; /* in lost time or the preferred metric; by ascending `to` */
     unsigned crossing_count;
     bool price_decides; /* see struct judgement */
+    bool has_price_trade; /* a lead has RULING_PRICE */
 };
 
 /* The result lives in the arena. False: the arena has failed. */

@@ -5,6 +5,10 @@
 #include "analysis/compare/contenders.h"
 #include "analysis/compare/judgement.h"
 
+#define VOID_PROMISES                                                                              \
+    "A wiped disk voids the algorithm's promises, so none counts as broken after it."
+#define NO_GUARD "An old leader can write, because `workload.guard` is not set."
+
 /* "0.23", "4.6", "120": two digits are enough. */
 struct phrase flaws_number(double value);
 /* "in 3 of 10 runs" */

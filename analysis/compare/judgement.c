@@ -469,6 +469,59 @@ static void question_guard(struct contest *c, struct judgement *j)
     j->step = STEP_WRITES;
 }
 
+static double price_paid(const struct entry *e)
+{
+    return e->contender->traits.change_cost * e->mean[SCORE_CHANGES];
+}
+
+/* Whether `a` has clearly less downtime than `b`, and only the price of its elections is higher. */
+static bool pays_in_elections(const struct contest *c, const struct entry *a, const struct entry *b)
+{
+    const struct criterion *k = criteria;
+    while (k->step != STEP_LOST_TIME)
+        k++;
+    const double less = a->mean[SCORE_TIME_DOWN], more = b->mean[SCORE_TIME_DOWN];
+    const bool sizes_differ = a->contender->traits.nodes != b->contender->traits.nodes;
+    const double slight = sizes_differ ? ordinary_failovers(b) : SLIGHT * b->mean[SCORE_OUTAGES];
+    if (a->standing.out_at < STEP_LOST_TIME || is_suspect(c, a, b, k))
+        return false;
+    if (more - less <= slight || !is_noticeably_less(price_paid(b), price_paid(a)))
+        return false;
+    const bool has_no_test = a->contender->run_count == 1 || b->contender->run_count == 1;
+    /* The correction for many tests guards against a false winner. This test can only deny one. */
+    struct contest uncorrected = *c;
+    uncorrected.chance_max = CHANCE_ALLOWED;
+    return has_no_test ? 2 * less < more : is_clearly_less(&uncorrected, a, b, SCORE_TIME_DOWN);
+}
+
+/* The entries must be in the order of their ranks. False: there is no such trade-off. */
+static bool find_price_trade(const struct contest *c, struct price_trade *trade)
+{
+    for (const struct entry *stable = c->entries;
+         stable < c->end && stable->standing.out_at > STEP_LOST_TIME; stable++) {
+        const struct entry *available = stable;
+        for (const struct entry *e = c->entries; e < c->end; e++)
+            if (e->mean[SCORE_TIME_DOWN] < available->mean[SCORE_TIME_DOWN]
+                && pays_in_elections(c, e, stable))
+                available = e;
+        if (available != stable) {
+            *trade = (struct price_trade){place_of(c, available), place_of(c, stable)};
+            return true;
+        }
+    }
+    return false;
+}
+
+/* Whether the ruling rests on the lost time, and the user has not said how to weigh its parts. */
+static bool rests_on_assumed_price(const struct judgement_request *r, const struct judgement *j)
+{
+    if (r->prefers || r->has_own_price)
+        return false;
+    if (j->ruling == RULING_UNDECIDED)
+        return j->step >= STEP_LOST_TIME;
+    return j->ruling == RULING_WINNER || j->ruling == RULING_TIE;
+}
+
 bool judge(const struct judgement_request *request, struct judgement *j)
 {
     sim_assert(request->count > 0);
@@ -487,7 +540,10 @@ bool judge(const struct judgement_request *request, struct judgement *j)
         c.entries[i].standing.rank = i;
         standings[place_of(&c, &c.entries[i])] = c.entries[i].standing;
     }
+    const bool has_trade = find_price_trade(&c, &j->price_trade);
     question_guard(&c, j);
+    if (has_trade && rests_on_assumed_price(request, j))
+        j->ruling = RULING_PRICE;
     if (j->ruling == RULING_WINNER) {
         const struct judgement unpriced = decide(&c, WITHOUT_PRICE);
         j->price_decides = winner_of(&unpriced) != j->best;

@@ -44,6 +44,7 @@ enum ruling {
     RULING_TIE,       /* `best` and `rival` are as good as each other */
     RULING_UNDECIDED, /* `best` and `rival` may differ at `step`: the runs are too few */
     RULING_TRADE,     /* `best` protects the writes better, and `rival` loses far less time */
+    RULING_PRICE,     /* only the assumed price of an election would decide: see `price_trade` */
     RULING_ASK_GUARD, /* the guard that the scenario of `rival` leaves out would decide */
     RULING_UNFIT      /* even `best` does not work, or breaks a promise */
 };
@@ -52,8 +53,14 @@ struct judgement_request {
     const struct contender *contenders; /* at least one */
     size_t count;
     bool prefers; /* the contenders have a preferred metric */
+    bool has_own_price; /* the user has set leader_change_cost, so it may decide */
     /* Longer timeouts alone earn nothing at STEP_WRITES, even where they cost no time. */
     bool patience_is_no_cure;
+};
+
+/* `stable` has the least lost time, or ties for it; but `available` has clearly less downtime. */
+struct price_trade {
+    size_t available, stable;
 };
 
 struct judgement {
@@ -63,6 +70,7 @@ struct judgement {
     enum judgement_step step;   /* that separates these two, or might; else STEP_COUNT */
     size_t favourite;           /* `best`, or `rival` if it seems better at an undecided step */
     bool price_decides;         /* `best` would not win if a change of leader cost nothing */
+    struct price_trade price_trade; /* with RULING_PRICE */
     struct standing *standings; /* one for each contender; owned */
 };
 

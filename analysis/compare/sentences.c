@@ -7,12 +7,11 @@
 #include "analysis/compare/conditions.h"
 #include "analysis/compare/flaws.h"
 #include "analysis/compare/short_names.h"
+#include "analysis/compare/single_variant.h"
 #include "analysis/compare/slice.h"
 #include "analysis/harm/words.h"
 
 #define NAMES_MAX 4u  /* in one list */
-#define VOID_PROMISES                                                                              \
-    "A wiped disk voids the algorithm's promises, so none counts as broken after it."
 #define OTHERS_MAX 3u /* further variants whose flaws are told */
 
 struct telling {
@@ -277,9 +276,38 @@ static void say_winner(const struct telling *t, const struct contender *baseline
         SAY(t, " With %s, nodes wait up to %s for a silent leader instead of %s%s.",
             name_of(t, best), phrase_seconds(best->traits.patience).text,
             phrase_seconds(other->traits.patience).text, faster ? "" : ", also after a crash");
+    if (best->problems.storms.runs > 0)
+        SAY(t, " Even %s had an election storm %s.", name_of(t, best),
+            flaws_in_runs(best->problems.storms.runs, best->run_count).text);
     if (t->judgement->price_decides)
         SAY(t, " This assumes that a change of leader costs %s (`leader_change_cost`).",
             phrase_seconds(best->traits.change_cost).text);
+}
+
+/* `best` has less downtime, and `other` pays less for its elections. */
+static void say_price_trade(const struct telling *t)
+{
+    const struct contender *a = t->best, *b = t->other;
+    const double saved = contender_mean(b, SCORE_OUTAGES) - contender_mean(a, SCORE_OUTAGES);
+    const double extra = contender_mean(a, SCORE_CHANGES) - contender_mean(b, SCORE_CHANGES);
+    const bool prices_differ = a->traits.change_cost != b->traits.change_cost;
+    begin_ruling(t, "There is ");
+    SAY(t, extra > 0 ? "a trade-off between downtime and leader changes" : "no clear winner");
+    if (t->contenders->trial != NULL && !t->continues)
+        SAY(t, " (%s)", t->contenders->trial);
+    end_clause(t, ':');
+    SAY(t, " ");
+    say_difference(t, STEP_LOST_TIME, name_of(t, a));
+    if (prices_differ)
+        SAY(t, " `lost_time` assumes that an election costs %s with %s, but %s with %s.",
+            phrase_seconds(a->traits.change_cost).text, name_of(t, a),
+            phrase_seconds(b->traits.change_cost).text, name_of(t, b));
+    else
+        SAY(t, " %s is better only if an election costs more than %s; `lost_time` assumes %s.",
+            name_of(t, b), phrase_seconds(saved / extra).text,
+            phrase_seconds(a->traits.change_cost).text);
+    if (!t->continues)
+        SAY(t, " " HOW_TO_DECIDE);
 }
 
 /* Clusters of different sizes are a tie also if they are not. */
@@ -324,6 +352,9 @@ static void say_ruling(const struct telling *t, const struct contender *baseline
         say_difference(t, STEP_WRITES, name_of(t, t->best));
         SAY(t, " In return, ");
         say_difference(t, STEP_LOST_TIME, name_of(t, t->best));
+        return;
+    case RULING_PRICE:
+        say_price_trade(t);
         return;
     case RULING_ASK_GUARD:
         begin_ruling(t, "The answer depends on `workload.guard`, which the scenario does not set");
@@ -379,7 +410,7 @@ static void say_all_remaining_flaws(const struct telling *t)
         SAY(t, " %zu more broke a promise, did not settle, had two writers or lost writes.",
             harmful);
     if (unguarded)
-        SAY(t, " An old leader can write, because `workload.guard` is not set.");
+        SAY(t, " " NO_GUARD);
     if (voided)
         SAY(t, " " VOID_PROMISES);
 }
@@ -419,56 +450,16 @@ static void say_sizes(const struct telling *t)
 
 /* ---- The whole text -------------------------------------------------------------------------- */
 
-static void say_outages(const struct telling *t, const char *subject)
-{
-    const struct harm *h = &t->best->harms.of[HARM_OUTAGE];
-    SAY(t, "%s ", subject);
-    flaws_write_losses(t->out, t->contenders, t->best, false);
-    if (h->longest > 0 && standing_of(t, t->best)->defect == DEFECT_NONE)
-        SAY(t, "; the longest outage%s took %s", h->unfinished > 0 ? " that ended" : "",
-            phrase_seconds(h->longest).text);
-    end_clause(t, '.');
-    if (h->unfinished > 0 && standing_of(t, t->best)->defect != DEFECT_NO_FAILOVER)
-        SAY(t, " It did not recover in the remaining %s %s.", phrase_seconds(h->remaining).text,
-            flaws_in_runs(h->unfinished, t->best->run_count).text);
-    SAY(t, " ");
-}
-
-static void say_only_variant(const struct telling *t)
-{
-    const struct contender *c = t->best;
-    unsigned left = flaws(t, c);
-    for (unsigned kind = 0; kind < HARM_OUTAGE; kind++)
-        if ((left & FLAW(kind)) != 0) {
-            harm_write_sentence(t->out, &t->contenders->wording, &c->harms, kind);
-            const long length = ftell(t->out);
-            if (t->headline->end == 0 && length > 0)
-                *t->headline = (struct headline){.end = (size_t) length - 1, .is_sentence = true};
-            SAY(t, " ");
-            left &= ~FLAW(kind);
-        }
-    if (left != 0) {
-        SAY(t, "The cluster ");
-        say_flaws(t, c, left);
-        end_clause(t, '.');
-        SAY(t, " ");
-    }
-    /* Else the time without service is only the rest of the run. */
-    if (c->harms.of[HARM_STAYS_DOWN].runs < c->run_count || harms_are_restless(&c->harms))
-        say_outages(t, left != 0 ? "It" : "The cluster");
-    if (c->traits.guard_left_out && fails(t, c, STEP_WRITES))
-        SAY(t, "An old leader can write, because `workload.guard` is not set. ");
-    if (c->traits.voids_promises)
-        SAY(t, VOID_PROMISES " ");
-    SAY(t, flaws_lack_failover(c) ? "So these runs do not tell how it recovers."
-                                  : "To learn what is better, add `--vary` or `variants:`.");
-}
-
 /* Chooses the two variants that the answer compares. Returns the step that separates them. */
 static enum judgement_step pair_up(struct telling *t, size_t baseline)
 {
     const struct judgement *j = t->judgement;
     const bool wins = j->ruling == RULING_WINNER;
+    if (j->ruling == RULING_PRICE) {
+        t->best = &t->contenders->all[j->price_trade.available];
+        t->other = &t->contenders->all[j->price_trade.stable];
+        return STEP_LOST_TIME;
+    }
     t->best = &t->contenders->all[j->best];
     t->other = &t->contenders->all[wins && baseline != j->best ? baseline : j->rival];
     return wins ? standing_of(t, t->other)->out_at : j->step;
@@ -526,9 +517,8 @@ static void say_slice(const struct telling *whole, struct arena *arena, size_t f
     struct judgement j = {.standings = NULL};
     if (!slice_make(arena, whole->contenders, first, &s))
         return;
-    const struct judgement_request request = {.contenders = s.contenders.all,
-                                              .count = s.contenders.count,
-                                              .prefers = s.contenders.preferred != NULL};
+    const struct judgement_request request
+        = contenders_request(&s.contenders, s.contenders.all, s.contenders.count);
     unsigned *told = arena_array(arena, request.count, sizeof *told);
     if (told != NULL && judge(&request, &j)) {
         struct telling t = {whole->out,   &s.contenders,    &j, .headline = &(struct headline){0},
@@ -570,6 +560,8 @@ static void say_grid(const struct telling *t, struct arena *arena)
 struct headline sentences_write(FILE *out, struct arena *arena, const struct contenders *contenders,
                                 const struct judgement *j, size_t baseline)
 {
+    if (contenders->count == 1)
+        return single_variant_write(out, contenders, j->standings[0].defect);
     struct headline headline = {0};
     struct telling t = {out,
                         contenders,
@@ -580,9 +572,7 @@ struct headline sentences_write(FILE *out, struct arena *arena, const struct con
     const enum variation variation = variation_of(contenders->all, contenders->count);
     if (t.told == NULL)
         return headline;
-    if (contenders->count == 1)
-        say_only_variant(&t);
-    else if (variation == VARIES_SETUP)
+    if (variation == VARIES_SETUP)
         say_choice(&t, baseline);
     else if (variation == VARIES_GRID)
         say_grid(&t, arena);

@@ -5,6 +5,8 @@
 #include "analysis/compare/contenders.h"
 #include "analysis/compare/judgement.h"
 
+#define HOW_TO_DECIDE "To get a winner, set `leader_change_cost`, or use `compare --prefer METRIC`."
+
 /* The words of the sentences that answer the question. Only the worst harm can come before them. */
 struct headline {
     size_t begin, end; /* in bytes, without the colon or full stop */

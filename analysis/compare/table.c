@@ -109,6 +109,8 @@ struct phrase figure_with_interval(enum metric_unit unit, struct quantile q)
     if (repeats_figure || *interval.text == '\0')
         return figure;
     const bool is_highest = !isfinite(q.high) && q.low == q.value;
+    if (!isfinite(q.low) && q.high == q.value)
+        return phrase_format("%s (may be lower)", figure.text);
     return phrase_format("%s (%s)", figure.text, is_highest ? "may be higher" : interval.text);
 }
 
@@ -138,6 +140,7 @@ static bool compute(const struct table *t, struct table_row *row)
     if (!ranking_make(&ranking, sampled ? row->samples : row->values,
                       sampled ? row->sample_count : row->count))
         return false;
+    row->p1 = estimate_quantile(&ranking, 0.01);
     row->p50 = estimate_quantile(&ranking, 0.5);
     row->p99 = estimate_quantile(&ranking, 0.99);
     row->worst = worst_of(t->metric, &ranking);
@@ -293,6 +296,16 @@ bool metric_is_flattered(const struct metric_info *metric)
     static const char *const families[]
         = {"lost_time",     "availability",   "client_availability", "downtime.",
            "write_outage.", "failover_time.", "recovery_time",       "stability"};
+    for (size_t i = 0; i < sizeof families / sizeof *families; i++)
+        if (strncmp(metric->name, families[i], strlen(families[i])) == 0)
+            return true;
+    return false;
+}
+
+bool metric_mixes_elections(const struct metric_info *metric)
+{
+    static const char *const families[] = {"election_time.", "reelection_time.",
+                                           "messages_per_election", "messages_per_reelection"};
     for (size_t i = 0; i < sizeof families / sizeof *families; i++)
         if (strncmp(metric->name, families[i], strlen(families[i])) == 0)
             return true;

@@ -19,6 +19,9 @@ bool metric_named(const char *name, size_t length, uint32_t *metric, struct fail
  * would have an outage. */
 bool metric_is_flattered(const struct metric_info *metric);
 
+/* Whether the metric is a statistic over all won elections, whatever their cause. */
+bool metric_mixes_elections(const struct metric_info *metric);
+
 /* Whether the metric is a length of outages, so that a run without a value had none. */
 bool metric_is_outage(const struct metric_info *metric);
 
@@ -42,7 +45,7 @@ struct table_row {            /* the figures of one group of runs */
 
     double estimate, low, high; /* `low` and `high` are infinite if unknown */
     bool at_least;              /* open values could make the estimate larger */
-    struct quantile p50, p99;   /* over the samples, or over the runs if there are no samples */
+    struct quantile p1, p50, p99; /* over the samples, or over the runs if there are no samples */
     struct run_value worst;
     uint64_t above_zero; /* runs with a value above 0 */
     struct share_interval above_zero_share;

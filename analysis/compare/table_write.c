@@ -42,6 +42,8 @@ static struct phrase heading_of(const struct table *t, unsigned column)
         "runs", "no data", "open", "", "p50", "p99 (95 % interval)", "worst", "above 0", "change"};
     if (column == ESTIMATE)
         return phrase_format("%s (95 %% interval)", estimate_word(t));
+    if (column == P99 && !t->metric->less_is_better) /* the bad tail is the low one */
+        return phrase_format("p1 (95 %% interval)");
     if (column == CHANGE && t->kind != ESTIMATE_MEAN) /* not the difference of the quantiles */
         return phrase_format("mean change of each run's %s", estimate_word(t));
     return phrase_format("%s", fixed[column]);
@@ -61,7 +63,7 @@ static void fill(const struct table *t, const struct table_row *row, const struc
     cells[ESTIMATE] = figure_with_interval(
         unit, (struct quantile){row->estimate, row->low, row->high, row->at_least});
     cells[P50] = figure_text(unit, row->p50.value, row->p50.at_least);
-    cells[P99] = figure_with_interval(unit, row->p99);
+    cells[P99] = figure_with_interval(unit, t->metric->less_is_better ? row->p99 : row->p1);
     cells[WORST]
         = phrase_format("%s (seed %" PRIu64 ")",
                         figure_text(unit, row->worst.value, row->worst.open).text, row->worst.seed);
@@ -131,7 +133,7 @@ struct number {
     double value;
 };
 
-#define NUMBERS_MAX 25
+#define NUMBERS_MAX 28
 
 static unsigned numbers_of(const struct table *t, const struct table_row *row,
                            const struct table_row *base, struct number *into)
@@ -166,6 +168,9 @@ static unsigned numbers_of(const struct table *t, const struct table_row *row,
         {"p50_at_least", any, row->p50.at_least},
         {"p99_at_least", any, row->p99.at_least},
         {"worst_at_least", any, row->worst.open},
+        {"p1", any, row->p1.value},
+        {"p1_low", any && isfinite(row->p1.low), row->p1.low},
+        {"p1_high", any && isfinite(row->p1.high), row->p1.high},
     };
     const unsigned count = sizeof all / sizeof *all;
     _Static_assert(sizeof all / sizeof *all <= NUMBERS_MAX, "room for all numbers");

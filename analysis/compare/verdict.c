@@ -71,8 +71,7 @@ static const char *find_obstacle(const struct run_groups *groups, const struct c
 
 static bool judge_all(const struct contenders *c, struct judgement *judgement)
 {
-    const struct judgement_request request
-        = {.contenders = c->all, .count = c->count, .prefers = c->preferred != NULL};
+    const struct judgement_request request = contenders_request(c, c->all, c->count);
     return judge(&request, judgement);
 }
 
@@ -260,6 +259,16 @@ static bool read_advice(struct database *database, const struct run_groups *grou
     return true;
 }
 
+static struct quantile downtime_of(const struct contender *c, struct arena *arena)
+{
+    struct run_value *values = arena_array(arena, c->run_count + 1, sizeof *values);
+    if (values == NULL || c->run_count == 0)
+        return (struct quantile){0};
+    for (size_t i = 0; i < c->run_count; i++)
+        values[i].value = c->runs[i].of[SCORE_OUTAGES];
+    return estimate_mean(UNIT_SECONDS, values, c->run_count);
+}
+
 bool verdict_read(struct database *database, const struct run_groups *groups, const char *prefer,
                   const char *baseline, struct arena *arena, struct verdict *v,
                   struct failure *failure)
@@ -272,7 +281,9 @@ bool verdict_read(struct database *database, const struct run_groups *groups, co
     struct harms *harms = arena_array(arena, contenders.count + 1, sizeof *harms);
     uint64_t *missed = arena_array(arena, contenders.count + 1, sizeof *missed);
     struct problem_sums *problems = arena_array(arena, contenders.count + 1, sizeof *problems);
+    struct quantile *downtimes = arena_array(arena, contenders.count + 1, sizeof *downtimes);
     for (size_t i = 0; !arena->failed && i < contenders.count; i++) {
+        downtimes[i] = downtime_of(&contenders.all[i], arena);
         problems[i] = contenders.all[i].problems;
         harms[i] = contenders.all[i].harms;
         missed[i] = contenders.all[i].untested.missed;
@@ -280,6 +291,7 @@ bool verdict_read(struct database *database, const struct run_groups *groups, co
     v->harms = harms;
     v->problems = problems;
     v->missed = missed;
+    v->downtimes = downtimes;
     if (good && v->text == NULL) {
         judge_variants(groups, &contenders, baseline, arena, v);
         if (!arena->failed)

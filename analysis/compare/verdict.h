@@ -31,6 +31,7 @@ struct verdict {
     const char *warnings;
     const struct harms *harms;           /* of each group */
     const struct problem_sums *problems; /* the same */
+    const struct quantile *downtimes;    /* the same: the mean per run, in seconds */
     const uint64_t *missed;              /* of each group: its runs in which a fault missed */
     /* The last sentences of `text`, which `rest` lacks: why the comparison may be unfair. */
     struct sentences doubts;

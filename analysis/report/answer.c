@@ -9,22 +9,6 @@
 #include "analysis/report/report.h"
 #include "analysis/runner/load_stored.h"
 
-/* Writes a line of prose. What stands between backquotes is code. */
-static void write_line(FILE *out, const char *line, size_t length)
-{
-    bool code = false;
-    for (const char *tick; (tick = memchr(line, '`', length)) != NULL; line = tick + 1) {
-        const size_t before = (size_t) (tick - line);
-        if (!code && memchr(tick + 1, '`', length - before - 1) == NULL)
-            break;
-        xml_escape_part(out, line, before);
-        fputs(code ? "</code>" : "<code>", out);
-        code = !code;
-        length -= before + 1;
-    }
-    xml_escape_part(out, line, length);
-}
-
 /* Writes a paragraph, and returns the text after the paragraph. Indented lines, such as tables and
  * commands, keep their form. */
 static const char *write_paragraph(FILE *out, const char *text)
@@ -33,7 +17,7 @@ static const char *write_paragraph(FILE *out, const char *text)
     fputs(kept ? "<pre tabindex=\"0\">" : "<p>", out);
     while (*text != '\0' && *text != '\n') {
         size_t length = strcspn(text, "\n");
-        write_line(out, text, length);
+        report_prose(out, text, length);
         fputc('\n', out);
         text += length + (text[length] == '\n');
     }
@@ -96,7 +80,7 @@ static void write_each(FILE *out, struct sentences sentences, const char *before
 {
     for (unsigned i = 0; i < sentences.count; i++) {
         fputs(before, out);
-        write_line(out, sentences.all[i], strlen(sentences.all[i]));
+        report_prose(out, sentences.all[i], strlen(sentences.all[i]));
         fputs(after, out);
     }
 }
@@ -111,7 +95,7 @@ static bool write_curves(struct report *r, const struct verdict *v)
     fputs("<ul>\n", r->out);
     write_each(r->out, v->details, "<li>", "</li>\n");
     fputs("</ul>\n</div>\n</div>\n", r->out);
-    return report_curve_table(r);
+    return true;
 }
 
 /* The headline, the choice in figures, and then the verdict's reasons and limits. */
@@ -125,7 +109,7 @@ static bool write_verdict(struct report *r, const struct verdict *v)
         rest = v->text;
     }
     fputs("<header>\n<h1>", r->out);
-    write_line(r->out, headline, strlen(headline));
+    report_prose(r->out, headline, strlen(headline));
     if (v->untested != NULL)
         fputs(". But the runs did not test everything.</h1>\n", r->out);
     else
@@ -133,7 +117,7 @@ static bool write_verdict(struct report *r, const struct verdict *v)
               r->out);
     if (v->untested != NULL) { /* `rest` begins with it, but other parts stand before `rest` */
         fputs("<p class=\"doubt\">", r->out);
-        write_line(r->out, v->untested, strlen(v->untested));
+        report_prose(r->out, v->untested, strlen(v->untested));
         fputs("</p>\n", r->out);
         rest += strnlen(rest, strlen(v->untested));
         rest += strspn(rest, " ");
@@ -143,11 +127,28 @@ static bool write_verdict(struct report *r, const struct verdict *v)
         return write_curves(r, v);
     if (r->groups.count == 1 && v->ruling == VERDICT_OPEN)
         return true; /* the summary has the rest */
-    report_harms(r);
     if (chooses && !report_choice(r, v->choice))
         return false;
     while (*rest != '\0')
         rest = write_paragraph(r->out, rest);
+    return true;
+}
+
+/* Of too many variants, keeps the best ones, the first one and the one with the worst run. */
+static bool choose_variants(struct report *r)
+{
+    if (r->groups.count <= REPORT_VARIANTS_MAX)
+        return true;
+    bool *chosen = arena_array(&r->arena, r->groups.count, sizeof *chosen);
+    if (chosen == NULL
+        || !verdict_best(r->database, &r->groups, REPORT_VARIANTS_MAX - 2, chosen, r->failure))
+        return false;
+    chosen[report_worst_variant(r)] = true;
+    r->shown = chosen;
+    r->measured.count = 0;
+    for (uint32_t i = 0; i < r->groups.count; i++)
+        if (chosen[i])
+            r->measured.rows[r->measured.count++] = r->measured.rows[i];
     return true;
 }
 
@@ -159,7 +160,8 @@ bool report_answer(struct report *r)
     r->harms = verdict.harms;
     r->problems = verdict.problems;
     r->curves = verdict.curves;
-    if (!write_verdict(r, &verdict))
+    if (!overview_read(r->database, &r->groups, &verdict, &r->arena, &r->measured, r->failure)
+        || !choose_variants(r) || !write_verdict(r, &verdict))
         return false;
     report_summaries(r);
     const char *text = r->groups.groups[0].texts[GROUP_SCENARIO_TEXT];

@@ -16,7 +16,7 @@ const struct column columns[COLUMN_COUNT] = {
      WEIGHT_MAJOR},
     {"lost_writes", "lost writes", "lost writes per run", PART_PROBLEMS, WEIGHT_MAJOR},
     {"stale_writes", "stale writes", "stale writes per run", PART_PROBLEMS, WEIGHT_MINOR},
-    {"lost_time", "lost time", "time lost per run, with an assumed price for each change of leader",
+    {"lost_time", "lost time", "time lost per run, with an assumed price for each election",
      PART_DOWNTIME, WEIGHT_MAJOR},
     {"availability", "availability", "availability", PART_DOWNTIME, WEIGHT_MINOR},
     {"downtime.p99", "downtime, p99", "long outages (p99)", PART_DOWNTIME, WEIGHT_MAJOR},
@@ -92,6 +92,10 @@ bool columns_read(struct report *r, struct column_tables *tables)
             tables->replaced[i - 1] = !tables->replaced[i];
         }
     }
+    /* The table of elections by cause replaces these. */
+    const bool mixes = overview_mixes_elections(&r->measured);
+    for (size_t i = 0; good && mixes && i < COLUMN_COUNT; i++)
+        tables->replaced[i] |= metric_mixes_elections(tables->of[i].metric);
     return good;
 }
 

@@ -128,8 +128,9 @@ static void write_one(struct report *r, const struct histories *h, uint32_t grou
     const struct phrase span = phrase_seconds(one->simulated);
     const struct phrase words = one->elections == 0
                                     ? phrase_format("none in %s", span.text)
-                                    : phrase_format("%" PRIu64 " in %s, %" PRIu64 " needless",
-                                                    one->elections, span.text, one->needless);
+                                    : phrase_format("%s in %s, %" PRIu64 " spurious",
+                                                    phrase_counted(one->elections, "election").text,
+                                                    span.text, one->needless);
     lane_begin(r->out, axis, r->groups.groups[group].name, words.text);
     write_faults(r->out, one, r->groups.groups[group].runs, one->longest / BINS);
     write_bars(r->out, "election", one->bins, most);

@@ -83,25 +83,3 @@ void report_harm(struct report *r, uint32_t group, enum harm_kind kind)
     }
     xml_escape(r->out, builder_close(&b));
 }
-
-void report_harms(struct report *r)
-{
-    for (enum harm_kind kind = 0; kind < HARM_OUTAGE; kind++) {
-        uint32_t count = 0, entry = 0;
-        for (uint32_t i = 0; i < r->groups.count; i++)
-            count += harms_have(&r->harms[i], kind);
-        for (uint32_t i = 0; i < r->groups.count; i++) {
-            if (!harms_have(&r->harms[i], kind))
-                continue;
-            if (report_entry(r->out, entry, count)) {
-                fprintf(r->out, "<p class=\"harm%s\" data-harm=\"%s\">",
-                        kind != HARM_TWO_WRITERS && r->harms[i].of[kind].by_design ? " by-design"
-                                                                                   : "",
-                        harm_keys[kind]);
-                report_harm(r, i, kind);
-                fputs("</p>\n", r->out);
-            }
-            report_entry_end(r->out, entry++, count);
-        }
-    }
-}

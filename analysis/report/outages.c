@@ -181,5 +181,9 @@ bool report_election_times(struct report *r)
         .singular = "election",
         .remark = "The start of each run is left out.",
     };
-    return write_picture(r, PERIOD_REELECTION, &subject);
+    struct subject own = subject;
+    if (overview_mixes_elections(&r->measured))
+        own.remark = "The start of each run is left out. Takeovers and transfers are included; the "
+                     "table of elections by cause separates them.";
+    return write_picture(r, PERIOD_REELECTION, &own);
 }

@@ -34,12 +34,17 @@ static bool write_figure(struct report *r, const struct plot_kind *kind, const s
     return good;
 }
 
-/* `x` is the parameter on the x axis, or NULL. */
+/* `x` is the parameter on the x axis, and `metric` is that of the y axis. NULL: the default. */
 static bool write_plot(struct report *r, const char *kind_name, const char *caption, int64_t run,
-                       const char *x)
+                       const char *x, const char *metric)
 {
     const struct plot_kind *kind = plot_find(kind_name);
-    struct plot_request request = {.one_run = run > 0, .run = run, .x = x, .title = ""};
+    struct plot_request request = {.one_run = run > 0,
+                                   .run = run,
+                                   .x = x,
+                                   .title = "",
+                                   .metrics = &metric,
+                                   .metric_count = metric != NULL};
     struct chart chart = {0};
     struct failure none = {0};
     struct stale_writes stale = {0};
@@ -66,13 +71,13 @@ static bool write_plot(struct report *r, const char *kind_name, const char *capt
 
 bool report_plot(struct report *r, const char *kind, const char *caption, int64_t run)
 {
-    return write_plot(r, kind, caption, run, NULL);
+    return write_plot(r, kind, caption, run, NULL, NULL);
 }
 
 bool report_curve_picture(struct report *r)
 {
-    return write_plot(r, "sensitivity", "A curve for each algorithm; less is better.", 0,
-                      r->curves.key);
+    return write_plot(r, "sensitivity", "Availability of each algorithm; higher is better.", 0,
+                      r->curves.key, "availability");
 }
 
 bool report_pictures(struct report *r)
@@ -90,7 +95,10 @@ bool report_pictures(struct report *r)
         {"sensitivity", "The effect of the varied parameter.", variants >= 3 && one_algorithm},
         {"heatmap", "The effect of the two varied parameters.",
          variants >= 4 && (one_algorithm || r->curves.count > 0)},
-        {"messages", "The messages of an election, by size of the cluster.",
+        {"messages",
+         overview_mixes_elections(&r->measured)
+             ? "Messages per election, by cluster size. The mean includes takeovers and transfers."
+             : "Messages per election, by cluster size.",
          r->overview.cluster_sizes > 1},
     };
     fputs("<section>\n<h2>More pictures</h2>\n", r->out);

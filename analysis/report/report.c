@@ -48,6 +48,29 @@ const char *report_code(struct report *r, const char *text)
     return builder_close(&b);
 }
 
+void report_prose(FILE *out, const char *line, size_t length)
+{
+    bool code = false;
+    for (const char *tick; (tick = memchr(line, '`', length)) != NULL; line = tick + 1) {
+        const size_t before = (size_t) (tick - line);
+        if (!code && memchr(tick + 1, '`', length - before - 1) == NULL)
+            break;
+        xml_escape_part(out, line, before);
+        fputs(code ? "</code>" : "<code>", out);
+        code = !code;
+        length -= before + 1;
+    }
+    xml_escape_part(out, line, length);
+}
+
+void report_table(FILE *out, const struct noted_grid *table, const char *kind)
+{
+    grid_write_html(out, &table->grid, table->title, kind);
+    fputs("<p class=\"note\">", out);
+    report_prose(out, table->notes, strlen(table->notes));
+    fputs("</p>\n", out);
+}
+
 /* Writes "conclave COMMAND DB". */
 static void begin_command(struct report *r, FILE *out, const char *command)
 {
@@ -120,20 +143,16 @@ struct few { /* the variants that the page shows */
     struct harms *harms;
 };
 
-/* Chooses the best variants, the first one and the one with the worst run, and says so. With few
- * variants, does nothing. */
-static bool choose_few(struct report *r, struct few *few)
+/* Reads the variants that report_answer() has chosen, and says so. */
+static bool read_few(struct report *r, struct few *few)
 {
-    const uint32_t worst = report_worst_variant(r);
-    if (r->groups.count <= REPORT_VARIANTS_MAX)
+    if (r->shown == NULL)
         return true;
-    bool *chosen = arena_array(&r->arena, r->groups.count, sizeof *chosen);
     const char **names = arena_array(&r->arena, (size_t) r->groups.count + 1, sizeof *names);
-    if (chosen == NULL || names == NULL
-        || !verdict_best(r->database, &r->groups, REPORT_VARIANTS_MAX - 2, chosen, r->failure))
+    if (names == NULL)
         return false;
     for (uint32_t i = 0, count = 0; i < r->groups.count; i++)
-        if (chosen[i] || i == worst)
+        if (r->shown[i])
             names[count++] = r->groups.groups[i].name;
     if (!groups_read(r->database, names, &few->groups, r->failure))
         return false;
@@ -188,7 +207,7 @@ bool report_write(struct report *r)
     bool good
         = write_head(r)
           && (observed ? report_observed(r)
-                       : report_read_writer_times(r) && report_answer(r) && choose_few(r, &few));
+                       : report_read_writer_times(r) && report_answer(r) && read_few(r, &few));
     for (size_t i = 0; good && !observed && i < sizeof sections / sizeof *sections; i++) {
         const bool folded = r->curves.count > 0 && sections[i].folded != NULL;
         if (folded) {

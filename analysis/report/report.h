@@ -9,7 +9,7 @@
 #include "analysis/base/builder.h"
 #include "analysis/base/failure.h"
 #include "analysis/base/grid.h"
-#include "analysis/compare/verdict.h"
+#include "analysis/compare/overview.h"
 #include "analysis/harm/problem_table.h"
 #include "analysis/store/read/runs.h"
 
@@ -28,6 +28,10 @@ struct report {
     const struct problem_sums *problems; /* as `harms` */
     const struct harms *harms;           /* of each of these variants; report_answer() reads them */
     struct curves curves;                /* of all variants; report_answer() finds them */
+    /* report_answer() chooses the variants that the page shows: `shown` has a place for each group,
+     * or is NULL for all of them. `measured` has a row for each chosen one. */
+    const bool *shown;
+    struct overview measured;
     const struct writer_time *writer_times; /* of all runs, by id; see report_writer_time() */
     size_t writer_time_count;
     struct stored_overview overview; /* report_write() reads it */
@@ -45,13 +49,11 @@ bool report_write(struct report *report);
 
 /* A part of the answer: the settings of the chosen group, and what they gain and cost. */
 bool report_choice(struct report *r, uint32_t choice);
-/* Another part: the harms that are worse than an outage, the worst first. */
-void report_harms(struct report *r);
-/* Another part: the summary of each variant. With several variants, readers open them. */
+/* Another part: the summary of the only variant; or the first table of `compare`, and the summary
+ * of each variant for readers to open. */
 void report_summaries(struct report *r);
-/* Another part, for curves: their picture, and their table. */
+/* Another part, for curves: their plot. */
 bool report_curve_picture(struct report *r);
-bool report_curve_table(struct report *r);
 bool report_answer(struct report *report);       /* which variant to choose; what was simulated */
 bool report_elections(struct report *report);    /* over time, a row for each variant */
 bool report_outages(struct report *report);      /* by length, a row for each variant */
@@ -81,6 +83,10 @@ bool report_read_writer_times(struct report *report);
 /* The seconds in which two leaders of a run could write, as a harm: unlike in the metric
  * `effective_split_brain_time`, handovers do not count. */
 double report_writer_time(const struct report *report, int64_t run);
+/* Writes a line of prose, escaped. What stands between backquotes is code. */
+void report_prose(FILE *out, const char *line, size_t length);
+/* Writes a table and its notes. `kind` is its class in the style sheet. */
+void report_table(FILE *out, const struct noted_grid *table, const char *kind);
 /* Writes the bytes as base64. */
 void report_base64(FILE *out, const unsigned char *bytes, size_t size);
 /* The variant's name; "all runs" if it has none. */

@@ -1,4 +1,5 @@
-/* The summary of each variant, with the rows that `run` and `sweep` print. */
+/* What was measured, below the answer: the summary that `run` and `sweep` print, and for several
+ * variants the first table of `compare`. */
 #include <string.h>
 
 #include "analysis/base/phrase.h"
@@ -6,48 +7,56 @@
 
 static void write_row(FILE *out, const struct problem_row *row)
 {
+    char hint[PROBLEM_HINT_MAX];
+    const size_t length = strcspn(row->text, "\n");
     fprintf(out, "<tr data-topic=\"%s\"%s><th scope=\"row\">%s%s</th><td>",
             problem_keys[row->topic], row->runs > 0 ? " class=\"problem\"" : "",
-            row->runs > 0 ? "<span role=\"img\" aria-label=\"problem\">!</span> " : "", row->label);
-    xml_escape(out, row->text);
-    if (row->missing_expectation != NULL)
-        fprintf(out, "\nNo expectation forbids this. To fail on it, add <code>%s</code>.",
-                row->missing_expectation);
+            row->runs > 0 ? "<span role=\"img\" aria-label=\"problem\">!</span>" : "", row->label);
+    xml_escape_part(out, row->text, length);
+    for (const char *line = row->text + length; *line == '\n'; line += strcspn(line, "\n")) {
+        line++;
+        fputs("<small>", out);
+        xml_escape_part(out, line, strcspn(line, "\n"));
+        fputs("</small>", out);
+    }
+    if (row->missing_expectation != NULL) {
+        fputs("<small>", out);
+        (void) problem_hint(hint, row);
+        report_prose(out, hint, strlen(hint));
+        fputs("</small>", out);
+    }
     fputs("</td></tr>\n", out);
 }
 
-static void write_table(FILE *out, const struct problem_table *table)
+static void write_summary(struct report *r, uint32_t group)
 {
-    fprintf(out, "<table class=\"summary\">\n<caption>Summary of %s</caption>\n",
-            phrase_counted(table->runs, "run").text);
-    for (unsigned i = 0; i < table->count; i++)
-        write_row(out, &table->rows[i]);
-    fputs("</table>\n", out);
-}
-
-static void write_variant(struct report *r, uint32_t group, const struct problem_table *table)
-{
-    fputs("<details class=\"summary\"><summary><b>", r->out);
-    report_variant(r->out, r->groups.groups[group].name);
-    fputs(table->problem_count == 0 ? "</b>: no problems" : "</b>: ", r->out);
-    for (unsigned i = 0; i < table->problem_count; i++)
-        fprintf(r->out, "%s%s", i == 0 ? "" : ", ", table->rows[i].label);
-    fputs("</summary>\n", r->out);
-    write_table(r->out, table);
-    fputs("</details>\n", r->out);
+    const struct problem_table table
+        = problem_table_of(&r->arena, &r->groups.wording, &r->harms[group], &r->problems[group]);
+    fputs("<table class=\"summary\">\n<caption>", r->out);
+    if (r->groups.count == 1)
+        fprintf(r->out, "Summary of %s", phrase_counted(table.runs, "run").text);
+    else
+        report_variant(r->out, r->groups.groups[group].short_name);
+    fputs("</caption>\n", r->out);
+    for (unsigned i = 0; i < table.count; i++)
+        write_row(r->out, &table.rows[i]);
+    fputs("</table>\n", r->out);
 }
 
 void report_summaries(struct report *r)
 {
-    for (uint32_t i = 0; i < r->groups.count; i++) {
-        const struct problem_table table
-            = problem_table_of(&r->arena, &r->groups.wording, &r->harms[i], &r->problems[i]);
-        if (r->groups.count == 1) {
-            write_table(r->out, &table);
-            return;
-        }
-        if (report_entry(r->out, i, r->groups.count))
-            write_variant(r, i, &table);
-        report_entry_end(r->out, i, r->groups.count);
+    if (r->groups.count == 1) {
+        write_summary(r, 0);
+        return;
     }
+    const struct noted_grid first = overview_first(&r->measured, GRID_AS_HTML);
+    fprintf(r->out, "<p class=\"caption\">%s</p>\n", first.title);
+    report_table(r->out, &first, "sortable values");
+    fputs("<details class=\"summaries\"><summary>Summary of each variant, with the worst seeds"
+          "</summary>\n<div>\n",
+          r->out);
+    for (uint32_t i = 0; i < r->groups.count; i++)
+        if (r->shown == NULL || r->shown[i])
+            write_summary(r, i);
+    fputs("</div></details>\n", r->out);
 }

@@ -4,7 +4,6 @@
 #include <string.h>
 
 #include "analysis/base/json.h"
-#include "analysis/compare/captions.h"
 #include "analysis/compare/flaws.h"
 #include "analysis/compare/overview.h"
 #include "analysis/report/columns.h"
@@ -36,11 +35,11 @@ static const char *mark_of(const struct column_tables *tables, size_t figure, si
     return columns_flattery(tables, figure, row) == FLATTERY_NONE && !beaten ? "best" : NULL;
 }
 
-static struct phrase changes_of(const struct harms *h)
+static struct phrase elections_of(const struct harms *h)
 {
     const struct phrase n
         = flaws_number((double) h->of[HARM_LEADER_CHANGES].count / (double) h->runs);
-    return phrase_format("%s change%s", n.text, strcmp(n.text, "1") == 0 ? "" : "s");
+    return phrase_format("%s election%s", n.text, strcmp(n.text, "1") == 0 ? "" : "s");
 }
 
 static const char *note_of(struct arena *arena, const struct column_tables *tables, size_t figure,
@@ -57,7 +56,7 @@ static const char *note_of(struct arena *arena, const struct column_tables *tabl
     if (strcmp(t->metric->name, "lost_time") == 0 && h->runs > 0)
         parts = phrase_format("%s%s down, plus the price of %s", bounded ? "; " : "",
                               phrase_seconds(harms_time_down(h) / (double) h->runs).text,
-                              changes_of(h).text);
+                              elections_of(h).text);
     return builder_format(
         arena, "%s%s%s%s",
         bounded ? figure_interval(t->metric->unit, row->low, row->high).text : "", parts.text,
@@ -132,36 +131,6 @@ static void write_table(struct report *r, const struct column_tables *tables, co
     grid_write_html(r->out, &g, label, "sortable");
 }
 
-bool report_curve_table(struct report *r)
-{
-    struct table table = {0};
-    struct curve_table made;
-    const struct metric_info *metric = &metric_infos[metric_find("lost_time", strlen("lost_time"))];
-    const bool read = table_read(r->database, metric, &r->groups, &table, r->failure);
-    if (read && table_is_stored(&table)) {
-        overview_of_curves(&made, &r->arena, &r->curves, &table, r->harms);
-        fputs("<h3>", r->out);
-        xml_escape(r->out, made.title);
-        fputs("</h3>\n", r->out);
-        for (unsigned i = 0; !r->arena.failed && i < made.grid_count; i++) {
-            struct grid *g = &made.grids[i];
-            for (size_t k = 1; k < strlen(g->alignment); k++) /* a card has no row of headings */
-                g->cells[k].text = caption_setting(&r->arena, r->curves.key, g->cells[k].text);
-            g->cells[0].text = "algorithm";
-            g->labelled = true;
-            grid_write_html(r->out, g, "A row for each curve", "labelled by-value");
-        }
-        fputs("<p class=\"note\">", r->out);
-        for (unsigned i = 0; i < made.notes.count; i++) {
-            xml_escape(r->out, made.notes.all[i]);
-            fputc('\n', r->out);
-        }
-        fputs("</p>\n", r->out);
-    }
-    table_free(&table);
-    return read;
-}
-
 bool report_variants(struct report *r)
 {
     struct column_tables tables;
@@ -171,10 +140,15 @@ bool report_variants(struct report *r)
         write_table(r, &tables, "Downtime of each variant", PART_DOWNTIME);
         fputs("<h3>Elections</h3>\n", r->out);
         write_table(r, &tables, "Elections of each variant", PART_ELECTIONS);
+        if (overview_mixes_elections(&r->measured)) {
+            const struct noted_grid causes = overview_elections(&r->measured, GRID_AS_HTML, true);
+            fprintf(r->out, "<h3>%s</h3>\n", causes.title);
+            report_table(r->out, &causes, "sortable values");
+        }
         fputs("<h3>Problems and costs</h3>\n", r->out);
         write_table(r, &tables, "Problems and costs of each variant", PART_PROBLEMS);
         fputs("<p class=\"note\">Lost time is the time of a run without a leader or without "
-              "writes, plus an assumed price for each change of leader, so it can exceed the "
+              "writes, plus an assumed price for each election, so it can exceed the "
               "length of the run. Availability counts the start; the other figures do not. The "
               "mean downtime is never "
               "marked, because it falls when a storm adds many short outages. A second writer "

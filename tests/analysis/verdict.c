@@ -121,12 +121,43 @@ Test(verdict, safe_writes_that_more_than_double_the_lost_time_are_a_trade)
     says("Only you can weigh this trade: bully is faster, but had two leaders");
 }
 
-Test(verdict, the_price_of_a_change_is_named_if_it_decides)
+Test(verdict, an_assumed_price_makes_no_winner_of_the_variant_with_more_downtime)
 {
     add("nervous", 1, 30);
     add("calm", 2, 1);
-    says("Choose calm: it has 2 s without a leader and 1 change of leader per run; nervous has 1 s "
-         "and 30 changes. This assumes that a change of leader costs 1 s");
+    says("There is a trade-off between downtime and leader changes: nervous has 1 s without a "
+         "leader and 30 changes of leader per run; calm has 2 s and 1 change. calm is better only "
+         "if an election costs more than 34.5 ms; `lost_time` assumes 1 s.");
+}
+
+Test(verdict, equal_lost_time_with_unequal_downtime_is_no_tie)
+{
+    add("nervous", 2, 90);
+    struct contender *calm = add("calm", 85, 7);
+    says("There is a trade-off");
+    set(calm, SCORE_MESSAGES, 3, RUNS);
+    says("There is a trade-off");
+}
+
+Test(verdict, less_downtime_with_split_brain_is_no_trade_off_in_leader_changes)
+{
+    set(add("unsafe", 1, 30), SCORE_TWO_WRITERS, 30, RUNS);
+    add("calm", 2, 1);
+    says("Choose calm");
+}
+
+Test(verdict, a_price_that_the_user_has_set_decides)
+{
+    add("nervous", 1, 30);
+    add("calm", 2, 1);
+    struct judgement j;
+    const struct judgement_request request
+        = {.contenders = field.all, .count = field.count, .has_own_price = true};
+    cr_assert(judge(&request, &j));
+    cr_expect_eq(j.ruling, RULING_WINNER);
+    cr_expect_eq(j.best, 1);
+    cr_expect(j.price_decides);
+    judgement_free(&j);
 }
 
 Test(verdict, messages_decide_only_if_the_lost_time_differs_by_less_than_a_tenth)

@@ -106,17 +106,19 @@ refuses 'one --y-label for each --metric' plot paper.db --kind sensitivity --met
 [ ! -e wrong.svg ] || fail "a refused command wrote a picture"
 
 # ---- A grid gets curves ----
-ends_with 0 sweep paper.yaml --vary algorithm=raft,ring,viewstamped_replication --vary network.loss=20%,0%,5% --seeds 1..10 --db loss.db
+ends_with 0 sweep paper.yaml --vary algorithm=raft,ring,viewstamped_replication --vary network.loss=20%,0%,5% --seeds 1..10 --db loss.db \
+    --set leader_change_cost=1s
 says 'With 5% loss, viewstamped_replication does best.' 'Between 0% and 5% loss, raft falls behind'
 says 'With 20% loss, the runs cannot tell which of ring and viewstamped_replication is best.'
-matches '^  Packet loss +0% +5% +20%$' '^  raft( +[0-9.]+ s){3}$'
 omits 'algorithm=' unfair
-ends_with 0 compare paper.db
+ends_with 0 compare loss.db --metric lost_time
+matches '^  Packet loss +0% +5% +20%$' '^  raft( +[0-9.]+ s){3}$'
+ends_with 0 compare paper.db --all
 says 'The order by lost time shows no clear change.' 'With 25 nodes, ring had two leaders'
-matches 'availability +start' # Raft is down for less time than viewstamped replication, but starts later
+matches 'outage +start' # Raft is down for less time than viewstamped replication, but starts later
 ends_with 0 report loss.db -o page.html
 sed '/<\/header>/q' page.html >top.html
-inside top.html matches '<figure>' 'raft falls behind' 'data-label="5% loss"'
+inside top.html matches '<figure>' 'raft falls behind' '>raft, 5% loss</th>'
 [ "$(sed '/<details class="folded">/q' page.html | grep -c 'class="lane"')" = 0 ] || fail "a variant's strip is not folded away"
 
 # ---- The CSV of `sensitivity` has a series for each algorithm; `--x algorithm` gives the form of 0.4.0 ----
@@ -151,7 +153,7 @@ END
 ends_with 0 sweep homework.yaml --seeds 1..5
 inside out says 'is shorter than the latency' 'The comparison may be unfair to lease: no node can reach s1'
 ends_with 0 report homework.db -o page.html
-inside page.html says 'But the comparison may be unfair.</h1>' '<dt>Set</dt><dd><code>algorithm=raft' '<p class="harm" data-harm="two_writers">' 'down, plus the price of'
+inside page.html says 'But the comparison may be unfair.</h1>' '<dt>Set</dt><dd><code>algorithm=raft' 'data-topic="split_brain" class="problem"' 'down, plus the price of'
 inside page.html omits Unset 'data-label="availability"[^/]*/b> <i>best'
 ends_with 0 compare homework.db --format latex
 says '{[}1] \textbackslash{}input\{x\} 5\% \& \$\_\#\textasciicircum{}\textasciitilde{} \textbackslash{}end\{tabular\} & $'

@@ -32,7 +32,7 @@ compare 0 lax lax; matches '^Cannot tell'
 compare 1 lax lax --strict
 sweep 0 gate both --set 'expect=[]' --vary raft.election_timeout=150ms..300ms,1100ms..2s
 says 'With raft.election_timeout=1100ms..2s, the crash'; omits 'Choose raft.election_timeout=1100'
-matches 'runs +missed' '^  1100ms..2s +20 +20 '
+matches ' missed$' '^  1100ms..2s .* 20/20$'
 
 # A run that a limit ends passes nothing.
 sweep 1 gate short --max-events 50; omits PASS; cases short 2 0; says '--max-events 50'

@@ -20,16 +20,16 @@ begins 'messages_per_election is lowest with raft:'; omits 'Choose|lost.time'
 ends_with 0 compare two.db --metric recovery_time; begins 'recovery_time has no value in any run.'
 
 # The usual tables leave the start out, and tell changes of leader from elections.
-ends_with 0 compare two.db; matches '^reelection_time.mean' '^messages_per_reelection' '^leader_moves'; omits '^election_time'
+ends_with 0 compare two.db --all; matches '^reelection_time.mean' '^messages_per_reelection' '^leader_moves'; omits '^election_time'
 sweep same 1..2 --set cluster.nodes=3 --set raft.election_timeout=2s..3s --set 'cluster.overrides={n1: {raft.election_timeout: 200ms}}' --set faults.0.for=100ms
 says 'none; re-elections of the same leader: 1 per run'
 cp "$root/tests/released/0.5.0/sweep.db" old.db
-ends_with 0 compare old.db; matches '^election_time.mean' '^elections_per_hour'
+ends_with 0 compare old.db --all; matches '^election_time.mean' '^elections_per_hour'
 ends_with 0 compare old.db --metric leader_moves; begins 'The version that made these runs did not measure leader_moves.'
 
 # Two writers follow at once, and writes that nobody counted are not 0.
 sweep cut 1..3 --vary algorithm=raft,bully --set 'workload={interval: 50ms, guard: none}' --set 'faults=[{at: 1s, for: 2s, isolate: leader}]'
-matches '^  bully .* not counted$'
+matches '^  bully .* n/a$'; says 'Lost writes need a replicated log'
 ends_with 0 compare cut.db --metric availability
 [[ $(tr '\n' ' ' <out) =~ ^availability\ is\ highest\ with\ bully:[^a-z]*against[^a-z]*with\ raft\.\ [a-z]*\ had\ two\ leaders ]] || fail "two writers do not follow"
 ends_with 0 compare cut.db --prefer lost_writes; says 'bully has no value for lost_writes'
@@ -47,7 +47,7 @@ sweep many 1..30 --vary raft.check_quorum=false,true; begins 'The runs show no d
 
 # What the names share stands once. Scripts still get whole names.
 sweep long 1..10 --vary raft.election_timeout=150ms..300ms,600ms..900ms --vary cluster.nodes=5
-matches '^  5 nodes, raft.election_timeout +runs' '^  600ms..900ms +10'
+matches '^  5 nodes, raft.election_timeout +availability' '^  600ms..900ms +[0-9.]+ %'
 ends_with 0 compare long.db --format csv --metric elections; matches '^elections,"raft.election_timeout=600ms..900ms, cluster.nodes=5"'
 
 # Curves are compared at each value.

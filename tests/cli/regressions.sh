@@ -88,7 +88,7 @@ for version in 0.1.0 0.2.0; do
     compare 0 now "$version"; matches 'Different versions'
     compare 1 now-slow "$version" --metric downtime.max
     compare 2 now "$version" --metric lost_time; matches 'did not measure'
-    ends_with 0 compare "$version.db"; omits '^lost_time'
+    ends_with 0 compare "$version.db" --all; omits '^lost_time'
 done
 
 # Mistakes.

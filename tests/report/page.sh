@@ -24,7 +24,7 @@ grep -q "<p>This is a first scenario to run" "$work/page.html" || fail "the page
 
 # Below the headline stand the settings to change, and what they gain and cost. A name may contain a colon.
 "$conclave" sweep - --seeds 1..10 --quiet --db "$work/choice.db" <<'END'
-{duration: 20s, cluster: {nodes: 3}, algorithm: raft, faults: [{every: 1s, for: 100ms, pause: leader}, {at: 18.5s, crash: leader}], variants: [
+{duration: 20s, cluster: {nodes: 3}, algorithm: raft, leader_change_cost: 1s, faults: [{every: 1s, for: 100ms, pause: leader}, {at: 18.5s, crash: leader}], variants: [
   {name: hasty, set: {raft.election_timeout: 40ms..80ms, raft.heartbeat_interval: 20ms, raft.pre_vote: true}},
   {name: "b: calm", set: {raft.election_timeout: 500ms..600ms, raft.pre_vote: true}}]}
 END
@@ -65,11 +65,11 @@ marks() { # LATENCIES
   {name: raft}, {name: bully, set: {algorithm: bully}}]}
 END
 "$conclave" report "$work/writers.db" -o "$work/writers.html"
-flattered=$(grep -m1 '>bully</th>.*data-label="availability"' "$work/writers.html")
+flattered=$(grep -m1 '>bully</th>.*data-label="lost time".*data-label="availability"' "$work/writers.html")
 [[ $flattered == *"two writers"* && $flattered != *best* ]] || fail "two writers look good: $flattered"
 [[ $(sed -n '/<header>/,/<\/header>/p' "$work/writers.html") == *Cost*'data-metric="availability"'* ]] || fail "the cost leaves out the availability"
 # The page begins with the worst harm, shows its run, and has one figure for it.
-said=$(grep -m1 'data-harm=' "$work/writers.html" | sed -n 's/.*data-harm="two_writers"><b>bully<.* for \([0-9.]* s\).*/\1/p')
+said=$(grep -m1 '>bully</th>' "$work/writers.html" | sed -n 's/.*data-label="split brain"[^>]*><mark>\([0-9.]* s\).*/\1/p')
 grep -q "data-label=\"two can write\"[^/]*<b>${said:-nothing}</b>" "$work/writers.html" || fail "the table does not have the ${said:-figure} of the first harm"
 grep -q '<details open><summary>Details: <b>bully' "$work/writers.html" || fail "an outage counts as worse than two writers"
 front=$("$conclave" plot "$work/writers.db" --kind trade-off --x availability --y availability --csv - | cut -d, -f8,10 | paste -sd ' ')

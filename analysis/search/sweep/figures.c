@@ -2,15 +2,13 @@
 
 #include <string.h>
 
-#include "analysis/compare/overview.h"
-#include "analysis/compare/short_names.h"
+#include "analysis/base/text.h"
+#include "analysis/compare/curve_table.h"
 #include "analysis/harm/words.h"
 
 static const char *const metrics[FIGURE_TABLES]
     = {"downtime.mean",    "elections_per_hour", "availability", "effective_split_brain_time",
-       "split_brain_time", "lost_time",          "startup_time", "lost_writes",
-       "leader_moves"};
-enum { AVAILABILITY = 2, LOST_TIME = 5, STARTUP = 6, LOST_WRITES, MOVES }; /* places in this list */
+       "split_brain_time", "lost_time"};
 
 /* The functions for the columns: each takes one figure from a table's row. */
 static double estimate_of(const struct table_row *row)
@@ -89,22 +87,6 @@ static bool read_groups(struct sweep *s, struct database *d, struct run_groups *
     return groups_read(d, wanted, groups, failure);
 }
 
-static bool name_rows(struct figures *figures, struct table *table)
-{
-    const struct plan *plan = figures->plan;
-    const char **names
-        = (const char **) arena_array(figures->arena, plan->variant_count, sizeof *names);
-    if (names == NULL)
-        return false;
-    for (unsigned v = 0; v < plan->variant_count; v++)
-        names[v] = table->rows[v].variant = plan->names[v];
-    const char *shared = names_shorten(figures->arena, names, plan->variant_count);
-    table->heading = *shared == '\0' ? "variant" : shared;
-    for (unsigned v = 0; v < plan->variant_count; v++)
-        table->rows[v].short_name = names[v];
-    return true;
-}
-
 bool figures_read(struct sweep *s, struct figures *figures, struct failure *failure)
 {
     *figures = (struct figures){.plan = s->plan, .arena = &s->arena};
@@ -116,25 +98,20 @@ bool figures_read(struct sweep *s, struct figures *figures, struct failure *fail
         read = table_read_by(d, &metric_infos[metric], s->plan->variant_count, variant_of, figures,
                              &figures->tables[i], failure);
     }
-    read = read
-           && (name_rows(figures, &figures->tables[LOST_TIME])
-               || failure_set(failure, "out of memory"));
     struct verdict verdict = {.choice = GROUP_NONE};
     read = read && verdict_read(d, &figures->groups, NULL, NULL, figures->arena, &verdict, failure);
     figures->verdict = verdict;
-    if (read && verdict.curves.count > 0)
-        read = table_read(d, figures->tables[LOST_TIME].metric, &figures->groups,
-                          &figures->curve_table, failure);
+    read = read
+           && overview_read(d, &figures->groups, &verdict, figures->arena, &figures->overview,
+                            failure);
     figures->harms = arena_array(figures->arena, s->plan->variant_count, sizeof *figures->harms);
     figures->problems
         = arena_array(figures->arena, s->plan->variant_count, sizeof *figures->problems);
-    figures->missed = arena_array(figures->arena, s->plan->variant_count, sizeof *figures->missed);
     read = read && arena_check(figures->arena, failure);
     for (uint32_t i = 0; read && i < figures->groups.count; i++)
         if (figures->variants[i] != GROUP_NONE) {
             harms_add(&figures->harms[figures->variants[i]], &verdict.harms[i]);
             problem_sums_add(&figures->problems[figures->variants[i]], &verdict.problems[i]);
-            figures->missed[figures->variants[i]] += verdict.missed[i];
         }
     if (verdict.choice != GROUP_NONE)
         figures->choice = figures->groups.groups[verdict.choice].texts[GROUP_VARIANT];
@@ -146,7 +123,6 @@ void figures_free(struct figures *figures)
 {
     for (unsigned i = 0; i < FIGURE_TABLES; i++)
         table_free(&figures->tables[i]);
-    table_free(&figures->curve_table);
     groups_free(&figures->groups);
 }
 
@@ -160,17 +136,16 @@ static const struct table_row *row_of(const struct figures *figures, size_t colu
 
 void figures_print(const struct figures *figures, FILE *out)
 {
-    const struct overview overview = {figures->harms,
-                                      &figures->tables[LOST_TIME],
-                                      &figures->tables[AVAILABILITY],
-                                      &figures->tables[STARTUP],
-                                      &figures->tables[LOST_WRITES],
-                                      &figures->tables[MOVES],
-                                      figures->missed};
-    if (figures->verdict.curves.count > 0)
-        overview_print_curves(out, figures->arena, &figures->verdict, &figures->curve_table, false);
-    else
-        overview_print(out, figures->arena, &overview, false);
+    const struct overview *o = &figures->overview;
+    if (o->count == 0)
+        return;
+    const struct noted_grid first = overview_first(o, GRID_AS_TEXT);
+    noted_grid_write(out, &first, text_columns());
+    curve_details_write(out, figures->arena, GRID_AS_TEXT, &figures->verdict);
+    if (overview_mixes_elections(o)) {
+        const struct noted_grid elections = overview_elections(o, GRID_AS_TEXT, false);
+        noted_grid_write(out, &elections, text_columns());
+    }
 }
 
 struct problem_table figures_summary(const struct figures *figures, unsigned variant)

@@ -4,11 +4,11 @@
 #define CONCLAVE_SEARCH_SWEEP_FIGURES_H
 
 #include "analysis/base/json.h"
-#include "analysis/compare/verdict.h"
+#include "analysis/compare/overview.h"
 #include "analysis/harm/problem_table.h"
 #include "analysis/search/sweep/sweep.h"
 
-#define FIGURE_TABLES 9
+#define FIGURE_TABLES 6
 
 struct figures {
     const struct plan *plan;
@@ -19,16 +19,15 @@ struct figures {
     const char *choice;                 /* the variant that wins, or NULL; borrowed */
     struct problem_sums *problems;      /* of each variant of the plan */
     struct harms *harms;                /* of each variant of the plan */
-    uint64_t *missed;                   /* the same, for verdict.missed */
     struct table tables[FIGURE_TABLES]; /* with a row for each variant of the plan */
-    struct table curve_table;           /* with a row for each group, if the verdict has curves */
+    struct overview overview;           /* with a row for each group */
 };
 
 /* Reads all runs of the sweep's database. False with *failure. Call figures_free() in any case. */
 bool figures_read(struct sweep *s, struct figures *figures, struct failure *failure);
 void figures_free(struct figures *figures);
 
-/* Prints a line for each variant, or for each curve; nothing if the arena fails. */
+/* Prints the first table of `compare`, and what explains it; nothing if the arena fails. */
 void figures_print(const struct figures *figures, FILE *out);
 /* Writes members of a JSON object, in base units; null if the variant has nothing to measure. */
 void figures_write_json(const struct figures *figures, unsigned variant, struct json *j);

@@ -136,6 +136,30 @@ static void print_story_opening(const struct sweep *s)
     text_line(".\n");
 }
 
+/* The marked rows of each variant's summary: steps can pass despite split brain or a storm. */
+static void print_story(struct sweep *s, const struct figures *figures)
+{
+    print_story_opening(s);
+    struct problem_table with_hints = {0};
+    for (unsigned v = 0; v < s->plan->variant_count; v++) {
+        if (figures->harms[v].runs == 0)
+            continue;
+        const struct problem_table table = figures_summary(figures, v);
+        if (table.problem_count == 0)
+            continue;
+        if (s->plan->variant_count > 1)
+            text_printf("%s:\n", s->plan->names[v]);
+        else
+            with_hints = table;
+        problem_table_print(text_out(), &table,
+                            (struct problem_style){.indent = 2, .only_problems = true});
+        text_line("");
+    }
+    print_expectations(s, false);
+    print_untested(s);
+    problem_table_print_hints(text_out(), &with_hints, 0);
+}
+
 static void print_next_step(const struct sweep *s)
 {
     if (s->plan->shard_count > 1) {
@@ -187,14 +211,14 @@ static void print_variants(struct sweep *s, const struct figures *figures)
  * printed nevertheless. The results of --causes and --until are printed even with --quiet. */
 static bool print_text(struct sweep *s)
 {
-    const bool quiet = s->quiet, is_story = tells_story(s), has_figures = !quiet && !is_story;
+    const bool quiet = s->quiet, is_story = tells_story(s);
     struct figures figures = {0};
-    bool good = !has_figures || figures_read(s, &figures, &s->failure);
-    if (is_story && !quiet)
-        print_story_opening(s);
-    if (!has_figures || !good) {
+    bool good = quiet || figures_read(s, &figures, &s->failure);
+    if (quiet || !good) {
         print_expectations(s, quiet);
         print_untested(s);
+    } else if (is_story) {
+        print_story(s, &figures);
     } else if (s->plan->variant_count == 1 && figures.harms[0].runs > 0) {
         print_one_variant(s, &figures);
     } else {
@@ -206,7 +230,7 @@ static bool print_text(struct sweep *s)
                           text_out());
     if (s->until != NULL)
         until_tell(s->until, s->plan->names, text_out());
-    if (has_figures || (!quiet && s->plan->shard_count > 1))
+    if (!quiet && (!is_story || s->plan->shard_count > 1))
         print_next_step(s);
     return good && arena_check(&s->arena, &s->failure);
 }

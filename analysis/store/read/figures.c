@@ -66,6 +66,22 @@ struct selection select_believers(struct database *d, struct stored_value *row,
         "'effective_split_brain_time') GROUP BY run.id ORDER BY run.id");
 }
 
+struct selection select_wins(struct database *d, struct stored_wins *row, struct failure *failure)
+{
+    selected_columns columns
+        = {INTO(&row->run, "run_id"), INTO(&row->cause, "cause"), INTO(&row->count, "count(*)"),
+           INTO(&row->seconds, "total(decided_ns - started_ns) / 1e9"),
+           INTO(&row->messages, "total(messages)")};
+    return selection_open(
+        d, columns, ALL_RUNS, failure,
+        "(SELECT run_id, started_ns, decided_ns, messages,"
+        " CASE WHEN trigger = 'takeover' THEN %d WHEN trigger = 'transfer' THEN %d"
+        " WHEN trigger = 'timeout' AND vacant_ns IS NULL THEN %d ELSE %d END AS cause"
+        " FROM election WHERE outcome = 'won' AND trigger IS NOT 'startup')"
+        " GROUP BY run_id, cause",
+        WON_TAKEOVER, WON_TRANSFER, WON_SPURIOUS, WON_FAILOVER);
+}
+
 bool select_stale_writes(struct database *d, int64_t run, double *count, struct failure *failure)
 {
     selected_columns columns = {INTO(count, "total(value)")};

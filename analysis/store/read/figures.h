@@ -20,6 +20,15 @@ bool select_samples(struct database *d, const char *metric, struct stored_value 
 struct selection select_believers(struct database *d, struct stored_value *row,
                                   struct failure *failure);
 
+enum won_cause { WON_FAILOVER, WON_TAKEOVER, WON_TRANSFER, WON_SPURIOUS, WON_CAUSE_COUNT };
+
+struct stored_wins { /* the won elections of a run that have one cause, after the start */
+    int64_t run, cause, count;
+    double seconds, messages; /* sums */
+};
+/* An election that follows the loss of the leader is a failover, also if a timeout began it. */
+struct selection select_wins(struct database *d, struct stored_wins *row, struct failure *failure);
+
 /* 0 if the run has no such figure. */
 bool select_stale_writes(struct database *d, int64_t run, double *count, struct failure *failure);
 

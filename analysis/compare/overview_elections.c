@@ -1,0 +1,88 @@
+/* The table of elections by cause. A takeover is often instant, so a mean over all elections can be
+ * far below the cost of a failover. */
+#include "analysis/compare/flaws.h"
+#include "analysis/compare/overview.h"
+
+#define COLUMNS_PER_CAUSE 3
+
+static const struct {
+    const char *one, *many, *note;
+} causes[WON_CAUSE_COUNT] = {
+    [WON_FAILOVER] = {"failover", "failovers", "A failover replaces a lost leader."},
+    [WON_TAKEOVER]
+    = {"takeover", "takeovers", "In a takeover, a node with a higher priority deposes the leader."},
+    [WON_TRANSFER] = {"transfer", "transfers", "In a transfer, the leader hands over."},
+    [WON_SPURIOUS] = {"spurious", "spurious", "A spurious election deposes a healthy leader."},
+};
+
+bool overview_mixes_elections(const struct overview *o)
+{
+    for (const struct overview_row *row = o->rows; row < o->rows + o->count; row++) {
+        unsigned present = 0;
+        for (unsigned cause = 0; cause < WON_CAUSE_COUNT; cause++)
+            present += row->elections[cause].count > 0;
+        const uint64_t planned
+            = row->elections[WON_TAKEOVER].count + row->elections[WON_TRANSFER].count;
+        if (present > 1 && planned > 0)
+            return true;
+    }
+    return false;
+}
+
+static bool occurs(const struct overview *o, enum won_cause cause)
+{
+    for (uint32_t i = 0; i < o->count; i++)
+        if (o->rows[i].elections[cause].count > 0)
+            return true;
+    return false;
+}
+
+static void add_value(struct grid *g, struct phrase text, double value)
+{
+    GRID_CELL(g, .text = builder_format(g->arena, "%s", text.text),
+              .order = builder_format(g->arena, "%.12g", value));
+}
+
+static void add_cause(struct grid *g, const struct election_sums *sums, uint64_t runs)
+{
+    const double count = (double) sums->count;
+    add_value(g, flaws_number(count / (double) runs), count / (double) runs);
+    if (sums->count == 0) {
+        GRID_CELL(g, .text = "-", .order = "");
+        GRID_CELL(g, .text = "-", .order = "");
+        return;
+    }
+    add_value(g, phrase_seconds(sums->seconds / count), sums->seconds / count);
+    add_value(g, flaws_number(sums->messages / count), sums->messages / count);
+}
+
+struct noted_grid overview_elections(const struct overview *o, enum grid_form form, bool all)
+{
+    char words[WORDING_TEXT_MAX];
+    struct heading headings[COLUMNS_PER_CAUSE * WON_CAUSE_COUNT];
+    enum won_cause shown[WON_CAUSE_COUNT];
+    unsigned count = 0, columns = 0;
+    for (enum won_cause cause = 0; cause < WON_CAUSE_COUNT; cause++) {
+        const bool is_wanted = all || cause != WON_SPURIOUS;
+        if (cause != WON_FAILOVER && !(is_wanted && occurs(o, cause)))
+            continue;
+        shown[count++] = cause;
+        headings[columns++] = (struct heading){causes[cause].many, "per run"};
+        headings[columns++] = (struct heading){causes[cause].one, "election"};
+        headings[columns++] = (struct heading){causes[cause].one, "messages"};
+    }
+    struct noted_grid t
+        = noted_grid_begin(o->arena, form, o->wording, o->heading, headings, columns);
+    t.title = "Elections by cause";
+    for (const struct overview_row *row = o->rows; row < o->rows + o->count; row++) {
+        GRID_CELL(&t.grid, .text = row->name);
+        for (unsigned i = 0; i < count; i++)
+            add_cause(&t.grid, &row->elections[shown[i]], row->runs);
+    }
+    noted_grid_note(&t, "Mean duration (from the first candidacy) and messages of a won election.");
+    for (unsigned i = 0; i < count; i++)
+        noted_grid_note(&t, "%s", wording_text(words, o->wording, causes[shown[i]].note));
+    if (!all && occurs(o, WON_SPURIOUS))
+        noted_grid_note(&t, "Spurious elections are left out.");
+    return t;
+}
