@@ -11,11 +11,13 @@
 #include "sim/assert.h"
 
 #define BINS 120u
+#define STORM_STEPS 8 /* heights of the band of storms */
 
 struct history { /* of one variant */
     uint64_t elections, needless;
     uint64_t bins[BINS], needless_bins[BINS];
     double faulty[BINS]; /* seconds with an active fault, over all runs */
+    double stormy[BINS]; /* the same, with an election storm */
     double simulated;    /* seconds of all runs */
     double longest;      /* run, in s */
 };
@@ -60,20 +62,39 @@ static void take_election(struct histories *h, const struct won_election *e)
     one->needless_bins[bin] += e->needless;
 }
 
+/* Adds a period of one run to the seconds of each bin. */
+static void cover(const struct history *one, double seconds[BINS], double begin, double end)
+{
+    const double width = one->longest / BINS;
+    for (unsigned i = bin_of(one, begin); begin < end && i <= bin_of(one, end); i++)
+        seconds[i] += fmax(fmin(end, (i + 1) * width) - fmax(begin, i * width), 0);
+}
+
 static void take_fault(struct histories *h, const struct stored_fault *f)
 {
     struct history *one = history_of(h, f->run);
     if (one == NULL)
         return;
-    double width = one->longest / BINS;
     if (f->run != h->run)
         h->covered = 0;
     h->run = f->run;
     double begin = fmax(f->begin, h->covered);
     double end = fmin(f->end, one->longest);
-    for (unsigned i = bin_of(one, begin); begin < end && i <= bin_of(one, end); i++)
-        one->faulty[i] += fmax(fmin(end, (i + 1) * width) - fmax(begin, i * width), 0);
+    cover(one, one->faulty, begin, end);
     h->covered = fmax(h->covered, end);
+}
+
+static bool read_storms(struct report *r, struct histories *h)
+{
+    struct stored_storm storm;
+    struct selection storms = select_storms(r->database, r->groups.runs[0].id, &storm, r->failure);
+    for (size_t i = 0; i < r->groups.run_count; i++) {
+        struct history *one = &h->all[r->groups.runs[i].group];
+        selection_again(&storms, r->groups.runs[i].id);
+        while (selection_next(&storms))
+            cover(one, one->stormy, storm.begin, storm.end);
+    }
+    return selection_close(&storms);
 }
 
 static bool read_all(struct report *r, struct histories *h)
@@ -94,7 +115,7 @@ static bool read_all(struct report *r, struct histories *h)
     struct selection faults = select_faults(r->database, ALL_RUNS, &fault, r->failure);
     while (selection_next(&faults))
         take_fault(h, &fault);
-    return selection_close(&faults);
+    return selection_close(&faults) && read_storms(r, h);
 }
 
 static void write_bars(FILE *out, const char *kind, const uint64_t bins[BINS], uint64_t most)
@@ -121,6 +142,22 @@ static void write_faults(FILE *out, const struct history *one, uint64_t runs, do
     lane_bars_end(out);
 }
 
+/* A storm can lack winners, and would then leave the row empty. Neighbours of about the same height
+ * become one bar. */
+static void write_storms(FILE *out, const struct history *one, uint64_t runs)
+{
+    const double full = one->longest / BINS * (double) runs;
+    lane_bars(out, "storm");
+    for (unsigned begin = 0, end; begin < BINS; begin = end) {
+        const double steps = ceil(STORM_STEPS * one->stormy[begin] / full);
+        for (end = begin + 1; end < BINS && ceil(STORM_STEPS * one->stormy[end] / full) == steps;)
+            end++;
+        if (steps > 0)
+            lane_bar(out, (double) begin / BINS, (double) end / BINS, fmin(steps / STORM_STEPS, 1));
+    }
+    lane_bars_end(out);
+}
+
 static void write_one(struct report *r, const struct histories *h, uint32_t group,
                       const struct lane_axis *axis, uint64_t most)
 {
@@ -133,6 +170,7 @@ static void write_one(struct report *r, const struct histories *h, uint32_t grou
                                                     span.text, one->needless);
     lane_begin(r->out, axis, r->groups.groups[group].name, words.text);
     write_faults(r->out, one, r->groups.groups[group].runs, one->longest / BINS);
+    write_storms(r->out, one, r->groups.groups[group].runs);
     write_bars(r->out, "election", one->bins, most);
     write_bars(r->out, "needless", one->needless_bins, most);
     lane_end(r->out);
@@ -142,6 +180,7 @@ static void write_all(struct report *r, const struct histories *h)
 {
     static const char *const legend[] = {"election", "failover, takeover or handover",
                                          "needless", "needless election: the leader was healthy",
+                                         "storm",    "election storm; full height: in every run",
                                          "fault",    "most runs have a fault at this time",
                                          NULL};
     const struct lane_axis first = {0, h->all[0].longest, false}, *axis = &first;

@@ -76,6 +76,13 @@ won=$(sqlite3 same.db "SELECT CAST(value AS INT) FROM metric WHERE name = 'elect
 inside page.html says "leader changes</th><td>$moves;" "the price of $won elections" "<span>$won elections in"
 inside page.html omits "\b$won (leader )?changes"
 
+# ---- The report shows a storm without winners ----
+ends_with 0 run latency-only.yaml --seed 5 --db storm.db --quiet
+ends_with 0 report storm.db -o page.html
+inside page.html matches '<h1>The cluster had an election storm' '<path class="storm" d="M'
+ends_with 0 report size.db -o page.html
+inside page.html omits '<path class="storm" d="M'
+
 # ---- Earlier releases did not measure everything ----
 ends_with 0 compare "$root/tests/released/0.5.0/sweep.db"
 matches '^  true, 0% loss .* ≤ 3 +n/a +none$'
