@@ -1,5 +1,4 @@
-/* conclave compare: a table for each metric, with a row for each variant and confidence intervals.
- */
+/* conclave compare: compares the variants of a database, or two databases. */
 #include <math.h>
 #include <stdlib.h>
 #include <string.h>
@@ -12,10 +11,10 @@ static const struct cli_option option_baseline
     = {"--baseline", VALUE_TEXT, FILE_NONE, "VARIANT", "compare the other variants with this one"};
 static const struct cli_option option_against
     = {"--against", VALUE_TEXT, FILE_READ, "DB",
-       "exit with status 1 if a figure is worse than in this earlier database"};
+       "exit with status 1 if a metric is worse than in this earlier database"};
 static const struct cli_option option_tolerance
     = {"--tolerance", VALUE_TEXT, FILE_NONE, "SHARE",
-       "with --against: so much worse may a figure be; default 10%"};
+       "with --against: how much worse a metric may get; default 10%"};
 
 static bool form_of(const struct cli *cli, enum table_form *form)
 {
@@ -109,30 +108,33 @@ const struct command compare_command = {
       "--all, --baseline and the other formats add a table for each metric. --metric answers "
       "only for the metrics that it names. The columns of these tables are:\n"
       "  runs      number of runs\n"
-      "  no data   runs in which there was nothing to measure\n"
-      "  open      outages or elections that the end of the run cut off; a figure that they could\n"
-      "            make larger has the sign ≥\n"
+      "  no data   runs with nothing to measure\n"
+      "  open      outages or elections still in progress at the end of their run; a value that\n"
+      "            they could increase is marked ≥\n"
       "  mean      mean over the runs, with its 95 % confidence interval (Student's t)\n"
       "  p50, p99  quantiles over all elections of all runs, with 95 % confidence intervals;\n"
-      "            `or more` means that there are too few elections for an upper end\n"
-      "  p1        replaces p99 if more is better, as for availability\n"
-      "  worst     the worst value, and the seed that shows it\n"
-      "  above 0   number of runs with a value above 0, and the interval of their share (Wilson)\n"
-      "  change    difference to --baseline, computed from pairs of runs with the same seed. Both\n"
-      "            runs of a pair meet the same network and the same faults.\n"
-      "The runs of a row differ only in their seed. --variant selects rows; it is repeatable. A "
-      "run\n"
-      "that the database has twice counts once. `conclave describe statistics` explains more.\n\n"
-      "--format latex prints one `tabular` that needs no package, with a figure and its interval "
-      "for "
-      "each --metric.\n\n"
-      "With --against, it compares each variant with the one of the same name in an older "
-      "database. The exit status is 1 if a figure got worse by more than --tolerance and by more "
-      "than chance. Without --metric, the figures are those of safety, outages and elections. A "
-      "variant always fails if it now breaks a promise, ends early or elects no leader; and if "
-      "more runs than chance explains miss a fault, fail an expectation, end in an outage or have "
-      "a harm such as two writers. With --strict, the status is also 1 if the answer is `Cannot "
-      "tell`. A variant "
+      "            `or more` means that there are too few elections for an upper bound\n"
+      "  p1        replaces p99 if higher is better, as for availability\n"
+      "  worst     the worst value, and its seed\n"
+      "  above 0   runs with a value above 0, and the interval of their share (Wilson)\n"
+      "  change    paired difference to --baseline: runs with the same seed have the same\n"
+      "            network and the same faults\n"
+      "The runs of a row differ only in their seed, and a duplicate run counts once. --variant "
+      "selects rows, "
+      "and is repeatable. See `conclave describe statistics` for the methods.\n\n"
+      "--format latex prints one `tabular` that needs no package, with the estimate and the "
+      "interval of each --metric.\n\n"
+      "--against is a regression test. It compares each variant with the one of the same name in "
+      "an older "
+      "database, and exits with status 1 if a metric is worse by more than --tolerance and the "
+      "difference is "
+      "statistically significant. Without --metric, it tests the metrics of safety, outages and "
+      "elections. A "
+      "variant always fails if it now violates an invariant, ends early or elects no leader. It "
+      "also fails if "
+      "significantly more runs have a fault without effect, a failed expectation, an outage at the "
+      "end, or a problem "
+      "such as split brain. With --strict, the answer `Cannot tell` also gives status 1. A variant "
       "that only the old database has is an error.",
     .example
     = "conclave compare storm.db --baseline plain --metric elections --metric availability",

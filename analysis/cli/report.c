@@ -1,4 +1,4 @@
-/* conclave report: writes an HTML page about a database. */
+/* conclave report: writes an HTML report about a database. */
 #include <stdlib.h>
 
 #include "analysis/base/output.h"
@@ -8,7 +8,7 @@
 
 static const struct cli_option option_playground
     = {"--playground", VALUE_FLAG, FILE_NONE, NULL,
-       "let readers play the worst runs; the file grows by 1.5 MB"};
+       "let readers replay the worst runs in their browser; the file grows by 1.5 MB"};
 
 static enum exit_status run(struct cli *cli)
 {
@@ -44,15 +44,17 @@ const struct command report_command = {
     .arguments_min = 1,
     .arguments_max = 1,
     .first_argument = FILE_READ,
-    .about = "write a web page with the choice, pictures and tables",
-    .details
-    = "The page begins with the answer: which variant to choose, and why. Then follow pictures of "
-      "the elections and outages, a table of the variants, the expectations, the alerts of the "
-      "leader-election pattern, more pictures, the worst run with a space-time diagram, and the "
-      "commands that repeat everything. The page needs no network and no other files.\n"
-      "This command needs gnuplot (package gnuplot-nox).",
+    .about = "write an HTML report with a recommendation, plots and tables",
+    .details = "The report begins with the recommended variant, or the trade-off, and the first "
+               "table of `compare`; "
+               "a single variant gets the summary of `run`. It then shows elections over time, "
+               "outage durations, each "
+               "variant's metrics, the expectations, the alerts, more plots, the worst run with a "
+               "space-time diagram, and the "
+               "commands that reproduce the runs. It is one file, and needs no network.\n\n"
+               "This command needs gnuplot (package gnuplot-nox).",
     .example = "conclave report results.db -o report.html",
-    .options = OPTIONS(TAKES_AS(option_output, "FILE", "write the page to this HTML file"),
+    .options = OPTIONS(TAKES_AS(option_output, "FILE", "write the report to this HTML file"),
                        TAKES(option_playground), TAKES_PLUGINS),
     .run = run,
 };

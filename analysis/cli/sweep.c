@@ -9,7 +9,7 @@ static const struct cli_option option_replace
     = {"--replace", VALUE_FLAG, FILE_NONE, NULL,
        "delete the earlier runs when the new ones are complete"};
 static const struct cli_option option_fail_fast
-    = {"--fail-fast", VALUE_FLAG, FILE_NONE, NULL, "stop at the first violation"};
+    = {"--fail-fast", VALUE_FLAG, FILE_NONE, NULL, "stop at the first invariant violation"};
 static const struct cli_option option_until
     = {"--until", VALUE_TEXT, FILE_NONE, "METRIC ± SHARE",
        "run seeds until the 95 % interval is this narrow, for example 'election_time.p99 ± 5%'"};
@@ -48,22 +48,26 @@ const struct command sweep_command = {
     .first_argument = FILE_SCENARIO,
     .about = "run many seeds and variants on all cores",
     .details
-    = "Runs seeds 1..100 (or --seeds) of every variant and of every combination of --vary. At the\n"
-      "end, it shows how often each expectation passed, a command that repeats the first failed "
-      "run,\n"
-      "and some metrics of each variant.\n"
-      "The runs are stored in --db, or else in a database with the scenario's name: storm.db for\n"
-      "storm.yaml, storm.shard1.db for shard 1. The database must be new. With --resume it must "
-      "hold\n"
-      "the first runs of the same sweep. With --replace it may hold runs of this scenario, also of "
-      "an\n"
-      "earlier text. They stay until the new runs are complete; with --variant, the other "
-      "variants\n"
-      "stay for good. Jobs, shards and interruptions do not change the result.\n"
-      "In a Slurm array or an indexed Kubernetes job, --shard comes from the environment.\n"
-      "--until checks the interval of every variant after each 100 seeds. Such intervals are "
-      "slightly\n"
-      "too narrow, because the sweep stops as soon as they look narrow enough.",
+    = "Runs seeds 1..100 (or --runs, or --seeds) of every variant and of every combination of "
+      "--vary. "
+      "One variant gets the summary of `run`. Several get a recommendation (`conclave describe "
+      "verdict`) and a table "
+      "of availability, failover time, leader changes, storms and split brain. Each failed "
+      "expectation comes with a "
+      "command that reproduces its first failure.\n\n"
+      "The runs are stored in --db, or else in a database named after the scenario: storm.db for "
+      "storm.yaml, "
+      "storm.shard1.db for shard 1. The database must be new. With --resume, it must hold the "
+      "first runs of the "
+      "same sweep. With --replace, it may hold runs of this scenario, also of an earlier revision. "
+      "They are deleted "
+      "only when the new runs are complete; with --variant, the other variants are kept.\n\n"
+      "The result does not depend on jobs, shards or interruptions. In a Slurm array or an indexed "
+      "Kubernetes job, "
+      "--shard comes from the environment.\n\n"
+      "--until checks each variant's confidence interval after every 100 seeds. The final "
+      "intervals are slightly too narrow, "
+      "because the sweep stops as soon as they meet the target.",
     .example = "conclave sweep mongodb-micro-partitions --seeds 1..200 --vary network.loss=0%,2% "
                "--db storm.db",
     .options = OPTIONS(

@@ -20,13 +20,17 @@ static const struct {
 } metrics[] = {
     {"downtime", "outage"},
     {"lost_time", "lost time per run"},
-    {"leader_moves", "changes of leader per run"},
+    {"leader_moves", "leader changes per run"},
     {"reelection_time", "re-election time"},
     {"messages_per_reelection", "messages per re-election"},
-    {"split_votes", "rounds without a winner per run"},
-    {"split_brain_time", "time with two leaders per run"},
-    {"effective_split_brain_time", "time with two writers per run"},
-    {"safety_violations", "broken promises per run"},
+    {"split_votes", "failed rounds per run"},
+    {"split_brain_time", "overlap of leaders per run"},
+    {"effective_split_brain_time", "split-brain time per run"},
+    {"safety_violations", "invariant violations per run"},
+    {"needless_elections", "spurious elections per run"},
+    {"needless_candidacies", "spurious candidacies per run"},
+    {"storms", "election storms per run"},
+    {"split_brain", "split-brain periods per run"},
     {"double_grant_time", "time with two lock holders per run"},
 };
 
@@ -61,7 +65,7 @@ struct phrase caption_metric(const struct metric_info *metric)
 const char *caption_remark(const struct metric_info *metric)
 {
     if (strcmp(metric->name, "lost_time") == 0)
-        return "Lost time is the time down, plus an assumed price for each change of leader.";
+        return "Lost time is downtime plus an assumed cost for each election.";
     return strcmp(metric->name, "availability") == 0 ? "Availability includes the start." : NULL;
 }
 

@@ -253,11 +253,11 @@ static const char *trial_of(const struct gathering *g)
     for (size_t i = 0; g->any_fault && i < g->into->count; i++)
         partitions |= g->into->all[i].traits.silences;
     if (crashes)
-        return partitions ? NULL : "after crashes; no partition was tried";
+        return partitions ? NULL : "after crashes; no partition was tested";
     if (partitions)
-        return "after partitions; no crash was tried";
-    return g->any_fault ? "after other faults; no crash or partition was tried"
-                        : "without faults; no crash or partition was tried";
+        return "after partitions; no crash was tested";
+    return g->any_fault ? "after other faults; no crash or partition was tested"
+                        : "without faults; no crash or partition was tested";
 }
 
 static bool add_run(struct gathering *g, const struct grouped_run *run)

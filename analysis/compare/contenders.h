@@ -23,7 +23,7 @@ struct contenders {
     uint64_t limited;                    /* runs that a limit of events or memory ended */
     struct wording wording;
     struct handicaps handicaps; /* none if all groups have the same algorithm */
-    /* "after crashes; no partition was tried". NULL if the runs tried crashes and partitions. */
+    /* "after crashes; no partition was tested". NULL if the runs had crashes and partitions. */
     const char *trial;
     bool have_heading;          /* their short names leave out a key or a setting */
     bool has_own_price;         /* every scenario sets leader_change_cost */

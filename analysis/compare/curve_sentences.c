@@ -73,11 +73,11 @@ static void say_lead(FILE *out, const struct telling *t, const struct lead *lead
     case RULING_WINNER:
         SAY(out, t, "%s does best", names);
         if (lead->fragile)
-            SAY(out, t, ", but shorter hiccups depose its leader");
+            SAY(out, t, ", but shorter stalls depose its leader");
         return;
     case RULING_TIE:
         if (lead->frugal != 0)
-            SAY(out, t, "%s do about equally well, and %s sends fewer messages a second", names,
+            SAY(out, t, "%s do about equally well, and %s sends fewer messages per second", names,
                 names_of(t, lead->frugal));
         else
             SAY(out, t, "%s do equally well", names);
@@ -86,7 +86,7 @@ static void say_lead(FILE *out, const struct telling *t, const struct lead *lead
         SAY(out, t, "the runs cannot tell which of %s is best", names);
         return;
     case RULING_TRADE:
-        SAY(out, t, "of %s, one protects writes better and the other loses less time", names);
+        SAY(out, t, "there is a trade-off between safety and availability among %s", names);
         return;
     case RULING_PRICE:
         SAY(out, t, "there is a trade-off: %s has less downtime, and %s has fewer elections",
@@ -150,9 +150,10 @@ static void add_crossings(const struct telling *t, struct sentences *list)
 {
     const struct curve_standings *s = t->standings;
     const struct metric_info *preferred = t->contenders->preferred;
-    const char *figure = preferred != NULL ? preferred->name : "lost time";
+    const char *figure = preferred != NULL ? preferred->name : "`lost_time`";
     if (s->crossing_count == 0)
-        add(t, list, builder_format(t->arena, "The order by %s shows no clear change.", figure));
+        add(t, list,
+            builder_format(t->arena, "The ranking by %s does not change significantly.", figure));
     for (unsigned i = 0; i < s->crossing_count && i < CROSSINGS_MAX; i++) {
         const struct crossing *c = &s->crossings[i];
         add(t, list,
@@ -162,7 +163,7 @@ static void add_crossings(const struct telling *t, struct sentences *list)
     }
     if (s->crossing_count > CROSSINGS_MAX)
         add(t, list,
-            builder_format(t->arena, "The order has %s.",
+            builder_format(t->arena, "The ranking has %s.",
                            phrase_counted(s->crossing_count - CROSSINGS_MAX, "more change").text));
 }
 
@@ -183,7 +184,7 @@ static void add_details(const struct telling *t, uint32_t choice, struct sentenc
                            caption_variant(t->arena, t->contenders->all[choice].name)));
     if (t->standings->price_decides && !t->standings->has_price_trade) {
         SAY(builder_open(&b, t->arena), t,
-            "The choice assumes that a change of leader costs %s (`leader_change_cost`).",
+            "The choice assumes that an election costs %s (`leader_change_cost`).",
             phrase_seconds(t->contenders->all[0].traits.change_cost).text);
         add(t, list, builder_close(&b));
     }
@@ -251,7 +252,8 @@ static void add_flaws(const struct telling *t, struct sentences *list)
                 untold |= 1u << curve;
         }
     if (untold != 0)
-        add(t, list, builder_format(t->arena, "More went wrong with %s.", names_of(t, untold)));
+        add(t, list,
+            builder_format(t->arena, "There are more problems with %s.", names_of(t, untold)));
 }
 
 void curve_sentences_write(const struct contenders *contenders,

@@ -104,14 +104,14 @@ static void say_defect(FILE *out, const struct contenders *all, const struct con
         SAY("elected no leader %s", how_often(c, SCORE_NO_LEADER).text);
         return;
     case DEFECT_NO_SPARE:
-        SAY("cannot replace its leader, because it tolerates no failure");
+        SAY("cannot fail over, because it tolerates no failure");
         return;
     case DEFECT_LATE:
         SAY("elects its first leader so late that it misses %.0f %% of the scenario",
             100 * contender_mean(c, SCORE_MISSED_FAULTS));
         return;
     case DEFECT_TOO_PATIENT:
-        SAY("waits %s for a lost leader, which is longer than a run",
+        SAY("takes %s to detect a failed leader, which is longer than a run",
             phrase_seconds(c->traits.patience).text);
         return;
     case DEFECT_NO_FAILOVER:
@@ -119,8 +119,7 @@ static void say_defect(FILE *out, const struct contenders *all, const struct con
             SAY("did not recover from an outage in the remaining %s",
                 phrase_seconds(outage->remaining).text);
         else
-            SAY(c->traits.writes ? "stays without writes for up to %s"
-                                 : "stays without a leader for up to %s",
+            SAY(c->traits.writes ? "has write outages of up to %s" : "has outages of up to %s",
                 phrase_seconds(outage->longest).text);
         return;
     case DEFECT_STAYS_DOWN:
@@ -149,19 +148,18 @@ static void say_flaw(FILE *out, const struct contenders *all, const struct conte
 {
     const struct failed_expectation *failed = &all->failed[c - all->all];
     if (flaw == HARM_BROKEN_PROMISE)
-        SAY("broke a promise of its algorithm %s", how_often(c, SCORE_BROKEN).text);
+        SAY("violated an invariant %s", how_often(c, SCORE_BROKEN).text);
     else if (flaw == HARM_STAYS_DOWN)
         say_down(out, all, c);
     else if (flaw == HARM_TWO_WRITERS)
-        SAY("had two leaders that could both write %s (%s per run)",
-            how_often(c, SCORE_TWO_WRITERS).text,
+        SAY("had split brain %s (%s per run)", how_often(c, SCORE_TWO_WRITERS).text,
             phrase_seconds(contender_mean(c, SCORE_TWO_WRITERS)).text);
     else if (flaw == HARM_LOST_WRITES)
         SAY("lost up to %s of acknowledged writes %s",
             phrase_seconds(c->harms.of[HARM_LOST_WRITES].longest).text,
             how_often(c, SCORE_LOST_WRITES).text);
     else if (flaw == FLAW_STALE_WRITES)
-        SAY("accepted writes of an old leader %s (%s per run)",
+        SAY("accepted writes from a stale leader %s (%s per run)",
             how_often(c, SCORE_STALE_WRITES).text,
             flaws_number(contender_mean(c, SCORE_STALE_WRITES)).text);
     else
@@ -196,10 +194,9 @@ void flaws_write_losses(FILE *out, const struct contenders *all, const struct co
     const struct phrase changes = flaws_number(fmax(won - contender_mean(c, SCORE_UNMOVED), 0));
     SAY("has %s", phrase_seconds(contender_mean(c, SCORE_OUTAGES)).text);
     if (!briefly)
-        SAY(c->traits.writes ? " without writes" : " without a leader");
-    SAY(" and %s change%s", changes.text, strcmp(changes.text, "1") == 0 ? "" : "s");
-    if (!briefly)
-        SAY(" of leader");
+        SAY(c->traits.writes ? " of write downtime" : " of downtime");
+    SAY(briefly ? " and %s change%s" : " and %s leader change%s", changes.text,
+        strcmp(changes.text, "1") == 0 ? "" : "s");
     if (strcmp(elections.text, changes.text) != 0)
         SAY(" (%s election%s)", elections.text, strcmp(elections.text, "1") == 0 ? "" : "s");
     if (!briefly)

@@ -6,8 +6,8 @@
 #include "analysis/compare/judgement.h"
 
 #define VOID_PROMISES                                                                              \
-    "A wiped disk voids the algorithm's promises, so none counts as broken after it."
-#define NO_GUARD "An old leader can write, because `workload.guard` is not set."
+    "The algorithm assumes durable storage, so no violation counts after a disk is wiped."
+#define NO_GUARD "A stale leader can still commit, because `workload.guard` is not set."
 
 /* "0.23", "4.6", "120": two digits are enough. */
 struct phrase flaws_number(double value);
@@ -37,7 +37,7 @@ unsigned flaws_at(enum judgement_step step);
  * `all`. `flaws` is not empty, and a part of flaws_of(). */
 void flaws_write(FILE *out, const struct contenders *all, const struct contender *c,
                  enum defect defect, unsigned flaws);
-/* "has 2 s without a leader and 1 change of leader per run"; `briefly`: "has 2 s and 1 change". */
+/* "has 2 s of downtime and 1 leader change per run"; `briefly`: "has 2 s and 1 change". */
 void flaws_write_losses(FILE *out, const struct contenders *all, const struct contender *c,
                         bool briefly);
 

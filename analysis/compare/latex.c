@@ -249,7 +249,7 @@ void latex_print(FILE *out, struct arena *arena, const struct verdict *verdict,
                      wording_text(words, &tables->wording, caption_remark(tables[k].metric)));
     if (p.two_writers)
         put_note(out, columns, "$^*$",
-                 wording_text(words, &tables->wording, "Two leaders can write."));
+                 wording_text(words, &tables->wording, "Split brain occurred."));
     if (p.open)
         put_note(out, columns, "$^\\dagger$",
                  "An outage or an election lasted to the end of a run.");

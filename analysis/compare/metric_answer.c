@@ -144,7 +144,7 @@ static void say_placing(FILE *out, const struct lineup *f, struct placing r)
 static void say_remedy(FILE *out, const struct lineup *f, struct placing r)
 {
     if (r.finding == FOUND_UNCLEAR)
-        fprintf(out, " There are too few runs: try %zu seeds.",
+        fprintf(out, " The result is not statistically significant: try --runs %zu.",
                 flaws_more_seeds((size_t) row_at(f, r.best)->runs));
     if (r.finding == FOUND_BOUND)
         fputs(" The runs ended too early: increase `duration`, or set `settle`.", out);

@@ -232,7 +232,7 @@ static bool judge_promises(const struct pairing *p, struct failure *failure)
     (void) failure;
     if (p->rows[SIDE_NEW]->above_zero > 0 && p->rows[SIDE_OLD]->above_zero == 0) {
         struct regression_figure f = figure_of(p);
-        regression_decide(&f, SHIFT_WORSE, "a promise is broken, and was not before");
+        regression_decide(&f, SHIFT_WORSE, "an invariant is violated, and was not before");
         regression_add(p->regression, p->variant, f);
     }
     return true;
@@ -272,13 +272,13 @@ static const char *doubt_of_gain(const struct regression *r, const struct regres
                                  const struct regression_figure *f)
 {
     if (v->difference != NULL)
-        return "the trial differs";
+        return "the test conditions differ";
     if (v->is_flattered)
         return "more runs did not test everything";
     if (has_more_writers(r, v))
-        return "two leaders write for longer";
+        return "split brain lasts longer";
     if (f->open[SIDE_NEW] > 0)
-        return "the new figure is only a lower bound";
+        return "the new value is only a lower bound";
     return was_corrected(r, v, f->name) ? "the versions measure it differently" : NULL;
 }
 
@@ -294,7 +294,7 @@ static const char *doubt_of_loss(const struct regression *r, const struct regres
     if (hits_at_last && f->means[SIDE_OLD] == 0 && !f->is_share)
         return "the old runs had no failover to measure";
     const bool has_recovered = f->open[SIDE_OLD] > 0.5 && f->open[SIDE_NEW] == 0;
-    return has_recovered ? "the old figure is only a lower bound" : NULL;
+    return has_recovered ? "the old value is only a lower bound" : NULL;
 }
 
 /* Whether a rise that may be chance is too small to leave the answer open. Needless elections are
@@ -345,7 +345,7 @@ static void conclude(const struct regression *r, const struct regression_variant
     }
     if (is_known(r, v, f) && is_usual_noise(v, f)) {
         f->shift = SHIFT_SAME;
-        f->reason = "higher, but well within chance";
+        f->reason = "higher, but not statistically significant";
         return;
     }
     f->reason = f->shift == SHIFT_BETTER ? doubt_of_gain(r, v, f) : doubt_of_loss(r, v, f);

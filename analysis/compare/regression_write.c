@@ -90,7 +90,7 @@ static void note_differences(const struct regression *r, struct answer *a)
               : alike == 1 ? builder_format(a->arena, " of %s", r->contenders[SIDE_NEW].all[i].name)
                            : builder_format(a->arena, " of %u variants", alike);
         add_note(a, builder_format(a->arena,
-                                   "The old and the new runs%s differ in %s, so no figure counts "
+                                   "The old and the new runs%s differ in %s, so no metric counts "
                                    "as better.",
                                    whose, difference));
     }
@@ -110,16 +110,17 @@ static void add_notes(const struct regression *r, struct answer *a)
     note_untested(r, a);
     note_differences(r, a);
     if (few)
-        add_note(
-            a, "There are too few runs to tell most differences from chance; use about 100 seeds.");
+        add_note(a, "With so few runs, most differences cannot be statistically significant; use "
+                    "--runs 100.");
     else if (r->shifts[SHIFT_UNCLEAR] > 0)
-        add_note(a, "There are too few runs to tell some differences from chance; use more seeds.");
+        add_note(a, "Some differences are not statistically significant; use more runs.");
     if (versions)
         add_note(a, "Different versions of Conclave made the runs, so a corrected model can cause "
                     "a difference.");
     if (r->variant_count > r->groups[SIDE_OLD].count)
-        add_note(a,
-                 "A variant without old runs is worse only if it breaks a promise or ends early.");
+        add_note(
+            a,
+            "A variant without old runs is worse only if it violates an invariant or ends early.");
 }
 
 static struct answer answer_of(const struct regression *r, struct arena *arena)
@@ -132,7 +133,7 @@ static struct answer answer_of(const struct regression *r, struct arena *arena)
         worse > 0                                ? "Regression"
         : regression_is_undecided(r) || all == 0 ? "Cannot tell"
                                                  : "No regression found",
-        all, plural(all, "figure", "figures"), worse,
+        all, plural(all, "metric", "metrics"), worse,
         unclear > 0 ? phrase_format(", %u may be worse", unclear).text : "",
         r->shifts[SHIFT_BETTER],
         left_out > 0 ? phrase_format("; %u more cannot be compared", left_out).text : "",

@@ -180,10 +180,10 @@ static void say_difference(const struct telling *t, enum judgement_step step, co
         SAY(t, "%s is %s instead of %s with %s", t->contenders->preferred->name,
             preferred_of(t, t->best).text, preferred_of(t, t->other).text, name_of(t, t->other));
     else if (step == STEP_MESSAGES)
-        SAY(t, "%s loses %s %s, and sends %s messages a second instead of %s", subject,
+        SAY(t, "%s has %s %s, and sends %s messages per second instead of %s", subject,
             is_noticeably_less(contender_lost_time(t->best), contender_lost_time(t->other))
-                ? "no more time than"
-                : "about as much time as",
+                ? "no more `lost_time` than"
+                : "about the same `lost_time` as",
             name_of(t, t->other), flaws_number(contender_mean(t->best, SCORE_MESSAGES)).text,
             flaws_number(contender_mean(t->other, SCORE_MESSAGES)).text);
     else if (step >= STEP_LOST_TIME)
@@ -207,7 +207,7 @@ static void say_that_all_fail(const struct telling *t)
 {
     static const char *const heads[STEP_COUNT] = {
         [STEP_WORKS] = "No variant works throughout this scenario",
-        [STEP_PROMISES] = "No variant keeps its promises",
+        [STEP_PROMISES] = "No variant maintains the invariants",
         [STEP_EXPECTATIONS] = "No variant passes the expectations",
     };
     const enum judgement_step step = first_failed(t, t->best);
@@ -215,7 +215,8 @@ static void say_that_all_fail(const struct telling *t)
     for (size_t i = 0; i < t->contenders->count; i++)
         alike = alike && fails(t, &t->contenders->all[i], step);
     SAY(t, "%s",
-        alike ? heads[step] : "No variant works, keeps its promises and passes the expectations");
+        alike ? heads[step]
+              : "Every variant stops working, violates an invariant or fails an expectation");
     end_clause(t, ':');
     SAY(t, " %s ", name_of(t, t->best));
     say_flaws(t, t->best, flaws_at(step));
@@ -257,7 +258,7 @@ static void say_winner(const struct telling *t, const struct contender *baseline
         begin_ruling(t, "Choose ");
     t->headline->has_name = true;
     SAY(t, "%s%s", best->name,
-        fragile    ? " is faster in this scenario, but shorter hiccups depose its leader"
+        fragile    ? " fails over faster in this scenario, but shorter stalls depose its leader"
         : all_fail ? " comes closest"
                    : "");
     if (t->contenders->trial != NULL && !t->continues)
@@ -271,16 +272,16 @@ static void say_winner(const struct telling *t, const struct contender *baseline
         say_difference(t, STEP_LOST_TIME, name_of(t, best));
     }
     if (faster && asked)
-        SAY(t, " Shorter hiccups depose the leader of %s.", name_of(t, best));
+        SAY(t, " Shorter stalls depose the leader of %s.", name_of(t, best));
     if (faster || is_only_faster(other, best))
-        SAY(t, " With %s, nodes wait up to %s for a silent leader instead of %s%s.",
+        SAY(t, " With %s, detecting a failed leader takes up to %s instead of %s%s.",
             name_of(t, best), phrase_seconds(best->traits.patience).text,
             phrase_seconds(other->traits.patience).text, faster ? "" : ", also after a crash");
     if (best->problems.storms.runs > 0)
         SAY(t, " Even %s had an election storm %s.", name_of(t, best),
             flaws_in_runs(best->problems.storms.runs, best->run_count).text);
     if (t->judgement->price_decides)
-        SAY(t, " This assumes that a change of leader costs %s (`leader_change_cost`).",
+        SAY(t, " This assumes that an election costs %s (`leader_change_cost`).",
             phrase_seconds(best->traits.change_cost).text);
 }
 
@@ -325,8 +326,8 @@ static void say_ruling(const struct telling *t, const struct contender *baseline
         say_winner(t, baseline, all_fail);
         return;
     case RULING_TIE:
-        begin_ruling(t, are_close(t) ? "The runs show no difference that matters between "
-                                     : "Less than one failover per run lies between ");
+        begin_ruling(t, are_close(t) ? "The runs show no relevant difference between "
+                                     : "Less than one failover per run separates ");
         say_names_left(t);
         if (t->best->traits.nodes != t->other->traits.nodes) {
             end_clause(t, ':');
@@ -343,10 +344,11 @@ static void say_ruling(const struct telling *t, const struct contender *baseline
         end_clause(t, '.');
         SAY(t, " ");
         say_difference(t, t->judgement->step, name_of(t, t->best));
-        SAY(t, " There are too few runs: try %zu seeds.", flaws_more_seeds(t->best->run_count));
+        SAY(t, " The result is not statistically significant: try --runs %zu.",
+            flaws_more_seeds(t->best->run_count));
         return;
     case RULING_TRADE:
-        begin_ruling(t, "Only you can weigh this trade");
+        begin_ruling(t, "There is a trade-off between safety and availability");
         end_clause(t, ':');
         SAY(t, " ");
         say_difference(t, STEP_WRITES, name_of(t, t->best));
@@ -360,9 +362,9 @@ static void say_ruling(const struct telling *t, const struct contender *baseline
         begin_ruling(t, "The answer depends on `workload.guard`, which the scenario does not set");
         end_clause(t, '.');
         SAY(t,
-            " Without a guard, an old leader of %s can still write. Set it to `quorum` if a "
-            "majority commits "
-            "each write, to `fencing` if your storage checks tokens, or else to `none`.",
+            " Without a guard, a stale leader of %s can still commit. Set it to `quorum` if a "
+            "quorum commits each write, to `fencing` if your storage checks tokens, or else to "
+            "`none`.",
             name_of(t, t->other));
         return;
     case RULING_UNFIT:
@@ -407,7 +409,7 @@ static void say_all_remaining_flaws(const struct telling *t)
         voided |= c->traits.voids_promises;
     }
     if (harmful > 0)
-        SAY(t, " %zu more broke a promise, did not settle, had two writers or lost writes.",
+        SAY(t, " %zu more violated an invariant, did not recover, had split brain or lost writes.",
             harmful);
     if (unguarded)
         SAY(t, " " NO_GUARD);
@@ -489,13 +491,13 @@ static void say_effect(struct telling *t, enum variation variation)
 {
     const struct contenders *c = t->contenders;
     const struct condition_effect e = condition_effect_of(c->all, c->count, c->preferred != NULL);
-    const char *figure = c->preferred != NULL ? c->preferred->name : "lost time";
+    const char *figure = c->preferred != NULL ? c->preferred->name : "`lost_time`";
     t->best = &c->all[e.harshest];
     t->other = &c->all[e.mildest];
     say_worst_harm(t, 0);
     if (e.clear)
         SAY(t, "%s %s %s", name_of(t, t->best),
-            c->preferred != NULL ? "has the worst" : "has the most", figure);
+            c->preferred != NULL ? "has the worst" : "has the highest", figure);
     else
         SAY(t, "The runs show no clear effect on %s", figure);
     end_clause(t, ':');
@@ -507,8 +509,8 @@ static void say_effect(struct telling *t, enum variation variation)
     say_all_remaining_flaws(t);
     SAY(t, variation == VARIES_CONDITIONS
                ? " The variants differ only in their conditions, so there is nothing to choose."
-               : " The variants meet different faults or other conditions. To choose between "
-                 "their settings, give them the same ones.");
+               : " The variants differ in their faults or other conditions. To choose between "
+                 "their settings, run them under the same ones.");
 }
 
 static void say_slice(const struct telling *whole, struct arena *arena, size_t first)
@@ -544,7 +546,7 @@ static void say_grid(const struct telling *t, struct arena *arena)
     for (size_t i = 0; i < t->contenders->count; i++)
         count += slice_begins_at(t->contenders, i);
     say_worst_harm(t, 0);
-    SAY(t, "Settings compare only under equal conditions");
+    SAY(t, "Settings are comparable only under the same conditions");
     end_clause(t, '.');
     for (size_t i = 0; i < t->contenders->count; i++)
         if (slice_begins_at(t->contenders, i) && (++number < NAMES_MAX || number == count))

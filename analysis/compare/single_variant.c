@@ -66,7 +66,7 @@ struct headline single_variant_write(FILE *out, const struct contenders *contend
         SAY(&a, NO_GUARD " ");
     if (c->traits.voids_promises)
         SAY(&a, VOID_PROMISES " ");
-    SAY(&a, flaws_lack_failover(c) ? "So these runs do not tell how it recovers."
-                                   : "To learn what is better, add `--vary` or `variants:`.");
+    SAY(&a, flaws_lack_failover(c) ? "So these runs do not test its failover."
+                                   : "To compare settings, add `--vary` or `variants:`.");
     return a.headline;
 }

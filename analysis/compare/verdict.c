@@ -46,18 +46,16 @@ static const char *find_obstacle(const struct run_groups *groups, const struct c
                                  struct arena *arena)
 {
     if (c->count == 0)
-        return "it has no runs";
+        return "the database has no runs";
     if (differ_in_origin(groups))
-        return "some of its runs used other files of samples, other plug-ins or another build of "
-               "Conclave";
+        return "the runs used different sample files, plug-ins or builds of Conclave";
     if (c->limited > 0)
-        return "some of its runs ended early, at a limit of events or memory";
+        return "some runs ended early, at the event or memory limit";
     if (c->preferred == NULL && c->all[0].traits.ends_with_steps)
-        return "its runs end with their last step, so each has another length. `compare --prefer "
-               "failed_steps` ranks the variants by their failures";
+        return "each run ends with its last step, so their durations differ. `compare --prefer "
+               "failed_steps` ranks them by their failures";
     if (c->preferred == NULL && lengths_differ(c))
-        return "its variants run for different lengths of time. `compare --prefer METRIC` ranks "
-               "them by one metric";
+        return "their durations differ. `compare --prefer METRIC` ranks them by one metric";
     for (size_t i = 0; c->preferred != NULL && i < c->count; i++) {
         const struct contender *own = &c->all[i];
         const bool had_no_outage
@@ -121,7 +119,7 @@ static void add_doubts(const struct run_groups *groups, const struct contenders 
 
 static void refuse(const char *obstacle, struct arena *arena, struct verdict *v)
 {
-    v->headline = "This database has no single answer";
+    v->headline = "The variants cannot be ranked";
     v->text = v->rest = builder_format(arena, "%s: %s.", v->headline, obstacle);
 }
 
@@ -182,7 +180,7 @@ static const char *warnings_of(const struct contenders *c, struct sentences doub
     for (size_t i = 0; i < sizeof kinds / sizeof *kinds; i++)
         warn_of(out, c, kinds[i]);
     if (lengths_differ(c))
-        fputs(" The variants run for different lengths of time.", out);
+        fputs(" The variants have different durations.", out);
     for (unsigned i = 0; i < doubts.count; i++)
         fprintf(out, " %s", doubts.all[i]);
     return builder_close(&b);
@@ -200,8 +198,10 @@ static void judge_variants(const struct run_groups *groups, const struct contend
     if (!judge_all(c, &judgement)) {
         arena->failed = true;
     } else if (wins_by_missing(c, &judgement)) {
-        refuse(builder_format(arena, "%s does best, but it met fewer faults than another variant",
-                              c->all[judgement.best].name),
+        refuse(builder_format(
+                   arena,
+                   "%s does best, but fewer faults took effect in it than in another variant",
+                   c->all[judgement.best].name),
                arena, v);
     } else {
         struct builder b;
@@ -230,9 +230,9 @@ static void head_advice(const struct contenders *c, const char *variant, struct 
 {
     v->ruling = v->choice == GROUP_NONE ? VERDICT_OPEN : VERDICT_RESERVED;
     if (v->choice == GROUP_NONE) {
-        v->headline = "No settings keep all conditions";
+        v->headline = "No settings meet all requirements";
     } else if (contender_runs_with(&c->all[v->choice], SCORE_BROKEN) > 0) {
-        v->headline = "The cluster breaks a promise, also with the best settings";
+        v->headline = "The cluster violates an invariant even with the best settings";
     } else if (v->choice == 0) {
         v->headline = "The search found no better settings";
     } else {

@@ -21,20 +21,18 @@ static const struct alert {
     bool above;
     double bound;
 } alerts[] = {
-    {"effective_split_brain_time", "split brain: two leaders can both write", true, 0},
+    {"effective_split_brain_time", "split brain: two leaders can commit", true, 0},
     {"downtime.max", "an outage longer than 10 s", true, 10},
-    {"availability", "a leader exists for less than 95 % of the time", false, 0.95},
+    {"availability", "availability below 95 %", false, 0.95},
     {"election_time.max", "an election longer than 10 s", true, 10},
     {NULL, "repeated elections that no crash, stop or transfer explains", true, 1},
-    {"needless_elections", "a needless election: the leader was healthy", true, 0},
+    {"needless_elections", "a spurious election: the leader was healthy", true, 0},
 };
 
 /* Its value is the part of the metric in which only one of the leaders can write. Most algorithms
  * allow this, so it gets a note instead of an alert. */
 static const struct alert believer
-    = {"split_brain_time",
-       "an old leader only believes that it leads: it cannot write, but may answer with old data",
-       true, 0};
+    = {"split_brain_time", "a stale leader: it cannot commit, but may serve stale reads", true, 0};
 
 struct raised { /* by one variant */
     uint64_t runs, tripped;
@@ -218,7 +216,8 @@ static void write_version_note(const struct report *r)
     for (uint32_t i = 0; i < r->groups.count; i++)
         overstated |= version_overstates_writers(r->groups.groups[i].texts[GROUP_VERSION]);
     if (overstated)
-        fputs("<p class=\"note\">Runs of versions before 0.3.0 count each old leader as a writer "
+        fputs("<p class=\"note\">Runs of versions before 0.3.0 count each stale leader as split "
+              "brain "
               "unless the scenario sets <code>workload.guard</code>. Repeat these runs before you "
               "act on an alert about split brain.</p>\n",
               r->out);
@@ -230,7 +229,7 @@ bool report_alerts(struct report *r)
     GRID_ROW(&g, "alert", "verdict", "variants that raise it");
     wording_put(r->out, &r->groups.wording,
                 "<section>\n<h2>Alerts</h2>\n"
-                "<p>These are the usual limits for a cluster with a leader.</p>\n");
+                "<p>These are common alerting thresholds for a cluster with a leader.</p>\n");
     for (size_t i = 0; i < sizeof alerts / sizeof *alerts; i++)
         if (!add_alert(r, &g, &alerts[i]))
             return false;
@@ -239,7 +238,7 @@ bool report_alerts(struct report *r)
     grid_write_html(r->out, &g, "Alerts", "plain");
     write_version_note(r);
     fputs("<p class=\"note\">Each injected crash, kill, stop or transfer explains one election. Of "
-          "the other elections, one an hour is allowed, or one in a shorter run. The figure "
+          "the other elections, one an hour is allowed, or one in a shorter run. The metric "
           "“elections per hour” counts all elections.</p>\n</section>\n",
           r->out);
     return true;

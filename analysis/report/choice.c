@@ -91,7 +91,7 @@ static void write_changes(struct report *r, const struct column_tables *tables, 
 {
     static const char *const remarks[]
         = {[FLATTERY_NONE] = "",
-           [FLATTERY_TWO_WRITERS] = " with two writers",
+           [FLATTERY_TWO_WRITERS] = " with split brain",
            [FLATTERY_OPEN_OUTAGE] = " with an outage that did not end",
            [FLATTERY_UNTESTED] = " in runs that did not test everything"};
     bool any = false;
@@ -111,7 +111,7 @@ static void write_changes(struct report *r, const struct column_tables *tables, 
         any = true;
     }
     if (!any)
-        fputs("<dd>these runs show no clear one</dd>\n", r->out);
+        fputs("<dd>none that is statistically significant</dd>\n", r->out);
 }
 
 static void write_against(struct report *r, const struct column_tables *tables, uint32_t choice,

@@ -82,7 +82,7 @@ static void write_figure(struct report *r, struct timeline *t, const struct run_
         fprintf(r->out, "\"%s", forms[i].after);
     }
     fprintf(r->out,
-            "<figcaption>Election %" PRIu64 ", message by message. The picture begins at %s, and "
+            "<figcaption>Election %" PRIu64 ", message by message. The diagram begins at %s, and "
             "shows %s.<span class=\"on-wide\"> Point at a message or a band to see its "
             "fields.</span></figcaption></figure>\n",
             election, phrase_instant(t->from).text, phrase_time(t->to - t->from).text);

@@ -178,8 +178,8 @@ static void write_one(struct report *r, const struct histories *h, uint32_t grou
 
 static void write_all(struct report *r, const struct histories *h)
 {
-    static const char *const legend[] = {"election", "failover, takeover or handover",
-                                         "needless", "needless election: the leader was healthy",
+    static const char *const legend[] = {"election", "failover, takeover or transfer",
+                                         "needless", "spurious election: the leader was healthy",
                                          "storm",    "election storm; full height: in every run",
                                          "fault",    "most runs have a fault at this time",
                                          NULL};
@@ -190,7 +190,7 @@ static void write_all(struct report *r, const struct histories *h)
         for (unsigned k = 0; k < BINS; k++)
             most = h->all[i].bins[k] > most ? h->all[i].bins[k] : most;
     }
-    wording_put(r->out, &r->groups.wording, "<section>\n<h2>When was a new leader elected?</h2>\n");
+    fputs("<section>\n<h2>Elections over time</h2>\n", r->out);
     lanes_legend(r->out, &r->groups.wording, legend);
     lanes_begin(r->out);
     for (uint32_t i = 0; i < r->groups.count; i++)
@@ -198,7 +198,8 @@ static void write_all(struct report *r, const struct histories *h)
     lanes_end(r->out, axis,
               axis == NULL ? "from the start to the end of the runs" : "simulated time");
     fprintf(r->out,
-            "<p class=\"note\">Each row adds up all runs of a variant. The highest bar stands for "
+            "<p class=\"note\">Each row sums the won elections of all runs of a variant. The "
+            "highest bar stands for "
             "%s. The start of each run is left out.</p>\n</section>\n",
             phrase_counted(most, "election").text);
 }

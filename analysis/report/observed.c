@@ -11,7 +11,7 @@ static bool write_story(struct report *r, int64_t id, const char *story, const c
     fprintf(r->out, "<section>\n<%s>", heading);
     xml_escape(r->out, builder_format(&r->arena, "%.*s", (int) length, story));
     fprintf(r->out,
-            "</%s>\n<p>This run is observed: it comes from real logs.</p>\n"
+            "</%s>\n<p>This run was reconstructed from real logs.</p>\n"
             "<div class=\"pictures\">\n",
             heading);
     const bool good = report_plot(r, "leadership", "The leaders over time", id)

@@ -83,14 +83,14 @@ static void write_how(struct report *r)
     fputs("<p>The scenario, its settings and the seed determine a run completely. ", r->out);
     report_repeat(r, r->out, "replay", 1, NULL);
     fputs(" repeats the first run and compares its trace hash, elections and metrics with this "
-          "database. <code>conclave report</code> creates this page again.</p>\n",
+          "database. <code>conclave report</code> generates this report again.</p>\n",
           r->out);
 }
 
 bool report_origin(struct report *r)
 {
     FILE *out = r->out;
-    fputs("<section>\n<h2>How to repeat these runs</h2>\n", out);
+    fputs("<section>\n<h2>How to reproduce these runs</h2>\n", out);
     write_how(r);
     if (!write_variants(r) || !write_scenarios(r))
         return false;

@@ -97,7 +97,7 @@ static void write_one(struct report *r, const struct lengths *l, const struct la
     const struct bins bins = count_bins(l, axis);
     lane_begin(r->out, axis, name,
                builder_format(&r->arena, "%s%s", words_of(&r->arena, l),
-                              two_writers ? "; but with two writers" : ""));
+                              two_writers ? "; with split brain" : ""));
     write_bars(r->out, "outage", bins.ended, most);
     if (l->open > 0)
         write_bars(r->out, "open", bins.open, most);
@@ -129,15 +129,13 @@ static void write_all(struct report *r, const struct samples *o, const struct su
         write_one(r, &o->variants[i], shown, r->groups.groups[i].name,
                   subject->flattered && harms_have(&r->harms[i], HARM_TWO_WRITERS), most);
     lanes_end(r->out, shown, subject->axis);
-    fprintf(
-        r->out,
-        "<p class=\"note\">Each row has the %ss of all runs of a variant. The highest bar stands "
-        "for %s.%s%s %s</p>\n",
-        subject->singular, phrase_counted(most, subject->singular).text,
-        axis.logarithmic ? " The scale is logarithmic: equal steps multiply the time." : "",
-        open ? " Grey bars stand for those that did not end, so they lasted at least that long."
-             : "",
-        subject->remark);
+    fprintf(r->out,
+            "<p class=\"note\">Each row is a histogram of the %ss in all runs of a variant. The "
+            "highest bar stands "
+            "for %s.%s%s %s</p>\n",
+            subject->singular, phrase_counted(most, subject->singular).text,
+            axis.logarithmic ? " The time axis is logarithmic." : "",
+            open ? " Grey bars are lower bounds: the run ended first." : "", subject->remark);
 }
 
 static bool write_picture(struct report *r, enum period_kind kind, const struct subject *subject)
@@ -157,11 +155,9 @@ static bool write_picture(struct report *r, enum period_kind kind, const struct 
 bool report_outages(struct report *r)
 {
     static const struct subject subject = {
-        .opening
-        = "<section>\n<h2>How long were the outages?</h2>\n<p>An outage is a time without a "
-          "leader that can work. High bars are many outages, and bars to the right are long "
-          "ones.</p>\n",
-        .axis = "length of an outage",
+        .opening = "<section>\n<h2>Outage durations</h2>\n<p>An outage is a period without a "
+                   "usable leader.</p>\n",
+        .axis = "outage duration",
         .singular = "outage",
         .remark = "The start of each run is left out.",
         .flattered = true,
@@ -174,10 +170,10 @@ bool report_outages(struct report *r)
 bool report_election_times(struct report *r)
 {
     static const struct subject subject = {
-        .opening = "<h3>How long did an election take?</h3>\n<p>An election begins with the first "
-                   "candidate, and ends with the new leader. The old leader may still serve "
-                   "meanwhile.</p>\n",
-        .axis = "length of an election",
+        .opening
+        = "<h3>Election durations</h3>\n<p>An election lasts from the first candidacy until the "
+          "winner becomes leader. The previous leader may still serve meanwhile.</p>\n",
+        .axis = "election duration",
         .singular = "election",
         .remark = "The start of each run is left out.",
     };

@@ -89,7 +89,7 @@ bool report_pictures(struct report *r)
         bool wanted;
     } all[] = {
         {"trade-off",
-         "What one figure costs in the other. Each point is a variant; one with two writers is "
+         "The trade-off between two metrics. Each point is a variant; one with split brain is "
          "never on the Pareto front.",
          variants >= 2},
         {"sensitivity", "The effect of the varied parameter.", variants >= 3 && one_algorithm},
@@ -101,7 +101,7 @@ bool report_pictures(struct report *r)
              : "Messages per election, by cluster size.",
          r->overview.cluster_sizes > 1},
     };
-    fputs("<section>\n<h2>More pictures</h2>\n", r->out);
+    fputs("<section>\n<h2>More plots</h2>\n", r->out);
     bool good = report_election_times(r);
     fputs("<div class=\"pictures\">\n", r->out);
     for (size_t i = 0; good && i < sizeof all / sizeof *all; i++)

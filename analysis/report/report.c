@@ -161,9 +161,9 @@ static bool read_few(struct report *r, struct few *few)
         || !contenders_read_harms(r->database, &few->groups, few->harms, r->failure))
         return false;
     fprintf(r->out,
-            "<p class=\"note\">To stay readable, this page shows %" PRIu32 " of the %" PRIu32
+            "<p class=\"note\">To stay readable, this report shows %" PRIu32 " of the %" PRIu32
             " variants: the first one, the best ones, and the one with the worst run. Expectations "
-            "and alerts are those of all variants. This command lists all figures: ",
+            "and alerts are those of all variants. This command lists all variants: ",
             few->groups.count, r->groups.count);
     begin_command(r, r->out, "compare");
     fputs("</code></p>\n", r->out);
@@ -192,14 +192,14 @@ bool report_write(struct report *r)
         bool of_all;        /* says something about all variants, however many there are */
         const char *folded; /* after curves, the section is folded away under this name */
     } sections[] = {
-        {report_elections, false, "When was a new leader elected?"},
-        {report_outages, false, "How long were the outages?"},
-        {report_variants, false, "The variants in figures"},
+        {report_elections, false, "Elections over time"},
+        {report_outages, false, "Outage durations"},
+        {report_variants, false, "Metrics by variant"},
         {report_expectations, true, NULL},
         {report_alerts, true, "Alerts"},
-        {report_pictures, false, "More pictures"},
+        {report_pictures, false, "More plots"},
         {report_worst_run, false, "The worst run"},
-        {report_origin, false, "How to repeat these runs"},
+        {report_origin, false, "How to reproduce these runs"},
         {report_player, false, NULL},
     };
     struct few few = {0};

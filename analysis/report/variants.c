@@ -54,14 +54,14 @@ static const char *note_of(struct arena *arena, const struct column_tables *tabl
     /* The price of many changes can exceed the length of a run. */
     struct phrase parts = {""};
     if (strcmp(t->metric->name, "lost_time") == 0 && h->runs > 0)
-        parts = phrase_format("%s%s down, plus the price of %s", bounded ? "; " : "",
+        parts = phrase_format("%s%s of downtime, plus the price of %s", bounded ? "; " : "",
                               phrase_seconds(harms_time_down(h) / (double) h->runs).text,
                               elections_of(h).text);
     return builder_format(
         arena, "%s%s%s%s",
         bounded ? figure_interval(t->metric->unit, row->low, row->high).text : "", parts.text,
         open ? phrase_format(" (%" PRIu64 " did not end)", row->censored).text : "",
-        two ? " (with two writers)" : "");
+        two ? " (with split brain)" : "");
 }
 
 static void add_figure(struct grid *g, const struct column_tables *tables, size_t figure,
@@ -76,7 +76,7 @@ static void add_figure(struct grid *g, const struct column_tables *tables, size_
                   .text = !of_outages         ? "–"
                           : row->censored > 0 ? "did not end"
                                               : "no outage",
-                  .note = flattery == FLATTERY_TWO_WRITERS ? "(with two writers)" : NULL);
+                  .note = flattery == FLATTERY_TWO_WRITERS ? "(with split brain)" : NULL);
         return;
     }
     GRID_CELL(g,
@@ -136,7 +136,7 @@ bool report_variants(struct report *r)
     struct column_tables tables;
     const bool read = columns_read(r, &tables);
     if (read) {
-        fputs("<section>\n<h2>The variants in figures</h2>\n", r->out);
+        fputs("<section>\n<h2>Metrics by variant</h2>\n", r->out);
         write_table(r, &tables, "Downtime of each variant", PART_DOWNTIME);
         fputs("<h3>Elections</h3>\n", r->out);
         write_table(r, &tables, "Elections of each variant", PART_ELECTIONS);
@@ -147,17 +147,19 @@ bool report_variants(struct report *r)
         }
         fputs("<h3>Problems and costs</h3>\n", r->out);
         write_table(r, &tables, "Problems and costs of each variant", PART_PROBLEMS);
-        fputs("<p class=\"note\">Lost time is the time of a run without a leader or without "
-              "writes, plus an assumed price for each election, so it can exceed the "
-              "length of the run. Availability counts the start; the other figures do not. The "
-              "mean downtime is never "
-              "marked, because it falls when a storm adds many short outages. A second writer "
-              "hides outages, so a variant with two writers is never best in the first table. “Two "
-              "can write” leaves out the short overlap of a handover.</p>\n"
-              "<p class=\"note\">Click a heading to sort the table. The small numbers are the 95 % "
-              "confidence interval. For p99 it comes from the order statistics of all elections; "
-              "for the other columns, it is that of the mean over all runs, by Student’s t. With "
-              "≥, a run ended first, so the true figure can be larger.</p>\n</section>\n",
+        fputs("<p class=\"note\">Lost time is a score: the time without a usable leader or without "
+              "successful writes, "
+              "plus an assumed price for each election. So it can exceed the length of the run. "
+              "Availability "
+              "includes the start; outages do not. The mean outage is never marked best or worst, "
+              "because a storm's "
+              "many short outages lower it. Split brain hides outages, so such a variant is never "
+              "best in downtime. "
+              "The column “split brain” omits the brief overlap of a handover.</p>\n"
+              "<p class=\"note\">Click a heading to sort the table. The small numbers are 95 % "
+              "confidence intervals: from order statistics for p99, and otherwise of the mean over "
+              "all runs (Student’s t). "
+              "≥ marks a lower bound: a run ended first.</p>\n</section>\n",
               r->out);
     }
     columns_free(&tables);

@@ -109,10 +109,10 @@ static bool write_strip(struct report *r, const struct worst *w, uint32_t group,
     else if (strip.outages == 0)
         fputs("no outage", words);
     if (broken > 0)
-        fprintf(words, ", %s", phrase_counted(broken, "broken promise").text);
+        fprintf(words, ", %s", phrase_counted(broken, "invariant violation").text);
     const double writing = report_writer_time(r, run);
     if (writing > 0 && overlap.writers != WRITERS_UNKNOWN)
-        fprintf(words, ", two writers for %s", phrase_seconds(writing).text);
+        fprintf(words, ", split brain for %s", phrase_seconds(writing).text);
     lane_begin(r->out, &axis, r->groups.groups[group].name, builder_close(&b));
     strip.out = r->out;
     strip.overlaps = true; /* behind the bar of the leader, so that it does not look like a gap */
@@ -173,7 +173,7 @@ static bool write_all_details(struct report *r, const struct worst *w)
     }
     if (r->groups.count > DETAILED_MAX)
         fprintf(r->out,
-                "<p class=\"note\">Only %u variants have pictures in their details. The commands "
+                "<p class=\"note\">Only %u variants have plots in their details. The commands "
                 "draw those of the others.</p>\n",
                 DETAILED_MAX);
     return good;
@@ -185,24 +185,24 @@ static void write_why(struct report *r, const struct worst *w)
 {
     fputs("<section>\n<h2>The worst run</h2>\n<p>", r->out);
     if (w->kind == HARM_COUNT)
-        fputs("Nothing went wrong in any run.", r->out);
+        fputs("No run had a problem.", r->out);
     else
         report_harm(r, w->group, w->kind);
     fprintf(r->out, " This is seed %" PRId64 "%s. ", w->seed,
             w->kind < HARM_LEADER_CHANGES && w->kind != HARM_BROKEN_PROMISE
                     && r->harms[w->group].of[w->kind].runs > 1
-                ? ", which has the longest case"
+                ? ", the longest occurrence"
                 : "");
-    fputs("Every row shows the same seed, so that you compare like with like.</p>\n", r->out);
+    fputs("Every row shows this seed, so the variants have the same network and mostly the same "
+          "faults.</p>\n",
+          r->out);
 }
 
 static bool write_strips(struct report *r, const struct worst *w)
 {
-    static const char *const legend[] = {"election", "a leader acts",
-                                         "outage",   "outage",
-                                         "believer", "an old leader only believes that it leads",
-                                         "split",    "two leaders that may both write",
-                                         NULL};
+    static const char *const legend[]
+        = {"election",     "leader", "outage",      "outage", "believer",
+           "stale leader", "split",  "split brain", NULL};
     const struct lane_axis axis = {0, w->duration, false};
     bool good = true;
     lanes_legend(r->out, &r->groups.wording, legend);

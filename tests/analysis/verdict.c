@@ -85,15 +85,14 @@ Test(verdict, one_broken_promise_outweighs_any_speed)
 {
     set(add("fast", 1, 1), SCORE_BROKEN, 1, 1);
     add("slow", 50, 1);
-    says("Choose slow: fast broke a promise of its algorithm in 1 of 100 runs; slow in none of 100 "
-         "runs.");
+    says("Choose slow: fast violated an invariant in 1 of 100 runs; slow in none of 100 runs.");
 }
 
 Test(verdict, nothing_is_chosen_if_all_break_promises)
 {
     set(add("a", 1, 1), SCORE_BROKEN, 1, 50);
     set(add("b", 9, 1), SCORE_BROKEN, 1, 50);
-    says("No variant keeps its promises: a broke a promise of its algorithm in 50 of 100 runs. "
+    says("No variant maintains the invariants: a violated an invariant in 50 of 100 runs. "
          "None of them is a good choice.");
 }
 
@@ -116,17 +115,18 @@ Test(verdict, safe_writes_that_more_than_double_the_lost_time_are_a_trade)
 {
     struct contender *safe = add("safe", 2.5, 1);
     set(add("bully", 1, 1), SCORE_TWO_WRITERS, 30, RUNS);
-    says("Choose safe: bully is faster, but had two leaders that could both write in all 100 runs");
+    says("Choose safe: bully is faster, but had split brain in all 100 runs");
     set(safe, SCORE_OUTAGES, 3.5, RUNS);
-    says("Only you can weigh this trade: bully is faster, but had two leaders");
+    says("There is a trade-off between safety and availability: bully is faster, but had split "
+         "brain");
 }
 
 Test(verdict, an_assumed_price_makes_no_winner_of_the_variant_with_more_downtime)
 {
     add("nervous", 1, 30);
     add("calm", 2, 1);
-    says("There is a trade-off between downtime and leader changes: nervous has 1 s without a "
-         "leader and 30 changes of leader per run; calm has 2 s and 1 change. calm is better only "
+    says("There is a trade-off between downtime and leader changes: nervous has 1 s of "
+         "downtime and 30 leader changes per run; calm has 2 s and 1 change. calm is better only "
          "if an election costs more than 34.5 ms; `lost_time` assumes 1 s.");
 }
 
@@ -134,9 +134,9 @@ Test(verdict, equal_lost_time_with_unequal_downtime_is_no_tie)
 {
     add("nervous", 2, 90);
     struct contender *calm = add("calm", 85, 7);
-    says("There is a trade-off");
+    says("There is a trade-off between downtime");
     set(calm, SCORE_MESSAGES, 3, RUNS);
-    says("There is a trade-off");
+    says("There is a trade-off between downtime");
 }
 
 Test(verdict, less_downtime_with_split_brain_is_no_trade_off_in_leader_changes)
@@ -164,10 +164,10 @@ Test(verdict, messages_decide_only_if_the_lost_time_differs_by_less_than_a_tenth
 {
     add("a", 10, 0);
     struct contender *b = add("b", 10.9, 0);
-    says("The runs show no difference that matters between a and b.");
+    says("The runs show no relevant difference between a and b.");
     set(b, SCORE_MESSAGES, 20, RUNS);
-    says(
-        "Choose b: it loses about as much time as a, and sends 20 messages a second instead of 40");
+    says("Choose b: it has about the same `lost_time` as a, and sends 20 messages per second "
+         "instead of 40");
     set(b, SCORE_OUTAGES, 12, RUNS);
     says("Choose a");
 }

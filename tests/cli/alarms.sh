@@ -34,8 +34,8 @@ cut='faults: [{at: 10s, for: 5s, isolate: leader}]'
 scenario 'algorithm: raft' "$cut"
 call run cluster.yaml --db raft.db; matches '^    split brain +none; a stale leader'
 call plot raft.db --kind leadership --format svg -o -; matches 'stale leader: cannot commit'; omits 'split brain'
-call report raft.db -o -; matches 'both write</td><td><strong>OK'; matches '<strong>NOTE'; matches '>lost time<'
+call report raft.db -o -; matches 'can commit</td><td><strong>OK'; matches '<strong>NOTE'; matches '>lost time<'
 scenario 'algorithm: bully' "$cut"
 call run cluster.yaml --db bully.db; matches '! split brain +two leaders could commit'; omits 'a stale leader'
 call plot bully.db --kind leadership --format svg -o -; matches 'both can commit'; omits 'cannot commit'
-call report bully.db -o -; matches 'both write</td><td><strong>ALERT'; omits '<strong>NOTE'; matches 'two writers for'
+call report bully.db -o -; matches 'can commit</td><td><strong>ALERT'; omits '<strong>NOTE'; matches 'split brain for'

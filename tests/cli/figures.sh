@@ -114,8 +114,10 @@ omits 'algorithm=' unfair
 ends_with 0 compare loss.db --metric lost_time
 matches '^  Packet loss +0% +5% +20%$' '^  raft( +[0-9.]+ s){3}$'
 ends_with 0 compare paper.db --all
-says 'The order by lost time shows no clear change.' 'With 25 nodes, ring had two leaders'
+says 'With 25 nodes, ring had split brain'
 matches 'outage +start' # Raft is down for less time than viewstamped replication, but starts later
+ends_with 0 compare paper.db --prefer lost_time
+says 'The ranking by lost_time does not change significantly.'
 ends_with 0 report loss.db -o page.html
 sed '/<\/header>/q' page.html >top.html
 inside top.html matches '<figure>' 'raft falls behind' '>raft, 5% loss</th>'
@@ -153,7 +155,7 @@ END
 ends_with 0 sweep homework.yaml --seeds 1..5
 inside out says 'is shorter than the latency' 'The comparison may be unfair to lease: no node can reach s1'
 ends_with 0 report homework.db -o page.html
-inside page.html says 'But the comparison may be unfair.</h1>' '<dt>Set</dt><dd><code>algorithm=raft' 'data-topic="split_brain" class="problem"' 'down, plus the price of'
+inside page.html says 'But the comparison may be unfair.</h1>' '<dt>Set</dt><dd><code>algorithm=raft' 'data-topic="split_brain" class="problem"' 'of downtime, plus the price of'
 inside page.html omits Unset 'data-label="availability"[^/]*/b> <i>best'
 ends_with 0 compare homework.db --format latex
 says '{[}1] \textbackslash{}input\{x\} 5\% \& \$\_\#\textasciicircum{}\textasciitilde{} \textbackslash{}end\{tabular\} & $'

@@ -74,7 +74,7 @@ harm() { # NAME CONDITION
 }
 ends_with 0 sweep gate.yaml --db many.db --seeds 1..40 --jobs 1
 harm two 'id <= 2'; harm four 'id BETWEEN 3 AND 6'; harm seven 'id <= 7'
-compare 0 four two --strict; matches 'same +runs_with_two_writers .* within chance'
+compare 0 four two --strict; matches 'same +runs_with_two_writers .* not statistically significant'
 compare 1 seven two --strict; matches 'cannot tell +runs_with_two_writers'
 compare 1 two many --strict
 

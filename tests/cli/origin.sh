@@ -35,7 +35,7 @@ printf '20ms\n40ms\n' >latencies
 "$conclave" plot r.db --kind election-time --csv plot.csv >out 2>err || fail "no plot"
 [ "$(cut -d, -f4 plot.csv | sort -u | grep -c '^"latencies=[0-9a-f]*"$')" = 2 ] || fail "a plot pooled runs with different samples"
 "$conclave" compare r.db >out 2>err
-head -1 out | grep -q '^This database has no single answer' || fail "compare chooses between files of samples"
+head -1 out | grep -q '^The variants cannot be ranked' || fail "compare chooses between files of samples"
 
 # --resume, merge and replay also notice the new samples.
 "$conclave" sweep mine.yaml --seeds 1..6 --db shard.db --resume >out 2>err && fail "--resume mixed different samples"
@@ -68,5 +68,5 @@ grep -q 'the chief crashed' out || fail "why does not use the words that the run
 grep -q 'the system `own` has changed since this run.*raft.heartbeat_interval was 100ms and is now 50ms' err \
     || fail "why does not say that the system has changed"
 "$conclave" report system.db -o page.html >out 2>err
-grep -q 'When was a new chief elected' page.html || fail "the report does not use the words that the run had"
+grep -q 'without a usable chief' page.html || fail "the report does not use the words that the run had"
 echo "samples, systems and builds stay apart"

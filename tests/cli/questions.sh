@@ -14,7 +14,7 @@ YAML
 
 # The price of the change of leader does not hide that one outage is twice as long.
 sweep two 1..20 --vary algorithm=raft,bully
-begins 'Choose algorithm=bully (after crashes; no partition was tried):'
+begins 'Choose algorithm=bully (after crashes; no partition was tested):'
 ends_with 0 compare two.db --metric messages_per_election
 begins 'messages_per_election is lowest with raft:'; omits 'Choose|lost.time'
 ends_with 0 compare two.db --metric recovery_time; begins 'recovery_time has no value in any run.'
@@ -31,19 +31,19 @@ ends_with 0 compare old.db --metric leader_moves; begins 'The version that made 
 sweep cut 1..3 --vary algorithm=raft,bully --set 'workload={interval: 50ms, guard: none}' --set 'faults=[{at: 1s, for: 2s, isolate: leader}]'
 matches '^  bully .* n/a$'; says 'Lost writes need a replicated log'
 ends_with 0 compare cut.db --metric availability
-[[ $(tr '\n' ' ' <out) =~ ^availability\ is\ highest\ with\ bully:[^a-z]*against[^a-z]*with\ raft\.\ [a-z]*\ had\ two\ leaders ]] || fail "two writers do not follow"
+[[ $(tr '\n' ' ' <out) =~ ^availability\ is\ highest\ with\ bully:[^a-z]*against[^a-z]*with\ raft\.\ [a-z]*\ had\ split\ brain ]] || fail "two writers do not follow"
 ends_with 0 compare cut.db --prefer lost_writes; says 'bully has no value for lost_writes'
 
 # Total loss and a huge delay are partitions, too. If all variants are down, the first sentence names more than one.
 for fault in 'loss: 100%' 'latency: 40s' 'slow: all, by: 1000x'; do
     sweep deaf 1..5 --replace --vary raft.check_quorum=false,true --set duration=40s --set "faults=[{at: 1s, for: 30s, $fault}]"
-    [[ $(tr '\n' ' ' <out) =~ ^No\ variant\ works[^\;]*stays[^\;]*\;[^\;]*stays.*after\ partitions ]] || fail "$fault is no partition"
+    [[ $(tr '\n' ' ' <out) =~ ^No\ variant\ works[^\;]*outage[^\;]*\;[^\;]*outage.*after\ partitions ]] || fail "$fault is no partition"
 done
 
 # Too few runs show no tie.
 sweep few 1..2 --vary cluster.nodes=5,7; begins 'The runs cannot tell which of 5 nodes and 7 nodes is best. cluster.nodes=5 has'
 ends_with 0 compare few.db --metric downtime.mean; begins 'The runs cannot tell whether downtime.mean'
-sweep many 1..30 --vary raft.check_quorum=false,true; begins 'The runs show no difference that matters'
+sweep many 1..30 --vary raft.check_quorum=false,true; begins 'The runs show no relevant difference'
 
 # What the names share stands once. Scripts still get whole names.
 sweep long 1..10 --vary raft.election_timeout=150ms..300ms,600ms..900ms --vary cluster.nodes=5

@@ -42,7 +42,7 @@ done
 # One run shows nothing, and the answer says so.
 sweep one 1
 sweep one-slow 1 "${slow[@]}"
-compare 0 one-slow one --junit result.xml; matches '^Cannot tell'; matches 'too few runs'
+compare 0 one-slow one --junit result.xml; matches '^Cannot tell'; matches 'so few runs'
 grep -q '<skipped' result.xml || fail "JUnit takes an unclear figure for a pass"
 
 # Outages are worse than none.
@@ -60,7 +60,7 @@ compare 1 stopped old --metric elections; matches 'runs end early'; omits '^  be
 # One broken promise in 50 runs fails, whatever the options are.
 cp old.db broken.db
 sqlite3 broken.db "UPDATE metric SET value = 1 WHERE run_id = 7 AND name = 'safety_violations'"
-compare 1 broken old --metric elections --tolerance 1000%; matches 'a promise is broken'
+compare 1 broken old --metric elections --tolerance 1000%; matches 'an invariant is violated'
 compare 0 broken broken
 
 # Variants match by name, in any order. None may be missing, or be there twice.

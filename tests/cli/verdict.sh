@@ -99,9 +99,9 @@ grep -q "        plain, old, network.latency=1ms, network.loss=0%: failed in [0-
     "$work/failed.out" || fail "failed: not the first seed, $first" "$work/failed.out"
 # A broken promise has its own line in the result.
 sweep whole "${broken[@]}"
-grep -A1 'FAIL  promises of the algorithm   (' "$work/whole.out" | grep -q '  raft.quorum=2: broken in [0-9]* of 30, first: conclave run' \
+grep -A1 'FAIL  invariants   (' "$work/whole.out" | grep -q '  raft.quorum=2: violated in [0-9]* of 30, first: conclave run' \
     || fail "broken: no line of it" "$work/whole.out"
-[ "$(grep -c 'promises' "$work/resumed.out")" = 0 ] || fail "kept promises are told" "$work/resumed.out"
+[ "$(grep -c 'FAIL  invariants' "$work/resumed.out")" = 0 ] || fail "kept promises are told" "$work/resumed.out"
 echo "what failed comes with its command"
 
 # ---- Figures, for people and for machines --------------------------------------------------------------

@@ -19,7 +19,7 @@ cmp "$work/page.html" "$work/again.html"
 # The page begins with the answer, which is the first clause of `compare`; then come its reasons.
 sentence=$("$conclave" compare "$work/it's.db" | sed '/^$/,$d' | tr '\n' ' ' | sed "s/ $//; s/[.:] .*/./; s/&/\&amp;/g; s/</\&lt;/g; s/>/\&gt;/g; s/'/\&#39;/g")
 [ "$(sed -n '/<main>/,$p' "$work/page.html" | sed -n 3p)" = "<h1>$sentence</h1>" ] || fail "the page does not begin with: $sentence"
-[ "$(grep -o "<h2>[^<]*" "$work/page.html" | tr -d '\n')" = "<h2>When was a new leader elected?<h2>How long were the outages?<h2>The variants in figures<h2>Expectations<h2>Alerts<h2>More pictures<h2>The worst run<h2>How to repeat these runs" ]
+[ "$(grep -o "<h2>[^<]*" "$work/page.html" | tr -d '\n')" = "<h2>Elections over time<h2>Outage durations<h2>Metrics by variant<h2>Expectations<h2>Alerts<h2>More plots<h2>The worst run<h2>How to reproduce these runs" ]
 grep -q "<p>This is a first scenario to run" "$work/page.html" || fail "the page does not say what the scenario is about"
 
 # Below the headline stand the settings to change, and what they gain and cost. A name may contain a colon.
@@ -29,7 +29,7 @@ grep -q "<p>This is a first scenario to run" "$work/page.html" || fail "the page
   {name: "b: calm", set: {raft.election_timeout: 500ms..600ms, raft.pre_vote: true}}]}
 END
 top=$("$conclave" report "$work/choice.db" | sed -n '/<header>/,/<\/dl>\|<\/header>/p')
-[[ $top == *"<h1>Choose b: calm (after crashes; no partition was tried).</h1>"*Set*=500ms..600ms*Unset*heartbeat_interval*Gain*"time lost"*Cost*"long outages"* && $top != *pre_vote* ]] \
+[[ $top == *"<h1>Choose b: calm (after crashes; no partition was tested).</h1>"*Set*=500ms..600ms*Unset*heartbeat_interval*Gain*"lost time"*Cost*"outage duration, p99"* && $top != *pre_vote* ]] \
     || fail "the page begins with: $top"
 
 # The commands that repeat a run have a line each.
@@ -66,11 +66,11 @@ marks() { # LATENCIES
 END
 "$conclave" report "$work/writers.db" -o "$work/writers.html"
 flattered=$(grep -m1 '>bully</th>.*data-label="lost time".*data-label="availability"' "$work/writers.html")
-[[ $flattered == *"two writers"* && $flattered != *best* ]] || fail "two writers look good: $flattered"
+[[ $flattered == *"split brain"* && $flattered != *best* ]] || fail "two writers look good: $flattered"
 [[ $(sed -n '/<header>/,/<\/header>/p' "$work/writers.html") == *Cost*'data-metric="availability"'* ]] || fail "the cost leaves out the availability"
 # The page begins with the worst harm, shows its run, and has one figure for it.
 said=$(grep -m1 '>bully</th>' "$work/writers.html" | sed -n 's/.*data-label="split brain"[^>]*><mark>\([0-9.]* s\).*/\1/p')
-grep -q "data-label=\"two can write\"[^/]*<b>${said:-nothing}</b>" "$work/writers.html" || fail "the table does not have the ${said:-figure} of the first harm"
+grep -q "data-label=\"split brain\"[^/]*<b>${said:-nothing}</b>" "$work/writers.html" || fail "the table does not have the ${said:-figure} of the first harm"
 grep -q '<details open><summary>Details: <b>bully' "$work/writers.html" || fail "an outage counts as worse than two writers"
 front=$("$conclave" plot "$work/writers.db" --kind trade-off --x availability --y availability --csv - | cut -d, -f8,10 | paste -sd ' ')
 [ "$front" = 'best,label 1,"raft" 0,"bully"' ] || fail "two writers are on the Pareto front: $front"
@@ -78,7 +78,7 @@ front=$("$conclave" plot "$work/writers.db" --kind trade-off --x availability --
 # An outage that lasts to the end of its run has only a lower bound.
 "$conclave" sweep - --seeds 1..3 --quiet --db "$work/down.db" <<< '{duration: 60s, cluster: {nodes: 3}, algorithm: raft, faults: [{at: 23s, crash: [n1, n2, n3]}]}' 2> "$work/log"
 "$conclave" report "$work/down.db" -o "$work/down.html"
-[ "$(grep -o 'data-label="downtime, [^/]*<b>≥ 37 s' "$work/down.html" | wc -l)" = 2 ] || fail "an open outage is no bound in the table"
+[ "$(grep -o 'data-label="outage, [^/]*<b>≥ 37 s' "$work/down.html" | wc -l)" = 2 ] || fail "an open outage is no bound in the table"
 if grep -E '(longest|median|worst value|up to|all runs:) 37 s' "$work/down.html"; then fail "an open outage has a length"; fi
 
 # The worst run is that with the longest outage. Each variant is shown with its seed.
@@ -89,7 +89,7 @@ shown=$(sed -n '/<h2>The worst run/,/<h2>How to/p' "$work/many.html" | sed -n 's
 # Databases of version 0.1.0 give the same page.
 for old in runs sweep; do
     "$conclave" report "tests/released/0.1.0/$old.db" -o "$work/old.html" 2> "$work/log"
-    grep -q '<h2>How long were the outages' "$work/old.html"
+    grep -q '<h2>Outage durations' "$work/old.html"
     if grep -q 'data-label="runs" data-value="0"' "$work/old.html"; then fail "$old.db: a variant without runs"; fi
 done
 

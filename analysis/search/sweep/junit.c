@@ -52,11 +52,11 @@ static void add_variant(const struct sweep *s, unsigned v, struct junit *tests)
                              .name = JUNIT_UNTESTED,
                              .failure = s->gaps[v].untested.ended_early > 0 ? untested : NULL,
                              .skipped = untested});
-    add_case(
-        s, v,
-        (struct junit_case){.name = "promises of the algorithm",
-                            .failure = s->promises[v].failures > 0 ? "a promise was broken" : NULL},
-        &s->promises[v], tests);
+    add_case(s, v,
+             (struct junit_case){
+                 .name = "promises of the algorithm",
+                 .failure = s->promises[v].failures > 0 ? "an invariant was violated" : NULL},
+             &s->promises[v], tests);
     for (uint32_t i = 0; i < sc->expectation_count; i++)
         add_case(s, v,
                  (struct junit_case){.name = sc->expectations[i].text,

@@ -65,7 +65,7 @@ static void print_judged(const struct sweep *s, const struct expectation *e,
     }
 }
 
-/* Prints the broken promises; nothing if all promises were kept. */
+/* Prints the invariant violations, if there are any. */
 static void print_promises(const struct sweep *s)
 {
     struct tally all = {0};
@@ -75,9 +75,9 @@ static void print_promises(const struct sweep *s)
     }
     if (all.failures == 0)
         return;
-    tally_print(text_out(), "FAIL", false, "promises of the algorithm", all);
+    tally_print(text_out(), "FAIL", false, "invariants", all);
     for (unsigned v = 0; v < s->plan->variant_count; v++)
-        print_wrong(s, v, "broken", &s->promises[v]);
+        print_wrong(s, v, "violated", &s->promises[v]);
 }
 
 /* `quiet`: only those that failed. */
@@ -131,8 +131,8 @@ static void print_story_opening(const struct sweep *s)
     text_printf("%s in %" PRIu64 " of %s", failed > 0 ? "A step failed" : "All steps passed",
                 failed > 0 ? failed : passed, phrase_counted(runs, "run").text);
     if (s->broken_runs > 0)
-        text_printf("%s the algorithm broke a promise in %" PRIu64, failed > 0 ? ", and" : ", but",
-                    s->broken_runs);
+        text_printf("%s the algorithm violated an invariant in %" PRIu64,
+                    failed > 0 ? ", and" : ", but", s->broken_runs);
     text_line(".\n");
 }
 
@@ -292,8 +292,7 @@ static void tell_running(const struct sweep *s)
         fprintf(text_err(), "%" PRIu64 " runs ended early at --max-events\n",
                 s->limited_runs - stuck);
     if (s->broken_runs > 0)
-        fprintf(text_err(),
-                "%" PRIu64 " run%s broke a promise of the algorithm; see table violation\n",
+        fprintf(text_err(), "%" PRIu64 " run%s violated an invariant; see the table `violation`\n",
                 s->broken_runs, s->broken_runs == 1 ? "" : "s");
 }
 
