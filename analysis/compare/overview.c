@@ -11,7 +11,6 @@ static const struct {
     size_t offset; /* of its quantile in struct overview_row */
 } estimates[] = {
     {"availability", offsetof(struct overview_row, availability)},
-    {"client_availability", offsetof(struct overview_row, client_availability)},
     {"startup_time", offsetof(struct overview_row, startup)},
     {"lost_time", offsetof(struct overview_row, lost_time)},
     {"leader_moves", offsetof(struct overview_row, leader_changes)},

@@ -18,7 +18,7 @@ struct overview_row {
     uint64_t runs, missed; /* missed: runs in which a fault had no target or no effect */
     const struct harms *harms;
     const struct problem_sums *problems;
-    struct quantile availability, client_availability, startup;
+    struct quantile availability, startup;
     struct quantile downtime, lost_time, leader_changes, lost_writes;
     struct quantile failover_p50, failover_p99;
     size_t failovers; /* behind these two quantiles */

@@ -6,7 +6,7 @@
 #include "analysis/compare/overview.h"
 
 #define P99_SAMPLES 100u  /* the p99 of fewer values is their maximum */
-#define CLIENTS_GAP 0.10  /* clients whose availability is lower by more get a column */
+#define WRITES_GAP 1.0    /* s per run; a smaller excess of write downtime gets no column */
 #define COMPARED_MAX 200u /* nobody compares more rows by eye */
 
 /* Why a cell needs a note below the table. */
@@ -88,11 +88,6 @@ static struct value_cell availability(const struct overview_row *row)
         cell.note = phrase_format("with split brain");
     }
     return cell;
-}
-
-static struct value_cell client_availability(const struct overview_row *row)
-{
-    return measured(UNIT_RATIO, row->client_availability);
 }
 
 static struct value_cell failover_p50(const struct overview_row *row)
@@ -185,6 +180,13 @@ static struct value_cell downtime(const struct overview_row *row)
     return with_margin(row->downtime, row);
 }
 
+static struct value_cell write_downtime(const struct overview_row *row)
+{
+    struct quantile mean = row->downtime;
+    mean.at_least = overview_remaining(row->harms) > 0;
+    return row->harms->of_writes ? measured(UNIT_SECONDS, mean) : absent("-", REMARK_NONE);
+}
+
 static struct value_cell lost_time(const struct overview_row *row)
 {
     return with_margin(row->lost_time, row);
@@ -220,11 +222,15 @@ static bool runs_differ(const struct overview *o)
     return false;
 }
 
-static bool clients_suffer_more(const struct overview *o)
+/* Availability hides writes that fail under a usable leader, as with a stalled disk. */
+static bool writes_suffer_more(const struct overview *o)
 {
-    for (uint32_t i = 0; i < o->count; i++)
-        if (o->rows[i].client_availability.value < o->rows[i].availability.value - CLIENTS_GAP)
+    for (const struct overview_row *row = o->rows; row < o->rows + o->count; row++) {
+        const double leaderless = row->problems->downtime / (double) row->runs;
+        const bool is_known = row->harms->of_writes && row->problems->runs == row->runs;
+        if (is_known && row->downtime.value > 2 * leaderless + WRITES_GAP)
             return true;
+    }
     return false;
 }
 
@@ -278,7 +284,7 @@ static const struct value_column first_columns[] = {
     {{"split", "brain"}, split_brain, NULL},
     {{"invariant", "violated"}, violations, any_violation},
     {{"lost", "writes"}, lost_writes, any_lost_write},
-    {{"client", "availability"}, client_availability, clients_suffer_more},
+    {{"write", "downtime"}, write_downtime, writes_suffer_more},
     {{"missed", "faults"}, missed, any_missed},
 };
 

@@ -37,6 +37,11 @@ ends_with 0 sweep "${short[@]}" --set duration=30s --runs 2 --db long.db --vary 
     --vary raft.check_quorum=false,true --vary raft.election_timeout=150ms..300ms,200ms..400ms,300ms..600ms
 fits long.db
 
+# A leader with a stalled disk is usable, but commits nothing.
+ends_with 0 sweep "${short[@]}" --set duration=30s --set 'faults=[{at: 5s, for: 10s, disk_stall: all}]' \
+    --set 'workload={interval: 100ms, guard: quorum}' --vary cluster.nodes=3,5 --runs 2 --db stall.db
+matches ' write$' ' downtime$' '^  3 nodes +99[0-9.]+ % .* (9\.[0-9]+|10[0-9.]*) s$'
+
 # ---- A trade-off has no winner, unless the user decides it ----
 lossy=("${short[@]}" --set network.loss=20% --vary 'algorithm=raft,lease' --runs 8 --db lossy.db --replace)
 ends_with 0 sweep "${lossy[@]}" --json
