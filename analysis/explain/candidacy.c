@@ -2,7 +2,7 @@
 
 #include "analysis/runner/summary/own_words.h"
 
-#define STEPS_MAX 100000u /* a longer chain of causes is an election storm that began long ago */
+#define STEPS_MAX 100000u /* a longer chain of causes comes from endless failed rounds */
 
 static bool is_candidacy(const struct record *r)
 {

@@ -4,13 +4,13 @@
 #include <string.h>
 
 #include "analysis/base/phrase.h"
+#include "analysis/explain/breakdown.h"
 #include "analysis/explain/experiment.h"
-#include "analysis/explain/storm.h"
 #include "scenarios/language/language.h"
 
 #define NOT_COUNTED UINT32_MAX
 
-/* A storm without any winner consists of its failed attempts. */
+/* If no election has a winner, the failed ones count. */
 static bool counts_failed(const struct run_record *record)
 {
     return elections_counted(&record->result, false) == 0;
@@ -55,7 +55,7 @@ bool prevention_find(const struct run_record *record, const struct scenario *cur
                      unsigned change_count, struct prevention *p, struct failure *failure)
 {
     *p = (struct prevention){.tested = false};
-    if (!storm_is(&record->result))
+    if (!breakdown_applies(&record->result))
         return true;
     p->before = elections_counted(&record->result, counts_failed(record));
     if (!count_elections(record, cured, &p->after, failure))

@@ -1,4 +1,4 @@
-/* What a cure does to the storm of one run. The advice finds that cure. */
+/* How many elections of one run a fix prevents. analysis/advice finds the fix. */
 #ifndef CONCLAVE_EXPLAIN_PREVENTION_H
 #define CONCLAVE_EXPLAIN_PREVENTION_H
 
@@ -7,7 +7,7 @@
 #include "analysis/explain/switches.h"
 #include "analysis/runner/run_one.h"
 
-/* All zero: nothing is known. The numbers count elections as storm_size() does. */
+/* All zero: nothing is known. The numbers count elections as breakdown_size() does. */
 struct prevention {
     bool tested;            /* the run was repeated with the cure */
     uint32_t before, after; /* elections without the cure, and with it */
@@ -18,7 +18,7 @@ struct prevention {
 };
 
 /* Repeats the run with `cured`, which differs from its scenario in `change_count` settings. Finds
- * nothing if the run has no storm. False: *failure says why. */
+ * nothing unless breakdown_applies(). False: *failure says why. */
 bool prevention_find(const struct run_record *record, const struct scenario *cured,
                      unsigned change_count, struct prevention *prevention, struct failure *failure);
 /* Writes a line that follows the sentence of the cure, if the run was repeated. */

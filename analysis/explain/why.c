@@ -4,13 +4,13 @@
 
 #include "analysis/base/json.h"
 #include "analysis/base/text.h"
+#include "analysis/explain/why_breakdown.h"
 #include "analysis/explain/why_election.h"
 #include "analysis/explain/why_harm.h"
 #include "analysis/explain/why_json.h"
 #include "analysis/explain/why_logs.h"
 #include "analysis/explain/why_outage.h"
 #include "analysis/explain/why_step.h"
-#include "analysis/explain/why_storm.h"
 #include "analysis/explain/why_text.h"
 #include "analysis/explain/why_topic.h"
 #include "analysis/explain/why_twin.h"
@@ -39,10 +39,10 @@ static bool compare_with(const struct why_request *request, const struct subject
     return true;
 }
 
-/* What happened to the whole run, before the explanation of one election: a long outage, or a storm
- * of elections. */
+/* What happened to the whole run, before the explanation of one election: a long outage, or the
+ * causes of many elections. */
 static bool tell_whole(const struct run_record *record, uint64_t events_max,
-                       const struct storm *storm, const struct prevention *prevention,
+                       const struct breakdown *breakdown, const struct prevention *prevention,
                        struct json *j, struct failure *failure)
 {
     uint32_t outage;
@@ -52,7 +52,7 @@ static bool tell_whole(const struct run_record *record, uint64_t events_max,
     if (j == NULL && outage == NO_OUTAGE
         && record->result.election_count == elections_of_start(&record->result))
         why_print_calm(record);
-    return storm->main == NULL || why_storm(record, storm, prevention, j, failure);
+    return breakdown->main == NULL || why_breakdown(record, breakdown, prevention, j, failure);
 }
 
 /* Only the explanation of the worst harm ends with a cure. */
@@ -91,10 +91,10 @@ static bool election_as_json(const struct why_request *request, const struct sub
     struct prevention prevention;
     json_begin(j, NULL, '{');
     print_steps(record, steps, j);
-    if (!tell_cure(request, record, j, &prevention, failure)) /* the keys of a storm need it */
+    if (!tell_cure(request, record, j, &prevention, failure)) /* the breakdown needs it */
         return false;
     if (request->election == NULL
-        && !tell_whole(record, subject->events_max, &found->storm, &prevention, j, failure))
+        && !tell_whole(record, subject->events_max, &found->breakdown, &prevention, j, failure))
         return false;
     why_json_election(j, found);
     why_harm_json(record, j);
@@ -113,7 +113,7 @@ static bool election_as_text(const struct why_request *request, const struct sub
     if (steps.violation != NULL || steps.story != NULL)
         text_line("");
     if (request->election == NULL
-        && !tell_whole(record, subject->events_max, &found->storm, &untested, NULL, failure))
+        && !tell_whole(record, subject->events_max, &found->breakdown, &untested, NULL, failure))
         return false;
     why_print_election(record, found);
     return subject->twin == NULL || compare_with(request, subject, record, NULL, failure);

@@ -39,7 +39,7 @@ static const struct election_row *first_change(const struct run_result *result)
 }
 
 static const struct election_row *choose(const uint64_t *asked, const struct run_result *result,
-                                         const struct storm *storm, struct failure *failure)
+                                         const struct breakdown *breakdown, struct failure *failure)
 {
     uint64_t number = asked != NULL ? *asked : 0;
     if (asked != NULL && (number == 0 || number > result->election_count))
@@ -48,7 +48,8 @@ static const struct election_row *choose(const uint64_t *asked, const struct run
     else if (result->election_count == 0)
         failure_set_user(failure, "the run has no election");
     else if (number == 0)
-        return storm->main != NULL ? &result->elections[storm->example] : first_change(result);
+        return breakdown->main != NULL ? &result->elections[breakdown->example]
+                                       : first_change(result);
     else
         return &result->elections[number - 1];
     return NULL;
@@ -91,10 +92,10 @@ bool why_election_find(const struct run_record *record, uint64_t events_max, con
                        struct why_election *found, struct failure *failure)
 {
     *found = (struct why_election){0};
-    const bool has_storm = number == NULL && storm_is(&record->result);
-    if (has_storm && !storm_explain(record, events_max, &found->storm, failure))
+    const bool has_many = number == NULL && breakdown_applies(&record->result);
+    if (has_many && !breakdown_explain(record, events_max, &found->breakdown, failure))
         return false;
-    const struct election_row *row = choose(number, &record->result, &found->storm, failure);
+    const struct election_row *row = choose(number, &record->result, &found->breakdown, failure);
     if (row == NULL
         || !explain_and_test(record, events_max, row, &found->history, &found->explanation,
                              &found->blame, failure))
@@ -113,7 +114,7 @@ bool why_election_find_details(const struct run_record *record, uint64_t events_
 
 void why_election_clear(struct why_election *found)
 {
-    storm_clear(&found->storm);
+    breakdown_clear(&found->breakdown);
     told_clear(&found->told);
     history_clear(&found->history);
 }

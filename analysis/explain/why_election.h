@@ -3,14 +3,15 @@
 #define CONCLAVE_EXPLAIN_WHY_ELECTION_H
 
 #include "analysis/explain/blame.h"
+#include "analysis/explain/breakdown.h"
 #include "analysis/explain/explain.h"
 #include "analysis/explain/printed.h"
 #include "analysis/explain/shortage.h"
-#include "analysis/explain/storm.h"
 #include "analysis/explain/tell.h"
 
 struct why_election {
-    struct storm storm; /* empty if the run has none, or if the user chose the election */
+    struct breakdown
+        breakdown; /* empty if there are few elections, or if the user chose the election */
     struct history history;
     struct explanation explanation;
     struct blame blame;

@@ -5,9 +5,9 @@
 #include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
+#include "analysis/explain/breakdown.h"
 #include "analysis/explain/outage.h"
 #include "analysis/explain/printed.h"
-#include "analysis/explain/storm.h"
 #include "analysis/explain/why_harm.h"
 #include "scenarios/language/text/wording.h"
 
@@ -128,7 +128,7 @@ bool why_main_outage(const struct run_record *record, uint32_t *number, struct f
     const struct run_result *r = &record->result;
     struct outages_found found;
     *number = why_final_outage(record);
-    if (*number != NO_OUTAGE || storm_is(r))
+    if (*number != NO_OUTAGE || breakdown_applies(r))
         return true;
     if (record->outlook == OUTLOOK_RESTLESS && r->outages[r->outage_count - 1].open) {
         *number = r->outage_count - 1; /* only this one tells that the trouble goes on */

@@ -21,7 +21,7 @@ uint32_t why_final_outage(const struct run_record *record);
 bool why_outage_is_final(const struct run_record *record, uint64_t number);
 /* Finds the outage with which `why` begins: the final one, or else the longest one, if it is far
  * longer than a failover or no election followed the start. The start counts only if it failed.
- * *number is NO_OUTAGE if there is none, and in a storm without a final outage. */
+ * *number is NO_OUTAGE if there is none, and for many elections without a final outage. */
 bool why_main_outage(const struct run_record *record, uint32_t *number, struct failure *failure);
 
 #endif

@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "analysis/advice/cure/of_run.h"
-#include "analysis/explain/storm.h"
+#include "analysis/explain/breakdown.h"
 #include "analysis/harm/words.h"
 
 /* ---- The harm -------------------------------------------------------------------------------- */
@@ -35,7 +35,7 @@ static void tell_harm(FILE *out, const struct run_record *small, const struct ru
 /* ---- The cause ------------------------------------------------------------------------------- */
 
 /* `why` explains few elections one by one. So they have a main cause only if they all share it. */
-static bool find_shared_cause(const struct run_record *record, struct storm_group *group,
+static bool find_shared_cause(const struct run_record *record, struct election_group *group,
                               struct failure *failure)
 {
     const uint32_t first = elections_of_start(&record->result),
@@ -47,7 +47,7 @@ static bool find_shared_cause(const struct run_record *record, struct storm_grou
                       && reasons_complete(record, reasons, failure);
     const struct reason *r = &reasons[first];
     bool shared = good;
-    *group = (struct storm_group){
+    *group = (struct election_group){
         .cause = r->cause, .fault = NO_FAULT, .node = r->node, .peer = r->peer};
     for (uint32_t i = first; i < count; i++) {
         shared = shared && reasons[i].cause == r->cause;
@@ -60,23 +60,23 @@ static bool find_shared_cause(const struct run_record *record, struct storm_grou
 }
 
 /* The group has no elections if there is no main cause. */
-static bool find_main_cause(const struct run_record *record, struct storm_group *group,
+static bool find_main_cause(const struct run_record *record, struct election_group *group,
                             struct failure *failure)
 {
-    if (!storm_is(&record->result))
+    if (!breakdown_applies(&record->result))
         return find_shared_cause(record, group, failure);
-    struct storm storm;
-    const bool good = storm_explain(record, EVENTS_MAX_DEFAULT, &storm, failure);
+    struct breakdown breakdown;
+    const bool good = breakdown_explain(record, EVENTS_MAX_DEFAULT, &breakdown, failure);
     if (good)
-        *group = storm.groups[0];
-    storm_clear(&storm);
+        *group = breakdown.groups[0];
+    breakdown_clear(&breakdown);
     return good;
 }
 
 static bool tell_cause(FILE *out, const struct run_record *small, const struct run_record *original,
                        struct failure *failure)
 {
-    struct storm_group now = {0}, before = {0};
+    struct election_group now = {0}, before = {0};
     if (!find_main_cause(small, &now, failure) || !find_main_cause(original, &before, failure))
         return false;
     if (now.elections == 0)
@@ -85,10 +85,10 @@ static bool tell_cause(FILE *out, const struct run_record *small, const struct r
     fputs(same ? "The main cause of the elections is still the same: "
                : "The main cause of the elections: ",
           out);
-    storm_tell_group(out, small, &now);
+    breakdown_tell_group(out, small, &now);
     if (known && !same) {
         fputs(". In the original run, ", out);
-        storm_tell_group(out, original, &before);
+        breakdown_tell_group(out, original, &before);
     }
     fputs(".\n", out);
     return true;

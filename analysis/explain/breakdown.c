@@ -1,4 +1,4 @@
-#include "analysis/explain/storm.h"
+#include "analysis/explain/breakdown.h"
 
 #include <inttypes.h>
 #include <stdlib.h>
@@ -13,31 +13,31 @@
 #include "scenarios/language/text/wording.h"
 #include "sim/cluster/needs.h"
 
-bool storm_is(const struct run_result *result)
+bool breakdown_applies(const struct run_result *result)
 {
-    return result->election_count - elections_of_start(result) >= STORM_ELECTIONS;
+    return result->election_count - elections_of_start(result) >= BREAKDOWN_ELECTIONS_MIN;
 }
 
-void storm_clear(struct storm *storm)
+void breakdown_clear(struct breakdown *breakdown)
 {
-    free(storm->groups);
-    *storm = (struct storm){0};
+    free(breakdown->groups);
+    *breakdown = (struct breakdown){0};
 }
 
 /* ---- The groups ------------------------------------------------------------------------------ */
 
-/* The reasons of those elections that the storm counts. */
+/* The reasons of those elections that the breakdown counts. */
 struct counted {
     const struct reason *of;
     uint32_t count;
 };
 
-static struct counted keep_counted(const struct run_result *result, const struct storm *storm,
-                                   struct reason *reasons)
+static struct counted keep_counted(const struct run_result *result,
+                                   const struct breakdown *breakdown, struct reason *reasons)
 {
     uint32_t count = 0;
     for (uint32_t i = 0; i < result->election_count; i++)
-        if (election_counts(result, i, storm->elections == 0))
+        if (election_counts(result, i, breakdown->elections == 0))
             reasons[count++] = reasons[i];
     return (struct counted){reasons, count};
 }
@@ -50,28 +50,29 @@ static uint32_t spec_of(const struct run_record *record, const struct reason *re
 }
 
 static bool belongs(const struct run_record *record, const struct reason *reason,
-                    const struct storm_group *group)
+                    const struct election_group *group)
 {
     return reason->cause == group->cause && spec_of(record, reason) == group->spec;
 }
 
-static struct storm_group *group_of(struct storm *storm, const struct run_record *record,
-                                    const struct reason *reason)
+static struct election_group *group_of(struct breakdown *breakdown, const struct run_record *record,
+                                       const struct reason *reason)
 {
-    for (uint32_t i = 0; i < storm->group_count; i++)
-        if (belongs(record, reason, &storm->groups[i]))
-            return &storm->groups[i];
-    storm->groups[storm->group_count] = (struct storm_group){.cause = reason->cause,
-                                                             .spec = spec_of(record, reason),
-                                                             .fault = reason->fault,
-                                                             .node = NODE_NONE,
-                                                             .peer = NODE_NONE};
-    return &storm->groups[storm->group_count++];
+    for (uint32_t i = 0; i < breakdown->group_count; i++)
+        if (belongs(record, reason, &breakdown->groups[i]))
+            return &breakdown->groups[i];
+    breakdown->groups[breakdown->group_count]
+        = (struct election_group){.cause = reason->cause,
+                                  .spec = spec_of(record, reason),
+                                  .fault = reason->fault,
+                                  .node = NODE_NONE,
+                                  .peer = NODE_NONE};
+    return &breakdown->groups[breakdown->group_count++];
 }
 
 static int by_size(const void *a, const void *b)
 {
-    const struct storm_group *x = a, *y = b;
+    const struct election_group *x = a, *y = b;
     if (x->elections != y->elections)
         return x->elections < y->elections ? 1 : -1;
     if (x->cause != y->cause)
@@ -83,13 +84,13 @@ static int by_size(const void *a, const void *b)
 
 /* If all nodes are alike, a message still has two ends, so each node is behind 2/n of the elections
  * by chance. One node is special if it is behind more than the middle between that and all. */
-static bool is_most(uint32_t count, const struct storm_group *group, uint32_t nodes)
+static bool is_most(uint32_t count, const struct election_group *group, uint32_t nodes)
 {
     return (uint64_t) count * 2 * nodes >= (uint64_t) group->elections * (nodes + 2);
 }
 
 static uint32_t count_links(const struct run_record *record, struct counted reasons,
-                            const struct storm_group *group, const struct reason *link)
+                            const struct election_group *group, const struct reason *link)
 {
     uint32_t count = 0;
     for (uint32_t i = 0; i < reasons.count; i++)
@@ -99,7 +100,7 @@ static uint32_t count_links(const struct run_record *record, struct counted reas
 }
 
 /* Without a fault, and with equal links and machines, only chance gives one node the bad luck. */
-static bool hits_all_alike(const struct scenario *s, const struct storm_group *group)
+static bool hits_all_alike(const struct scenario *s, const struct election_group *group)
 {
     for (node_id id = 0; id < s->nodes; id++)
         if (s->configs[id] != s->config)
@@ -110,7 +111,7 @@ static bool hits_all_alike(const struct scenario *s, const struct storm_group *g
 
 /* `counts` has room for every node and service. */
 static void find_node(const struct run_record *record, struct counted reasons,
-                      struct storm_group *group, uint32_t *counts, uint32_t nodes)
+                      struct election_group *group, uint32_t *counts, uint32_t nodes)
 {
     const struct reason *last = NULL;
     node_id most = 0;
@@ -141,7 +142,7 @@ static void find_node(const struct run_record *record, struct counted reasons,
 }
 
 static uint32_t count_faults(const struct run_record *record, struct counted reasons,
-                             const struct storm_group *group, bool *seen)
+                             const struct election_group *group, bool *seen)
 {
     uint32_t count = 0;
     memset(seen, 0, record->result.fault_count * sizeof *seen);
@@ -153,92 +154,94 @@ static uint32_t count_faults(const struct run_record *record, struct counted rea
     return count;
 }
 
-static bool gather(const struct run_record *record, struct storm *storm, struct counted reasons)
+static bool gather(const struct run_record *record, struct breakdown *breakdown,
+                   struct counted reasons)
 {
     const struct run_result *result = &record->result;
     uint32_t nodes = scenario_node_total(record->scenario);
     uint32_t *counts = calloc((size_t) nodes + 1, sizeof *counts);
     bool *seen = calloc((size_t) result->fault_count + 1, sizeof *seen);
-    storm->groups = calloc(result->election_count, sizeof *storm->groups);
-    bool good = counts != NULL && seen != NULL && storm->groups != NULL;
+    breakdown->groups = calloc(result->election_count, sizeof *breakdown->groups);
+    bool good = counts != NULL && seen != NULL && breakdown->groups != NULL;
     for (uint32_t i = 0; good && i < reasons.count; i++)
-        group_of(storm, record, &reasons.of[i])->elections++;
-    for (uint32_t i = 0; good && i < storm->group_count; i++) {
-        find_node(record, reasons, &storm->groups[i], counts, nodes);
-        storm->groups[i].faults = count_faults(record, reasons, &storm->groups[i], seen);
+        group_of(breakdown, record, &reasons.of[i])->elections++;
+    for (uint32_t i = 0; good && i < breakdown->group_count; i++) {
+        find_node(record, reasons, &breakdown->groups[i], counts, nodes);
+        breakdown->groups[i].faults = count_faults(record, reasons, &breakdown->groups[i], seen);
     }
     if (good)
-        qsort(storm->groups, storm->group_count, sizeof *storm->groups, by_size);
+        qsort(breakdown->groups, breakdown->group_count, sizeof *breakdown->groups, by_size);
     free(counts);
     free(seen);
     return good;
 }
 
-static bool are_akin(const struct storm_group *a, const struct storm_group *b)
+static bool are_akin(const struct election_group *a, const struct election_group *b)
 {
     return a == b || (a->spec == b->spec && a->spec != NO_FAULT);
 }
 
 /* The elections of this group, and of all others with the same entry of the scenario. */
-static uint32_t with_kin(const struct storm *storm, const struct storm_group *group)
+static uint32_t with_kin(const struct breakdown *breakdown, const struct election_group *group)
 {
     uint32_t count = 0;
-    for (uint32_t i = 0; i < storm->group_count; i++)
-        count += are_akin(group, &storm->groups[i]) ? storm->groups[i].elections : 0;
+    for (uint32_t i = 0; i < breakdown->group_count; i++)
+        count += are_akin(group, &breakdown->groups[i]) ? breakdown->groups[i].elections : 0;
     return count;
 }
 
-static const struct storm_group *main_group(const struct run_result *result,
-                                            const struct storm *storm)
+static const struct election_group *main_group(const struct run_result *result,
+                                               const struct breakdown *breakdown)
 {
-    const struct storm_group *best = storm->groups, *end = best + storm->group_count;
-    for (const struct storm_group *g = best + 1; g < end; g++)
+    const struct election_group *best = breakdown->groups, *end = best + breakdown->group_count;
+    for (const struct election_group *g = best + 1; g < end; g++)
         if (are_akin(g, best) ? g->cause == cause_of_fault(result, g->fault)
-                              : with_kin(storm, g) > with_kin(storm, best))
+                              : with_kin(breakdown, g) > with_kin(breakdown, best))
             best = g;
     return best;
 }
 
-static void find_main(const struct run_record *record, struct storm *storm,
+static void find_main(const struct run_record *record, struct breakdown *breakdown,
                       const struct reason *counted)
 {
     const struct run_result *result = &record->result;
-    storm->main = main_group(result, storm);
+    breakdown->main = main_group(result, breakdown);
     for (uint32_t i = 0; i < result->election_count; i++)
-        if (election_counts(result, i, storm->elections == 0)
-            && belongs(record, counted++, storm->main)) {
-            storm->example = i;
+        if (election_counts(result, i, breakdown->elections == 0)
+            && belongs(record, counted++, breakdown->main)) {
+            breakdown->example = i;
             return;
         }
     sim_unreachable();
 }
 
-static bool test_main(const struct run_record *record, struct storm *storm, struct failure *failure)
+static bool test_main(const struct run_record *record, struct breakdown *breakdown,
+                      struct failure *failure)
 {
     struct experiments x = {.record = record};
-    const struct omission entry = {.kind = OMIT_ENTRY, .fault = storm->main->fault};
+    const struct omission entry = {.kind = OMIT_ENTRY, .fault = breakdown->main->fault};
     const struct run_result *r = entry.fault == NO_FAULT ? NULL : experiment_without(&x, entry);
-    storm->tested = r != NULL;
-    storm->remaining = r == NULL ? 0 : elections_counted(r, storm->elections == 0);
+    breakdown->tested = r != NULL;
+    breakdown->remaining = r == NULL ? 0 : elections_counted(r, breakdown->elections == 0);
     return experiments_close(&x, failure);
 }
 
-bool storm_explain(const struct run_record *record, uint64_t events_max, struct storm *storm,
-                   struct failure *failure)
+bool breakdown_explain(const struct run_record *record, uint64_t events_max,
+                       struct breakdown *breakdown, struct failure *failure)
 {
-    sim_assert(storm_is(&record->result));
-    *storm = (struct storm){.elections = elections_counted(&record->result, false),
-                            .failed = elections_counted(&record->result, true)};
+    sim_assert(breakdown_applies(&record->result));
+    *breakdown = (struct breakdown){.elections = elections_counted(&record->result, false),
+                                    .failed = elections_counted(&record->result, true)};
     struct reason *reasons = calloc(record->result.election_count, sizeof *reasons);
     bool good = reasons != NULL || failure_set(failure, "out of memory");
     good = good && reasons_find(record, events_max, reasons, failure)
            && reasons_complete(record, reasons, failure)
-           && (gather(record, storm, keep_counted(&record->result, storm, reasons))
+           && (gather(record, breakdown, keep_counted(&record->result, breakdown, reasons))
                || failure_set(failure, "out of memory"));
     if (good)
-        find_main(record, storm, reasons);
+        find_main(record, breakdown, reasons);
     free(reasons);
-    return good && test_main(record, storm, failure);
+    return good && test_main(record, breakdown, failure);
 }
 
 /* ---- Words ----------------------------------------------------------------------------------- */
@@ -316,7 +319,8 @@ static const struct clause store_clauses[ROOT_CAUSE_COUNT] = {
     = {.anywhere = "the timeout is shorter than the usual time between two renewals"},
 };
 
-static void tell_clause(FILE *out, const struct run_record *record, const struct storm_group *group)
+static void tell_clause(FILE *out, const struct run_record *record,
+                        const struct election_group *group)
 {
     const bool of_store = needs_of(record->scenario).what == NEEDS_STORE
                           && store_clauses[group->cause].anywhere != NULL;
@@ -341,7 +345,8 @@ static void tell_clause(FILE *out, const struct run_record *record, const struct
     }
 }
 
-void storm_tell_group(FILE *out, const struct run_record *record, const struct storm_group *group)
+void breakdown_tell_group(FILE *out, const struct run_record *record,
+                          const struct election_group *group)
 {
     tell_clause(out, record, group);
     if (group->fault == NO_FAULT)
@@ -357,7 +362,7 @@ void storm_tell_group(FILE *out, const struct run_record *record, const struct s
 }
 
 /* The experiment omits an entry of the scenario, which can have more faults than the group. */
-static struct phrase omitted(const struct run_record *record, const struct storm_group *group)
+static struct phrase omitted(const struct run_record *record, const struct election_group *group)
 {
     uint32_t count = 0;
     for (uint32_t i = 0; i < record->result.fault_count; i++)
@@ -367,26 +372,28 @@ static struct phrase omitted(const struct run_record *record, const struct storm
     return phrase_format("%s", plural(count, "this fault", "these faults"));
 }
 
-static void tell_experiment(FILE *out, const struct run_record *record, const struct storm *storm)
+static void tell_experiment(FILE *out, const struct run_record *record,
+                            const struct breakdown *breakdown)
 {
-    if (!storm->tested)
+    if (!breakdown->tested)
         return;
-    const char *noun = storm->elections > 0 ? "election" : "attempt";
-    bool confirmed = storm->remaining + (with_kin(storm, storm->main) + 1) / 2 <= storm_size(storm);
+    const char *noun = breakdown->elections > 0 ? "election" : "attempt";
+    bool confirmed = breakdown->remaining + (with_kin(breakdown, breakdown->main) + 1) / 2
+                     <= breakdown_size(breakdown);
     fprintf(out, " %s: without %s, ",
             confirmed ? experiment_verdict(record->scenario)
                       : "An experiment does not confirm the cause",
-            omitted(record, storm->main).text);
-    if (storm->remaining == 0)
+            omitted(record, breakdown->main).text);
+    if (breakdown->remaining == 0)
         fprintf(out, "no %s remains.", noun);
     else
-        fprintf(out, "%s %s.", phrase_counted(storm->remaining, noun).text,
-                plural(storm->remaining, "remains", "remain"));
+        fprintf(out, "%s %s.", phrase_counted(breakdown->remaining, noun).text,
+                plural(breakdown->remaining, "remains", "remain"));
 }
 
-void storm_tell(FILE *out, const struct run_record *record, const struct storm *storm)
+void breakdown_tell(FILE *out, const struct run_record *record, const struct breakdown *breakdown)
 {
-    const uint32_t caused = with_kin(storm, storm->main), all = storm_size(storm);
+    const uint32_t caused = with_kin(breakdown, breakdown->main), all = breakdown_size(breakdown);
     if (all == 1)
         fputs("The one election after the first", out);
     else if (caused == all)
@@ -394,18 +401,20 @@ void storm_tell(FILE *out, const struct run_record *record, const struct storm *
     else
         fprintf(out, "%" PRIu32 " of %" PRIu32, caused, all);
     if (all > 1)
-        fputs(storm->elections > 0 ? " elections" : " failed attempts at an election", out);
+        fputs(breakdown->elections > 0 ? " elections" : " failed attempts at an election", out);
     fputs(" happened because ", out);
-    storm_tell_group(out, record, storm->main);
+    breakdown_tell_group(out, record, breakdown->main);
     fputc('.', out);
-    for (const struct storm_group *g = storm->groups; g < storm->groups + storm->group_count; g++) {
-        if (g == storm->main || !are_akin(g, storm->main))
+    for (const struct election_group *g = breakdown->groups;
+         g < breakdown->groups + breakdown->group_count; g++) {
+        if (g == breakdown->main || !are_akin(g, breakdown->main))
             continue;
         fprintf(out, " In %" PRIu32 " of these, ", g->elections);
         tell_clause(out, record, g);
         fputs(" as a result.", out);
     }
-    tell_experiment(out, record, storm);
-    if (storm->elections > 0 && storm->failed > 0)
-        fprintf(out, " %s had no winner.", phrase_counted(storm->failed, "further attempt").text);
+    tell_experiment(out, record, breakdown);
+    if (breakdown->elections > 0 && breakdown->failed > 0)
+        fprintf(out, " %s had no winner.",
+                phrase_counted(breakdown->failed, "further attempt").text);
 }

@@ -1,4 +1,4 @@
-#include "analysis/explain/why_storm.h"
+#include "analysis/explain/why_breakdown.h"
 
 #include <inttypes.h>
 
@@ -8,18 +8,18 @@
 
 #define GROUPS_SHOWN 6u
 
-static void print_text(const struct run_record *record, const struct storm *storm)
+static void print_text(const struct run_record *record, const struct breakdown *breakdown)
 {
-    storm_tell(text_out(), record, storm);
+    breakdown_tell(text_out(), record, breakdown);
     fputs("\n\n", text_out());
-    if (storm->group_count == 1)
+    if (breakdown->group_count == 1)
         return;
     text_line("Causes of the elections after the start");
-    uint32_t rest = storm_size(storm);
-    for (uint32_t i = 0; i < storm->group_count && i < GROUPS_SHOWN; i++) {
-        const struct storm_group *group = &storm->groups[i];
+    uint32_t rest = breakdown_size(breakdown);
+    for (uint32_t i = 0; i < breakdown->group_count && i < GROUPS_SHOWN; i++) {
+        const struct election_group *group = &breakdown->groups[i];
         text_printf("  %6" PRIu32 "  %-10s ", group->elections, root_cause_names[group->cause]);
-        storm_tell_group(text_out(), record, group);
+        breakdown_tell_group(text_out(), record, group);
         text_line("");
         rest -= group->elections;
     }
@@ -28,24 +28,25 @@ static void print_text(const struct run_record *record, const struct storm *stor
     text_line("");
 }
 
-/* A member with the text that storm_tell() writes. */
-static bool put_summary(struct json *j, const struct run_record *record, const struct storm *storm,
-                        struct failure *failure)
+/* A member with the text that breakdown_tell() writes. */
+static bool put_summary(struct json *j, const struct run_record *record,
+                        const struct breakdown *breakdown, struct failure *failure)
 {
     struct arena arena = {0};
     struct builder b;
-    storm_tell(builder_open(&b, &arena), record, storm);
+    breakdown_tell(builder_open(&b, &arena), record, breakdown);
     json_text(j, "summary", builder_close(&b));
     const bool whole = arena_check(&arena, failure);
     arena_free(&arena);
     return whole;
 }
 
-static void put_groups(struct json *j, const struct run_record *record, const struct storm *storm)
+static void put_groups(struct json *j, const struct run_record *record,
+                       const struct breakdown *breakdown)
 {
     json_begin(j, "groups", '[');
-    for (uint32_t i = 0; i < storm->group_count; i++) {
-        const struct storm_group *group = &storm->groups[i];
+    for (uint32_t i = 0; i < breakdown->group_count; i++) {
+        const struct election_group *group = &breakdown->groups[i];
         json_begin(j, NULL, '{');
         json_number(j, "elections", group->elections);
         json_text(j, "cause", root_cause_names[group->cause]);
@@ -69,21 +70,21 @@ static void put_prevention(struct json *j, const struct prevention *p)
     json_number(j, "prevented", p->prevented);
 }
 
-bool why_storm(const struct run_record *record, const struct storm *storm,
-               const struct prevention *prevention, struct json *j, struct failure *failure)
+bool why_breakdown(const struct run_record *record, const struct breakdown *breakdown,
+                   const struct prevention *prevention, struct json *j, struct failure *failure)
 {
     if (j == NULL) {
-        print_text(record, storm);
+        print_text(record, breakdown);
         return true;
     }
     json_begin(j, "storm", '{');
-    const bool good = put_summary(j, record, storm, failure);
-    json_number(j, "elections", storm->elections);
-    json_number(j, "failed", storm->failed);
+    const bool good = put_summary(j, record, breakdown, failure);
+    json_number(j, "elections", breakdown->elections);
+    json_number(j, "failed", breakdown->failed);
     json_number(j, "attempts", record->result.election_count - elections_of_start(&record->result));
-    put_groups(j, record, storm);
+    put_groups(j, record, breakdown);
     put_prevention(j, prevention);
-    json_real(j, "remaining", storm->tested, storm->remaining);
+    json_real(j, "remaining", breakdown->tested, breakdown->remaining);
     json_end(j, '}');
     return good;
 }

@@ -1,5 +1,5 @@
 /* What `conclave why` says about a run with many elections. */
-#include "analysis/explain/storm.h"
+#include "analysis/explain/breakdown.h"
 
 #include <criterion/criterion.h>
 #include <stdlib.h>
@@ -18,34 +18,35 @@
     "workload: {interval: 0s}\n"                                                                   \
     "network: {latency: 1ms..5ms, links: [{from: [n1, n2, n4, n5], to: n3, loss: 60%}]}\n"
 
-struct told_storm {
+struct told_breakdown {
     struct watched w;
-    struct storm storm;
+    struct breakdown breakdown;
     char *text;
 };
 
-static void tell_storm(struct told_storm *t, const char *scenario)
+static void tell_breakdown(struct told_breakdown *t, const char *scenario)
 {
     struct failure failure = {0};
     size_t size = 0;
     watch(&t->w, scenario, 1);
-    cr_assert(storm_is(&t->w.record.result), "%u elections", t->w.record.result.election_count);
-    cr_assert(storm_explain(&t->w.record, EVENTS_MAX_DEFAULT, &t->storm, &failure), "%s",
+    cr_assert(breakdown_applies(&t->w.record.result), "%u elections",
+              t->w.record.result.election_count);
+    cr_assert(breakdown_explain(&t->w.record, EVENTS_MAX_DEFAULT, &t->breakdown, &failure), "%s",
               failure_text(&failure));
     FILE *out = open_memstream(&t->text, &size);
     cr_assert_not_null(out);
-    storm_tell(out, &t->w.record, &t->storm);
+    breakdown_tell(out, &t->w.record, &t->breakdown);
     cr_assert_eq(fclose(out), 0);
 }
 
-static void forget_storm(struct told_storm *t)
+static void forget_breakdown(struct told_breakdown *t)
 {
     free(t->text);
-    storm_clear(&t->storm);
+    breakdown_clear(&t->breakdown);
     unwatch(&t->w);
 }
 
-Test(storm, a_switch_has_the_name_that_the_system_gives_to_the_setting)
+Test(breakdown, a_switch_has_the_name_that_the_system_gives_to_the_setting)
 {
     struct finished f = finish_run("duration: 1s\ncluster: {nodes: 3}\nsystem: etcd 3.4\n"
                                    "etcd: {heartbeat-interval: 100}\n",
@@ -62,47 +63,47 @@ Test(storm, a_switch_has_the_name_that_the_system_gives_to_the_setting)
     finished_close(&f);
 }
 
-Test(storm, heartbeats_that_one_follower_misses_explain_a_storm)
+Test(breakdown, heartbeats_that_one_follower_misses_explain_many_elections)
 {
-    struct told_storm t;
-    tell_storm(&t, LOSSY);
-    const struct storm_group *group = &t.storm.groups[0];
+    struct told_breakdown t;
+    tell_breakdown(&t, LOSSY);
+    const struct election_group *group = &t.breakdown.groups[0];
     cr_expect_eq(group->cause, ROOT_LOSS);
     cr_expect_eq(group->node, 2, "%s", t.text);
-    cr_expect_geq(group->elections * 10, t.storm.elections * 9, "%s", t.text);
+    cr_expect_geq(group->elections * 10, t.breakdown.elections * 9, "%s", t.text);
     cr_expect_not_null(
         strstr(t.text, "elections happened because heartbeats on the links of n3 were lost."), "%s",
         t.text);
     cr_expect_null(strstr(t.text, "prevented"), "%s", t.text);
-    forget_storm(&t);
+    forget_breakdown(&t);
 }
 
-Test(storm, counts_the_elections_that_all_commands_count_and_the_failed_ones_apart)
+Test(breakdown, counts_the_elections_that_all_commands_count_and_the_failed_ones_apart)
 {
-    struct told_storm t;
-    tell_storm(&t, "duration: 5m\ncluster: {nodes: 3}\nsystem: etcd 3.4\n"
-                   "network: {keep_alive: 10s}\n"
-                   "faults: [{every: 60s, for: 4s, isolate: follower}]\n");
+    struct told_breakdown t;
+    tell_breakdown(&t, "duration: 5m\ncluster: {nodes: 3}\nsystem: etcd 3.4\n"
+                       "network: {keep_alive: 10s}\n"
+                       "faults: [{every: 60s, for: 4s, isolate: follower}]\n");
     const struct harms harms = harms_of(&t.w.record, 0);
-    cr_expect_eq(t.storm.elections, harms.of[HARM_LEADER_CHANGES].count);
-    cr_expect_gt(t.storm.failed, 0);
-    cr_expect_eq(1 + t.storm.elections + t.storm.failed, t.w.record.result.election_count);
-    cr_expect_eq(t.storm.groups[0].elections, t.storm.elections);
-    forget_storm(&t);
+    cr_expect_eq(t.breakdown.elections, harms.of[HARM_LEADER_CHANGES].count);
+    cr_expect_gt(t.breakdown.failed, 0);
+    cr_expect_eq(1 + t.breakdown.elections + t.breakdown.failed, t.w.record.result.election_count);
+    cr_expect_eq(t.breakdown.groups[0].elections, t.breakdown.elections);
+    forget_breakdown(&t);
 }
 
-Test(storm, a_reboot_causes_both_the_failover_and_the_preemption)
+Test(breakdown, a_reboot_causes_both_the_failover_and_the_preemption)
 {
-    struct told_storm t;
-    tell_storm(&t, "duration: 9m\nsystem: keepalived\n"
-                   "cluster: {nodes: 2, priorities: {n1: 150, n2: 100}}\n"
-                   "faults: [{every: 2m, for: 30s, crash: n1}]\n");
-    cr_assert_eq(t.storm.group_count, 2);
-    cr_expect_eq(t.storm.main->cause, ROOT_CRASH);
-    cr_expect_eq(t.storm.groups[0].faults, 4);
-    cr_expect_eq(t.storm.groups[1].faults, 4);
+    struct told_breakdown t;
+    tell_breakdown(&t, "duration: 9m\nsystem: keepalived\n"
+                       "cluster: {nodes: 2, priorities: {n1: 150, n2: 100}}\n"
+                       "faults: [{every: 2m, for: 30s, crash: n1}]\n");
+    cr_assert_eq(t.breakdown.group_count, 2);
+    cr_expect_eq(t.breakdown.main->cause, ROOT_CRASH);
+    cr_expect_eq(t.breakdown.groups[0].faults, 4);
+    cr_expect_eq(t.breakdown.groups[1].faults, 4);
     cr_expect_not_null(strstr(t.text, "All 8 elections"), "%s", t.text);
-    forget_storm(&t);
+    forget_breakdown(&t);
 }
 
 static struct prevention prevention_of(const char *scenario, const struct override *changes,
@@ -119,7 +120,7 @@ static struct prevention prevention_of(const char *scenario, const struct overri
     return p;
 }
 
-Test(storm, a_technique_gets_the_credit_only_for_the_elections_that_it_prevents_by_itself)
+Test(breakdown, a_technique_gets_the_credit_only_for_the_elections_that_it_prevents_by_itself)
 {
     static const struct override changes[]
         = {{"raft.pre_vote", "true"}, {"raft.election_timeout", "20s..40s"}};
@@ -138,7 +139,7 @@ Test(storm, a_technique_gets_the_credit_only_for_the_elections_that_it_prevents_
     cr_expect_eq(both.prevented, 0);
 }
 
-Test(storm, an_upgrade_that_brings_a_technique_is_named_with_its_version)
+Test(breakdown, an_upgrade_that_brings_a_technique_is_named_with_its_version)
 {
     struct finished f = finish_run("duration: 3m\ncluster: {nodes: 3}\nsystem: kafka 3.6\n"
                                    "faults: [{every: 15s, for: 6s, isolate: follower}]\n",
@@ -154,7 +155,7 @@ Test(storm, an_upgrade_that_brings_a_technique_is_named_with_its_version)
     finished_close(&f);
 }
 
-Test(storm, a_technique_that_is_on_is_not_proposed)
+Test(breakdown, a_technique_that_is_on_is_not_proposed)
 {
     struct watched w;
     struct technique_switch off[SWITCHES_MAX], on[SWITCHES_MAX];
@@ -173,7 +174,7 @@ Test(storm, a_technique_that_is_on_is_not_proposed)
 }
 
 /* `sweep --causes` looks at the whole history, and `why` only at a part of it. */
-Test(storm, all_elections_have_the_same_causes_as_in_a_sweep)
+Test(breakdown, all_elections_have_the_same_causes_as_in_a_sweep)
 {
     struct watched w;
     struct failure failure = {0};
@@ -190,7 +191,7 @@ Test(storm, all_elections_have_the_same_causes_as_in_a_sweep)
     unwatch(&w);
 }
 
-Test(storm, a_history_of_recent_records_drops_the_older_half)
+Test(breakdown, a_history_of_recent_records_drops_the_older_half)
 {
     struct watched w;
     struct history recent = {.recent_max = 1000};
