@@ -155,7 +155,7 @@ set(advice findings last_runs review survive troubles tune tune_advice transcrip
 conclave_label(advice ${advice})
 # sampled: these take a sample of their cases, unless CONCLAVE_THOROUGH is set. `./bootstrap thorough` sets it.
 conclave_label(sampled analysis scenarios foreign_scenarios foreign_sweep released package install agreement
-  measured program stories words locks logs_damage witnesses)
+  measured program stories words locks logs_damage witnesses blame)
 # once: these tests read sources, or run much that the compiler cannot change. So one build is enough.
 conclave_label(once native_examples native_tutorial tidy mutants_apply without_page subfolder papers real_clusters playground planted)
 # slow: with sanitizers, only `./bootstrap release` runs these. They simulate many runs, or mostly run other tools. Tests of

@@ -27,26 +27,22 @@ const struct command shrink_command = {
     .arguments_min = 1,
     .arguments_max = 1,
     .first_argument = FILE_SCENARIO,
-    .about = "find the few faults that are enough to show a problem",
+    .about = "reduce a failing run to a minimal scenario",
     .details
-    = "Writes a smaller scenario that shows the same problem as the run with --seed. The problem "
-      "is\n"
-      "the condition --for, or else the first broken promise or the first expectation that did "
-      "not\n"
-      "pass.\n"
-      "The command first replaces random faults by explicit ones. Then it removes faults, nodes, "
-      "time\n"
-      "and settings, and rounds values, as long as the run still shows the problem. It keeps\n"
+    = "Writes a smaller scenario that shows the same problem as the run with --seed. The problem\n"
+      "is the condition --for, or else the first violation, failed step or failed expectation.\n"
+      "The command first replaces random faults by explicit ones. Then it removes faults, nodes,\n"
+      "time and settings, and rounds values, as long as the run still shows the problem. It keeps\n"
       "  - the duration, if the problem is a rate or a share of the run (such as availability),\n"
       "  - three nodes, if the problem is a time or a share: fewer nodes cannot replace a leader,\n"
-      "  - else two nodes, or one if a promise is broken or two nodes lead at once.\n"
-      "Fewer nodes and earlier faults change all random values. The new scenario can therefore "
-      "have\n"
-      "another seed; the output then says so.\n"
-      "If the problem is about elections, their main cause stays the same, and so do the "
-      "techniques\n"
-      "that solve the problem. With --twin, the smaller scenario passes with that change. With\n"
-      "--as-test, `conclave run` fails on the file as long as the problem exists.",
+      "  - else two nodes, or one if an invariant is violated or two nodes lead at once.\n"
+      "Fewer nodes and earlier faults change all random values. The new scenario can therefore\n"
+      "have another seed; the output then says so.\n"
+      "If the problem is about elections, their main cause stays the same, and so do the\n"
+      "techniques that prevent them. Otherwise, if one fault causes the condition, a fault with\n"
+      "the same effect stays. The output names the cause in both runs, as `why` ranks it.\n"
+      "With --twin, the smaller scenario passes with that change. With --as-test, `conclave run`\n"
+      "fails on the file as long as the problem exists.",
     .example = "conclave shrink storm.yaml --seed 7 --for 'elections > 20' -o small.yaml --steps",
     .options
     = OPTIONS(TAKES(option_seed), TAKES(option_set), TAKES(option_variant), TAKES(option_condition),

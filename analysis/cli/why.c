@@ -35,20 +35,18 @@ const struct command why_command = {
     .arguments_min = 1,
     .arguments_max = 1,
     .first_argument = FILE_SCENARIO,
-    .about = "explain the worst harm of a run, an election or an outage",
+    .about = "find the root cause of a run's worst problem",
     .details
-    = "Begins with the worst harm of the run: a broken promise, a cluster that stays down, two\n"
-      "leaders that can write, or lost writes. Without these, it explains a storm of elections;\n"
-      "or an outage that lasted far longer than a failover; or the first election after the\n"
-      "start that had a winner and was no planned handover. It ends with a cure, if it finds one.\n"
-      "The command repeats the run and records every message, loss, delay and timer. Then it\n"
-      "tests the cause: it repeats the run without the blamed fault, and says whether the harm\n"
-      "disappears. --election N selects an election, and --violation N a broken promise.\n"
-      "If the cluster never had a leader, the command explains that.\n"
+    = "Begins with the problems that the summary of `run` marks, the worst first: a violation,\n"
+      "split brain, lost writes, election storms, downtime and leader changes. It repeats the run\n"
+      "without each entry of the scenario's faults, and ranks the entries by the downtime that\n"
+      "their removal saves. Then it traces one election or outage back through the messages and\n"
+      "timers that led to it. It ends with a fix, if it finds one.\n"
+      "--election N explains one election, and --violation N one violation of an invariant.\n"
       "--outage N explains a period without a usable leader or without writes, also if there was\n"
       "no election. A number that does not exist lists all outages.\n"
-      "--twin repeats the run with a change, and shows which elections vanish, move or appear.\n"
-      "With a database, --run N explains a stored run.\n"
+      "--twin makes a counterfactual run with another setting, and shows which elections vanish,\n"
+      "move or appear. With a database, --run N explains a stored run.\n"
       "`conclave sweep --causes` counts the root causes of all elections.",
     .example = "conclave why quickstart --seed 7 --election 3 --twin raft.pre_vote=true",
     .options = OPTIONS(

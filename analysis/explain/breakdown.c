@@ -219,7 +219,7 @@ static bool test_main(const struct run_record *record, struct breakdown *breakdo
                       struct failure *failure)
 {
     struct experiments x = {.record = record};
-    const struct omission entry = {.kind = OMIT_ENTRY, .fault = breakdown->main->fault};
+    const struct omission entry = {OMIT_ENTRIES, breakdown->main->spec, NO_FAULT};
     const struct run_result *r = entry.fault == NO_FAULT ? NULL : experiment_without(&x, entry);
     breakdown->tested = r != NULL;
     breakdown->remaining = r == NULL ? 0 : elections_counted(r, breakdown->elections == 0);

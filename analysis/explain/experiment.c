@@ -30,12 +30,11 @@ static bool *omit_entries(const struct run_record *record, struct omission o,
                           struct world_options *options)
 {
     const struct scenario *s = record->scenario;
-    const uint32_t count = s->fault_count + s->chaos.faults + s->hiccup_count;
+    const uint32_t count = fault_spec_count(s);
     bool *omitted = calloc(count, sizeof *omitted);
     for (uint32_t spec = 0; omitted != NULL && spec < count; spec++)
-        omitted[spec]
-            = o.kind == OMIT_ALL
-              || fault_entry(s, spec) == fault_entry(s, record->result.faults[o.fault].spec);
+        omitted[spec] = o.kind == OMIT_ALL || fault_entry(s, spec) == o.fault
+                        || fault_entry(s, spec) == o.second;
     *options = (struct world_options){.omitted_specs = omitted, .omitted_spec_count = count};
     return omitted;
 }
@@ -66,7 +65,7 @@ static bool goes_astray(const struct run_result *run, const struct run_result *o
     return failed != NULL && original->steps[failed - run->steps].outcome == STEP_PASSED;
 }
 
-const struct run_result *experiment_without(struct experiments *x, struct omission omission)
+const struct run_record *experiment_record_without(struct experiments *x, struct omission omission)
 {
     uint32_t i = 0;
     while (i < x->count && !are_same(x->record, x->omissions[i], omission))
@@ -79,8 +78,15 @@ const struct run_result *experiment_without(struct experiments *x, struct omissi
     }
     /* A run that a limit or a broken rule has ended cannot show that something does not happen. */
     const struct run_result *r = &x->runs[i].result;
-    return x->out_of_memory || r->status != WORLD_ENDED || goes_astray(r, &x->record->result) ? NULL
-                                                                                              : r;
+    const bool is_valid
+        = !x->out_of_memory && r->status == WORLD_ENDED && !goes_astray(r, &x->record->result);
+    return is_valid ? &x->runs[i] : NULL;
+}
+
+const struct run_result *experiment_without(struct experiments *x, struct omission omission)
+{
+    const struct run_record *record = experiment_record_without(x, omission);
+    return record == NULL ? NULL : &record->result;
 }
 
 bool experiments_close(struct experiments *x, struct failure *failure)

@@ -10,8 +10,8 @@
 #define EXPERIMENT_EVENTS_MAX UINT64_C(10000000)
 
 enum omission_kind {
-    OMIT_ROWS,  /* `fault`, and `second` unless that is NO_FAULT */
-    OMIT_ENTRY, /* all occurrences of the scenario's entry that `fault` belongs to */
+    OMIT_ROWS,    /* `fault`, and `second` unless that is NO_FAULT */
+    OMIT_ENTRIES, /* all their occurrences; `fault` and `second` are results of fault_entry() */
     OMIT_ALL
 };
 struct omission {
@@ -32,6 +32,8 @@ struct experiments {
 /* The result without these faults, valid until experiments_close(). The same question again costs
  * nothing. NULL: a limit is reached, another step has failed, or memory is out. */
 const struct run_result *experiment_without(struct experiments *x, struct omission omission);
+/* The same, but the whole record. It has no outlook. */
+const struct run_record *experiment_record_without(struct experiments *x, struct omission omission);
 /* False: memory was out in an experiment, and *failure says so unless it is NULL. */
 bool experiments_close(struct experiments *x, struct failure *failure);
 

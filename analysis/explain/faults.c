@@ -29,6 +29,11 @@ uint32_t fault_entry(const struct scenario *s, uint32_t spec)
     return spec;
 }
 
+uint32_t fault_spec_count(const struct scenario *s)
+{
+    return s->fault_count + s->chaos.faults + s->hiccup_count;
+}
+
 bool fault_hits(const struct run_result *result, uint32_t fault, node_id node)
 {
     const struct fault_row *f = &result->faults[fault];

@@ -32,6 +32,9 @@ uint32_t fault_on(const struct run_result *result, node_id node, enum fault_effe
  * a spec for each machine. */
 uint32_t fault_entry(const struct scenario *s, uint32_t spec);
 
+/* How many values fault_row.spec can have. */
+uint32_t fault_spec_count(const struct scenario *s);
+
 /* The last fault that paused the node's process between `from` and `to`. */
 uint32_t fault_that_froze(const struct history *h, node_id node, sim_ns from, sim_ns to);
 

@@ -366,7 +366,7 @@ static void put_heading(struct search *s, const struct outage *outage)
     if (!outage->open)
         fprintf(s->out, " to %s (%s).", phrase_instant(outage->end).text, time.text);
     else if (s->record->outlook == OUTLOOK_STAYS_DOWN)
-        fputs(" on.", s->out); /* the sentence about that harm has the remaining time */
+        fputs(" on, and the cluster stays down.", s->out);
     else
         fprintf(s->out, " on, and %sdid not recover in the remaining %s.%s",
                 outage->kind == OUTAGE_OF_LEADER ? "" : "the cluster ", time.text,
@@ -430,6 +430,7 @@ static bool put_end(struct search *s)
     if (!shortage_find(s->record, s->events_max, outage->begin + length / 2, &shortage, s->failure))
         return false;
     shortage_tell(s->out, " ", &shortage);
+    shortage_tell_margin(s->out, " ", &shortage, &s->record->result, s->into->fault);
     put_refusal(s, &shortage);
     const bool blocked = shortage.nodes == NULL && length > times_timeout(s->record->scenario);
     s->into->blame.stuck = shortage.nodes != NULL;

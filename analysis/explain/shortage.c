@@ -103,11 +103,25 @@ static void count_weights(struct shortage *s, const struct world *w)
     s->lack = one_each ? LACK_OF_MAJORITY : LACK_OF_WEIGHT;
 }
 
+static void count_margin(struct shortage *s, const struct world *w)
+{
+    const struct scenario *scenario = world_scenario(w);
+    uint32_t voters = member_bits_below(scenario->nodes), down = 0;
+    if (scenario->members_change)
+        voters = membership_committed(w).voters;
+    for (node_id id = 0; id < scenario->nodes; id++)
+        down |= world_is_running(w, id) ? 0 : member_bit(id);
+    if (member_count(voters & ~down) == member_count(voters) / 2 + 1)
+        s->down_beside_quorum = voters & down;
+}
+
 static void count(struct shortage *s, const struct world *w)
 {
     const struct scenario *scenario = world_scenario(w);
     const struct leader_needs needs = needs_of(scenario);
     s->counted = true;
+    if (needs.what == NEEDS_MAJORITY && scenario->nodes <= CHANGING_NODES_MAX)
+        count_margin(s, w);
     if (scenario->members_change) {
         count_voters(s, w);
         return;
@@ -244,4 +258,17 @@ void shortage_tell(FILE *out, const char *before, const struct shortage *s)
     else
         fprintf(out, "too few %s were up and connected: %s.",
                 s->lack == LACK_OF_WEIGHT ? "members" : s->nodes, shortage_reason(s).text);
+}
+
+void shortage_tell_margin(FILE *out, const char *before, const struct shortage *s,
+                          const struct run_result *result, uint32_t named)
+{
+    uint32_t down = s->down_beside_quorum;
+    for (node_id id = 0; id < CHANGING_NODES_MAX && named != NO_FAULT; id++)
+        down &= fault_hits(result, named, id) ? ~member_bit(id) : UINT32_MAX;
+    if (s->nodes != NULL || down == 0)
+        return;
+    fprintf(out, "%sAt %s, ", before, phrase_instant(s->at).text);
+    tell_of(out, "", down, "was down", "were down");
+    fputs(", so a quorum needed every running member.", out);
 }

@@ -24,6 +24,8 @@ struct shortage {
     uint32_t together, all;
     enum lack lack;
     uint64_t needed; /* of LACK_OF_QUORUM and LACK_OF_COUNT */
+    /* If the running members are exactly a majority, the others, with member_bit(); else 0. */
+    uint32_t down_beside_quorum;
     /* If the members have changed; else `set` is empty. */
     struct member_set set;
     uint32_t dead, behind; /* of all nodes, with member_bit() */
@@ -40,5 +42,9 @@ bool shortage_find(const struct run_record *record, uint64_t events_max, sim_ns 
 struct phrase shortage_reason(const struct shortage *shortage);
 /* Writes `before` and a sentence, or nothing if there were enough nodes. */
 void shortage_tell(FILE *out, const char *before, const struct shortage *shortage);
+/* Writes `before` and a sentence if there was a quorum, but only just, because members were down.
+ * It leaves out the targets of the fault `named`, which can be NO_FAULT. */
+void shortage_tell_margin(FILE *out, const char *before, const struct shortage *shortage,
+                          const struct run_result *result, uint32_t named);
 
 #endif

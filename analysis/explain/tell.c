@@ -48,6 +48,11 @@ void tell_fault_itself(FILE *out, const struct run_record *record, uint32_t row)
 {
     const struct fault_row *f = &record->result.faults[row];
     (void) fault_words_write(out, record, f);
+    tell_fault_time(out, f);
+}
+
+void tell_fault_time(FILE *out, const struct fault_row *f)
+{
     fprintf(out, f->end > f->begin ? " from %.9g s to %.9g s" : " at %.9g s",
             (double) f->begin / 1e9, (double) f->end / 1e9);
 }

@@ -44,5 +44,7 @@ void told_clear(struct told *told);
 void tell_fault(FILE *out, const struct run_record *record, uint32_t row);
 /* Only the part behind the colon. */
 void tell_fault_itself(FILE *out, const struct run_record *record, uint32_t row);
+/* Only its time, after a blank: " from 4 s to 6 s". */
+void tell_fault_time(FILE *out, const struct fault_row *f);
 
 #endif

@@ -10,6 +10,7 @@
 #include "analysis/explain/why_json.h"
 #include "analysis/explain/why_logs.h"
 #include "analysis/explain/why_outage.h"
+#include "analysis/explain/why_overview.h"
 #include "analysis/explain/why_step.h"
 #include "analysis/explain/why_text.h"
 #include "analysis/explain/why_topic.h"
@@ -23,6 +24,7 @@
 struct subject {
     const struct scenario *scenario, *twin;
     uint64_t seed, events_max;
+    const struct why_overview *overview; /* once the run has been made */
 };
 
 static bool compare_with(const struct why_request *request, const struct subject *subject,
@@ -39,20 +41,26 @@ static bool compare_with(const struct why_request *request, const struct subject
     return true;
 }
 
-/* What happened to the whole run, before the explanation of one election: a long outage, or the
- * causes of many elections. */
-static bool tell_whole(const struct run_record *record, uint64_t events_max,
-                       const struct breakdown *breakdown, const struct prevention *prevention,
-                       struct json *j, struct failure *failure)
+/* Scripts find a long outage in the JSON even if another fault has cost more. */
+static bool tell_main_outage(const struct subject *subject, const struct run_record *record,
+                             struct json *j, struct failure *failure)
 {
+    const struct ranked_entry *cause = subject->overview->focus;
     uint32_t outage;
-    if (!why_main_outage(record, &outage, failure)
-        || (outage != NO_OUTAGE && !why_outage_before_more(record, events_max, outage, j, failure)))
+    if (!why_main_outage(record, cause, &outage, failure))
         return false;
-    if (j == NULL && outage == NO_OUTAGE
-        && record->result.election_count == elections_of_start(&record->result))
-        why_print_calm(record);
-    return breakdown->main == NULL || why_breakdown(record, breakdown, prevention, j, failure);
+    const bool takes_any = outage == NO_OUTAGE && cause != NULL && j != NULL;
+    if (takes_any && !why_main_outage(record, NULL, &outage, failure))
+        return false;
+    return outage == NO_OUTAGE
+           || why_outage_before_more(record, subject->events_max, outage, j, failure);
+}
+
+/* The breakdown is news only if the overview blames no fault, or one fault has several effects. */
+static bool shows_breakdown(const struct why_overview *overview, const struct breakdown *breakdown)
+{
+    const bool has_several_effects = overview->ranking.count == 1 && breakdown->group_count > 1;
+    return breakdown->main != NULL && (overview->focus == NULL || has_several_effects);
 }
 
 /* Only the explanation of the worst harm ends with a cure. */
@@ -75,12 +83,20 @@ struct steps {
     const struct story *story;
 };
 
-static void print_steps(const struct run_record *record, struct steps steps, struct json *j)
+static void print_steps(const struct why_request *request, const struct subject *subject,
+                        const struct run_record *record, struct steps steps, struct json *j)
 {
+    const struct why_overview *overview = subject->overview;
+    if (j != NULL && !why_is_narrowed(request))
+        why_overview_json(j, record, overview);
     if (steps.violation != NULL)
-        why_violation_print(record, steps.violation, j);
+        why_violation_print(record, &overview->table, steps.violation, j);
+    if (steps.story != NULL && j == NULL)
+        problems_tell(text_out(), &overview->table, &record->result, TOPIC_COUNT);
     if (steps.story != NULL)
         why_harm_print_story(record, steps.story, j);
+    if (j == NULL && (steps.violation != NULL || steps.story != NULL))
+        why_overview_print_further(record, overview);
 }
 
 static bool election_as_json(const struct why_request *request, const struct subject *subject,
@@ -90,11 +106,13 @@ static bool election_as_json(const struct why_request *request, const struct sub
     struct json json = {.out = stdout}, *j = &json;
     struct prevention prevention;
     json_begin(j, NULL, '{');
-    print_steps(record, steps, j);
+    print_steps(request, subject, record, steps, j);
     if (!tell_cure(request, record, j, &prevention, failure)) /* the breakdown needs it */
         return false;
-    if (request->election == NULL
-        && !tell_whole(record, subject->events_max, &found->breakdown, &prevention, j, failure))
+    if (request->election == NULL && !tell_main_outage(subject, record, j, failure))
+        return false;
+    if (found->breakdown.main != NULL
+        && !why_breakdown_json(j, record, &found->breakdown, &prevention, failure))
         return false;
     why_json_election(j, found);
     why_harm_json(record, j);
@@ -108,13 +126,13 @@ static bool election_as_text(const struct why_request *request, const struct sub
                              const struct run_record *record, struct steps steps,
                              const struct why_election *found, struct failure *failure)
 {
-    const struct prevention untested = {.tested = false};
-    print_steps(record, steps, NULL);
+    print_steps(request, subject, record, steps, NULL);
     if (steps.violation != NULL || steps.story != NULL)
         text_line("");
-    if (request->election == NULL
-        && !tell_whole(record, subject->events_max, &found->breakdown, &untested, NULL, failure))
+    if (request->election == NULL && !tell_main_outage(subject, record, NULL, failure))
         return false;
+    if (shows_breakdown(subject->overview, &found->breakdown))
+        why_breakdown_print(record, &found->breakdown);
     why_print_election(record, found);
     return subject->twin == NULL || compare_with(request, subject, record, NULL, failure);
 }
@@ -125,7 +143,8 @@ static bool tell_election_of(const struct why_request *request, const struct sub
                              struct failure *failure)
 {
     struct why_election found;
-    bool good = why_election_find(record, subject->events_max, request->election, &found, failure);
+    bool good = why_election_find(record, subject->events_max, request->election,
+                                  subject->overview->focus, &found, failure);
     if (good && request->json)
         good = election_as_json(request, subject, record, steps, &found, failure);
     else if (good)
@@ -140,14 +159,9 @@ static bool tell_election_of(const struct why_request *request, const struct sub
 static bool tell_by_default(const struct why_request *request, const struct subject *subject,
                             const struct run_record *record, struct failure *failure)
 {
-    const struct harms harms = harms_of(record, 0);
     uint32_t outage = NO_OUTAGE;
-    if (!request->json && harms_have(&harms, HARM_STAYS_DOWN)
-        && why_final_outage(record) == NO_OUTAGE) {
-        why_harm_print(record, HARM_STAYS_DOWN);
-        why_harm_print_others(record, HARM_STAYS_DOWN);
-        text_line("");
-    }
+    if (!request->json)
+        why_overview_print(record, subject->overview);
     /* Scripts also rely on the failure if there is no election. People need the reason first. */
     if (!request->json && record->result.election_count == 0) {
         if (!why_outage(record, subject->events_max, 0, NULL, failure))
@@ -155,7 +169,7 @@ static bool tell_by_default(const struct why_request *request, const struct subj
         (void) fflush(text_out());
     }
     if (!request->json && subject->twin == NULL && record->result.election_count > 0
-        && !why_main_outage(record, &outage, failure))
+        && !why_main_outage(record, subject->overview->focus, &outage, failure))
         return false;
     return outage != NO_OUTAGE
                ? why_outage(record, subject->events_max, outage, NULL, failure)
@@ -172,7 +186,7 @@ static bool tell_steps(const struct why_request *request, const struct subject *
         return tell_election_of(request, subject, record, steps, failure);
     if (j != NULL)
         json_begin(j, NULL, '{');
-    print_steps(record, steps, j);
+    print_steps(request, subject, record, steps, j);
     if (j != NULL) {
         why_harm_json(record, j);
         if (!tell_cure(request, record, j, &(struct prevention){0}, failure))
@@ -196,7 +210,7 @@ static bool tell_part(const struct why_request *request, const struct subject *s
         return false;
     const bool is_final = outage != NULL && why_outage_is_final(record, *outage);
     if (j == NULL)
-        why_harm_print_worse(record, is_final ? HARM_STAYS_DOWN : HARM_OUTAGE);
+        why_overview_print_worse(record, subject->overview, is_final);
     return true;
 }
 
@@ -208,7 +222,8 @@ static bool tell_failed_step(const struct why_request *request, const struct sub
     struct why_violation violation;
     const bool is_broken = run_record_broken(record) > 0;
     if ((is_broken && !why_violation_find(record, subject->events_max, 1, &violation, failure))
-        || !why_step(record, subject->events_max, is_broken ? &violation : NULL, j, failure)
+        || !why_step(record, subject->events_max, &subject->overview->table,
+                     is_broken ? &violation : NULL, j, failure)
         || (subject->twin != NULL && !compare_with(request, subject, record, j, failure)))
         return false;
     if (j != NULL)
@@ -229,14 +244,9 @@ static bool tell_violation(const struct why_request *request, const struct subje
 static bool tell_story(const struct why_request *request, const struct subject *subject,
                        const struct run_record *record, struct failure *failure)
 {
-    const struct harms harms = harms_of(record, 0);
-    /* Two leaders could write, but the loss of a real client's writes has happened. */
-    const bool has_real_loss
-        = scenario_has_client(record->scenario) && record->result.lost_writes > 0;
-    const enum harm_kind harm = has_real_loss ? HARM_LOST_WRITES : harms_worst(&harms);
     struct story story;
     const bool good
-        = story_find(record, subject->events_max, harm, &story, failure)
+        = story_find(record, subject->events_max, why_safety_harm(record), &story, failure)
           && tell_steps(request, subject, record, (struct steps){.story = &story}, failure);
     told_clear(&story.steps);
     return good;
@@ -275,15 +285,29 @@ static bool tell_all(const struct why_request *request, const struct subject *su
     return tell_cure(request, record, NULL, &(struct prevention){0}, failure);
 }
 
-static bool tell(const struct why_request *request, const struct subject *subject,
+static bool find_overview(const struct why_request *request, const struct run_record *record,
+                          struct why_overview *overview, struct failure *failure)
+{
+    const enum why_topic topic = why_topic_of(request, record);
+    const bool needs_ranking = !why_is_narrowed(request) && topic != WHY_FAILED_STEP;
+    return why_overview_find(record, overview, failure)
+           && (!needs_ranking
+               || why_overview_rank(record, topic != WHY_AVAILABILITY, overview, failure));
+}
+
+static bool tell(const struct why_request *request, const struct subject *asked,
                  struct failure *failure)
 {
+    struct why_overview overview = {.focus = NULL};
+    const struct subject *subject = &(struct subject){asked->scenario, asked->twin, asked->seed,
+                                                      asked->events_max, &overview};
     struct run_record record = {0};
     const bool is_plain = !request->json && !why_is_narrowed(request);
     advise_of_mistakes(text_err(), subject->scenario);
     bool good
         = run_once(subject->scenario, subject->seed, subject->events_max, NULL, &record, failure)
-          && run_find_outlook(&record, failure);
+          && run_find_outlook(&record, failure)
+          && find_overview(request, &record, &overview, failure);
     if (good && !request->json) {
         why_logs_print(text_out(), &record);
         why_print_untested(&record);
@@ -291,6 +315,7 @@ static bool tell(const struct why_request *request, const struct subject *subjec
     good = good
            && (is_plain ? tell_all(request, subject, &record, failure)
                         : tell_run(request, subject, &record, failure));
+    why_overview_clear(&overview);
     run_record_free(&record);
     return good;
 }
@@ -308,7 +333,7 @@ static enum exit_status why_scenario(const struct why_request *request,
                                                 changes, count, &status);
     if (status == EXIT_WELL) {
         const struct subject subject
-            = {scenario, twin, load_seed(&request->load, scenario), EVENTS_MAX_DEFAULT};
+            = {scenario, twin, load_seed(&request->load, scenario), EVENTS_MAX_DEFAULT, NULL};
         if (!tell(request, &subject, &failure))
             status = cli_fail_with(&failure);
     }
@@ -331,7 +356,7 @@ static enum exit_status why_stored(const struct why_request *request,
     }
     if (status == EXIT_WELL) {
         const struct subject subject
-            = {stored.scenario, twin, stored.run.seed, load_stored_events_max(&stored)};
+            = {stored.scenario, twin, stored.run.seed, load_stored_events_max(&stored), NULL};
         if (!tell(request, &subject, &failure))
             status = cli_fail_with(&failure);
     }

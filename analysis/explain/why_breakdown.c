@@ -8,13 +8,12 @@
 
 #define GROUPS_SHOWN 6u
 
-static void print_text(const struct run_record *record, const struct breakdown *breakdown)
+void why_breakdown_print(const struct run_record *record, const struct breakdown *breakdown)
 {
-    breakdown_tell(text_out(), record, breakdown);
-    fputs("\n\n", text_out());
-    if (breakdown->group_count == 1)
-        return;
-    text_line("Causes of the elections after the start");
+    text_printf("Root causes of the %s after the start\n",
+                phrase_counted(breakdown_size(breakdown),
+                               breakdown->elections > 0 ? "election" : "failed election")
+                    .text);
     uint32_t rest = breakdown_size(breakdown);
     for (uint32_t i = 0; i < breakdown->group_count && i < GROUPS_SHOWN; i++) {
         const struct election_group *group = &breakdown->groups[i];
@@ -70,13 +69,10 @@ static void put_prevention(struct json *j, const struct prevention *p)
     json_number(j, "prevented", p->prevented);
 }
 
-bool why_breakdown(const struct run_record *record, const struct breakdown *breakdown,
-                   const struct prevention *prevention, struct json *j, struct failure *failure)
+bool why_breakdown_json(struct json *j, const struct run_record *record,
+                        const struct breakdown *breakdown, const struct prevention *prevention,
+                        struct failure *failure)
 {
-    if (j == NULL) {
-        print_text(record, breakdown);
-        return true;
-    }
     json_begin(j, "storm", '{');
     const bool good = put_summary(j, record, breakdown, failure);
     json_number(j, "elections", breakdown->elections);

@@ -6,9 +6,11 @@
 #include "analysis/explain/breakdown.h"
 #include "analysis/explain/prevention.h"
 
-/* Prints the breakdown: as members of a JSON object if `j` is not NULL, else as text. False: *failure
- * says why. */
-bool why_breakdown(const struct run_record *record, const struct breakdown *breakdown,
-                   const struct prevention *prevention, struct json *j, struct failure *failure);
+/* Prints the groups as a table, and an empty line. */
+void why_breakdown_print(const struct run_record *record, const struct breakdown *breakdown);
+/* Writes the member `storm`. False: *failure says why. */
+bool why_breakdown_json(struct json *j, const struct run_record *record,
+                        const struct breakdown *breakdown, const struct prevention *prevention,
+                        struct failure *failure);
 
 #endif

@@ -1,6 +1,7 @@
 #include "analysis/explain/why_election.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
 
 #include "analysis/base/phrase.h"
 #include "analysis/explain/refusals.h"
@@ -55,6 +56,30 @@ static const struct election_row *choose(const uint64_t *asked, const struct run
     return NULL;
 }
 
+/* Replaces *row by the first election that `cause` led to, if there is one; a won election is
+ * preferred. *row stays if it is such an election itself. */
+static bool prefer_cause(const struct run_record *record, uint64_t events_max,
+                         const struct ranked_entry *cause, const struct election_row **row,
+                         struct failure *failure)
+{
+    const struct run_result *result = &record->result;
+    const struct election_row *found = NULL;
+    struct reason *reasons = calloc(result->election_count, sizeof *reasons);
+    if (reasons == NULL)
+        return failure_set(failure, "out of memory");
+    const bool good = reasons_find(record, events_max, reasons, failure);
+    for (uint32_t i = elections_of_start(result); good && i < result->election_count; i++) {
+        const struct election_row *next = &result->elections[i];
+        const bool is_better = found == NULL || next == *row
+                               || (found->outcome != ELECTION_WON && next->outcome == ELECTION_WON);
+        if (is_better && ranked_entry_has(cause, record, reasons[i].fault))
+            found = next;
+    }
+    *row = found != NULL ? found : *row;
+    free(reasons);
+    return good;
+}
+
 /* A paused leader leaves its office only when it wakes up, so the outage can have begun earlier. */
 static sim_ns outage_begin(const struct run_result *result, sim_ns vacant)
 {
@@ -89,14 +114,18 @@ static bool find_printed(const struct run_record *record, uint64_t events_max,
 }
 
 bool why_election_find(const struct run_record *record, uint64_t events_max, const uint64_t *number,
-                       struct why_election *found, struct failure *failure)
+                       const struct ranked_entry *cause, struct why_election *found,
+                       struct failure *failure)
 {
     *found = (struct why_election){0};
     const bool has_many = number == NULL && breakdown_applies(&record->result);
     if (has_many && !breakdown_explain(record, events_max, &found->breakdown, failure))
         return false;
     const struct election_row *row = choose(number, &record->result, &found->breakdown, failure);
-    if (row == NULL
+    if (row == NULL)
+        return false;
+    const bool has_choice = cause != NULL && cause->fault_count < record->result.fault_count;
+    if ((has_choice && !prefer_cause(record, events_max, cause, &row, failure))
         || !explain_and_test(record, events_max, row, &found->history, &found->explanation,
                              &found->blame, failure))
         return false;

@@ -6,6 +6,7 @@
 #include "analysis/explain/breakdown.h"
 #include "analysis/explain/explain.h"
 #include "analysis/explain/printed.h"
+#include "analysis/explain/ranking.h"
 #include "analysis/explain/shortage.h"
 #include "analysis/explain/tell.h"
 
@@ -21,10 +22,12 @@ struct why_election {
     struct printed printed;
 };
 
-/* `number` counts from 1; NULL asks for the election that matters most. False: *failure says why.
+/* `number` counts from 1. NULL asks for the election that matters most: one that `cause` led to,
+ * unless that is NULL. False: *failure says why.
  * Call why_election_clear() in any case. */
 bool why_election_find(const struct run_record *record, uint64_t events_max, const uint64_t *number,
-                       struct why_election *found, struct failure *failure);
+                       const struct ranked_entry *cause, struct why_election *found,
+                       struct failure *failure);
 /* Adds what only the text shows. It can repeat the run. */
 bool why_election_find_details(const struct run_record *record, uint64_t events_max,
                                struct why_election *found, struct failure *failure);

@@ -41,14 +41,8 @@ static bool list_all(const struct wording *wording, const struct outages_found *
                                number, list);
 }
 
-static void print_text(const struct run_record *record, const struct outage *outage,
-                       const struct outage_explained *e)
+static void print_text(const struct outage_explained *e)
 {
-    if (why_outage_is_final(record, outage->number)) {
-        why_harm_print(record, HARM_STAYS_DOWN);
-        why_harm_print_others(record, HARM_STAYS_DOWN);
-        text_line("");
-    }
     text_line(e->summary);
     tell_text(text_out(), &e->told);
 }
@@ -81,7 +75,7 @@ bool why_outage(const struct run_record *record, uint64_t events_max, uint64_t n
     if (good && j == NULL) {
         const struct outage *outage = &found.all[number];
         struct printed printed;
-        print_text(record, outage, &explained);
+        print_text(&explained);
         good = printed_find(record, events_max, outage->begin, outage->end, &printed, failure);
         printed_tell(text_out(), record, &printed);
     } else if (good) {
@@ -96,7 +90,8 @@ bool why_outage(const struct run_record *record, uint64_t events_max, uint64_t n
     return good;
 }
 
-uint32_t why_final_outage(const struct run_record *record)
+/* The outage in which the cluster stays down; NO_OUTAGE if it does not, or in no single outage. */
+static uint32_t final_outage(const struct run_record *record)
 {
     const struct run_result *r = &record->result;
     if (record->outlook != OUTLOOK_STAYS_DOWN)
@@ -109,7 +104,7 @@ uint32_t why_final_outage(const struct run_record *record)
 bool why_outage_is_final(const struct run_record *record, uint64_t number)
 {
     const struct run_result *r = &record->result;
-    return number == why_final_outage(record)
+    return number == final_outage(record)
            || (record->outlook == OUTLOOK_STAYS_DOWN && r->clients->outage_is_open
                && number + 1 == r->outage_count + r->write_outage_count);
 }
@@ -123,22 +118,34 @@ static bool has_later_election(const struct run_record *record)
     return false;
 }
 
-bool why_main_outage(const struct run_record *record, uint32_t *number, struct failure *failure)
+static bool is_near(const struct ranked_entry *cause, const struct run_record *record,
+                    const struct outage *outage)
+{
+    return cause == NULL
+           || ranked_entry_overlap(cause, record, (struct sim_range){outage->begin, outage->end})
+                  > 0;
+}
+
+bool why_main_outage(const struct run_record *record, const struct ranked_entry *cause,
+                     uint32_t *number, struct failure *failure)
 {
     const struct run_result *r = &record->result;
     struct outages_found found;
-    *number = why_final_outage(record);
-    if (*number != NO_OUTAGE || breakdown_applies(r))
+    *number = final_outage(record);
+    if (*number != NO_OUTAGE || (cause == NULL && breakdown_applies(r)))
         return true;
-    if (record->outlook == OUTLOOK_RESTLESS && r->outages[r->outage_count - 1].open) {
-        *number = r->outage_count - 1; /* only this one tells that the trouble goes on */
+    const bool ends_restless
+        = record->outlook == OUTLOOK_RESTLESS && r->outages[r->outage_count - 1].open;
+    if (ends_restless && !breakdown_applies(r)) {
+        *number = r->outage_count - 1; /* only this one says that outages keep returning */
         return true;
     }
     if (!outages_find(record, &found))
         return failure_set(failure, "out of memory");
     sim_ns longest = has_later_election(record) ? blame_reach(record->scenario) : -1;
     for (uint32_t i = outage_start_failed(record) ? 0 : 1; i < found.count; i++)
-        if (found.all[i].end - found.all[i].begin > longest) {
+        if (found.all[i].end - found.all[i].begin > longest
+            && is_near(cause, record, &found.all[i])) {
             longest = found.all[i].end - found.all[i].begin;
             *number = i;
         }
@@ -154,7 +161,7 @@ bool why_outage_before_more(const struct run_record *record, uint64_t events_max
     const bool good = (outages_find(record, &found) || failure_set(failure, "out of memory"))
                       && outage_explain(record, events_max, &found, number, &explained, failure);
     if (good && j == NULL) {
-        print_text(record, &found.all[number], &explained);
+        print_text(&explained);
         text_line("");
     } else if (good) {
         print_json(j, &found.all[number], &explained);

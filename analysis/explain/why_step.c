@@ -212,7 +212,8 @@ static void put_json(struct json *j, const struct events *e, const struct needed
 }
 
 bool why_step(const struct run_record *record, uint64_t events_max,
-              const struct why_violation *violation, struct json *j, struct failure *failure)
+              const struct problem_table *problems, const struct why_violation *violation,
+              struct json *j, struct failure *failure)
 {
     struct events e = {.record = record, .input.number = NO_RECORD, .told_input = NO_RECORD};
     const struct observer observer
@@ -230,7 +231,7 @@ bool why_step(const struct run_record *record, uint64_t events_max,
         put_json(j, &e, &needed);
         why_harm_json(record, j);
         if (violation != NULL)
-            why_violation_print(record, violation, j);
+            why_violation_print(record, problems, violation, j);
         return true;
     }
     struct printed printed;
@@ -242,7 +243,7 @@ bool why_step(const struct run_record *record, uint64_t events_max,
     printed_tell(text_out(), record, &printed);
     if (violation != NULL) {
         text_line("");
-        why_violation_print(record, violation, NULL);
+        why_violation_print(record, problems, violation, NULL);
     }
     return true;
 }

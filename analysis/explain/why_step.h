@@ -10,6 +10,7 @@
  * object of `j` that the caller ends. `violation` is told after the step; or NULL.
  * False: *failure says why. */
 bool why_step(const struct run_record *record, uint64_t events_max,
-              const struct why_violation *violation, struct json *j, struct failure *failure);
+              const struct problem_table *problems, const struct why_violation *violation,
+              struct json *j, struct failure *failure);
 
 #endif

@@ -8,7 +8,6 @@
 #include "analysis/base/text.h"
 #include "analysis/base/untested.h"
 #include "analysis/explain/headline.h"
-#include "analysis/explain/why_harm.h"
 
 static void print_heading(const struct run_record *record, const struct history *h,
                           const struct explanation *e)
@@ -32,6 +31,7 @@ void why_print_election(const struct run_record *record, const struct why_electi
 {
     print_heading(record, &found->history, &found->explanation);
     shortage_tell(text_out(), "\n", &found->shortage);
+    shortage_tell_margin(text_out(), "\n", &found->shortage, &record->result, found->blame.fault);
     blame_tell(text_out(), "\n", record, &found->blame);
     fputc('\n', text_out());
     tell_text(text_out(), &found->told);
@@ -83,26 +83,6 @@ void why_print_twin(const struct run_record *here, const struct why_twin *twin,
     text_printf(": %" PRIu32 " %s instead of %" PRIu32 "\n", elections,
                 plural(elections, "election", "elections"), here->result.election_count);
     print_pairs(here, &twin->record, twin->pairs, twin->count);
-}
-
-void why_print_calm(const struct run_record *record)
-{
-    const struct harms harms = harms_of(record, 0);
-    const enum harm_kind worst = harms_worst(&harms);
-    if (worst < HARM_OUTAGE)
-        return;
-    if (worst != HARM_COUNT) {
-        why_harm_print(record, worst);
-        text_line("");
-        return;
-    }
-    text_printf("After the start, the run had no election and no outage");
-    uint32_t hits = 0;
-    for (uint32_t i = 0; i < record->result.fault_count; i++)
-        hits += record->result.faults[i].miss == MISS_NONE;
-    if (hits > 0)
-        text_printf(", despite %s", phrase_counted(hits, "fault").text);
-    text_printf(".\n\n");
 }
 
 /* Only a write waits for the disk of a leader that is in office. */

@@ -1,24 +1,31 @@
 #include "analysis/explain/why_topic.h"
 
-#include "analysis/explain/why_harm.h"
 #include "sim/steps/step.h"
 
-/* The first rule that applies decides. */
-enum why_topic why_topic_of(const struct why_request *request, const struct run_record *record)
+/* A real client's lost writes have happened, whereas split brain only allows them. */
+enum harm_kind why_safety_harm(const struct run_record *record)
 {
     const struct harms harms = harms_of(record, 0);
-    const enum harm_kind worst = harms_worst(&harms);
+    if (scenario_has_client(record->scenario) && record->result.lost_writes > 0
+        && harms_have(&harms, HARM_LOST_WRITES))
+        return HARM_LOST_WRITES;
+    if (harms_have(&harms, HARM_TWO_WRITERS))
+        return HARM_TWO_WRITERS;
+    return harms_have(&harms, HARM_LOST_WRITES) ? HARM_LOST_WRITES : HARM_COUNT;
+}
+
+/* The first rule that applies decides. Problems have the order of the summary. */
+enum why_topic why_topic_of(const struct why_request *request, const struct run_record *record)
+{
     if (request->outage != NULL || request->election != NULL)
         return WHY_ASKED_PART;
     if (request->violation != NULL)
         return WHY_VIOLATION;
     if (steps_failed(&record->result) != NULL)
         return WHY_FAILED_STEP;
-    if (worst == HARM_BROKEN_PROMISE)
+    if (run_record_broken(record) > 0)
         return WHY_VIOLATION;
-    if (worst == HARM_TWO_WRITERS || worst == HARM_LOST_WRITES)
-        return WHY_STORY;
-    return WHY_AVAILABILITY;
+    return why_safety_harm(record) != HARM_COUNT ? WHY_STORY : WHY_AVAILABILITY;
 }
 
 bool why_is_narrowed(const struct why_request *request)

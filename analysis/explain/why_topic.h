@@ -3,6 +3,7 @@
 #define CONCLAVE_EXPLAIN_WHY_TOPIC_H
 
 #include "analysis/explain/why.h"
+#include "analysis/harm/harms.h"
 
 enum why_topic {
     WHY_ASKED_PART,  /* --election or --outage */
@@ -13,6 +14,8 @@ enum why_topic {
 };
 
 enum why_topic why_topic_of(const struct why_request *request, const struct run_record *record);
+/* What WHY_STORY explains: HARM_TWO_WRITERS or HARM_LOST_WRITES. HARM_COUNT: the run has neither. */
+enum harm_kind why_safety_harm(const struct run_record *record);
 /* Whether the user gave --election, --outage or --violation. */
 bool why_is_narrowed(const struct why_request *request);
 

@@ -5,7 +5,6 @@
 #include "analysis/base/text.h"
 #include "analysis/explain/client_story.h"
 #include "analysis/explain/tell.h"
-#include "analysis/explain/why_harm.h"
 #include "scenarios/language/text/wording.h"
 #include "sim/observe/properties.h"
 
@@ -49,7 +48,8 @@ bool why_violation_find(const struct run_record *record, uint64_t events_max, ui
     return experiments_close(&x, failure);
 }
 
-static void print_text(FILE *out, const struct run_record *record, const struct why_violation *v)
+static void print_text(FILE *out, const struct run_record *record,
+                       const struct problem_table *problems, const struct why_violation *v)
 {
     const struct violation_story *story = &v->story;
     fprintf(out,
@@ -58,7 +58,7 @@ static void print_text(FILE *out, const struct run_record *record, const struct 
             (double) story->row->at / 1e9);
     wording_put(out, &record->scenario->wording, story->row->detail);
     fputs(".\n", out);
-    why_harm_print_others(record, HARM_BROKEN_PROMISE);
+    problems_tell(out, problems, &record->result, TOPIC_INVARIANTS);
     if (story->step_count > 0)
         fputs("\nSteps, earliest first\n", out);
     for (uint32_t i = 0; i < story->step_count; i++)
@@ -75,11 +75,11 @@ static void print_text(FILE *out, const struct run_record *record, const struct 
     fputc('\n', out);
 }
 
-void why_violation_print(const struct run_record *record, const struct why_violation *v,
-                         struct json *j)
+void why_violation_print(const struct run_record *record, const struct problem_table *problems,
+                         const struct why_violation *v, struct json *j)
 {
     if (j == NULL) {
-        print_text(text_out(), record, v);
+        print_text(text_out(), record, problems, v);
         return;
     }
     json_begin(j, "violation", '{');

@@ -4,6 +4,7 @@
 
 #include "analysis/explain/blame.h"
 #include "analysis/explain/printed.h"
+#include "analysis/explain/problem_text.h"
 #include "analysis/explain/violation.h"
 
 struct why_violation {
@@ -16,8 +17,8 @@ struct why_violation {
 /* Explains a violation, and tests the fault in its story. False: *failure says why. */
 bool why_violation_find(const struct run_record *record, uint64_t events_max, uint64_t number,
                         struct why_violation *v, struct failure *failure);
-/* Prints the member `violation` of a JSON object if `j` is not NULL, else text. */
-void why_violation_print(const struct run_record *record, const struct why_violation *v,
-                         struct json *j);
+/* Prints the member `violation` of a JSON object if `j` is not NULL, else text, which also names the other problems. */
+void why_violation_print(const struct run_record *record, const struct problem_table *problems,
+                         const struct why_violation *v, struct json *j);
 
 #endif

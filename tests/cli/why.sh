@@ -53,7 +53,7 @@ holds "j ->> '\$.outage.second_share_ns' BETWEEN 22.3e9 AND 27.8e9 AND j ->> '\$
 # Most hiccups are harmless, and have no number.
 scenario 3 10m 'system: etcd' 'hiccups: [{pause: all, every: "exponential(10s)", for: "lognormal(500ms, 1)"}]'
 ask why s.yaml
-says '`pause` hiccups' 'a hiccup: pause'
+says 'Cause: pause hiccups (`hiccups.0`)' 'a hiccup: pause'
 why s.yaml
 blames pause 1 confirmed
 is storm.remaining 0
@@ -147,7 +147,7 @@ why s.yaml
 is storm.remaining 0
 is storm.upgrade 4.0
 ask why s.yaml
-says '11 `isolate` faults' 'Cure: kafka 4.0' 'would have prevented all 11 elections'
+says '11 times' 'Cure: kafka 4.0' 'would have prevented all 11 elections'
 omits pre_vote
 
 scenario 2 1m 'system: keepalived' 'faults: [{at: 20s, for: 9s, isolate: leader}]'
@@ -155,7 +155,7 @@ ask why s.yaml
 matches 'advert_int \(1 s\)' ' 29\..* stepped down .* ended the overlap'
 omits 'term|vote|nobody'
 ask why s.yaml --election 3
-matches 'n. stayed master, too.* until 29' '^The worst in this run: two masters'
+matches 'n. stayed master, too.* until 29' '^Split brain: two masters'
 why s.yaml
 is 'harms[0].harm' two_writers
 is story.harm two_writers
@@ -177,7 +177,7 @@ omits 'shut down'
 # The holder of a lease sends renewals.
 scenario 2 10m 'system: kubernetes' 'faults: [{every: 1m, for: 25s, latency: 8s}]'
 ask why s.yaml
-matches 'because renewals arrived too late' 'of [0-9]* happened because renewals'
+matches 'renewals .* arrived too late' 'Cause: latency 8s'
 omits heartbeat
 ask sweep s.yaml --seeds 1..2 --causes
 matches ' delay .* renewals '
@@ -253,6 +253,8 @@ scenario 3 2m 'system: etcd' 'workload: {interval: 100ms}' \
     'faults: [{at: 20s, transfer: n1}, {at: 1m, for: 3s, disk_stall: n1}]'
 why s.yaml
 blames disk 2 confirmed
+ask why s.yaml
+says 'only 2 faults together' 'They are apart in time'
 
 scenario 5 20s 'algorithm: raft' 'disk: {sync: 200ms..400ms}'
 ask why s.yaml

@@ -4,32 +4,40 @@
 #include <string.h>
 
 #include "analysis/advice/cure/of_run.h"
+#include "analysis/base/builder.h"
 #include "analysis/explain/breakdown.h"
-#include "analysis/harm/words.h"
+#include "analysis/explain/problem_text.h"
+#include "analysis/explain/ranking_text.h"
 
-/* ---- The harm -------------------------------------------------------------------------------- */
+/* ---- The worst problem ---------------------------------------------------------------------- */
 
-static void tell_worst(FILE *out, const struct run_record *record, const struct harms *harms)
+static void tell_worst(FILE *out, const char *where, const struct problem_table *table,
+                       const struct run_record *record)
 {
-    if (harms_worst(harms) == HARM_COUNT)
-        fputs("nothing went wrong", out);
-    else
-        harm_write(out, &record->scenario->wording, harms, harms_worst(harms));
+    if (table->problem_count == 0) {
+        fprintf(out, "The summary of the %s marks no problem.\n", where);
+        return;
+    }
+    fprintf(out, "Worst problem of the %s:\n  ", where);
+    problem_tell(out, &table->rows[0], &record->result);
 }
 
-static void tell_harm(FILE *out, const struct run_record *small, const struct run_record *original)
+static bool tell_problems(FILE *out, const struct run_record *small,
+                          const struct run_record *original, struct failure *failure)
 {
-    const struct harms now = harms_of(small, 0), before = harms_of(original, 0);
-    fputs(harms_worst(&now) == HARM_COUNT ? "In the small scenario, "
-                                          : "The worst harm in the small scenario: ",
-          out);
-    tell_worst(out, original, &now); /* in the words of the user's system */
-    fputs(".\n", out);
-    if (harms_worst(&now) == harms_worst(&before))
-        return;
-    fputs("That differs from the original run, where ", out);
-    tell_worst(out, original, &before);
-    fputs(".\n", out);
+    struct arena arena = {0};
+    const struct harms harms = harms_of(small, 0);
+    const struct problem_sums sums = problem_sums_of(small, &harms);
+    /* The small scenario may have lost its `system`, and with it the user's terms. */
+    const struct problem_table now
+        = problem_table_of(&arena, &original->scenario->wording, &harms, &sums);
+    const struct problem_table before = problem_table_of_run(&arena, original);
+    tell_worst(out, "small scenario", &now, small);
+    if (problems_worst(&now) != problems_worst(&before))
+        tell_worst(out, "original run", &before, original);
+    const bool good = arena_check(&arena, failure);
+    arena_free(&arena);
+    return good;
 }
 
 /* ---- The cause ------------------------------------------------------------------------------- */
@@ -73,8 +81,8 @@ static bool find_main_cause(const struct run_record *record, struct election_gro
     return good;
 }
 
-static bool tell_cause(FILE *out, const struct run_record *small, const struct run_record *original,
-                       struct failure *failure)
+static bool tell_election_cause(FILE *out, const struct run_record *small,
+                                const struct run_record *original, struct failure *failure)
 {
     struct election_group now = {0}, before = {0};
     if (!find_main_cause(small, &now, failure) || !find_main_cause(original, &before, failure))
@@ -94,19 +102,47 @@ static bool tell_cause(FILE *out, const struct run_record *small, const struct r
     return true;
 }
 
+/* Sets *blames_faults to whether the line names a fault. */
+static bool tell_condition_cause(FILE *out, const char *where, const struct goal *goal,
+                                 const struct run_record *record, bool *blames_faults,
+                                 struct failure *failure)
+{
+    struct ranking ranking;
+    if (!goal_rank_causes(goal, record, &ranking, failure))
+        return false;
+    *blames_faults = ranking_cause(&ranking, MEASURE_CONDITION) != NULL;
+    if (ranking.of[MEASURE_CONDITION].kind == ATTRIBUTION_NONE)
+        return true;
+    fprintf(out, "Cause in the %s: ", where);
+    ranking_tell_cause(out, record, &ranking, MEASURE_CONDITION);
+    return true;
+}
+
+/* Only the events can tell which setting or which property of the network causes elections. */
+static bool tell_causes(FILE *out, const struct goal *goal, const struct run_record *small,
+                        const struct run_record *original, struct failure *failure)
+{
+    bool before, now;
+    if (!tell_condition_cause(out, "original run", goal, original, &before, failure)
+        || !tell_condition_cause(out, "small scenario", goal, small, &now, failure))
+        return false;
+    return (before && now) || !goal_is_about_elections(goal)
+           || tell_election_cause(out, small, original, failure);
+}
+
 /* ---- Both ------------------------------------------------------------------------------------ */
 
 static bool tell(FILE *out, const struct shrinker *s, const struct run_record *small,
                  const struct run_record *original, struct failure *failure)
 {
     const bool has_twin = s->likeness != NULL && s->likeness->twin_count > 0;
-    if (s->goal.kind != GOAL_STEP)
-        tell_harm(out, small, original);
-    else if (!has_twin)
+    if (s->goal.kind != GOAL_STEP && !tell_problems(out, small, original, failure))
+        return false;
+    if (s->goal.kind == GOAL_STEP && !has_twin)
         fputs("The same step fails, but a shorter story may fail with correct code, too. With\n"
               "--twin KEY=VALUE, `shrink` keeps only stories that pass after this change.\n",
               out);
-    if (goal_is_about_elections(&s->goal) && !tell_cause(out, small, original, failure))
+    if (s->goal.expression != NULL && !tell_causes(out, &s->goal, small, original, failure))
         return false;
     if (s->likeness != NULL)
         likeness_tell(out, s->likeness);

@@ -1,5 +1,5 @@
-/* Compares the small scenario with the original run: the worst harm as `run` names it, and the main
- * cause as `why` names it. */
+/* Compares the small scenario with the original run: the worst problem as `run` names it, and the
+ * cause of the goal's condition as `why` would rank it. */
 #ifndef CONCLAVE_SEARCH_SHRINK_FINDINGS_H
 #define CONCLAVE_SEARCH_SHRINK_FINDINGS_H
 

@@ -57,6 +57,17 @@ bool goal_met(const struct goal *goal, const struct run_record *record)
     return false;
 }
 
+static bool is_met(const void *goal, const struct run_record *record)
+{
+    return goal_met(goal, record);
+}
+
+bool goal_rank_causes(const struct goal *goal, const struct run_record *record,
+                      struct ranking *ranking, struct failure *failure)
+{
+    return ranking_find(record, &(struct ranking_condition){is_met, goal}, ranking, failure);
+}
+
 bool goal_is_rate(const struct goal *goal)
 {
     return goal->expression != NULL

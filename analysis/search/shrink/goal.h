@@ -4,7 +4,7 @@
 
 #include <stdio.h>
 
-#include "analysis/runner/run_one.h"
+#include "analysis/explain/ranking.h"
 #include "analysis/search/shrink/failed_step.h"
 #include "scenarios/language/text/arena.h"
 
@@ -30,6 +30,9 @@ struct goal {
 struct goal goal_of(const struct run_record *record);
 /* Whether a run shows the problem. */
 bool goal_met(const struct goal *goal, const struct run_record *record);
+/* Ranks the run's faults with the problem as MEASURE_CONDITION. False: *failure says why. */
+bool goal_rank_causes(const struct goal *goal, const struct run_record *record,
+                      struct ranking *ranking, struct failure *failure);
 /* Whether the problem is a rate or a share of the run. Then the duration must stay: in a very short
  * run, one election is already a high number per hour. */
 bool goal_is_rate(const struct goal *goal);

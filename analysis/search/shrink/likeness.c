@@ -3,6 +3,7 @@
 #include <stdlib.h>
 
 #include "analysis/compare/judgement.h"
+#include "analysis/explain/ranking.h"
 #include "analysis/explain/reasons.h"
 
 #define EVENTS_MAX UINT64_C(1000000000)
@@ -55,6 +56,52 @@ static bool find_outage(const struct run_result *result, struct likeness *found)
         found->outage_ends = !row->open && row->end < result->ended_at;
     }
     return longest >= 0;
+}
+
+static bool keeps_outage(const struct likeness *likeness, const struct run_result *result)
+{
+    struct likeness found = {.has_outage = false};
+    return find_outage(result, &found) && found.outage_ends == likeness->outage_ends
+           && (likeness->takes_any_outage || found.outage == likeness->outage);
+}
+
+/* If several faults are needed together, some of them may only have changed the random timing. */
+static void find_fault(const struct run_record *record, const struct goal *goal,
+                       struct likeness *found)
+{
+    struct ranking ranking;
+    struct failure failure = {0};
+    const bool good
+        = goal->expression != NULL && goal_rank_causes(goal, record, &ranking, &failure);
+    failure_clear(&failure);
+    if (!good)
+        return;
+    const enum attribution_kind kind = ranking.of[MEASURE_CONDITION].kind;
+    const struct ranked_entry *cause = ranking_cause(&ranking, MEASURE_CONDITION);
+    found->has_fault
+        = (kind == ATTRIBUTION_ONE || kind == ATTRIBUTION_EITHER) && cause->first_fault != NO_FAULT;
+    if (!found->has_fault)
+        return;
+    found->fault = family_of(cause_of_fault(&record->result, cause->first_fault));
+    found->takes_any_outage
+        = fault_does(&record->result, cause->first_fault, FAULT_DELAYS | FAULT_LOSES);
+}
+
+static bool keeps_fault(const struct likeness *likeness, const struct goal *goal,
+                        const struct run_record *record)
+{
+    const struct run_result *r = &record->result;
+    bool has_it = false;
+    for (uint32_t i = 0; i < r->fault_count; i++)
+        has_it
+            |= r->faults[i].miss == MISS_NONE && family_of(cause_of_fault(r, i)) == likeness->fault;
+    if (!has_it)
+        return false;
+    struct experiments x = {.record = record};
+    const struct run_record *control
+        = experiment_record_without(&x, (struct omission){.kind = OMIT_ALL});
+    const bool needs_faults = control != NULL && !goal_met(goal, control);
+    return experiments_close(&x, NULL) && needs_faults;
 }
 
 /* ---- Cures ----------------------------------------------------------------------------------- */
@@ -151,6 +198,7 @@ bool likeness_find(struct likeness *likeness, const struct goal *goal,
     if (twin_count > 0 && !twin_cures(likeness, goal, original, EVENTS_MAX))
         return false;
     if (!goal_is_about_elections(goal)) {
+        find_fault(original, goal, likeness);
         likeness->has_outage = goal_is_lasting(goal) && find_outage(&original->result, likeness);
         return true;
     }
@@ -170,9 +218,9 @@ bool likeness_holds(const struct likeness *likeness, const struct goal *goal,
                     const struct run_record *record, uint64_t events_max)
 {
     struct likeness found = {.has_cause = false};
-    if (likeness->has_outage
-        && (!find_outage(&record->result, &found) || found.outage != likeness->outage
-            || found.outage_ends != likeness->outage_ends))
+    if (likeness->has_outage && !keeps_outage(likeness, &record->result))
+        return false;
+    if (likeness->has_fault && !keeps_fault(likeness, goal, record))
         return false;
     if (likeness->twin_count > 0 && !twin_cures(likeness, goal, record, events_max))
         return false;
@@ -187,9 +235,6 @@ bool likeness_holds(const struct likeness *likeness, const struct goal *goal,
 
 void likeness_tell(FILE *out, const struct likeness *likeness)
 {
-    if (likeness->has_outage)
-        fprintf(out, "The longest outage still has the same cause: %s.\n",
-                outage_cause_names[likeness->outage]);
     for (unsigned i = 0; i < likeness->twin_count; i++)
         fprintf(out, "%s%s=%s", i > 0 ? " and " : "The problem disappears with ",
                 likeness->twin[i].key, likeness->twin[i].value);

@@ -1,5 +1,5 @@
-/* How a smaller run must resemble the original one, besides showing the same problem: the elections
- * have the same main cause, and the settings that cure the original also cure the smaller run. */
+/* How a smaller run must resemble the original one, besides showing the same problem: it has the
+ * same cause, and the settings that fix the original also fix the smaller run. */
 #ifndef CONCLAVE_SEARCH_SHRINK_LIKENESS_H
 #define CONCLAVE_SEARCH_SHRINK_LIKENESS_H
 
@@ -13,7 +13,13 @@ struct likeness {
     enum root_cause cause;
     enum candidate_role role;
 
+    /* The problem is not about elections, and its costliest cause is a fault with this effect. Then
+     * a smaller run must have such a fault, and must not show the problem without its faults. */
+    bool has_fault;
+    enum root_cause fault;
+
     bool has_outage; /* the problem is a time or a share, and the longest outage has this cause */
+    bool takes_any_outage; /* the fault is latency or loss, for which outages have no own cause */
     enum outage_cause outage;
     bool outage_ends; /* before the run does */
 
@@ -33,7 +39,7 @@ bool likeness_find(struct likeness *likeness, const struct goal *goal,
 /* Whether a run that shows the problem also has the likeness. False if memory is out, too. */
 bool likeness_holds(const struct likeness *likeness, const struct goal *goal,
                     const struct run_record *record, uint64_t events_max);
-/* Writes a line about the outage and one about --twin, if there are any. */
+/* Writes a line about --twin, if it was given. */
 void likeness_tell(FILE *out, const struct likeness *likeness);
 
 #endif

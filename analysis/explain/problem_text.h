@@ -1,0 +1,19 @@
+/* The rows of the summary of `run` as sentences, so that `why` and `shrink` name the same problems
+ * with the same values. */
+#ifndef CONCLAVE_EXPLAIN_PROBLEM_TEXT_H
+#define CONCLAVE_EXPLAIN_PROBLEM_TEXT_H
+
+#include "analysis/harm/problem_table.h"
+
+/* Writes a row of the run's table as one line, with its newline. */
+void problem_tell(FILE *out, const struct problem_row *row, const struct run_result *result);
+/* Writes such a line for each problem, the worst first, except that of `skipped`. TOPIC_COUNT skips
+ * none. */
+void problems_tell(FILE *out, const struct problem_table *table, const struct run_result *result,
+                   enum problem_topic skipped);
+/* TOPIC_COUNT if the table marks no problem. */
+enum problem_topic problems_worst(const struct problem_table *table);
+/* The row of this topic; NULL for lost writes that were not measured. */
+const struct problem_row *problems_row(const struct problem_table *table, enum problem_topic topic);
+
+#endif

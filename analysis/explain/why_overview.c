@@ -1,0 +1,138 @@
+#include "analysis/explain/why_overview.h"
+
+#include "analysis/base/builder.h"
+#include "analysis/base/phrase.h"
+#include "analysis/base/text.h"
+#include "analysis/explain/cause.h"
+#include "analysis/explain/ranking_text.h"
+
+static bool is_of_safety(enum problem_topic topic)
+{
+    return topic < TOPIC_STORMS;
+}
+
+bool why_overview_find(const struct run_record *record, struct why_overview *o,
+                       struct failure *failure)
+{
+    *o = (struct why_overview){.focus = NULL};
+    o->table = problem_table_of_run(&o->arena, record);
+    return arena_check(&o->arena, failure);
+}
+
+void why_overview_clear(struct why_overview *o)
+{
+    arena_free(&o->arena);
+}
+
+/* ---- Causes ---------------------------------------------------------------------------------- */
+
+/* `context` is a row of the original run's table. */
+static bool has_problem(const void *context, const struct run_record *record)
+{
+    const struct problem_row *original = context;
+    struct arena arena = {0};
+    const struct problem_table table = problem_table_of_run(&arena, record);
+    const struct problem_row *row = problems_row(&table, original->topic);
+    arena_free(&arena); /* only the texts are in it */
+    return row != NULL && row->runs > 0;
+}
+
+/* The worst problem that is not one of safety, or TOPIC_COUNT. */
+static enum problem_topic worst_of_availability(const struct problem_table *table)
+{
+    for (unsigned i = 0; i < table->problem_count; i++)
+        if (!is_of_safety(table->rows[i].topic))
+            return table->rows[i].topic;
+    return TOPIC_COUNT;
+}
+
+/* The count of elections includes planned transfers, so it decides only if none caused downtime. */
+static enum measure measure_of(enum problem_topic topic, const struct cost *whole)
+{
+    if (topic == TOPIC_STORMS)
+        return MEASURE_STORM_ROUNDS;
+    return whole->of[MEASURE_DOWNTIME] > 0 ? MEASURE_DOWNTIME : MEASURE_ELECTIONS;
+}
+
+bool why_overview_rank(const struct run_record *record, bool is_traced, struct why_overview *o,
+                       struct failure *failure)
+{
+    const enum problem_topic topic = worst_of_availability(&o->table);
+    const bool needs_condition = !is_traced && is_of_safety(problems_worst(&o->table));
+    const struct ranking_condition condition = {has_problem, &o->table.rows[0]};
+    if (is_traced && topic == TOPIC_COUNT)
+        return true;
+    if (!ranking_find(record, needs_condition ? &condition : NULL, &o->ranking, failure))
+        return false;
+    const enum measure measure = measure_of(topic, &o->ranking.whole);
+    o->measures
+        = MEASURE_BIT(MEASURE_CONDITION) | MEASURE_BIT(MEASURE_DOWNTIME) | MEASURE_BIT(measure);
+    if (!is_traced)
+        o->focus = ranking_cause(&o->ranking, needs_condition ? MEASURE_CONDITION : measure);
+    return true;
+}
+
+/* ---- Output ---------------------------------------------------------------------------------- */
+
+static void print_calm(const struct run_result *result)
+{
+    uint32_t hits = 0;
+    for (uint32_t i = 0; i < result->fault_count; i++)
+        hits += result->faults[i].miss == MISS_NONE;
+    text_printf("After the start, the run had no election and no outage");
+    if (hits > 0)
+        text_printf(", despite %s", phrase_counted(hits, "fault").text);
+    text_line(".");
+}
+
+static void print_without_problem(const struct run_record *record, const struct why_overview *o)
+{
+    const struct run_result *result = &record->result;
+    const struct harms harms = harms_of(record, 0);
+    if (harms_worst(&harms) == HARM_COUNT && result->election_count == elections_of_start(result)) {
+        print_calm(result);
+        return;
+    }
+    if (record->scenario->step_count == 0) /* the summary does not judge a scripted test */
+        text_printf("The summary marks no problem. ");
+    const bool has_outage = harms_have(&harms, HARM_OUTAGE);
+    problem_tell(text_out(),
+                 problems_row(&o->table, has_outage ? TOPIC_DOWNTIME : TOPIC_LEADER_CHANGES),
+                 result);
+}
+
+void why_overview_print(const struct run_record *record, const struct why_overview *o)
+{
+    if (o->table.problem_count == 0)
+        print_without_problem(record, o);
+    problems_tell(text_out(), &o->table, &record->result, TOPIC_COUNT);
+    ranking_tell(text_out(), record, &o->ranking, o->measures, false);
+    text_line("");
+}
+
+void why_overview_print_further(const struct run_record *record, const struct why_overview *o)
+{
+    if (o->ranking.count + o->ranking.untested == 0)
+        return;
+    text_line("");
+    ranking_tell(text_out(), record, &o->ranking, o->measures, true);
+}
+
+void why_overview_print_worse(const struct run_record *record, const struct why_overview *o,
+                              bool shows_final_outage)
+{
+    const struct harms harms = harms_of(record, 0);
+    const bool hides_final_outage = harms_have(&harms, HARM_STAYS_DOWN) && !shows_final_outage;
+    if (problems_worst(&o->table) > TOPIC_STORMS && !hides_final_outage)
+        return;
+    text_line("\nThe run has a worse problem, which `why` explains without an option:");
+    problem_tell(text_out(), &o->table.rows[0], &record->result);
+}
+
+void why_overview_json(struct json *j, const struct run_record *record,
+                       const struct why_overview *o)
+{
+    const enum problem_topic worst = problems_worst(&o->table);
+    json_text(j, "problem", worst == TOPIC_COUNT ? NULL : problem_keys[worst]);
+    ranking_json(j, record, &o->ranking);
+}

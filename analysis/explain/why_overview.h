@@ -1,0 +1,41 @@
+/* What `why` says about the run as a whole: its problems as `run` marks them, and the cost of each
+ * entry of its faults. */
+#ifndef CONCLAVE_EXPLAIN_WHY_OVERVIEW_H
+#define CONCLAVE_EXPLAIN_WHY_OVERVIEW_H
+
+#include "analysis/explain/problem_text.h"
+#include "analysis/explain/ranking.h"
+
+struct why_overview {
+    struct arena arena;
+    struct problem_table table;
+    /* Only after why_overview_rank(). */
+    struct ranking ranking;
+    unsigned measures;                /* whose causes the text names, with MEASURE_BIT() */
+    const struct ranked_entry *focus; /* the cause of the worst problem, in `ranking`; or NULL */
+};
+
+/* Finds the problems; it runs nothing. The record must have its outlook. End with
+ * why_overview_clear(), also after a failure. False: *failure says why. */
+bool why_overview_find(const struct run_record *record, struct why_overview *overview,
+                       struct failure *failure);
+/* Makes the counterfactual runs. `is_traced`: the worst problem is one of safety, and has its own
+ * explanation; then only further problems need a ranking. False: *failure says why. */
+bool why_overview_rank(const struct run_record *record, bool is_traced,
+                       struct why_overview *overview, struct failure *failure);
+void why_overview_clear(struct why_overview *overview);
+
+/* Prints the problems and their causes, and an empty line. */
+void why_overview_print(const struct run_record *record, const struct why_overview *overview);
+/* Prints an empty line and the causes of the further problems, after a traced one; or nothing. */
+void why_overview_print_further(const struct run_record *record,
+                                const struct why_overview *overview);
+/* After --election or --outage: prints the worst problem if it is worse than an ordinary outage.
+ * `shows_final_outage`: the text has already said that the cluster stays down. */
+void why_overview_print_worse(const struct run_record *record, const struct why_overview *overview,
+                              bool shows_final_outage);
+/* Writes the member `problem`, and those of ranking_json(). */
+void why_overview_json(struct json *j, const struct run_record *record,
+                       const struct why_overview *overview);
+
+#endif
