@@ -1,4 +1,4 @@
-/* conclave why: explains the causes of a harm or of an election. */
+/* conclave why: finds the root cause of a problem or of an election. */
 #include "analysis/explain/why.h"
 #include "analysis/advice/cure/of_run.h"
 #include "analysis/cli/requests.h"
@@ -17,7 +17,7 @@ static enum exit_status run(struct cli *cli)
             || cli_given(cli, &option_twin)))
         return cli_fail(
             EXIT_USAGE,
-            "--violation explains one broken promise; remove --election, --outage and --twin");
+            "--violation explains one violation; remove --election, --outage and --twin");
     const struct why_request request = {
         .load = cli_load_request(cli),
         .election = cli_number(cli, &option_election),

@@ -1,6 +1,6 @@
-/* Omitting a fault also changes who leads later, and which messages chance loses. So a symptom can
- * disappear with a fault that has nothing to do with it. For this reason a fault to which no event
- * points is blamed only if the run without any faults is calm. */
+/* Omitting a fault also changes who leads later, and which messages are lost at random. So a
+ * symptom can disappear with a fault that has nothing to do with it. For this reason a fault to
+ * which no event points is blamed only if the run without any fault has no such symptom. */
 #include "analysis/explain/blame.h"
 
 #include <inttypes.h>
@@ -181,7 +181,8 @@ static bool confirm_pair(struct experiments *x, struct blame *b, uint32_t fault,
     return true;
 }
 
-/* The symptom stays without the traced fault: another fault is the cause, or would have been. */
+/* The symptom remains without the traced fault. So another fault is the cause, or is a second
+ * sufficient cause. */
 static void find_rival(struct experiments *x, struct blame *b)
 {
     const struct run_result *r = &x->record->result;
@@ -263,7 +264,8 @@ void blame_length(struct experiments *x, struct blame *b)
     for (uint32_t i = 0; i < s.count; i++) {
         const struct run_result *r = without(x, s.faults[i], NO_FAULT);
         sim_ns share = r == NULL ? 0 : length - overlap(r, &b->symptom);
-        /* An old fault without which nothing happens has only decided who led. */
+        /* If the whole outage disappears without a fault that was over, that fault only changed
+         * which node led. */
         if (share == length && (s.ages[i] > 0 || b->fault == NO_FAULT))
             continue;
         bool ended_it = x->record->result.faults[s.faults[i]].end == b->symptom.end;
@@ -316,7 +318,7 @@ static void tell_outcome(FILE *out, const struct run_record *record, const struc
                  [SYMPTOM_NO_LEADER] = {"outage", "outages"},
                  [SYMPTOM_NO_WRITES] = {"outage", "outages"},
                  [SYMPTOM_VIOLATION] = {"violation", "violations"},
-                 [SYMPTOM_TWO_WRITERS] = {"overlap", "such overlaps"},
+                 [SYMPTOM_TWO_WRITERS] = {"split brain", "split brain"},
                  [SYMPTOM_STALE_WRITES] = {"stale write", "stale writes"},
                  [SYMPTOM_LOST_WRITES] = {"loss", "such losses"}};
     const char *noun = nouns[b->symptom.kind].one;
@@ -330,7 +332,8 @@ static void tell_outcome(FILE *out, const struct run_record *record, const struc
         if (b->left > 0 && b->symptom.begin == 0 && b->symptom.kind == SYMPTOM_NO_LEADER)
             fprintf(out, "the start takes %s.", left.text);
         else if (b->left > 0)
-            fprintf(out, "the %s begins later, and %s of it remain.", noun, left.text);
+            fprintf(out, "the %s begins later, and only %s of this period remain.", noun,
+                    left.text);
         else
             fprintf(out, "this %s does not happen.", noun);
         return;
@@ -388,7 +391,8 @@ static void tell_share(FILE *out, const struct run_record *record, const struct 
         fputs(" That fault had ended before the outage began.", out);
     if (!b->stuck && b->share < length && record->result.faults[b->second].begin < b->symptom.begin
         && b->share < blame_reach(record->scenario))
-        fputs(" A fault also changes later random timeouts, so this share can be chance.", out);
+        fputs(" A fault also changes later random timeouts, so this share can be random variation.",
+              out);
 }
 
 void blame_tell(FILE *out, const char *before, const struct run_record *record,

@@ -1,4 +1,4 @@
-/* Decides by experiment which faults caused an election or a harm. */
+/* Decides by experiment which faults caused an election or a problem. */
 #ifndef CONCLAVE_EXPLAIN_BLAME_H
 #define CONCLAVE_EXPLAIN_BLAME_H
 
@@ -42,7 +42,7 @@ struct blame {
     uint32_t second; /* see BLAME_EITHER; else a fault that made an outage longer; or NO_FAULT */
     sim_ns left;     /* the part of an outage that stays without `fault` */
     sim_ns share;    /* the part that disappears without `second` */
-    bool stuck;      /* no timeout could have ended the outage, so `share` is no chance */
+    bool stuck; /* no timeout could have ended the outage, so `share` is not random variation */
 };
 
 /* Tests the fault that the chain of events points at. If that is NO_FAULT, or if the test fails,

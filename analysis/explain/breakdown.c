@@ -82,8 +82,8 @@ static int by_size(const void *a, const void *b)
 
 /* ---- The node behind a group ----------------------------------------------------------------- */
 
-/* If all nodes are alike, a message still has two ends, so each node is behind 2/n of the elections
- * by chance. One node is special if it is behind more than the middle between that and all. */
+/* A message has two ends, so with equal nodes each is involved in 2/n of the elections. A node
+ * stands out if its share is at least halfway between 2/n and 1. */
 static bool is_most(uint32_t count, const struct election_group *group, uint32_t nodes)
 {
     return (uint64_t) count * 2 * nodes >= (uint64_t) group->elections * (nodes + 2);
@@ -99,7 +99,8 @@ static uint32_t count_links(const struct run_record *record, struct counted reas
     return count;
 }
 
-/* Without a fault, and with equal links and machines, only chance gives one node the bad luck. */
+/* Without a fault, and with equal links and machines, no node is special, however often it
+ * appears. */
 static bool hits_all_alike(const struct scenario *s, const struct election_group *group)
 {
     for (node_id id = 0; id < s->nodes; id++)
@@ -176,17 +177,18 @@ static bool gather(const struct run_record *record, struct breakdown *breakdown,
     return good;
 }
 
-static bool are_akin(const struct election_group *a, const struct election_group *b)
+static bool share_entry(const struct election_group *a, const struct election_group *b)
 {
     return a == b || (a->spec == b->spec && a->spec != NO_FAULT);
 }
 
 /* The elections of this group, and of all others with the same entry of the scenario. */
-static uint32_t with_kin(const struct breakdown *breakdown, const struct election_group *group)
+static uint32_t elections_of_entry(const struct breakdown *breakdown,
+                                   const struct election_group *group)
 {
     uint32_t count = 0;
     for (uint32_t i = 0; i < breakdown->group_count; i++)
-        count += are_akin(group, &breakdown->groups[i]) ? breakdown->groups[i].elections : 0;
+        count += share_entry(group, &breakdown->groups[i]) ? breakdown->groups[i].elections : 0;
     return count;
 }
 
@@ -195,8 +197,9 @@ static const struct election_group *main_group(const struct run_result *result,
 {
     const struct election_group *best = breakdown->groups, *end = best + breakdown->group_count;
     for (const struct election_group *g = best + 1; g < end; g++)
-        if (are_akin(g, best) ? g->cause == cause_of_fault(result, g->fault)
-                              : with_kin(breakdown, g) > with_kin(breakdown, best))
+        if (share_entry(g, best)
+                ? g->cause == cause_of_fault(result, g->fault)
+                : elections_of_entry(breakdown, g) > elections_of_entry(breakdown, best))
             best = g;
     return best;
 }
@@ -261,10 +264,10 @@ static const struct clause {
     = {.before_node = "", .after_node = " was paused", .anywhere = "nodes were paused"},
     [ROOT_PARTITION] = {.before_peer = "the link from ",
                         .between = " to ",
-                        .after_peer = " was cut",
-                        .before_node = "the network cut off ",
-                        .after_node = "",
-                        .anywhere = "cuts in the network separated nodes"},
+                        .after_peer = " was partitioned",
+                        .before_node = "",
+                        .after_node = " was isolated",
+                        .anywhere = "the network was partitioned"},
     [ROOT_LOSS] = {.before_peer = "heartbeats from ",
                    .between = " to ",
                    .after_peer = " were lost",
@@ -286,8 +289,8 @@ static const struct clause {
                        .after_node = ", the leader, stepped down by itself",
                        .anywhere = "leaders stepped down by themselves"},
     [ROOT_TRANSFER] = {.before_node = "an operator asked ",
-                       .after_node = " to hand over its leadership",
-                       .anywhere = "an operator asked leaders to hand over"},
+                       .after_node = " to transfer its leadership",
+                       .anywhere = "an operator asked for leadership transfers"},
     [ROOT_TAKEOVER] = {.before_node = "",
                        .after_node = " took over from a healthy leader",
                        .anywhere = "better candidates took over from healthy leaders"},
@@ -300,7 +303,7 @@ static const struct clause {
                         .anywhere = "health checks failed"},
     [ROOT_MEMBERS] = {.before_node = "the membership of ",
                       .after_node = " changed",
-                      .anywhere = "the members changed"},
+                      .anywhere = "the membership changed"},
     [ROOT_CAMPAIGN] = {.anywhere = "the scenario told nodes to campaign"},
     [ROOT_FAULT] = {.before_node = "a fault disturbed ",
                     .after_node = "",
@@ -368,7 +371,7 @@ static struct phrase omitted(const struct run_record *record, const struct elect
     for (uint32_t i = 0; i < record->result.fault_count; i++)
         count += fault_entry(record->scenario, record->result.faults[i].spec) == group->spec;
     if (count > group->faults)
-        return phrase_format("the %" PRIu32 " faults of that entry in the scenario", count);
+        return phrase_format("all %" PRIu32 " faults of the same entry of the scenario", count);
     return phrase_format("%s", plural(count, "this fault", "these faults"));
 }
 
@@ -377,8 +380,8 @@ static void tell_experiment(FILE *out, const struct run_record *record,
 {
     if (!breakdown->tested)
         return;
-    const char *noun = breakdown->elections > 0 ? "election" : "attempt";
-    bool confirmed = breakdown->remaining + (with_kin(breakdown, breakdown->main) + 1) / 2
+    const char *noun = breakdown->elections > 0 ? "election" : "failed election";
+    bool confirmed = breakdown->remaining + (elections_of_entry(breakdown, breakdown->main) + 1) / 2
                      <= breakdown_size(breakdown);
     fprintf(out, " %s: without %s, ",
             confirmed ? experiment_verdict(record->scenario)
@@ -393,21 +396,22 @@ static void tell_experiment(FILE *out, const struct run_record *record,
 
 void breakdown_tell(FILE *out, const struct run_record *record, const struct breakdown *breakdown)
 {
-    const uint32_t caused = with_kin(breakdown, breakdown->main), all = breakdown_size(breakdown);
+    const uint32_t caused = elections_of_entry(breakdown, breakdown->main),
+                   all = breakdown_size(breakdown);
     if (all == 1)
-        fputs("The one election after the first", out);
+        fputs("The one election after the start", out);
     else if (caused == all)
         fprintf(out, "All %" PRIu32, all);
     else
         fprintf(out, "%" PRIu32 " of %" PRIu32, caused, all);
     if (all > 1)
-        fputs(breakdown->elections > 0 ? " elections" : " failed attempts at an election", out);
+        fputs(breakdown->elections > 0 ? " elections" : " failed elections", out);
     fputs(" happened because ", out);
     breakdown_tell_group(out, record, breakdown->main);
     fputc('.', out);
     for (const struct election_group *g = breakdown->groups;
          g < breakdown->groups + breakdown->group_count; g++) {
-        if (g == breakdown->main || !are_akin(g, breakdown->main))
+        if (g == breakdown->main || !share_entry(g, breakdown->main))
             continue;
         fprintf(out, " In %" PRIu32 " of these, ", g->elections);
         tell_clause(out, record, g);
@@ -416,5 +420,5 @@ void breakdown_tell(FILE *out, const struct run_record *record, const struct bre
     tell_experiment(out, record, breakdown);
     if (breakdown->elections > 0 && breakdown->failed > 0)
         fprintf(out, " %s had no winner.",
-                phrase_counted(breakdown->failed, "further attempt").text);
+                phrase_counted(breakdown->failed, "further election").text);
 }

@@ -179,8 +179,8 @@ static void find_events(const struct past *p, struct explanation *e)
         e->leader_event = pause_across(p, e->leader, from);
 }
 
-/* Returns the event that ended the leader's majority: the leader stopped or paused, a link was cut,
- * or other nodes stopped. */
+/* Returns the event that with which the leader lost quorum: it stopped or paused, a partition
+ * began, or other nodes stopped. */
 static const struct record *loss_of_leader(const struct history *h, const struct election_row *row)
 {
     const uint64_t kinds = INTEREST(CRASHED) | INTEREST(PAUSED) | INTEREST(STEPPED_DOWN);
@@ -377,7 +377,7 @@ static enum root_cause cause_of_end(const struct past *p, struct explanation *e,
 }
 
 /* The candidate began before anybody led. Why did it not hear of the leader since? */
-static enum root_cause cause_of_ignorance(const struct past *p, struct explanation *e)
+static enum root_cause cause_of_unknown_leader(const struct past *p, struct explanation *e)
 {
     const sim_ns started = e->election->started;
     for (uint32_t i = p->result->leadership_count; i-- > 0;) {
@@ -397,18 +397,18 @@ static enum root_cause cause_of_ignorance(const struct past *p, struct explanati
 }
 
 /* The leader was healthy and reachable. Why did a node become a candidate? */
-static enum root_cause cause_of_needless(const struct past *p, struct explanation *e)
+static enum root_cause cause_of_spurious(const struct past *p, struct explanation *e)
 {
     if (e->asked != NULL)
         return cause_of_command(p, e, e->asked);
     if (e->timer != NULL && e->armed != NULL
         && e->first_candidacy->at - e->timer->at > e->timer->at - e->armed->at) {
         struct trouble t = trouble_on_the_way(p, e->timer, e->first_candidacy);
-        if (t.kind != TROUBLE_NONE) /* the reason for the candidacy was long gone */
+        if (t.kind != TROUBLE_NONE) /* a delayed message, not the timer, began the candidacy */
             return cause_of_trouble(e, &t, ROOT_DELAY);
     }
     if (e->leadership == NULL)
-        return cause_of_ignorance(p, e);
+        return cause_of_unknown_leader(p, e);
     const struct record *end = end_of_leadership(p->history, e);
     if (end != NULL)
         return cause_of_end(p, e, end);
@@ -465,7 +465,7 @@ static void blame_loss(const struct past *p, struct explanation *e)
         = trouble_between(p, row->previous_leader, NODE_NONE, row->vacant, row->started);
     e->cause = cause_of_trouble(e, &t, ROOT_PARTITION);
     sim_ns last = row->started > row->vacant ? row->started : row->vacant;
-    if (e->fault == NO_FAULT) /* the leader had been cut off before, and sent nothing since */
+    if (e->fault == NO_FAULT) /* the leader had been isolated before, and sent nothing since */
         e->fault = fault_that_cut(p->history, row->previous_leader, last, p->incomplete);
 }
 
@@ -521,7 +521,7 @@ static const struct record *giving_up(const struct past *p, const struct electio
     return last_of(p->history, l->node, INTEREST(STEPPED_DOWN), l->end, l->end);
 }
 
-/* An operator has removed the leader or its challenger, or has taken the leader's majority. */
+/* An operator has removed the leader or its challenger, or has cost the leader its quorum. */
 static void blame_removal(const struct run_result *result, struct explanation *e)
 {
     const struct election_row *row = e->election;
@@ -560,7 +560,7 @@ struct explanation explain_election(const struct history *h, const struct scenar
     e.gave_up = giving_up(&past, row);
     if (row->trigger == TRIGGER_TIMEOUT) {
         follow_term(&past, &e);
-        e.cause = cause_of_needless(&past, &e);
+        e.cause = cause_of_spurious(&past, &e);
     } else if (row->vacant != TIME_NONE) {
         blame_loss(&past, &e);
     } else {

@@ -12,20 +12,20 @@
     X(STOP, "stop", "the leader was shut down, or nodes that it needs were shut down")             \
     X(PAUSE, "pause", "the leader, the candidate or nodes that the leader needs were paused")      \
     X(PARTITION, "partition",                                                                      \
-      "the network cut the leader off from nodes that it needs, or from the candidate")            \
-    X(LOSS, "loss", "heartbeats or other messages that prevent an election were lost by chance")   \
+      "a partition separated the leader from nodes that it needs, or from the candidate")          \
+    X(LOSS, "loss", "heartbeats or other messages that prevent an election were lost at random")   \
     X(DELAY, "delay", "heartbeats or other messages that prevent an election arrived too late")    \
     X(RESTART, "restart", "the candidate had just started and knew no leader yet")                 \
     X(CLOCK, "clock", "a clock jumped or ran at a wrong rate")                                     \
     X(RESIGNED, "resigned", "the leader stepped down by itself")                                   \
-    X(TRANSFER, "transfer", "an operator asked the leader to hand over its leadership")            \
+    X(TRANSFER, "transfer", "an operator asked the leader to transfer its leadership")             \
     X(TAKEOVER, "takeover", "a better candidate took over from a healthy leader")                  \
     X(TIMEOUT, "timeout",                                                                          \
       "the timeout is shorter than the usual time between messages; none was lost or late")        \
     X(DISK, "disk", "the leader, or a node that it needs, waited for a stalled disk")              \
     X(UNHEALTHY, "unhealthy", "a health check failed")                                             \
     X(FAULT, "fault", "a fault disturbed the cluster")                                             \
-    X(MEMBERS, "members", "the members changed")                                                   \
+    X(MEMBERS, "members", "the membership changed")                                                \
     X(CAMPAIGN, "campaign", "the scenario told a node to campaign")
 
 #define ROOT_CAUSE_ENUM(name, text, about) ROOT_##name,
@@ -101,7 +101,7 @@ struct explanation explain_election(const struct history *h, const struct scenar
 
 /* The root cause that describes what a fault does. */
 enum root_cause cause_of_fault(const struct run_result *result, uint32_t fault);
-/* The same for a fault that has cut the leader off, perhaps by loss or delay. */
+/* The same for a fault that has isolated the leader, perhaps by loss or delay. */
 enum root_cause cause_of_cut(const struct run_result *result, uint32_t fault);
 
 /* The leadership of the election's previous leader, or NULL. */

@@ -112,12 +112,11 @@ static void tell_writes(struct teller *t)
     }
     FILE *out = begin_step(t);
     if (count == 1)
-        fputs("The client had read all back, and had not found this write", out);
+        fputs("The client's final read lacked this write", out);
     else
-        fprintf(out, "The client had read all back, and had not found these %s writes",
-                phrase_count(count).text);
+        fprintf(out, "The client's final read lacked these %s writes", phrase_count(count).text);
     if (r->lost_writes > count)
-        fprintf(out, ", nor %s from other times", phrase_count(r->lost_writes - count).text);
+        fprintf(out, ", and %s from other times", phrase_count(r->lost_writes - count).text);
     fputc('.', out);
     end_step(t, r->client.ended_at);
 }
@@ -194,7 +193,7 @@ static bool tell_files(struct teller *t, uint64_t events_max, struct failure *fa
 /* ---- Which fault was needed ------------------------------------------------------------------ */
 
 /* How far the fault is from the end of the lost writes. A fault that ends the loss, such as a
- * crash, or that lasts through it, such as a cut, is nearest. */
+ * crash, or that lasts through it, such as a partition, is nearest. */
 static sim_ns distance(const struct teller *t, uint32_t fault)
 {
     const struct run_result *r = &t->record->result;
@@ -220,7 +219,7 @@ static uint32_t next_suspect(const struct teller *t, uint32_t previous)
     return best;
 }
 
-/* Without a fault, a real server takes another course, and may lose other writes of that time. */
+/* Without a fault, a real server behaves differently, and may lose other writes of that time. */
 static bool blame(struct teller *t, struct failure *failure)
 {
     struct experiments x = {.record = t->record};

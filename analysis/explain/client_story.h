@@ -4,7 +4,7 @@
 
 #include "analysis/explain/story.h"
 
-/* A story never has more steps. */
+/* The explanation never has more steps. */
 #define CLIENT_STORY_STEPS_MAX 30u
 
 /* Explains one of the run's write_losses. End with told_clear(&story->steps), also after a failure.

@@ -55,9 +55,9 @@ static bool run(struct experiments *x, struct omission omission, struct run_reco
     return ran;
 }
 
-/* Whether the run has left its story before the place that the original run has reached, or its
- * client has not read back what would show the original's loss. */
-static bool goes_astray(const struct run_result *run, const struct run_result *original)
+/* Whether the run is not comparable: it failed a step that the original passed, or its client did
+ * not complete the read that showed the original's lost writes. */
+static bool diverges(const struct run_result *run, const struct run_result *original)
 {
     if (original->lost_writes > 0 && run->client.read_back != original->client.read_back)
         return true;
@@ -76,10 +76,11 @@ const struct run_record *experiment_record_without(struct experiments *x, struct
         x->omissions[x->count++] = omission;
         x->out_of_memory = !run(x, omission, &x->runs[i]);
     }
-    /* A run that a limit or a broken rule has ended cannot show that something does not happen. */
+    /* A run that a limit or an illegal call has ended cannot show that something does not
+     * happen. */
     const struct run_result *r = &x->runs[i].result;
     const bool is_valid
-        = !x->out_of_memory && r->status == WORLD_ENDED && !goes_astray(r, &x->record->result);
+        = !x->out_of_memory && r->status == WORLD_ENDED && !diverges(r, &x->record->result);
     return is_valid ? &x->runs[i] : NULL;
 }
 

@@ -1,4 +1,5 @@
-/* Repeats a run without some of its faults. All other faults keep their times and random draws. */
+/* Counterfactual runs: the same run without some of its faults. All other faults keep their times
+ * and random draws. */
 #ifndef CONCLAVE_EXPLAIN_EXPERIMENT_H
 #define CONCLAVE_EXPLAIN_EXPERIMENT_H
 
@@ -29,8 +30,8 @@ struct experiments {
     bool out_of_memory;
 };
 
-/* The result without these faults, valid until experiments_close(). The same question again costs
- * nothing. NULL: a limit is reached, another step has failed, or memory is out. */
+/* The result without these faults, valid until experiments_close(). Results are
+ * cached. NULL: a limit is reached, another step has failed, or memory is out. */
 const struct run_result *experiment_without(struct experiments *x, struct omission omission);
 /* The same, but the whole record. It has no outlook. */
 const struct run_record *experiment_record_without(struct experiments *x, struct omission omission);

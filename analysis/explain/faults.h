@@ -38,8 +38,8 @@ uint32_t fault_spec_count(const struct scenario *s);
 /* The last fault that paused the node's process between `from` and `to`. */
 uint32_t fault_that_froze(const struct history *h, node_id node, sim_ns from, sim_ns to);
 
-/* Looks for the last message from or to the node that was lost on a cut link, no later than `at`.
- * Returns the fault that had cut the link. Sets *incomplete if the history does not reach back to
+/* Looks for the last message from or to the node that was lost in a partition, no later than `at`.
+ * Returns the fault behind that partition. Sets *incomplete if the history does not reach back to
  * that message. */
 
 uint32_t fault_that_cut(const struct history *h, node_id node, sim_ns at, bool *incomplete);

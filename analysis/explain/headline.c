@@ -11,11 +11,11 @@
 #include "sim/cluster/needs.h"
 
 /* What a fault does to processes. The words follow a subject. */
-static const struct deed {
+static const struct process_effect {
     enum root_cause cause;
     enum fault_effect effect;
     const char *one, *several;
-} deeds[] = {
+} process_effects[] = {
     {ROOT_CRASH, FAULT_CRASHES, "crashed", "crashed"},
     {ROOT_STOP, FAULT_SHUTS_DOWN, "was shut down", "were shut down"},
     {ROOT_PAUSE, FAULT_PAUSES, "was paused", "were paused"},
@@ -68,7 +68,7 @@ static const char *subject_of(const struct run_record *record, uint32_t fault, s
     return *several ? "nodes that the leader needs" : "a node that the leader needs";
 }
 
-/* The only target of a fault that cuts links, or NODE_NONE. */
+/* The only target of a partition, or NODE_NONE. */
 static node_id isolated_by(const struct run_result *result, uint32_t fault)
 {
     if (!fault_does(result, fault, FAULT_CUTS))
@@ -92,7 +92,7 @@ bool headline_one_way(FILE *out, const struct run_record *record, uint32_t fault
     return true;
 }
 
-/* How the fault cut the leader off when it began at `lost_at`; the nodes that the leader needs
+/* How the fault isolated the leader when it began at `lost_at`; the nodes that the leader needs
  * follow. NULL: it did not. */
 static const char *cut_words(const struct run_result *result, enum root_cause cause, uint32_t fault,
                              sim_ns lost_at)
@@ -101,14 +101,14 @@ static const char *cut_words(const struct run_result *result, enum root_cause ca
         || cause != cause_of_cut(result, fault))
         return NULL;
     if (cause == ROOT_PARTITION)
-        return "the network cut the leader off from ";
+        return "a partition separated the leader from ";
     if (cause == ROOT_LOSS)
-        return "total loss cut the leader off from ";
+        return "total packet loss separated the leader from ";
     if (cause != ROOT_DELAY)
         return NULL;
     return fault_does(result, fault, FAULT_HOLDS)
-               ? "the network held messages back, which cut the leader off from "
-               : "a delay beyond the timeout cut the leader off from ";
+               ? "held messages separated the leader from "
+               : "latency above the timeout separated the leader from ";
 }
 
 void headline_cause(FILE *out, const struct run_record *record, enum root_cause cause,
@@ -118,27 +118,28 @@ void headline_cause(FILE *out, const struct run_record *record, enum root_cause 
     const struct wording *wording = &record->scenario->wording;
     const enum leader_need need = needs_of(record->scenario).what;
     const char *cut = cut_words(result, cause, fault, lost_at);
-    for (size_t i = 0; i < sizeof deeds / sizeof *deeds; i++) {
+    for (size_t i = 0; i < sizeof process_effects / sizeof *process_effects; i++) {
         bool several = false;
-        const char *subject = cause == deeds[i].cause && fault_does(result, fault, deeds[i].effect)
+        const char *subject = cause == process_effects[i].cause
+                                      && fault_does(result, fault, process_effects[i].effect)
                                   ? subject_of(record, fault, lost_at, &several)
                                   : NULL;
         if (subject == NULL)
             continue;
         wording_put(out, wording, subject);
-        fprintf(out, " %s", several ? deeds[i].several : deeds[i].one);
+        fprintf(out, " %s", several ? process_effects[i].several : process_effects[i].one);
         return;
     }
     if (cause == ROOT_PARTITION && headline_one_way(out, record, fault))
         return;
     if (cause == ROOT_TRANSFER && fault_does(result, fault, FAULT_SHUTS_DOWN)
         && hit_leader(result, fault)) {
-        wording_put(out, wording, "the leader was shut down, and handed over its leadership");
+        wording_put(out, wording, "the leader was shut down, and transferred its leadership");
     } else if (cut != NULL) {
         wording_put(out, wording, cut);
         wording_put(out, wording, need == NEEDS_NOBODY ? "other nodes" : leader_need_texts[need]);
     } else if (cause == ROOT_PARTITION && isolated_by(result, fault) != NODE_NONE) {
-        fprintf(out, "the network cut off %s",
+        fprintf(out, "%s was isolated",
                 phrase_node(record->scenario, isolated_by(result, fault)).text);
     } else {
         wording_put(out, wording, otherwise);
@@ -191,7 +192,7 @@ void headline_two_leaders(FILE *out, const char *before, const struct run_record
             continue;
         fputs(before, out);
         own_words_put(out, record->scenario, o->older == row->winner ? o->newer : o->older,
-                      "{node} stayed leader, too. Two leaders could write until ");
+                      "{node} stayed leader, too. This split brain lasted until ");
         fprintf(out, "%s.", o->open ? "the run ended" : phrase_instant(o->end).text);
     }
 }

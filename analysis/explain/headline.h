@@ -12,7 +12,7 @@
 void headline_cause(FILE *out, const struct run_record *record, enum root_cause cause,
                     uint32_t fault, sim_ns lost_at, const char *otherwise);
 
-/* If the fault cut one node off in one direction, writes "n3 could send but not receive", and
+/* If the fault isolated one node in one direction, writes "n3 could send but not receive", and
  * returns true. */
 bool headline_one_way(FILE *out, const struct run_record *record, uint32_t fault);
 
@@ -20,7 +20,7 @@ bool headline_one_way(FILE *out, const struct run_record *record, uint32_t fault
  * (30 s)." May write nothing. */
 void headline_settings(FILE *out, const char *before, const struct history *h,
                        const struct run_record *record, const struct explanation *e);
-/* Writes `before` and a sentence if the old leader could still write after this election. */
+/* Writes `before` and a sentence if this election began a split brain. */
 void headline_two_leaders(FILE *out, const char *before, const struct run_record *record,
                           const struct election_row *row);
 

@@ -49,7 +49,7 @@ static void on_end(void *context, const struct world *w, sim_ns at)
         ask(o, w);
 }
 
-/* One hindered member blocks nothing while another one is free to lead. */
+/* A member that cannot lead is no obstacle while another member can. */
 static bool blocks(const struct obstacles *o, const struct scenario *s, enum part part)
 {
     if (part == PART_LEADER)

@@ -23,7 +23,7 @@ struct search {
     struct experiments experiments;
     const struct outage *outage;         /* the one to explain */
     const struct election_row *election; /* during it, or NULL */
-    bool by_chance; /* the network's usual loss caused that election: see blame_election() */
+    bool by_chance; /* the network's background loss caused that election: see blame_election() */
     struct outage_explained *into;
     struct failure *failure;
     FILE *out; /* of the summary */
@@ -70,10 +70,10 @@ static bool begin_cause(struct search *s, uint32_t traced)
     if (b->fault == traced || s->outage->number == 0)
         return true;
     enum root_cause cause = cause_of_fault(&s->record->result, b->fault);
-    put_words(s, b->fault == NO_FAULT      ? "not known"
+    put_words(s, b->fault == NO_FAULT      ? "unknown"
                  : cause == ROOT_LOSS      ? "the network lost messages"
                  : cause == ROOT_DELAY     ? "messages arrived late"
-                 : cause == ROOT_PARTITION ? "the network cut nodes off"
+                 : cause == ROOT_PARTITION ? "the network was partitioned"
                                            : root_cause_about(s->record->scenario, cause));
     return false;
 }
@@ -151,7 +151,7 @@ static bool try_fast_disks(struct search *s, sim_ns *start)
                                   s->record->result.events + EXPERIMENT_EVENTS_MAX / 4, NULL,
                                   &there, s->failure);
     /* Other disks also shift a program's random timeouts. If a sync is tiny beside an election,
-     * a faster start is only luck. */
+     * a faster start is random variation. */
     const sim_ns noticeable = sim_times(scenario_disk_upper(s->record->scenario), 20);
     if (good && there.result.outage_count > 0 && !outage_start_failed(&there)
         && there.result.outages[0].end <= noticeable
@@ -198,11 +198,11 @@ static bool explain_failed_start(struct search *s, const struct outage *outage)
     else if (fast_start != TIME_NONE)
         put_slow_disks(s, fast_start);
     else if (b.outcome == BLAME_NO_FAULTS && is_unmatched(s->record))
-        fputs(" Cause: not known, because the pattern for a leader has never matched.", s->out);
+        fputs(" Cause: unknown, because the pattern for a leader has never matched.", s->out);
     else if (b.outcome == BLAME_NO_FAULTS)
         fputs(" Cause: the settings, the network or the disks, and no fault.", s->out);
     else if (b.fault == NO_FAULT)
-        fputs(" Cause: not known.", s->out);
+        fputs(" Cause: unknown.", s->out);
     if (b.fault != NO_FAULT) {
         put_words(s, " Cause: a fault kept the cluster from getting its first leader");
         end_cause(s);
@@ -230,14 +230,14 @@ static bool explain_leader(struct search *s, const struct outage *outage)
         [OUTAGE_CRASH] = "the leader, or nodes that it needs, crashed",
         [OUTAGE_STOP] = "the leader, or nodes that it needs, were shut down",
         [OUTAGE_PAUSE] = "the leader, or nodes that it needs, were paused",
-        [OUTAGE_PARTITION] = "the leader was cut off from nodes that it needs",
+        [OUTAGE_PARTITION] = "a partition separated the leader from nodes that it needs",
         [OUTAGE_TIMEOUT] = "a healthy leader stepped down or was deposed",
-        [OUTAGE_TRANSFER] = "the leader handed over its leadership",
+        [OUTAGE_TRANSFER] = "the leader transferred its leadership",
         [OUTAGE_TAKEOVER] = "a better candidate deposed the leader",
         [OUTAGE_STORE] = "the shared store was unavailable",
         [OUTAGE_LEASE] = "a healthy leader did not renew its lease in time",
         [OUTAGE_UNHEALTHY] = "the health check of the leader failed",
-        [OUTAGE_MEMBERS] = "the members changed",
+        [OUTAGE_MEMBERS] = "the membership changed",
     };
     const struct run_result *result = &s->record->result;
     const struct election_row *row = outage_election(result, outage);
@@ -311,7 +311,7 @@ static void put_trouble(struct search *s, node_id leader, const struct outage *o
 {
     static const char *const words[TROUBLE_KIND_COUNT] = {
         [TROUBLE_NONE] = "no message was lost or late, but the guard refused the operations",
-        [TROUBLE_CUT] = "the network cut the leader off from other nodes",
+        [TROUBLE_CUT] = "a partition separated the leader from other nodes",
         [TROUBLE_HELD] = "the network held back the leader's messages or their answers",
         [TROUBLE_DOWN] = "nodes that the leader needs had crashed",
         [TROUBLE_STOPPED] = "nodes that the leader needs were shut down",

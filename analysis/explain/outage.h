@@ -33,7 +33,7 @@ void outages_found_clear(struct outages_found *found);
 /* Whether the first leader never came, or took far longer than an election. */
 bool outage_start_failed(const struct run_record *record);
 
-/* Whether a leader that lacks replicas only refuses writes, and stays in office. */
+/* Whether a leader that lacks replicas only refuses writes, and keeps its role. */
 bool outage_can_be_refusal(const struct scenario *scenario);
 /* Whether this row is no real election: such a leader has only begun to accept writes again. */
 bool outage_is_resumption(const struct run_record *record, const struct election_row *row);

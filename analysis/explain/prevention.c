@@ -32,13 +32,13 @@ static bool count_elections(const struct run_record *record, const struct scenar
     return ran;
 }
 
-/* The first technique that is off in `present` and on in `cured`. False: there is none. */
-static bool find_technique(const struct scenario *present, const struct scenario *cured,
+/* The first technique that is off in `present` and on in `fixed`. False: there is none. */
+static bool find_technique(const struct scenario *present, const struct scenario *fixed,
                            struct technique_switch *found)
 {
     struct technique_switch before[SWITCHES_MAX], after[SWITCHES_MAX];
     const unsigned before_count = switches_list(present, before);
-    const unsigned after_count = switches_list(cured, after);
+    const unsigned after_count = switches_list(fixed, after);
     for (unsigned i = 0; i < before_count; i++) {
         bool stays_off = false;
         for (unsigned k = 0; k < after_count; k++)
@@ -51,17 +51,17 @@ static bool find_technique(const struct scenario *present, const struct scenario
     return false;
 }
 
-bool prevention_find(const struct run_record *record, const struct scenario *cured,
+bool prevention_find(const struct run_record *record, const struct scenario *fixed,
                      unsigned change_count, struct prevention *p, struct failure *failure)
 {
     *p = (struct prevention){.tested = false};
     if (!breakdown_applies(&record->result))
         return true;
     p->before = elections_counted(&record->result, counts_failed(record));
-    if (!count_elections(record, cured, &p->after, failure))
+    if (!count_elections(record, fixed, &p->after, failure))
         return false;
     p->tested = p->after != NOT_COUNTED;
-    if (!find_technique(record->scenario, cured, &p->technique))
+    if (!find_technique(record->scenario, fixed, &p->technique))
         return true;
     uint32_t left = p->after;
     bool good = true;
@@ -82,8 +82,8 @@ void prevention_tell(FILE *out, const struct run_record *record, const struct pr
     if (!p->tested)
         return;
     const struct phrase all
-        = phrase_counted(p->before, counts_failed(record) ? "failed attempt" : "election");
-    fputs("These figures come from several runs. In this run, the change would have prevented ",
+        = phrase_counted(p->before, counts_failed(record) ? "failed election" : "election");
+    fputs("These values come from several runs. In this run, the change would have prevented ",
           out);
     if (p->after == 0)
         fprintf(out, "%s %s.\n", plural(p->before, "the", "all"), all.text);

@@ -9,19 +9,19 @@
 
 /* All zero: nothing is known. The numbers count elections as breakdown_size() does. */
 struct prevention {
-    bool tested;            /* the run was repeated with the cure */
-    uint32_t before, after; /* elections without the cure, and with it */
-    /* A technique that the cure turns on, and the elections that this technique prevents by itself.
+    bool tested;            /* the run was repeated with the fix */
+    uint32_t before, after; /* elections without the fix, and with it */
+    /* A technique that the fix turns on, and the elections that this technique prevents by itself.
      * There is no such technique if `prevented` is 0. */
     struct technique_switch technique;
     uint32_t prevented;
 };
 
-/* Repeats the run with `cured`, which differs from its scenario in `change_count` settings. Finds
+/* Repeats the run with `fixed`, which differs from its scenario in `change_count` settings. Finds
  * nothing unless breakdown_applies(). False: *failure says why. */
-bool prevention_find(const struct run_record *record, const struct scenario *cured,
+bool prevention_find(const struct run_record *record, const struct scenario *fixed,
                      unsigned change_count, struct prevention *prevention, struct failure *failure);
-/* Writes a line that follows the sentence of the cure, if the run was repeated. */
+/* Writes a line that follows the sentence of the fix, if the run was repeated. */
 void prevention_tell(FILE *out, const struct run_record *record,
                      const struct prevention *prevention);
 

@@ -1,5 +1,6 @@
-/* Ranks the entries of a scenario's faults by their cost in one run. Each entry gets a counterfactual
- * run without it. `why` and `shrink` name causes from this; ranking_text.h has the output. */
+/* Ranks the entries of a scenario's faults by their cost in one run. Each entry gets a
+ * counterfactual run without it. `why` and `shrink` name causes from this; ranking_text.h has the
+ * output. */
 #ifndef CONCLAVE_EXPLAIN_RANKING_H
 #define CONCLAVE_EXPLAIN_RANKING_H
 

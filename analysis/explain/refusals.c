@@ -29,7 +29,7 @@ static bool took_one_round(const struct election_row *row)
     return row->rounds <= 1 && row->outcome == ELECTION_WON;
 }
 
-/* After a quick win, a reader only wonders why the first candidate was not the winner. */
+/* After a win in one round, only the votes that a losing first candidate was refused matter. */
 static bool matters(const struct refusals *s, node_id refused)
 {
     return !took_one_round(s->election)

@@ -82,6 +82,7 @@ static bool lacks_services(struct shortage *s, const struct world *w)
     }
     s->nodes = services;
     s->is_store = is_store;
+    s->is_of_services = !is_store;
     return true;
 }
 
@@ -232,8 +233,9 @@ static void tell_voters(FILE *out, const struct shortage *s)
     tell_of(out, ". ", s->set.learners & ~s->dead, "runs, but has no vote yet",
             "run, but have no vote yet");
     if (s->together < member_count(alive & ~s->behind))
-        fprintf(out, ". Cuts or pauses leave at most %" PRIu32 " together", s->together);
-    fprintf(out, ". A majority is %" PRIu32 ".", s->all / 2 + 1);
+        fprintf(out, ". Because of partitions or pauses, at most %" PRIu32 " can reach each other",
+                s->together);
+    fprintf(out, ". A quorum needs %" PRIu32 ".", s->all / 2 + 1);
     if (s->pruned != 0) {
         fputs(" Autopilot had removed ", out);
         member_words_nodes(out, s->pruned);
@@ -255,6 +257,9 @@ void shortage_tell(FILE *out, const char *before, const struct shortage *s)
         fputs("the store was unavailable.", out);
     else if (s->together == 0 && s->lack != LACK_OF_WEIGHT)
         fprintf(out, "none of the %s was up.", s->nodes);
+    else if (s->lack == LACK_OF_MAJORITY && !s->is_of_services)
+        fprintf(out, "quorum was lost: %" PRIu32 " of %" PRIu32 " %s %s up and connected.",
+                s->together, s->all, s->nodes, plural(s->together, "was", "were"));
     else
         fprintf(out, "too few %s were up and connected: %s.",
                 s->lack == LACK_OF_WEIGHT ? "members" : s->nodes, shortage_reason(s).text);

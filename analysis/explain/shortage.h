@@ -1,4 +1,4 @@
-/* Counts the nodes that could work together at one moment: "1 of 3 members is no majority". */
+/* Counts the nodes that were up and connected at one moment, and says whether quorum was lost. */
 #ifndef CONCLAVE_EXPLAIN_SHORTAGE_H
 #define CONCLAVE_EXPLAIN_SHORTAGE_H
 
@@ -7,7 +7,7 @@
 #include "analysis/base/phrase.h"
 #include "analysis/runner/run_one.h"
 
-/* What the nodes miss. */
+/* Which requirement of a leader is not met. */
 enum lack {
     LACK_OF_MAJORITY,
     LACK_OF_WEIGHT, /* `together` and `all` count votes */
@@ -19,8 +19,9 @@ enum lack {
 struct shortage {
     sim_ns at;
     bool counted, is_store;
-    const char *nodes; /* "members", "sentinels"; NULL: there were enough for a new leader */
-    const char *need;  /* "majority" */
+    bool is_of_services; /* that elect the leader; for Sentinel, a majority is not its `quorum` */
+    const char *nodes;   /* "members", "sentinels"; NULL: there were enough for a new leader */
+    const char *need;    /* "majority" */
     uint32_t together, all;
     enum lack lack;
     uint64_t needed; /* of LACK_OF_QUORUM and LACK_OF_COUNT */

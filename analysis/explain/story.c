@@ -190,7 +190,7 @@ static void tell_fault_times(struct search *s, uint32_t fault, sim_ns until)
     FILE *out = begin_step(s, 0, "");
     fprintf(out, "Fault %" PRIu32 "%s %s: ", fault + 1,
             scenario_hiccup(s->record->scenario, f->spec) != NULL ? ", a hiccup," : "",
-            f->end > f->begin ? "began" : "struck");
+            f->end > f->begin ? "began" : "occurred");
     tell_fault_itself(out, s->record, fault);
     fputc('.', out);
     end_step(s, f->begin, true);
@@ -205,7 +205,7 @@ static void tell_fault_times(struct search *s, uint32_t fault, sim_ns until)
     end_step(s, f->end, true);
 }
 
-/* Tests the traced fault, and tells all faults that have a part in the story. */
+/* Tests the traced fault, and tells all faults that the steps involve. */
 static bool tell_faults(struct search *s, struct symptom symptom, uint32_t traced)
 {
     struct experiments x = {.record = s->record};
@@ -219,12 +219,12 @@ static bool tell_faults(struct search *s, struct symptom symptom, uint32_t trace
     return experiments_close(&x, s->failure);
 }
 
-/* ---- Two writers ----------------------------------------------------------------------------- */
+/* ---- Split brain ----------------------------------------------------------------------------- */
 
 static bool tell_overlap_times(struct search *s, const struct overlap_row *row, node_id old,
                                node_id next)
 {
-    const char *one = ". This ended the overlap.";
+    const char *one = ". This ended the split brain.";
     if (!look(s, row->begin, row->begin))
         return false;
     const struct record *pause
@@ -233,16 +233,17 @@ static bool tell_overlap_times(struct search *s, const struct overlap_row *row, 
     if (frozen)
         step(s, pause->at, old, "{node} was paused.");
     step(s, row->begin, old,
-         frozen ? "{node} was still paused, but served clients. From here on, both could write."
-                : "{node} still acted as leader. From here on, both could write.");
+         frozen ? "{node} was still paused, but served clients. The split brain began: both could "
+                  "commit."
+                : "{node} still acted as leader. The split brain began: both could commit.");
     if (row->open) {
-        step(s, row->end, old, "The run ended, and two leaders could still write.");
+        step(s, row->end, old, "The run ended during the split brain.");
         return true;
     }
     if (!look(s, row->end, row->end))
         return false;
     if (!tell_change(s, old, row->end, one) && !tell_change(s, next, row->end, one))
-        step(s, row->end, old, "The overlap ended.");
+        step(s, row->end, old, "The split brain ended.");
     return true;
 }
 
@@ -256,12 +257,13 @@ static bool tell_two_writers(struct search *s, const struct overlap_row *row)
     const struct leadership_row *old = a < b ? a : b, *next = a < b ? b : a;
     const struct symptom symptom
         = {SYMPTOM_TWO_WRITERS, row->begin, row->end, row->begin, s->record->scenario};
-    uint32_t deaf = NO_FAULT;
+    uint32_t of_message = NO_FAULT;
     return tell_leader(s, old, false) && tell_leader(s, next, true)
            && tell_overlap_times(s, row, old->node, next->node)
            && tell_missed_message(s, old->node, next->node,
-                                  (struct sim_range){row->begin, row->end - 1}, &deaf)
-           && tell_faults(s, symptom, s->takeover_fault != NO_FAULT ? s->takeover_fault : deaf);
+                                  (struct sim_range){row->begin, row->end - 1}, &of_message)
+           && tell_faults(s, symptom,
+                          s->takeover_fault != NO_FAULT ? s->takeover_fault : of_message);
 }
 
 static bool tell_stale_writes(struct search *s, const struct stale_write_row *row)

@@ -1,4 +1,4 @@
-/* The few steps that led to two writers or to lost writes. Each step is an event of the run. */
+/* The few steps that led to split brain or to lost writes. Each step is an event of the run. */
 #ifndef CONCLAVE_EXPLAIN_STORY_H
 #define CONCLAVE_EXPLAIN_STORY_H
 

@@ -9,7 +9,7 @@
 #include "scenarios/language/read/describe.h"
 #include "scenarios/language/systems/system.h"
 
-/* An option that is no technique of the pattern, but prevents elections in some systems. */
+/* An option that the algorithm does not list as a technique, but that prevents elections. */
 static const struct technique further[] = {
     {.name = "check_quorum", .options = {{"check_quorum", NULL, false, 0}}},
     {.name = NULL},

@@ -169,7 +169,7 @@ void tell_step_down(FILE *out, const struct history *h, const struct run_record 
         [STEP_DOWN_HIGHER_TERM] = "it learned of a higher term",
         [STEP_DOWN_LOST_QUORUM] = "too few nodes answered it",
         [STEP_DOWN_LEASE_EXPIRED] = "it could not renew its lease in time",
-        [STEP_DOWN_TRANSFER] = "it handed over its leadership",
+        [STEP_DOWN_TRANSFER] = "it transferred its leadership",
         [STEP_DOWN_STOP] = "it was shut down",
     };
     const struct scenario *s = record->scenario;
@@ -359,7 +359,7 @@ static void tell_candidacy(struct teller *t)
     const bool terms = own_words_have_terms(t->record->scenario);
     if (e->deposed != NULL)
         put_words(t, terms ? " after a higher term had deposed the leader"
-                           : " after the leader had given way");
+                           : " after the leader had stepped down");
     else if (e->earlier > 0)
         fprintf(out, " after %" PRIu32 " failed %s", e->earlier,
                 plural(e->earlier, "candidacy", "candidacies"));
@@ -395,14 +395,14 @@ static void put_loss(struct teller *t, const struct record *sent, const struct r
     fputs(end->kind == RECORD_HELD && end->flags != 0 ? " waited behind a lost message"
           : end->kind == RECORD_HELD                  ? " was held back"
           : loss.reason == LOSS_CLOSED ? " was lost because the connection had closed"
-          : loss.reason == LOSS_CHANCE ? " was lost by chance"
-          : loss.reason == LOSS_CUT    ? " was lost because the link was cut"
+          : loss.reason == LOSS_CHANCE ? " was lost at random"
+          : loss.reason == LOSS_CUT    ? " was lost in a partition"
                                        : " was lost because the receiver was not running",
           t->out);
     if (loss.fault != NO_FAULT && t->record->result.faults[loss.fault].begin > sent->at)
         fprintf(t->out, ", at %s", instant(end->at).text); /* the line has the time of sending */
     if (end->kind == RECORD_RETRANSMITTED)
-        fputs(", and TCP sent it again", t->out);
+        fputs(", and TCP retransmitted it", t->out);
     put_fault(t, loss.fault);
 }
 
@@ -434,7 +434,7 @@ static void tell_bad(struct teller *t, struct missed_message message)
     end_line(t, message_made_at(t->history, message.sent));
 }
 
-/* Whether the leadership had ended before the timer was set. Then nobody expected messages. */
+/* Whether the leadership had ended before the timer was set. Then no messages were due. */
 static bool ended_before(const struct explanation *e)
 {
     return e->leadership != NULL && e->leadership->node == e->leader
@@ -461,11 +461,11 @@ static void tell_fates(struct teller *t)
         const struct {
             uint32_t count;
             const char *what;
-        } fates[] = {{f->lost_by_chance, "lost by chance"},
-                     {f->cut, "lost because the link was cut"},
+        } fates[] = {{f->lost_by_chance, "lost at random"},
+                     {f->cut, "lost in a partition"},
                      {f->not_running, "lost because the receiver was not running"},
                      {f->closed, "lost because the connection had closed"},
-                     {f->repeated, "delayed because TCP had to repeat a packet"},
+                     {f->repeated, "delayed by TCP retransmissions"},
                      {f->late - f->repeated, "too late"}};
         for (size_t i = 0; i < sizeof fates / sizeof *fates; i++)
             if (fates[i].count > 0)

@@ -25,7 +25,8 @@ const struct record *message_hold(const struct history *h, const struct record *
     return NULL;
 }
 
-/* If only the answers to a sender are cut, its connection takes the receiver for dead. */
+/* If a one-way partition drops only the replies, the sender's connection reports the receiver as
+ * down. */
 struct loss message_loss(const struct history *h, const struct run_result *result,
                          const struct record *sent, const struct record *end)
 {
@@ -195,12 +196,12 @@ static struct tally *tally_of(struct stretch *s, const struct trouble *t)
 }
 
 /* The weight of trouble that is reported only if there is no other trouble. */
-#define HARDLY 1
+#define WEIGHT_MIN 1
 
 /* Whether the message was only an answer of the listener, and the leader sent another message after
- * it. Then the loss or delay of this answer did no harm. */
-static bool was_needless(const struct history *h, const struct stretch *s,
-                         const struct record *sent)
+ * it. Then the loss or delay of this answer had no effect. */
+static bool was_superseded(const struct history *h, const struct stretch *s,
+                           const struct record *sent)
 {
     const struct record *cause = history_cause(h, sent);
     return sent->node == s->listener && sent->peer == s->leader && sent->at < s->spoke
@@ -214,9 +215,9 @@ static void note_trouble(const struct history *h, struct stretch *s, const struc
     struct tally *tally = t->kind == TROUBLE_NONE ? NULL : tally_of(s, t);
     if (tally == NULL)
         return;
-    bool matters = !was_needless(h, s, t->message.sent);
+    bool matters = !was_superseded(h, s, t->message.sent);
     sim_ns kept = (came ? end->at : s->to) - since + 1;
-    tally->kept = sim_add(tally->kept, matters ? kept : HARDLY);
+    tally->kept = sim_add(tally->kept, matters ? kept : WEIGHT_MIN);
     tally->messages += matters;
 }
 
@@ -325,6 +326,6 @@ struct trouble trouble_between(const struct past *p, node_id leader, node_id lis
             note_message(p, &h->records[i], &s);
     for (uint32_t i = 0; i < s.tally_count && listener == NODE_NONE; i++)
         if (is_old(p, &s.tallies[i].first, from, to))
-            s.tallies[i] = (struct tally){.first = s.tallies[i].first, .kept = HARDLY};
+            s.tallies[i] = (struct tally){.first = s.tallies[i].first, .kept = WEIGHT_MIN};
     return worst(&s);
 }

@@ -1,4 +1,4 @@
-/* Finds out why messages were lost or late: random loss, cut links, held messages, slow disks, and
+/* Finds out why messages were lost or late: random loss, partitions, held messages, slow disks, and
  * processes that did not run. */
 #ifndef CONCLAVE_EXPLAIN_TROUBLE_H
 #define CONCLAVE_EXPLAIN_TROUBLE_H
@@ -15,8 +15,8 @@ struct past {
     bool *incomplete; /* set to true if the history does not reach back far enough */
 };
 
-/* X(NAME): the kinds of trouble. If two kinds delayed messages equally long, the first one in this
- * list is reported. */
+/* X(NAME): why a message was lost or late. If two kinds delayed messages equally long, the first
+ * one in this list is reported. */
 #define TROUBLES(X) X(NONE) X(CUT) X(HELD) X(DOWN) X(STOPPED) X(PAUSED) X(SLOW) X(CHANCE)
 
 #define TROUBLE_ENUM(name) TROUBLE_##name,
@@ -60,10 +60,10 @@ sim_ns usual_latency(const struct scenario *s);
  * no late message to find. */
 struct trouble trouble_of_disks(const struct past *p, sim_ns at);
 
-/* Finds the trouble that delayed messages between a leader and a listener, in both directions, for
+/* Finds the cause that delayed messages between a leader and a listener, in both directions, for
  * the longest total time from `from` to `to`. NODE_NONE stands for any node. A lost answer of the
  * listener does not count if the leader sent another message after it. If several faults caused the
- * same kind of trouble, the result names the fault that hit the most messages. */
+ * same kind of delay, the result names the fault that hit the most messages. */
 struct trouble trouble_between(const struct past *p, node_id leader, node_id listener, sim_ns from,
                                sim_ns to);
 

@@ -1,4 +1,5 @@
-/* Compares the elections of two runs that have the same random values and differ in one setting. */
+/* Compares the elections of a run with those of a counterfactual run (--twin), which has the same
+ * random values and another setting. */
 #ifndef CONCLAVE_EXPLAIN_TWIN_H
 #define CONCLAVE_EXPLAIN_TWIN_H
 

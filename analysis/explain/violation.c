@@ -71,7 +71,7 @@ struct memory_of_vote {
     const struct record *vote, *until;
     uint64_t event; /* the number of the node's latest one */
     bool shown, gone;
-    bool moved_on; /* to another term, which ends a vote rightly */
+    bool moved_on; /* to another term, in which the old vote no longer counts */
 };
 
 /* These records come between callbacks, when the view is valid. */
@@ -198,7 +198,7 @@ static void tell_quorum(struct search *s, node_id leader, uint64_t term)
     tell_arrivals(s, candidacy, led);
 }
 
-/* ---- Other promises -------------------------------------------------------------------------- */
+/* ---- Other properties ------------------------------------------------------------------------ */
 
 static bool tell_two_leaders(struct search *s, const struct violation_row *v)
 {
@@ -220,7 +220,7 @@ static bool tell_two_leaders(struct search *s, const struct violation_row *v)
     return true;
 }
 
-/* The latest change of each kind that can break a promise, and what the node was handling. */
+/* The latest change of each kind that can lead to a violation, and what the node was handling. */
 static void tell_node(struct search *s, node_id node)
 {
     static const struct {
@@ -231,8 +231,8 @@ static void tell_node(struct search *s, node_id node)
                    {RECORD_PAUSED, "was paused"},
                    {RECORD_RESUMED, "resumed"},
                    {RECORD_STEPPED_DOWN, "stepped down"},
-                   {RECORD_CLOCK_JUMPED, "had a jump of its clock"},
-                   {RECORD_CLOCK_DRIFTED, "had a change in the rate of its clock"}};
+                   {RECORD_CLOCK_JUMPED, "had a clock jump"},
+                   {RECORD_CLOCK_DRIFTED, "began to have clock drift"}};
     for (size_t i = 0; i < sizeof changes / sizeof *changes; i++) {
         const struct record *r = steps_last(s, changes[i].kind, node, NODE_NONE, NULL);
         if (r != NULL && (r->kind != RECORD_STARTED || r->at > 0))
@@ -272,7 +272,7 @@ static bool tell_steps(struct search *s, const struct violation_row *v)
     tell_node(s, counterpart(&s->record->result, v));
     const struct record *settled = steps_last(s, RECORD_SETTLED, NODE_NONE, NODE_NONE, NULL);
     if (settled != NULL)
-        steps_add(s, settled, "The time without new faults began (`settle`).");
+        steps_add(s, settled, "The fault-free period began (`settle`).");
     return true;
 }
 

@@ -1,4 +1,4 @@
-/* The few steps that led to a broken promise of the algorithm. */
+/* The few steps that led to a violation of an invariant or a liveness property. */
 #ifndef CONCLAVE_EXPLAIN_VIOLATION_H
 #define CONCLAVE_EXPLAIN_VIOLATION_H
 
@@ -20,7 +20,7 @@ struct violation_story {
     uint32_t fault; /* the fault that the steps point at, or NO_FAULT */
 };
 
-/* Repeats the run to explain a broken promise; `number` begins at 1. False: *failure says why, also
+/* Repeats the run to explain a violation; `number` begins at 1. False: *failure says why, also
  * if the run has no such violation. */
 bool violation_explain(const struct run_record *record, uint64_t events_max, uint64_t number,
                        struct violation_story *story, struct failure *failure);

@@ -12,7 +12,7 @@
 #define LIVENESS (EVENTUAL_LEADER | EVENTUAL_AGREEMENT | HIGHEST_LEADS)
 
 /* What a member shows at the end of the violation's instant. */
-struct standing {
+struct member_state {
     node_id node;
     struct node_view view;
     bool runs, is_paused, wakes;
@@ -26,13 +26,13 @@ struct change {
 };
 
 /* The first message that the violation's node gets afterwards, while it still acts. */
-struct sequel {
+struct next_message {
     struct record message;
     bool is_found, is_over, went_on;
 };
 
 /* The event at which the term of the violation's node went down. */
-struct fall {
+struct term_decrease {
     struct record event;
     uint64_t from;
     bool is_found, is_latest, is_over;
@@ -44,12 +44,12 @@ struct watch {
     const struct violation_row *row;
     struct record latest;
     bool is_past; /* the violation's instant */
-    struct standing members[MEMBERS_MAX];
+    struct member_state members[MEMBERS_MAX];
     uint32_t member_count;
     struct change changes[CHANGES_MAX];
     uint64_t change_count;
-    struct fall fall;
-    struct sequel sequel;
+    struct term_decrease decrease;
+    struct next_message next_message;
 };
 
 /* ---- Watching the run ------------------------------------------------------------------------ */
@@ -66,7 +66,8 @@ static void watch_member(struct watch *x, node_id node)
 /* `next` is the first record after the instant, or NULL. */
 static void look_at_members(struct watch *x, const struct world *w, const struct record *next)
 {
-    for (struct standing *m = x->members; !x->is_past && m < x->members + x->member_count; m++) {
+    for (struct member_state *m = x->members; !x->is_past && m < x->members + x->member_count;
+         m++) {
         m->view = world_view(w, m->node);
         m->runs = world_is_running(w, m->node);
         m->is_paused = world_is_paused(w, m->node);
@@ -83,7 +84,7 @@ static void watch_term(struct watch *x, const struct world *w, const struct reco
 {
     const uint64_t events = INTEREST(DELIVERED) | INTEREST(TIMER_FIRED) | INTEREST(ADMIN)
                             | INTEREST(DISCONNECTED) | INTEREST(CRASHED) | INTEREST(STARTED);
-    struct fall *f = &x->fall;
+    struct term_decrease *f = &x->decrease;
     if (r->node != x->row->node || (events >> r->kind & 1) == 0 || f->is_over)
         return;
     const uint64_t term = r->kind == RECORD_STARTED ? f->from : world_view(w, r->node).term;
@@ -99,9 +100,9 @@ static void watch_term(struct watch *x, const struct world *w, const struct reco
 }
 
 /* `next` is the present record, or NULL at the end of the run. */
-static void watch_sequel(struct watch *x, const struct world *w, const struct record *next)
+static void watch_next_message(struct watch *x, const struct world *w, const struct record *next)
 {
-    struct sequel *q = &x->sequel;
+    struct next_message *q = &x->next_message;
     const node_id node = x->row->node;
     if (q->is_over || (q->is_found && next != NULL && next->at == q->message.at))
         return;
@@ -118,7 +119,7 @@ static void on_record(void *context, const struct world *w, const struct record 
     struct watch *x = context;
     x->latest = *r;
     if (r->at > x->row->at && x->row->property == ONE_LEADER)
-        watch_sequel(x, w, r);
+        watch_next_message(x, w, r);
     if (r->at > x->row->at)
         look_at_members(x, w, r);
     else if (x->row->property == TERM_MONOTONIC)
@@ -130,8 +131,8 @@ static void on_end(void *context, const struct world *w, sim_ns at)
     (void) at;
     struct watch *x = context;
     look_at_members(x, w, NULL);
-    if (x->sequel.is_found)
-        watch_sequel(x, w, NULL);
+    if (x->next_message.is_found)
+        watch_next_message(x, w, NULL);
 }
 
 static void note_change(struct watch *x, const struct program_note *note)
@@ -158,7 +159,7 @@ static void note_change(struct watch *x, const struct program_note *note)
 static void on_note(void *context, const struct program_note *note)
 {
     struct watch *x = context;
-    struct fall *f = &x->fall;
+    struct term_decrease *f = &x->decrease;
     if (x->is_past || note->kind == NOTE_LINE_PRINTED || note->kind == NOTE_FILE_LOST)
         return;
     if (note->kind != NOTE_STATE_STORED) {
@@ -190,8 +191,8 @@ static void tell_changes(struct search *s, const struct watch *x)
 }
 
 /* The first message from or to the node that the last such fault lost, or held; or NULL. */
-static const struct record *first_hindered(const struct search *s, enum record_kind kind,
-                                           node_id node)
+static const struct record *first_lost_or_held(const struct search *s, enum record_kind kind,
+                                               node_id node)
 {
     const struct record *first = NULL;
     for (size_t i = s->history.count; i-- > 0;) {
@@ -210,8 +211,8 @@ static void tell_faults(struct search *s, node_id node, const struct record **la
                                   steps_last(s, RECORD_RESUMED, node, NODE_NONE, NULL),
                                   steps_last(s, RECORD_CLOCK_JUMPED, node, NODE_NONE, NULL),
                                   steps_last(s, RECORD_CLOCK_DRIFTED, node, NODE_NONE, NULL),
-                                  first_hindered(s, RECORD_LOST, node),
-                                  first_hindered(s, RECORD_HELD, node)};
+                                  first_lost_or_held(s, RECORD_LOST, node),
+                                  first_lost_or_held(s, RECORD_HELD, node)};
     for (size_t i = 0; i < sizeof all / sizeof *all; i++) {
         const struct record *r = all[i];
         if (r == NULL)
@@ -237,12 +238,12 @@ static void tell_faults(struct search *s, node_id node, const struct record **la
     }
 }
 
-static struct phrase end_of_role(const struct search *s, const struct standing *m)
+static struct phrase lease_of(const struct search *s, const struct member_state *m)
 {
     const struct phrase node = steps_name(s, m->node);
-    return m->until == 0 ? phrase_format("%s has named no end of its role", node.text)
-                         : phrase_format("%s holds its role until %.6f s", node.text,
-                                         (double) m->until / 1e9);
+    return m->until == 0
+               ? phrase_format("%s reported no lease expiry", node.text)
+               : phrase_format("%s holds a lease until %.6f s", node.text, (double) m->until / 1e9);
 }
 
 /* A member that has changed the store lately, but is none of the two leaders; or NODE_NONE. */
@@ -258,14 +259,14 @@ static node_id third_writer(const struct watch *x)
 
 static void tell_one_leader(struct search *s, const struct watch *x)
 {
-    const struct standing *newer = &x->members[0], *older = &x->members[1];
+    const struct member_state *newer = &x->members[0], *older = &x->members[1];
     const struct record *fault = NULL;
-    for (const struct standing *m = newer; m <= older; m++) {
+    for (const struct member_state *m = newer; m <= older; m++) {
         const struct record *led = steps_last(s, RECORD_LED, m->node, NODE_NONE, NULL);
         const struct record *heard = steps_last(s, RECORD_DELIVERED, m->node, NODE_NONE, NULL);
         steps_add_leading(s, led);
         if (heard != NULL && (led == NULL || heard > led))
-            steps_add_input(s, heard, ", and went on leading");
+            steps_add_input(s, heard, ", and remained leader");
         tell_faults(s, m->node, &fault);
     }
     tell_changes(s, x);
@@ -274,20 +275,21 @@ static void tell_one_leader(struct search *s, const struct watch *x)
         tell_faults(s, third, &fault);
     /* A node that wakes from a pause has not heard anything yet. */
     const struct record *woke = steps_last(s, RECORD_RESUMED, newer->node, NODE_NONE, NULL);
-    if (x->sequel.is_found && woke != NULL && woke->at == x->row->at)
-        steps_add_input(s, &x->sequel.message,
-                        x->sequel.went_on ? ", and went on leading" : ", and stopped leading");
+    if (x->next_message.is_found && woke != NULL && woke->at == x->row->at)
+        steps_add_input(s, &x->next_message.message,
+                        x->next_message.went_on ? ", and remained leader"
+                                                : ", and stopped leading");
     steps_add(s, &s->history.records[s->history.count - 1], "Both act as leader: %s, and %s.",
-              end_of_role(s, older).text, end_of_role(s, newer).text);
+              lease_of(s, older).text, lease_of(s, newer).text);
     if (fault != NULL)
         s->story->fault = fault_of(fault);
 }
 
-/* ---- Other promises -------------------------------------------------------------------------- */
+/* ---- Other properties ------------------------------------------------------------------------ */
 
-static void tell_fall(struct search *s, const struct watch *x)
+static void tell_term_decrease(struct search *s, const struct watch *x)
 {
-    const struct fall *f = &x->fall;
+    const struct term_decrease *f = &x->decrease;
     const struct record *event = f->is_found ? history_find(&s->history, f->event.number) : NULL;
     const struct phrase node = steps_name(s, x->row->node);
     if (event == NULL || event->at != x->row->at)
@@ -314,7 +316,7 @@ static void tell_following(struct search *s, const struct violation_row *v)
               steps_name(s, v->other_node).text, v->term);
 }
 
-static void tell_standing(struct search *s, const struct watch *x, const struct standing *m)
+static void tell_state(struct search *s, const struct watch *x, const struct member_state *m)
 {
     const struct phrase node = steps_name(s, m->node);
     const struct record *crash = steps_last(s, RECORD_CRASHED, m->node, NODE_NONE, NULL);
@@ -337,7 +339,7 @@ static void tell_standing(struct search *s, const struct watch *x, const struct 
                                             : steps_name(s, m->view.leader).text,
               m->is_paused ? ", and is paused"
               : m->wakes   ? ""
-                           : ", and has asked for no wake-up");
+                           : ", and has no timer set");
 }
 
 bool violation_program_tell(struct search *s, const struct violation_row *v)
@@ -356,11 +358,11 @@ bool violation_program_tell(struct search *s, const struct violation_row *v)
     if (v->property == ONE_LEADER)
         tell_one_leader(s, &x);
     if (v->property == TERM_MONOTONIC)
-        tell_fall(s, &x);
+        tell_term_decrease(s, &x);
     if ((v->property & LIVENESS) == 0)
         return true;
     for (uint32_t i = 0; i < x.member_count; i++)
-        tell_standing(s, &x, &x.members[i]);
+        tell_state(s, &x, &x.members[i]);
     tell_changes(s, &x);
     return true;
 }

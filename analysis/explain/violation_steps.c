@@ -10,7 +10,7 @@
 #include "analysis/runner/summary/trace_text.h"
 #include "scenarios/language/text/wording.h"
 
-/* Gaps that steps_complete() fills. JSON and names have no control characters. */
+/* Placeholders that steps_complete() fills. JSON and names have no control characters. */
 #define ROLE_GAP "\001"
 #define FIELDS_GAP "\002"
 #define FIELDS_LENGTH_MAX 200u

@@ -1,4 +1,4 @@
-/* Collects the steps of a violation's story from the records of the run. */
+/* Collects the steps that led to a violation from the records of the run. */
 #ifndef CONCLAVE_EXPLAIN_VIOLATION_STEPS_H
 #define CONCLAVE_EXPLAIN_VIOLATION_STEPS_H
 

@@ -63,7 +63,7 @@ static bool shows_breakdown(const struct why_overview *overview, const struct br
     return breakdown->main != NULL && (overview->focus == NULL || has_several_effects);
 }
 
-/* Only the explanation of the worst harm ends with a cure. */
+/* Only the explanation of the worst problem ends with a fix. */
 static bool tell_cure(const struct why_request *request, const struct run_record *record,
                       struct json *j, struct prevention *prevention, struct failure *failure)
 {
@@ -77,7 +77,7 @@ static bool tell_cure(const struct why_request *request, const struct run_record
     return true;
 }
 
-/* A harm that is told step by step. At most one member is not NULL. */
+/* A safety problem, which is explained step by step. At most one member is not NULL. */
 struct steps {
     const struct why_violation *violation;
     const struct story *story;
@@ -154,15 +154,16 @@ static bool tell_election_of(const struct why_request *request, const struct sub
     return good;
 }
 
-/* A run without steps to tell. An outage's text includes its election, but scripts rely on the keys
- * of an election. */
+/* A run without a safety problem. The text of an outage includes its election, so the text needs
+ * only one of them. The JSON always has the released keys of an election. */
 static bool tell_by_default(const struct why_request *request, const struct subject *subject,
                             const struct run_record *record, struct failure *failure)
 {
     uint32_t outage = NO_OUTAGE;
     if (!request->json)
         why_overview_print(record, subject->overview);
-    /* Scripts also rely on the failure if there is no election. People need the reason first. */
+    /* Without an election, the released exit status is 2. The text explains the start before
+     * that. */
     if (!request->json && record->result.election_count == 0) {
         if (!why_outage(record, subject->events_max, 0, NULL, failure))
             return false;
@@ -214,7 +215,7 @@ static bool tell_part(const struct why_request *request, const struct subject *s
     return true;
 }
 
-/* A broken promise often lies behind the failed step, so its explanation follows. */
+/* A violation is often the cause of the failed step, so its explanation follows. */
 static bool tell_failed_step(const struct why_request *request, const struct subject *subject,
                              const struct run_record *record, struct failure *failure)
 {

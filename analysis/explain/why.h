@@ -1,4 +1,5 @@
-/* `conclave why`: explains the worst harm of a run, or one election, outage or violation. */
+/* `conclave why`: finds the root cause of a run's worst problem, or of one election, outage or
+ * violation. */
 #ifndef CONCLAVE_EXPLAIN_WHY_H
 #define CONCLAVE_EXPLAIN_WHY_H
 
@@ -9,11 +10,11 @@
 
 struct why_request {
     struct load_request load;
-    const uint64_t *election;  /* from 1; NULL: the worst harm */
+    const uint64_t *election;  /* from 1; NULL: the worst problem */
     const uint64_t *outage;    /* explain this outage instead; or NULL */
-    const uint64_t *violation; /* or this broken promise, from 1; or NULL */
+    const uint64_t *violation; /* or this violation, from 1; or NULL */
     bool json;
-    /* Ends the explanation of the worst harm; see cure_of_run(). */
+    /* Adds a fix to the explanation of the worst problem; see cure_of_run(). */
     bool (*cure)(const struct run_record *record, struct json *j, FILE *out, const char *before,
                  struct prevention *prevention, struct failure *failure);
 };

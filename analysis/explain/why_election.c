@@ -14,8 +14,8 @@ static bool is_early_takeover(const struct run_result *result, uint32_t index)
            && result->fault_count > 0 && row->decided < result->faults[0].begin;
 }
 
-/* A planned handover surprises nobody. It matters less than a later loss of the leader. */
-static bool is_handover_before_trouble(const struct run_result *result, uint32_t index)
+/* A planned leadership transfer matters less than a later loss of the leader. */
+static bool is_transfer_before_failover(const struct run_result *result, uint32_t index)
 {
     if (result->elections[index].trigger != TRIGGER_TRANSFER)
         return false;
@@ -34,7 +34,7 @@ static const struct election_row *first_change(const struct run_result *result)
     const uint32_t start = elections_of_start(result);
     for (uint32_t i = start; i < result->election_count; i++)
         if (result->elections[i].outcome == ELECTION_WON && !is_early_takeover(result, i)
-            && !is_handover_before_trouble(result, i))
+            && !is_transfer_before_failover(result, i))
             return &result->elections[i];
     return &result->elections[start % result->election_count];
 }
@@ -80,7 +80,7 @@ static bool prefer_cause(const struct run_record *record, uint64_t events_max,
     return good;
 }
 
-/* A paused leader leaves its office only when it wakes up, so the outage can have begun earlier. */
+/* A paused leader steps down only when it resumes, so the outage can have begun earlier. */
 static sim_ns outage_begin(const struct run_result *result, sim_ns vacant)
 {
     for (uint32_t i = 0; i < result->outage_count; i++)

@@ -18,8 +18,8 @@ bool why_outage_before_more(const struct run_record *record, uint64_t events_max
 /* Whether the cluster stays down, and this outage lasts to the end. */
 bool why_outage_is_final(const struct run_record *record, uint64_t number);
 /* Finds the outage that `why` explains in detail: the final one; or else the longest one near a
- * fault of `cause`, if it is far longer than a failover or no election followed the start. The start
- * counts only if it failed. If `cause` is NULL, any outage counts, but only in a run with few
+ * fault of `cause`, if it is far longer than a failover or no election followed the start. The
+ * start counts only if it failed. If `cause` is NULL, any outage counts, but only in a run with few
  * elections. *number is NO_OUTAGE if there is none. */
 bool why_main_outage(const struct run_record *record, const struct ranked_entry *cause,
                      uint32_t *number, struct failure *failure);

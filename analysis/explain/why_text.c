@@ -36,7 +36,7 @@ void why_print_election(const struct run_record *record, const struct why_electi
     fputc('\n', text_out());
     tell_text(text_out(), &found->told);
     if (found->explanation.incomplete)
-        fputs("  the causes of that lie further back than `why` searches\n", text_out());
+        fputs("  earlier causes are beyond the history that `why` keeps\n", text_out());
     printed_tell(text_out(), record, &found->printed);
 }
 
@@ -85,7 +85,7 @@ void why_print_twin(const struct run_record *here, const struct why_twin *twin,
     print_pairs(here, &twin->record, twin->pairs, twin->count);
 }
 
-/* Only a write waits for the disk of a leader that is in office. */
+/* Only a write waits for the disk of an established leader. */
 void why_print_hidden_stall(const struct run_record *record, const char *before, const char *after)
 {
     const struct scenario *s = record->scenario;
@@ -95,11 +95,11 @@ void why_print_hidden_stall(const struct run_record *record, const char *before,
         if (!fault_does(&record->result, fault, FAULT_STALLS))
             continue;
         text_printf(
-            "%sThe scenario has no writes, so it cannot show whether a hung disk stops them (",
+            "%sThe scenario has no writes, so it cannot show whether a stalled disk stops them (",
             before);
         tell_fault(text_out(), record, fault);
         fputs("). Add writes with --set workload.interval=1s", text_out());
-        /* A system brings its guard, but the writes of a plain algorithm have none by default. */
+        /* A `system` sets its own guard; with a plain algorithm, writes have none by default. */
         if (s->system[0] == '\0' && s->workload.guard == GUARD_QUORUM)
             fputs(" --set workload.guard=quorum", text_out());
         text_printf(".\n%s", after);

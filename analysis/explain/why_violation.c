@@ -52,9 +52,8 @@ static void print_text(FILE *out, const struct run_record *record,
                        const struct problem_table *problems, const struct why_violation *v)
 {
     const struct violation_story *story = &v->story;
-    fprintf(out,
-            "Violation %" PRIu64 " of %" PRIu32 ": the algorithm broke its promise %s at %.6f s: ",
-            v->number, run_record_broken(record), property_name(story->row->property),
+    fprintf(out, "Violation %" PRIu64 " of %" PRIu32 ": %s was violated at %.6f s: ", v->number,
+            run_record_broken(record), property_name(story->row->property),
             (double) story->row->at / 1e9);
     wording_put(out, &record->scenario->wording, story->row->detail);
     fputs(".\n", out);
@@ -69,7 +68,7 @@ static void print_text(FILE *out, const struct run_record *record,
         fputs(v->blame.outcome == BLAME_NO_FAULTS ? "" : "\n", out);
         return;
     }
-    fputs("\nA fault exposed the mistake (", out);
+    fputs("\nA fault exposed the bug (", out);
     tell_fault(out, record, v->blame.fault);
     blame_tell(out, "). ", record, &v->blame);
     fputc('\n', out);

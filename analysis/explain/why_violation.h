@@ -1,4 +1,4 @@
-/* The part of `why` about a broken promise. */
+/* The part of `why` about a violation. */
 #ifndef CONCLAVE_EXPLAIN_WHY_VIOLATION_H
 #define CONCLAVE_EXPLAIN_WHY_VIOLATION_H
 
@@ -14,10 +14,11 @@ struct why_violation {
     struct blame blame;
 };
 
-/* Explains a violation, and tests the fault in its story. False: *failure says why. */
+/* Explains a violation, and tests the fault that its steps point at. False: *failure says why. */
 bool why_violation_find(const struct run_record *record, uint64_t events_max, uint64_t number,
                         struct why_violation *v, struct failure *failure);
-/* Prints the member `violation` of a JSON object if `j` is not NULL, else text, which also names the other problems. */
+/* Prints the member `violation` of a JSON object if `j` is not NULL, else text, which also names
+ * the other problems. */
 void why_violation_print(const struct run_record *record, const struct problem_table *problems,
                          const struct why_violation *v, struct json *j);
 

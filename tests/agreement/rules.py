@@ -126,7 +126,8 @@ def causes_come_first(q: Inquiry) -> None:
 
 # ---- Counts ----
 
-SHORTAGE = re.compile(r"(\d+) of (\d+) ([a-z ]+?) (?:is|are) (?:no majority|fewer than the (?:quorum of )?(\d+))")
+SHORTAGE = re.compile(r"(\d+) of (\d+) ([a-z ]+?) "
+                      r"(?:(?:was|were) up and connected|(?:is|are) (?:no majority|fewer than the (?:quorum of )?(\d+)))")
 
 
 def group_named(q: Inquiry, noun: str) -> list[str]:

@@ -117,12 +117,12 @@ Test(outage, voters_that_are_dead_behind_or_not_promoted_are_named)
     static const char *const cases[][2] = {
         {"system: vault\nfaults: [{at: 20s, kill: n1}, {at: 40s, add_member: n4}, {at: 100s, kill: "
          "n2}]",
-         "2 of 4 voters are alive: n1 and n2 are dead, but were never removed. A majority is 3."},
+         "2 of 4 voters are alive: n1 and n2 are dead, but were never removed. A quorum needs 3."},
         {"algorithm: raft\nfaults: [{at: 5s, add_member: n4, as: learner}, {at: 9s, kill: [n1, "
          "n2]}]",
          "n4 runs, but has no vote yet"},
         {"algorithm: hashicorp_raft\nfaults: [{at: 9s, kill: follower}, {at: 20s, add_member: n4}]",
-         "n4 has not caught up. A majority is 3. Servers act on this set"},
+         "n4 has not caught up. A quorum needs 3. Servers act on this set"},
     };
     for (size_t i = 0; i < sizeof cases / sizeof *cases; i++) {
         char text[256];

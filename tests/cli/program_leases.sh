@@ -10,7 +10,7 @@ if installed node; then ends_with 0 sweep lease-mistakes --program 'node my_leas
 finds() { # VARIANT SED STEP… : plants a mistake
     sed "$2" my_lease.py >bug.py
     ! cmp -s my_lease.py bug.py || fail "this plants nothing: $2"
-    ends_with 0 why lease-mistakes --program 'python3 bug.py' --variant "$1" --seed 1 && says 'promise one_leader' "${@:3}"
+    ends_with 0 why lease-mistakes --program 'python3 bug.py' --variant "$1" --seed 1 && says 'one_leader was violated' "${@:3}"
 }
 finds pause 's/"compare_and_swap", "lock", expect=self.me/"set", "lock"/' 'was paused' 'op=set key=lock'
 
@@ -64,7 +64,7 @@ omits candidate
 explains term_falls 'n2 went from term 2 to term 1. Before, it had stored {"term":2}; now it stored {"term":1}.'
 explains waits 'At its restart, n3 went from term 2 to term 1' --set 'faults=[{at: 700ms, for: 10ms, crash: n3}]'
 explains follows 'n2 followed n3 in term 2.' && says 'received Old term=1'
-explains waits 'n2 is a candidate, and has asked for no wake-up.' --set settle=11s
+explains waits 'n2 is a candidate, and has no timer set.' --set settle=11s
 
 # ---- No command tests other code in silence ----
 brief=(quickstart --set duration=1s --set 'faults=[]' --set 'expect=[]')
@@ -84,7 +84,7 @@ in_ci || exit 0
 finds 'slow then cut' 's/hold_until(sent/hold_until(self.now/' 'held back a StoreReply' 'which had expired at'
 finds 'late release' 's/"delete_if_equal", "lock", expect=self.me/"delete", "lock"/' 'deleted the key `lock`' 'held back a StoreRequest'
 finds 'clock jump' 's/on_reply, self.now/on_reply, self.wall/; s/\(hold_until(.*\))/\1, wall=True)/' 'jumped back by'
-finds cut '/hold_until/d' 'lost a StoreRequest' 'has named no end of its role'
+finds cut '/hold_until/d' 'lost a StoreRequest' 'reported no lease expiry'
 finds pause '/hold_until/d' resumed 'ok=false' 'and stopped leading'
 
 # ---- Excuses ----

@@ -95,7 +95,7 @@ why s.yaml --set 'faults=[{at: 0s, for: 20s, crash: [n1, n2]}]'
 explains 0 1 confirmed
 never=(s.yaml --set 'faults=[{at: 0s, crash: n1}, {at: 0s, isolate: n2}]')
 ends_with 2 why "${never[@]}"
-matches 'fault 1: crash' 'fault 2: isolate' '1 of 3 members is no majority' 'the run has no election'
+matches 'fault 1: crash' 'fault 2: isolate' 'quorum was lost: 1 of 3 members was up' 'the run has no election'
 ask sweep "${never[@]}" --seeds 1..2 --jobs 1 --causes --db never.db
 matches '2 runs never had a usable leader'
 
@@ -123,7 +123,7 @@ matches '2 of 3 sentinels are fewer than the quorum of 3'
 omits 'no majority'
 scenario 3 20s 'system: etcd' 'faults: [{at: 9s, crash: [n1, n2]}]'
 ask why s.yaml --outage 1
-matches '1 of 3 members is no majority'
+matches 'quorum was lost: 1 of 3 members was up'
 
 scenario 3 4m 'system: mongodb' 'mongodb: {arbiters: 1}' 'workload: {interval: 1s, acknowledged_by: majority}' \
     'faults: [{at: 60s, for: 2m, kill: leader}]'
@@ -152,10 +152,10 @@ omits pre_vote
 
 scenario 2 1m 'system: keepalived' 'faults: [{at: 20s, for: 9s, isolate: leader}]'
 ask why s.yaml
-matches 'advert_int \(1 s\)' ' 29\..* stepped down .* ended the overlap'
+matches 'advert_int \(1 s\)' ' 29\..* stepped down .* ended the split brain'
 omits 'term|vote|nobody'
 ask why s.yaml --election 3
-matches 'n. stayed master, too.* until 29' '^Split brain: two masters'
+matches 'n. stayed master, too.* split brain lasted until 29' '^Split brain: two masters'
 why s.yaml
 is 'harms[0].harm' two_writers
 is story.harm two_writers
@@ -265,13 +265,13 @@ ask describe verdict
 says 'two judges'
 
 ask why bully-partition --election 3
-matches 'of [0-9]* happened because the network cut '
+matches 'of [0-9]* happened because .*(partition|isolated)'
 omits nobody
 
 ask timeline quickstart -o -
 matches 'the election, magnified [0-9]+ times'
 
-# ---- Broken promises: the two commands of algorithms/README.md find and explain each mistake ---------
+# ---- Violations: the two commands of algorithms/README.md find and explain each bug ------------------
 ends_with 2 why quickstart --violation 1
 matches 'the run has no violation'
 ends_with 2 why quickstart --violation 1 --outage 1

@@ -8,7 +8,7 @@
 #include "analysis/base/output.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
-#include "analysis/harm/words.h"
+#include "analysis/explain/problem_text.h"
 #include "analysis/runner/advise.h"
 #include "analysis/runner/load.h"
 #include "analysis/runner/repeat.h"
@@ -65,7 +65,7 @@ static void write_result(struct arena *arena, FILE *out, const struct shrinker *
     for (size_t i = 0; as_test && i < sizeof test_advice / sizeof *test_advice; i++)
         write_comment(out, test_advice[i]);
     fputs(s->best.text, out);
-    /* The text ends with the list `expect:`. The run of a broken promise ends right after the
+    /* The text ends with the list `expect:`. The run with a violation ends right after the
      * violation, where a correct algorithm may have no leader yet. */
     if (as_test && s->goal.kind != GOAL_VIOLATION && s->goal.kind != GOAL_STEP)
         fprintf(out, "  - availability > %d%%   # a cluster without a leader must not pass\n",
@@ -120,24 +120,24 @@ static enum exit_status finish(struct arena *arena, const struct shrink_request 
     return EXIT_WELL;
 }
 
-/* Almost every run has outages and changes of leader, so only worse harms are worth a word. */
 static enum exit_status refuse_without_goal(const struct run_record *record)
 {
-    const struct harms harms = harms_of(record, 0);
     struct arena arena = {0};
+    const struct problem_table table = problem_table_of_run(&arena, record);
     struct builder b;
     FILE *out = builder_open(&b, &arena);
-    if (harms_worst(&harms) < HARM_OUTAGE) {
-        fputs(", although ", out);
-        harm_write(out, &record->scenario->wording, &harms, harms_worst(&harms));
+    if (table.problem_count > 0) {
+        fputs(". Its worst problem:\n", out);
+        problem_tell(out, &table.rows[0], &record->result);
     }
-    const char *harm = builder_close(&b);
+    const char *line = builder_close(&b);
+    const char *worst = builder_format(&arena, "%.*s", (int) (b.size > 0 ? b.size - 1 : 0), line);
     const enum exit_status status
         = arena.failed ? cli_fail(EXIT_MACHINE, "out of memory")
                        : cli_fail(EXIT_FAILED,
-                                  "the run with seed %" PRIu64 " broke no promise and failed no "
-                                  "expectation%s; say with --for EXPRESSION what to keep",
-                                  record->result.seed, harm);
+                                  "the run with seed %" PRIu64 " has no violation and failed no "
+                                  "expectation; say with --for EXPRESSION what to keep%s",
+                                  record->result.seed, worst);
     arena_free(&arena);
     return status;
 }
@@ -224,7 +224,7 @@ static enum exit_status shrink_run(const struct shrink_request *request, const s
     return status;
 }
 
-/* Reports mistakes in the changes of --twin, with their place. */
+/* Reports errors in the changes of --twin, with their place. */
 static enum exit_status check_twin(const struct shrink_request *request,
                                    const struct loaded *loaded, const struct override *changes,
                                    unsigned count)

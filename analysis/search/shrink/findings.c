@@ -9,7 +9,7 @@
 #include "analysis/explain/problem_text.h"
 #include "analysis/explain/ranking_text.h"
 
-/* ---- The worst problem ---------------------------------------------------------------------- */
+/* ---- The worst problem ----------------------------------------------------------------------- */
 
 static void tell_worst(FILE *out, const char *where, const struct problem_table *table,
                        const struct run_record *record)
@@ -139,8 +139,8 @@ static bool tell(FILE *out, const struct shrinker *s, const struct run_record *s
     if (s->goal.kind != GOAL_STEP && !tell_problems(out, small, original, failure))
         return false;
     if (s->goal.kind == GOAL_STEP && !has_twin)
-        fputs("The same step fails, but a shorter story may fail with correct code, too. With\n"
-              "--twin KEY=VALUE, `shrink` keeps only stories that pass after this change.\n",
+        fputs("The same step fails, but a shorter test may fail with correct code, too. With\n"
+              "--twin KEY=VALUE, `shrink` keeps only tests that pass after this change.\n",
               out);
     if (s->goal.expression != NULL && !tell_causes(out, &s->goal, small, original, failure))
         return false;
@@ -167,7 +167,7 @@ bool findings_tell(FILE *out, const struct shrinker *s, const struct run_record 
               : run_once(scenario, scenario->seed, EVENTS_MAX_DEFAULT, NULL, &small, failure)
                     && run_find_outlook(&small, failure) && tell(out, s, &small, original, failure)
                     && cure_of_run(original, NULL, out,
-                                   "This cure was tried on the original scenario:\n", NULL,
+                                   "The following was tested on the original scenario:\n", NULL,
                                    failure);
     run_record_free(&small);
     scenario_free(scenario);

@@ -115,7 +115,7 @@ static const struct {
     const char *sign, *opposite;
 } signs[] = {{"<=", ">"}, {">=", "<"}, {"==", "!="}, {"!=", "=="}, {"<", ">="}, {">", "<="}};
 
-/* The opposite of one comparison. NULL: the text has other words that join truths. */
+/* The opposite of one comparison. NULL: the text has other logical operators. */
 static const char *opposite(struct arena *arena, const char *text)
 {
     size_t at = strcspn(text, "<>=!");
@@ -150,7 +150,7 @@ void goal_tell(FILE *out, const struct goal *goal, const struct run_record *reco
     }
     if (goal->kind == GOAL_VIOLATION) {
         const struct violation_row *v = promised(record, goal->property);
-        fprintf(out, "%s is broken at %.9g s: %s (%s", property_name(v->property),
+        fprintf(out, "%s is violated at %.9g s: %s (%s", property_name(v->property),
                 (double) v->at / 1e9, v->detail, phrase_node(record->scenario, v->node).text);
         if (v->other_node != NODE_NONE && v->other_node != v->node)
             fprintf(out, ", %s", phrase_node(record->scenario, v->other_node).text);

@@ -10,7 +10,7 @@
 
 enum goal_kind {
     GOAL_EXPRESSION,  /* an expression holds */
-    GOAL_VIOLATION,   /* a promise of the algorithm is broken */
+    GOAL_VIOLATION,   /* an invariant or a liveness property is violated */
     GOAL_EXPECTATION, /* an expectation does not pass: it is false, or undecided */
     GOAL_STEP,        /* a step fails */
     GOAL_NONE         /* the run has no problem */
@@ -25,7 +25,7 @@ struct goal {
     struct failed_step end;              /* of the original run; no other step may fail */
 };
 
-/* Finds the problem of a run: a broken promise, or else a failed step, or else the first
+/* Finds the problem of a run: a violation, or else a failed step, or else the first
  * expectation that did not pass. The caller sets `end`. */
 struct goal goal_of(const struct run_record *record);
 /* Whether a run shows the problem. */
@@ -41,19 +41,19 @@ bool goal_is_rate(const struct goal *goal);
 bool goal_is_lasting(const struct goal *goal);
 /* Whether the problem is about elections: their number, their rounds or their candidates. */
 bool goal_is_about_elections(const struct goal *goal);
-/* Whether the problem is about elections while the leader was healthy. */
+/* Whether the problem is about spurious elections. */
 bool goal_is_needless(const struct goal *goal);
 /* Whether a run shows the problem only because it has too few nodes, and fewer than `before`: one
- * node holds no election, and of two nodes none can be replaced. False if a promise is broken or
+ * node holds no election, and of two nodes none can be replaced. False after a violation, or if
  * two nodes led at once. */
 bool goal_is_empty(const struct goal *goal, const struct run_record *record, uint32_t before);
-/* The text for `expect:` that describes the problem: the broken expectation, or the expression that
+/* The text for `expect:` that describes the problem: the failed expectation, or the expression that
  * holds. NULL for a failed step. */
 const char *goal_expectation(const struct goal *goal);
 /* The text for `expect:` of a regression test. A run fails it as long as the run has the problem.
  */
 const char *goal_as_test(struct arena *arena, const struct goal *goal);
-/* Describes the problem in one line, for example "election_safety is broken at 4.312 s: …". */
+/* Describes the problem in one line, for example "election_safety is violated at 4.312 s: …". */
 
 void goal_tell(FILE *out, const struct goal *goal, const struct run_record *record);
 

@@ -7,17 +7,17 @@
 #include "analysis/explain/reasons.h"
 
 #define EVENTS_MAX UINT64_C(1000000000)
-#define FURTHER_SEEDS 3u /* with one seed alone, a change may seem to cure by chance */
+#define FURTHER_SEEDS 3u /* with one seed alone, a change may seem to be a fix by chance */
 
 /* ---- The main cause -------------------------------------------------------------------------- */
 
-/* `shrink` replaces random losses by cuts that lose the same messages. */
+/* `shrink` replaces random losses by blocked links that lose the same messages. */
 static enum root_cause family_of(enum root_cause cause)
 {
     return cause == ROOT_PARTITION ? ROOT_LOSS : cause;
 }
 
-/* The cause and role of most elections after the start. If the problem is needless elections, only
+/* The cause and role of most elections after the start. If the problem is spurious elections, only
  * these count. False: there is no such election, or memory is out. */
 static bool find_cause(const struct run_record *record, const struct goal *goal,
                        uint64_t events_max, struct likeness *found)
@@ -104,7 +104,7 @@ static bool keeps_fault(const struct likeness *likeness, const struct goal *goal
     return experiments_close(&x, NULL) && needs_faults;
 }
 
-/* ---- Cures ----------------------------------------------------------------------------------- */
+/* ---- Fixes ----------------------------------------------------------------------------------- */
 
 /* What the judgement says about a change, from one run without it and one with it. */
 enum effect {

@@ -26,7 +26,7 @@ struct likeness {
     struct technique_switch cures[SWITCHES_MAX]; /* with each of them, the problem disappears */
     unsigned cure_count;
 
-    /* The changes of --twin, which cure the problem together; borrowed. Then `cures` is empty. */
+    /* The changes of --twin, which fix the problem together; borrowed. Then `cures` is empty. */
     const struct override *twin;
     unsigned twin_count;
 };

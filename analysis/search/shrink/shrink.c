@@ -156,7 +156,7 @@ static bool is_subject(const struct sketch *t, const struct setting *setting)
                && strcmp(setting->key, "latency") == 0);
 }
 
-/* What a story takes for granted. Without it, the same step can fail with correct code. */
+/* The preconditions of a scripted test. Without them, the same step can fail with correct code. */
 static bool is_premise(const struct sketch *t, const struct setting *setting)
 {
     if (t->scenario->step_count == 0)
@@ -209,7 +209,7 @@ bool shrink(struct shrinker *s)
 {
     if (!freeze(s))
         return !s->sketch.arena.failed;
-    /* A broken promise is wrong after any steps, and a twin proves that a story can pass. */
+    /* A violation is a bug after any steps, and --twin proves that the scripted test can pass. */
     const bool is_of_step = s->goal.end.text != NULL && s->goal.kind != GOAL_VIOLATION;
     const bool has_twin = s->likeness != NULL && s->likeness->twin_count > 0;
     s->keeps_state = is_of_step && !has_twin;
