@@ -38,12 +38,10 @@ void problem_tell(FILE *out, const struct problem_row *row, const struct run_res
     fputs(".\n", out);
 }
 
-void problems_tell(FILE *out, const struct problem_table *table, const struct run_result *result,
-                   enum problem_topic skipped)
+void problems_tell(FILE *out, const struct problem_table *table, const struct run_result *result)
 {
     for (unsigned i = 0; i < table->problem_count; i++)
-        if (table->rows[i].topic != skipped)
-            problem_tell(out, &table->rows[i], result);
+        problem_tell(out, &table->rows[i], result);
 }
 
 enum problem_topic problems_worst(const struct problem_table *table)

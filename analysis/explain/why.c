@@ -92,10 +92,10 @@ static void print_steps(const struct why_request *request, const struct subject 
     if (steps.violation != NULL)
         why_violation_print(record, &overview->table, steps.violation, j);
     if (steps.story != NULL && j == NULL)
-        problems_tell(text_out(), &overview->table, &record->result, TOPIC_COUNT);
+        problems_tell(text_out(), &overview->table, &record->result);
     if (steps.story != NULL)
         why_harm_print_story(record, steps.story, j);
-    if (j == NULL && (steps.violation != NULL || steps.story != NULL))
+    if (steps.story != NULL && j == NULL)
         why_overview_print_further(record, overview);
 }
 
@@ -290,10 +290,9 @@ static bool find_overview(const struct why_request *request, const struct run_re
                           struct why_overview *overview, struct failure *failure)
 {
     const enum why_topic topic = why_topic_of(request, record);
-    const bool needs_ranking = !why_is_narrowed(request) && topic != WHY_FAILED_STEP;
+    const bool needs_ranking = topic == WHY_STORY || topic == WHY_AVAILABILITY;
     return why_overview_find(record, overview, failure)
-           && (!needs_ranking
-               || why_overview_rank(record, topic != WHY_AVAILABILITY, overview, failure));
+           && (!needs_ranking || why_overview_rank(record, topic == WHY_STORY, overview, failure));
 }
 
 static bool tell(const struct why_request *request, const struct subject *asked,

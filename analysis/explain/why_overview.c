@@ -105,7 +105,7 @@ void why_overview_print(const struct run_record *record, const struct why_overvi
 {
     if (o->table.problem_count == 0)
         print_without_problem(record, o);
-    problems_tell(text_out(), &o->table, &record->result, TOPIC_COUNT);
+    problems_tell(text_out(), &o->table, &record->result);
     ranking_tell(text_out(), record, &o->ranking, o->measures, false);
     text_line("");
 }

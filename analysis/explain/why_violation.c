@@ -57,7 +57,11 @@ static void print_text(FILE *out, const struct run_record *record,
             (double) story->row->at / 1e9);
     wording_put(out, &record->scenario->wording, story->row->detail);
     fputs(".\n", out);
-    problems_tell(out, problems, &record->result, TOPIC_INVARIANTS);
+    /* The outages of a run that has exposed a bug would only distract from that bug. */
+    for (unsigned i = 0; i < problems->problem_count; i++)
+        if (problems->rows[i].topic == TOPIC_SPLIT_BRAIN
+            || problems->rows[i].topic == TOPIC_LOST_WRITES)
+            problem_tell(out, &problems->rows[i], &record->result);
     if (story->step_count > 0)
         fputs("\nSteps, earliest first\n", out);
     for (uint32_t i = 0; i < story->step_count; i++)

@@ -18,7 +18,7 @@ struct why_violation {
 bool why_violation_find(const struct run_record *record, uint64_t events_max, uint64_t number,
                         struct why_violation *v, struct failure *failure);
 /* Prints the member `violation` of a JSON object if `j` is not NULL, else text, which also names
- * the other problems. */
+ * the other safety problems. */
 void why_violation_print(const struct run_record *record, const struct problem_table *problems,
                          const struct why_violation *v, struct json *j);
 
