@@ -85,7 +85,7 @@ def grave_harms_are_told_alike(q: Inquiry) -> None:
     q.expect("the summary marks each grave harm", grave <= {row["topic"] for row in rows if row["problem_runs"]},
              f"it should mark {sorted(grave)}", run)
     q.expect("run and sweep have the same summary", rows == sweep.data["variants"][0]["summary"], "the rows differ", run, sweep)
-    missing = [row["text"] for row in rows if row["text"] not in html.unescape(report.text)]
+    missing = [line for row in rows for line in row["text"].splitlines() if line not in html.unescape(report.text)]
     q.expect("the report has the summary of run", not missing, f"it lacks: {missing}", run, sweep, report)
 
 

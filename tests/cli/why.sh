@@ -262,7 +262,7 @@ says 'Cause: the disks are too slow' 'takes up to 400 ms' 'An experiment confirm
 omits 'conclave check'
 
 ask describe verdict
-says 'two judges'
+says 'two questions'
 
 ask why bully-partition --election 3
 matches 'of [0-9]* happened because .*(partition|isolated)'
