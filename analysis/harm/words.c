@@ -72,22 +72,22 @@ static void say_two_writers(struct speaker *s, const struct harm *h)
 {
     const struct phrase mean = phrase_seconds(h->seconds / (double) h->runs);
     /* Rounded up, so that it is never 0. */
-    const struct phrase stale
-        = phrase_counted((h->stale_writes + h->runs - 1) / h->runs, "stale write");
+    const struct phrase stale = phrase_counted((h->stale_writes + h->runs - 1) / h->runs, "write");
     if (!harms_have_overlap(s->harms)) {
-        say(s, "a delayed old leader made %s, up to %s after the new one began", stale.text,
-            phrase_seconds(h->longest).text);
+        say(s, "a delayed stale leader committed %s, up to %s after its successor took over",
+            stale.text, phrase_seconds(h->longest).text);
         return;
     }
     if (h->unfinished == h->count)
-        say(s, "two leaders could write for the remaining %s", phrase_seconds(h->remaining).text);
+        say(s, "two leaders could commit for the remaining %s (split brain)",
+            phrase_seconds(h->remaining).text);
     else
-        say(s, "two leaders could write for %s%s", mean.text,
+        say(s, "two leaders could commit for %s (split brain)%s", mean.text,
             h->unfinished > 0 ? ", and still could at the end" : "");
     if (h->by_design)
         say(s, ", because a leader needs no majority");
     if (h->stale_writes > 0)
-        say(s, ", and a delayed old leader made %s", stale.text);
+        say(s, ", and a delayed stale leader committed %s", stale.text);
 }
 
 static void say_outages(struct speaker *s, const struct harm *h)
@@ -144,7 +144,7 @@ static void say_harm(struct speaker *s, enum harm_kind kind)
             phrase_counted(s->harms->runs, "run").text);
     switch (kind) {
     case HARM_BROKEN_PROMISE:
-        say(s, "the algorithm broke a promise");
+        say(s, "the algorithm violated an invariant");
         return;
     case HARM_STAYS_DOWN:
         say_down(s, h);

@@ -8,8 +8,8 @@
 #include "analysis/harm/harms.h"
 
 /* Writes a harm that the runs have as a clause, without a capital and a full stop, in the system's
- * own words: "two masters could write for 87 s". For several runs, it begins with "in 3 of 10
- * runs, ". */
+ * own words: "two masters could commit for 87 s (split brain)". For several runs, it begins with
+ * "in 3 of 10 runs, ". */
 void harm_write(FILE *out, const struct wording *wording, const struct harms *harms,
                 enum harm_kind kind);
 /* The same with a capital, for a sentence that goes on. */
