@@ -202,8 +202,9 @@ enum world_status {
     WORLD_ENDED,
     WORLD_EVENT_LIMIT,
     WORLD_OUT_OF_MEMORY,
-    WORLD_BROKEN_RULE,    /* from here on, the algorithm is not called again */
-    WORLD_PROGRAM_TIMEOUT /* its code did not return within a limit of real time */
+    WORLD_BROKEN_RULE,     /* from here on, the algorithm is not called again */
+    WORLD_PROGRAM_TIMEOUT, /* its code did not return within a limit of real time */
+    WORLD_UNSUPPORTED      /* a real server needed what Conclave or its host cannot provide */
 };
 extern const char *const world_status_names[]; /* run.outcome: "completed", "event_limit" … */
 

@@ -1,6 +1,7 @@
 /* Checks at the end of a run that sums, counts and lists of the world agree. The check of
  * everything takes too long for each event. */
 #include "sim/engine/world_state.h"
+#include "sim/machine/kernel.h"
 
 static bool is_awake(const struct world *w, node_id id)
 {
@@ -13,7 +14,8 @@ static void audit_timers(const struct world *w, const struct node *n)
         if (w->timers[i] == NULL)
             continue;
         const struct timer *t = &w->timers[i][n->id];
-        sim_assert(n->running || t->deadline == SIM_FOREVER);
+        const bool is_of_kernel = n->has_kernel && i == KERNEL_TIMER;
+        sim_assert(n->running || is_of_kernel || t->deadline == SIM_FOREVER);
         /* An overdue timer waits for the end of a pause, or fires at this instant. */
         sim_assert(t->deadline >= w->now || node_faults(n)->pauses > 0 || t->queued == w->now);
     }

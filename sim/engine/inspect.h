@@ -7,6 +7,10 @@
 /* What the algorithm's `obstacle` (sim/words.h) says about a node that runs; or NULL. */
 const char *world_obstacle(const struct world *w, node_id node);
 
+/* The longest time that members wait for a silent leader; a second if the algorithm does not
+ * say. */
+sim_ns world_patience(const struct world *w);
+
 /* The first crash of a machine since the last start of its process. A crash can also hit a machine
  * whose process has ended before. */
 struct power_loss {

@@ -21,6 +21,12 @@ void world_report_timeout(struct world *w)
         w->status = WORLD_PROGRAM_TIMEOUT;
 }
 
+void world_report_unsupported(struct world *w)
+{
+    if (w->status != WORLD_OUT_OF_MEMORY)
+        w->status = WORLD_UNSUPPORTED;
+}
+
 bool node_rule_broken(const struct node *n, enum node_rule rule, const char *function,
                       const char *file, int line)
 {

@@ -51,6 +51,8 @@ struct world;
 void world_report_defect(struct world *w, node_id node, const char *text);
 /* Ends the run in the same way but without a violation, because the host has stopped waiting. */
 void world_report_timeout(struct world *w);
+/* The same, because the host cannot simulate what the code has asked for. */
+void world_report_unsupported(struct world *w);
 
 /* Whether the algorithm keeps this rule now. If not, the caller returns without doing anything. */
 #define node_keeps(n, rule, condition)                                                             \

@@ -16,8 +16,9 @@
 #include "sim/steps/cursor.h"
 
 const char *const world_status_names[]
-    = {"running", "completed", "event_limit", "out_of_memory", "broken_rule", "program_timeout"};
-_Static_assert(sizeof world_status_names / sizeof *world_status_names == WORLD_PROGRAM_TIMEOUT + 1,
+    = {"running",     "completed",       "event_limit", "out_of_memory",
+       "broken_rule", "program_timeout", "unsupported"};
+_Static_assert(sizeof world_status_names / sizeof *world_status_names == WORLD_UNSUPPORTED + 1,
                "one for each");
 
 /* ---- What the modules share ------------------------------------------------------------------ */

@@ -58,6 +58,7 @@ struct node {
     bool office_kept : 1;  /* by its machine, since its process was killed */
     bool leads_group : 1;
     bool was_wiped : 1;
+    bool has_kernel : 1; /* see kernel.h */
 };
 
 struct timer {
@@ -213,9 +214,6 @@ static inline bool world_is_observed(const struct world *w, enum record_kind kin
 {
     return w->dispatch_count[kind] > 0;
 }
-/* The longest time that members wait for a silent leader; a second if the algorithm does not
- * say. */
-sim_ns world_patience(const struct world *w);
 /* Memory is out: the run ends with WORLD_OUT_OF_MEMORY after the present event. */
 void world_out_of_memory(struct world *w);
 void world_push(struct world *w, sim_ns at, enum event_kind kind, uint32_t slot);

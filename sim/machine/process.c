@@ -3,6 +3,7 @@
 
 #include "sim/base/apart.h"
 #include "sim/engine/world_state.h"
+#include "sim/machine/kernel.h"
 
 static bool is_member(const struct world *w, const struct node *n)
 {
@@ -19,6 +20,32 @@ static void count_running(struct world *w, struct node *n, int change)
     w->awake[n->id / 64] ^= UINT64_C(1) << n->id % 64;
     sim_assert(w->running_count <= w->node_count);
     sim_assert((w->awake[n->id / 64] >> n->id % 64 & 1) == (change == 1));
+}
+
+void kernel_attach(struct node *n)
+{
+    sim_assert(n->world->current == n->id);
+    sim_assert(n->world->guest == NULL);
+    n->has_kernel = true;
+}
+
+enum process_state kernel_process_state(const struct node *n)
+{
+    if (n->is_awake)
+        return PROCESS_RUNS;
+    return n->running ? PROCESS_PAUSED : PROCESS_ENDED;
+}
+
+/* Whether the node's kernel takes events while its process does not. */
+static bool kernel_answers(const struct world *w, const struct node *n)
+{
+    return n->has_kernel && (n->running || w->connections == NULL);
+}
+
+static void wake_kernel(const struct world *w, struct node *n)
+{
+    if (kernel_answers(w, n))
+        node_set_timer(n, KERNEL_TIMER, 0);
 }
 
 bool process_park(struct world *w, struct node *n, uint32_t kind, uint32_t slot)
@@ -139,6 +166,9 @@ static void end_process(struct world *w, struct node *n, enum crash_reason why)
     n->start_waits = false;
     if (why == CRASH_FAULT || why == CRASH_WIPE) {
         n->machine_gone = true;
+        if (n->has_kernel)
+            node_clear_timer(n, KERNEL_TIMER);
+        n->has_kernel = false;
         note_power_loss(w, n, why == CRASH_WIPE);
     }
     if (n->office_kept && n->machine_gone) {
@@ -165,6 +195,7 @@ static void end_process(struct world *w, struct node *n, enum crash_reason why)
     workload_process_ended(w, n);
     if (w->connections != NULL)
         connections_process_ended(w, n);
+    wake_kernel(w, n);
 }
 
 /* Ends a shutdown. If the process was to start again in the meantime, it starts at once. */
@@ -197,10 +228,26 @@ APART bool process_make_timers(struct world *w, uint32_t timer)
     return true;
 }
 
+/* No role can change in a callback of the kernel, so it needs no look at view(). */
+static APART void fire_in_kernel(struct world *w, struct node *n, struct timer *t)
+{
+    w->events++;
+    t->queued = t->deadline = SIM_FOREVER;
+    w->cause = t->cause;
+    w->cause = world_note_timer(w, n->id, KERNEL_TIMER);
+    w->current = n->id;
+    w->algorithm->on_timer(world_state(w, n->id), n, KERNEL_TIMER);
+    w->current = NODE_NONE;
+}
+
 static APART void fire(struct world *w, struct timer *t, uint32_t slot)
 {
     uint32_t timer = slot >> w->node_bits;
     struct node *n = &w->nodes[world_timer_node(w, slot)];
+    if (!n->is_awake && timer == KERNEL_TIMER && kernel_answers(w, n)) {
+        fire_in_kernel(w, n, t);
+        return;
+    }
     if (!n->is_awake && process_park(w, n, EVENT_TIMER, slot))
         return;
     sim_assert(n->running);
@@ -231,10 +278,26 @@ void process_timer_fired(struct world *w, uint32_t slot)
     }
 }
 
+static void deliver_to_kernel(struct world *w, struct node *n, uint32_t slot)
+{
+    const struct parcel *parcel = pool_at(&w->parcels, slot);
+    struct message message = {.from = parcel->from, .kind = parcel->kind, .body = parcel + 1};
+    pool_read(&w->memory, &w->parcels);
+    w->traffic[message.kind].delivered++;
+    w->cause = world_note_delivered(w, parcel);
+    w->current = n->id;
+    w->algorithm->on_message(world_state(w, n->id), n, &message);
+    w->current = NODE_NONE;
+    pool_give(&w->parcels, slot);
+}
+
 /* The receiver does not run, or is paused. */
 static APART void keep_or_lose(struct world *w, struct node *n, uint32_t slot)
 {
-    if (!n->running)
+    const struct parcel *parcel = pool_at(&w->parcels, slot);
+    if (kernel_answers(w, n) && parcel->from != n->id)
+        deliver_to_kernel(w, n, slot);
+    else if (!n->running)
         network_release_parcel(w, slot);
     else if (!process_park(w, n, EVENT_DELIVER, slot))
         sim_unreachable();
@@ -406,6 +469,8 @@ void process_pause(struct world *w, node_id node, int change)
     faults->resumed_at = w->now;
     note(w, RECORD_RESUMED, n, 0, w->fault);
     unpark(w, n, false);
+    if (n->running)
+        wake_kernel(w, n);
     if (n->start_waits && !n->running)
         process_start(w, n);
 }

@@ -348,7 +348,7 @@ static APART void send_in_new_slot(struct world *w, struct node *n, node_id to, 
 
 void network_send(struct world *w, struct node *n, node_id to, unsigned kind, const void *body)
 {
-    sim_assert(n->running);
+    sim_assert(n->running || n->has_kernel);
     w->messages++;
     w->traffic[kind].sent++;
     if (w->region_of != NULL)
