@@ -5,8 +5,11 @@
 
 #include "analysis/base/phrase.h"
 
-const char *const server_note_names[SERVER_NOTE_KINDS + 1]
-    = {[SERVER_EXITED] = "exited", [SERVER_STUCK] = "stuck", [SERVER_UNMATCHED] = "unmatched"};
+const char *const server_note_names[SERVER_NOTE_KINDS + 1] = {[SERVER_EXITED] = "exited",
+                                                              [SERVER_STUCK] = "stuck",
+                                                              [SERVER_UNMATCHED] = "unmatched",
+                                                              [SERVER_UNSUPPORTED] = "unsupported",
+                                                              [SERVER_POLLED] = "polled"};
 
 static const struct {
     const char *fact, *advice;
@@ -20,6 +23,12 @@ static const struct {
     [SERVER_UNMATCHED] = {"Conclave saw no leader",
                           "Either the pattern is wrong, or no node led. `run --trace -` shows all "
                           "lines."},
+    [SERVER_UNSUPPORTED] = {"Conclave could not simulate a server",
+                            "That is no fault of the server, and the rest of the scenario was not "
+                            "tested."},
+    [SERVER_POLLED] = {"Conclave added time",
+                       "A loop that waits for the clock or a packet loses nothing by that. But if "
+                       "the thread did real work, a timeout that followed may not be real."},
 };
 
 static const char *last_line_of(const char *lines)

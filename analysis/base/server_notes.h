@@ -9,9 +9,11 @@
 #include "analysis/base/json.h"
 
 enum server_note_kind {
-    SERVER_EXITED,    /* by itself, and its file does not expect that */
-    SERVER_STUCK,     /* it did not answer within --program-timeout */
-    SERVER_UNMATCHED, /* no line matched a pattern `leads` */
+    SERVER_EXITED,      /* by itself, and its file does not expect that */
+    SERVER_STUCK,       /* it did not answer within --program-timeout */
+    SERVER_UNMATCHED,   /* no line matched a pattern `leads` */
+    SERVER_UNSUPPORTED, /* it needed what Conclave or its host cannot provide */
+    SERVER_POLLED,      /* the kernel added a notable time for a thread that never waited */
     SERVER_NOTE_KINDS
 };
 extern const char *const server_note_names[SERVER_NOTE_KINDS + 1];

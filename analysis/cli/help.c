@@ -51,7 +51,8 @@ const struct exit_text exit_texts[] = {
      "or merge found that runs are missing"},
     {EXIT_USAGE, "the command line or the scenario is wrong"},
     {EXIT_MACHINE,
-     "the machine failed: disk full, database locked, gnuplot missing, out of memory"},
+     "the machine failed: disk full, database locked, gnuplot missing, out of memory; or a real "
+     "server needs what is not simulated"},
     {EXIT_WELL, NULL},
 };
 

@@ -103,8 +103,7 @@ int main(int count, char **arguments)
         return (int) status;
     }
     status = cli_given(cli, &option_help) ? command_print_help(cli->command) : run(cli);
-    if (!programs_end() && status == EXIT_WELL)
-        status = EXIT_FAILED;
+    status = programs_end(status);
     claims_end();
     cli_free(cli);
     text_end();

@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include "analysis/base/builder.h"
+#include "analysis/base/phrase.h"
 #include "analysis/base/program_path.h"
 #include "analysis/base/status.h"
 #include "analysis/foreign/plugin/plugin.h"
@@ -199,9 +200,8 @@ const char *program_only_name(void)
     return programs != NULL && programs->next == NULL ? programs->hello.algorithm.name : NULL;
 }
 
-bool programs_end(void)
+enum exit_status programs_end(enum exit_status status)
 {
-    bool deterministic = true;
     for (struct program *p = programs; p != NULL; p = p->next) {
         while (p->idle != NULL) {
             struct child *c = p->idle;
@@ -216,7 +216,11 @@ bool programs_end(void)
         else if (p->failed_runs > 1)
             (void) cli_say("%" PRIu64 " runs ended early, because `%s` failed", p->failed_runs,
                            p->command);
-        deterministic = deterministic && !p->has_differed;
+        if (p->unsupported_runs > 0)
+            status = cli_fail(EXIT_MACHINE, "%s of `%s` could not be simulated to the end",
+                              phrase_counted(p->unsupported_runs, "run").text, p->command);
+        else if (p->has_differed && status == EXIT_WELL)
+            status = EXIT_FAILED;
     }
-    return deterministic;
+    return status;
 }

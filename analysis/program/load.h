@@ -3,7 +3,7 @@
 #ifndef CONCLAVE_PROGRAM_LOAD_H
 #define CONCLAVE_PROGRAM_LOAD_H
 
-#include "analysis/base/failure.h"
+#include "analysis/base/status.h"
 
 #define PROGRAM_TIMEOUT_DEFAULT 10.0
 
@@ -18,8 +18,8 @@ bool program_print_go_module(struct failure *failure);
 /* The name of the algorithm, if exactly one program is loaded; else NULL. */
 const char *program_only_name(void);
 
-/* Ends all processes, after the last run. False: a program was not deterministic, so the results
- * cannot be trusted. */
-bool programs_end(void);
+/* Ends all processes, after the last run. Takes the status of the command so far, and returns a
+ * worse one if a program was not deterministic, or a run was unsupported. */
+enum exit_status programs_end(enum exit_status status);
 
 #endif

@@ -32,7 +32,7 @@ static const struct schema_column run_columns[] = {
     {"messages", COLUMN_INTEGER, .about = "number of messages that the algorithm sent"},
     {"trace_hash", COLUMN_TEXT, .about = "16 hexadecimal digits; equal hashes mean equal runs"},
     {"outcome", COLUMN_TEXT,
-     .about = "completed, event_limit, out_of_memory, broken_rule or program_timeout; "
+     .about = "completed, event_limit, out_of_memory, broken_rule, program_timeout or unsupported; "
               "observed: from logs",
      .required = true},
 };
@@ -200,7 +200,8 @@ static const struct schema_column regional_leader_columns[] = {
 
 static const struct schema_column server_note_columns[] = {
     RUN_ID,
-    {"kind", COLUMN_TEXT, .about = "exited, stuck or unmatched", .required = true},
+    {"kind", COLUMN_TEXT, .about = "exited, stuck, unmatched, unsupported or polled",
+     .required = true},
     {"count", COLUMN_INTEGER, .about = "how often it happened"},
     {"text", COLUMN_TEXT, .about = "the first time, in words"},
     {"lines", COLUMN_TEXT, .about = "the last lines before that exit"},

@@ -18,6 +18,7 @@ test_runtime() {
     build_go "$programs/server" tests/go ./server
     bash tests/go/servers.sh "$conclave" "$programs/server"
     bash tests/go/modules.sh "$conclave"
+    bash tests/native/go.sh "$conclave" || [ $? = 77 ] # a machine may lack the simulated kernel
     build_go "$programs/files" tests/go ./files
     bash tests/native/crashes.sh "$conclave" "$programs/files"
     build_go "$programs/properties" tests/go ./properties
@@ -31,10 +32,8 @@ bash tests/go/mistakes.sh "$conclave"
 build_go "$programs/hashicorp_raft" "$go_examples" ./hashicorp_raft
 build_go "$programs/client_go" "$go_examples" ./client_go
 build_go "$programs/snapshots" "$go_examples" "$PWD/tests/go/snapshots/main.go"
-build_go "$programs/player" tests/go ./player
-bash tests/go/same_tcp.sh "$conclave" "$programs/player" || [ $? = 77 ] # a machine may lack the simulated kernel
 go test -C tests/go -vet=off conclave/internal/network
-vet_go tests/go ./player ./files ./ordinary ./server ./properties
+vet_go tests/go ./plain ./files ./ordinary ./server ./properties
 vet_go "$go_examples" "$PWD/tests/go/snapshots/main.go"
 vet_go "$go_examples" ./... conclave conclave/{gobuild,internal/machine,internal/network,hashicorpraft,clientgo}
 bash tests/go/libraries.sh "$conclave" "$programs"

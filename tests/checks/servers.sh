@@ -3,7 +3,7 @@
 # etcd: compare it with our model, repeat 200 seeds, measure the speed, let `logs` read 40 drawn incidents, and count lost writes.
 # others: repeat 200 seeds of the other examples, and
 # find the bugs of results/bugs.md again. tutorials: follow the manual's pages about Go from an empty folder.
-# native: repeat 100 seeds of each example that is not written in Go, and measure the speeds;
+# native: repeat 100 seeds of each example of analysis/program/servers, and measure the speeds;
 # let `logs` read 20 drawn incidents of Sentinel and 10 of ZooKeeper.
 source tests/checks/library
 source tests/go/library
@@ -63,8 +63,8 @@ case ${1:-} in
         bash tests/go/tutorial.sh "$conclave" analysis/manual/program-go.md 'broken in 20 of 20'
         ;;
     native)
-        need "python3-pysyncobj:PySyncObj" "redis-server:Redis" "redis-sentinel:Redis" "zookeeper:ZooKeeper"
-        examples=(bully syncobj sentinel redis-cluster zookeeper)
+        need "etcd-server:etcd" "python3-pysyncobj:PySyncObj" "redis-server:Redis" "redis-sentinel:Redis" "zookeeper:ZooKeeper"
+        examples=(bully etcd syncobj sentinel redis-cluster zookeeper)
         bash tests/native/examples.sh "$conclave" "${examples[@]}"
         bash tests/bench/native.sh "$conclave" "${examples[@]}"
         logs_are_true "$PWD/analysis/program/servers/sentinel.yaml" 20

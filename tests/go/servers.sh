@@ -41,7 +41,7 @@ END
 says 'n1 prints passed'
 
 # ---- Sockets ----
-passes names
+passes names && says 'gobuild has put its own kernel into this server'
 passes stream '' --set network.loss=20% --set network.duplicate=10% --set 'network.latency=uniform(1ms, 9ms)' --set duration=10m
 passes stream '' --set network.loss=5% --set network.transport=tcp
 passes overtake '{at: 1s, for: 1s, block: {from: n2, to: n1}}' && says 'fin=true bytes=first'
@@ -75,7 +75,7 @@ for loop in spin yield; do
     runs 1 $loop '' --program-timeout 1s && says 'A server did not answer' 'main.spin(' && omits legal_calls
 done
 passes refusal && says 'is not simulated, and fails: too many open files'
-runs 1 unknown && says '(syscall.Nanosleep, called by main.' 'is not simulated'
+runs 3 unknown && says '(syscall.Nanosleep, called by main.' 'is not simulated'
 
 # ---- A seed repeats, also with another environment; other seeds differ ----
 for jobs in 1 3; do
@@ -130,7 +130,6 @@ refuses '/^logs/,$c logs: etdc' 'did you mean `etcd`'
 refuses 's/^service: {/&count: 0, /' 'expected a count from 1 to 9'
 refuses 's/^service.*/needs: store/' 'requires a `service`'
 refuses 's|\[./server|[./missing|' 'cannot read the program'
-refuses "s|\[./server|[$(go env GOROOT)/bin/gofmt|" 'is not built as a server'
 ends_with 2 run two.yaml --program missing.yaml && says 'cannot read the server file missing.yaml'
 ends_with 2 run two.yaml --program ./server && says 'Name it in a server file'
 cp "$conclave" moved

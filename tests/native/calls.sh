@@ -12,7 +12,7 @@ sed -n 's/^[0-9.]* n1 prints \(= .*\)/\1/p' out >simulated.txt
 diff real.txt simulated.txt >difference || fail 'the results differ' difference err
 
 # The C library makes the first calls for the program. The others would concern the whole real machine.
-indirect=(clone vfork set_tid_address set_robust_list sync syncfs mlockall)
+indirect=(arch_prctl clone vfork set_tid_address set_robust_list sync syncfs mlockall)
 cat "$root"/analysis/program/native/calls/*.c | tr -d ' \n' | grep -oP 'CALL(_REAL|_AS)?\(\K[a-z_0-9]+(,[a-z_]+)?(?=\))' \
     | grep -vE ',(call_is_missing|call_is_forbidden|lacks_attributes)' | cut -d, -f1 | sort -u >supported
 [ "$(wc -l <supported)" -gt 150 ] || fail 'the list of calls is incomplete' supported

@@ -37,7 +37,7 @@ serves '[sh, -c, "setsid sleep 999 & (sleep 999 &); sleep 1; while :; do :; done
 set -m # else a job in the background ignores SIGINT
 for signal in INT KILL; do
     conclave run one.yaml --program trial.yaml --program-timeout 120s >out 2>err &
-    waits_for 3
+    waits_for 4 # with the launcher
     kill -$signal $!
     wait $! 2>/dev/null || true
     waits_for 0

@@ -72,6 +72,17 @@ expects a1 'open a=1'
 lives[0]+=' syncfs=.'
 happen "$crash"
 
+# ---- Only the last close counts, and msync covers only mapped files ----
+if [ "$program" = ./files ]; then
+    copies=12
+    expects b1 'open a=1 fsync open=t close_copy b=1 close'
+    expects '- b1' 'open a=1 fsync open=t b=1 close_copy'
+    expects '- b1' 'open a=1 fsync open=t b=1'
+    expects a1 'open a=1 msync'
+    lives[0]+=' child=.'
+    happen "$crash"
+fi
+
 # ---- A sync counts when it has ended. Writeback comes after 30 s ----
 copies=24
 expects '- a1' 'open a=1 begin_fsync sleep=1'

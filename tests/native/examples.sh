@@ -7,6 +7,7 @@ source "$(dirname "$0")/library"
 # The time of the crash, the duration, and more options: each run is as short as its program allows.
 declare -A plans=(
     [bully]='3s 10s'
+    [etcd]='3s 8s'
     [syncobj]='3s 7s'
     [sentinel]='13s 21s --set real_sentinel.down_after=1s --set real_sentinel.failover_timeout=1s'
     [redis-cluster]='10s 15s --set real_redis_cluster.node_timeout=1s'

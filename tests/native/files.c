@@ -57,6 +57,9 @@ static long follow(const char *verb, const char *word)
     STEP("file", snprintf(path, sizeof path, "%s", word));
     STEP("open", fd = open(path, flags_of(word), 0600));
     STEP("close", close(fd));
+    STEP("close_copy", close(dup(fd)));
+    STEP("child", system("true"));
+    STEP("msync", msync(mmap(NULL, 1, PROT_READ, MAP_SHARED, fd, 0), 1, MS_SYNC));
     STEP("seek", lseek(fd, number, SEEK_SET));
     STEP("fsync", fsync(fd));
     STEP("fdatasync", fdatasync(fd));

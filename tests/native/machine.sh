@@ -23,18 +23,19 @@ int main(int count, char **words)
 }
 EOF
 cc -o odd odd.c -pthread
-echo 'void _start(void) { for (;;) continue; }' | cc -x c -static -nostdlib -o static -
+cc -o static odd.c -pthread -static
+printf '\177ELF\1' >foreign && chmod +x foreign
 refuses_server() { serves "${@:2}" && tries 2 && says "$1"; } # TEXT COMMAND [LINE…]
-refuses_server 'static is linked statically' ./static
+refuses_server 'foreign is not built for x86-64' ./foreign
 refuses_server 'trial.yaml:2:10: the program `no-such-program` is neither beside this file nor in the PATH' no-such-program
 refuses_server 'nor a script that begins with #!' ./bully.py
 refuses_server 'expected a duration, such as 2s, but found `soon`' ./odd 'start_spread: soon'
 (ulimit -n 512 && refuses_server 'this machine cannot simulate' ./odd && says 'must allow 1024 open files')
-serves "[sh, -c, 'sleep 2; $work/static']"
-tries 1
-says 'static is linked statically'
-serves ./odd
-tries 1
+serves "[sh, -c, 'sleep 2; $work/foreign']"
+tries 3
+says 'foreign is not built for x86-64'
+serves ./static
+tries 3
 says 'the system call shmget (29) is not simulated'
 serves './odd spins'
 ends_with 1 run one.yaml --program trial.yaml --program-timeout 1s
@@ -52,9 +53,31 @@ says 'the process exits with status 3'
 omits 'at its start'
 
 # The C library does not hold a line back.
-serves './odd prints'
-tries 0
-says 'n1 leads'
+for program in odd static; do
+    serves "./$program prints"
+    tries 0
+    says 'n1 leads'
+done
+
+# ---- The seed orders the threads ----
+cat >order.c <<'EOF'
+#include <pthread.h>
+#include <stdio.h>
+#include <unistd.h>
+static char order[4], *end = order;
+static void *work(void *letter) { *end++ = *(char *) letter; return NULL; }
+int main(void)
+{
+    pthread_t threads[3];
+    for (int i = 0; i < 3; i++) pthread_create(&threads[i], NULL, work, "abc" + i);
+    for (int i = 0; i < 3; i++) pthread_join(threads[i], NULL);
+    printf("order %s\nI lead\n", order);
+    return pause();
+}
+EOF
+cc -o order order.c -pthread
+serves ./order
+[ "$(for seed in {1..12}; do tries 0 --seed "$seed" && printed order; done | sort -u | wc -l)" -ge 3 ] || fail 'all seeds give one order'
 
 # ---- Starts ----
 runs_script 'echo facts $$ $(date +%s.%N) $(od -An -N8 -tx8 /dev/urandom) $(uname -n); sleep 99' 'start_spread: 5s'

@@ -48,6 +48,40 @@ ends_with 1 run one.yaml --program trial.yaml --program-timeout 1s
 begins_with 'A server did not answer'
 says 'ended early: program_timeout' 'spins in' '__libc_start_main' && omits legal_calls 'max-events'
 
+# ---- A gap of Conclave is no fault of the server ----
+runs_script 'echo I lead; sleep 1; [ $(($$ % 2)) = 0 ] || mkfifo pipe; sleep 99'
+ends_with 3 sweep "${trial[@]}" --seeds 1..6 --db gaps.db
+matches 'Conclave could not simulate a server in [1-5] of 6 runs' && says 'mknodat (259) is not simulated' && omits 'max-events' legal_calls
+[ "$(sqlite3 gaps.db 'SELECT DISTINCT outcome FROM run ORDER BY 1; SELECT count(*) FROM violation' | paste -sd' ')" = 'completed unsupported 0' ] \
+    || fail 'the database has other outcomes'
+runs_script 'echo I lead; sleep 1; mkfifo pipe'
+ends_with 3 run "${trial[@]}" && begins_with 'Conclave could not simulate a server: on n1 at 1.'
+ends_with 3 hunt "${trial[@]}" --for 'availability > 0%' --seeds 1..2 --json && is matched 0
+runs_script 'echo I lead; sleep 1; head -c 2000000 /dev/zero >big; sleep 99'
+mkdir small
+if unshare -rm mount -t tmpfs none small 2>/dev/null; then
+    status=0
+    unshare -rm sh -c 'mount -t tmpfs -o size=1m none small && TMPDIR=$PWD/small exec "$@"' - conclave run "${trial[@]}" >out 2>err || status=$?
+    [ $status = 3 ] || fail "a full disk gives the status $status"
+    says "the host's disk is full" && omits legal_calls
+fi
+ends_with 0 run "${trial[@]}" --set disk.lie=10% && says '`disk.lie` has no effect on the files of a real server'
+
+# ---- Time is honest ----
+cat >reads.py <<'END'
+import sys, time
+print("I lead")
+first = time.monotonic_ns()
+print("differ", len({time.monotonic_ns() for _ in range(100000)}), "in ms", (time.monotonic_ns() - first) // 10**6)
+while time.monotonic_ns() - first < int(sys.argv[1]) * 10**6:
+    continue
+time.sleep(99)
+END
+serves 'python3 -S ${here}/reads.py 30'
+tries 0 && says 'differ 100000 in ms 4' && omits 'added time'
+serves 'python3 -S ${here}/reads.py 400'
+ends_with 0 run "${trial[@]}" && begins_with 'Conclave added time: a thread of n1 polled without waiting until 4'
+
 # ---- A tick is not the election timer ----
 cat >ticks.py <<'END'
 import socket, sys, time

@@ -7,6 +7,7 @@
 #include <stdint.h>
 
 #define FILE_CHANGES_ENDING ".changes"
+#define FILE_CHANGES_MAX (INT64_C(32) << 20) /* in a longer file, an overwrite counts as flushed */
 #define EVERY_INODE 0
 
 enum file_change_kind {
@@ -16,7 +17,7 @@ enum file_change_kind {
     FILE_CREATED,  /* it can have the inode of a removed file */
     FILE_RESIZED,  /* by anything but a write */
     FILE_REPLACES, /* a rename has put it in the place of another file */
-    FILE_CLOSED,   /* a descriptor that could write */
+    FILE_CLOSED,   /* the last descriptor of an open file that could write */
     FILE_MAPPED    /* shared and writable */
 };
 

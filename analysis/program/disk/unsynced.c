@@ -15,6 +15,7 @@
 
 #define PAGE 4096
 #define WRITEBACK (30 * SECOND) /* vm.dirty_expire_centisecs; Linux can take 5 s more */
+#define LIST_COUNT 4096u
 #define OFFSET_MAX (INT64_C(1) << 60)
 
 struct unsynced_write {
@@ -92,7 +93,7 @@ static void follow(const struct unsynced *u, struct unsynced_file *f, const stru
 
 static struct unsynced_file *find_file(const struct unsynced *u, uint64_t inode)
 {
-    struct unsynced_file *f = u->files;
+    struct unsynced_file *f = u->lists != NULL ? u->lists[inode % LIST_COUNT] : NULL;
     while (f != NULL && f->inode != inode)
         f = f->next;
     return f;
@@ -102,16 +103,20 @@ static struct unsynced_file *find_file(const struct unsynced *u, uint64_t inode)
 static bool take_change(struct unsynced *u, const struct file_change *c, const char *replaced)
 {
     if (c->inode == EVERY_INODE) {
-        for (struct unsynced_file *f = u->files; f != NULL; f = f->next)
-            follow(u, f, c);
+        for (unsigned i = 0; u->lists != NULL && i < LIST_COUNT; i++)
+            for (struct unsynced_file *f = u->lists[i]; f != NULL; f = f->next)
+                follow(u, f, c);
         return true;
     }
+    if (u->lists == NULL && (u->lists = calloc(LIST_COUNT, sizeof(struct unsynced_file *))) == NULL)
+        return false;
     struct unsynced_file *f = find_file(u, c->inode);
     if (f == NULL) {
         if ((f = malloc(sizeof *f)) == NULL)
             return false;
-        *f = (struct unsynced_file){.next = u->files, .inode = c->inode};
-        u->files = f;
+        struct unsynced_file **list = &u->lists[c->inode % LIST_COUNT];
+        *f = (struct unsynced_file){.next = *list, .inode = c->inode};
+        *list = f;
     }
     if (c->kind == FILE_WRITTEN)
         return add_write(f, ++u->writes, c, replaced);
@@ -119,9 +124,9 @@ static bool take_change(struct unsynced *u, const struct file_change *c, const c
     return true;
 }
 
-static void forget_clean_files(struct unsynced *u, sim_ns now)
+static void forget_clean_in(struct unsynced_file **link, sim_ns now)
 {
-    for (struct unsynced_file **link = &u->files, *f; (f = *link) != NULL;) {
+    for (struct unsynced_file *f; (f = *link) != NULL;) {
         write_back_if_due(f, now);
         if (f->last != NULL || f->is_mapped || f->was_emptied) {
             link = &f->next;
@@ -132,6 +137,17 @@ static void forget_clean_files(struct unsynced *u, sim_ns now)
     }
 }
 
+/* Returns whether a file is left. */
+static bool forget_clean_files(struct unsynced *u, sim_ns now)
+{
+    bool has_files = false;
+    for (unsigned i = 0; u->lists != NULL && i < LIST_COUNT; i++) {
+        forget_clean_in(&u->lists[i], now);
+        has_files |= u->lists[i] != NULL;
+    }
+    return has_files;
+}
+
 void unsynced_close_all(struct unsynced *u)
 {
     (void) take_change(u, &(struct file_change){.kind = FILE_CLOSED, .inode = EVERY_INODE}, "");
@@ -139,10 +155,12 @@ void unsynced_close_all(struct unsynced *u)
 
 void unsynced_free(struct unsynced *u)
 {
-    for (struct unsynced_file *f; (f = u->files) != NULL; free(f)) {
-        keep_all(f);
-        u->files = f->next;
-    }
+    for (unsigned i = 0; u->lists != NULL && i < LIST_COUNT; i++)
+        for (struct unsynced_file *f; (f = u->lists[i]) != NULL; free(f)) {
+            keep_all(f);
+            u->lists[i] = f->next;
+        }
+    free((void *) u->lists);
     *u = (struct unsynced){0};
 }
 
@@ -196,7 +214,7 @@ bool unsynced_read(struct unsynced *u, const char *folder, sim_ns now, struct fa
     const bool good = error == 0 ? take_changes(u, &all, failure)
                                  : failure_set(failure, "cannot read the writes of %s: %s", folder,
                                                strerror(error));
-    forget_clean_files(u, now);
+    (void) forget_clean_files(u, now);
     u->read_at = now;
     bytes_free(&path);
     bytes_free(&all);
@@ -335,11 +353,11 @@ bool unsynced_crash(struct unsynced *u, const char *folder, const struct unsynce
 {
     struct walk k = {.unsynced = u, .crash = crash, .failure = failure};
     bool good = true;
-    forget_clean_files(u, crash->at);
+    const bool has_files = forget_clean_files(u, crash->at);
     bytes_add_text(&k.real, folder);
-    if (u->files != NULL && crash->has_root)
+    if (has_files && crash->has_root)
         good = crash_entry(&k, "conclave", "conclave") && crash_entry(&k, "tmp", "tmp");
-    else if (u->files != NULL)
+    else if (has_files)
         good = crash_entry(&k, ".", "conclave");
     bytes_free(&k.real);
     bytes_free(&k.seen);

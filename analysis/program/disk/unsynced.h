@@ -11,13 +11,15 @@
  *
  * These writes survive:
  * - Those before the begin of a sync that has returned: fsync, fdatasync, or a write with O_SYNC
- *   or O_DSYNC. sync, syncfs and msync cover all files. A sync of a folder covers none.
+ *   or O_DSYNC. sync and syncfs cover all files, and msync all that have had a shared mapping. A
+ *   sync of a folder covers none.
  * - Those that writeback has reached. It comes 30 s after a clean file was written.
  * - Those before a rename over another file, and before the close of a file that was truncated to
  *   nothing (auto_da_alloc).
  * - Those before a truncation, a fallocate that extends the file, or sync_file_range, and those
  *   with O_DIRECT. ext4 promises nothing here, but its outcomes depend on the drive's cache.
  * - All in a file with a shared, writable mapping, because we do not see its changes.
+ * - Those before an overwrite, if the node has overwritten FILE_CHANGES_MAX bytes within seconds.
  * - Those of the server file's `files`, and all of a Go server with cgo.
  *
  * ext4 also allows these outcomes, which we never produce: a name, a removal or a truncation is
@@ -32,7 +34,7 @@
 
 /* The unsynced writes of one node. Zeroed memory has none. */
 struct unsynced {
-    struct unsynced_file *files;
+    struct unsynced_file **lists; /* by a hash of the inode; NULL: there are no files */
     int64_t writes; /* so far, to all files */
     sim_ns read_at; /* the last time of unsynced_read() */
 };

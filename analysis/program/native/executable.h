@@ -1,22 +1,41 @@
-/* Tells whether the simulated kernel can run a file. Conclave and the kernel share this code. */
+/* Tells whether and how the simulated kernel can run a file. Conclave and the kernel share this
+ * code. The file may be damaged. */
 #ifndef CONCLAVE_NATIVE_EXECUTABLE_H
 #define CONCLAVE_NATIVE_EXECUTABLE_H
 
+#include <stdbool.h>
 #include <stddef.h>
+#include <stdint.h>
 
-#define EXECUTABLE_HEAD 4096 /* bytes at the start of a file that tell its kind */
+/* The releases 1.N of Go whose runtime go/goroutines.c knows. */
+#define GO_RELEASE_FIRST 18
+#define GO_RELEASE_LAST 27
 
 enum executable_kind {
     EXECUTABLE_DYNAMIC, /* for x86-64, with the GNU C library */
+    EXECUTABLE_STATIC,  /* or with another loader, such as musl's */
     EXECUTABLE_SCRIPT,
     EXECUTABLE_UNKNOWN,
-    EXECUTABLE_STATIC,
-    EXECUTABLE_FOREIGN,
-    EXECUTABLE_GO
+    EXECUTABLE_FOREIGN
 };
 
-enum executable_kind executable_kind_of(const char *head, size_t length);
-/* Continues the name of a file that cannot run; NULL for the first two kinds. */
+struct executable {
+    enum executable_kind kind;
+    bool is_go;
+    bool is_known_go; /* one of the releases above */
+};
+
+struct executable_section {
+    uint64_t address; /* 0: the file has no such section */
+    uint64_t offset, size;
+};
+
+struct executable executable_read(const char *file, size_t length);
+/* Finds the section whose name ends with this text. */
+struct executable_section executable_section(const char *file, size_t length, const char *ending);
+/* Continues the name of a file that cannot run; NULL for one that can. */
 const char *executable_obstacle(enum executable_kind kind);
+/* Continues the name of a Go program whose runtime the kernel does not know. */
+extern const char executable_unknown_go[];
 
 #endif

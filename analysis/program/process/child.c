@@ -142,7 +142,7 @@ static void receive_prints(struct child *c)
 {
     struct bytes *b = &c->printed;
     receive(&c->prints[READ], b);
-    if (b->length <= (c->keeps_prints ? limit_infos[LIMIT_PROGRAM_LINE].most : PRINTED_MAX))
+    if (b->length <= (c->is_server ? limit_infos[LIMIT_PROGRAM_LINE].most : PRINTED_MAX))
         return;
     memmove(b->at, b->at + b->length - PRINTED_MAX, PRINTED_MAX + 1);
     memset(b->at, '.', 3);
@@ -211,7 +211,7 @@ bool child_ask(struct child *c, const char *line, size_t length, double timeout,
             return failure_set(failure, "interrupted");
         if (c->answers[READ] < 0)
             return explain_end(c, failure);
-        if (waited >= timeout && c->names_spinner && !c->is_late) {
+        if (waited >= timeout && c->is_server && !c->is_late) {
             c->is_late = true;
             (void) kill(-c->guard, SIGURG);
             timeout_after_signal = timeout + 1;

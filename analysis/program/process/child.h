@@ -15,8 +15,9 @@ struct child {
     int events[2], answers[2], prints[2], lifeline[2]; /* pipes; -1: closed */
     struct bytes answer;                               /* the last one, without its newline */
     struct bytes printed; /* the end of standard output and error since the last question */
-    bool keeps_prints;    /* as much as a line may have, because they tell the role */
-    bool names_spinner;   /* after SIGURG, it prints the stack that does not wait, and fails */
+    /* Of a server's output we keep as much as a line may have, because it tells the role. After
+     * SIGURG, a server prints the stack that does not wait, and fails. */
+    bool is_server;
     bool is_late;         /* it has got that signal since the last question */
     bool has_run;         /* it has hosted the nodes of an earlier run */
     unsigned core;        /* to which core_share() has bound it, counted from 1; 0: none */

@@ -4,6 +4,8 @@
 #ifdef __linux__
 #include <sched.h>
 #include <stdatomic.h>
+#include <stdio.h>
+#include <stdlib.h>
 
 #include "analysis/program/process/child.h"
 
@@ -38,6 +40,20 @@ static void bind_worker(void)
     (void) sched_setaffinity(0, sizeof one, &one);
 }
 
+/* The launcher of a server is the parent of all its processes. */
+static void bind_children(pid_t parent, const cpu_set_t *cores)
+{
+    char path[64], numbers[4096];
+    (void) snprintf(path, sizeof path, "/proc/%d/task/%d/children", (int) parent, (int) parent);
+    FILE *file = fopen(path, "re");
+    if (file == NULL)
+        return;
+    char *at = fgets(numbers, sizeof numbers, file);
+    for (long id; at != NULL && (id = strtol(at, &at, 10)) > 0 && *at == ' ';)
+        (void) sched_setaffinity((pid_t) id, sizeof *cores, cores);
+    (void) fclose(file);
+}
+
 void core_share(struct child *child)
 {
     worker.events++;
@@ -48,6 +64,8 @@ void core_share(struct child *child)
     cpu_set_t ours;
     if (child->core != worker.core && sched_getaffinity(0, sizeof ours, &ours) == 0) {
         (void) sched_setaffinity(child->process, sizeof ours, &ours);
+        if (child->is_server)
+            bind_children(child->process, &ours);
         child->core = worker.core;
     }
 }

@@ -48,6 +48,21 @@ const struct server_part *hosting_part(const struct hosting *h)
     return server_part_of(s, world_scenario(h->run->world), h->turn.node);
 }
 
+bool hosting_keeps_kernel(const struct hosting *h, node_id node)
+{
+    const struct server *s = h->program->server;
+    return s != NULL && h->groups == NULL
+           && server_part_of(s, world_scenario(h->run->world), node)->is_native;
+}
+
+static bool needs_new_process(const struct hosting *h)
+{
+    const struct turn *t = &h->turn;
+    const bool machine_stays = t->life > 1 && !t->power_loss.happened;
+    return t->has_own_process && t->is_start
+           && !(machine_stays && hosting_keeps_kernel(h, t->node));
+}
+
 static bool replace_child(struct hosting *h, struct child **child)
 {
     const struct program *p = h->program;
@@ -57,8 +72,7 @@ static bool replace_child(struct hosting *h, struct child **child)
     h->asked = *child = child_start(part != NULL ? part->script : p->command, &h->failure);
     if (*child == NULL || !child_ask(*child, "", 0, p->start_timeout, &h->failure))
         return false;
-    (*child)->keeps_prints = part != NULL;
-    (*child)->names_spinner = part != NULL;
+    (*child)->is_server = part != NULL;
     return is_line(&(*child)->answer, p->first_line.at, p->first_line.length)
            || failure_set_user(&h->failure, "began with another first line than before");
 }
@@ -75,13 +89,14 @@ static bool ask(struct hosting *h)
                                 limit_write(limit, LIMIT_PROGRAM_PROCESSES));
     if (h->event.out_of_memory || h->transcript.out_of_memory)
         return failure_set(&h->failure, "out of memory");
-    if ((*child == NULL || (is_own && h->turn.is_start)) && !replace_child(h, child))
+    if ((*child == NULL || needs_new_process(h)) && !replace_child(h, child))
         return false;
     if (!power_prepare_files(h))
         return false;
     h->asked = *child;
     core_share(h->asked);
-    return child_ask(h->asked, h->event.at, h->event.length, h->program->timeout, &h->failure);
+    return child_ask(h->asked, h->event.at, h->event.length, h->program->timeout, &h->failure)
+           && mishaps_is_supported(h);
 }
 
 /* Adds "TIME NODE words text" to the trace, if there is one. */
@@ -302,11 +317,24 @@ static void tell(const struct hosting *h, const char *reason)
     funlockfile(stderr);
 }
 
+/* The notes of the run say why. */
+static void end_as_unsupported(struct hosting *h)
+{
+    pthread_mutex_lock(&h->program->lock);
+    h->program->unsupported_runs++;
+    pthread_mutex_unlock(&h->program->lock);
+    world_report_unsupported(h->run->world);
+}
+
 void hosting_fail(struct hosting *h)
 {
     struct program *p = h->program;
     const char *reason = "the machine failed";
     const bool differs = h->first_answer.at != NULL;
+    if (h->mishaps.is_unsupported) {
+        end_as_unsupported(h);
+        return;
+    }
     const bool is_stuck = mishaps_note_stuck(h);
     char text[1024];
     (void) snprintf(text, sizeof text, "the program %s%s",

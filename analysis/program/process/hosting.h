@@ -27,7 +27,7 @@ struct program {
     pthread_mutex_t lock;    /* for the members below */
     struct child *idle;      /* children between two runs */
     struct distinct reasons; /* of failed runs; their results point to these texts */
-    uint64_t failed_runs;
+    uint64_t failed_runs, unsupported_runs;
     unsigned checked; /* the kinds of runs of which one was repeated */
     bool has_differed;
 };
@@ -90,6 +90,9 @@ struct hosting *hosting_present(void);
 
 /* What the server file says about the node of h->turn. NULL: the program is no server. */
 const struct server_part *hosting_part(const struct hosting *h);
+
+/* Whether the node's kernel outlives its process: see sim/machine/kernel.h. */
+bool hosting_keeps_kernel(const struct hosting *h, node_id node);
 
 /* Sends h->event to the present node, whose clock shows `now`. The answer is valid until the next
  * call. NULL: h->failure says why. */

@@ -9,12 +9,14 @@
 #include "analysis/program/server_file/placeholders.h"
 #include "analysis/program/server_file/server.h"
 #include "analysis/program/store/store.h"
+#include "sim/machine/kernel.h"
 #include "sim/observer.h"
 
 #define NEVER SIM_FOREVER
 #define ONLY_FILES                                                                                 \
     "\"its files\"" /* the stored state of a server; with null, it empties its folder */
 
+_Static_assert(TIMER_WAKE_UP == KERNEL_TIMER, "a kernel and its processes share one timer");
 static const char *const timers[] = {[TIMER_WAKE_UP] = "wake-up",
                                      [TIMER_ROLE_END] = "end of the role",
                                      [TIMER_STORE_ELECTION] = "store election",
@@ -134,20 +136,21 @@ static bool waits_for_command(struct hosting *h, const struct member *m, const s
 
 static bool obey(struct hosting *h, struct member *m, struct node *self, const struct bytes *answer)
 {
-    enum { WAKE, SEND, VIEW, STORE, REQUESTS, EXIT, ERROR, COUNT };
+    enum { POLLED, WAKE, SEND, VIEW, STORE, REQUESTS, EXIT, ERROR, COUNT };
     static const char *const keys[COUNT + 1]
-        = {"wake", "send", "view", "store", "requests", "exit", "error"};
+        = {"polled", "wake", "send", "view", "store", "requests", "exit", "error"};
+    const unsigned first = h->program->server != NULL ? POLLED : WAKE; /* only kernels know it */
     struct json_span all, v[COUNT] = {{0}};
     sim_ns wake;
     bool exits = false;
     if (!reading_line(answer, &all, &h->failure)
-        || !reading_object(all, "its answer", keys, v, &h->failure)
+        || !reading_object(all, "its answer", keys + first, v + first, &h->failure)
         || !reading_list(v[SEND], "`send`", &h->failure)
         || !reading_list(v[REQUESTS], "`requests`", &h->failure)
         || !reading_error(v[ERROR], &h->failure)
         || (!json_span_is_null(v[EXIT]) && !reading_flag(v[EXIT], "`exit`", &exits, &h->failure)))
         return false;
-    if (!m->is_client && !mishaps_watch(h, exits))
+    if (!m->is_client && !(mishaps_watch(h, exits) && mishaps_note_polling(h, v[POLLED])))
         return false;
     if (json_span_is_null(v[STORE]))
         v[STORE] = (struct json_span){0};
@@ -184,6 +187,10 @@ static void begin_event(struct hosting *h, const struct node *self, const char *
     bytes_add_number(&h->event, "\",\"now\":", node_monotonic(self));
     if (node_wall(self) != node_monotonic(self))
         bytes_add_number(&h->event, ",\"wall_offset\":", node_wall(self) - node_monotonic(self));
+    if (kernel_process_state(self) == PROCESS_PAUSED)
+        bytes_add_text(&h->event, ",\"process\":\"paused\"");
+    else if (kernel_process_state(self) == PROCESS_ENDED)
+        bytes_add_text(&h->event, ",\"process\":\"ended\"");
 }
 
 static void end_callback(struct hosting *h)
@@ -280,6 +287,8 @@ static void on_start(void *state, struct node *self, const void *config, const v
     m->config = config;
     m->is_client = m->node == scenario_client(world_scenario(h->run->world));
     m->client.life = ++h->lives[m->node].number;
+    if (hosting_keeps_kernel(h, m->node))
+        kernel_attach(self);
     begin_event(h, self, "start");
     struct json_span stored = {"null", 4};
     if (durable != NULL)

@@ -18,14 +18,13 @@ static void add_word(FILE *out, const char *word)
     fputc('\'', out);
 }
 
-const char *launcher_script_for(struct arena *arena, const char *program, const char *argument)
+const char *launcher_script_for(struct arena *arena, const char *const *words)
 {
     struct builder b;
     FILE *out = builder_open(&b, arena);
     fputs("exec", out);
-    add_word(out, program);
-    if (argument != NULL)
-        add_word(out, argument);
+    for (; *words != NULL; words++)
+        add_word(out, *words);
     return builder_close(&b);
 }
 
@@ -45,17 +44,17 @@ static const char *try_launcher(struct arena *arena, const char *script)
     return missing;
 }
 
-const char *launcher_script(struct arena *arena, const char **missing)
+const char *launcher_script(struct arena *arena, bool is_go, const char **missing)
 {
     static const char *const places[] = {"native", CONCLAVE_NATIVE_FROM_BIN};
     char *folder = program_folder();
     const char *from = folder != NULL ? folder : ".", *script = NULL;
     for (size_t i = 0; script == NULL && i < sizeof places / sizeof *places; i++) {
         const char *launcher = builder_format(arena, "%s/%s/conclave-launch", from, places[i]);
+        const char *library = builder_format(arena, "%s/%s/conclave-native.so", from, places[i]);
         if (access(launcher, X_OK) == 0)
             script = launcher_script_for(
-                arena, launcher,
-                builder_format(arena, "%s/%s/conclave-native.so", from, places[i]));
+                arena, (const char *[]){launcher, library, is_go ? "go" : NULL, NULL});
     }
     *missing = script != NULL
                    ? try_launcher(arena, script)
@@ -65,9 +64,10 @@ const char *launcher_script(struct arena *arena, const char **missing)
     return *missing == NULL ? script : NULL;
 }
 #else
-const char *launcher_script(struct arena *arena, const char **missing)
+const char *launcher_script(struct arena *arena, bool is_go, const char **missing)
 {
     (void) arena;
+    (void) is_go;
     *missing = "Conclave must be built on Linux for x86-64, with the GNU C library and the headers "
                "of Linux 5.13 or later";
     return NULL;

@@ -5,9 +5,9 @@
 
 #include "analysis/base/builder.h"
 
-/* A shell command that runs the program, with one argument unless that is NULL. */
-const char *launcher_script_for(struct arena *arena, const char *program, const char *argument);
+/* A shell command that runs these words. NULL ends them. */
+const char *launcher_script_for(struct arena *arena, const char *const *words);
 /* The shell command that starts a node. NULL: *missing says why there is none. */
-const char *launcher_script(struct arena *arena, const char **missing);
+const char *launcher_script(struct arena *arena, bool is_go, const char **missing);
 
 #endif

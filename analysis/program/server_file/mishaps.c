@@ -7,10 +7,12 @@
 #include "analysis/base/phrase_node.h"
 #include "analysis/base/status.h"
 #include "analysis/program/process/hosting.h"
+#include "analysis/program/protocol/reading.h"
 #include "analysis/program/server_file/server.h"
 #include "sim/observer.h"
 
 #define TAIL_SIZE ((size_t) 16 * 1024) /* of each life's output, at least so much is kept */
+#define NOTABLE_SHARE 10 /* added time is notable from this fraction of the timeout on */
 
 /* Returns the note if this is the first of its kind. NULL: it is not, or memory is out. */
 static struct server_note *count_note(struct hosting *h, enum server_note_kind kind)
@@ -122,7 +124,59 @@ bool mishaps_watch(struct hosting *h, bool exits)
     return !exits || world_is_stopping(h->run->world, h->turn.node) || note_exit(h, tail);
 }
 
+/* ---- Gaps ------------------------------------------------------------------------------------ */
+
+/* The text of the answer that ends a run for a gap; or no text. The frozen kernel of gobuild has
+ * only `error` for that. */
+static struct span gap_in(const struct hosting *h)
+{
+    static const char own[] = "{\"unsupported\":\"", frozen[] = "\"error\":\"";
+    const char *answer = h->asked->answer.at, *text = NULL;
+    if (strncmp(answer, own, strlen(own)) == 0) {
+        text = answer + strlen(own);
+    } else if (!hosting_part(h)->is_native) {
+        const char *error = strstr(answer, frozen);
+        if (error != NULL && strstr(error, " is not simulated\"") != NULL)
+            text = error + strlen(frozen);
+    }
+    return (struct span){text, text != NULL ? strcspn(text, "\"") : 0};
+}
+
+bool mishaps_is_supported(struct hosting *h)
+{
+    const struct span gap = h->program->server != NULL ? gap_in(h) : (struct span){0};
+    if (gap.text == NULL)
+        return true;
+    struct server_note *note = count_note(h, SERVER_UNSUPPORTED);
+    if (note == NULL)
+        return false;
+    (void) snprintf(note->text, sizeof note->text, "on %s at %s, %.*s", present_node(h).text,
+                    phrase_time(h->turn.at).text, (int) gap.length, gap.text);
+    h->mishaps.is_unsupported = true;
+    return failure_set_user(&h->failure, "cannot be simulated");
+}
+
 /* ---- Busy loops ------------------------------------------------------------------------------ */
+
+bool mishaps_note_polling(struct hosting *h, struct json_span polled)
+{
+    sim_ns added;
+    if (polled.at == NULL)
+        return true;
+    if (!reading_time(polled, "`polled`", &added, &h->failure))
+        return false;
+    if (added <= h->mishaps.added_time || added < world_patience(h->run->world) / NOTABLE_SHARE)
+        return true;
+    if (h->mishaps.added_time == 0 && count_note(h, SERVER_POLLED) == NULL)
+        return false;
+    h->mishaps.added_time = added;
+    struct server_note *note = &h->mishaps.notes->of[SERVER_POLLED];
+    (void) snprintf(note->text, sizeof note->text,
+                    "a thread of %s polled without waiting until %s, and that took %s longer than "
+                    "its calls really cost",
+                    present_node(h).text, phrase_time(h->turn.at).text, phrase_time(added).text);
+    return true;
+}
 
 bool mishaps_note_stuck(struct hosting *h)
 {

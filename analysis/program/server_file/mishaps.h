@@ -1,10 +1,12 @@
-/* Watches the servers of one run for exits, busy loops, and patterns that match nothing.
+/* Watches the servers of one run for exits, gaps, busy loops, and patterns that match nothing.
  * analysis/base/server_notes.h has the words. */
 #ifndef CONCLAVE_PROGRAM_MISHAPS_H
 #define CONCLAVE_PROGRAM_MISHAPS_H
 
+#include "analysis/base/json_span.h"
 #include "analysis/base/server_notes.h"
 #include "analysis/program/protocol/bytes.h"
+#include "sim/time.h"
 
 /* Both simulated kernels print this as the last line of a life, then "status N" or "signal N". */
 #define SERVER_EXIT_LINE "conclave: the process exits with "
@@ -15,12 +17,20 @@ struct program;
 /* Zeroed at the start of a run. */
 struct mishaps {
     struct server_notes *notes; /* NULL until the first one */
+    bool is_unsupported;        /* that has ended the run */
+    sim_ns added_time;          /* the most that one thread has got for polling */
     bool has_seen_leader;       /* a pattern `leads` or `serves` has matched */
 };
 
 /* Takes what the present node has printed in this event. `exits`: its life ends. False: h->failure
  * says why. */
 bool mishaps_watch(struct hosting *h, bool exits);
+/* False: the last answer says that the run needs what Conclave or its host cannot provide. That is
+ * then noted, and h->failure is set. */
+bool mishaps_is_supported(struct hosting *h);
+/* Takes the value of `polled`, if the answer has one: the time that the kernel has added for a
+ * thread since it last waited. False: h->failure says why. */
+bool mishaps_note_polling(struct hosting *h, struct json_span polled);
 /* Whether the failure of the run is a server that did not answer in time. That is then noted. */
 bool mishaps_note_stuck(struct hosting *h);
 /* Hands the notes to h->run. False: out of memory. */

@@ -207,28 +207,47 @@ static const char *find_program(const struct server *s, struct arena *arena, con
     return NULL;
 }
 
+static void warn(struct reader r, const struct yaml *at, const char *help, const char *text)
+{
+    struct diagnostics warning = {0};
+    r.diagnostics = &warning;
+    complain(&r, at, help, "warning: %s", text);
+    diagnostics_print(&warning, text_err());
+    diagnostics_clear(&warning);
+}
+
 /* Any other program would start as the real server, with real sockets and files. */
 static void choose_native(const struct server *s, struct reader *r, const struct yaml *at,
-                          enum executable_kind kind, struct server_part *part)
+                          struct executable file, struct server_part *part)
 {
     const char *missing = NULL;
     part->is_native = true;
     part->start_spread = NATIVE_START_SPREAD;
-    if (executable_obstacle(kind) != NULL)
-        complain(r, at,
-                 kind == EXECUTABLE_GO ? "build a main package that does not import conclave, with "
-                                         "gobuild: see program-servers.md"
-                                       : "name a dynamically linked program, such as python3",
-                 "%s %s", part->path, executable_obstacle(kind));
+    if (executable_obstacle(file.kind) != NULL)
+        complain(r, at, "name a program such as python3", "%s %s", part->path,
+                 executable_obstacle(file.kind));
     else if (strcmp(s->folder, "/tmp") == 0)
         complain(r, at, "move this file and the program into a folder of their own",
                  "each node has its own /tmp, so it would not see the files beside this one");
-    else if ((part->script = launcher_script(r->arena, &missing)) == NULL)
-        complain(r, at, "see program-unchanged.md", "this machine cannot simulate %s: %s",
-                 part->path, missing);
+    else if ((part->script = launcher_script(r->arena, file.is_go, &missing)) == NULL)
+        complain(r, at, "see program-servers.md", "this machine cannot simulate %s: %s", part->path,
+                 missing);
+    else if (file.is_go && !file.is_known_go)
+        warn(*r, at, NULL, builder_format(r->arena, "%s %s", part->path, executable_unknown_go));
 }
 
-static bool read_program(const struct server *s, struct reader *r, const struct yaml *at,
+static void choose_frozen(struct server *s, struct reader *r, const struct yaml *at,
+                          struct server_part *part)
+{
+    part->script = launcher_script_for(r->arena, (const char *[]){part->path, NULL});
+    if (!s->has_frozen_kernel)
+        warn(*r, at, "use the packaged program, or `go build`: see program-servers.md",
+             "gobuild has put its own kernel into this server, so after kill, stop, pause or an "
+             "exit, its machine answers no packet");
+    s->has_frozen_kernel = true;
+}
+
+static bool read_program(struct server *s, struct reader *r, const struct yaml *at,
                          const char *name, struct server_part *part)
 {
     struct bytes text = {0};
@@ -242,9 +261,9 @@ static bool read_program(const struct server *s, struct reader *r, const struct 
         complain(r, at, "the path is relative to this file", "cannot read the program %s: %s",
                  part->path, strerror(error));
     else if (has_mark(&text))
-        part->script = launcher_script_for(r->arena, part->path, NULL);
+        choose_frozen(s, r, at, part);
     else
-        choose_native(s, r, at, executable_kind_of(text.at, text.length), part);
+        choose_native(s, r, at, executable_read(text.at, text.length), part);
     bytes_free(&text);
     return !diagnostics_any(r->diagnostics);
 }
@@ -303,14 +322,9 @@ static const struct yaml *own_or_common(const struct yaml *own, const struct yam
 
 static void warn_of_quotes(struct reader r, const struct yaml *command)
 {
-    struct diagnostics warning = {0};
-    if (command == NULL || command->kind != YAML_SCALAR || strpbrk(command->text, "'\"") == NULL)
-        return;
-    r.diagnostics = &warning;
-    complain(&r, command, "write the command as a list, such as [sh, -c, 'echo a b']",
-             "warning: no shell reads this command, so its quotes become part of the arguments");
-    diagnostics_print(&warning, text_err());
-    diagnostics_clear(&warning);
+    if (command != NULL && command->kind == YAML_SCALAR && strpbrk(command->text, "'\"") != NULL)
+        warn(r, command, "write the command as a list, such as [sh, -c, 'echo a b']",
+             "no shell reads this command, so its quotes become part of the arguments");
 }
 
 /* The keys of `own`, which can be NULL, replace those of `map`. */

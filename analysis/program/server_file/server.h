@@ -35,6 +35,7 @@ struct server {
     struct server_override *overrides;
     uint32_t override_count;
     struct line_patterns patterns, expected_exits;
+    bool has_frozen_kernel; /* gobuild has built one of its programs */
 };
 
 /* Whether the value of --program names a server file. */

@@ -63,7 +63,7 @@ void sweep_count(struct sweep *s, unsigned variant, const struct run_record *rec
     s->took[variant] += record->took;
     s->failed_runs += run_record_failed(record);
     s->limited_runs += record->result.status == WORLD_EVENT_LIMIT
-                       || record->result.status == WORLD_PROGRAM_TIMEOUT;
+                       || record->result.status >= WORLD_PROGRAM_TIMEOUT;
     if (!kept && s->broken_runs++ < TOLD)
         tell_broken(s, variant, record);
     tally_add(&s->promises[variant], kept ? TRUTH_TRUE : TRUTH_FALSE, seed);

@@ -47,8 +47,17 @@ static bool is_guessed(const struct scenario *s, const struct yaml *value)
     return false;
 }
 
+static void look_at_lies(struct look *l)
+{
+    const struct yaml *disk = yaml_find(l->root, "disk", NULL);
+    const struct yaml *lie = disk != NULL ? yaml_find(disk, "lie", NULL) : NULL;
+    if (lie != NULL && l->scenario->disk_lie > 0 && l->scenario->algorithm->sends_bytes)
+        tell_idle(l, lie, "`disk.lie` has no effect on the files of a real server");
+}
+
 void look_at_effects(struct look *l)
 {
+    look_at_lies(l);
     const char *variant = l->scenario->variant;
     for (const struct remark *remark = scenario_remarks(l->scenario); remark != NULL;
          remark = remark->next)

@@ -5,14 +5,14 @@
 #include <unistd.h>
 
 #include "analysis/program/native/core/events.h"
-#include "analysis/program/native/core/machine.h"
+#include "analysis/program/native/core/gaps.h"
 
 static void append(struct file_change c, void *replaced, long length)
 {
     c.at = machine->now;
     const struct iovec parts[] = {{&c, sizeof c}, {replaced, length}};
     if (real(writev, REAL_CHANGES, parts, COUNT_OF(parts)) != (long) sizeof c + length)
-        fail("the real disk is full");
+        gap_full_disk();
 }
 
 /* A file without a name does not outlive its process. One of memfd_create() is on another file
@@ -36,9 +36,21 @@ void changes_add_of(enum file_change_kind kind, int fd, const char *real_path)
         changes_add(kind, &facts);
 }
 
-void changes_close_unknown(void)
+unsigned long changes_inode_of(int fd)
 {
-    append((struct file_change){FILE_CLOSED, .inode = EVERY_INODE}, NULL, 0);
+    struct stat facts;
+    return real(fstat, fd, &facts) == 0 && can_survive(&facts) ? facts.st_ino : 0;
+}
+
+void changes_add_inode(enum file_change_kind kind, unsigned long inode)
+{
+    append((struct file_change){kind, .inode = inode}, NULL, 0);
+}
+
+/* Conclave empties the file of the records every few seconds of simulated time. */
+static bool has_room_for(long replaced)
+{
+    return real(lseek, REAL_CHANGES, 0, SEEK_END) + replaced <= FILE_CHANGES_MAX;
 }
 
 long changes_write(int fd, int flags, const char *bytes, long length, long offset)
@@ -54,7 +66,8 @@ long changes_write(int fd, int flags, const char *bytes, long length, long offse
     const long replaced = file_change_replaced(&c);
     const bool can_undo
         = replaced == 0
-          || real(pread64, fd, buffer_room(&old, replaced), replaced, c.offset) == replaced;
+          || (has_room_for(replaced)
+              && real(pread64, fd, buffer_room(&old, replaced), replaced, c.offset) == replaced);
     c.count
         = offset < 0 ? real(write, fd, bytes, length) : real(pwrite64, fd, bytes, length, offset);
     if (!can_undo || (flags & O_DIRECT) != 0 || machine->installs) {
@@ -67,14 +80,16 @@ long changes_write(int fd, int flags, const char *bytes, long length, long offse
     return c.count;
 }
 
-void changes_sync(int fd)
+long changes_await_sync(void)
 {
-    struct stat facts = {.st_ino = EVERY_INODE};
-    const bool covers_files = fd < 0 || (real(fstat, fd, &facts) == 0 && can_survive(&facts));
     const long writes = machine->writes;
     events_sync();
-    if (covers_files)
-        append((struct file_change){FILE_SYNCED, .inode = facts.st_ino,
-                                    .count = machine->writes - writes},
-               NULL, 0);
+    return writes;
+}
+
+void changes_add_sync(unsigned long inode, long writes_before)
+{
+    append(
+        (struct file_change){FILE_SYNCED, .inode = inode, .count = machine->writes - writes_before},
+        NULL, 0);
 }

@@ -11,11 +11,15 @@
 void changes_add(enum file_change_kind kind, const struct stat *real_facts);
 /* The same by a real path, or by `fd` if that is NULL. */
 void changes_add_of(enum file_change_kind kind, int fd, const char *real_path);
-/* Another process has closed a file. We lack its descriptor, so it counts for all files. */
-void changes_close_unknown(void);
+/* The real inode of a file that can survive a crash; else 0. */
+unsigned long changes_inode_of(int fd);
+/* For the kinds that need nothing but that inode. */
+void changes_add_inode(enum file_change_kind kind, unsigned long inode);
 /* Makes the write. `flags` are those of the open file, and the offset -1 is its position. */
 long changes_write(int fd, int flags, const char *bytes, long length, long offset);
-/* Waits for the simulated disk. The descriptor -1 stands for all files. */
-void changes_sync(int fd);
+/* Waits for the simulated disk. Returns the number of writes before this sync. */
+long changes_await_sync(void);
+/* That sync covers this inode, or EVERY_INODE. */
+void changes_add_sync(unsigned long inode, long writes_before);
 
 #endif

@@ -6,6 +6,7 @@
 #include "analysis/program/native/calls/timers.h"
 #include "analysis/program/native/core/scheduler.h"
 #include "analysis/program/native/core/trap.h"
+#include "analysis/program/native/go/monitor.h"
 
 #define SLACK (50 * MICROSECOND) /* Linux ends each wait so much later */
 #define TICK (10 * MILLISECOND)  /* of times() */
@@ -16,6 +17,7 @@ void clocks_set(long now, long wall_offset)
 {
     const long step = wall_offset - machine->wall_offset;
     machine->now = now;
+    machine->clock = MAX(machine->clock, now);
     machine->wall_offset = wall_offset;
     if (step == 0)
         return;
@@ -31,12 +33,12 @@ long clocks_read(int clock)
     case CLOCK_REALTIME:
     case CLOCK_REALTIME_COARSE:
     case CLOCK_TAI:
-        return CLOCKS_FIRST_DATE + machine->now + machine->wall_offset;
+        return CLOCKS_FIRST_DATE + machine->clock + machine->wall_offset;
     case CLOCK_MONOTONIC:
     case CLOCK_MONOTONIC_RAW:
     case CLOCK_MONOTONIC_COARSE:
     case CLOCK_BOOTTIME:
-        return machine->uptime + machine->now;
+        return machine->uptime + machine->clock;
     case CLOCK_PROCESS_CPUTIME_ID:
     case CLOCK_THREAD_CPUTIME_ID:
         return MILLISECOND + self->process->busy;
@@ -64,7 +66,7 @@ static struct timeval in_microseconds(long nanoseconds)
 
 long sys_clock_gettime(int clock, struct timespec *t)
 {
-    scheduler_count_call(true);
+    scheduler_charge(WORK_CLOCK);
     const long time = clocks_read(clock);
     if (time >= 0)
         *t = clocks_split(time);
@@ -80,7 +82,7 @@ long sys_clock_getres(int clock, struct timespec *t)
 
 long sys_gettimeofday(struct timeval *t, struct timezone *zone)
 {
-    scheduler_count_call(true);
+    scheduler_charge(WORK_CLOCK);
     if (t != NULL)
         *t = in_microseconds(clocks_read(CLOCK_REALTIME));
     if (zone != NULL)
@@ -90,7 +92,7 @@ long sys_gettimeofday(struct timeval *t, struct timezone *zone)
 
 long sys_time(long *seconds)
 {
-    scheduler_count_call(true);
+    scheduler_charge(WORK_CLOCK);
     if (seconds != NULL)
         *seconds = clocks_read(CLOCK_REALTIME) / SECOND;
     return clocks_read(CLOCK_REALTIME) / SECOND;
@@ -122,7 +124,7 @@ static long sys_getrusage(int who, struct rusage *used)
 
 long clocks_after(long delay)
 {
-    return delay <= 0 ? machine->now : MIN(machine->now + delay + SLACK, NEVER);
+    return delay <= 0 ? machine->now : MIN(machine->clock + delay + SLACK, NEVER);
 }
 
 long clocks_wait_until(const void *cause, int clock, long time)
@@ -142,7 +144,7 @@ static long sys_clock_nanosleep(int clock, int flags, const struct timespec *t,
     if (end < 0 || clocks_read(clock) < 0)
         return -EINVAL;
     if (clock != CLOCK_REALTIME && clock != CLOCK_MONOTONIC && clock != CLOCK_BOOTTIME)
-        trap_unsupported("the clock", clock);
+        gap_argument("the clock", clock);
     if (is_delay) {
         clock = CLOCK_MONOTONIC;
         end = MIN(end + clocks_read(clock), NEVER);
@@ -158,7 +160,11 @@ static long sys_clock_nanosleep(int clock, int flags, const struct timespec *t,
 
 static long sys_nanosleep(const struct timespec *t, struct timespec *left)
 {
-    return sys_clock_nanosleep(CLOCK_MONOTONIC, 0, t, left);
+    if (monitor_skips_sleep(clocks_join(t)))
+        return 0;
+    const long result = sys_clock_nanosleep(CLOCK_MONOTONIC, 0, t, left);
+    self->rested_at = machine->now;
+    return result;
 }
 
 CALL_TABLE(clock, CALL(clock_gettime), CALL(clock_getres), CALL(gettimeofday), CALL(time),

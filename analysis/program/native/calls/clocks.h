@@ -7,7 +7,7 @@
 
 #include "analysis/program/native/core/machine.h"
 
-#define CLOCKS_FIRST_DATE (946684800 * SECOND) /* 1 January 2000, as for Go servers */
+#define CLOCKS_FIRST_DATE (946684800 * SECOND) /* 1 January 2000 */
 
 /* Takes the time of an event. */
 void clocks_set(long now, long wall_offset);

@@ -5,7 +5,6 @@
 #include <poll.h>
 #include <sys/ioctl.h>
 
-#include "analysis/program/native/calls/changes.h"
 #include "analysis/program/native/calls/disk.h"
 #include "analysis/program/native/calls/polling.h"
 #include "analysis/program/native/calls/sockets.h"
@@ -41,6 +40,19 @@ void file_release(struct file *f)
         file_type(f)->close(f);
     else
         memory_give(f);
+}
+
+void file_hold(struct file *f)
+{
+    f->references++;
+    self->held = f;
+}
+
+void file_let_go(void)
+{
+    struct file *f = self->held;
+    self->held = NULL;
+    file_release(f);
 }
 
 void file_changed(struct file *f)
@@ -106,9 +118,7 @@ void descriptor_close(struct process *p, int fd)
     if (f == NULL)
         return;
     if (f->kind == FILE_DISK && p == self->process)
-        disk_close_real(fd, f->flags);
-    else if (f->kind == FILE_DISK && (f->flags & O_ACCMODE) != O_RDONLY)
-        changes_close_unknown();
+        disk_close_real(fd);
     p->descriptors[fd].file = NULL;
     file_release(f);
 }
@@ -128,7 +138,7 @@ static long sys_close_range(unsigned first, unsigned last, int flags)
     if (first > last)
         return -EINVAL;
     if ((flags & ~CLOSE_RANGE_CLOEXEC) != 0)
-        trap_unsupported("the flags", flags);
+        gap_argument("the flags", flags);
     for (unsigned fd = first; fd <= last && fd < DESCRIPTORS_MAX; fd++)
         if (flags != 0)
             self->process->descriptors[fd].closes_on_exec = true;
@@ -176,7 +186,7 @@ static long set_flags(struct file *f, int fd, int flags)
 {
     const int changeable = O_NONBLOCK | O_APPEND;
     if ((flags & O_ASYNC) != 0)
-        trap_unsupported("the flags", flags);
+        gap_argument("the flags", flags);
     f->flags = (f->flags & ~changeable) | (flags & changeable);
     return f->kind == FILE_DISK ? real(fcntl, fd, F_SETFL, flags & changeable) : 0;
 }
@@ -211,7 +221,7 @@ static long sys_fcntl(int fd, int command, long argument)
     case F_OFD_SETLKW:
         return disk_lock_range(fd, command, (struct flock *) argument);
     default:
-        trap_unsupported("the command", command);
+        gap_argument("the command", command);
     }
 }
 
@@ -232,7 +242,7 @@ static long sys_ioctl(int fd, unsigned command, int *argument)
         return 0;
     }
     if (command == FIOASYNC && *argument != 0)
-        trap_unsupported("the command", command);
+        gap_argument("the command", command);
     return f->kind == FILE_SOCKET ? socket_control(f, command, argument) : -ENOTTY;
 }
 

@@ -57,6 +57,10 @@ const struct file_type *file_type(const struct file *f);
 /* Returns a zeroed struct of a kind, without a reference. */
 void *file_make(enum file_kind kind, long size, int flags);
 void file_release(struct file *f);
+/* Keeps the file open while the present thread waits for it, because another thread can close its
+ * descriptor. A thread holds one file at most, and lets it go if it is killed. */
+void file_hold(struct file *f);
+void file_let_go(void);
 /* Wakes the threads that wait for the file. */
 void file_changed(struct file *f);
 int file_readiness(struct file *f);

@@ -15,6 +15,7 @@
 #define BLOCK 4096
 #define DISK_BLOCKS (1L << 28)
 #define DAY 86400
+#define WRITE_MAX 0x7ffff000L        /* Linux writes no more in one call */
 #define LARGE_FILE 0100000           /* Linux adds this flag to each file */
 #define LOCKS (&machine->last_inode) /* threads wait on this address for any lock */
 
@@ -24,6 +25,7 @@ struct inode {
     struct inode *next;
     unsigned long real_number;
     long number;
+    bool is_mapped; /* shared, now or earlier */
 };
 
 static struct inode *inode_of(unsigned long real_number)
@@ -33,7 +35,7 @@ static struct inode *inode_of(unsigned long real_number)
         if (known->real_number == real_number)
             return known;
     struct inode *added = memory_take(sizeof *added);
-    *added = (struct inode){*list, real_number, 0};
+    *added = (struct inode){*list, real_number, 0, false};
     return *list = added;
 }
 
@@ -47,7 +49,9 @@ long disk_inode(unsigned long real_inode)
 
 void disk_created(const struct stat *real_facts)
 {
-    inode_of(real_facts->st_ino)->number = ++machine->last_inode;
+    struct inode *i = inode_of(real_facts->st_ino);
+    i->number = ++machine->last_inode;
+    i->is_mapped = false;
     changes_add(FILE_CREATED, real_facts);
 }
 
@@ -132,14 +136,18 @@ static long disk_sync(int fd)
     const struct disk_file *d = descriptor_of_kind(fd, FILE_DISK);
     if (d == NULL)
         return descriptor_file(fd) == NULL ? -EBADF : -EINVAL;
-    if (d->is_own)
-        changes_sync(fd);
+    if (!d->is_own)
+        return 0;
+    const unsigned long inode = changes_inode_of(fd);
+    const long begun = changes_await_sync();
+    if (inode != 0)
+        changes_add_sync(inode, begun);
     return 0;
 }
 
 static long sync_all(void)
 {
-    changes_sync(-1);
+    changes_add_sync(EVERY_INODE, changes_await_sync());
     return 0;
 }
 
@@ -165,8 +173,8 @@ static long read_disk(struct file *f, char *into, long size, struct transfer *t)
 static long write_disk(struct file *f, const char *bytes, long length, struct transfer *t)
 {
     const long result = changes_write(t->fd, f->flags, bytes, length, t->offset);
-    if (result == -ENOSPC || result == -EDQUOT)
-        fail("the real disk is full");
+    if (result >= 0 && result < MIN(length, WRITE_MAX))
+        gap_full_disk();
     if (result > 0)
         disk_changed(t->fd, NULL);
     if (result > 0 && (f->flags & O_DSYNC) != 0)
@@ -176,7 +184,10 @@ static long write_disk(struct file *f, const char *bytes, long length, struct tr
 
 static void close_disk(struct file *f)
 {
-    buffer_free(&((struct disk_file *) f)->listing);
+    struct disk_file *d = (struct disk_file *) f;
+    if (d->written_inode != 0)
+        changes_add_inode(FILE_CLOSED, d->written_inode);
+    buffer_free(&d->listing);
     memory_give(f);
 }
 
@@ -187,6 +198,7 @@ long disk_adopt(int real_fd, int flags, bool is_own)
     const int only_for_open = O_CREAT | O_EXCL | O_TRUNC | O_NOCTTY | O_CLOEXEC;
     struct disk_file *d = file_make(FILE_DISK, sizeof *d, (flags & ~only_for_open) | LARGE_FILE);
     d->is_own = is_own;
+    d->written_inode = (flags & O_ACCMODE) != O_RDONLY ? changes_inode_of(real_fd) : 0;
     const long fd = descriptor_add(&d->file, flags);
     if (fd >= 0 && fd != real_fd)
         real(dup2, real_fd, fd);
@@ -195,10 +207,8 @@ long disk_adopt(int real_fd, int flags, bool is_own)
     return fd;
 }
 
-void disk_close_real(int fd, int flags)
+void disk_close_real(int fd)
 {
-    if ((flags & O_ACCMODE) != O_RDONLY)
-        changes_add_of(FILE_CLOSED, fd, NULL);
     real(close, fd);
     scheduler_wake_all(LOCKS);
 }
@@ -291,15 +301,27 @@ static long sys_mmap(void *address, size_t size, int access, int flags, int fd, 
     if ((descriptor_file(fd)->flags & O_ACCMODE) == O_WRONLY)
         return -EACCES; /* the real descriptor can read */
     const long result = real(mmap, address, size, access, flags, fd, offset);
-    if (result >= 0 && (flags & MAP_SHARED) != 0 && (access & PROT_WRITE) != 0)
-        changes_add_of(FILE_MAPPED, fd, NULL);
+    const bool is_shared = result >= 0 && (flags & MAP_SHARED) != 0 && disk_check_own(fd) == 0;
+    const unsigned long inode = is_shared ? changes_inode_of(fd) : 0;
+    if (inode != 0)
+        inode_of(inode)->is_mapped = true;
+    if (inode != 0 && (access & PROT_WRITE) != 0)
+        changes_add_inode(FILE_MAPPED, inode);
     return result;
 }
 
+/* We do not know which file is at the address, so it counts for each one with a shared mapping. */
 static long sys_msync(void *address, size_t size, int flags)
 {
     const long result = real(msync, address, size, MS_ASYNC);
-    return result == 0 && (flags & MS_SYNC) != 0 ? sync_all() : result;
+    if (result != 0 || (flags & MS_SYNC) == 0)
+        return result;
+    const long begun = changes_await_sync();
+    for (int list = 0; list < COUNT_OF(machine->inodes); list++)
+        FOR_EACH (i, machine->inodes[list])
+            if (i->is_mapped)
+                changes_add_sync(i->real_number, begun);
+    return 0;
 }
 
 static long sys_memfd_create(const char *name, int flags)

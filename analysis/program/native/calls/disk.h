@@ -11,14 +11,14 @@ struct disk_file {
     struct file file;
     bool is_own; /* else it is read-only */
     bool is_listed;
-    struct buffer listing; /* of a folder, as getdents64() gives it */
-    long listed;           /* bytes of that */
+    unsigned long written_inode; /* the real one, if the file is open for writing; else 0 */
+    struct buffer listing;       /* of a folder, as getdents64() gives it */
+    long listed;                 /* bytes of that */
 };
 
 /* Takes a real descriptor. Returns the program's descriptor, or minus an error. */
 long disk_adopt(int real_fd, int flags, bool is_own);
-/* `flags` are those of the open file. */
-void disk_close_real(int fd, int flags);
+void disk_close_real(int fd);
 /* Gives a file of the node the simulated date: by its real path, or by `fd` if that is NULL. */
 void disk_changed(int fd, const char *real_path);
 /* The same, after a truncation. */

@@ -3,6 +3,7 @@
 #include <fcntl.h>
 #include <stdio.h>
 #include <string.h>
+#include <sys/mman.h>
 #include <sys/prctl.h>
 #include <unistd.h>
 
@@ -19,21 +20,32 @@
 /* A path with a constant length keeps the addresses of the stack the same in each installation. */
 #define PRELOAD "LD_PRELOAD=/proc/self/fd/1019"
 _Static_assert(REAL_LIBRARY == 1019, "PRELOAD names this descriptor");
+#define LAUNCHER "/proc/self/fd/1016"
+_Static_assert(REAL_LAUNCHER == 1016, "LAUNCHER names this descriptor");
 /* With restartable sequences, the real kernel would tell the number of the core. */
 #define TUNABLES "GLIBC_TUNABLES=glibc.pthread.rseq=0"
 
 static struct place place;
 
-static long read_head(char head[EXECUTABLE_HEAD])
+struct program_file exec_map(const char *path)
 {
     struct stat facts;
-    long result = real(lstat, place.real, &facts);
-    if (result < 0 || !S_ISREG(facts.st_mode) || real(access, place.real, X_OK) != 0)
-        return result < 0 ? result : -EACCES;
+    long result = path_resolve(AT_FDCWD, path, 0, &place);
+    if (result < 0 || (result = real(lstat, place.real, &facts)) < 0)
+        return (struct program_file){NULL, result};
+    if (!S_ISREG(facts.st_mode) || real(access, place.real, X_OK) != 0)
+        return (struct program_file){NULL, -EACCES};
+    if (facts.st_size == 0)
+        return (struct program_file){NULL, -ENOEXEC};
     const long fd = real(open, place.real, O_RDONLY);
-    result = fd < 0 ? fd : real(read, fd, head, EXECUTABLE_HEAD);
+    result = fd < 0 ? fd : real(mmap, NULL, facts.st_size, PROT_READ, MAP_PRIVATE, fd);
     real(close, fd);
-    return result;
+    return (struct program_file){(const char *) result, result < 0 ? result : facts.st_size};
+}
+
+void exec_unmap(struct program_file file)
+{
+    real(munmap, file.bytes, file.length);
 }
 
 /* Puts the interpreter of a script and its option before the words, and returns the first of them.
@@ -54,20 +66,23 @@ static const char **add_interpreter(const char **words, const char *script, char
     return words;
 }
 
-/* Leaves the file that Linux must run in `place`. */
-static long find_program(const char *path, const char ***words)
+/* Leaves the file that must run in `place`. */
+static long find_program(const char *path, const char ***words, struct executable *found)
 {
-    static char head[EXECUTABLE_HEAD], lines[SCRIPTS_MAX][SCRIPT_LINE];
+    static char lines[SCRIPTS_MAX][SCRIPT_LINE];
     for (int depth = 0; depth < SCRIPTS_MAX; depth++) {
-        long length = path_resolve(AT_FDCWD, path, 0, &place);
-        if (length < 0 || (length = read_head(head)) < 0)
-            return length;
-        const enum executable_kind kind = executable_kind_of(head, length);
-        if (kind == EXECUTABLE_DYNAMIC || kind == EXECUTABLE_UNKNOWN)
-            return kind == EXECUTABLE_DYNAMIC ? 0 : -ENOEXEC;
-        if (kind != EXECUTABLE_SCRIPT)
-            fail("%s %s", place.name, executable_obstacle(kind));
-        (void) snprintf(lines[depth], SCRIPT_LINE, "%.*s", (int) length - 2, head + 2);
+        const struct program_file file = exec_map(path);
+        if (file.length < 0)
+            return file.length;
+        *found = executable_read(file.bytes, file.length);
+        if (found->kind == EXECUTABLE_SCRIPT)
+            (void) snprintf(lines[depth], SCRIPT_LINE, "%.*s",
+                            (int) MIN(file.length - 2, SCRIPT_LINE), file.bytes + 2);
+        exec_unmap(file);
+        if (found->kind == EXECUTABLE_FOREIGN)
+            gap_end_run("%s %s", place.name, executable_obstacle(found->kind));
+        if (found->kind != EXECUTABLE_SCRIPT)
+            return found->kind == EXECUTABLE_UNKNOWN ? -ENOEXEC : 0;
         *words = add_interpreter(*words, path, lines[depth]);
         path = **words;
     }
@@ -107,7 +122,8 @@ static long complete_environment(const char *const *given, const char **all)
 
 static long sys_execve(const char *path, const char *const *given, const char *const *environment)
 {
-    static const char *room[2 * SCRIPTS_MAX + WORDS_MAX + 2], *variables[WORDS_MAX + 3];
+    static const char *room[2 * SCRIPTS_MAX + WORDS_MAX + 2],
+        *variables[WORDS_MAX + EXEC_ADDED_VARIABLES + 1];
     static char before[PATH_MAX];
     const char **words = room + 2 * SCRIPTS_MAX;
     int count = 0;
@@ -118,15 +134,22 @@ static long sys_execve(const char *path, const char *const *given, const char *c
         words[count] = given[count];
     }
     words[MAX(count, 1)] = NULL;
-    long result = find_program(path, &words);
+    struct executable found;
+    long result = find_program(path, &words, &found);
     if (result < 0 || (result = complete_environment(environment, variables)) < 0)
         return result;
-    strcpy(before, self->process->program);
-    strcpy(self->process->program, place.name);
+    struct process *p = self->process;
+    const bool was_go = p->is_go, needed_loader = p->needs_loader;
+    strcpy(before, p->program);
+    strcpy(p->program, place.name);
+    p->is_go = found.is_go;
+    p->needs_loader = found.kind == EXECUTABLE_STATIC;
     processor_set_faults(false);
-    result = real(execve, place.real, words, variables);
+    result = real(execve, p->needs_loader ? LAUNCHER : place.real, words, variables);
     processor_set_faults(true);
-    strcpy(self->process->program, before);
+    strcpy(p->program, before);
+    p->is_go = was_go;
+    p->needs_loader = needed_loader;
     return result;
 }
 
@@ -141,6 +164,7 @@ void exec_finish(void)
         if ((void *) p->actions[signal].handler != SIG_IGN)
             p->actions[signal] = (struct action){0};
     self->id = p->id;
+    self->is_monitor = false;
     self->number = p->threads_made = 1;
     self->signal_stack = (stack_t){.ss_flags = SS_DISABLE};
     const char *name = strrchr(p->program, '/') + 1;

@@ -43,6 +43,7 @@ static const struct {
     {IPPROTO_IP, IP_BIND_ADDRESS_NO_PORT, 0, true},
     {IPPROTO_IP, IP_MTU_DISCOVER, IP_PMTUDISC_WANT, false},
     {IPPROTO_IP, IP_RECVERR, 0, true},
+    {IPPROTO_IP, IP_PKTINFO, 0, true},
 };
 
 void socket_set_defaults(struct socket *s)
@@ -57,9 +58,7 @@ static long find_number(int level, int name)
     for (int i = 0; i < OPTION_COUNT; i++)
         if (numbers[i].level == level && numbers[i].name == name && name != 0)
             return i;
-    note("the socket option %d of level %d is not simulated, so it fails with ENOPROTOOPT", name,
-         level);
-    return -ENOPROTOOPT;
+    return gap_refuse(ENOPROTOOPT, "the socket option %d of level %d", name, level);
 }
 
 static bool is_timeout(int level, int name)
@@ -181,34 +180,32 @@ CALL_TABLE(option, CALL(setsockopt), CALL(getsockopt));
 
 /* ---- Interfaces ------------------------------------------------------------------------------ */
 
-static const char *const interfaces[] = {"lo", "eth0"};
-
 static long describe_interface(unsigned command, struct ifreq *r)
 {
-    const bool is_loopback = strcmp(r->ifr_name, interfaces[0]) == 0;
-    uint32_t address = is_loopback ? ADDRESS_LOOPBACK : machine->address;
-    if (!is_loopback && strcmp(r->ifr_name, interfaces[1]) != 0)
+    int index = INTERFACE_COUNT;
+    while (index > 0 && strcmp(r->ifr_name, host_interface(index).name) != 0)
+        index--;
+    if (index == 0)
         return -ENODEV;
+    const struct interface i = host_interface(index);
+    uint32_t address = i.address;
     memset(&r->ifr_ifru, 0, sizeof r->ifr_ifru);
     if (command == SIOCGIFFLAGS) {
-        r->ifr_flags
-            = IFF_UP | IFF_RUNNING | (is_loopback ? IFF_LOOPBACK : IFF_BROADCAST | IFF_MULTICAST);
+        r->ifr_flags = i.flags;
     } else if (command == SIOCGIFINDEX) {
-        r->ifr_ifindex = is_loopback ? 1 : 2;
+        r->ifr_ifindex = i.index;
     } else if (command == SIOCGIFMTU) {
-        r->ifr_mtu = is_loopback ? 65536 : 1500;
+        r->ifr_mtu = i.mtu;
     } else if (command == SIOCGIFHWADDR) {
-        address = is_loopback ? 0 : htonl(address);
+        address = (i.flags & IFF_LOOPBACK) != 0 ? 0 : htonl(address);
         memcpy(r->ifr_hwaddr.sa_data + 2, &address, sizeof address);
     } else if (command == SIOCGIFADDR || command == SIOCGIFNETMASK || command == SIOCGIFBRDADDR) {
         if (command != SIOCGIFADDR)
-            address = command == SIOCGIFNETMASK ? ADDRESS_MASK
-                      : is_loopback             ? 0
-                                                : ADDRESS_BROADCAST;
+            address = command == SIOCGIFNETMASK ? ADDRESS_MASK : i.broadcast;
         memcpy(&r->ifr_addr, &(struct sockaddr_in){AF_INET, 0, {htonl(address)}, {0}},
                sizeof r->ifr_addr);
     } else {
-        trap_unsupported("the command", command);
+        gap_argument("the command", command);
     }
     return 0;
 }
@@ -217,9 +214,9 @@ static long list_interfaces(struct ifconf *list)
 {
     const long room
         = list->ifc_req == NULL ? LONG_MAX : list->ifc_len / (long) sizeof(struct ifreq);
-    const long count = MIN(room, COUNT_OF(interfaces));
+    const long count = MIN(room, INTERFACE_COUNT);
     for (int i = 0; i < count && list->ifc_req != NULL; i++) {
-        strcpy(list->ifc_req[i].ifr_name, interfaces[i]);
+        strcpy(list->ifc_req[i].ifr_name, host_interface(i + 1).name);
         (void) describe_interface(SIOCGIFADDR, &list->ifc_req[i]);
     }
     list->ifc_len = count * sizeof(struct ifreq);
@@ -236,7 +233,7 @@ long socket_control(struct file *f, unsigned command, void *argument)
     if (command >> 8 != SOCK_IOC_TYPE)
         return -ENOTTY;
     if (command < SIOCGIFCONF)
-        trap_unsupported("the command", command);
+        gap_argument("the command", command);
     return command == SIOCGIFCONF ? list_interfaces(argument)
                                   : describe_interface(command, argument);
 }

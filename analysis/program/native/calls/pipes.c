@@ -5,6 +5,7 @@
 #include <string.h>
 #include <sys/socket.h>
 
+#include "analysis/program/native/calls/netlink.h"
 #include "analysis/program/native/calls/unix.h"
 #include "analysis/program/native/core/trap.h"
 
@@ -60,6 +61,8 @@ static long read_pipe(struct file *f, char *into, long size, struct transfer *t)
 static long write_pipe(struct file *f, const char *bytes, long length, struct transfer *t)
 {
     struct pipe_end *e = (struct pipe_end *) f, *peer = e->peer;
+    if (e->is_netlink)
+        return netlink_answer(e, bytes, length);
     if (!e->is_connected)
         return -ENOTCONN;
     if (peer == NULL || e->writes_no_more)
@@ -163,7 +166,7 @@ static long make_pair(int socket_type, int flags, int fds[2])
 static long sys_pipe2(int fds[2], int flags)
 {
     if ((flags & ~(O_CLOEXEC | O_NONBLOCK)) != 0)
-        trap_unsupported("the flags", flags);
+        gap_argument("the flags", flags);
     return make_pair(0, flags, fds);
 }
 

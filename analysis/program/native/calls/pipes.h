@@ -24,6 +24,7 @@ struct pipe_end {
     struct buffer place;   /* to which it is bound: a whole path, or an abstract name */
     struct unix_name name, peer_name;
     bool listens;
+    bool is_netlink; /* it has no peer: see netlink.h */
     struct pipe_end *backlog;
 };
 

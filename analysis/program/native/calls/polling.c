@@ -47,7 +47,7 @@ static long wait_for(long (*look)(void *), void *context, long delay, const uint
     if (result != -ETIMEDOUT)
         return result;
     if (delay == 0)
-        scheduler_count_call(true);
+        scheduler_charge(WORK_IDLE_CALL);
     return look(context);
 }
 
@@ -92,10 +92,10 @@ static long sys_poll(struct pollfd *items, unsigned count, int milliseconds)
 static long wait_and_tell(long (*look)(void *), void *context, struct timespec *t,
                           const uint64_t *mask)
 {
-    const long delay = clocks_join(t), began = machine->now;
+    const long delay = clocks_join(t), began = machine->clock;
     const long result = wait_for(look, context, delay, mask);
     if (delay > 0 && delay < NEVER)
-        *t = clocks_split(MAX(delay - (machine->now - began), 0));
+        *t = clocks_split(MAX(delay - (machine->clock - began), 0));
     return result;
 }
 
@@ -233,7 +233,7 @@ static long sys_epoll_ctl(int set, int command, int fd, const struct epoll_event
         return 0;
     }
     if (f->kind == FILE_EPOLL && (event->events & EPOLLET) != 0)
-        trap_unsupported("an epoll inside another one, and the events", event->events);
+        gap_argument("an epoll inside another one, and the events", event->events);
     if (w == NULL) {
         w = memory_take(sizeof *w);
         LIST_APPEND(e->watches, w);
@@ -280,9 +280,9 @@ static long wait_for_epoll(int set, struct epoll_event *events, int most, long d
     struct epoll *e = descriptor_of_kind(set, FILE_EPOLL);
     if (e == NULL || most <= 0)
         return descriptor_file(set) == NULL ? -EBADF : -EINVAL;
-    e->file.references++;
+    file_hold(&e->file);
     const long result = wait_for(collect, &(struct collected){e, events, most}, delay, mask);
-    file_release(&e->file);
+    file_let_go();
     return result;
 }
 

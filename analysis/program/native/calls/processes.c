@@ -9,10 +9,8 @@
 #include "analysis/program/native/calls/descriptors.h"
 #include "analysis/program/native/calls/signals.h"
 #include "analysis/program/native/calls/timers.h"
-#include "analysis/program/native/core/events.h"
 #include "analysis/program/native/core/scheduler.h"
 #include "analysis/program/native/core/trap.h"
-#include "analysis/program/native/network/host.h"
 
 #define INIT 1 /* the parent of an orphan */
 /* A program that fails sooner in its first life has a wrong command line or configuration. */
@@ -34,6 +32,8 @@ struct thread *process_add(void)
     struct process *p = memory_take(sizeof *p), *parent = self != NULL ? self->process : NULL;
     if (parent != NULL) {
         p->nice = parent->nice;
+        p->is_go = parent->is_go;
+        p->needs_loader = parent->needs_loader;
         memcpy(p->actions, parent->actions, sizeof p->actions);
         memcpy(p->limits, parent->limits, sizeof p->limits);
         memcpy(p->descriptors, parent->descriptors, sizeof p->descriptors);
@@ -66,8 +66,7 @@ long process_clone(unsigned long flags, long *stack, int *parent_id, int *child_
     greg_t *registers = trap_registers;
     const long kind = flags & ~(CLONE_CHILD_SETTID | CLONE_CHILD_CLEARTID | CLONE_PARENT_SETTID);
     if (kind != SIGCHLD && kind != (VFORK | SIGCHLD))
-        trap_unsupported("the flags", flags);
-    scheduler_collect_processes();
+        gap_argument("the flags", flags);
     struct thread *t = process_add();
     struct process *p = t->process;
     const int id = p->id;
@@ -77,10 +76,11 @@ long process_clone(unsigned long flags, long *stack, int *parent_id, int *child_
         memcpy(v->before, v->place, sizeof v->before);
         memcpy(v->after, v->place, sizeof v->after);
     }
-    const long real_id = real(fork, 0);
+    const long real_id = real(clone, CLONE_PARENT | SIGCHLD); /* the launcher watches all */
     if (real_id < 0)
-        fail("the real kernel gives no more processes: error %ld", -real_id);
+        gap_end_run("the host gives no more processes: error %ld", -real_id);
     if (real_id > 0) {
+        p->real_id = real_id;
         if ((flags & CLONE_PARENT_SETTID) != 0)
             *parent_id = id;
         if (v != NULL)
@@ -114,8 +114,8 @@ static long sys_vfork(void)
 void process_check_locks(const struct thread *t)
 {
     if (t->robust_locks != NULL && t->robust_locks->list.next != &t->robust_locks->list)
-        fail("a thread of %s ends while it holds a robust mutex, which is not simulated",
-             t->process->program);
+        gap_end_run("a thread of %s ends while it holds a robust mutex, which is not simulated",
+                    t->process->program);
 }
 
 void process_leave_program(void)
@@ -138,6 +138,35 @@ static void close_all(struct process *p)
         descriptor_close(p, fd);
 }
 
+static void forget(struct process *p)
+{
+    LIST_REMOVE(machine->processes, p);
+    memory_give(p);
+}
+
+void process_end_life(void)
+{
+    const int own_real_id = real(getpid, 0);
+    __atomic_store_n(&machine->is_alive, false, __ATOMIC_SEQ_CST);
+    FOR_EACH (p, machine->processes) {
+        if (!p->has_ended && p->real_id != own_real_id)
+            real(kill, p->real_id, SIGKILL);
+        close_all(p);
+        timers_forget(p, false);
+        memory_give(p->vfork);
+    }
+    while (machine->threads != NULL)
+        scheduler_remove(machine->threads);
+    for (;;)
+        real(exit_group, REAL_EXIT_STATUS);
+}
+
+void process_forget_all(void)
+{
+    while (machine->processes != NULL)
+        forget(machine->processes);
+}
+
 static _Noreturn void end_node(int status)
 {
     const char *what = WIFEXITED(status) ? "status" : "signal";
@@ -146,16 +175,8 @@ static _Noreturn void end_node(int status)
     if (status != 0 && is_early && !machine->is_stopping)
         fail("%s exited at its start with %s %d", machine->name, what, number);
     note("the process exits with %s %d", what, number);
-    FOR_EACH (p, machine->processes)
-        close_all(p);
-    (void) host_flush();
-    events_exit();
-}
-
-static void forget(struct process *p)
-{
-    LIST_REMOVE(machine->processes, p);
-    memory_give(p);
+    machine->has_exited = true;
+    process_end_life();
 }
 
 static struct origin origin_of_end(const struct process *p)
@@ -256,7 +277,7 @@ static long sys_waitid(int kind, int id, siginfo_t *info, int options, struct ru
     if (kind != P_ALL && kind != P_PID && kind != P_PGID)
         return -EINVAL;
     if ((options & WEXITED) == 0)
-        trap_unsupported("the options", options);
+        gap_argument("the options", options);
     const long result = await_child(kind == P_ALL   ? -1
                                     : kind == P_PID ? id
                                                     : -id,

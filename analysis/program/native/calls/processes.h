@@ -1,4 +1,4 @@
-/* The processes of a node. The node ends with its first process, as a container does. */
+/* The processes of a node. A life ends with its first process, as a container does. */
 #ifndef CONCLAVE_NATIVE_PROCESSES_H
 #define CONCLAVE_NATIVE_PROCESSES_H
 
@@ -9,11 +9,15 @@ struct thread *process_add(void);
 long process_clone(unsigned long flags, long *stack, int *parent_id, int *child_id);
 /* Whether the process is one that kill() or waitpid() means by this number. */
 bool process_matches(const struct process *p, int target);
-/* Fails the run if a thread ends while it holds a robust mutex. */
+/* Ends the run if a thread ends while it holds a robust mutex. */
 void process_check_locks(const struct thread *t);
 /* For execve: ends the other threads and the timers, and wakes a parent that waits in vfork(). */
 void process_leave_program(void);
 /* Ends the present process. `status` is what wait() gives. */
 _Noreturn void process_end(int status);
+/* Kills all processes, and closes their files. The launcher then serves the machine. */
+_Noreturn void process_end_life(void);
+/* Frees them. The launcher calls it when no real process waits for a baton any more. */
+void process_forget_all(void);
 
 #endif

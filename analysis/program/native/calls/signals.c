@@ -9,6 +9,7 @@
 #include "analysis/program/native/calls/polling.h"
 #include "analysis/program/native/calls/processes.h"
 #include "analysis/program/native/core/scheduler.h"
+#include "analysis/program/native/core/stacks.h"
 #include "analysis/program/native/core/trap.h"
 
 #define UNBLOCKABLE (SIGNAL_BIT(SIGKILL) | SIGNAL_BIT(SIGSTOP))
@@ -51,8 +52,8 @@ void signal_post(struct process *p, struct thread *only, int signal, struct orig
         return;
     uint64_t *set = only != NULL ? &only->pending : &p->pending;
     if (signal >= FIRST_QUEUED && (*set & SIGNAL_BIT(signal)) != 0)
-        fail("a queue of the real-time signal %d is not simulated; %s needs it", signal,
-             p->program);
+        gap_end_run("a queue of the real-time signal %d is not simulated; %s needs it", signal,
+                    p->program);
     struct thread *t = machine->threads;
     while (
         t != NULL
@@ -90,8 +91,8 @@ static void run_handler(siginfo_t *info, ucontext_t *context, uint64_t after)
     const int signal = info->si_signo;
     const struct action action = self->process->actions[signal];
     if (action.handler == NULL && (SIGNAL_BIT(signal) & STOPPING) != 0)
-        fail("stopping a process is not simulated; %s got the signal %d", self->process->program,
-             signal);
+        gap_end_run("stopping a process is not simulated; %s got the signal %d",
+                    self->process->program, signal);
     if (action.handler == NULL)
         process_end(signal);
     if ((action.flags & SA_RESETHAND) != 0)
@@ -100,7 +101,7 @@ static void run_handler(siginfo_t *info, ucontext_t *context, uint64_t after)
                   & ~UNBLOCKABLE;
     uint64_t *saved = (uint64_t *) &context->uc_sigmask;
     *saved = after;
-    action.handler(signal, info, context);
+    stacks_call_handler(&action, info, context);
     self->mask = *saved & ~UNBLOCKABLE;
     *saved = 0; /* Linux takes the real mask from here */
 }
@@ -167,7 +168,6 @@ static long sys_rt_sigpending(uint64_t *set)
     return 0;
 }
 
-/* Handlers run on the thread's own stack, so a stack that overflows fails the run. */
 static long sys_sigaltstack(const stack_t *next, stack_t *before)
 {
     const stack_t old = self->signal_stack;

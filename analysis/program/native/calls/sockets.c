@@ -4,6 +4,7 @@
 #include <poll.h>
 #include <string.h>
 
+#include "analysis/program/native/calls/netlink.h"
 #include "analysis/program/native/calls/transfers.h"
 #include "analysis/program/native/calls/unix.h"
 #include "analysis/program/native/core/trap.h"
@@ -191,6 +192,11 @@ static struct pipe_end *unix_socket(int fd)
     return socket_type_of(fd) > 0 ? descriptor_of_kind(fd, FILE_PIPE) : NULL;
 }
 
+static bool is_netlink(int fd)
+{
+    return unix_socket(fd) != NULL && unix_socket(fd)->is_netlink;
+}
+
 /* The result of a call that this descriptor cannot serve. */
 static long refusal(int fd)
 {
@@ -204,11 +210,12 @@ static long sys_socket(int family, int type, int protocol)
     const int kind = type & ~(SOCK_CLOEXEC | SOCK_NONBLOCK);
     if (family == AF_UNIX && (kind == SOCK_STREAM || kind == SOCK_DGRAM || kind == SOCK_SEQPACKET))
         return descriptor_add(&pipe_make_socket(kind)->file, type);
-    if (family != AF_INET && family != AF_UNIX) {
-        note("sockets of the family %s are not simulated, so socket() fails with EAFNOSUPPORT",
-             family == AF_INET6 ? "AF_INET6" : "AF_NETLINK or others");
-        return -EAFNOSUPPORT;
-    }
+    if (family == AF_NETLINK)
+        return netlink_open(type, protocol);
+    if (family == AF_INET6)
+        return gap_refuse(EAFNOSUPPORT, "IPv6");
+    if (family != AF_INET && family != AF_UNIX)
+        return gap_refuse(EAFNOSUPPORT, "the socket family %d", family);
     if (kind != SOCK_STREAM && kind != SOCK_DGRAM)
         return kind == SOCK_RAW ? -EPERM : -ESOCKTNOSUPPORT;
     if (protocol != 0 && protocol != (kind == SOCK_STREAM ? IPPROTO_TCP : IPPROTO_UDP))
@@ -222,13 +229,15 @@ static long sys_bind(int fd, const struct sockaddr_in *address, socklen_t size)
 {
     struct socket *s = descriptor_of_kind(fd, FILE_SOCKET);
     struct endpoint local;
+    if (is_netlink(fd))
+        return 0;
     if (unix_socket(fd) != NULL)
         return unix_bind(unix_socket(fd), address, size);
     const long result = s == NULL ? refusal(fd) : read_address(address, size, &local);
     return result < 0 ? result : host_bind(s, local);
 }
 
-static long sys_listen(int fd)
+static long sys_listen(int fd, unsigned backlog)
 {
     struct socket *s = descriptor_of_kind(fd, FILE_SOCKET);
     if (unix_socket(fd) != NULL && unix_socket(fd)->place.length > 0) {
@@ -242,6 +251,7 @@ static long sys_listen(int fd)
     if (need_port(s) != 0 || host_has_listener(s))
         return -EADDRINUSE;
     s->listens = true;
+    s->backlog = MIN(backlog, BACKLOG_MAX);
     return 0;
 }
 
@@ -252,7 +262,7 @@ static long sys_accept4(int fd, void *address, socklen_t *size, int flags)
         return unix_socket(fd) ? unix_accept(unix_socket(fd), address, size, flags) : refusal(fd);
     const long deadline = transfer_deadline(&listener->file, READING);
     long result = listener->is_stream ? 0 : -EOPNOTSUPP;
-    listener->file.references++;
+    file_hold(&listener->file);
     while (result == 0 && (s = first_waiting(listener)) == NULL)
         result = listener->listens ? transfer_wait(&listener->file, 0, deadline) : -EINVAL;
     if (s != NULL) {
@@ -260,7 +270,7 @@ static long sys_accept4(int fd, void *address, socklen_t *size, int flags)
         write_address(s->remote, address, size);
         result = descriptor_add(&s->file, flags);
     }
-    file_release(&listener->file);
+    file_let_go();
     return result;
 }
 
@@ -274,7 +284,7 @@ static long await_connection(struct socket *s, long if_unfinished)
 {
     const long deadline = transfer_deadline(&s->file, WRITING);
     long result = 0;
-    s->file.references++;
+    file_hold(&s->file);
     while (result == 0 && s->stream != NULL && s->stream->state == STREAM_CONNECTING)
         result = transfer_wait(&s->file, 0, deadline);
     if (result == 0 && s->established_as == 0) {
@@ -284,7 +294,7 @@ static long await_connection(struct socket *s, long if_unfinished)
         s->local.address = s->bound_address;
     }
     s->is_connected = result == 0;
-    file_release(&s->file);
+    file_let_go();
     return result == -EAGAIN ? if_unfinished : result;
 }
 
@@ -296,7 +306,7 @@ static long sys_connect(int fd, const struct sockaddr_in *address, socklen_t siz
         return unix_socket(fd) ? unix_connect(unix_socket(fd), address, size) : refusal(fd);
     if (address->sin_family == AF_UNSPEC) {
         if (s->is_stream)
-            trap_unsupported("TCP, and the family", AF_UNSPEC);
+            gap_argument("TCP, and the family", AF_UNSPEC);
         s->is_connected = false;
         s->local.address = s->bound_address;
         return 0;
@@ -327,7 +337,7 @@ static long sys_shutdown(int fd, int how)
         return 0;
     }
     if (!s->is_stream && s->is_connected)
-        trap_unsupported("UDP, and the mode", how);
+        gap_argument("UDP, and the mode", how);
     if (s->listens) {
         s->listens = how == SHUT_WR;
     } else if (s->stream != NULL && s->stream->state == STREAM_CONNECTING) {
@@ -345,6 +355,8 @@ static long sys_shutdown(int fd, int how)
 static long sys_getsockname(int fd, void *address, socklen_t *size)
 {
     const struct socket *s = descriptor_of_kind(fd, FILE_SOCKET);
+    if (is_netlink(fd))
+        return netlink_write_name(address, size);
     if (s == NULL)
         return unix_socket(fd) ? unix_write_name(&unix_socket(fd)->name, address, size)
                                : refusal(fd);
@@ -372,7 +384,7 @@ static long check_flags(int fd, int flags)
 {
     if ((flags & ~KNOWN_FLAGS) != 0
         || ((flags & MSG_TRUNC) != 0 && socket_type_of(fd) == SOCK_STREAM))
-        trap_unsupported("the flags", flags);
+        gap_argument("the flags", flags);
     return MIN(socket_type_of(fd), 0);
 }
 
@@ -384,6 +396,8 @@ static long sys_recvmsg(int fd, struct msghdr *m, int flags)
         return result;
     if (t.has_peer)
         write_address(t.peer, m->msg_name, &m->msg_namelen);
+    else if (is_netlink(fd))
+        (void) netlink_write_name(m->msg_name, &m->msg_namelen);
     else
         m->msg_namelen = 0;
     m->msg_flags = t.is_message && t.whole_length > result ? MSG_TRUNC : 0;
@@ -399,8 +413,9 @@ static long sys_sendmsg(int fd, const struct msghdr *m, int flags)
     struct transfer t = {.fd = fd, .offset = -1, .flags = flags};
     long result = check_flags(fd, flags);
     if (result == 0 && m->msg_controllen > 0 && unix_socket(fd) == NULL)
-        trap_unsupported("control messages of the length", m->msg_controllen);
-    t.has_peer = m->msg_name != NULL && m->msg_namelen > 0 && socket_type_of(fd) == SOCK_DGRAM;
+        gap_argument("control messages of the length", m->msg_controllen);
+    const bool takes_name = socket_type_of(fd) == SOCK_DGRAM && !is_netlink(fd);
+    t.has_peer = m->msg_name != NULL && m->msg_namelen > 0 && takes_name;
     if (result == 0 && t.has_peer) /* no Unix socket for datagrams has a name */
         result = unix_socket(fd) ? -ENOENT : read_address(m->msg_name, m->msg_namelen, &t.peer);
     if (result == 0 && m->msg_controllen > 0)

@@ -1,5 +1,5 @@
 /* What a program asks about its machine and its user, and the calls for its own memory. Every node
- * has the same hardware as a Go server, so that a seed repeats on other machines. */
+ * has the same hardware, so that a seed repeats on other machines. */
 #include <string.h>
 #include <sys/mman.h>
 #include <sys/prctl.h>
@@ -71,7 +71,7 @@ static long sys_prlimit64(int process, unsigned resource, const struct limit *ne
                           struct limit *before)
 {
     if (process != 0 && process != self->process->id)
-        trap_unsupported("the process", process);
+        gap_argument("the process", process);
     if (resource >= LIMIT_COUNT || (next != NULL && next->soft > next->hard))
         return -EINVAL;
     struct limit *limit = &self->process->limits[resource];
@@ -136,7 +136,7 @@ static long sys_prctl(int command, char *argument)
     case PR_CAPBSET_READ:
         return -EINVAL;
     default:
-        trap_unsupported("the command", command);
+        gap_argument("the command", command);
     }
 }
 

@@ -1,4 +1,5 @@
 /* Threads, and the futexes on which all their locks rest. */
+#include <asm/prctl.h>
 #include <linux/futex.h>
 #include <sched.h>
 #include <string.h>
@@ -6,12 +7,13 @@
 #include "analysis/program/native/calls/clocks.h"
 #include "analysis/program/native/calls/processes.h"
 #include "analysis/program/native/core/scheduler.h"
+#include "analysis/program/native/core/stacks.h"
 #include "analysis/program/native/core/trap.h"
+#include "analysis/program/native/go/monitor.h"
 
-#define THREAD_NEEDS                                                                               \
-    (CLONE_VM | CLONE_FS | CLONE_FILES | CLONE_SIGHAND | CLONE_THREAD | CLONE_SETTLS)
+#define THREAD_NEEDS (CLONE_VM | CLONE_FS | CLONE_FILES | CLONE_SIGHAND | CLONE_THREAD)
 #define THREAD_MAY_HAVE                                                                            \
-    (CLONE_SYSVSEM | CLONE_PARENT_SETTID | CLONE_CHILD_CLEARTID | CLONE_DETACHED)
+    (CLONE_SETTLS | CLONE_SYSVSEM | CLONE_PARENT_SETTID | CLONE_CHILD_CLEARTID | CLONE_DETACHED)
 
 /* ---- Futexes --------------------------------------------------------------------------------- */
 
@@ -49,9 +51,11 @@ static long futex_wait(int *address, int operation, const struct timespec *t, ui
     self->futex = address;
     self->futex_bits = bits;
     self->futex_is_shared = (operation & FUTEX_PRIVATE_FLAG) == 0;
+    self->slack = self->is_monitor ? MONITOR_SLACK : 0;
     const long outcome = is_delay ? scheduler_wait(NULL, clocks_after(time))
                                   : clocks_wait_until(NULL, clock, time);
     self->futex = NULL;
+    self->slack = 0;
     return outcome == -EINTR && t == NULL ? -ERESTART_CALL : outcome;
 }
 
@@ -77,36 +81,22 @@ static long sys_futex(int *address, int operation, int value, const struct times
     case FUTEX_UNLOCK_PI: /* so the C library learns that no lock inherits a priority */
         return -ENOSYS;
     default:
-        trap_unsupported("the operation", command);
+        gap_argument("the operation", command);
     }
 }
 
 /* ---- Threads --------------------------------------------------------------------------------- */
 
-/* A new thread begins here, and returns from its clone() with the result 0. */
-void thread_entry(void);
-__asm__(".pushsection .text\n"
-        ".globl thread_entry; .hidden thread_entry\n"
-        "thread_entry:\n"
-        "    pop %r8; pop %r9; pop %r10; pop %rdi; pop %rsi; pop %rdx\n"
-        "    xor %eax, %eax\n"
-        "    ret\n"
-        ".popsection");
-
 static long sys_clone(unsigned long flags, long *stack, int *parent_id, int *child_id, long storage)
 {
-    const greg_t *r = trap_registers;
     if ((flags & CLONE_THREAD) == 0)
         return process_clone(flags, stack, parent_id, child_id);
     if ((flags & ~THREAD_MAY_HAVE) != THREAD_NEEDS)
-        trap_unsupported("the flags", flags);
-    /* swap_stacks() takes the first seven words, and thread_entry() the others. */
-    const long frame[] = {r[REG_R15], r[REG_R14],          r[REG_R13], r[REG_R12], r[REG_RBX],
-                          r[REG_RBP], (long) thread_entry, r[REG_R8],  r[REG_R9],  r[REG_R10],
-                          r[REG_RDI], r[REG_RSI],          r[REG_RDX], r[REG_RIP]};
+        gap_argument("the flags", flags);
     struct thread *t = scheduler_add(self->process);
-    t->stack = memcpy(stack - COUNT_OF(frame), frame, sizeof frame);
-    t->storage = storage;
+    stacks_add_thread(t, trap_registers, stack);
+    if ((flags & CLONE_SETTLS) != 0)
+        t->storage = storage;
     if ((flags & CLONE_PARENT_SETTID) != 0)
         *parent_id = t->id;
     if ((flags & CLONE_CHILD_CLEARTID) != 0)
@@ -122,9 +112,22 @@ static long sys_exit(int status)
         (void) futex_wake(self->clears_at_exit, ~0u, 1, false);
     }
     FOR_EACH (t, machine->threads)
-        if (t->process == self->process && t != self)
+        if (t->process == self->process && t != self) {
+            stacks_drop_thread();
             scheduler_leave();
+        }
     process_end((status & 0xff) << 8);
+}
+
+static long sys_arch_prctl(int command, long *argument)
+{
+    if (command == ARCH_SET_FS)
+        self->storage = (long) argument;
+    else if (command == ARCH_GET_FS)
+        *argument = self->storage;
+    else
+        return -EINVAL;
+    return 0;
 }
 
 static long sys_gettid(void)
@@ -147,10 +150,11 @@ static long sys_set_robust_list(struct robust_list_head *locks)
 static long sys_sched_yield(void)
 {
     scheduler_yield();
-    scheduler_count_call(true);
+    scheduler_charge(WORK_IDLE_CALL);
     return 0;
 }
 
 CALL_TABLE(thread, CALL(futex), CALL(clone), CALL(exit), CALL(gettid), CALL(set_tid_address),
-           CALL(set_robust_list), CALL(sched_yield), CALL_AS(clone3, call_is_missing),
-           CALL_AS(rseq, call_is_missing), CALL_AS(membarrier, call_is_missing));
+           CALL(set_robust_list), CALL(sched_yield), CALL(arch_prctl),
+           CALL_AS(clone3, call_is_missing), CALL_AS(rseq, call_is_missing),
+           CALL_AS(membarrier, call_is_missing));

@@ -25,7 +25,7 @@ struct timer {
 static struct timer *add_timer(int clock)
 {
     if (clock != CLOCK_REALTIME && clock != CLOCK_MONOTONIC && clock != CLOCK_BOOTTIME)
-        trap_unsupported("the clock", clock);
+        gap_argument("the clock", clock);
     struct timer *t = file_make(FILE_COUNTER, sizeof *t, O_RDWR);
     t->ticks.is_timer = true;
     t->clock = clock;
@@ -74,8 +74,8 @@ long timers_fire(void)
 {
     long next = NEVER;
     FOR_EACH (t, machine->timers) {
-        if (t->at <= machine->now) {
-            const long count = t->period > 0 ? 1 + (machine->now - t->at) / t->period : 1;
+        if (t->at <= machine->clock) {
+            const long count = t->period > 0 ? 1 + (machine->clock - t->at) / t->period : 1;
             t->at = t->period > 0 ? MIN(t->at + count * t->period, NEVER) : NEVER;
             t->ticks.count += count;
             file_changed(&t->ticks.file);
@@ -103,7 +103,7 @@ static long get_time(const struct timer *t, struct itimerspec *present)
     if (present != NULL) {
         present->it_interval = clocks_split(t->period);
         present->it_value
-            = clocks_split(t->at < NEVER ? MAX(t->at - machine->now, MICROSECOND) : 0);
+            = clocks_split(t->at < NEVER ? MAX(t->at - machine->clock, MICROSECOND) : 0);
     }
     return 0;
 }
@@ -113,13 +113,13 @@ static long set_time(struct timer *t, int flags, const struct itimerspec *next,
 {
     const long value = clocks_join(&next->it_value), period = clocks_join(&next->it_interval);
     if ((flags & ~TIMER_ABSTIME) != 0)
-        trap_unsupported("the flags", flags);
+        gap_argument("the flags", flags);
     if (value < 0 || period < 0 || get_time(t, before) < 0)
         return -EINVAL;
     const long delay = flags != 0 ? value - clocks_read(t->clock) : value;
     t->ticks.count = 0;
     t->period = period;
-    t->at = value == 0 || value == NEVER ? NEVER : MIN(machine->now + delay, NEVER);
+    t->at = value == 0 || value == NEVER ? NEVER : MIN(machine->clock + delay, NEVER);
     t->is_at_date = flags != 0 && t->clock == CLOCK_REALTIME;
     (void) timers_fire();
     return 0;
@@ -228,7 +228,7 @@ static long sys_setitimer(int which, const struct itimerval *next, struct itimer
     if (before != NULL)
         (void) sys_getitimer(which, before);
     if (which != ITIMER_REAL && clocks_join(&exact.it_value) != 0)
-        trap_unsupported("the timer", which);
+        gap_argument("the timer", which);
     if (numbered(ALARM) == NULL)
         (void) add_numbered(CLOCK_MONOTONIC, ALARM);
     return which == ITIMER_REAL ? set_time(numbered(ALARM), 0, &exact, NULL) : 0;

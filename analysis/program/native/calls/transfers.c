@@ -79,10 +79,10 @@ long transfer(enum direction direction, const struct iovec *parts, long count, s
         = direction == READING ? file_type(f)->read != NULL : file_type(f)->write != NULL;
     if (!is_possible || count < 0 || count > IOV_MAX)
         return -EINVAL;
-    f->references++; /* another thread can close it meanwhile */
+    file_hold(f);
     const long result = count == 1 ? move_bytes(f, direction, parts->iov_base, parts->iov_len, t)
                                    : move_parts(f, direction, parts, count, t);
-    file_release(f);
+    file_let_go();
     return result;
 }
 

@@ -21,7 +21,7 @@ static long read_name(const void *address, socklen_t size, struct unix_name *nam
 {
     char path[sizeof name->address] = "";
     if (size == FAMILY_SIZE)
-        trap_unsupported("a name of the length", 0);
+        gap_argument("a name of the length", 0);
     if (size < FAMILY_SIZE || size > sizeof name->address)
         return -EINVAL;
     *name = (struct unix_name){.length = size - FAMILY_SIZE};
@@ -62,11 +62,13 @@ static struct pipe_end *bound_to_place(long length)
 long unix_bind(struct pipe_end *e, const void *address, socklen_t size)
 {
     struct unix_name name;
+    if (size == FAMILY_SIZE && e->socket_type == SOCK_DGRAM)
+        return 0; /* Linux would invent a name, but nobody can send to it */
     const long length = e->name.length > 0 ? -EINVAL : read_name(address, size, &name);
     if (length < 0)
         return length;
     if (e->socket_type == SOCK_DGRAM)
-        trap_unsupported("a Unix socket of the type", SOCK_DGRAM);
+        gap_argument("a Unix socket of the type", SOCK_DGRAM);
     const long result = *place.name != '\0'              ? disk_make_socket(place.name)
                         : bound_to_place(length) != NULL ? -EEXIST
                                                          : 0;
@@ -104,7 +106,7 @@ long unix_accept(struct pipe_end *listener, void *address, socklen_t *size, int 
 {
     const long deadline = transfer_deadline(&listener->file, READING);
     long result = 0;
-    listener->file.references++;
+    file_hold(&listener->file);
     while (result == 0 && listener->backlog == NULL)
         result = listener->listens && !listener->reads_no_more
                      ? transfer_wait(&listener->file, 0, deadline)
@@ -116,7 +118,7 @@ long unix_accept(struct pipe_end *listener, void *address, socklen_t *size, int 
         result = descriptor_add(&e->file, flags);
         file_release(&e->file);
     }
-    file_release(&listener->file);
+    file_let_go();
     return result;
 }
 
@@ -129,13 +131,13 @@ long unix_pack(const struct msghdr *m, struct parcel **parcel)
         return -EINVAL;
     const bool has_more = m->msg_controllen >= CMSG_ALIGN(c->cmsg_len) + sizeof *c;
     if (c->cmsg_level != SOL_SOCKET || c->cmsg_type != SCM_RIGHTS || has_more)
-        trap_unsupported("control messages of the length", m->msg_controllen);
+        gap_argument("control messages of the length", m->msg_controllen);
     const int *fds = (const int *) CMSG_DATA(c), count = (c->cmsg_len - sizeof *c) / sizeof *fds;
     for (int i = 0; i < count; i++)
         if (descriptor_file(fds[i]) == NULL || i == PARCEL_MAX)
             return i == PARCEL_MAX ? -EINVAL : -EBADF;
         else if (descriptor_file(fds[i])->kind == FILE_DISK) /* the receiver needs the real one */
-            trap_unsupported("a file of the disk as the descriptor", fds[i]);
+            gap_argument("a file of the disk as the descriptor", fds[i]);
     struct parcel *p = *parcel = memory_take(sizeof *p + count * sizeof(struct file *));
     for (; p->count < count; p->count++)
         (p->files[p->count] = descriptor_file(fds[p->count]))->references++;

@@ -4,6 +4,7 @@
 #include <sys/uio.h>
 
 #include "analysis/program/native/calls/clocks.h"
+#include "analysis/program/native/calls/processes.h"
 #include "analysis/program/native/calls/signals.h"
 #include "analysis/program/native/core/scheduler.h"
 #include "analysis/program/native/network/host.h"
@@ -31,6 +32,12 @@ void events_print(const char *text, long length)
         events_flush_output(true);
 }
 
+bool events_is_inside_line(void)
+{
+    const struct buffer *b = &machine->output;
+    return b->length > 0 && b->at[b->length - 1] != '\n';
+}
+
 void events_flush_output(bool is_last)
 {
     struct buffer *b = &machine->output;
@@ -49,14 +56,14 @@ void events_send(const struct packet *p)
     char name[8];
     buffer_add_text(b, b->length == 0 ? "{\"send\":[{\"to\":\"" : ",{\"to\":\"");
     buffer_add_text(b, address_name(p->to.address, name));
-    buffer_add_text(b, p->kind == PACKET_DATAGRAM ? "\",\"type\":\"UDP-datagram\",\"body\":"
+    buffer_add_text(b, p->kind >= PACKET_DATAGRAM ? "\",\"type\":\"UDP-datagram\",\"body\":"
                                                   : "\",\"type\":\"TCP-segment\",\"body\":");
     packet_write(p, b);
     buffer_add_text(b, "}");
 }
 
 /* Files are real, so the stored state only tells the next life that no fault has wiped them. */
-static void answer(long wake, bool exits)
+static void answer(long wake)
 {
     struct buffer *b = &machine->sends;
     buffer_add_text(b, b->length == 0 ? "{\"send\":[]" : "]");
@@ -64,10 +71,13 @@ static void answer(long wake, bool exits)
         buffer_add_number(b, ",\"wake\":", wake);
     if (machine->wants_sync)
         buffer_add_text(b, ",\"store\":\"its files\"");
-    buffer_add_text(b, exits ? ",\"exit\":true}\n" : "}\n");
+    if (machine->added_time > 0)
+        buffer_add_number(b, ",\"polled\":", machine->added_time);
+    buffer_add_text(b, machine->has_exited ? ",\"exit\":true}\n" : "}\n");
     machine->syncs_asked += machine->wants_sync;
-    machine->wants_sync = false;
-    events_flush_output(exits);
+    machine->wants_sync = machine->has_exited = false;
+    machine->added_time = 0;
+    events_flush_output(false);
     machine->awaits_event = true;
     write_all(REAL_ANSWERS, b->at, b->length);
     buffer_drop(b, b->length);
@@ -81,14 +91,12 @@ void events_sync(void)
         scheduler_wait_firmly(&machine->syncs_done, NEVER);
 }
 
-void events_exit(void)
-{
-    answer(NEVER, true);
-    for (;;)
-        (void) events_read();
-}
-
 /* ---- Events ---------------------------------------------------------------------------------- */
+
+static struct json_span last_event(void)
+{
+    return (struct json_span){machine->event.at, machine->event.length - 1};
+}
 
 struct json_span events_read(void)
 {
@@ -102,7 +110,7 @@ struct json_span events_read(void)
     }
     machine->awaits_event = false;
     b->at[b->length - 1] = '\0';
-    return (struct json_span){b->at, b->length - 1};
+    return last_event();
 }
 
 struct json_span events_field(struct json_span object, const char *name)
@@ -124,11 +132,11 @@ long events_number(struct json_span value)
 
 void events_exchange(long wake)
 {
-    enum { EVENT, NOW, WALL_OFFSET, FROM, BODY, COUNT, PEER, KEY_COUNT };
+    enum { EVENT, NOW, WALL_OFFSET, FROM, BODY, COUNT, PEER, PROCESS, KEY_COUNT };
     static const char *const keys[]
-        = {"event", "now", "wall_offset", "from", "body", "count", "peer"};
+        = {"event", "now", "wall_offset", "from", "body", "count", "peer", "process"};
     struct json_span v[KEY_COUNT] = {{0}};
-    answer(wake, false);
+    answer(wake);
     const struct json_span event = events_read();
     for (struct json_span key = {0}, value = {0}; json_span_next(event, &key, &value);)
         for (int i = 0; i < KEY_COUNT; i++)
@@ -144,8 +152,20 @@ void events_exchange(long wake)
         scheduler_wake_all(&machine->syncs_done);
     } else if (json_span_is(v[EVENT], "disconnect")) {
         host_disconnect(address_of(v[PEER].at + 1));
-    } else if (json_span_is(v[EVENT], STOP_EVENT)) {
+    } else if (json_span_is(v[EVENT], STOP_EVENT) && machine->is_alive) {
         machine->is_stopping = true;
         signal_post(machine->first, NULL, SIGTERM, (struct origin){SI_USER, 1, 0, 0});
     }
+    machine->is_starting = json_span_is(v[EVENT], "start");
+    machine->is_paused = json_span_is(v[PROCESS], "paused");
+    if (machine->is_alive && (machine->is_starting || json_span_is(v[PROCESS], "ended")))
+        process_end_life();
+}
+
+struct json_span events_await_start(void)
+{
+    while (!machine->is_starting)
+        events_exchange(host_flush());
+    machine->is_starting = false;
+    return last_event();
 }

@@ -13,10 +13,11 @@ struct json_span events_field(struct json_span object, const char *name);
 /* No value counts as 0. */
 long events_number(struct json_span value);
 
-/* Answers the last event, waits for the next one, and handles it. */
+/* Answers the last event, waits for the next one, and handles it. If that event ends the life, only
+ * the launcher returns. */
 void events_exchange(long wake);
-/* Answers that the node has ended. */
-_Noreturn void events_exit(void);
+/* Serves the network of a machine without processes. Returns the next event `start`. */
+struct json_span events_await_start(void);
 
 /* Adds a packet to the next answer. */
 void events_send(const struct packet *p);
@@ -25,6 +26,8 @@ void events_sync(void);
 
 /* Adds to the node's output. */
 void events_print(const char *text, long length);
+/* Whether the output ends with an incomplete line. */
+bool events_is_inside_line(void);
 /* Patterns need whole lines, so the begin of a line stays unless `is_last` is set. */
 void events_flush_output(bool is_last);
 

@@ -6,16 +6,22 @@
 #include <sys/mman.h>
 
 #include "analysis/program/native/core/events.h"
+#include "analysis/program/native/core/gaps.h"
 
 struct thread *self;
 
-static _Noreturn void answer_error(char *reason)
+/* The build puts this section last, at a fixed address. So the kernel always takes the same room,
+ * and a change of its code does not move the program's libraries, whose addresses can decide a
+ * run. */
+__asm__(".pushsection .last_byte, \"aw\", @nobits; .zero 1; .popsection");
+
+void machine_end_run(const char *key, char *reason)
 {
     char line[600];
     for (char *at = reason; *at != '\0'; at++)
         if (*at < ' ' || *at == '"' || *at == '\\')
             *at = '?';
-    real(write, REAL_ANSWERS, line, snprintf(line, sizeof line, "{\"error\":\"%s\"}\n", reason));
+    real(write, REAL_ANSWERS, line, snprintf(line, sizeof line, "{\"%s\":\"%s\"}\n", key, reason));
     for (;;)
         real(exit_group, REAL_EXIT_STATUS);
 }
@@ -25,16 +31,21 @@ void machine_map(void)
     if (real(mmap, machine, MACHINE_BYTES, PROT_READ | PROT_WRITE, MAP_SHARED | MAP_FIXED_NOREPLACE,
              REAL_MEMORY, 0)
         != (long) machine)
-        answer_error((char[]){"cannot map the memory of the simulated kernel"});
+        machine_end_run(GAP_KEY, (char[]){"the memory of the simulated kernel cannot be mapped"});
 }
 
 /* SplitMix64 */
-uint64_t machine_draw(void)
+uint64_t generator_draw(uint64_t *state)
 {
-    uint64_t z = machine->random += 0x9e3779b97f4a7c15;
+    uint64_t z = *state += 0x9e3779b97f4a7c15;
     z = (z ^ z >> 30) * 0xbf58476d1ce4e5b9;
     z = (z ^ z >> 27) * 0x94d049bb133111eb;
     return z ^ z >> 31;
+}
+
+uint64_t machine_draw(void)
+{
+    return generator_draw(&machine->random);
 }
 
 void machine_draw_bytes(void *into, long size)
@@ -53,7 +64,7 @@ void fail(const char *format, ...)
     (void) vsnprintf(reason, sizeof reason, format, arguments);
     va_end(arguments);
     events_flush_output(true);
-    answer_error(reason);
+    machine_end_run("error", reason);
 }
 
 void note(const char *format, ...)
@@ -68,7 +79,7 @@ void note(const char *format, ...)
     if (notes->length > 0 && memmem(notes->at, notes->length, line, strlen(line)) != NULL)
         return;
     buffer_add_text(notes, line);
-    if (machine->output.length > 0 && machine->output.at[machine->output.length - 1] != '\n')
+    if (events_is_inside_line())
         events_print("\n", 1);
     events_print(line, strlen(line));
 }

@@ -1,6 +1,6 @@
-/* The simulated kernel of one life of a node. Its state is in memory that the node's processes
- * share. Only one thread runs at a time, so nothing needs a lock. That memory holds no pointers to
- * code, because each process has the code at another address.
+/* The simulated kernel of a node, from its boot to its crash. Its state is in memory that the
+ * launcher and the node's processes share. Only one thread runs at a time, so nothing needs a lock.
+ * That memory holds no pointers to code, because each process has the code at another address.
  *
  * A time is a number of nanoseconds on the clock `now` of the protocol. */
 #ifndef CONCLAVE_NATIVE_MACHINE_H
@@ -54,13 +54,15 @@ struct process {
     struct process *next;
     struct process *parent; /* NULL: the first process, or an orphan */
     int id, group, session;
+    int real_id;
     int baton; /* a real futex: 1 lets this process run */
     int threads_made, timers_made;
     bool has_ended;
-    int status;          /* as wait() gives it */
-    struct vfork *vfork; /* on which its parent waits; or NULL */
-    long busy;           /* its processor time: see scheduler_count_call() */
-    int orphan_signal;   /* comes when the parent ends */
+    bool is_go, needs_loader; /* see executable.h */
+    int status;               /* as wait() gives it */
+    struct vfork *vfork;      /* on which its parent waits; or NULL */
+    long busy;                /* its processor time: see scheduler_charge() */
+    int orphan_signal;        /* comes when the parent ends */
     int nice;
     uint64_t pending;
     struct origin origins[SIGNAL_COUNT + 1];
@@ -76,22 +78,29 @@ struct thread {
     int id;
     int number; /* in its process, from 1 */
     char name[16];
-    void *stack;  /* while another thread of its process runs */
-    long storage; /* the register FS */
+    char *kernel_stack; /* its lowest address: see stacks.h */
+    void *stack;        /* while another thread of its process runs */
+    long storage;       /* the program's register FS */
 
     bool waits;
-    long ticket; /* the lowest one runs first, or is woken first */
+    long ticket; /* a futex wakes the lowest one first */
     const void *cause;
     long deadline;
     bool deadline_is_date; /* it moves if somebody sets the wall clock */
+    long slack;            /* the deadline alone wakes the node only so much later */
     long outcome;          /* of the wait */
+    struct file *held;     /* see file_hold() */
 
     int *futex, *clears_at_exit;
     uint32_t futex_bits;
     bool futex_is_shared;
     struct robust_list_head *robust_locks;
 
-    long counted_at, calls, naps; /* see scheduler_count_call() */
+    /* Since the thread last waited: see scheduler_charge(). */
+    long charged_at, polls, added_time;
+
+    bool is_monitor; /* Go's sysmon: see go/monitor.h */
+    long rested_at;
 
     uint64_t mask, pending;
     uint64_t usual_mask; /* while a call such as ppoll() has another one */
@@ -101,8 +110,9 @@ struct thread {
 
 struct machine {
     _Alignas(16) struct heap heap;
-    uint64_t random;
+    uint64_t random, order; /* generators: for the programs, and for the scheduler */
     long now, wall_offset;
+    long clock;  /* what the programs see: `now`, or a little more after their calls */
     long uptime; /* at the time 0 */
 
     char name[8]; /* such as n2 or s1 */
@@ -112,9 +122,15 @@ struct machine {
     char root[PATH_MAX];            /* the real folder in which the node's own folders are */
     char windows[2][NAME_MAX + 16]; /* real folders that these would hide: see paths.c */
 
+    /* A life lasts from an event `start` until its first process ends, or is killed. */
+    bool is_alive;
     long began_at; /* the start of the program */
-    bool is_first_life, is_stopping;
+    bool is_first_life, is_stopping, is_paused;
+    bool has_exited;  /* the next answer says so */
+    bool is_starting; /* `event` is a `start` that the launcher has yet to handle */
+    bool is_late;     /* Conclave's time limit is over, so the present thread must not wait */
     bool awaits_event;
+    long added_time; /* the most that a thread has got for polling, since the last answer */
     bool wants_sync;
     long syncs_asked, syncs_done;
     struct buffer event, sends, output;
@@ -122,7 +138,9 @@ struct machine {
 
     struct process *processes, *first;
     struct thread *threads, *running;
+    int baton_holder; /* a real process number */
     long tickets;
+    bool has_woken; /* the present call has made another thread ready */
     int last_id;
 
     struct socket *sockets;
@@ -131,23 +149,27 @@ struct machine {
     struct epoll *epolls;
     struct pipe_end *unix_sockets; /* those that are bound */
     struct timer *timers;
-    struct inode *inodes[256];
+    struct inode *inodes[4096];
     long last_inode;
     long writes;   /* those that changes.c has recorded */
     bool installs; /* the launcher writes the files of the server file, which no crash loses */
 };
 
-static struct machine *const machine = (struct machine *) 0x600000000000;
-/* The thread whose stack this real process is on. */
+/* Linux puts nothing near this address, even with address space randomization. */
+static struct machine *const machine = (struct machine *) 0x500000000000;
+/* The thread whose stack this real process is on. NULL in the launcher. */
 extern struct thread *self;
 
 /* Maps the memory behind REAL_MEMORY. */
 void machine_map(void);
+uint64_t generator_draw(uint64_t *state);
 /* The next random number of this life. */
 uint64_t machine_draw(void);
 void machine_draw_bytes(void *into, long size);
 
-/* Ends the run with this reason. */
+/* Answers with the reason under this key, and exits. It touches no shared state. */
+_Noreturn void machine_end_run(const char *key, char *reason);
+/* Ends the run for a fault of the program. gaps.h has the faults of Conclave. */
 __attribute__((noreturn, format(printf, 1, 2))) void fail(const char *format, ...);
 /* Adds a line to the node's output, unless this life has already written it. */
 void note(const char *format, ...) __attribute__((format(printf, 1, 2)));

@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "analysis/program/native/core/gaps.h"
 #include "analysis/program/native/core/machine.h"
 
 /* It precedes the memory of the caller. The size of a whole block is a power of two. */
@@ -14,7 +15,7 @@ static void *take_as_it_is(long size)
 {
     struct heap *heap = &machine->heap;
     if (size > MACHINE_BYTES)
-        fail("the simulated kernel has no more memory");
+        gap_end_run("the simulated kernel has no more memory");
     const int logarithm = 64 - __builtin_clzl(size + sizeof(struct block) + 15);
     struct block *block = heap->unused[logarithm];
     if (block != NULL) {
@@ -24,7 +25,8 @@ static void *take_as_it_is(long size)
     block = (struct block *) ((char *) (machine + 1) + heap->used);
     heap->used += 1L << logarithm;
     if (heap->used > MACHINE_BYTES - (long) sizeof *machine)
-        fail("the simulated kernel has no more memory; a program may not read what it receives");
+        gap_end_run(
+            "the simulated kernel has no more memory; a program may not read what it receives");
     block->logarithm = logarithm;
     return block + 1;
 }

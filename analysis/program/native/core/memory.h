@@ -36,7 +36,7 @@ struct heap {
     void *unused[64]; /* lists of blocks, by the logarithm of their size */
 };
 
-/* Returns zeroed memory, or fails the run. */
+/* Returns zeroed memory, or ends the run. */
 void *memory_take(long size);
 /* NULL is fine. */
 void memory_give(void *memory);

@@ -45,11 +45,16 @@ static void redirect(const Elf64_Ehdr *vdso, const Elf64_Sym *symbol, const char
     for (int i = 0; i < COUNT_OF(replacements); i++) {
         if (strcmp(name, replacements[i].name) != 0)
             continue;
-        char jump[5] = {(char) 0xe9}, *place = (char *) vdso + symbol->st_value;
-        const long distance = (char *) replacements[i].function - (place + sizeof jump);
-        memcpy(jump + 1, &distance, 4);
-        if (distance != (int32_t) distance || !overwrite(vdso, place, jump, sizeof jump))
-            fail("the kernel forbids Conclave to replace the clocks in the vDSO");
+        char near[] = "\xe9----", far[] = "\x48\xb8--------\xff\xe0"; /* jmp; movabs and jmp */
+        char *place = (char *) vdso + symbol->st_value;
+        const long distance = (char *) replacements[i].function - (place + sizeof near - 1);
+        memcpy(near + 1, &distance, 4);
+        memcpy(far + 2, &replacements[i].function, 8);
+        /* With random addresses, the vDSO can be far away. Its functions are aligned to 16
+         * bytes. */
+        const bool is_near = distance == (int32_t) distance;
+        if (!overwrite(vdso, place, is_near ? near : far, (is_near ? sizeof near : sizeof far) - 1))
+            gap_end_run("the host forbids Conclave to replace the clocks in the vDSO");
     }
 }
 
@@ -121,7 +126,7 @@ bool processor_emulate(greg_t *r)
     if (is_cpuid) {
         emulate_cpuid(r);
     } else if (is_rdtsc || is_rdtscp) { /* the counter has 1 GHz */
-        scheduler_count_call(true);
+        scheduler_charge(WORK_CLOCK);
         r[REG_RAX] = (uint32_t) clocks_read(CLOCK_MONOTONIC);
         r[REG_RDX] = clocks_read(CLOCK_MONOTONIC) >> 32;
         r[REG_RCX] = is_rdtscp ? 0 : r[REG_RCX];

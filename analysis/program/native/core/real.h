@@ -19,8 +19,9 @@ extern char gate_begin[], gate_end[];
  * ones. */
 enum {
     DESCRIPTORS_MAX = 1000,
-    REAL_CHANGES = 1017,
-    REAL_LOCK, /* the next life of the node waits until all processes have closed it */
+    REAL_LAUNCHER = 1016, /* see loader.h */
+    REAL_CHANGES,
+    REAL_LOCK, /* after a crash, the next launcher waits until all processes have closed it */
     REAL_LIBRARY,
     REAL_MEMORY,
     REAL_EVENTS,

@@ -2,60 +2,26 @@
 
 #include <linux/futex.h>
 #include <string.h>
-#include <sys/wait.h>
-#include <time.h>
 
 #include "analysis/program/native/calls/signals.h"
 #include "analysis/program/native/calls/timers.h"
 #include "analysis/program/native/core/events.h"
+#include "analysis/program/native/core/stacks.h"
+#include "analysis/program/native/core/trap.h"
 #include "analysis/program/native/network/host.h"
-
-/* A thread sleeps for NAP after CALLS_PER_NAP calls. If it still does not wait after some naps, it
- * is probably in a loop, and each idle call counts as many, so that the loop costs less. */
-#define NAP MILLISECOND
-#define CALLS_PER_NAP 2000
-#define PATIENT_NAPS 5
-#define IDLE_CALL_WEIGHT 100
-
-/* Saves the registers that a function must keep, stores the stack, and goes on with the other
- * one. */
-void swap_stacks(void **save, void *other);
-__asm__(".pushsection .text\n"
-        ".globl swap_stacks; .hidden swap_stacks\n"
-        "swap_stacks:\n"
-        "    push %rbp; push %rbx; push %r12; push %r13; push %r14; push %r15\n"
-        "    mov %rsp, (%rdi); mov %rsi, %rsp\n"
-        "    pop %r15; pop %r14; pop %r13; pop %r12; pop %rbx; pop %rbp\n"
-        "    ret\n"
-        ".popsection");
 
 /* ---- Real processes -------------------------------------------------------------------------- */
 
-void scheduler_collect_processes(void)
-{
-    for (int status = 0; real(wait4, -1, &status, WNOHANG, NULL) > 0;) {
-        const char *program = machine->running->process->program;
-        if (WIFSIGNALED(status))
-            fail("the real kernel has ended a process of %s with signal %d", program,
-                 WTERMSIG(status));
-        if (WEXITSTATUS(status) != REAL_EXIT_STATUS)
-            fail("cannot load %s: status %d", program, WEXITSTATUS(status));
-    }
-}
-
-/* A process that the real kernel has ended never passes the baton on, so its parent looks for
- * it. */
 void scheduler_await_baton(struct process *p)
 {
-    const struct timespec look_after = {0, 200 * MILLISECOND};
     while (__atomic_exchange_n(&p->baton, 0, __ATOMIC_SEQ_CST) == 0)
-        if (real(futex, &p->baton, FUTEX_WAIT, 0, &look_after) == -ETIMEDOUT)
-            scheduler_collect_processes();
+        real(futex, &p->baton, FUTEX_WAIT, 0, NULL);
 }
 
 static void pass_baton(struct process *from, struct process *to)
 {
     const bool has_ended = from->has_ended;
+    __atomic_store_n(&machine->baton_holder, to->real_id, __ATOMIC_SEQ_CST);
     __atomic_store_n(&to->baton, 1, __ATOMIC_SEQ_CST);
     real(futex, &to->baton, FUTEX_WAKE, 1);
     if (has_ended)
@@ -65,33 +31,48 @@ static void pass_baton(struct process *from, struct process *to)
 
 /* ---- Choosing a thread ----------------------------------------------------------------------- */
 
-static struct thread *first_ready(void)
+static bool is_chosen_of(long count)
 {
-    struct thread *first = NULL;
+    return count == 1 || generator_draw(&machine->order) % count == 0;
+}
+
+/* The present thread is ready only if it yields. It then comes after the others, and Go's monitor
+ * comes last. */
+static struct thread *choose_ready(void)
+{
+    struct thread *chosen = NULL, *last = NULL;
+    long count = 0;
     FOR_EACH (t, machine->threads) {
+        const bool yields = t == self && !t->waits;
         if (t->waits && t->deadline <= machine->now)
             scheduler_wake(t, -ETIMEDOUT);
-        if (!t->waits && (first == NULL || t->ticket < first->ticket))
-            first = t;
+        if (t->waits)
+            continue;
+        if (!yields && !t->is_monitor)
+            chosen = is_chosen_of(++count) ? t : chosen;
+        else if (last == NULL || !t->is_monitor)
+            last = t;
     }
-    return first;
+    return chosen != NULL ? chosen : last;
 }
 
 /* The network sends only when all threads wait, so that their writes share packets. */
 static struct thread *await_ready(void)
 {
     struct thread *next;
-    while ((next = first_ready()) == NULL) {
+    while ((next = choose_ready()) == NULL) {
         long wake = host_flush();
         const long timer = timers_fire();
         bool is_any_ready = false;
         wake = MIN(wake, timer);
         FOR_EACH (t, machine->threads) {
             is_any_ready |= !t->waits;
-            wake = MIN(wake, t->deadline);
+            wake = MIN(wake, t->deadline + t->slack);
         }
         if (!is_any_ready)
             events_exchange(wake);
+        while (machine->is_paused)
+            events_exchange(host_flush());
     }
     return next;
 }
@@ -100,16 +81,12 @@ static struct thread *await_ready(void)
 static void run_others(struct thread *old)
 {
     machine->running = await_ready();
+    machine->has_woken = false;
     if (machine->running->process != old->process)
         pass_baton(old->process, machine->running->process);
     self = machine->running;
-    if (self == old)
-        return;
-    __asm__ volatile("rdfsbase %0; wrfsbase %1"
-                     : "=&r"(old->storage)
-                     : "r"(self->storage)
-                     : "memory");
-    swap_stacks(&old->stack, self->stack);
+    if (self != old)
+        stacks_swap(&old->stack, self->stack);
 }
 
 /* ---- Waiting --------------------------------------------------------------------------------- */
@@ -147,7 +124,7 @@ void scheduler_wake(struct thread *t, long outcome)
         return;
     t->waits = false;
     t->outcome = outcome;
-    t->ticket = ++machine->tickets;
+    machine->has_woken = true;
 }
 
 void scheduler_wake_all(const void *cause)
@@ -159,22 +136,51 @@ void scheduler_wake_all(const void *cause)
 
 void scheduler_yield(void)
 {
-    self->ticket = ++machine->tickets;
     run_others(self);
 }
 
-void scheduler_count_call(bool is_idle)
+/* Patterns need whole lines, and some programs write the newline in a call of its own. */
+void scheduler_preempt(void)
 {
-    if (self->counted_at != machine->now)
-        self->calls = self->naps = 0;
-    self->calls += is_idle && self->naps >= PATIENT_NAPS ? IDLE_CALL_WEIGHT : 1;
-    if (self->calls >= CALLS_PER_NAP) {
-        (void) scheduler_wait_firmly(NULL, machine->now + NAP);
-        self->process->busy += NAP;
-        self->calls = 0;
-        self->naps++;
-    }
-    self->counted_at = machine->now;
+    const bool may_yield = machine->has_woken && !machine->is_late && !events_is_inside_line();
+    machine->has_woken = false;
+    if (may_yield && is_chosen_of(2))
+        scheduler_yield();
+}
+
+/* ---- The cost of calls ----------------------------------------------------------------------- */
+
+/* The costs are about those of a real machine. At these costs, a thread that polls would make the
+ * simulation slower than real time. So each time that it has polled PATIENT_POLLS times without
+ * waiting, its polls cost twice as much. Conclave reports that added time. */
+static const struct {
+    long cost;
+    long polls; /* a trap takes the host a hundred times as long as a read of the clock */
+} works[] = {[WORK_CLOCK] = {40, 1}, [WORK_CALL] = {500, 0}, [WORK_IDLE_CALL] = {500, 100}};
+#define PATIENT_POLLS 1000000
+#define DOUBLINGS_MAX 11
+#define POLL_COST_MAX (50 * MICROSECOND)
+
+/* The clock leads the simulation by less than this. Each sleep to catch up is an event. */
+#define LEAD_MAX (100 * MICROSECOND)
+#define POLLING_LEAD_MAX MILLISECOND
+
+void scheduler_charge(enum work work)
+{
+    if (self->charged_at != machine->now)
+        self->polls = self->added_time = 0;
+    self->polls += works[work].polls;
+    const long doublings = works[work].polls > 0 ? self->polls / PATIENT_POLLS : 0;
+    const long cost = MIN(works[work].cost << MIN(doublings, DOUBLINGS_MAX), POLL_COST_MAX);
+    machine->clock += cost;
+    self->process->busy += cost;
+    self->added_time += cost - works[work].cost;
+    machine->added_time = MAX(machine->added_time, self->added_time);
+    const long lead = machine->clock - machine->now;
+    const long most = self->added_time > 0 ? POLLING_LEAD_MAX : LEAD_MAX;
+    if (lead >= most && !machine->is_late)
+        trap_sleep(lead - lead % most);
+    self->charged_at = machine->now;
 }
 
 /* ---- Beginning and ending -------------------------------------------------------------------- */
@@ -185,19 +191,23 @@ struct thread *scheduler_add(struct process *p)
     *t = (struct thread){.process = p,
                          .id = ++machine->last_id,
                          .number = ++p->threads_made,
-                         .ticket = ++machine->tickets,
                          .signal_stack.ss_flags = SS_DISABLE};
     if (self != NULL) {
         t->mask = self->mask;
+        t->storage = self->storage;
+        t->kernel_stack = self->kernel_stack; /* the child of a fork has a copy of it */
         memcpy(t->name, self->name, sizeof t->name);
     }
     LIST_APPEND(machine->threads, t);
+    machine->has_woken = true;
     return t;
 }
 
 void scheduler_remove(struct thread *t)
 {
     LIST_REMOVE(machine->threads, t);
+    if (t->held != NULL)
+        file_release(t->held);
     memory_give(t);
 }
 

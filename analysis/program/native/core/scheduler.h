@@ -1,5 +1,6 @@
-/* Decides which thread runs. A thread runs until it waits; then the one runs that has been ready
- * for longest. If none is ready, the node answers Conclave, and time passes.
+/* Decides which thread runs, and what its calls cost. A thread runs until it waits, or until it has
+ * made another one ready; then the seed chooses among those that are ready. If none is, the node
+ * answers Conclave, and time passes.
  *
  * The threads of a process are stacks in one real thread. Processes are real, and pass a baton. */
 #ifndef CONCLAVE_NATIVE_SCHEDULER_H
@@ -16,22 +17,28 @@ long scheduler_wait_firmly(const void *cause, long deadline);
 void scheduler_wake(struct thread *t, long outcome);
 void scheduler_wake_all(const void *cause);
 
-/* Lets the other ready threads run first. */
+/* Lets another thread run, if one is ready. */
 void scheduler_yield(void);
-/* Computing takes no time. So time would stand while a thread keeps asking for it, or for anything
- * else. After many calls at one instant, this lets the thread sleep. `is_idle`: the call only
- * asks. */
-void scheduler_count_call(bool is_idle);
+/* At the end of a call: if it has made another thread ready, the seed decides which one goes on. */
+void scheduler_preempt(void);
+
+enum work {
+    WORK_CLOCK,    /* a read of a clock, without a system call */
+    WORK_CALL,     /* a system call */
+    WORK_IDLE_CALL /* one that has only asked whether there is something to do */
+};
+/* Moves the machine's clock by the cost of the work. Computing takes no time, so only this lets
+ * time pass for a thread that never waits. The thread may sleep until the simulation has caught
+ * up. */
+void scheduler_charge(enum work work);
 
 /* Adds a thread that is ready. */
 struct thread *scheduler_add(struct process *p);
-/* Frees a thread other than the present one. */
+/* Frees a thread that will not run again. */
 void scheduler_remove(struct thread *t);
 /* Frees the present thread. If its process has ended, the real process ends, too. */
 _Noreturn void scheduler_leave(void);
 /* A new real process calls this before it touches the machine. */
 void scheduler_await_baton(struct process *p);
-/* Collects real processes that have ended, and fails the run if one has escaped the simulation. */
-void scheduler_collect_processes(void);
 
 #endif

@@ -1,13 +1,14 @@
 #include "analysis/program/native/core/trap.h"
 
-#include <dlfcn.h>
-#include <execinfo.h>
-#include <string.h>
 #include <sys/prctl.h>
+#include <sys/statfs.h>
 
 #include "analysis/program/native/calls/signals.h"
+#include "analysis/program/native/core/hang.h"
 #include "analysis/program/native/core/processor.h"
 #include "analysis/program/native/core/scheduler.h"
+#include "analysis/program/native/core/stacks.h"
+#include "analysis/program/native/go/goroutines.h"
 
 #define CALL_NUMBERS 512
 #define HAS_RESTORER 0x04000000
@@ -34,34 +35,21 @@ static const char *const names[CALL_NUMBERS] = {
 };
 
 static const struct call *calls[CALL_NUMBERS];
-static int last_call;
+int trap_number;
 greg_t *trap_registers;
 
-static const char *name_of(long number)
+const char *trap_call_name(int number)
 {
-    return number >= 0 && number < CALL_NUMBERS && names[number] != NULL ? names[number]
-                                                                         : "unnamed";
+    return number >= 0 && number < CALL_NUMBERS ? names[number] : NULL;
 }
 
-void trap_unsupported(const char *what, long number)
+void trap_sleep(long delay)
 {
-    fail("the system call %s with %s %#lx is not simulated; %s made it", name_of(last_call), what,
-         number, self->process->program);
-}
-
-long call_succeeds(void)
-{
-    return 0;
-}
-
-long call_is_missing(void)
-{
-    return -ENOSYS;
-}
-
-long call_is_forbidden(void)
-{
-    return -EPERM;
+    long number = SLEEP_CALL;
+    if (stacks_is_in_kernel())
+        (void) scheduler_wait_firmly(NULL, machine->now + delay);
+    else
+        __asm__ volatile("syscall" : "+a"(number) : "D"(delay) : "rcx", "r11", "memory");
 }
 
 /* ---- Real signals ---------------------------------------------------------------------------- */
@@ -69,33 +57,52 @@ long call_is_forbidden(void)
 static long perform(int number, greg_t *r)
 {
     const struct call *call = number >= 0 && number < CALL_NUMBERS ? calls[number] : NULL;
-    /* Programs that try a call which is newer than our headers also know kernels without it. */
-    if (call == NULL && number > SYS_faccessat2 && strcmp(name_of(number), "unnamed") == 0)
-        return -ENOSYS;
     if (call == NULL)
-        fail("the system call %s (%d) is not simulated; %s made it", name_of(number), number,
-             self->process->program);
-    last_call = number;
+        return gap_call(number);
+    trap_number = number;
     trap_registers = r;
     if (call->function == NULL)
         return gate(number, r[REG_RDI], r[REG_RSI], r[REG_RDX], r[REG_R10], r[REG_R8], r[REG_R9]);
-    return ((long (*)(long, long, long, long, long, long)) call->function)(
+    const long result = ((long (*)(long, long, long, long, long, long)) call->function)(
         r[REG_RDI], r[REG_RSI], r[REG_RDX], r[REG_R10], r[REG_R8], r[REG_R9]);
+    if (result == -ENOSPC || result == -EDQUOT)
+        gap_full_disk();
+    return result;
+}
+
+static long answer_call(int number, ucontext_t *context)
+{
+    long result;
+    bool restarts;
+    processor_relax();
+    do {
+        result = perform(number, context->uc_mcontext.gregs);
+        scheduler_charge(result == -EAGAIN ? WORK_IDLE_CALL : WORK_CALL);
+        scheduler_preempt();
+        restarts = signal_deliver(context, result == -EINTR || result == -ERESTART_CALL);
+    } while (result == -ERESTART_CALL && restarts);
+    return result == -ERESTART_CALL ? -EINTR : result;
 }
 
 static void on_call(int signal, siginfo_t *info, void *context)
 {
     (void) signal;
     greg_t *registers = ((ucontext_t *) context)->uc_mcontext.gregs;
-    long result;
-    bool restarts;
-    processor_relax();
-    do {
-        result = perform(info->si_syscall, registers);
-        scheduler_count_call(result == -EAGAIN);
-        restarts = signal_deliver(context, result == -EINTR || result == -ERESTART_CALL);
-    } while (result == -ERESTART_CALL && restarts);
-    registers[REG_RAX] = result == -ERESTART_CALL ? -EINTR : result;
+    stacks_enter_kernel();
+    goroutines_turns = 0;
+    if (info->si_syscall == SLEEP_CALL) {
+        trap_sleep(registers[REG_RDI]);
+        (void) signal_deliver(context, false);
+    } else {
+        registers[REG_RAX] = answer_call(info->si_syscall, context);
+    }
+    stacks_leave_kernel();
+}
+
+static bool is_real_disk_full(void)
+{
+    struct statfs facts;
+    return real(statfs, machine->root, &facts) == 0 && facts.f_bavail == 0;
 }
 
 static void on_fault(int signal, siginfo_t *info, void *context)
@@ -103,30 +110,18 @@ static void on_fault(int signal, siginfo_t *info, void *context)
     extern const char __ehdr_start[], __etext[];
     greg_t *registers = ((ucontext_t *) context)->uc_mcontext.gregs;
     const char *place = (const char *) registers[REG_RIP];
-    if (info->si_code == SI_KERNEL && processor_emulate(registers)) {
+    const bool is_ours = stacks_is_in_kernel() || (place >= __ehdr_start && place < __etext);
+    stacks_enter_kernel();
+    if (signal == SIGBUS && is_real_disk_full()) /* a write through a mapping */
+        gap_full_disk();
+    if (info->si_code == SI_KERNEL && processor_emulate(registers))
         (void) signal_deliver(context, false);
-        return;
-    }
-    if (place >= __ehdr_start && place < __etext)
-        fail("the system call %s got a wrong address from %s", name_of(last_call),
-             self->process->program);
-    signal_deliver_fault(signal, info, context);
-}
-
-/* Leaves out the frames of this handler, which come before the interrupted place. */
-static void print_stack(const void *interrupted)
-{
-    void *frames[32];
-    const int count = backtrace(frames, COUNT_OF(frames));
-    int first = 0;
-    while (first < count && frames[first] != interrupted)
-        first++;
-    for (int i = first; i < count; i++) {
-        Dl_info place = {.dli_fname = "code without a file"};
-        (void) dladdr(frames[i], &place);
-        note("#%d %s in %s+%#lx", i - first, place.dli_sname != NULL ? place.dli_sname : "?",
-             place.dli_fname, (long) frames[i] - (long) place.dli_fbase);
-    }
+    else if (is_ours)
+        gap_end_run("the system call %s got a wrong address from %s, and EFAULT is not simulated",
+                    trap_call_name(trap_number), self->process->program);
+    else
+        signal_deliver_fault(signal, info, context);
+    stacks_leave_kernel();
 }
 
 /* Conclave sends this signal to all processes when its time limit is over. */
@@ -134,22 +129,17 @@ static void on_time_limit(int signal, siginfo_t *info, void *context)
 {
     (void) signal;
     (void) info;
-    Dl_info place = {.dli_fname = "code without a file"};
-    if (machine->awaits_event || machine->running != self)
-        return;
-    const void *interrupted = (void *) ((ucontext_t *) context)->uc_mcontext.gregs[REG_RIP];
-    (void) dladdr(interrupted, &place);
-    print_stack(interrupted);
-    fail("thread %d (%s) of %s spins in %s: it has not waited for anything within "
-         "--program-timeout, and no other thread can run until it does",
-         self->number, self->name, self->process->program, place.dli_fname);
+    const bool has_baton
+        = __atomic_load_n(&machine->baton_holder, __ATOMIC_SEQ_CST) == real(getpid, 0);
+    if (has_baton && !machine->awaits_event)
+        hang_report(((ucontext_t *) context)->uc_mcontext.gregs);
 }
 
 /* Handlers switch threads and call the program, so no real signal is ever blocked. */
 static void catch_signal(int signal, void (*handler)(int, siginfo_t *, void *))
 {
-    const struct action action
-        = {handler, SA_SIGINFO | SA_NODEFER | SA_RESTART | HAS_RESTORER, gate_return, 0};
+    const int flags = SA_SIGINFO | SA_ONSTACK | SA_NODEFER | SA_RESTART | HAS_RESTORER;
+    const struct action action = {handler, flags, gate_return, 0};
     real(rt_sigaction, signal, &action, NULL, sizeof action.mask);
 }
 
@@ -158,7 +148,7 @@ void trap_continue(void)
     if (real(prctl, PR_SET_SYSCALL_USER_DISPATCH, PR_SYS_DISPATCH_ON, gate_begin,
              (long) gate_end - (long) gate_begin, NULL)
         != 0)
-        fail("the kernel has refused syscall user dispatch");
+        gap_end_run("the host has refused syscall user dispatch");
 }
 
 void trap_begin(void)
@@ -171,6 +161,7 @@ void trap_begin(void)
             calls[call->number] = call;
     for (int i = 0; i < COUNT_OF(faults); i++)
         catch_signal(faults[i], on_fault);
+    stacks_begin();
     catch_signal(SIGSYS, on_call);
     catch_signal(SIGURG, on_time_limit);
     trap_continue();

@@ -5,6 +5,7 @@
 
 #include <ucontext.h>
 
+#include "analysis/program/native/core/gaps.h"
 #include "analysis/program/native/core/machine.h"
 
 /* A function for a call has the arguments of that call, and returns a long: the result, or minus
@@ -31,19 +32,21 @@ CALL_FAMILIES(DECLARE_FAMILY)
 /* A result for a call that a signal has interrupted, and that SA_RESTART begins again. */
 #define ERESTART_CALL 512
 
-/* The registers of the present call. Valid until the thread waits. */
+/* No call of Linux has this number. Its argument is that of trap_sleep(). */
+#define SLEEP_CALL 511
+
+/* The number and the registers of the present call. Valid until the thread waits. */
+extern int trap_number;
 extern greg_t *trap_registers;
+/* NULL: our headers know no such call. */
+const char *trap_call_name(int number);
 
 /* From now on, no system call of this process reaches Linux. */
 void trap_begin(void);
 /* The same after a real fork. */
 void trap_continue(void);
-/* Fails the run: "CALL with WHAT NUMBER is not simulated". Valid until the thread waits. */
-_Noreturn void trap_unsupported(const char *what, long number);
-
-/* Functions for calls that always have the same result. */
-long call_succeeds(void);
-long call_is_missing(void); /* as in an older kernel; programs then take another way */
-long call_is_forbidden(void);
+/* Lets other threads run for so long. Threads switch only inside a trap, so outside of one, as in a
+ * function of the vDSO, this raises one. */
+void trap_sleep(long delay);
 
 #endif

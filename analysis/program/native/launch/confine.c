@@ -37,7 +37,7 @@ static bool forbid_sockets(void)
                   == 0;
 }
 
-const char *confine_process(void)
+const char *confine_process(bool is_go)
 {
     sigset_t none;
     int *address;
@@ -50,7 +50,7 @@ const char *confine_process(void)
         return "the kernel was built without CONFIG_CHECKPOINT_RESTORE";
     if ((getauxval(AT_HWCAP2) & HWCAP2_FSGSBASE) == 0)
         return "the processor or the kernel lacks the instructions FSGSBASE";
-    if (personality(ADDR_NO_RANDOMIZE) < 0)
+    if (personality(ADDR_NO_RANDOMIZE) < 0 && !is_go)
         return "personality(ADDR_NO_RANDOMIZE) is forbidden; a container's seccomp profile must "
                "allow it";
     if (!forbid_sockets())
@@ -58,7 +58,6 @@ const char *confine_process(void)
     if (!set_limit(RLIMIT_NOFILE, REAL_DESCRIPTORS_END) || !set_limit(RLIMIT_STACK, STACK_BYTES))
         return "the hard limits must allow 1024 open files, and a stack of 8 MiB";
     (void) set_limit(RLIMIT_CORE, 0);
-    (void) prctl(PR_SET_CHILD_SUBREAPER, 1);
     return access("/proc/self/fd", R_OK) == 0 ? NULL : "/proc is not mounted";
 }
 

@@ -2,8 +2,11 @@
 #ifndef CONCLAVE_NATIVE_CONFINE_H
 #define CONCLAVE_NATIVE_CONFINE_H
 
-/* Takes real sockets away, and makes addresses repeat. Returns what the machine lacks, or NULL. */
-const char *confine_process(void);
+#include <stdbool.h>
+
+/* Takes real sockets away, and makes addresses repeat. Returns what the machine lacks, or NULL. Go
+ * chooses the addresses of its heap itself, so it can do without that. */
+const char *confine_process(bool is_go);
 /* If the kernel has Landlock, it refuses writes outside the real folder. */
 void confine_writes(const char *folder);
 

@@ -1,8 +1,9 @@
-/* The program that Conclave starts for each life of a node. It reads the event `start`, makes the
- * simulated kernel and the node's folders, and becomes the first process. From there on it runs
- * inside the simulation: it writes the node's files, waits for its turn, and runs the command.
+/* The program that Conclave starts when a node boots. It makes the simulated kernel and the node's
+ * folders, and stays until the machine crashes. For each event `start` it forks the first process,
+ * which runs inside the simulation: it writes the node's files, and runs the command. The launcher
+ * is the real parent of all processes, and serves the network while there are none.
  *
- * Its only argument is the path of the library. */
+ * Its arguments are the path of the library, and `go` if the command is written in Go. */
 #include <fcntl.h>
 #include <stdio.h>
 #include <stdlib.h>
@@ -10,6 +11,7 @@
 #include <sys/file.h>
 #include <sys/mman.h>
 #include <sys/resource.h>
+#include <sys/wait.h>
 #include <unistd.h>
 
 #include "analysis/program/disk/file_changes.h"
@@ -34,11 +36,15 @@ static const char *const variables[][2] = {
 
 static void need(bool succeeded, const char *what)
 {
+    if (!succeeded && (errno == ENOSPC || errno == EDQUOT))
+        gap_full_disk();
+    if (!succeeded && self == NULL)
+        gap_end_run("the host refuses %s: %s", what, strerror(errno));
     if (!succeeded)
         fail("cannot prepare %s: %s", what, strerror(errno));
 }
 
-/* Decodes a string as bytes_add_string() writes it. The text lives until execve. */
+/* Decodes a string as bytes_add_string() writes it. The text stays. */
 static char *text_of(struct json_span value)
 {
     char *text = memory_take(value.length), *end = text;
@@ -77,7 +83,9 @@ static const char *arrange_descriptors(const char *library)
         return "the library conclave-native.so cannot be read";
     if (dup2(0, REAL_EVENTS) < 0 || dup2(1, REAL_OUTPUT) < 0 || dup2(3, REAL_ANSWERS) < 0)
         return "only `conclave --program SERVER_FILE` can start this program";
-    real(close_range, 3, REAL_CHANGES, 0);
+    if (dup2(open("/proc/self/exe", O_RDONLY), REAL_LAUNCHER) < 0)
+        return "the launcher cannot be read";
+    real(close_range, 3, REAL_LAUNCHER - 1, 0);
     real(close_range, REAL_DESCRIPTORS_END, ~0u, 0);
     return NULL;
 }
@@ -99,9 +107,9 @@ static void describe_node(struct json_span start)
     (void) address_name(machine->address, machine->name);
     /* Programs take their random numbers from the time and their process number. If all nodes had
      * the same ones, they would run in step. */
-    machine->random = events_number(events_field(start, "seed"));
-    machine->last_id = 1000 + machine_draw() % 30000;
-    machine->uptime = 1000 * SECOND + machine_draw() % (1000 * SECOND);
+    uint64_t boot = ~events_number(events_field(start, "seed"));
+    machine->last_id = 1000 + generator_draw(&boot) % 30000;
+    machine->uptime = 1000 * SECOND + generator_draw(&boot) % (1000 * SECOND);
     clocks_set(events_number(events_field(start, "now")),
                events_number(events_field(start, "wall_offset")));
 }
@@ -150,7 +158,7 @@ static void make_folders(struct json_span start)
     machine->is_first_life = mkdir(machine->name, 0700) == 0;
     need(chdir(machine->name) == 0 && getcwd(machine->root, sizeof machine->root) != NULL,
          "the node's folder");
-    /* Processes of the last life may still be dying, and hold locks on files. */
+    /* After a crash, the processes may still be dying, and hold locks on files. */
     const int lock = open(".", O_RDONLY);
     need(dup2(lock, REAL_LOCK) >= 0 && close(lock) == 0 && flock(REAL_LOCK, LOCK_EX) == 0,
          "the node's lock");
@@ -173,6 +181,8 @@ static void make_first_process(void)
     self = machine->running = process_add();
     struct process *p = machine->first = self->process;
     strcpy(p->program, "/launcher");
+    p->real_id = getpid();
+    __atomic_store_n(&machine->baton_holder, p->real_id, __ATOMIC_SEQ_CST);
     for (int i = 0; i < LIMIT_COUNT; i++)
         p->limits[i] = (struct limit){RLIM_INFINITY, RLIM_INFINITY};
     p->limits[RLIMIT_NOFILE] = (struct limit){DESCRIPTORS_MAX, DESCRIPTORS_MAX};
@@ -219,26 +229,72 @@ static _Noreturn void run_command(struct json_span server)
     fail("cannot run %s: %s", program, strerror(errno));
 }
 
+/* ---- Lives ----------------------------------------------------------------------------------- */
+
+static void begin_life(struct json_span start)
+{
+    machine->random = events_number(events_field(start, "seed"));
+    machine->order = machine_draw();
+    machine->is_alive = true;
+    machine->is_stopping = false;
+    machine->syncs_asked = machine->syncs_done = 0;
+    buffer_free(&machine->notes);
+    buffer_free(&machine->output);
+    const pid_t id = fork();
+    need(id >= 0, "the first process");
+    if (id > 0)
+        return;
+    make_first_process();
+    /* The next event takes the place of this one. */
+    start.at = memcpy(memory_take(start.length + 1), start.at, start.length);
+    trap_begin();
+    run_command(events_field(start, "server"));
+}
+
+/* Only the holder of the baton leaves the shared state to us. If another process has died, the
+ * holder still runs. */
+static _Noreturn void report_accident(pid_t id, int status)
+{
+    if (id != __atomic_load_n(&machine->baton_holder, __ATOMIC_SEQ_CST))
+        machine_end_run(GAP_KEY, (char[]){"the host has killed a process of the node"});
+    const char *program = machine->running->process->program;
+    if (WIFSIGNALED(status))
+        gap_end_run("the host has ended a process of %s with signal %d", program, WTERMSIG(status));
+    fail("cannot load %s: status %d", program, WEXITSTATUS(status));
+}
+
+static void await_end_of_life(void)
+{
+    int status;
+    for (pid_t id; (id = wait(&status)) > 0;) {
+        const bool is_regular = WIFEXITED(status) && WEXITSTATUS(status) == REAL_EXIT_STATUS;
+        if (!is_regular && __atomic_load_n(&machine->is_alive, __ATOMIC_SEQ_CST))
+            report_accident(id, status);
+    }
+    if (machine->is_alive) /* the run has ended */
+        _exit(REAL_EXIT_STATUS);
+    process_forget_all();
+    machine->is_first_life = false;
+}
+
 int main(int count, char **words)
 {
-    const char *missing = confine_process();
+    const char *missing = confine_process(count == 3 && strcmp(words[2], "go") == 0);
     if (missing == NULL)
-        missing = arrange_descriptors(count == 2 ? words[1] : "");
+        missing = arrange_descriptors(count >= 2 ? words[1] : "");
     if (missing != NULL) {
         fputs(missing, stderr);
         return 1;
     }
     machine_map();
     real(write, REAL_ANSWERS, FIRST_LINE, strlen(FIRST_LINE));
-    const struct json_span read = events_read();
-    const struct json_span start
-        = {memcpy(memory_take(read.length + 1), read.at, read.length), read.length};
-    const struct json_span server = events_field(start, "server");
+    struct json_span start = events_read();
     describe_node(start);
     make_folders(start);
-    path_open_window(0, text_of(events_field(server, "here")));
-    path_open_window(1, text_of(events_field(server, "program")));
-    make_first_process();
-    trap_begin();
-    run_command(server);
+    path_open_window(0, text_of(events_field(events_field(start, "server"), "here")));
+    path_open_window(1, text_of(events_field(events_field(start, "server"), "program")));
+    for (;; start = events_await_start()) {
+        begin_life(start);
+        await_end_of_life();
+    }
 }

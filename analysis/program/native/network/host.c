@@ -1,6 +1,7 @@
 #include "analysis/program/native/network/host.h"
 
 #include <fcntl.h>
+#include <net/if.h>
 #include <netinet/in.h>
 #include <string.h>
 
@@ -10,6 +11,16 @@
 #define LOOPBACK_DELAY (50 * MICROSECOND)
 
 /* ---- Addresses ------------------------------------------------------------------------------- */
+
+struct interface host_interface(int index)
+{
+    const int up = IFF_UP | IFF_RUNNING;
+    if (index == 1)
+        return (struct interface){"lo", index, up | IFF_LOOPBACK, 65536, ADDRESS_LOOPBACK, 0};
+    return (struct interface){
+        "eth0",           index, up | IFF_BROADCAST | IFF_MULTICAST, 1500, machine->address,
+        ADDRESS_BROADCAST};
+}
 
 bool host_owns(uint32_t address)
 {
@@ -47,6 +58,23 @@ static bool is_free_for(const struct socket *s, struct endpoint e, bool may_shar
     return true;
 }
 
+bool host_may_reuse_port(const struct socket *s)
+{
+    return s->options[OPTION_REUSE_ADDRESS] != 0 || s->options[OPTION_REUSE_PORT] != 0;
+}
+
+/* An accepted connection holds the port of its listener, also after its process has ended. */
+static bool is_held_by_connection(const struct socket *s, int port)
+{
+    FOR_EACH (other, machine->streams) {
+        const bool holds = other->state != STREAM_ENDED || other->holds_port_until > machine->now;
+        const bool shares = host_may_reuse_port(s) && host_may_reuse_port(other->socket);
+        if (other->is_passive && other->socket->local.port == port && holds && !shares)
+            return true;
+    }
+    return false;
+}
+
 bool host_has_listener(const struct socket *s)
 {
     return !is_free_for(s, s->local, true);
@@ -60,6 +88,8 @@ long host_bind(struct socket *s, struct endpoint local)
     if (local.address != ADDRESS_ANY && !host_owns(local.address)
         && !address_is_group(local.address))
         return -EADDRNOTAVAIL;
+    if (s->is_stream && is_held_by_connection(s, local.port))
+        return -EADDRINUSE;
     const int start = machine_draw() % PORT_COUNT;
     for (int i = 0; i < (is_chosen ? 1 : PORT_COUNT); i++) {
         local.port = is_chosen ? local.port : FIRST_PORT + (start + i) % PORT_COUNT;
@@ -129,7 +159,7 @@ void host_close_socket(struct socket *s)
 /* Of several sockets on one port, the source decides which one gets a packet. */
 static struct socket *receiver_of(const struct packet *p)
 {
-    const bool is_stream = p->kind != PACKET_DATAGRAM;
+    const bool is_stream = p->kind < PACKET_DATAGRAM;
     struct socket *chosen = NULL;
     unsigned count = 0;
     FOR_EACH (s, machine->sockets) {
@@ -164,7 +194,12 @@ void host_emit(const struct packet *p)
     *link = copy;
 }
 
-/* Only a node's own kernel reports a closed port: there is no ICMP between nodes. */
+static void refuse(struct socket *s)
+{
+    s->error = ECONNREFUSED;
+    file_changed(&s->file);
+}
+
 void host_send_datagram(struct socket *s, struct packet p)
 {
     const uint32_t to = p.to.address;
@@ -184,10 +219,11 @@ void host_send_datagram(struct socket *s, struct packet p)
              to >> 24, to >> 16 & 255, to >> 8 & 255, to & 255);
         return;
     }
-    if (s->is_connected && host_owns(p.to.address) && receiver_of(&p) == NULL) {
-        s->error = ECONNREFUSED;
-        file_changed(&s->file);
+    if (s->is_connected && host_owns(to) && receiver_of(&p) == NULL) {
+        refuse(s);
+        return;
     }
+    p.connection = s->is_connected;
     host_emit(&p);
 }
 
@@ -212,15 +248,44 @@ static bool hears_group(const struct socket *s, const struct packet *p)
 
 static void take_datagram(struct socket *s, const struct packet *p)
 {
-    if (s == NULL || s->datagram_count == QUEUE_MAX)
+    if (s->datagram_count == QUEUE_MAX)
         return;
     LIST_APPEND(s->datagrams, packet_copy(p));
     s->datagram_count++;
     file_changed(&s->file);
 }
 
+/* Linux reports a closed port only to a connected socket, so the others get no ICMP here. */
+static void receive_udp(const struct packet *p)
+{
+    struct socket *receiver = p->group == 0 ? receiver_of(p) : NULL;
+    if (p->kind == PACKET_UNREACHABLE) {
+        if (receiver != NULL && receiver->is_connected)
+            refuse(receiver);
+    } else if (p->group != 0) {
+        FOR_EACH (s, machine->sockets)
+            if (hears_group(s, p))
+                take_datagram(s, p);
+    } else if (receiver != NULL) {
+        take_datagram(receiver, p);
+    } else if (p->connection != 0) {
+        host_emit(&(struct packet){.kind = PACKET_UNREACHABLE, .from = p->to, .to = p->from});
+    }
+}
+
+/* Linux drops a SYN if more connections than the backlog wait for accept(). */
+static bool has_full_backlog(const struct socket *listener)
+{
+    int count = 0;
+    FOR_EACH (s, machine->sockets)
+        count += s->listener == listener && s->established_as != 0;
+    return count > listener->backlog;
+}
+
 static void take_connection(struct socket *listener, const struct packet *p)
 {
+    if (has_full_backlog(listener))
+        return;
     struct socket *s = host_add_socket(true);
     s->listener = listener;
     s->local = p->to;
@@ -233,12 +298,8 @@ static void take_connection(struct socket *listener, const struct packet *p)
 
 void host_receive(const struct packet *p)
 {
-    if (p->kind == PACKET_DATAGRAM) {
-        FOR_EACH (s, machine->sockets)
-            if (p->group != 0 && hears_group(s, p))
-                take_datagram(s, p);
-        if (p->group == 0)
-            take_datagram(receiver_of(p), p);
+    if (p->kind >= PACKET_DATAGRAM) {
+        receive_udp(p);
         return;
     }
     FOR_EACH (s, machine->streams)
@@ -286,7 +347,8 @@ long host_flush(void)
         const long timer = stream_next_timer(s);
         const bool never_opened = s->socket->listener != NULL && s->socket->established_as == 0;
         next = MIN(next, timer);
-        if (s->state == STREAM_ENDED && (s->socket->is_closed || never_opened))
+        const bool is_over = s->state == STREAM_ENDED && s->holds_port_until <= machine->now;
+        if (is_over && (s->socket->is_closed || never_opened))
             free_socket(s->socket);
     }
     return next;

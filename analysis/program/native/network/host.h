@@ -29,6 +29,7 @@ struct socket {
     struct file file;
     struct socket *next;
     bool is_stream, listens;
+    int backlog;
     bool is_closed;    /* it stays until its stream has ended */
     bool is_connected; /* connect() has reported that, or accept() has made the socket */
     bool is_bound;     /* it holds its port against bind() */
@@ -46,10 +47,21 @@ struct socket {
     uint32_t groups[GROUPS_MAX]; /* 0: a free place */
 };
 
+#define INTERFACE_COUNT 2
+struct interface {
+    const char *name;
+    int index, flags, mtu;
+    uint32_t address, broadcast;
+};
+/* The index begins with 1. */
+struct interface host_interface(int index);
+
 struct socket *host_add_socket(bool is_stream);
 void host_close_socket(struct socket *s);
 /* Chooses a free port if the endpoint has none. Returns 0, or minus an error. */
 long host_bind(struct socket *s, struct endpoint local);
+/* Whether it has SO_REUSEADDR or SO_REUSEPORT. */
+bool host_may_reuse_port(const struct socket *s);
 /* Whether another socket listens where this one would. */
 bool host_has_listener(const struct socket *s);
 /* Completes both ends of a packet from the socket. Returns 0, or minus an error. */

@@ -5,7 +5,8 @@
 
 #include "analysis/program/native/core/events.h"
 
-static const char *const kinds[] = {PACKET_KIND_NAMES};
+static const char *const kinds[]
+    = {"syn", "syn_ack", "data", "gap", "keep_alive", "reset", "udp", "unreachable"};
 
 uint32_t address_of(const char *name)
 {
@@ -130,7 +131,7 @@ struct packet *packet_read(struct json_span body, uint32_t from, uint32_t to)
     *p = (struct packet){.from.address = from, .to.address = to, .bytes = (char *) (p + 1)};
     for (struct json_span key = {0}, value = {0}; json_span_next(body, &key, &value);)
         if (json_span_is(key, "kind"))
-            while (p->kind < PACKET_DATAGRAM && !json_span_is(value, kinds[p->kind]))
+            while (p->kind < PACKET_UNREACHABLE && !json_span_is(value, kinds[p->kind]))
                 p->kind++;
         else if (json_span_is(key, "from_port"))
             p->from.port = events_number(value);

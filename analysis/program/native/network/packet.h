@@ -1,11 +1,10 @@
-/* Addresses, and the messages that carry TCP and UDP. Go servers write the same ones: see
- * go/internal/network/packet.go. */
+/* Addresses, and the messages that carry TCP and UDP. The frozen kernel of gobuild understands
+ * them, too: see go/internal/network/packet.go. */
 #ifndef CONCLAVE_NATIVE_PACKET_H
 #define CONCLAVE_NATIVE_PACKET_H
 
 #include "analysis/base/json_span.h"
-#include "analysis/program/native/core/machine.h"
-#include "network_rules.inc" /* the build takes them from go/internal/network/rules.go */
+#include "analysis/program/native/network/rules.h"
 
 /* Addresses and ports are in the byte order of the host. */
 #define ADDRESS_ANY 0u
@@ -18,14 +17,24 @@ struct endpoint {
     int port;
 };
 
-enum packet_kind { PACKET_KINDS };
+enum packet_kind {
+    PACKET_SYN,
+    PACKET_SYN_ACK,
+    PACKET_DATA, /* also a plain acknowledgement, and a FIN */
+    PACKET_GAP,  /* an acknowledgement that reports later bytes, as SACK does */
+    PACKET_KEEP_ALIVE,
+    PACKET_RESET,
+    PACKET_DATAGRAM,
+    PACKET_UNREACHABLE /* ICMP: nobody has the port of a datagram */
+};
 
 struct packet {
     struct packet *next;
     enum packet_kind kind;
     struct endpoint from, to;
-    uint32_t group;   /* the address of a broadcast or multicast, of which this is one copy; or 0 */
-    long connection;  /* tells a connection from an earlier one with the same ports */
+    uint32_t group;  /* the address of a broadcast or multicast, of which this is one copy; or 0 */
+    long connection; /* tells a connection from an earlier one with the same ports; a datagram has 1
+                       * if its socket is connected */
     long offset, ack; /* in bytes from the start of the stream; a FIN counts as one */
     bool fin;
     const char *bytes;

@@ -42,14 +42,18 @@ static long user_timeout(const struct stream *s)
 
 /* ---- Sending --------------------------------------------------------------------------------- */
 
+static void retry_after(struct stream *s, long delay)
+{
+    s->retry_at = machine->now + delay;
+    if (user_timeout(s) > 0)
+        s->retry_at = MIN(s->retry_at, s->waiting_since + user_timeout(s));
+}
+
 static void set_retry(struct stream *s)
 {
     s->retry_at = NEVER;
-    if (first_flight(s) == NULL)
-        return;
-    s->retry_at = machine->now + MIN((s->round_trip + TIMEOUT_MIN) << s->retries, TIMEOUT_MAX);
-    if (user_timeout(s) > 0)
-        s->retry_at = MIN(s->retry_at, s->waiting_since + user_timeout(s));
+    if (first_flight(s) != NULL)
+        retry_after(s, MIN((s->round_trip + TIMEOUT_MIN) << s->retries, TIMEOUT_MAX));
 }
 
 static void go_back(struct stream *s)
@@ -74,6 +78,7 @@ static void transmit(struct stream *s)
         if (s->highest == s->acked)
             s->waiting_since = machine->now;
         s->sent += p.length + p.fin;
+        s->closes_first |= p.fin && !s->got_fin;
         const struct flight flight = {s->sent, machine->now, p.offset < s->highest};
         buffer_add(&s->flights, &flight, sizeof flight);
         s->highest = MAX(s->highest, s->sent);
@@ -95,7 +100,7 @@ static void retry(struct stream *s)
     } else if (s->state == STREAM_ESTABLISHED) {
         go_back(s);
     } else {
-        s->retry_at = machine->now + (HANDSHAKE_TIMEOUT << s->retries);
+        retry_after(s, HANDSHAKE_TIMEOUT << s->retries);
         greet(s);
     }
 }
@@ -114,13 +119,29 @@ static long probe_at(const struct stream *s)
            + (options[OPTION_KEEP_IDLE] + s->probes * options[OPTION_KEEP_INTERVAL]) * SECOND;
 }
 
+/* TCP_USER_TIMEOUT takes the place of the number of probes (tcp_keepalive_timer() of Linux). */
+static bool has_probed_enough(const struct stream *s)
+{
+    if (user_timeout(s) > 0)
+        return s->probes > 0 && machine->now - s->heard_at >= user_timeout(s);
+    return s->probes >= s->socket->options[OPTION_KEEP_COUNT];
+}
+
+/* Only a later bind() without SO_REUSEADDR can notice TIME_WAIT. */
+static void finish(struct stream *s)
+{
+    if (s->is_passive && s->closes_first && !host_may_reuse_port(s->socket))
+        s->holds_port_until = machine->now + (s->got_fin ? TIME_WAIT : 0);
+    end(s, 0);
+}
+
 static void probe(struct stream *s)
 {
-    if (s->probes >= s->socket->options[OPTION_KEEP_COUNT]) {
+    if (has_probed_enough(s)) {
         stream_abort(s, ETIMEDOUT);
         return;
     }
-    /* After a pause, the probes that were due must not count as unanswered. */
+    /* If this event comes late, the probes that were due must not count as unanswered. */
     s->heard_at += machine->now - probe_at(s);
     s->probes++;
     emit_plain(s, PACKET_KEEP_ALIVE);
@@ -137,7 +158,7 @@ void stream_flush(struct stream *s)
         emit_plain(s, PACKET_DATA);
     const bool is_probe_due = probe_at(s) <= machine->now;
     if (s->socket->is_closed && s->fin_is_acked && (s->got_fin || is_probe_due))
-        end(s, 0);
+        finish(s);
     else if (is_probe_due)
         probe(s);
 }
@@ -263,8 +284,9 @@ void stream_open(struct socket *socket, long connection, enum stream_state state
     *s = (struct stream){.socket = socket,
                          .connection = connection,
                          .state = state,
-                         .retry_at = machine->now + HANDSHAKE_TIMEOUT,
+                         .is_passive = state == STREAM_ACCEPTING,
                          .waiting_since = machine->now};
+    retry_after(s, HANDSHAKE_TIMEOUT);
     LIST_APPEND(machine->streams, s);
     greet(s);
 }

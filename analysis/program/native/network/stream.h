@@ -1,5 +1,4 @@
-/* One end of a TCP connection. Go servers have the same rules in go/internal/network/stream.go, and
- * tests/go/same_tcp.sh requires the same packets of both. */
+/* One end of a TCP connection. */
 #ifndef CONCLAVE_NATIVE_STREAM_H
 #define CONCLAVE_NATIVE_STREAM_H
 
@@ -13,13 +12,16 @@ struct flight {
     bool is_repeated;
 };
 
-/* It lives until it has ended, and its socket is closed. */
+/* It lives until it has ended, its socket is closed, and it holds no port. */
 struct stream {
     struct stream *next;
     struct socket *socket; /* its own from the first packet on, also before accept() */
     long connection;
     enum stream_state state;
     bool reads_no_more, writes_no_more;
+    bool is_passive;   /* the peer has opened it */
+    bool closes_first; /* it has sent its FIN before it got one, and so ends in TIME_WAIT */
+    long holds_port_until;
 
     struct buffer out; /* begins at the offset `acked` */
     long acked, sent;

@@ -2,9 +2,6 @@ package network
 
 import "time"
 
-// The simulated kernel for other programs takes these constants, too: native/CMakeLists.txt turns
-// each line into C. So keep to numbers, products, shifts and units of time.
-
 // The numbers are the defaults of Linux. Differs from Linux: there is no window of the receiver, a
 // packet has up to 64 KiB, and the congestion window matters only after a timeout.
 const (

@@ -8,8 +8,7 @@ import (
 	"time"
 )
 
-// native/network/stream.c has the same rules for other programs, and tests/go/same_tcp.sh requires
-// the same packets of both.
+// This TCP is frozen. native/network/stream.c began with the same rules, and understands its packets.
 
 type state int
 

@@ -1,0 +1,102 @@
+#include "analysis/program/native/go/goroutines.h"
+
+#include <string.h>
+#include <sys/mman.h>
+
+#include "analysis/program/native/core/trap.h"
+#include "analysis/program/native/executable.h"
+#include "analysis/program/native/go/functions.h"
+
+#define PAGE 4096L
+#define BRIDGE_DISTANCE (1L << 20) /* below the code: near enough for a call */
+#define BRIDGE_BYTES 32
+#define CALL_OPCODE ((char) 0xe8)
+#define CALL_BYTES 5
+
+long goroutines_turns;
+__attribute__((used)) static uint64_t coin;
+
+/* Both go on at r13, which no call of Go needs. The argument of gogo is a runtime.gobuf, whose
+ * third word is the goroutine. The third word of that is its stack limit, and -1314 means "yield".
+ * 50 000 operations on a channel really take about a millisecond. */
+_Static_assert(SLEEP_CALL == 511, "before_channel makes this call");
+void before_gogo(void), before_channel(void);
+__asm__(".pushsection .text\n"
+        "before_gogo:\n"
+        "    movabs $6364136223846793005, %rax; imul coin(%rip), %rax; inc %rax\n"
+        "    mov %rax, coin(%rip); test %rax, %rax; js 1f\n"
+        "    mov 8(%rsp), %rax; mov 16(%rax), %rax; movq $-1314, 16(%rax)\n"
+        "1:  jmp *%r13\n"
+        "before_channel:\n"
+        "    incq goroutines_turns(%rip); cmpq $50000, goroutines_turns(%rip); jb 1b\n"
+        "    push %rax; push %rcx; push %r11; push %rdi\n"
+        "    mov $511, %eax; mov $1000000, %edi; syscall\n"
+        "    pop %rdi; pop %r11; pop %rcx; pop %rax\n"
+        "    jmp *%r13\n"
+        ".popsection");
+
+/* The first call of `callee` in `caller` goes through `code`. */
+static const struct hook {
+    const char *caller, *callee;
+    void (*code)(void);
+} hooks[] = {{"runtime.execute", "runtime.gogo", before_gogo},
+             {"runtime.selectgo", "runtime.sellock", before_channel},
+             {"runtime.selectnbrecv", "runtime.chanrecv", before_channel},
+             {"runtime.chanrecv1", "runtime.chanrecv", before_channel},
+             {"runtime.chanrecv2", "runtime.chanrecv", before_channel}};
+
+/* NULL: the caller has no such call. */
+static char *find_call(struct go_function caller, const char *callee)
+{
+    for (char *at = caller.begin; at + CALL_BYTES <= caller.end; at++) {
+        int32_t distance;
+        memcpy(&distance, at + 1, sizeof distance);
+        if (*at == CALL_OPCODE && at + CALL_BYTES + distance == callee)
+            return at;
+    }
+    return NULL;
+}
+
+static bool redirect(const struct hook *h, char *bridge)
+{
+    const struct go_function caller = go_function_named(h->caller);
+    if (caller.begin == NULL) /* the linker has dropped it */
+        return true;
+    const char *callee = go_function_named(h->callee).begin;
+    char *call = find_call(caller, callee);
+    const long page = (long) call & -PAGE;
+    if (call == NULL || real(mprotect, page, 2 * PAGE, PROT_READ | PROT_WRITE) != 0)
+        return false;
+    memcpy(bridge, "\x49\xbd--------\xff\x25\0\0\0\0", 16); /* movabs to r13; jmp *0(%rip) */
+    memcpy(bridge + 2, (const void *) &callee, sizeof callee);
+    memcpy(bridge + 16, (const void *) &h->code, sizeof h->code);
+    memcpy(call + 1, &(int32_t){bridge - (call + CALL_BYTES)}, sizeof(int32_t));
+    return real(mprotect, page, 2 * PAGE, PROT_READ | PROT_EXEC) == 0;
+}
+
+static bool add_hooks(void)
+{
+    const long code = (long) go_function_named(hooks->caller).begin;
+    const long place = (code & -BRIDGE_DISTANCE) - BRIDGE_DISTANCE;
+    const long bridges = real(mmap, place, PAGE, PROT_READ | PROT_WRITE | PROT_EXEC,
+                              MAP_PRIVATE | MAP_ANONYMOUS, -1);
+    bool works = code != 0 && bridges >= 0 && (int32_t) (bridges - code) == bridges - code;
+    coin = generator_draw(&machine->order);
+    for (int i = 0; works && i < COUNT_OF(hooks); i++)
+        works = redirect(&hooks[i], (char *) bridges + BRIDGE_BYTES * i);
+    return works;
+}
+
+void goroutines_prepare(long entry)
+{
+    if (!self->process->is_go)
+        return;
+    const struct program_file file = exec_map(self->process->program);
+    if (file.length < 0)
+        return;
+    const bool is_known = executable_read(file.bytes, file.length).is_known_go;
+    go_functions_find(file, entry);
+    exec_unmap(file);
+    if (!is_known || !add_hooks())
+        note("%s %s", strrchr(self->process->program, '/') + 1, executable_unknown_go);
+}

@@ -1,0 +1,12 @@
+# etcd as it is packaged, with its default settings. Debian: etcd-server.
+name: real_etcd
+command: >
+  etcd --name ${node} --data-dir ${folder}/data
+  --listen-peer-urls http://0.0.0.0:2380 --initial-advertise-peer-urls http://${node}:2380
+  --listen-client-urls http://0.0.0.0:2379 --advertise-client-urls http://${node}:2379
+  --initial-cluster ${nodes:${node}=http://${node}:2380}
+  --election-timeout ${election_timeout:ms} --heartbeat-interval ${heartbeat_interval:ms}
+options: {election_timeout: 1s, heartbeat_interval: 100ms}
+patience: election_timeout
+logs: etcd
+promises: [election_safety, leader_of_term]
