@@ -308,13 +308,13 @@ static bool tell(const struct why_request *request, const struct subject *asked,
         = run_once(subject->scenario, subject->seed, subject->events_max, NULL, &record, failure)
           && run_find_outlook(&record, failure)
           && find_overview(request, &record, &overview, failure);
-    if (good && !request->json) {
-        why_logs_print(text_out(), &record);
+    const bool explains
+        = good && (request->json || why_logs_print(text_out(), &record) || !is_plain);
+    if (explains && !request->json)
         why_print_untested(&record);
-    }
-    good = good
-           && (is_plain ? tell_all(request, subject, &record, failure)
-                        : tell_run(request, subject, &record, failure));
+    if (explains)
+        good = is_plain ? tell_all(request, subject, &record, failure)
+                        : tell_run(request, subject, &record, failure);
     why_overview_clear(&overview);
     run_record_free(&record);
     return good;

@@ -19,20 +19,28 @@ static const char *find_lack(const struct run_record *record, const struct obser
     if (observed_harms_are_missing(logs, &run))
         return "it lacks their changes of leader, their outage or their second leader";
     return logs->unexplained != NULL && harms_worst(&harms) == HARM_COUNT
-               ? "it has no fault for their warning signs"
+               ? "they are too short, or have warning signs for which it has no fault"
                : NULL;
 }
 
-void why_logs_print(FILE *out, const struct run_record *record)
+bool why_logs_print(FILE *out, const struct run_record *record)
 {
     const struct scenario *s = record->scenario;
     const struct observed *logs = &scenario_provenance(s)->observed;
+    const struct harms harms = harms_of(record, 0);
     const char *lack = logs->mistakes.count == 0 ? find_lack(record, logs) : NULL;
+    const bool has_only_start
+        = lack != NULL && (record->result.fault_count == 0 || harms_worst(&harms) == HARM_COUNT);
     if (lack != NULL) {
         fputs("This run does not reproduce the incident in your logs: ", out);
         wording_put(out, &s->wording, lack);
-        fputs(". What follows explains only the simulation.\n", out);
+        fputs(has_only_start ? ". So it cannot explain them; read the lines that `conclave logs` "
+                               "quotes.\n"
+                             : ". What follows explains only the simulation.\n",
+              out);
     }
+    if (has_only_start)
+        return false;
     if (observed_write_doubt(out, s)) {
         fputc('\n', out);
     } else if (has_guessed_fault(s)) {
@@ -42,6 +50,7 @@ void why_logs_print(FILE *out, const struct run_record *record)
     }
     if (lack != NULL || has_guessed_fault(s))
         fputc('\n', out);
+    return true;
 }
 
 void why_logs_json(struct json *j, const struct scenario *scenario)

@@ -6,8 +6,9 @@
 #include "analysis/base/json.h"
 #include "analysis/base/run_record.h"
 
-/* Writes a paragraph and an empty line; nothing for other scenarios. */
-void why_logs_print(FILE *out, const struct run_record *record);
+/* Writes a paragraph and an empty line; nothing for other scenarios. False: the run lacks the
+ * incident and has only its start, which would explain nothing. */
+bool why_logs_print(FILE *out, const struct run_record *record);
 /* Writes the member `assumptions`. */
 void why_logs_json(struct json *j, const struct scenario *scenario);
 

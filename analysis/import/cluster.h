@@ -79,6 +79,7 @@ struct cluster {
     uint32_t misfit_count;
     struct misfit *questions; /* mistakes, unless something outside the input prevents them */
     uint32_t question_count;
+    const char *open_questions; /* all questions as sentences, with short places; or NULL */
     uint32_t misnamed_count; /* members whose mistake is another name for the cluster */
 
     struct cluster_request request;

@@ -100,6 +100,15 @@ static void read_mounts(const struct text *text, const struct tree *first,
     }
 }
 
+/* Whether the service publishes ports, and has neither the host's network nor a fixed address. */
+static bool is_bridged(const struct tree *service)
+{
+    bool has_address = tree_at(service, "network_mode") != NULL;
+    for (const struct tree *e = tree_first(service, "networks"); e != NULL; e = e->next)
+        has_address |= tree_at(e, "ipv4_address") != NULL;
+    return !has_address && tree_at(service, "ports") != NULL;
+}
+
 static void read_service(const struct text *text, const struct tree *service,
                          const struct tree *document)
 {
@@ -107,6 +116,8 @@ static void read_service(const struct text *text, const struct tree *service,
     read_image(text, service);
     if (tree_at(service, "build") != NULL)
         add_fact(text, tree_at(service, "build")->word.line, "@build", "true");
+    if (is_bridged(service))
+        add_fact(text, service->word.line, "@bridged", "true");
     add_fact(text, service->word.line, "@host", tree_text(service, "hostname"));
     add_fact(text, service->word.line, "@host", tree_text(service, "container_name"));
     set_replicas(text, tree_at(service, "scale"));

@@ -254,7 +254,7 @@ static void join_files(struct input *input)
             const bool may_name_file = p->kind != PROCESS_FILE || item->kind == ITEM_FACT
                                        || path_matches("*File", item->path);
             const bool is_script_argument = scripted && strcmp(item->path, "@argument") == 0;
-            if (!is_one_of(item->path, "@written @program @image @build @host @workload")
+            if (!is_one_of(item->path, "@written @program @image @build @bridged @host @workload")
                 && may_name_file && !is_script_argument && strlen(item->value) < IMPORT_PATH_MAX)
                 join_named(input, p, item);
         }

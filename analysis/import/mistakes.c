@@ -1,5 +1,6 @@
 #include "analysis/import/mistakes.h"
 
+#include <ctype.h>
 #include <string.h>
 
 #include "analysis/base/builder.h"
@@ -125,6 +126,18 @@ struct mistakes cluster_mistakes(struct cluster *c, enum place_form form)
     return (struct mistakes){list, count};
 }
 
+static void ask(struct cluster *c, const struct item *item, const char *question)
+{
+    const char *before = c->open_questions;
+    if (*question == '\0')
+        return;
+    cluster_note(c, item, "%s", question);
+    c->open_questions
+        = builder_format(&c->arena, "%s%s%c%s (%s:%u).", or_empty(before),
+                         before != NULL ? " " : "", toupper((unsigned char) *question),
+                         question + 1, input_short_name(&c->input, item->file), item->line);
+}
+
 void cluster_note_questions(struct cluster *c)
 {
     /* Each has the words before and after the name of the setting. */
@@ -141,8 +154,18 @@ void cluster_note_questions(struct cluster *c)
         sim_assert(unsure->doubt != DOUBT_NONE);
         struct mistake mistake;
         if (describe(c, m, PLACES_AS_GIVEN, &mistake))
-            cluster_note(c, unsure->item, "%s%s%s? Otherwise this is a mistake: %s",
-                         questions[unsure->doubt][0], setting_name(c, m),
-                         questions[unsure->doubt][1], mistake.says);
+            ask(c, unsure->item,
+                builder_format(&c->arena, "%s%s%s? Otherwise this is a misconfiguration: %s",
+                               questions[unsure->doubt][0], setting_name(c, m),
+                               questions[unsure->doubt][1], mistake.says));
+    }
+    const struct yaml *rules = profile_key(&c->profile, "questions");
+    for (uint32_t i = 0; i < rules->count; i++) {
+        const struct yaml_entry *rule = &rules->entries[i];
+        const struct yaml *does = yaml_find(rule->value, "does", NULL);
+        const struct item *item
+            = election_finds(c, c->election, &c->profile, rule->key->text, rule->value);
+        if (item != NULL)
+            ask(c, item, or_empty((does != NULL ? does : rule->value)->text));
     }
 }

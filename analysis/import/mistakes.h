@@ -15,7 +15,8 @@ enum place_form {
  * except the names of members. The cluster's arena owns the result, and records a lack of memory.
  */
 struct mistakes cluster_mistakes(struct cluster *c, enum place_form form);
-/* Adds a note for each mistake that something outside the input can prevent. */
+/* Asks about each misconfiguration that something outside the input can prevent, and about the
+ * system's `questions`: adds a note for each, and sets c->open_questions. */
 void cluster_note_questions(struct cluster *c);
 
 #endif

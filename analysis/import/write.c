@@ -337,13 +337,16 @@ static void write_faults(struct draft *d, const struct cluster *c, sim_ns pace)
     write_fault(d, 11 * pace, pace, pace / 2, what, "an update");
 }
 
-static void write_mistakes(struct draft *d, const struct mistakes *mistakes)
+static void write_observed(struct draft *d, const struct mistakes *mistakes, const char *question)
 {
-    if (mistakes->count == 0)
+    if (mistakes->count == 0 && question == NULL)
         return;
-    draft_line(d, NULL, "no run has these mistakes; delete one when you have corrected it",
+    draft_line(d, NULL, "no run has these; delete one when you have corrected or answered it",
                "\nobserved:");
-    draft_line(d, NULL, NULL, "  mistakes:");
+    if (question != NULL)
+        draft_value(d, NULL, NULL, "  ", "question", question);
+    if (mistakes->count > 0)
+        draft_line(d, NULL, NULL, "  mistakes:");
     for (uint32_t i = 0; i < mistakes->count; i++) {
         struct builder b;
         mistake_write_yaml(builder_open(&b, d->arena), &mistakes->list[i]);
@@ -458,7 +461,7 @@ static bool make_draft(struct cluster *c, const struct scenario_parts *parts, si
     write_scenario(&d, c, parts, outage);
     if (parts->events == NULL) {
         const struct mistakes mistakes = cluster_mistakes(c, PLACES_SHORT);
-        write_mistakes(&d, &mistakes);
+        write_observed(&d, &mistakes, c->open_questions);
     }
     const char *assumed = builder_close(&guesses);
     if (*assumed != '\0')

@@ -197,7 +197,7 @@ const struct topic file_topics[] = {
      "\n"
      "A path names a value by its sections, as in `bootstrap.dcs.ttl`. In a path, * is any text, "
      "% a text without a dot, and # a number. The paths @image, @tag, @program, @argument and "
-     "@workload describe the process.\n"
+     "@workload describe the process; @bridged marks a container behind published ports.\n"
      "\n"
      "The condition `server & mode=raft & !dev` holds if the path `server` is set, `mode` has the "
      "value `raft`, and `dev` is not set.\n",

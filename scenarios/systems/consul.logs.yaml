@@ -50,7 +50,9 @@ logs:
   - follows: 'entering follower state.*leader(?:-address)?(?:="?|: "){peer}'
   - had_led: 'cluster leadership lost(?! and gained)'
   - refused: '^(?!.*\{(?:Voter|Nonvoter) ).*(?:requestVote RPC|appendEntries to|heartbeat to).*dial tcp (?:\S+(?:>|u003e))?(?<peer>[\w.:]+): \w+: connection refused'
-  - no_answer: '(?:requestVote RPC|appendEntries to|heartbeat to).*(?:>|u003e|dial tcp )(?<peer>[\w.:]+): i/o timeout'
+  - no_answer: '^(?!.*\{(?:Voter|Nonvoter) ).*(?:requestVote RPC|appendEntries to|heartbeat to).*(?:>|u003e|dial tcp )(?<peer>[\w.:]+): i/o timeout'
+  - no_answer: '(?:requestVote RPC|appendEntries to|heartbeat to).*\{(?:Voter|Nonvoter) \S+ {peer}\}.*\d: i/o timeout'
+  - action: 'updating configuration'
   - refused: '(?:requestVote RPC|appendEntries to|heartbeat to).*\{(?:Voter|Nonvoter) \S+ {peer}\}.*: connection refused'
   - {blocked: '(?:requestVote RPC|appendEntries to|heartbeat to).*dial tcp: lookup (?<value>[\w.-]+)(?: on \S+)?: no such host', reason: name}
   - {blocked: 'no known peers[,.] aborting election', reason: no_peers,

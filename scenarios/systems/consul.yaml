@@ -187,7 +187,7 @@ import:
   must_fit:
     - {different: [node_id, node-id], kind: identity}
     - {different: [node_name, node], kind: identity}
-    - {equal: [datacenter], kind: identity, if_new: true}
+    - {equal: [datacenter], default: {server=true: dc1}, kind: identity, if_new: true}
     - {equal: [bootstrap_expect, bootstrap-expect], kind: membership, if_new: true, unless: [bootstrap_expect=0, bootstrap-expect=0]}
     - {equal: [encrypt], default: {node_name: "", node: ""}, kind: auth, if_new: true}
     - {not_loopback: [advertise_addr, advertise], kind: address}

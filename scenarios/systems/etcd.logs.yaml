@@ -46,6 +46,8 @@ logs:
   - no_answer: 'health check for peer {peer} could not connect.*(?:i/o timeout|no route to host)'
   - returns: '"peer became active","peer-id":"{peer}"'
   - returns: 'rafthttp: peer {peer} became active'
+  - action: 'applied a configuration change through raft'
+  - action: '(?:membership: |"msg":")(?:added|removed|updated) member'
   - slow_disk: 'slow fdatasync\W+took\W+{length}'
   - slow_disk: 'wal: sync duration of {length}'
   - late: 'failed to send out heartbeat on time.*(?:exceeded-duration\W+|timeout for ){length}'

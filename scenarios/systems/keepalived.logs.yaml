@@ -20,8 +20,8 @@ logs:
   - unhealthy: '\({group}\):? Entering FAULT STATE'
   - late: ' thread timer expired {length}'
   - steps_down: '\({group}\):? Entering BACKUP STATE'
-  - rival: '\({group}\):? Received advert (?:from \S+ )?with lower priority'
-  - rival: '\({group}\):? Received lower prio advert'
+  - {rival: '\({group}\):? Received advert (?:from \S+ )?with lower priority', hint: "If both ran all the time, one did not hear the other: check the firewalls."}
+  - {rival: '\({group}\):? Received lower prio advert', hint: "If both ran all the time, one did not hear the other: check the firewalls."}
   - runs: '\bVRRP_Script\(\S+\) (?:succeeded|failed|timed.out)'
   - runs: 'Sending gratuitous ARP on'
   - runs: 'Sending/queueing gratuitous ARPs'

@@ -21,6 +21,7 @@ logs:
   - stops: '\] got signal (?:15|2) '
   - stops: 'Stepping down the ReplicationCoordinator for shutdown'
   - times_out: 'Starting an election, since we.ve seen no PRIMARY'
+  - action: 'replSetReconfig admin command received'
   - takeover: 'Starting an election for a (?:priority|catchup) takeover'
   - transfer: 'Starting an election due to step up request'
   - transfer: 'Attempting to step down in response to replSetStepDown'

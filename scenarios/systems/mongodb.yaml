@@ -234,7 +234,8 @@ import:
   must_fit:
     - {equal: [replication.replSetName, replSet], kind: identity, if_new: true}
     - {equal: [MONGODB_REPLICA_SET_KEY], kind: auth}
-    - {not_loopback: [net.bindIp, bind_ip], kind: address, unless: [net.bindIpAll=true, bind_ip_all, "@image"]}
+    - {not_loopback: [net.bindIp, bind_ip], default: {replication.replSetName: localhost, replSet: localhost}, kind: address,
+      unless: [net.bindIpAll=true, bind_ip_all, "@image"]}
   left_out:
     secondaryDelaySecs: {default: 0, does: this member applies and acknowledges writes late}
     slaveDelay: {default: 0, does: this member applies and acknowledges writes late}

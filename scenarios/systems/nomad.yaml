@@ -167,7 +167,7 @@ import:
   addresses: [advertise.serf, advertise.rpc, bind_addr]
   must_fit:
     - {different: [name], kind: identity}
-    - {equal: [region], kind: identity, if_new: true}
+    - {equal: [region], default: {server.enabled=true: global}, kind: identity, if_new: true}
     - {equal: [server.bootstrap_expect, bootstrap-expect], kind: membership, if_new: true,
       unless: [server.bootstrap_expect=0, bootstrap-expect=0]}
     - {equal: [server.encrypt], default: {name: ""}, kind: auth, if_new: true}

@@ -292,6 +292,11 @@ import:
       kind: auth
     - {not_loopback: [restapi.connect_address, PATRONI_RESTAPI_CONNECT_ADDRESS], say: "`restapi.connect_address`", kind: address}
     - {not_loopback: [postgresql.connect_address, PATRONI_POSTGRESQL_CONNECT_ADDRESS], say: "`postgresql.connect_address`", kind: address}
+  questions:
+    maximum_lag_on_failover:
+      if: ["*maximum_lag_on_failover=0"]
+      does: is `maximum_lag_on_failover` 0 on purpose? Patroni then never promotes a replica that is one byte behind
+    pause: {if: [pause=true, "*dcs.pause=true"], does: "is `pause` set only for maintenance? It forbids every automatic failover"}
   left_out:
     pause: {if: [pause=true, "*dcs.pause=true"], does: "in maintenance mode, Patroni performs no failover at all"}
     zookeeper: {if: ["zookeeper.*", "exhibitor.*", "*ZOOKEEPER_HOSTS"],

@@ -177,6 +177,13 @@ import:
     - {equal: ["server.#", ZOO_SERVERS, ZOOKEEPER_SERVERS], say: the list of servers, kind: membership, if_new: true}
     - {not_loopback: ["server.#", ZOO_SERVERS, ZOOKEEPER_SERVERS], say: the list of servers, kind: address,
       unless: [quorumListenOnAllIPs, "*LISTEN_ALLIPS*", "*=*quorumListenOnAllIPs*"]}
+  questions:
+    own_address:
+      if:
+        - "ZOO_SERVERS=#.#.#.#:* & @bridged & !ZOO_SERVERS=*0.0.0.0* & !*LISTEN_ALLIPS* & !*=*quorumListenOnAllIPs*"
+        - "ZOO_SERVERS=server.#=#.#.#.#:* & @bridged & !ZOO_SERVERS=*0.0.0.0* & !*LISTEN_ALLIPS* & !*=*quorumListenOnAllIPs*"
+      does: does each container have the address that the list of servers gives it? A container cannot bind its host's address,
+        so its own entry needs 0.0.0.0, or set quorumListenOnAllIPs
   left_out:
     group: {if: ["group.#", "weight.#"], does: "the quorum goes by groups and weights, and is no plain majority"}
     oraclePath: a file decides whether one of two servers may go on alone

@@ -192,18 +192,20 @@ write 'May  6 07:08:SS r1 Keepalived_vrrp[7]: VRRP_Instance(v) TEXT' '01 Transit
 is leaders '[]'
 
 # Operators use some of Consul's words.
-echo 'I0506 07:08:01.0 1 status.go:1] new leader elected: pod-a' | refuses 'no line is about elections' logs
+echo 'I0506 07:08:01.0 1 status.go:1] new leader elected: pod-a' | facts
+is system ''
 
 # Another line of the file can tell the year.
 printf '%s\n' 'I0506 07:08:01.0 1 l.go:1] successfully acquired lease a/b' '2019-05-06T07:08:02Z INFO hello' | facts
 is 'leaders[0].at' 2019-05-06T07:08:01.000000Z
-echo '2019-05-06T07:08:02Z ERROR setup: leader election lost' | refuses 'kubectl logs --previous' logs
+echo '2019-05-06T07:08:02Z ERROR setup: leader election lost' | tell
+says 'kubectl logs --previous' '> ERROR setup: leader election lost'
 
-# ---- Lines stay secret, and names stay text ---------------------------------------------------------
+# ---- Secrets stay out, and names stay text ----------------------------------------------------------
 odd=$'<script>\033[31m.log'
 sed 's/$/ password=hunter2/' c1.log >"$odd"
 tell "$odd" c2.log --all -o page.html --db odd.db
-! grep -aE 'hunter2' out err page.html odd.db || fail 'a line was repeated'
+! grep -aE 'hunter2' out err page.html odd.db || fail 'a secret was quoted'
 ! grep -q $'\033' out err page.html || fail 'a control character got through'
 ! grep -q '<script' page.html || fail 'markup got through'
 

@@ -35,7 +35,7 @@ patroni-same-name identity pg2 found a running member with the same name
 redis-masterauth-missing auth redis2 and redis3 had no password for the master
 zookeeper-disk-full disk z1 ran out of disk space
 kafka-control nothing 1 change
-vault-control nothing the logs do not tell whether that mattered
+vault-control nothing the process of v1 ended
 keepalived-auth-pass-differs auth Two masters from 13:01:51 to 13:02:04, probably because lb1, lb2 and lb3 dropped advertisements with another auth_pass
 keepalived-vrrp-blocked nothing master
 mongodb-bind-loopback address because m2 found no own address
@@ -92,23 +92,19 @@ outage 100 "$rejected"
 blames tls ./?.log
 outage 10 "$rejected" # it also went on while all was well
 blames nothing ./?.log
-says 'whether that mattered'
+says 'had a certificate or a TLS handshake refused'
 outage 100 'embed: rejected connection on client endpoint: remote error: tls: bad certificate'
 blames nothing ./?.log
 
 # A name that no longer resolves, or a refused connection, tells only who was away.
 outage 100 'rafthttp: health check for peer aa could not connect: dial tcp: lookup a.example: no such host'
 blames nothing ./?.log
-says 'could not resolve the name a.example' 'whether that mattered'
+says 'could not resolve the name a.example'
 
-# An unknown warning that began with the trouble is shown, but not blamed. An older one is not even shown.
+# An unknown warning is quoted, but not blamed.
 outage 100 'etcdserver: something new is wrong'
 blames nothing ./?.log
-says 'began with the trouble, and need not be its cause; read ./b.log:3'
-omits 'something new'
-outage 10 'etcdserver: something old is wrong'
-blames nothing ./?.log
-omits 'began with the trouble'
+says 'something new is wrong'
 
 # One line is enough if its writer exits with it, but not if the member takes part again.
 rm ./?.log
@@ -134,18 +130,18 @@ blames auth "$excerpts/kube-vip-forbidden.log"
 blames nothing "$excerpts/k3s-slow-fdatasync.log" --time-zone +01:00
 says 'etcd, whose lines' '7.51 s' 'Look at the disk first'
 blames nothing "$excerpts/sentinel-same-myid.log"
-says 'held the master for down for 24 s' 'SENTINEL CKQUORUM'
+says 'did not hear from 192.0.2.1:6379' 'SENTINEL CKQUORUM'
 blames nothing "$excerpts/sentinel-dns-tilt.log"
-says 'did not resolve' 'TILT'
+says 'did not resolve' 'tilt mode entered'
 blames nothing "$excerpts/nomad-two-regions.log"
 says 'knew no other member' 'bootstrap_expect'
 blames nothing "$excerpts/keepalived-deaf-after-boot.log"
 says 'have no date and time' 'became master'
 
-echo 'rafthttp: request cluster ID mismatch (got 1a want 2b) <b>secret</b>' >untimed.log
+echo 'rafthttp: request cluster ID mismatch (got 1a want 2b) token=hunter2' >untimed.log
 blames identity untimed.log
 is system etcd
-omits secret
+omits hunter2
 refuses 'too few' logs untimed.log -o page.html
 echo 'panic: open /data/db: read-only file system' >unknown.log
 blames disk unknown.log
@@ -201,15 +197,14 @@ advises_nothing cannot_tell 'This scenario does not reproduce your logs: they en
     "$logs/broken/zookeeper-election-port-blocked.log.gz"
 
 ends_with 0 logs "$excerpts/k3s-slow-fdatasync.log" --time-zone +01:00 -o k3s.yaml
-says 'a store outage'
+says 'It assumes an outage of the API server'
 ends_with 0 tune k3s.yaml
-says 'leader-elect-renew-deadline' 'this scenario assumes an outage of the store'
+says 'recommends no value' 'raise the timeouts'
 
-# If only the counts differ, or a stall is logged, it advises with a caveat.
+# If only the counts differ, it advises with a caveat.
 stalls='system: etcd, cluster: {nodes: 3}, duration: 2m, faults: [{every: 30s, for: 2500ms, pause: leader}]'
 ends_with 0 tune - --json <<<"{$stalls, observed: {changes: 30}}"
 is ruling trade
 holds "j ->> 'notes' LIKE '%same kind of trouble as your logs, but other counts%'"
 ends_with 0 tune - --json <<<"{$stalls, observed: {changes: 3, ends_without_leader: true, stalls: 2}}"
-is ruling trade
-holds "j ->> 'notes' LIKE '%covers only the 2 stalls%'"
+is ruling cannot_tell

@@ -11,5 +11,6 @@ ends_with 0 logs "$work/frozen.log"
 says 'without a leader (15 s to 16 s)'
 
 if in_ci; then
+    python3 -B "$root/tests/damage/excerpts.py" "$conclave" 100 "$root"/tests/logs/drawn/*.log.gz
     python3 -B "$root/tests/damage/lies.py" "$conclave" "$root"/tests/logs/drawn/*.log.gz
 fi

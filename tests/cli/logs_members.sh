@@ -104,16 +104,17 @@ tell a.log b.log -o thrice.yaml
 says 'away 3 times in all'
 [ "$(grep -c '^  - .*for: 10s, kill: follower' thrice.yaml)" = 3 ] || fail 'three kills' thrice.yaml
 
-# A file gives no name, and the number of members is a guess.
+# A file gives no name, and one log does not show the number of members.
 printf '2026-03-01T10:00:0%s\n' '1.000Z [ERROR] storage.raft: failed to heartbeat to: peer=192.0.2.2:8201 error="dial tcp 192.0.2.2:8201: connect: connection refused"' \
     '2.000Z [WARN]  storage.raft: failed to contact quorum of nodes, stepping down' >leader.log
 tell leader.log
-says '192.0.2.2:8201 refused connections of the member in leader.log' '1 of 2 members' 'is a guess'
+says 'the member in leader.log could not connect to 192.0.2.2:8201'
+omits 'of 2 members'
 is 'leaders[0].member' leader
 printf '2026/03/01 10:00:0%s\n' '1 [INFO] raft: Node at 192.0.2.4:8300 [Candidate] entering Candidate state in term 15' \
     '2 [ERR] raft: Failed to make RequestVote RPC to {Voter 192.0.2.9:8300 192.0.2.9:8300}: dial tcp 192.0.2.9:8300: getsockopt: connection timed out' >stale.log
 tell stale.log --system consul
-says 'asked 192.0.2.9:8300 for its vote in vain' 'No log belongs to this address'
+says 'Failed to make RequestVote RPC to {Voter 192.0.2.9:8300' 'Conclave found no cause'
 
 # ---- No all-clear without evidence --------------------------------------------------------------------
 tell "$logs/members/patroni-failsafe.log.gz" -o failsafe.yaml
@@ -141,13 +142,13 @@ tell "$logs/members/etcd-port-blocked.log.gz" -o port.yaml # the leader wrote li
 is fit.verdict same
 inside port.yaml says 'isolate: leader, direction: out'
 is 'leaders[1].possible_faults' '["cut"]'
-says 'although it still wrote lines' 'check ports and firewalls'
+says 'Look for a partition'
 etcd a "$leads" '22 raft: aa became follower at term 3'
 etcd b "$follows" "${wins[@]}"
 ends_with 0 logs a.log b.log -o guess.yaml
-says 'The lines allow a pause, a cut or a slow disk. To tell them apart: any line that the old leader wrote meanwhile rules out a pause'
+says 'The lines allow a pause, a partition or a slow disk.'
 ends_with 0 why guess.yaml
-inside <(head -n 1 out) says 'The logs do not tell whether the fault was a pause, a cut'
+inside <(head -n 1 out) says 'The logs do not tell whether the fault was a pause, a partition'
 says 'this scenario assumes a pause'
 omits 'confirms'
 ends_with 0 why guess.yaml --json
@@ -167,11 +168,10 @@ in_ci || exit 0
 
 ends_with 0 tune killed.yaml
 says 'Two members are down at once'
-ends_with 0 tune lease.yaml --json
-holds "j ->> 'ruling' IN ('choose', 'trade')"
-says 'leader-elect-renew-deadline'
+printf 'name: a\nelection-timeout: 1000\n' >etcd.yml
+ends_with 0 logs a.log b.log --config etcd.yml -o guess.yaml
 ends_with 0 tune guess.yaml --json
-matches 'If the fault was a pause|helps against a cut'
+matches 'If the fault was a pause|helps against a partition'
 ends_with 0 tune - --json <<<"{$calm, observed: {changes: 0}}"
 is ruling keep
 ends_with 0 tune - --json <<<"{$calm, observed: {changes: 0, unexplained: The store failed.}}"

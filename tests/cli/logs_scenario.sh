@@ -45,7 +45,11 @@ fits same "$incidents"/etcd-returning-follower-?.log
 inside s.yaml matches '^  etcd.pre-vote: false'
 inside s.yaml matches '^observed: \{changes: 3, no_leader: 3'
 page follower.md "$incidents"/etcd-returning-follower-?.log
+inside follower.md says 'recommends no value' 'pre-vote'
+printf 'name: a\npre-vote: false\nelection-timeout: 1000\n' >etcd.yml
+page follower.md "$incidents"/etcd-returning-follower-?.log --config etcd.yml
 inside follower.md matches '^Cure: pre-vote true'
+fits same "$incidents"/etcd-returning-follower-?.log --config etcd.yml
 ends_with 0 tune s.yaml --json
 is ruling choose
 is 'cures[0].settings[0].key' etcd.pre-vote

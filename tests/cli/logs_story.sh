@@ -38,7 +38,7 @@ tell mongodb-minority.log
 ends 'unknown|no_majority|0'
 tell etcd-survivor-?.log
 ends 'unknown|votes|3'
-says 'etcd-survivor-2 found no leader from 07:08:10 on. Most members logged nothing about that'
+says 'etcd-survivor-2 found no leader from 07:08:10 on. No line tells whether most other members'
 tell vault-leader-deposed.log
 is leaderless.cause higher_term
 count 1 "p ->> 'refusal' = 'name'"
@@ -200,7 +200,7 @@ refuses 'Redis Cluster' logs redis-cluster.log
 refuses Elasticsearch logs elasticsearch.log
 echo '[2025-03-04 02:11:00,000] ERROR The disk is on fire' | tee "$work/fire.log" | cat kafka-controller.log - | tell
 is unmatched_warnings '{"count":1,"first":"stdin:3"}'
-refuses fire.log:1 logs "$work/fire.log"
+refuses 'no line is about elections' logs "$work/fire.log"
 
 # ---- Recordings ---------------------------------------------------------------------------------------
 echo 'log,led,min,estimate,max' >"$work/found.csv"

@@ -22,16 +22,17 @@ CAUSES = {"@ was shut down": "stop", "@ crashed or was killed": "crash", r"the p
           "the followers stopped hearing @ while its disk stalled": "disk_stall",
           "the (?:followers|sentinels) stopped hearing @(?! while|, and then)": "silence"}
 # The words for a possible fault, and the kinds of faults that they mean.
-FAULTS = {"a pause": ["pause"], "a cut": CUTS, "a slow disk": ["disk_stall"], "the end of a process": ENDS_PROCESS,
+FAULTS = {"a pause": ["pause"], "a partition": CUTS, "a slow disk": ["disk_stall"], "the end of a process": ENDS_PROCESS,
           "the loss of the other members": ["pause", *CUTS, *ENDS_PROCESS]}
 # These say what the logs have or lack, or what would hold under a condition. The run cannot refute them.
 NOT_ABOUT_THE_RUN = [
-    r"stdin:\d+", r"Conclave does not know \d+ warnings?", r"MEMBER wrote \d+ warnings? about", r"If it ran all the time, .*? lasted LENGTH",
-    r"MEMBER logged no step down; .*? beside MEMBER", r"Two LEADERs may have run .*? frozen", r"They show: .*?\. ",
+    r"stdin:\d+", r"MEMBER wrote \d+ warnings? about", r"If it ran all the time, .*? lasted LENGTH",
+    r"MEMBER logged no step down; .*? beside MEMBER", r"Two LEADERs may have run .*? frozen",
     r"about LENGTH if you have the default timeouts", r"nor (?:is|are) \d+ changes? whose", r"MEMBERS started again, but no later line",
     r"MEMBERS (?:could not connect to|could not reach|got no valid answer from) .*? PLACE", r"\d+ lines, the first",
     r"At TIME, MEMBER (?:reported that|began an election|did not hear from (?:MEMBER|the LEADER))", r"TILT mode lasts for 30 s",
-    r"At TIME, MEMBER reported a problem", r"a replica-priority above 0",
+    r"At TIME, MEMBER (?:reported a problem|was asking for votes|got a request|agreed with other voters to replace MEMBER)",
+    r'At TIME, MEMBER (?:lost its connection to|got no answer from|got "connection refused" from) (?:MEMBER|the LEADER)', r"a replica-priority above 0",
 ]
 
 CLAIMS: list[tuple[re.Pattern[str], Check]] = []
@@ -81,15 +82,11 @@ def doubtful(facts: Facts) -> Times:
 
 
 @claim(rf"(?P<member>MEMBER) (?P<state>{'|'.join(STATES)})(?: (?:for|of) (?P<peers>MEMBERS))? (?:from|at) (?P<begin>TIME)"
-       r"(?: to (?:at least )?(?P<end>TIME|the end of the logs))? PLACE(?P<ran>, although it still wrote lines)?"
+       r"(?: to (?:at least )?(?P<end>TIME|the end of the logs))? PLACE"
        r"(?:; it was \w+ (?P<count>\d+) times in all)?")
 def member_was_away(facts: Facts, said: re.Match[str]) -> bool:
     real, member, state, peers = facts.incident, said["member"], STATES[said["state"]], members(said["peers"])
     end = facts.end if said["end"] == "the end of the logs" else clock(said["end"])[0] if said["end"] else None
-    # A frozen member writes when it wakes up. That is no reason to look at the firewall.
-    cut_off = real.works(member) & union(real.apart(member, peer) for peer in peers)
-    if said["ran"] and seconds(cut_off & between(clock(said["begin"])[0] - real.detection, end or 0)) < NEAR:
-        return False
     faults = [fault for fault in real.faults if state != "down" or (fault.kind in ENDS_PROCESS and member in fault.members)]
     return int(said["count"] or 0) <= len(faults) and holds(facts.allows(member, state, peers), said["begin"], end)
 
@@ -117,12 +114,6 @@ def voters_were_lost(facts: Facts, said: re.Match[str]) -> bool:
     return bool(at_least(int(said["count"]), lost) & between(real.leaderships[0].begin + real.detection, facts.end))
 
 
-@claim(r"(?P<member>MEMBER) held the LEADER for down for (?P<length>LENGTH)")
-def leader_was_missed(facts: Facts, said: re.Match[str]) -> bool:
-    missed = union(facts.allows(one.member, "unreachable", [said["member"]]) for one in facts.incident.leaderships)
-    return seconds(missed) >= length(said["length"])
-
-
 @claim(r"Find out what ended the process of (?P<member>MEMBER)")
 def process_ended(facts: Facts, said: re.Match[str]) -> bool:
     return bool(facts.incident.under(said["member"], ENDS_PROCESS))
@@ -135,8 +126,9 @@ def fault_came_before(facts: Facts, said: re.Match[str]) -> bool:
     return holds(widen(times, 0, facts.incident.detection), said["at"])
 
 
-@claim(r"(?P<member>MEMBER) lost its LEADER (?:at|from) (?P<at>TIME)(?: to TIME)? PLACE")
+@claim(r"At (?P<at>TIME), (?P<member>MEMBER) (?:did not hear from|stopped following|began|was asking|knew no)[^()]* PLACE, and no LEADER change")
 @claim(r"(?P<member>MEMBER) found no LEADER from (?P<at>TIME) on")
+@claim(r"From (?P<at>TIME) on, \d+ elections? of (?P<member>MEMBER) failed")
 def member_lost_leader(facts: Facts, said: re.Match[str]) -> bool:
     real = facts.incident
     apart = union(real.apart(one.member, said["member"]) & between(one.begin, one.end) for one in real.leaderships)
@@ -146,7 +138,7 @@ def member_lost_leader(facts: Facts, said: re.Match[str]) -> bool:
 # ---- Leaders
 
 
-@claim(r"(?P<least>At least )?(?P<count>\d+) changes? of LEADER in LENGTH")
+@claim(r"(?P<least>At least )?(?P<count>\d+) changes? of LEADER(?: in LENGTH)?")
 def leader_changed(facts: Facts, said: re.Match[str]) -> bool:
     """A loss at the end of the logs can count as a change."""
     real = facts.incident

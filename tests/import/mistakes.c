@@ -202,7 +202,7 @@ Test(mistakes, what_can_be_right_gets_no_blame)
 static const struct files doubtful[] = {
     {{CONSUL("a", ""), CONSUL("b", "encrypt = \"SECRET\"")},
      "one:2: note: does another file, a flag or a variable set `encrypt`? Otherwise this is a "
-     "mistake"},
+     "misconfiguration"},
     {{ETCD("a", THREE, "initial-cluster-token: SECRET"), ETCD("b", THREE, "")},
      "set `initial-cluster-token`?"},
     {{"ETCD_NAME=a\nETCD_INITIAL_ADVERTISE_PEER_URLS=http://10.0.0.1:2380\n"

@@ -468,6 +468,11 @@ static bool search_with(struct cures *cures, bool (*search)(struct search *),
         cures->doubt = DOUBT_BUDGET;
     }
     cures_judge(cures);
+    if (cures->count > 0 && resemblance_lacks_settings(cures, cures->list[0])) {
+        cures->withheld = cures->list[0];
+        cures->doubt = DOUBT_OBSERVED;
+        cures_keep_first(cures, 0);
+    }
     if (cures_best(cures) == NULL || cure_culprits(cures->list[0]) == NULL)
         return true;
     return budget_forgive(cures->budget, PART_CURES,

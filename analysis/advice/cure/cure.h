@@ -154,6 +154,7 @@ struct cures {
     struct cure *list[CURES_MAX];
     unsigned count;
     struct cure *note; /* more machines would help, but are not the choice; or NULL */
+    struct cure *withheld; /* the best one, if it rests on assumed settings; see resemblance.h */
     uint32_t lesser;   /* not 0: the problem has no cure, and the list is about these harms */
     struct cure *others; /* changes that only retests run; a list */
 

@@ -1,5 +1,6 @@
 #include "analysis/advice/cure/of_run.h"
 
+#include "analysis/advice/cure/resemblance.h"
 #include "analysis/advice/cure/words.h"
 #include "analysis/base/builder.h"
 #include "analysis/base/origins.h"
@@ -60,9 +61,10 @@ bool cure_of_scenario(const struct scenario *scenario, struct arena *arena, cons
         &cures, &(struct cure_request){scenario, .budget = CURE_BUDGET_FULL, .thorough = true},
         failure);
     *sentence = NULL;
-    if (good && cures_best(&cures) != NULL) {
+    if (good && (cures_best(&cures) != NULL || resemblance_of(&cures) == RESEMBLES_NOT_SETTINGS)) {
         struct builder b;
-        cures_write_sentence(builder_open(&b, arena), &cures);
+        (cures_best(&cures) != NULL ? cures_write_sentence
+                                    : resemblance_write)(builder_open(&b, arena), &cures);
         *sentence = builder_close(&b);
     }
     cures_close(&cures);

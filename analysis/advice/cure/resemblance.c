@@ -1,5 +1,7 @@
 #include "analysis/advice/cure/resemblance.h"
 
+#include <string.h>
+
 #include "analysis/advice/cure/words.h"
 #include "analysis/base/mistake.h"
 #include "analysis/base/observed.h"
@@ -10,24 +12,29 @@ static const struct observed *logs_of(const struct cures *cures)
     return &scenario_provenance(cures->request.scenario)->observed;
 }
 
-static bool stays_down(const struct cures *cures)
-{
-    return harms_have(&cures->present->harms, HARM_STAYS_DOWN);
-}
-
 static enum resemblance compare_kinds(const struct cures *cures)
 {
     const struct observed *logs = logs_of(cures);
     const double *now = cures->present->impact.of;
+    const bool stays_down = harms_have(&cures->present->harms, HARM_STAYS_DOWN);
     if (logs->failed_failover != NULL)
         return RESEMBLES_NOT_FAILOVER;
-    if (logs->ends_without_leader && !stays_down(cures))
+    if (logs->ends_without_leader && !stays_down)
         return RESEMBLES_NOT_ENDING;
     const struct simulated_harms runs
-        = {now[HARM_LEADER_CHANGES], now[HARM_OUTAGE], now[HARM_TWO_WRITERS], stays_down(cures)};
-    if (observed_harms_are_missing(logs, &runs))
-        return RESEMBLES_NOT_HARMS;
-    return RESEMBLES_FULLY;
+        = {now[HARM_LEADER_CHANGES], now[HARM_OUTAGE], now[HARM_TWO_WRITERS], stays_down};
+    return observed_harms_are_missing(logs, &runs) ? RESEMBLES_NOT_HARMS : RESEMBLES_FULLY;
+}
+
+bool resemblance_lacks_settings(const struct cures *cures, const struct cure *c)
+{
+    const struct scenario *s = cures->request.scenario;
+    const struct tune_setting *timeout = tune_timeout(&cures->space);
+    bool is_assumed = timeout != NULL && scenario_guesses(s, timeout->key);
+    for (unsigned i = 0; c != NULL && i < c->changes.count; i++)
+        is_assumed |= scenario_guesses(s, c->changes.list[i].key) && !cure_grows(c);
+    return is_assumed && logs_of(cures)->has_changes && cures->request.ride_out == 0
+           && cures->request.subject == SUBJECT_SCENARIO;
 }
 
 enum resemblance resemblance_of(const struct cures *cures)
@@ -39,7 +46,9 @@ enum resemblance resemblance_of(const struct cures *cures)
         return RESEMBLES_FULLY;
     const enum resemblance kinds = compare_kinds(cures);
     if (kinds != RESEMBLES_FULLY)
-        return logs->stalls > 0 && cures->problem != HARM_COUNT ? RESEMBLES_BY_STALLS : kinds;
+        return kinds;
+    if (resemblance_lacks_settings(cures, cures->withheld))
+        return RESEMBLES_NOT_SETTINGS;
     const double changes = cures->present->impact.of[HARM_LEADER_CHANGES], seen = logs->changes;
     return logs->has_changes
                    && (changes < seen / OBSERVED_FACTOR || changes > OBSERVED_FACTOR * seen + 1)
@@ -76,6 +85,24 @@ static void write_mistakes(FILE *out, const struct mistakes *mistakes)
     fputs(" When that is corrected, delete `observed` from the scenario, and ask again.", out);
 }
 
+/* The direction of the withheld recommendation, without its values. */
+static void write_direction(FILE *out, const struct cures *cures)
+{
+    const struct cure *c = cures->withheld;
+    const char *before = " With the assumed settings and faults, this would help: ";
+    for (unsigned i = 0; i < 2 && c->remedies[i] != NULL; i++)
+        for (unsigned k = 0; k < c->remedies[i]->changes.count; k++, before = ", and ") {
+            const struct override *o = &c->remedies[i]->changes.list[k];
+            const char *verb = strcmp(o->value, "true") == 0    ? "enable"
+                               : strcmp(o->value, "false") == 0 ? "disable"
+                                                                : "change";
+            const char *dot = strchr(o->key, '.');
+            fprintf(out, "%s%s `%s`", before, verb, dot != NULL ? dot + 1 : o->key);
+        }
+    fprintf(out, "%s%s.", c->point.stretch > 0 ? before : "",
+            c->point.stretch > 0 ? "raise the timeouts, unless the real fault lasted longer" : "");
+}
+
 void resemblance_write(FILE *out, const struct cures *cures)
 {
     const struct wording *words = &cures->request.scenario->wording;
@@ -88,28 +115,25 @@ void resemblance_write(FILE *out, const struct cures *cures)
         write_figures(out, cures);
         fputs("), so the gain can differ.", out);
         return;
-    case RESEMBLES_BY_STALLS:
-        fprintf(out,
-                "This scenario lacks a part of the trouble in your logs. The advice covers only "
-                "the %s that they report.",
-                logs->stalls > 1 ? phrase_counted(logs->stalls, "stall").text : "stall");
+    case RESEMBLES_NOT_SETTINGS:
+        fputs("The logs do not show the present settings, so Conclave recommends no value.", out);
+        if (cures->withheld != NULL)
+            write_direction(out, cures);
         return;
     case RESEMBLES_NOT_HARMS:
         fputs("This scenario does not reproduce your logs (", out);
         write_figures(out, cures);
-        fputs("), so it cannot show a cure.", out);
+        fputs("), so Conclave recommends no value.", out);
         return;
     case RESEMBLES_NOT_ENDING:
         wording_put(out, words,
                     "This scenario does not reproduce your logs: they end without a leader, and "
-                    "its runs do not. "
-                    "So Conclave cannot tell whether other timeouts help.");
+                    "its runs do not. So Conclave recommends no value.");
         return;
     case RESEMBLES_NOT_FAILOVER:
         fprintf(out,
                 "This scenario does not reproduce your logs: no run has their reason why no "
-                "failover succeeded (%s). "
-                "So Conclave cannot tell whether other timeouts help.",
+                "failover succeeded (%s). So Conclave recommends no value.",
                 logs->failed_failover);
         return;
     case RESEMBLES_NOT_MISTAKE:

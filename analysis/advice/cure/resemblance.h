@@ -7,10 +7,9 @@
 
 enum resemblance {
     RESEMBLES_FULLY,
-    /* Advice needs a caveat. */
-    RESEMBLES_BUT_COUNTS, /* the runs have another number of changes */
-    RESEMBLES_BY_STALLS,  /* the runs lack some trouble, but the logs report stalls */
-    /* No advice fits. */
+    RESEMBLES_BUT_COUNTS, /* the runs have another number of changes, so advice needs a caveat */
+    /* No value is recommended. */
+    RESEMBLES_NOT_SETTINGS, /* the present timeout, or a setting that would help, is assumed */
     RESEMBLES_NOT_HARMS,    /* the runs lack the changes, the outage or the two leaders */
     RESEMBLES_NOT_ENDING,   /* the logs end without a leader, and the runs do not */
     RESEMBLES_NOT_FAILOVER, /* a failover failed for a reason that no run has */
@@ -19,6 +18,10 @@ enum resemblance {
 
 /* Needs the runs of the present settings, except for RESEMBLES_NOT_MISTAKE. */
 enum resemblance resemblance_of(const struct cures *cures);
+
+/* Whether the scenario is from logs, and only assumes its timeout or a setting that `c` changes.
+ * `c` can be NULL. With --ride-out, a value does not depend on the present one. */
+bool resemblance_lacks_settings(const struct cures *cures, const struct cure *c);
 
 /* Writes sentences, without a line end; nothing for RESEMBLES_FULLY. */
 void resemblance_write(FILE *out, const struct cures *cures);

@@ -216,6 +216,15 @@ uint32_t cure_harms_told(const struct cures *cures, const struct cure *c)
     return names_outages || lengthens_outages(cures, c) ? told | HARM_BIT(HARM_OUTAGE) : told;
 }
 
+struct phrase cure_longer_wait(const struct cures *cures, const struct cure *c)
+{
+    const double was = cures->present->impact.of[HARM_OUTAGE];
+    if (was == 0 || !lengthens_outages(cures, c))
+        return (struct phrase){""};
+    return phrase_format("clients wait longer (%s)",
+                         time_instead(cures, cure_figures(cures, c)->of[HARM_OUTAGE], was).text);
+}
+
 static void add_costs(struct clauses *all, const struct cures *cures, const struct cure *c)
 {
     const struct impact *was = &cures->present->impact, *is = &c->impact;
@@ -236,9 +245,8 @@ static void add_costs(struct clauses *all, const struct cures *cures, const stru
     for (uint32_t i = 0; i < 64; i++)
         if ((failed >> i & 1) != 0)
             add(all, "the expectation `%s` then fails", c->scenario->expectations[i].text);
-    if (lengthens_outages(cures, c) && was->of[HARM_OUTAGE] > 0)
-        add(all, "clients wait longer (%s)",
-            time_instead(cures, outage, was->of[HARM_OUTAGE]).text);
+    if (*cure_longer_wait(cures, c).text != '\0')
+        add(all, "%s", cure_longer_wait(cures, c).text);
     else if (lengthens_outages(cures, c))
         add(all, "clients wait for %s", TIME(outage));
     /* Samples of the same size decide. The figures are those that the rest of the answer has. */

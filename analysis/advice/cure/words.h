@@ -19,6 +19,8 @@ void cures_write_json(struct json *j, struct cures *cures);
 void cure_write_name(FILE *out, const struct cure *c);
 /* "1 change of master instead of 8", "no lost writes" */
 void cure_write_effect(FILE *out, const struct cures *cures, const struct cure *c);
+/* "clients wait longer (18 s instead of 9.9 s)"; or "" */
+struct phrase cure_longer_wait(const struct cures *cures, const struct cure *c);
 bool cure_has_cost(const struct cures *cures, const struct cure *c);
 /* What speaks against it: "a crash usually costs 5 s instead of 1.2 s". */
 void cure_write_cost(FILE *out, const struct cures *cures, const struct cure *c);

@@ -7,6 +7,7 @@
 
 #define ALIKE 2.0            /* sizes and gaps that differ by a smaller factor are alike */
 #define SLOW_SYNC_SHARE 10   /* of the timeout */
+#define SLOW_SYNC (250 * MILLISECOND) /* of one member, whatever the timeout is */
 #define SLOW_MESSAGE_SHARE 4 /* of the timeout */
 #define REPEATED 3u          /* so many entries are no exception */
 #define ENDS_PROCESS (FAULT_CRASHES | FAULT_SHUTS_DOWN)
@@ -189,7 +190,9 @@ static void add_disk(struct hazards *all, const struct scenario *s, node_id id)
     if (!is_usual && (s->machines == NULL || s->machines[id] == NULL))
         return;
     const sim_ns sync = distribution_upper(is_usual ? &s->disk_sync : &s->machines[id]->disk_sync);
-    if (sync > times_timeout(s) / SLOW_SYNC_SHARE && !scenario_guesses(s, "disk.sync"))
+    const bool is_slow
+        = sync > times_timeout(s) / SLOW_SYNC_SHARE || (!is_usual && sync >= SLOW_SYNC);
+    if (is_slow && !scenario_guesses(s, "disk.sync"))
         all->of_disk[id] = add(all, (struct hazard){HAZARD_DISK, .size = seconds(sync),
                                                     .named = is_usual ? UINT64_MAX : bit_of(id)});
 }

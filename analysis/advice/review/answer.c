@@ -15,6 +15,16 @@ const char *review_next_line(const char **text, struct arena *arena)
 
 /* ---- The answer ------------------------------------------------------------------------------ */
 
+const char *review_question(const struct review *r)
+{
+    if (r->question == NULL)
+        return "";
+    return builder_format(r->arena,
+                          "Question: %s What follows holds only if the cluster can form and fail "
+                          "over. If it can, add `--set 'observed.question=\"\"'`.\n",
+                          r->question);
+}
+
 /* `tune` can say why nothing helps. */
 static bool has_tune_decision(const struct review *r, const struct finding *one)
 {
@@ -53,7 +63,7 @@ const char *review_gaps(const struct review *r)
 {
     struct builder b;
     FILE *out = builder_open(&b, r->arena);
-    if (r->is_tuned && r->tune.cures->doubt == DOUBT_OBSERVED && r->tune.finding == NULL)
+    if (r->is_tuned && tune_is_other_incident(&r->tune))
         fprintf(out, "%s\n", r->tune_answer.decision);
     if (scenario_has_client(r->scenario))
         fputs("Not tested: lost writes. The trials are too short for the client to read back; "
@@ -78,7 +88,9 @@ const char *review_survival(const struct review *r)
 {
     static const enum case_kind kinds[] = {CASE_MACHINE, CASE_REGION, CASE_STORE, CASE_MAINTENANCE};
     const char *survived[sizeof kinds / sizeof *kinds + 1];
-    const char *opening = has_dead_member(r) ? "With all members up, it survives " : "Survives ";
+    const char *opening = r->question != NULL  ? "On that condition, it survives "
+                          : has_dead_member(r) ? "With all members up, it survives "
+                                               : "Survives ";
     unsigned count = 0;
     if (r->survey->case_count == 0)
         return "";

@@ -20,6 +20,8 @@ struct reviews {
 /* headline.c: the worst problems and their cures, or "nothing to change". It follows a title and a
  * colon, so it has no capital and no last full stop. */
 const char *review_headline(const struct review *r, const struct review_input *input);
+/* The open questions about whether the cluster can form, as a line; or "". */
+const char *review_question(const struct review *r);
 /* The findings that are not normal, or those that are; the worst first, and one in each line. */
 const char *review_findings(const struct review *r, bool normal);
 /* What was not tried or cannot be told, and what breaks --require; a sentence in each line. */

@@ -107,6 +107,9 @@ static void write_cure(FILE *out, const struct review *r, const struct finding *
         fprintf(out, "%s%s", finding_choice_opening(one), change_name(r, change));
     else if (!finding_needs_repair(one))
         fputs(lack_of_cure(r, one), out);
+    const struct phrase wait
+        = change != NULL ? cure_longer_wait(change->cures, change->cure) : (struct phrase){""};
+    fprintf(out, "%s%s", *wait.text != '\0' ? ", but " : "", wait.text);
 }
 
 /* ---- All problems ---------------------------------------------------------------------------- */
@@ -207,7 +210,10 @@ const char *review_headline(const struct review *r, const struct review_input *i
     if (r->is_unrecognised)
         return "cannot tell, because Conclave recognises no configuration in the input. What "
                "follows is about the system's defaults";
+    if (r->question != NULL && r->verdict == REVIEW_CANNOT_TELL)
+        return "cannot tell whether the cluster can form and fail over; answer the question first";
     FILE *out = builder_open(&b, r->arena);
+    fputs(r->question != NULL ? "answer the question first. If the cluster can form, " : "", out);
     write_borne_trouble(out, r);
     if (r->verdict == REVIEW_CHANGE || r->verdict == REVIEW_NO_CURE)
         named = write_problems(out, r);

@@ -64,6 +64,7 @@ static void json_verdict(struct json *j, const struct reviews *all, const struct
     json_text(j, "variant", r->survey->name);
     json_text(j, "verdict", review_verdict_keys[REVIEW_CANNOT_TELL]);
     json_text(j, "headline", headline(all));
+    json_text(j, "question", r->question);
     json_text(j, "ruling", cure_ruling_keys[CURE_CANNOT_TELL]);
     alert_rules_write_json(j, &r->alerts);
     json_end(j, '}');

@@ -101,6 +101,7 @@ static void put_answer(struct writer *w)
     const struct sheet *p = w->sheet;
     const struct review *r = w->review;
     sheet_put_html(p, "<div class=\"answer\">\n");
+    put_lines(p, SHEET_HARM, review_question(r));
     put_lines(p, SHEET_HARM, review_findings(r, false));
     put_lines(p, SHEET_HARM, review_gaps(r));
     put_lines(p, SHEET_PARAGRAPH, review_survival(r));

@@ -83,6 +83,7 @@ static void print_one(const struct reviews *all)
 {
     const struct review *r = all->list;
     text_printf("%s: %s.\n\n", r->scenario->title, review_headline(r, &all->input));
+    text_printf("%s%s", review_question(r), r->question != NULL ? "\n" : "");
     print_findings(r, false);
     if (findings_first_problem(&r->survey->findings) != NULL && *review_survival(r) != '\0')
         text_line("");
@@ -106,6 +107,7 @@ static void print_variants(const struct reviews *all)
     for (const struct review *r = all->list; r < all->list + all->surveys.count; r++) {
         const struct finding *problem = findings_first_problem(&r->survey->findings);
         text_printf("%s: %s.\n", r->survey->name, review_headline(r, &all->input));
+        text_printf("%s", r == all->list ? review_question(r) : "");
         if (problem != NULL)
             text_printf("  %s\n", finding_text(&r->survey->findings, problem));
         text_printf("%s", review_gaps(r));
@@ -137,6 +139,7 @@ static void json_verdict(struct json *j, const struct reviews *all, const struct
     json_text(j, "variant", r->survey->name);
     json_text(j, "verdict", review_verdict_keys[r->verdict]);
     json_text(j, "headline", review_headline(r, &all->input));
+    json_text(j, "question", r->question);
     json_text(j, "ruling", r->is_tuned ? cure_ruling_keys[r->tune.ruling] : NULL);
     alert_rules_write_json(j, &r->alerts);
     json_end(j, '}');

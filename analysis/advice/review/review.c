@@ -46,7 +46,7 @@ static enum review_verdict verdict_of(const struct review *r)
         return finding_is_cured(problem) ? REVIEW_CHANGE : REVIEW_NO_CURE;
     if (changes_needed(&r->changes) > 0 && findings_are_complete(&r->survey->findings))
         return REVIEW_CHANGE;
-    return is_in_doubt(r) ? REVIEW_CANNOT_TELL : REVIEW_NOTHING;
+    return is_in_doubt(r) || r->question != NULL ? REVIEW_CANNOT_TELL : REVIEW_NOTHING;
 }
 
 bool review_make(struct review *review, const struct scenario *scenario, const char *name,
@@ -57,6 +57,7 @@ bool review_make(struct review *review, const struct scenario *scenario, const c
     struct findings_request request = options->findings;
     review->scenario = request.scenario = scenario;
     review->arena = request.arena;
+    review->question = scenario_provenance(scenario)->observed.question;
     review->cluster = options->cluster;
     review->is_unrecognised = options->is_unrecognised;
     findings_open(f, &request);

@@ -28,6 +28,7 @@ struct review {
     bool is_tuned; /* false: the algorithm names no timeouts */
     bool has_rows; /* `tune` has had the budget for its trials */
     bool is_unrecognised;
+    const char *question;    /* `observed.question`; or NULL */
     struct cluster *cluster; /* as in the options */
     struct checklist checklist;
     struct changes changes;

@@ -322,7 +322,13 @@ static void write_recording(const struct tune *t, FILE *out)
 static void write_decision(const struct tune *t, FILE *out)
 {
     if (tune_is_other_incident(t)) {
-        resemblance_write(out, &t->request.findings->written);
+        const struct cures *written = &t->request.findings->written;
+        resemblance_write(out, written);
+        if (resemblance_lacks_settings(written, written->withheld)
+            && resemblance_of(written) != RESEMBLES_NOT_MISTAKE)
+            fputs(" Give your configuration to `conclave logs --config`, or state the longest "
+                  "stall with --ride-out.",
+                  out);
     } else if (t->best == NULL) {
         write_nothing(t, out);
     } else if (t->ruling == CURE_CHOOSE && t->reason == REASON_SCENARIO) {

@@ -14,10 +14,7 @@
 /* The logs only estimate the length. A fault that is too short to cause the incident grows by half,
  * and gets so many attempts. */
 #define LENGTHS 4u
-#define OFFERS_MAX 3u   /* larger changes with one more remedy, and with longer timeouts */
 #define CALM_TIMEOUTS 6 /* before the fault, and after it */
-/* Whoever is gone for good must be replaced, so no search is needed. */
-#define INCURABLE (1u << POSSIBLE_CRASH | 1u << POSSIBLE_OTHERS_LOST)
 
 static const char *const fault_texts[POSSIBLE_FAULT_COUNT]
     = {[POSSIBLE_PAUSE] = "pause: leader",
@@ -102,94 +99,15 @@ static bool try_fault(struct tune *t, enum possible_fault fault, struct other_fa
     return true;
 }
 
-static bool try_faults(struct tune *t, const struct cure *cure, struct other_faults *found,
-                       struct failure *failure)
-{
-    *found = (struct other_faults){.cure = cure};
-    for (unsigned f = 0; f < POSSIBLE_FAULT_COUNT; f++)
-        if ((logs_of(t)->possible_faults >> f & 1) != 0 && !try_fault(t, f, found, failure))
-            return false;
-    return true;
-}
-
 bool tune_try_other_faults(struct tune *t, struct failure *failure)
 {
     const struct tune_candidate *named = t->ruling == CURE_CHOOSE ? t->best : t->other;
-    if (named == NULL || !allows_several(t)) {
-        t->other_faults = (struct other_faults){0};
+    if (named == NULL || !allows_several(t))
         return true;
-    }
-    return t->other_faults.cure == named->cure
-           || try_faults(t, named->cure, &t->other_faults, failure);
-}
-
-/* ---- A change that helps against more faults ------------------------------------------------- */
-
-static unsigned helped(const struct other_faults *found)
-{
-    return found->with[EFFECT_HELPS] | found->with[EFFECT_SOFTENS];
-}
-
-static bool is_better(const struct other_faults *a, const struct other_faults *b)
-{
-    const bool loses = (b->with[EFFECT_HELPS] & ~a->with[EFFECT_HELPS]) != 0
-                       || (helped(b) & ~helped(a)) != 0
-                       || (a->with[EFFECT_HARMS] & ~b->with[EFFECT_HARMS]) != 0;
-    return !loses && a->with[EFFECT_HELPS] != b->with[EFFECT_HELPS];
-}
-
-/* Whether t->best fails against a fault for which a larger change may do better. */
-static bool leaves_faults(const struct tune *t)
-{
-    const unsigned *with = t->other_faults.with;
-    return ((with[EFFECT_SOFTENS] | with[EFFECT_NO_HELP]) & ~INCURABLE) != 0;
-}
-
-/* Tries t->best with the remedy, or with the timeouts of the point. The result must be a cure for
- * the user's scenario, too. */
-static bool offer(struct tune *t, const struct remedy *remedy, const struct tune_point *point,
-                  unsigned *offers, struct failure *failure)
-{
-    struct cure *larger;
-    struct other_faults found;
-    if (*offers == OFFERS_MAX || !leaves_faults(t))
-        return true;
-    if (!cure_make(t->cures, t->best->cure, remedy, point, &larger, failure))
-        return false;
-    struct tune_candidate *c = tune_candidate_of(t, larger);
-    const bool is_larger = c != NULL && c != t->best && c->timeout >= t->best->timeout;
-    if (!is_larger || !cure_is_sensible(t->cures, larger))
-        return arena_check(t->request.arena, failure);
-    ++*offers;
-    if (!try_faults(t, larger, &found, failure))
-        return false;
-    if (!is_better(&found, &t->other_faults))
-        return true;
-    if (!cure_examine(t->cures, larger, false, failure) || !tune_check(t, c, DEPTH_FULL, failure)
-        || (c->unmet == 0 && !tune_retest(t, c, failure)))
-        return false;
-    if (c->unmet == 0 && larger->verdict.rating == RATING_CURE) {
-        t->best = c;
-        t->other_faults = found;
-    }
-    return true;
-}
-
-bool tune_prefer_all_faults(struct tune *t, struct failure *failure)
-{
-    const bool has_cure = t->best != NULL && t->best != t->now && t->reason == REASON_SCENARIO;
-    if (!has_cure || !allows_several(t))
-        return true;
-    struct tune_point steps[CURE_STEPS_MAX];
-    const unsigned step_count = cure_list_steps(t->cures, steps);
-    unsigned remedies = 0, timeouts = 0;
-    if (!try_faults(t, t->best->cure, &t->other_faults, failure))
-        return false;
-    for (const struct remedy *r = t->cures->remedies.first; r != NULL; r = r->next)
-        if (r->kind != REMEDY_GROWS && !offer(t, r, NULL, &remedies, failure))
-            return false;
-    for (unsigned i = 0; i < step_count; i++)
-        if (!offer(t, NULL, &steps[i], &timeouts, failure))
+    t->other_faults.cure = named->cure;
+    for (unsigned f = 0; f < POSSIBLE_FAULT_COUNT; f++)
+        if ((logs_of(t)->possible_faults >> f & 1) != 0
+            && !try_fault(t, f, &t->other_faults, failure))
             return false;
     return true;
 }
@@ -209,7 +127,7 @@ static unsigned promised_faults(const struct tune *t)
         return 0;
     /* The figures of the answer are those of the assumed faults. */
     const bool only_softens = (assumed & ~with[EFFECT_SOFTENS]) == 0;
-    return assumed | (only_softens ? helped(&t->other_faults) : with[EFFECT_HELPS]);
+    return assumed | (only_softens ? with[EFFECT_SOFTENS] : 0) | with[EFFECT_HELPS];
 }
 
 const char *tune_fault_condition(const struct tune *t)

@@ -28,8 +28,6 @@ struct other_faults {
     sim_ns lengths[POSSIBLE_FAULT_COUNT]; /* in the runs */
 };
 
-/* If t->best fails against some faults, a larger change that helps against more takes its place. */
-bool tune_prefer_all_faults(struct tune *t, struct failure *failure);
 /* Fills in t->other_faults for the change that the ruling names. */
 bool tune_try_other_faults(struct tune *t, struct failure *failure);
 

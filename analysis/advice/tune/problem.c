@@ -130,10 +130,11 @@ void tune_write_doubt(const struct tune *t, FILE *out)
     const struct cures *cures = t->finding != NULL ? t->finding->cures : t->cures;
     if (t->rule == TUNE_RULE_LOGS_UNEXPLAINED)
         fprintf(out,
-                "Cannot tell whether the settings are good, because this scenario has no fault for "
-                "the warning signs in your logs. %s When they are explained, delete "
-                "`observed.unexplained`, and ask again.",
+                "Cannot tell whether the settings are good: the logs do not show a stable cluster. "
+                "%s When that is explained, delete `observed.unexplained`, and ask again.",
                 scenario_provenance(t->request.scenario)->observed.unexplained);
+    else if (cures != NULL && cures->doubt == DOUBT_OBSERVED)
+        fputs("The settings of the scenario meet your options.", out);
     else if (cures == NULL || cures->doubt == DOUBT_RARE)
         fputs("So few runs cannot show a cure; `conclave hunt` and `conclave shrink` make a "
               "scenario that shows the harm more often.",

@@ -311,7 +311,8 @@ static void update_finding(struct tune *t)
 
 bool tune_is_other_incident(const struct tune *t)
 {
-    return resemblance_of(&t->request.findings->written) >= RESEMBLES_NOT_HARMS;
+    const enum resemblance found = resemblance_of(&t->request.findings->written);
+    return found >= (t->request.ride_out > 0 ? RESEMBLES_NOT_MISTAKE : RESEMBLES_NOT_SETTINGS);
 }
 
 bool tune_has_problem(const struct tune *t)
@@ -446,8 +447,7 @@ bool tune_fits(const struct tune_request *request, struct failure *failure)
 static bool try_settings(struct tune *t, struct failure *failure)
 {
     if (!tune_is_other_incident(t))
-        return open_present(t, failure) && choose_settings(t, failure)
-               && tune_prefer_all_faults(t, failure) && add_rows(t, failure);
+        return open_present(t, failure) && choose_settings(t, failure) && add_rows(t, failure);
     t->best = t->now;
     return open_present(t, failure) && add_row(t, t->now, failure);
 }

@@ -115,7 +115,8 @@ void tune_close(struct tune *t);
 
 /* Whether the answer begins with a problem that the scenario has. */
 bool tune_has_problem(const struct tune *t);
-/* Whether the real cluster had other trouble than the runs. Then the answer advises nothing. */
+/* Whether the runs lack the incident or the settings of the real cluster. Then the answer
+ * recommends no value. */
 bool tune_is_other_incident(const struct tune *t);
 /* Whether files and databases get `kills`, because the scenario alone would show nothing. */
 bool tune_adds_kills(const struct tune *t);

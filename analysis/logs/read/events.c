@@ -5,12 +5,11 @@
 
 #include "analysis/base/array.h"
 #include "analysis/logs/read/log.h"
-#include "scenarios/language/text/characters.h"
 
 #define NAME_LENGTH_MAX 200u
 #define YEAR_LINES 100u
 #define SAMPLED_LINES 128u /* of so many lines, one tells whether the clocks will go back soon */
-#define SIGN_LINES 40u     /* so many lines of each file tell the system of an excerpt */
+#define SIGN_LINES 40u     /* so many lines of each file are read as an excerpt */
 #define FOLD_GAP (15 * SECOND) /* after a longer silence, an equal line is news */
 
 static void exceed(struct log_events *e, enum limit limit)
@@ -74,17 +73,9 @@ void events_begin_file(struct log_events *e, const char *path)
         failure_set(e->failure, "out of memory");
         return;
     }
-    for (size_t i = 0; i < length;) {
-        const unsigned char *at = (const unsigned char *) name + i;
-        const size_t size = utf8_length(at, length - i);
-        if (size == 0 || *at < ' ' || is_control_character(at, length - i))
-            name[i++] = '?';
-        else
-            i += size;
-    }
+    log_make_printable(name);
     e->files[e->file_count++] = (struct log_file){.name = name, .end = TIME_NONE};
-    e->line = e->waiting_count = 0;
-    e->file_warned = false;
+    e->line = e->waiting_count = e->remarks.opened = 0;
     e->lines_before_file = e->lines;
     e->recent = TIME_NONE;
     events_begin_section(e, path);
@@ -300,38 +291,40 @@ static void add_remark(struct log_events *e, const struct log_line *line, struct
     m->label = label_of(e, &line->wrapped);
     m->is_event = e->line_is_event;
     m->is_known = e->line_matched;
+    m->weight = e->line_weight;
     m->stretch = m->at != TIME_NONE ? e->stretch_of_label[m->label] : 0;
-    /* Remarks do not change a stretch, but one of them can begin it. */
+    /* Remarks do not change a stretch, but an error or a warning can begin one. */
     const struct log_stretch *s = &e->stretches[m->stretch];
     if (m->at != TIME_NONE
         && (m->stretch == 0 || s->file != m->file || m->at < s->last - JUMP_BACK))
-        m->stretch = find_stretch(e, m->label, &(struct log_event){.at = m->at});
-    if (!e->failure->set && !remarks_add(&e->remarks, e->patterns, m))
+        m->stretch = m->warns || m->pattern != NO_PATTERN
+                         ? find_stretch(e, m->label, &(struct log_event){.at = m->at})
+                         : 0;
+    if (!e->failure->set && !remarks_add(&e->remarks, e->patterns, m, e->arena))
         failure_set(e->failure, "out of memory");
 }
 
-/* Fills in the first error of these patterns that the line has. */
-static bool find_error(struct log_events *e, struct span text, const uint16_t *found,
-                       unsigned count, struct remarked_line *m)
+/* The first of these patterns that has this kind and matches; or NO_PATTERN. */
+static uint16_t find_match(struct log_events *e, enum line_kind kind, struct span text,
+                           const uint16_t *found, unsigned count, struct span parts[PART_COUNT])
 {
     for (unsigned i = 0; i < count && !e->line_is_ignored; i++) {
         size_t offset = 0;
-        if (e->patterns->list[found[i]].kind == LINE_ERROR
-            && patterns_match(e->patterns, found[i], text, &offset, m->parts)) {
-            m->pattern = found[i];
-            return true;
-        }
+        if (e->patterns->list[found[i]].kind == kind
+            && patterns_match(e->patterns, found[i], text, &offset, parts))
+            return found[i];
     }
-    return false;
+    return NO_PATTERN;
 }
 
-static void count_unmatched(struct log_events *e, sim_ns at)
+static enum remark_weight weight_of(const struct log_event *event)
 {
-    struct log_warnings *w = &e->unmatched;
-    const bool is_earlier = at != TIME_NONE && earlier(w->at, at) != w->at;
-    if (w->count++ == 0 || (!e->file_warned && is_earlier))
-        *w = (struct log_warnings){w->count, e->file_count - 1, e->line, at};
-    e->file_warned = true;
+    if (event_is(event, KIND(TRANSFER) | KIND(HANDS_OVER) | KIND(REMOVED) | KIND(FORGETS)))
+        return WEIGHT_DECISIVE;
+    if (event_has(event, TRAIT_TIMELESS))
+        return WEIGHT_NONE;
+    const uint64_t routine = KIND(RUNS) | KIND(SERVES) | KIND(FOLLOWS) | KIND(FEEDS) | KIND(DIALS);
+    return event_is(event, routine) ? WEIGHT_ROUTINE : WEIGHT_EVENT;
 }
 
 /* ---- Lines ----------------------------------------------------------------------------------- */
@@ -362,9 +355,11 @@ static bool apply(struct log_events *e, const struct log_line *line, struct log_
         for (unsigned i = 0; i < PART_TERM; i++)
             event->parts[i] = events_name(e, parts[i]);
         e->line_is_event |= !event_has(event, TRAIT_TIMELESS);
+        e->line_weight = weight_of(event) > e->line_weight ? weight_of(event) : e->line_weight;
         if (event->at == TIME_NONE && !event_has(event, TRAIT_TIMELESS)) {
             e->lines_without_time += event_has(event, TRAIT_ELECTION);
             struct remarked_line untimed = {.at = TIME_NONE, .pattern = event->pattern};
+            untimed.warns = level_warns(&e->level, text);
             memcpy(untimed.parts, parts, sizeof parts);
             if (!pattern->two_lines)
                 add_remark(e, line, &untimed);
@@ -380,10 +375,16 @@ static bool apply(struct log_events *e, const struct log_line *line, struct log_
     return true;
 }
 
+static bool is_near_start(const struct log_events *e)
+{
+    return e->lines - e->lines_before_file <= SIGN_LINES;
+}
+
 /* Most lines that are no events are not even read for their time. */
 static bool needs_time(const struct log_events *e, const struct log_line *line)
 {
-    return line->may_be_last || e->reads_every_time || e->lines % SAMPLED_LINES == 0;
+    return line->may_be_last || e->reads_every_time || e->lines % SAMPLED_LINES == 0
+           || is_near_start(e) || e->remarks.opened != 0;
 }
 
 static void match_line(struct log_events *e, struct log_line *line, const uint16_t *found,
@@ -391,34 +392,43 @@ static void match_line(struct log_events *e, struct log_line *line, const uint16
 {
     const struct span whole = line->wrapped.message;
     struct log_event event = {.at = TIME_NONE, .line = e->line};
-    struct remarked_line remark = {.pattern = NO_PATTERN};
+    struct remarked_line remark = {0};
     wrapper_strip(&line->wrapped);
     e->line_matched = e->line_is_event = e->line_is_ignored = false;
+    e->line_weight = WEIGHT_NONE;
     if (e->waiting_count > 0)
         continue_waiting(e, &line->wrapped);
     for (unsigned i = 0; i < count; i++) {
         event.pattern = found[i];
-        if (e->patterns->list[found[i]].kind != LINE_ERROR && !apply(e, line, &event))
+        const enum line_kind kind = e->patterns->list[found[i]].kind;
+        if (kind != LINE_ERROR && kind != LINE_ACTION && !apply(e, line, &event))
             break;
     }
-    const bool errs = find_error(e, line->wrapped.message, found, count, &remark);
-    const bool warns = !e->line_is_ignored && level_warns(&e->level, whole);
-    if (event.stretch == 0 && (errs || warns || needs_time(e, line)))
+    const struct span text = line->wrapped.message;
+    if (find_match(e, LINE_ACTION, text, found, count, remark.parts) != NO_PATTERN)
+        e->line_weight = WEIGHT_DECISIVE;
+    remark.pattern = find_match(e, LINE_ERROR, text, found, count, remark.parts);
+    const bool errs = remark.pattern != NO_PATTERN;
+    const bool warns = remark.warns = !e->line_is_ignored && level_warns(&e->level, whole);
+    const bool matters = errs || warns || e->line_weight > WEIGHT_NONE;
+    if (event.stretch == 0 && (matters || needs_time(e, line)))
         event.at = time_of(e, line, false, &event.lacks);
     if (line->may_be_last && event.at != TIME_NONE) {
         e->files[e->file_count - 1].end = event.at;
         e->files[e->file_count - 1].end_lacks = event.lacks;
     }
-    if (warns && !errs && !e->line_matched)
-        count_unmatched(e, event.at);
     if (event.at != TIME_NONE)
         e->recent = event.at;
     remark.at = e->recent;
-    remark.continues = !warns && (errs && wrapper_own_stamp(&line->wrapped).month == 0);
-    if (errs || (warns && !e->line_is_event))
+    const bool lacks_time = errs ? wrapper_own_stamp(&line->wrapped).month == 0
+                                 : event.at == TIME_NONE && e->recent != TIME_NONE;
+    remark.continues = !warns && lacks_time;
+    /* An event without a time has its remark already. */
+    const bool is_kept = e->line_is_ignored || (e->line_is_event && event.at == TIME_NONE);
+    if (errs || (!is_kept && (matters || is_near_start(e) || e->remarks.opened != 0)))
         add_remark(e, line, &remark);
-    if (warns)
-        remarks_keep_heading(&e->remarks, line->wrapped.message, e->line_is_event);
+    else
+        e->remarks.opened = 0;
 }
 
 void events_add_line(struct log_events *e, struct log_line *line)
@@ -432,7 +442,7 @@ void events_add_line(struct log_events *e, struct log_line *line)
     const unsigned count = patterns_select(e->patterns, text, found);
     if (e->failure->set)
         return;
-    if (e->lines - e->lines_before_file <= SIGN_LINES)
+    if (is_near_start(e))
         remarks_count_signs(&e->remarks, e->patterns, text);
     if (count > 0 || e->waiting_count > 0 || needs_time(e, line) || level_warns(&e->level, text))
         match_line(e, line, found, count);

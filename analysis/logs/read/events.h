@@ -1,5 +1,4 @@
-/* What remains of logs after reading them: the events of the few lines that matter. No text of a
- * line is kept, except for names and the values of settings. */
+/* What remains of logs after reading them: the events and remarks of the few lines that matter. */
 #ifndef CONCLAVE_LOGS_EVENTS_H
 #define CONCLAVE_LOGS_EVENTS_H
 
@@ -45,13 +44,6 @@ struct log_file {
     bool is_copy;                       /* of another file, and so was not read */
     bool has_events;                    /* of the chosen election */
     bool damaged;                       /* its compressed data ends too early, or is wrong */
-};
-
-/* The lines of the level warning or worse that match no pattern. Healthy logs have some, too. */
-struct log_warnings {
-    uint64_t count;
-    uint32_t file, line; /* of the first; of the first ones of several files, the earliest */
-    sim_ns at;           /* of that line, or TIME_NONE */
 };
 
 /* What Conclave has understood only in part of the form of the logs. */
@@ -124,7 +116,6 @@ struct log_events {
     const char *names[LOG_NAMES_MAX + 1];            /* from 1; only harmless characters */
     uint32_t stretch_count, name_count;
     uint64_t lines, long_lines, lines_without_time;
-    struct log_warnings unmatched;
     struct log_remarks remarks;
     struct log_doubt doubts[DOUBT_COUNT];
     struct log_zones {
@@ -149,6 +140,7 @@ struct log_events {
     sim_ns measured_wait;        /* the shortest whole timeout between two lines; or TIME_NONE */
     sim_ns last_report;          /* a line shows the first leader at work then; or TIME_NONE */
     bool has_aliases;            /* so the number of candidates can be too high */
+    uint32_t aliases;            /* by so many */
     bool writers_unknown;        /* some events have no writer */
     /* No line with a time is about an election. If no line has a time, `begin` and `end` are 0. If
      * none shows the system, its name is NULL. */
@@ -172,8 +164,9 @@ struct log_events {
     struct log_event waiting[LOG_WAITING_MAX]; /* for their second line */
     unsigned waiting_count;
     struct level_memory level;
-    bool line_matched, line_is_event, line_is_ignored, file_warned, reads_every_time;
+    bool line_matched, line_is_event, line_is_ignored, reads_every_time;
     uint64_t lines_before_file;
+    enum remark_weight line_weight;
     sim_ns recent; /* the last time that was read in this file; or TIME_NONE */
     struct log_clock clocks[LOG_NAMES_MAX + 1]; /* for each label */
 };

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
-#include "analysis/base/phrase.h"
 
 #define RULE_NAME(name, sentence) #name,
 const char *const log_rule_names[RULE_COUNT] = {NULL, LOG_RULES(RULE_NAME)};
@@ -26,17 +25,6 @@ void listing_add(struct listing *l, const char *name, unsigned most)
     if (l->count++ <= most)
         (void) snprintf(l->text + length, sizeof l->text - length, "%s%s", length > 0 ? ", " : "",
                         l->count > most ? "…" : name);
-}
-
-const char *log_warnings(const struct log_events *log)
-{
-    const struct log_warnings *w = &log->unmatched;
-    if (w->count == 0)
-        return "";
-    return builder_format(
-        log->arena, "Conclave does not know %s, %s %s:%u; healthy logs have warnings, too.",
-        phrase_counted(w->count, "warning").text, plural(w->count, "at", "the first at"),
-        log->files[w->file].name, w->line);
 }
 
 const struct log_event *log_seek(const struct log_events *log, sim_ns at)
@@ -166,17 +154,16 @@ static void order_events(struct log_events *log)
         log->begin = log->events->at;
 }
 
-/* An excerpt lasts from its first to its last error or event. False: it has neither. */
+/* An excerpt lasts from its first to its last error or event. False: no line is worth an answer. */
 static bool measure_excerpt(struct log_events *log)
 {
     const bool is_known = log->system->system.name != NULL;
-    bool shows = false;
-    for (const struct log_event *e = log->events; e < log->events_end; e++)
-        shows |= !event_is(e, KIND(RUNS) | KIND(FEEDS) | KIND(STARTS));
+    bool shows = log->count > 0 || log->remarks.signs[log->system - log->patterns->systems] > 0;
     for (const struct log_remark *m = log->remarks.list; m < log->remarks.end; m++) {
         const struct pattern *error = log_error(log, m);
         /* Any program can fail to connect. */
         const bool errs = error != NULL && (is_known || error->mistake != MISTAKE_UNREACHABLE);
+        shows |= m->is_notable || (is_known && m->weight >= WEIGHT_NOTABLE);
         if (!errs && !log_is_untimed_event(log, m) && !(is_known && m->is_fatal))
             continue;
         shows = true;

@@ -28,7 +28,7 @@ bool log_refuse_empty(const struct log_events *log); /* says which log to bring 
 #define CLOSING_KINDS (KIND(CLOSED) | KIND(DROPPED))
 #define NAMING_KINDS (KIND(FOLLOWS) | KIND(ANNOUNCES) | KIND(HEARS) | KIND(PROMOTES)) /* a leader */
 #define JOINING_KINDS (NAMING_KINDS | KIND(LEADS) | KIND(SERVES) | KIND(REJOINS))
-#define ENDING_KIND(id, key, traits, says) | (((traits) &TRAIT_ENDS) != 0 ? KIND(id) : 0)
+#define ENDING_KIND(id, key, traits, says) | (uint64_t) !!((traits) &TRAIT_ENDS) << LINE_##id % 64
 #define ENDING_KINDS (0 LINE_KINDS(ENDING_KIND))
 
 /* Of two instants. The first one can be TIME_NONE, and then does not count. */
@@ -89,8 +89,6 @@ sim_ns log_file_end(const struct log_events *log, const struct log_event *event)
 const struct pattern *log_error(const struct log_events *log, const struct log_remark *m);
 /* Whether the remark stands for lines that would be events, if they had a time. */
 bool log_is_untimed_event(const struct log_events *log, const struct log_remark *m);
-/* A sentence about the warnings that match no pattern; "" if there are none. */
-const char *log_warnings(const struct log_events *log);
 void log_note(struct log_events *log, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 

@@ -302,24 +302,25 @@ static void number_members(struct finder *f)
 static bool find_aliases(struct log_events *log)
 {
     bool *is_peer = arena_array(log->arena, log->member_count + 1, sizeof *is_peer);
-    bool has_unlinked_log = false;
+    uint32_t unlinked_logs = 0;
     for (uint32_t i = 0; is_peer != NULL && i < log->count; i++)
         is_peer[log->list[i].peer] = true;
     for (uint32_t i = 1; is_peer != NULL && i <= log->member_count; i++)
-        has_unlinked_log |= log->members[i].last != 0 && !is_peer[i];
+        unlinked_logs += log->members[i].last != 0 && !is_peer[i];
     for (struct log_member *m = log->members + 1; m <= log->members + log->member_count; m++) {
         const bool is_unlisted = log->listed > 2 && !m->is_listed;
         const bool lacks_log = m->is_candidate && m->last == 0 && log->logs > 1;
-        m->may_be_alias = lacks_log && (has_unlinked_log || is_unlisted);
+        m->may_be_alias = lacks_log && (unlinked_logs > 0 || is_unlisted);
         log->has_aliases |= m->may_be_alias;
+        log->aliases += m->may_be_alias && (is_unlisted || log->aliases < unlinked_logs);
     }
     return is_peer != NULL;
 }
 
-static name_id writer_of_stretch(struct finder *f, uint32_t stretch, name_id label)
+static name_id writer_of(struct finder *f, const struct log_remark *m)
 {
-    const name_id who = stretch != 0 ? f->writers[stretch].who : 0;
-    return who == MIXED ? 0 : member_of(f, who != 0 ? who : label);
+    const name_id who = m->stretch != 0 ? f->writers[m->stretch].who : 0;
+    return who == MIXED ? 0 : root(f, who != 0 ? who : m->label);
 }
 
 /* Whoever writes only errors becomes a member, too, but no candidate. */
@@ -331,7 +332,7 @@ static bool number_remarks(struct finder *f)
     if (members == NULL)
         return false;
     for (struct log_remark *m = log->remarks.list; m < log->remarks.end; m++)
-        m->who = writer_of_stretch(f, m->stretch, m->label);
+        m->who = m->only_quoted ? f->names[writer_of(f, m)].member : member_of(f, writer_of(f, m));
     for (unsigned i = 0; i < shared->count; i++)
         shared->list[i].member = member_of(f, shared->list[i].label);
     for (uint32_t name = 1; name <= log->name_count; name++)

@@ -245,7 +245,8 @@ static bool add_pattern(struct patterns *p, struct reader *r, const struct yaml 
         return false;
     for (unsigned i = 0; i < PART_COUNT; i++)
         c->groups[i] = pcre2_substring_number_from_name(c->code, (PCRE2_SPTR) line_parts[i].name);
-    if ((line_kinds[kind].traits & TRAIT_CONTEXT) != 0 || find_anchor(c, value->text))
+    const bool is_context = (line_kinds[kind].traits & TRAIT_CONTEXT) != 0;
+    if ((is_context && kind != LINE_ACTION) || find_anchor(c, value->text))
         return true;
     complain(r, value, NULL, "a pattern needs %u fixed characters in a row, outside of brackets",
              ANCHOR_MIN);

@@ -84,14 +84,18 @@ enum {
     X(NO_ANSWER, "no_answer", TRAIT_REPEATS | TRAIT_TROUBLE, "got no answer from @")               \
     X(STORE_ERROR, "store_error", TRAIT_ELECTION, "logged a failed request to the store")          \
     X(SLOW_DISK, "slow_disk", 0, "waited for its disk")                                            \
-    X(LATE, "late", 0, "ran late")
+    X(LATE, "late", 0, "ran late")                                                                 \
+    X(ACTION, "action", TRAIT_CONTEXT, "logged an operator's action, which is quoted first")       \
+    X(NOTABLE, "notable", TRAIT_CONTEXT, "wrote about an election or its peers; worth a quote")    \
+    X(SECRET, "secret", TRAIT_CONTEXT, "wrote the secret {value}, which quotes mask")              \
+    X(PREFIX, "prefix", TRAIT_CONTEXT, "wrote {value}, such as a timestamp, which quotes omit")
 
 #define LINE_KIND_ID(id, key, traits, says) LINE_##id,
 enum line_kind { LINE_KINDS(LINE_KIND_ID) LINE_KIND_COUNT };
 
 /* Sets of kinds: KIND(STARTS) | KIND(STOPS) */
 #define KIND(id) (UINT64_C(1) << LINE_##id)
-_Static_assert(LINE_KIND_COUNT <= 64, "a set of kinds has 64 bits");
+_Static_assert(LINE_ACTION <= 64, "a set has 64 bits; the kinds from ACTION on are in no set");
 
 struct line_kind_info {
     const char *key;
@@ -103,7 +107,7 @@ extern const struct line_kind_info line_kinds[LINE_KIND_COUNT];
 /* Why a failover failed or did not begin: X(IDENTIFIER, key, sentence). If the lines give several
  * reasons, the last one of this list counts. */
 #define LOG_REFUSALS(X)                                                                            \
-    X(NONE, NULL, "the logs do not tell why")                                                      \
+    X(NONE, NULL, "Conclave found no cause")                                                       \
     X(ERROR, "error", "the winner met an error")                                                   \
     X(TILT, "tilt", "a stall or a jump of its clock suspended failovers")                          \
     X(VOTES, "votes", "there were too few votes")                                                  \

@@ -81,24 +81,16 @@
     X(excerpt_error, "an excerpt has an error with members or the store, or an exit")              \
     X(shared_id, "with any trouble: two logs have the same id at the same time")
 
-/* None of these is called a cause. The first four forbid an all-clear. */
+/* None of these is called a cause. Those up to unknown_warning are warning signs. */
 #define FINDING_RULES(X)                                                                           \
-    X(store_errors, "requests to the store fail, and no change belongs to that")                   \
+    X(store_errors, "requests to the store fail, and no leader change belongs to that")            \
     X(lasting_absence, "a member stays unreachable, or outside, to the end")                       \
-    X(lone_searcher, "a member searches for a leader to the end, and the others have one")         \
+    X(stray_election, "a member loses its leader or becomes a candidate outside a leader change")  \
     X(unknown_warning, "a healthy member warns about its peers, and no pattern knows the line")    \
     X(foreign_stall, "another system in the same logs waited for the disk")                        \
-    X(vanishing_lease, "a leader takes its lease anew again and again")                            \
-    X(lone_doubt, "a voter gives up on the leader, and too few others agree")                      \
-    X(obstacle, "a line gives one more reason why no failover happens")                            \
-    X(unheard_rival, "leaders keep meeting each other")                                            \
-    X(stranger, "a member asks an address for its vote that belongs to no log")                    \
-    X(outsider, "a member that never joined fails to connect")                                     \
-    X(deaf_member, "a member is unreachable, although it writes lines")                            \
     X(absent_member, "a member is away, and no change tells that")                                 \
     X(idle_member, "a member starts, and takes no part in the missing election")                   \
-    X(new_warning, "an unknown warning begins with an outage, and goes on")                        \
-    X(unblamed_error, "a known error has no trouble that belongs to it")
+    X(lost_voters, "there is no leader, and a voter has lost contact with other voters")
 
 #define LOG_RULES(X)                                                                               \
     NAME_RULES(X)                                                                                  \

@@ -142,7 +142,7 @@ bool sightings_find(struct sightings *all, const struct log_events *log)
     for (const struct log_event *e = log->events; good && e < log->events_end; e++)
         good = add_event(all, log, e, &witnesses[e->who]);
     for (uint32_t i = 0; good && i < log->remarks.count; i++)
-        good = add_remark(all, &log->remarks.list[i]);
+        good = log->remarks.list[i].only_quoted || add_remark(all, &log->remarks.list[i]);
     if (!good || !add_file_ends(all, log))
         return false;
     qsort(all->list, all->count, sizeof *all->list, by_member_and_time);

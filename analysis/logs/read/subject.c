@@ -32,24 +32,17 @@ static bool refuse_foreign(const struct log_events *log, const struct log_event 
 
 bool log_refuse_empty(const struct log_events *log)
 {
-    const struct log_system *likely = log_system_name(log) != NULL ? log->system : NULL;
     struct listing systems = {0};
-    const struct log_event *foreign = find_foreign(log, 0);
-    const char *warnings = log_warnings(log), *gap = log->unmatched.count > 0 ? ". " : "";
-    if (foreign != NULL)
-        return refuse_foreign(log, foreign);
-    if (likely != NULL)
-        return failure_set_user(log->failure,
-                                "no line shows a leader or a candidate of %s, as far as Conclave "
-                                "knows; bring %s%s%s",
-                                likely->system.name, likely->bring, gap, warnings);
+    if (log_system_name(log) != NULL)
+        return failure_set_user(log->failure, "no line looks like a log of %s; bring %s",
+                                log_system_name(log), log->system->bring);
     for (unsigned i = 0; i < log->patterns->system_count; i++)
         listing_add(&systems, log->patterns->systems[i].system.name, LOG_SYSTEMS_MAX);
     return failure_set_user(log->failure,
                             "no line is about elections, as far as Conclave knows; bring the log "
-                            "of each server, at the level info, from before the trouble began. "
-                            "With --system, Conclave names this log for: %s%s%s",
-                            systems.text, gap, warnings);
+                            "of each server, at the level info, from before the problem began. "
+                            "With --system, Conclave names this log for: %s",
+                            systems.text);
 }
 
 /* A Redis Cluster shares lines with the servers that sentinels watch. */

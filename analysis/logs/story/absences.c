@@ -75,6 +75,9 @@ const struct shortage_of_voters *absences_find_shortage(const struct story *s,
     if (s->system->quiet_timeout || !s->log->voters_are_distinct
         || s->log->member_count > MEMBERS_MAX)
         return NULL;
+    /* One log names few members, and its writer can be the one that is isolated. */
+    if (s->log->logs <= 1 && s->log->needs_majority && !s->log->voters_are_listed)
+        return NULL;
     /* If a leader soon wins without these members, the count has members that were removed. */
     struct shortage_of_voters v = count_at(s, p->to);
     if (!p->open && p->to - p->from < story_long_time(s) && lacks_majority(s, &v))

@@ -237,6 +237,7 @@ static void explain(const struct story *s, struct leadership *c)
         cite(&c->evidence, LAST(c, KIND(TIMES_OUT), ANYONE, c->trouble, c->at));
         cite(&c->evidence, LAST(c, KIND(CLOSED) | KIND(STORE_ERROR), ANYONE, c->trouble, c->at));
     }
+    change_find_failures(c);
     find_vacancy(s, c);
 }
 
@@ -273,7 +274,10 @@ static bool stays_cut_off(const struct story *s, const struct leadership *old, n
 static bool desertion(const struct story *s, const struct leadership *c)
 {
     const struct history *h = &s->histories->of[c->predecessor];
-    if (history_span_in(h, MEMBER_DOWN, c->at, c->at) != NULL)
+    /* A leader that needs a majority cannot resume after a restart without an election. */
+    const struct member_span *down
+        = history_span_in(h, MEMBER_DOWN, s->log->needs_majority ? c->trouble : c->at, c->at);
+    if (down != NULL && (down->to == c->at || down->from > c->old->at))
         return true;
     /* One member searches alone. Logs that end early would look the same, but not if the leader
      * wrote a line at that time, or if the search began with a start. */

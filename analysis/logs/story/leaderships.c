@@ -95,7 +95,7 @@ static void add_rival(struct walk *w, const struct log_event *shown, const struc
 {
     story_add_period(w->story, (struct period){PERIOD_TWO_LEADERS, PERIOD_OF_OVERLAP, from, to,
                                                .at_least = e->kind == LINE_LEADS, .other = e->who,
-                                               .evidence = {{shown, e}, 2}});
+                                               .evidence = {{shown, e}, .count = 2}});
 }
 
 /* ---- A member's own lines -------------------------------------------------------------------- */
@@ -131,7 +131,6 @@ static void victory(struct walk *w, const struct log_event *e)
         return;
     if (USES(w->log, renewal) && renewal(w, e)) {
         w->states[e->who].served = e->at;
-        w->story->renewals++;
         return;
     }
     const int64_t term = take_term(w, e);
@@ -309,9 +308,13 @@ static void mourn_peer(struct walk *w, const struct log_event *e)
 static void mourning(struct walk *w, const struct log_event *e)
 {
     const struct log_event *end = w->states[e->who].ended;
+    const bool has_stood_since
+        = w->states[e->who].term > 0 && w->now != NULL && w->now->member != e->who;
     end = end != NULL && e->at - end->at <= SECOND ? end : NULL;
     if (event_is(e, KIND(LEAVES) | KIND(DEPOSES) | KIND(TIMES_OUT)) && e->peer != 0)
         mourn_peer(w, e);
+    else if (e->kind == LINE_LOST_QUORUM && has_stood_since)
+        (void) add(w, e->who, e, NO_TERM); /* the line about its latest victory is missing */
     else if (!event_has(e, TRAIT_LED) || e->who == 0 || w->now != NULL)
         return;
     else if (e->kind == LINE_HAD_LED)

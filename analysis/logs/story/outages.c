@@ -178,7 +178,7 @@ static void lease_before(struct window *w, const struct story *s, const struct l
     const bool is_common = c->member == c->predecessor || others_miss_store(c, at - t.lease, c->at);
     if (c->cause == LOG_CAUSE_LEASE && s->system->writes_alone && is_common)
         return;
-    w->likely = at - t.lease + t.interval / 2;
+    w->likely = earlier(at - t.lease + t.interval / 2, c->failing_from > 0 ? c->failing_from : at);
     w->guessed = t.guessed;
     if (timeout != NULL && timeout->at < at && timeout->at > w->likely)
         w->likely = timeout->at - t.usual + t.interval / 2;
@@ -281,7 +281,7 @@ static void lapse(struct story *s, const struct leadership *c)
                            .to = e->at,
                            .leadership = c,
                            .outage = outage_in(s, w, e->at, e->at),
-                           .evidence = {{first}, 1}};
+                           .evidence = {{first}, .count = 1}};
         p.from = p.to - p.outage.estimate;
         cite(&p.evidence, last);
         cite(&p.evidence, e);

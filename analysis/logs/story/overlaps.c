@@ -74,7 +74,7 @@ static void afterlife(struct story *s, struct leadership *c)
                        last ? last->at : c->ready,
                        c,
                        .other = c->predecessor,
-                       .evidence = {{c->shown}, 1}};
+                       .evidence = {{c->shown}, .count = 1}};
     /* Unless others watch it, only its own log shows that the successor still leads. */
     const bool is_watched = !s->members[c->member].is_voter;
     if (a.end == NULL && !is_watched)
@@ -119,7 +119,7 @@ static void heard_rival(struct story *s, const struct leadership *c)
         if (last->at - first->at > AFTERMATH)
             story_add_period(s, (struct period){PERIOD_TWO_LEADERS, PERIOD_OF_OVERLAP, first->at,
                                                 last->at, c, last->at == s->log->end, true,
-                                                .evidence = {{first, last}, 2}});
+                                                .evidence = {{first, last}, .count = 2}});
     }
 }
 
@@ -129,8 +129,9 @@ static void older_rival(struct story *s, const struct leadership *c)
     if (!event_is(e, KIND(SERVES)) || !c->exact || c->predecessor == e->who)
         return;
     if (e->at - c->at > AFTERMATH && log_first(s->log, KIND(RIVAL), e->who, 0, e->at, e->at))
-        story_add_period(s, (struct period){PERIOD_UNKNOWN, PERIOD_OF_OVERLAP, c->at, e->at, c,
-                                            .other = e->who, .evidence = {{c->shown, e}, 2}});
+        story_add_period(s,
+                         (struct period){PERIOD_UNKNOWN, PERIOD_OF_OVERLAP, c->at, e->at, c,
+                                         .other = e->who, .evidence = {{c->shown, e}, .count = 2}});
 }
 
 void overlaps_find(struct story *s)

@@ -19,13 +19,12 @@ void outages_estimate(struct story *s);
 void periods_find(struct story *s);
 void story_find_mistakes(struct story *s);
 void story_find_findings(struct story *s);
+void story_choose_quotes(struct story *s);
 
 /* Until periods_find(), the story has only the periods in which something was wrong. */
 void story_add_period(struct story *s, struct period p);
 /* Adds a line, unless it is NULL, or the evidence has it or is full. */
 void cite(struct evidence *evidence, const struct log_event *e);
-/* Takes the lines of a remark into a finding. */
-void finding_add_remark(struct finding *f, const struct log_remark *m);
 /* Whether the error tells only that a member was not reached. */
 bool is_failed_call(const struct pattern *error);
 
@@ -60,6 +59,8 @@ bool change_found_leader(const struct leadership *c, name_id who, sim_ns from);
 /* Tries the rules in their order. False: none applies. */
 bool change_find_cause(const struct story *s, struct leadership *c);
 void change_find_possible_faults(const struct story *s, struct leadership *c);
+/* Sets `failing_from` and `failing_to`. */
+void change_find_failures(struct leadership *c);
 /* Whether another member than the old leader failed to reach the store in this time. */
 bool others_miss_store(const struct leadership *c, sim_ns from, sim_ns to);
 /* An outage can have begun later than its estimate. Only what came after this time explains it. */

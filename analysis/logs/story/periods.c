@@ -122,9 +122,17 @@ static void fill(struct story *s, const struct leadership **c, sim_ns now, sim_n
     while (now < to && *c < s->ending) {
         while (*c + 1 < s->ending && (*c)[1].at <= now)
             ++*c;
-        const sim_ns end = *c + 1 < s->ending ? earlier((*c)[1].at, to) : to;
-        story_add_period(s, (struct period){PERIOD_LEADER, PERIOD_OF_LEADERSHIP, now, end, *c,
-                                            end == s->log->end, .evidence = {{(*c)->shown}, 1}});
+        sim_ns end = *c + 1 < s->ending ? earlier((*c)[1].at, to) : to;
+        /* A few lines of one member show a leader only until they last name it. */
+        const bool is_scarce = s->log->logs <= 1 && story_is_short(s);
+        const struct log_event *sign
+            = is_scarce ? log_last(s->log, JOINING_KINDS, ANYONE, (*c)->member, now + 1, end)
+                        : NULL;
+        end = sign != NULL ? sign->at : end;
+        story_add_period(s,
+                         (struct period){is_scarce && sign == NULL ? PERIOD_UNKNOWN : PERIOD_LEADER,
+                                         PERIOD_OF_LEADERSHIP, now, end, *c, end == s->log->end,
+                                         .evidence = {{(*c)->shown}, .count = 1}});
         now = end;
     }
 }
@@ -194,14 +202,15 @@ static void add_harm(struct story *s, const struct period *p)
     total->max = is_bounded && total->max < 100000 * HOUR ? total->max + p->outage.max : TIME_NONE;
 }
 
-/* Many programs exit when they lose their lease, and many excerpts end with that line. */
+/* Many programs exit when they lose their lease, and many excerpts end with that line. A leader
+ * that yields to a better candidate has a successor. */
 static bool early_end(const struct story *s)
 {
     const struct leadership *c = s->ending;
     const bool is_stuck = c->shortage != NULL || s->last->refusal != NULL;
-    const bool is_planned = c->cause == LOG_CAUSE_STOP || c->cause == LOG_CAUSE_TAKEOVER;
     const bool is_logged = c->rule != RULE_NONE && c->decisive == c->loss && !c->inferred;
-    return is_logged && !is_planned && !is_stuck && c->at - c->noticed < story_long_time(s);
+    const bool is_recent = c->cause != LOG_CAUSE_STOP && c->at - c->noticed < story_long_time(s);
+    return is_logged && !is_stuck && (is_recent || c->cause == LOG_CAUSE_TAKEOVER);
 }
 
 static void count_changes(struct story *s)
@@ -216,7 +225,9 @@ static void count_changes(struct story *s)
     s->harms.of[HARM_LEADER_CHANGES].count = s->changes;
     s->harms.of[HARM_LEADER_CHANGES].runs = s->changes > 0;
     const bool is_long = s->last->to - s->last->from >= story_long_time(s);
-    s->stays_leaderless = s->leaderless && (is_long || s->changes == 0);
+    s->stays_leaderless = s->leaderless && !s->ends_in_change && (is_long || s->changes == 0);
+    if (s->log->logs <= 1 && s->leaderless && !s->ends_in_change && s->ending->decisive != NULL)
+        s->lone_witness = s->ending->decisive->who;
     /* An unknown period begins with the first doubt of any member. */
     const struct presence *all = s->leaderless ? presences_until(s->log, s->log->end) : NULL;
     s->leaderless_since = s->last->from;

@@ -1,5 +1,8 @@
-/* A pause, a cut and a slow disk can leave the same lines. Finds those that a change allows. */
+/* A pause, a partition and a slow disk can leave the same lines. Holds each of them against all
+ * lines of a leader change. */
 #include "analysis/logs/story/parts.h"
+
+#define SERIES_GAP (15 * SECOND) /* a member that keeps failing logs its next error sooner */
 
 struct campaign campaign_before(const struct leadership *c)
 {
@@ -29,6 +32,43 @@ bool others_miss_store(const struct leadership *c, sim_ns from, sim_ns to)
         if (e->kind == LINE_STORE_ERROR && e->who != c->predecessor)
             return true;
     return false;
+}
+
+void change_find_failures(struct leadership *c)
+{
+    if (c->cause != LOG_CAUSE_LEASE || c->loss == NULL)
+        return;
+    const uint64_t kind = KIND(STORE_ERROR);
+    const name_id who = c->predecessor;
+    const sim_ns at = c->loss->at,
+                 floor = later(at - c->log->system->patience, c->old->exact ? c->old->at : 0);
+    sim_ns from = at, to = at;
+    const struct log_event *e;
+    while ((e = FIRST(c, kind, who, later(from - SERIES_GAP, floor), from - 1)) != NULL)
+        from = e->at;
+    while ((e = LAST(c, kind, who, to + 1, to + SERIES_GAP)) != NULL)
+        to = e->at;
+    /* No pattern needs to know the warnings about the single attempts. */
+    for (const struct log_remark *m = c->log->remarks.list; m < c->log->remarks.end; m++) {
+        const bool repeats = m->is_of_election && m->count > 1 && m->gap <= SERIES_GAP;
+        if (m->who == who && repeats && m->first >= floor && m->last + RETRY >= at)
+            from = earlier(from, m->first);
+    }
+    c->failing_from = from;
+    c->failing_to = to;
+}
+
+/* Whether the old leader logged something while a follower already waited for it in vain. */
+static bool ran_during_timeout(const struct story *s, const struct leadership *c)
+{
+    if (!event_is(c->timeout, KIND(TIMES_OUT)))
+        return false;
+    const sim_ns margin = LINE_DELAY + log_blur(s->log), to = c->timeout->at - margin;
+    const sim_ns from = c->timeout->at - timing_at(s, c->timeout->who, c->predecessor, to).least;
+    for (const struct log_remark *m = s->log->remarks.list; m < s->log->remarks.end; m++)
+        if (m->who == c->predecessor && m->first > from + margin && m->first < to)
+            return true;
+    return log_first(s->log, UINT64_MAX, c->predecessor, 0, from + margin, to) != NULL;
 }
 
 static bool is_store_away(const struct story *s, const struct leadership *c)
@@ -88,12 +128,15 @@ void change_find_possible_faults(const struct story *s, struct leadership *c)
     c->cut = c->cause != LOG_CAUSE_LEASE ? find_cut(s, c) : NULL;
     const bool may_stall = may_be_leader && c->cut == NULL && !c->is_seamless;
     const bool lease = c->cause == LOG_CAUSE_LEASE;
+    const bool has_run = change_ran_while_failing(c) || (is_silence && ran_during_timeout(s, c));
+    const bool other_used_store = c->member != 0 && c->member != c->predecessor && c->exact
+                                  && c->at > c->failing_from && c->at + AFTERMATH < c->failing_to;
     allow(c, POSSIBLE_FOLLOWER_CUT, c->cause == LOG_CAUSE_OUTBID);
     allow(c, POSSIBLE_STORE, lease && is_store_away(s, c));
-    allow(c, POSSIBLE_PAUSE, may_stall && is_silence);
+    allow(c, POSSIBLE_PAUSE, may_stall && is_silence && !has_run);
     allow(c, POSSIBLE_CUT, may_be_leader);
-    allow(c, POSSIBLE_PAUSE, may_stall);
-    allow(c, POSSIBLE_STORE, lease);
+    allow(c, POSSIBLE_PAUSE, may_stall && !has_run);
+    allow(c, POSSIBLE_STORE, lease && !other_used_store);
     /* Systems log only very slow syncs, so the lack of such a line rules nothing out. */
     allow(c, POSSIBLE_DISK_STALL, may_stall && !change_gave_up(c) && s->log->needs_majority);
     allow(c, POSSIBLE_OTHERS_LOST, c->cause == LOG_CAUSE_QUORUM && !others_stay_together(s, c));

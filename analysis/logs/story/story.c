@@ -112,6 +112,7 @@ bool story_make(struct story *s, const struct log_events *log, const struct hist
         change_find_possible_faults(s, c);
     story_find_mistakes(s);
     story_find_findings(s);
+    story_choose_quotes(s);
     return !log->arena->failed;
 }
 

@@ -20,11 +20,13 @@ enum log_cause { LOG_CAUSES(LOG_CAUSE_ID) LOG_CAUSE_COUNT };
 extern const char *const log_causes[LOG_CAUSE_COUNT];
 
 #define EVIDENCE_MAX 6u
+#define QUOTES_MAX 5u
 
-/* Lines in the order of time. */
+/* The events that a conclusion rests on, in the order of time, and the lines to quote. */
 struct evidence {
     const struct log_event *list[EVIDENCE_MAX];
-    unsigned count;
+    unsigned count, quote_count;
+    const struct log_remark *quotes[QUOTES_MAX];
 };
 
 /* The time from the loss of a leader until the next one was usable. Each length is TIME_NONE if
@@ -79,6 +81,7 @@ struct leadership {
     /* From the old leader's history: it was down, or it was unreachable although it ran. */
     const struct member_span *down, *cut;
     const struct shortage_of_voters *shortage;
+    sim_ns failing_from, failing_to; /* of a lost lease: the unbroken series of failed requests */
     unsigned possible; /* if the lines show only lost contact: a bit for each enum possible_fault */
     enum possible_fault likeliest;
 };
@@ -135,6 +138,7 @@ struct finding {
     const struct log_remark *remark;
     const struct log_event *event;
     const struct member_span *span;
+    sim_ns silence; /* the writer had logged nothing for so long before */
 };
 
 #define FINDINGS_MAX 20u
@@ -159,7 +163,7 @@ struct story {
     const struct log_event *early, *late; /* `early` must come after `late`; or NULL */
     const struct log_event *placeholder;  /* see that rule; or NULL */
     sim_ns leaderless_since; /* the begin of the last period, or the later loss of a follower */
-    uint32_t changes, restarts, renewals;
+    uint32_t changes, restarts;
     uint32_t untimed; /* changes whose outage is unknown, and so is not in the total */
 
     struct period *periods; /* owned */
@@ -176,6 +180,9 @@ struct story {
     struct mistakes configured;  /* in the files of --config; blamed if `is_broken` */
     struct finding findings[FINDINGS_MAX];
     unsigned finding_count, blamed_count; /* the blamed ones come first */
+
+    struct evidence other_lines; /* quotes that belong to no period or leader change */
+    bool *is_quoted;             /* for each remark */
 };
 
 /* What the user says about the cluster. All fields can be zero. */
@@ -192,6 +199,8 @@ bool story_make(struct story *s, const struct log_events *log, const struct hist
                 const struct story_request *request);
 void story_close(struct story *s);
 
+/* Takes the lines of a remark into a finding. */
+void finding_add_remark(struct finding *f, const struct log_remark *m);
 /* The last leadership that began at or before this time; or NULL. */
 const struct leadership *story_leadership_at(const struct story *s, sim_ns at);
 /* The longest period in a state; or NULL. */
@@ -211,6 +220,12 @@ static inline bool story_is_restart(const struct leadership *c)
 {
     return c->old != NULL && event_is(c->shown, KIND(BEGINS));
 }
+/* Whether the old leader logged failed requests for a while before it lost its lease. A paused
+ * member logs all of them when it wakes up. */
+static inline bool change_ran_while_failing(const struct leadership *c)
+{
+    return c->failing_from > 0 && c->loss->at - c->failing_from > 2 * SECOND;
+}
 static inline bool story_has_harm(const struct story *s)
 {
     return harms_worst(&s->harms) != HARM_COUNT || s->leaderless;
@@ -218,6 +233,22 @@ static inline bool story_has_harm(const struct story *s)
 static inline bool finding_is_warning_sign(const struct finding *f)
 {
     return f->rule >= RULE_store_errors && f->rule <= RULE_unknown_warning;
+}
+static inline bool story_has_warning_sign(const struct story *s)
+{
+    return s->finding_count > s->blamed_count && finding_is_warning_sign(s->findings);
+}
+/* Shorter logs do not show that a cluster is stable. */
+#define STABLE_TIMEOUTS 30
+static inline bool story_is_short(const struct story *s)
+{
+    return s->log->end - s->log->begin < STABLE_TIMEOUTS * s->timing.timeout;
+}
+/* Whether the period tells something that no change does. */
+static inline bool period_is_remarkable(const struct period *p)
+{
+    const bool is_stuck = p->kind == PERIOD_OF_CHANGE && (p->open || p->leadership->shortage);
+    return is_stuck || p->kind == PERIOD_OF_LAPSE || p->kind == PERIOD_OF_OVERLAP || p->refusal;
 }
 /* Whether a line says why the period lasted, and its pattern knows what helps. Votes can also have
  * been split. */

@@ -47,27 +47,37 @@ static void say_outages(struct sentence *t, const struct story *s)
     say_on(t, s, ".");
 }
 
+/* " in 90 s"; nothing if the lines are from one moment. */
+static struct phrase span_of(const struct story *s)
+{
+    const sim_ns span = s->log->end - s->log->begin;
+    return phrase_format("%s%s", span >= SECOND ? " in " : "",
+                         span >= SECOND ? words_length(span, ROUND_NEAREST).text : "");
+}
+
 static void say_impact(struct sentence *t, const struct story *s)
 {
     const bool has_outage = harms_have(&s->harms, HARM_OUTAGE);
-    const struct phrase span = words_length(s->log->end - s->log->begin, ROUND_NEAREST);
     const bool is_replaced = s->ends_in_change || s->ending->cause == LOG_CAUSE_TAKEOVER;
     say_two_leaders(t, s);
     if (has_outage)
         say_outages(t, s);
     if (s->ending->old == NULL && !has_outage)
-        say(t, s, "The logs name no leader in %s.", span.text);
-    else if (s->lone_witness != 0 && s->last->state == PERIOD_UNKNOWN)
+        say(t, s, "The logs name no leader%s.", span_of(s).text);
+    else if (s->lone_witness != 0 && s->last->state == PERIOD_UNKNOWN && !is_replaced)
         say(t, s,
-            "%s found no leader from %s on. Most members logged nothing about that, so the logs do "
-            "not tell whether they were down, or still had a leader.",
+            "%s found no leader from %s on. No line tells whether most other members were down, or "
+            "still had a leader.",
             s->members[s->lone_witness].title, words_second(s, s->leaderless_since).text);
     else if (s->leaderless && s->last->state == PERIOD_UNKNOWN && !is_replaced)
         say(t, s, "%s show no leader from %s on.", has_outage ? "Besides, they" : "The logs",
             words_second(s, s->leaderless_since).text);
+    else if (!story_has_harm(s) && (story_is_short(s) || s->is_broken || story_has_warning_sign(s)))
+        say(t, s, "The logs show no successor of %s%s.", s->members[s->leaderships->member].title,
+            story_is_short(s) ? ", but are too short to show that the cluster is stable" : "");
     else if (!story_has_harm(s))
-        say(t, s, "The logs show only one leader, %s, in %s.",
-            s->members[s->leaderships->member].title, span.text);
+        say(t, s, "The logs show only one leader, %s,%s.", s->members[s->leaderships->member].title,
+            span_of(s).text);
 }
 
 /* ---- The cause ------------------------------------------------------------------------------- */
@@ -106,10 +116,8 @@ static void say_changes(struct sentence *t, const struct story *s)
             const bool is_same = counts[c->cause]++ == 0 || leaders[c->cause] == c->predecessor;
             leaders[c->cause] = is_same ? c->predecessor : 0;
         }
-    say(t, s, "%s%s of leader in %s%s", s->partial ? "At least " : "",
-        phrase_counted(s->changes, "change").text,
-        words_length(s->log->end - s->log->begin, ROUND_NEAREST).text,
-        s->changes == 1 ? ": " : ".");
+    say(t, s, "%s%s of leader%s%s", s->partial ? "At least " : "",
+        phrase_counted(s->changes, "change").text, span_of(s).text, s->changes == 1 ? ": " : ".");
     for (unsigned i = 1; i <= LOG_CAUSE_COUNT; i++) {
         const unsigned cause = i % LOG_CAUSE_COUNT, count = counts[cause]; /* unknown comes last */
         if (count == 0)
@@ -188,8 +196,16 @@ static void say_explanation(struct sentence *t, const struct story *s)
     if (story_has_harm(s))
         (void) say_findings(t, s, true);
     const bool has_advice = say_findings(t, s, false) || (stuck && period_has_remedy(s, stuck));
-    if (!has_advice && !s->is_broken)
-        say_next_step(t, s);
+    if (has_advice || s->is_broken)
+        return;
+    const struct log_event *refusal = s->last->refusal;
+    const bool has_reason
+        = s->short_of != NULL
+          || (refusal != NULL && !refusal_is_about_votes(log_pattern(s->log, refusal)->refusal));
+    if (s->leaderless ? s->ending->cause == LOG_CAUSE_UNKNOWN && !has_reason
+                      : !story_has_harm(s) && story_has_warning_sign(s))
+        say(t, s, "Conclave found no cause.");
+    say_next_step(t, s);
 }
 
 struct sentence narrate_impact(const struct story *s)
@@ -201,17 +217,7 @@ struct sentence narrate_impact(const struct story *s)
     return t;
 }
 
-struct sentence narrate_explanation(const struct story *s)
-{
-    struct sentence t = {""};
-    say_mistakes(&t, s);
-    if (!story_has_harm(s))
-        (void) say_findings(&t, s, true);
-    say_explanation(&t, s);
-    return t;
-}
-
-struct sentence narrate_answer(const struct story *s)
+struct sentence narrate_answer(const struct story *s, bool with_impact)
 {
     struct sentence t = {""};
     say_mistakes(&t, s);
@@ -221,10 +227,8 @@ struct sentence narrate_answer(const struct story *s)
     }
     if (!story_has_harm(s))
         (void) say_findings(&t, s, true);
-    if (s->broken == NULL)
+    if (with_impact && s->broken == NULL)
         say_impact(&t, s);
     say_explanation(&t, s);
-    if (!story_has_harm(s) && s->finding_count == 0 && s->log->unmatched.count > 0)
-        say(&t, s, "%s", log_warnings(s->log));
     return t;
 }

@@ -7,8 +7,6 @@
 #include "analysis/logs/tell/words.h"
 #include "scenarios/language/text/wording.h"
 
-#define FACTS_SHOWN 8u
-
 static const char *keep(const struct story *s, const char *text)
 {
     return builder_format(s->log->arena, "%s", text);
@@ -29,8 +27,8 @@ static struct member_list all_of(const struct finding *f)
     return all;
 }
 
-/* "e2 and e3 rejected a certificate". In `says`, @ stands for whom the writers could not reach. */
-static struct sentence error_of(const struct story *s, const struct finding *f)
+/* In `says`, @ stands for whom the writers could not reach. */
+struct sentence words_error(const struct story *s, const struct finding *f)
 {
     const struct log_remark *m = f->remark;
     const char *says = m != NULL ? log_error(s->log, m)->says : "have the same id";
@@ -60,8 +58,8 @@ static struct mistake mistake_of(const struct story *s, const struct finding *f)
     const struct shared_id *shared = &s->log->shared_id;
     const unsigned count = f->remark != NULL ? 1 : shared->count;
     const char **texts = arena_array(s->log->arena, all.count + count, sizeof *texts);
-    struct mistake m
-        = {MISTAKE_IDENTITY, keep(s, error_of(s, f).text), .check = "Give each member its own id."};
+    struct mistake m = {MISTAKE_IDENTITY, keep(s, words_error(s, f).text),
+                        .check = "Give each member its own id."};
     if (texts == NULL)
         return m;
     for (unsigned i = 0; i < all.count; i++)
@@ -142,42 +140,24 @@ void say_mistakes(struct sentence *t, const struct story *s)
 
 /* ---- Other findings -------------------------------------------------------------------------- */
 
-#define DEAF "do not hear each other"
-
 /* Without advice here, that of the line's pattern counts. */
 static const struct {
     const char *text, *advice;
 } findings[RULE_COUNT] = {
-    [RULE_store_errors] = {"Requests of {who} to {store} failed {during} ({place}).",
-                           "Check the store, and the way to it."},
+    [RULE_store_errors] = {"Requests of {who} to {store} failed {during} ({place}){silence}.", ""},
     [RULE_lasting_absence] = {"{span}, and no later line shows its return.", NULL},
-    [RULE_lone_searcher]
-    = {"{who} lost its leader {during} ({place}), and no later line shows that it found one.", ""},
+    [RULE_stray_election]
+    = {"At {from}, {event} ({place}), and no leader change explains that.", NULL},
     [RULE_unknown_warning] = {"{who} wrote {warnings} about its peers or its election that "
-                              "Conclave does not know; read {place}.", NULL},
+                              "Conclave does not know; read {place}.",
+                              NULL},
     [RULE_foreign_stall]
     = {"{system}, whose lines are in the same logs, waited {stall} for its disk ({place}).",
        "Look at the disk first."},
-    [RULE_vanishing_lease] = {"{who} took its lease anew {times} ({place}), so the lease probably "
-                              "keeps vanishing in {store}.",
-                              "Check the clocks of its servers, and whether they restart."},
-    [RULE_lone_doubt] = {"{who} held the leader for down for {length} ({place}), but too few "
-                         "{voter}s agreed, so no failover began.", NULL},
-    [RULE_obstacle] = {"At {from}, {event} ({place}).", NULL},
-    [RULE_unheard_rival] = {"At {from}, {event} ({place}).",
-                            "If both ran all the time, they " DEAF ": check ports and firewalls."},
-    [RULE_stranger] = {"{who} asked {peer} for its vote in vain ({place}).",
-                       "No log belongs to this address. If no server has it, the stored list of "
-                       "members is out of date."},
-    [RULE_outsider] = {"{error} ({lines}).", NULL},
-    [RULE_deaf_member] = {"{span}, although it still wrote lines.",
-                          "If members run but " DEAF ", check ports and firewalls."},
     [RULE_absent_member] = {"{span}{again}.", NULL},
     [RULE_idle_member]
     = {"{who} started again, but no later line shows that {they} took part.", NULL},
-    [RULE_new_warning] = {"A warning that Conclave does not know began with the trouble, and need "
-                          "not be its cause; read {place}.", NULL},
-    [RULE_unblamed_error] = {"{error} ({lines}){doubt}.", NULL}};
+    [RULE_lost_voters] = {"{error} ({lines}).", NULL}};
 
 /* Appends the value of the placeholder at `at`. */
 static void fill_in(struct sentence *t, const struct story *s, const struct finding *f,
@@ -192,22 +172,20 @@ static void fill_in(struct sentence *t, const struct story *s, const struct find
     FILL("{they}", "%s", plural(f->who.count, "it", "they"));
     FILL("{from}", "%s", from.text);
     FILL("{during}", "%s %s", lasts ? phrase_format("from %s to", from.text).text : "at", to.text);
-    FILL("{length}", "%s", words_length(f->to - f->from, ROUND_DOWN).text);
     FILL("{place}", "%s", words_line(s, f->file, f->line).text);
     FILL("{lines}", "%s", lines_of(s, f).text);
-    FILL("{times}", "%s", times.text);
     FILL("{again}", "%s",
          f->count > 1 ? phrase_format("; it was away %s in all", times.text).text : "");
     FILL("{warnings}", "%s", phrase_counted(f->count, "warning").text);
     FILL("{event}", "%s", words_event(s, f->event).text);
     FILL("{stall}", "%s", phrase_time(f->event->number).text);
     FILL("{span}", "%s", words_span(s, f->span, true).text);
-    FILL("{error}", "%s", error_of(s, f).text);
-    FILL("{peer}", "%s", f->remark->peer);
-    FILL("{doubt}", "%s", f->remark->is_open ? "" : "; the logs do not tell whether that mattered");
+    FILL("{error}", "%s", words_error(s, f).text);
+    if (f->silence > 0)
+        FILL("{silence}", ", after it had logged nothing for %s, so it may have stalled itself",
+             words_length(f->silence, ROUND_DOWN).text);
     FILL("{store}", "%s", log_store(s->log));
     FILL("{system}", "%s", s->log->store);
-    FILL("{voter}", "%s", s->log->voter);
 }
 
 /* NULL or "": there is none. */
@@ -221,7 +199,9 @@ static const char *advice_of(const struct story *s, const struct finding *f)
         = s->last->refusal != NULL ? log_pattern(s->log, s->last->refusal) : NULL;
     if (f->missed > 0 && refusal != NULL && refusal->refusal == REFUSAL_VOTES)
         return refusal->hint; /* the votes were not only split */
-    if (f->rule == RULE_outsider || (f->rule == RULE_unblamed_error && f->remark->is_open))
+    if (f->rule == RULE_store_errors && f->who.count > 1)
+        return "Check the store, and the network path to it.";
+    if (f->rule == RULE_lost_voters)
         return log_error(s->log, f->remark)->hint;
     return findings[f->rule].advice;
 }
@@ -255,32 +235,6 @@ bool say_findings(struct sentence *t, const struct story *s, bool warning_signs)
 
 /* ---- Excerpts -------------------------------------------------------------------------------- */
 
-static void add_fact(struct sentence *t, const struct story *s, unsigned *count,
-                     const struct log_event *e, uint32_t file)
-{
-    const struct sentence fact = said(s, " %s (", words_event(s, e).text);
-    if (*count <= FACTS_SHOWN && strstr(t->text, fact.text) == NULL && ++*count <= FACTS_SHOWN)
-        say_on(t, s, "%s%s%s)", *count == 1 ? " They show:" : ";", fact.text,
-               words_line(s, file, e->line).text);
-}
-
-static void add_facts(struct sentence *t, const struct story *s)
-{
-    unsigned count = 0;
-    for (const struct log_event *e = s->log->events; e < s->log->events_end; e++)
-        if (!event_is(e, KIND(RUNS) | KIND(DIALS) | KIND(FEEDS) | KIND(VOTER_DOWN)))
-            add_fact(t, s, &count, e, s->log->stretches[e->stretch].file);
-    for (const struct log_remark *m = s->log->remarks.list; m < s->log->remarks.end; m++)
-        if (log_is_untimed_event(s->log, m)) {
-            struct log_event e
-                = {.line = m->line, .pattern = m->pattern, .who = m->who, .peer = m->target};
-            e.kind = (uint8_t) log_pattern(s->log, &e)->kind;
-            add_fact(t, s, &count, &e, m->file);
-        }
-    if (count > 0)
-        say_on(t, s, "%s.", count > FACTS_SHOWN ? "; and more" : "");
-}
-
 void say_excerpt(struct sentence *t, const struct story *s)
 {
     const char *name = log_system_name(s->log);
@@ -296,15 +250,15 @@ void say_excerpt(struct sentence *t, const struct story *s)
             name);
     else
         say(t, s, "These lines of %s show no election, so Conclave cannot tell who led.", name);
-    if (s->finding_count == 0)
-        add_facts(t, s);
+    if (!s->is_broken)
+        say(t, s, "Conclave found no cause.");
     if (name == NULL)
         say(t, s,
-            "For more, give --system, and the log of each member from before the trouble began.");
+            "For more, give --system, and the log of each member from before the problem began.");
     else if (lacks_times)
         say(t, s,
             "For more, bring a log with both, such as that of `kubectl logs --timestamps` or "
             "`journalctl`.");
     else
-        say(t, s, "For more, bring %s, from before the trouble began.", s->system->bring);
+        say(t, s, "For more, bring %s, from before the problem began.", s->system->bring);
 }

@@ -5,6 +5,7 @@
 
 #define EVENTS_PER_SEED UINT64_C(200000) /* no further run begins after so many for all seeds */
 #define RUN_EVENTS UINT64_C(100000000)   /* a few seconds */
+#define SEEDS 50u
 #define FLEETING (10 * MILLISECOND)
 #define CHANGES_SHARE 5 /* a run may differ by one of so many changes */
 
@@ -78,32 +79,20 @@ static bool add_run(void *context, const struct run_record *record)
         = compare(w->story, &harms, distance, harms_end_in_outage(record));
     t->least = t->seeds++ == 0 || changes < t->least ? changes : t->least;
     t->most = changes > t->most ? changes : t->most;
-    t->distance += distance;
     t->same += verdict == FIT_SAME;
     t->misses[verdict] += verdict != FIT_SAME;
     return true;
 }
 
 bool fit_measure(struct fit_runs *trial, const struct story *s, const struct scenario *scenario,
-                 sim_ns zero, sim_ns from, uint32_t seeds)
+                 sim_ns zero, sim_ns from)
 {
     struct batch batch = {scenario,
-                          {1, seeds},
+                          {1, SEEDS},
                           .events_max = RUN_EVENTS,
-                          .budget = seeds * EVENTS_PER_SEED,
+                          .budget = SEEDS * EVENTS_PER_SEED,
                           .without_hash = true};
-    *trial = (struct fit_runs){0};
-    const bool good
-        = batch_run(&batch, add_run, &(struct comparison){s, zero, from, trial}, s->log->failure);
-    trial->events = batch.events;
-    return good;
-}
-
-bool fit_is_nearer(const struct fit_runs *a, const struct fit_runs *b)
-{
-    if (a->same * b->seeds != b->same * a->seeds)
-        return a->same * b->seeds > b->same * a->seeds;
-    return a->distance * b->seeds < b->distance * a->seeds;
+    return batch_run(&batch, add_run, &(struct comparison){s, zero, from, trial}, s->log->failure);
 }
 
 /* Split votes happen in runs, too. No fault of the scenario stands for the other reasons. */
@@ -166,7 +155,7 @@ struct sentence fit_describe(const struct story *s, const struct fit *fit)
     else if (verdict != FIT_SAME)
         say(&text, s, "The scenario does not reproduce the incident: %s.",
             words_own(s, differences[verdict]).text);
-    else if (is_harmless && s->finding_count > 0 && finding_is_warning_sign(s->findings))
+    else if (is_harmless && story_has_warning_sign(s))
         say(&text, s, "The scenario has no fault for the warning signs in these logs.");
     else if (is_harmless && !s->leaderless)
         say(&text, s, "The logs show no change and no outage that a scenario could reproduce.");
@@ -183,16 +172,9 @@ struct sentence fit_describe(const struct story *s, const struct fit *fit)
 
 struct sentence fit_describe_guesses(const struct story *s, const struct fit *fit)
 {
-    static const char *const faults[POSSIBLE_FAULT_COUNT]
-        = {[POSSIBLE_PAUSE] = "a paused leader",
-           [POSSIBLE_CUT] = "a leader that was cut off",
-           [POSSIBLE_FOLLOWER_CUT] = "a follower that was cut off",
-           [POSSIBLE_STORE] = "a store outage"};
     struct sentence list = {""}, t = {""};
-    for (unsigned f = 0; f < POSSIBLE_FAULT_COUNT; f++)
-        if (fit->assumed[f] > 0)
-            say_on(&list, s, "; %s (%s)", words_own(s, faults[f]).text,
-                   phrase_counted(fit->assumed[f], "time").text);
+    if (fit->assumed != 0)
+        say_on(&list, s, "; %s", words_faults(s, fit->assumed).text);
     if (fit->no_pre_vote)
         say_on(&list, s, "; that pre-vote is off, because a lone member raised its term");
     if (fit->fitted != NULL)
@@ -202,14 +184,9 @@ struct sentence fit_describe_guesses(const struct story *s, const struct fit *fi
         say_on(&list, s, "; the default timeouts");
     if (*list.text != '\0')
         say(&t, s, "It assumes %s.", list.text + 2);
-    if (__builtin_popcount(fit->possible) > 1)
-        say(&t, s, "The lines allow %s, and a good fit does not tell them apart.",
-            words_faults(s, fit->possible).text);
     if (fit->guessed > 0)
-        say(&t, s,
-            "The length of %s is an estimate from the election itself. So a good fit proves "
-            "nothing about it, and longer timeouts may not be enough.",
-            phrase_counted(fit->guessed, "stall").text);
+        say(&t, s, "The length of %s is an estimate, and a good fit does not prove it.",
+            phrase_counted(fit->guessed, "fault").text);
     return t;
 }
 
@@ -225,13 +202,14 @@ void fit_print(FILE *out, const struct story *s, const struct fit *fit, const ch
         fprintf(out, "The scenario has no fault for %s; see its comments.\n",
                 phrase_counted(fit->left_out, "change").text);
     if (fit->defaults || fit->fitted != NULL)
-        fputs("The logs do not show the timeouts; give --config.\n", out);
+        fputs("The logs do not show the timeouts. Without --config, `tune` recommends no value.\n",
+              out);
     if (verdict == FIT_SAME || verdict == FIT_UNTRIED)
         fputs("Look for better settings: conclave tune", out);
     else if (verdict == FIT_MISTAKE)
         fputs("Correct the mistake first. Until then, `tune` advises no timeouts for", out);
     else
-        fputs("Advice from this scenario may not fit the incident. Add what is missing to", out);
+        fputs("`tune` recommends nothing for this incident until you add what is missing to", out);
     shell_put_word(out, path);
     fputc('\n', out);
 }

@@ -23,14 +23,11 @@ struct fit_runs {
     uint32_t same;                      /* runs that tell the story */
     uint32_t misses[FIT_VERDICT_COUNT]; /* the others, by their first difference */
     uint32_t least, most;               /* changes of leader in a run */
-    uint64_t distance;                  /* from the changes of the logs, in all runs together */
-    uint64_t events;
 };
 
 struct fit {
     struct fit_runs runs;
-    unsigned possible;                      /* a bit for each fault that the lines allow */
-    uint32_t assumed[POSSIBLE_FAULT_COUNT]; /* the changes that the scenario explains in each way */
+    unsigned assumed; /* a bit for each enum possible_fault that the scenario has */
     uint32_t guessed;                       /* stalls whose length is an estimate */
     uint32_t left_out;                      /* changes for which the scenario has no fault */
     bool defaults;                          /* neither the logs nor --config gave all timeouts */
@@ -42,9 +39,7 @@ struct fit {
 /* The scenario begins at the instant `zero`, and its start is over after the time `from`. False:
  * the failure of the story's log says why. */
 bool fit_measure(struct fit_runs *trial, const struct story *s, const struct scenario *scenario,
-                 sim_ns zero, sim_ns from, uint32_t seeds);
-
-bool fit_is_nearer(const struct fit_runs *a, const struct fit_runs *b);
+                 sim_ns zero, sim_ns from);
 
 /* The line about a failed failover whose reason no scenario has; or NULL. */
 const struct log_event *fit_foreign_refusal(const struct story *s);

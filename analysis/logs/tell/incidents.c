@@ -1,9 +1,10 @@
 #include "analysis/logs/tell/incidents.h"
 
 #include <stdlib.h>
-#include <string.h>
 
 #define HARMLESS_MAX 2000u /* so that the scenario keeps the limit of its size */
+/* Timeouts are random, so a fault of just the usual timeout often causes no election. */
+#define MARGIN(found) ((found)->timeout / 2)
 
 const char *const incident_faults[LOG_CAUSE_COUNT] = {[LOG_CAUSE_TRANSFER] = "transfer: follower",
                                                       [LOG_CAUSE_STOP] = "stop: leader",
@@ -28,27 +29,14 @@ bool incidents_rule_out_pre_vote(const struct story *s)
     return false;
 }
 
-/* The fault that is asked for if the lines allow it, and else the likeliest one. */
-static enum possible_fault choose(struct incidents *found, const struct leadership *c)
-{
-    const unsigned allowed = c->possible & found->playable;
-    const enum possible_fault likely
-        = (allowed >> c->likeliest & 1) != 0 ? c->likeliest : POSSIBLE_CUT;
-    const enum possible_fault chosen = (allowed >> found->wanted & 1) != 0 ? found->wanted : likely;
-    found->alternatives |= allowed & ~(1u << likely);
-    found->possible |= c->possible;
-    found->guesses[chosen]++;
-    return chosen;
-}
-
 /* A follower that is cut off raises its term, and deposes the leader when it returns. */
 static struct incident cut_of_follower(const struct incidents *found, const struct leadership *c)
 {
     const struct leadership *old = c->old;
     const struct log_event *first = campaign_before(c).first;
     const sim_ns until = c->vacant != TIME_NONE ? c->vacant : c->noticed;
-    sim_ns begin = (first != NULL ? first->at : until - found->timeout) - found->timeout
-                   - found->stretch * found->timeout / 2;
+    sim_ns begin
+        = (first != NULL ? first->at : until - found->timeout) - found->timeout - MARGIN(found);
     /* In the simulation, the election before can end later than it did in the logs. */
     if (old != NULL && begin < old->at + 2 * found->timeout && old->at + 4 * found->timeout < until)
         begin = old->at + 2 * found->timeout;
@@ -67,6 +55,11 @@ static sim_ns stall_end(const struct story *s, const struct leadership *c, bool 
     const sim_ns stepped_down = c->loss != NULL ? c->loss->at : s->log->end;
     if (c->cut != NULL)
         return c->cut->to;
+    if (lease && c->failing_to > c->noticed)
+        return c->failing_to;
+    /* A member that wakes up steps down first. Before any other line, its log only has a gap. */
+    if (event_is(c->loss, KIND(STANDS)))
+        return until;
     /* An old leader without a vote is demoted long after its return. */
     if (!s->members[c->predecessor].is_voter) {
         const struct log_event *back
@@ -80,7 +73,10 @@ static sim_ns stall_end(const struct story *s, const struct leadership *c, bool 
 static struct incident stall_of(struct incidents *found, const struct story *s,
                                 const struct leadership *c)
 {
-    const enum possible_fault fault = choose(found, c);
+    const bool can_simulate = c->likeliest != POSSIBLE_STORE || found->accepts_store;
+    const enum possible_fault fault = can_simulate ? c->likeliest : POSSIBLE_CUT;
+    found->possible |= c->possible;
+    found->assumed |= 1u << fault;
     if (fault == POSSIBLE_FOLLOWER_CUT)
         return cut_of_follower(found, c);
     const struct outage *o = &c->outage;
@@ -90,7 +86,10 @@ static struct incident stall_of(struct incidents *found, const struct story *s,
     const sim_ns until = stall_end(s, c, lease);
     sim_ns begin = bounded ? o->end - o->estimate
                            : noticed - (lease ? found->lease_timeout : found->timeout);
-    begin -= found->stretch * found->timeout / 2;
+    /* The fault lasted as long as its errors, and at least long enough to lose the lease. */
+    if (change_ran_while_failing(c))
+        begin = earlier(c->failing_from + MARGIN(found), until - found->lease_timeout);
+    begin -= MARGIN(found);
     if (bounded && o->max != TIME_NONE)
         begin = later(begin, o->end - o->max);
     /* The leader can have been back at any time after the others gave up on it. */
@@ -257,10 +256,7 @@ static int by_time(const void *left, const void *right)
 bool incidents_find(struct incidents *found, const struct story *s)
 {
     found->room = s->changes + s->restarts + 2 + HARMLESS_MAX;
-    found->count = 0;
-    memset(found->guesses, 0, sizeof found->guesses);
-    if (found->list == NULL)
-        found->list = arena_array(s->log->arena, found->room, sizeof *found->list);
+    found->list = arena_array(s->log->arena, found->room, sizeof *found->list);
     if (found->list == NULL)
         return false;
     for (const struct leadership *c = s->leaderships; c < s->ending; c++)

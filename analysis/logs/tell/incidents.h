@@ -22,26 +22,20 @@ struct incident {
 
 extern const char *const incident_faults[LOG_CAUSE_COUNT]; /* NULL: a stall, or no fault */
 
-#define STRETCHES 3u
-
 struct incidents {
     sim_ns timeout;       /* the usual time from a leader's last sign until followers give up */
     sim_ns lease_timeout; /* the usual time until a leader without its store gives up */
     bool accepted[LOG_CAUSE_COUNT]; /* the algorithm accepts the fault of this cause */
     bool accepts_voters;            /* it has nodes s1 to s3, which vote but cannot lead */
-    unsigned playable;          /* a bit for each enum possible_fault that the scenario can have */
-    enum possible_fault wanted; /* for each change that allows it; the count: the likeliest */
-    unsigned stretch; /* estimated stalls begin so many half timeouts earlier, within the bounds */
+    bool accepts_store;             /* its store can pause */
 
     struct incident *list; /* in the order of time */
     uint32_t count, room;
-    uint32_t guesses[POSSIBLE_FAULT_COUNT]; /* the stalls and cuts that got each fault */
-    unsigned possible;                      /* a bit for each fault that some change allows */
+    unsigned possible, assumed; /* a bit for each fault that some change allows, or has got */
     bool has_one_way_cut;
-    unsigned alternatives; /* the same for the playable ones beside the likeliest */
 };
 
-/* Set the first seven fields before. A further call replaces the result. False: memory is out. */
+/* Set the first five fields of zeroed memory before. False: memory is out. */
 bool incidents_find(struct incidents *found, const struct story *s);
 
 /* Whether a member raised its term again and again while the others kept their leader. With

@@ -114,13 +114,37 @@ static void write_leader(struct json *j, const struct story *s, const struct lea
     json_end(j, '}');
 }
 
+static void write_remarks(struct json *j, const struct story *s)
+{
+    const struct log_remark *first = NULL;
+    uint64_t unmatched = 0;
+    json_begin(j, "quotes", '[');
+    for (const struct log_remark *m = s->log->remarks.list; m < s->log->remarks.end; m++) {
+        unmatched += m->is_unmatched ? m->count : 0;
+        first = m->is_unmatched && (first == NULL || m->first < first->first) ? m : first;
+        if (!s->is_quoted[m - s->log->remarks.list])
+            continue;
+        const struct shown_line line = show_remark(s, m);
+        json_begin(j, NULL, '{');
+        json_text(j, "place", line.place);
+        json_text(j, "text", line.quote);
+        json_text(j, "meaning", line.says);
+        json_number(j, "count", m->count);
+        json_end(j, '}');
+    }
+    json_end(j, ']');
+    json_begin(j, "unmatched_warnings", '{');
+    json_unsigned(j, "count", unmatched);
+    json_text(j, "first", first != NULL ? words_line(s, first->file, first->line).text : NULL);
+    json_end(j, '}');
+}
+
 void narrate_json(struct json *j, const struct story *s)
 {
     const struct mistakes mistakes = narrate_mistakes(s);
     const struct notes notes = narrate_notes(s, true);
-    const struct log_warnings *w = &s->log->unmatched;
     json_text(j, "system", log_system_name(s->log));
-    json_text(j, "answer", narrate_answer(s).text);
+    json_text(j, "answer", narrate_answer(s, true).text);
     json_number(j, "changes", s->changes);
     mistakes_json(j, &mistakes);
     harms_write_json(j, &s->harms);
@@ -142,10 +166,7 @@ void narrate_json(struct json *j, const struct story *s)
         write_span(j, s, &s->histories->spans[i]);
     json_end(j, ']');
     write_timing(j, s->log->fitting == NULL ? &s->timing : &(struct timing){0});
-    json_begin(j, "unmatched_warnings", '{');
-    json_unsigned(j, "count", w->count);
-    json_text(j, "first", w->count > 0 ? words_line(s, w->file, w->line).text : NULL);
-    json_end(j, '}');
+    write_remarks(j, s);
     json_begin(j, "notes", '[');
     for (unsigned i = 0; i < notes.count; i++)
         json_text(j, NULL, notes.list[i]);

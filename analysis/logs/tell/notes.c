@@ -113,6 +113,16 @@ static void note_times(struct writer *w, const struct story *s)
     else if (is_guessed)
         NOTE("bring their logs from the start before",
              "The logs do not show which %s the members had during each outage", t->setting);
+    for (const struct leadership *c = s->ending; c != NULL && t->origin != TIMING_KNOWN; c = c->old)
+        if (change_ran_while_failing(c)) {
+            NOTE(NULL,
+                 "Unless a renewal succeeded meanwhile, %s retried for %s before it gave up "
+                 "(%s), so its timeout is at least that long",
+                 s->members[c->predecessor].title,
+                 words_length(c->loss->at - c->failing_from + MILLISECOND, ROUND_DOWN).text,
+                 words_place(s, c->loss).text);
+            break;
+        }
     if ((log->lacks & STAMP_NO_YEAR) != 0 && log->calendar.year == 0)
         NOTE("change it with --year", "Lines have no year. Conclave assumes %.4s",
              stamp_write(text, log->begin));

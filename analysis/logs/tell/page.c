@@ -7,18 +7,16 @@
 #include "analysis/logs/tell/words.h"
 
 #define ROWS_MAX 2000u
-#define STALLS_MAX 50u
 
-static void put_table(const struct sheet *p, const struct grid *g, const char *title, size_t rows,
-                      size_t rows_max)
+static void put_table(const struct sheet *p, const struct grid *g, const char *title, size_t rows)
 {
     if (rows == 0)
         return;
     sheet_put(p, SHEET_SUBHEADING, "%s", title);
     sheet_put_table(p, g, title);
-    if (rows > rows_max)
+    if (rows > ROWS_MAX)
         sheet_put(p, SHEET_NOTE, "The table leaves out the last %s.",
-                  phrase_counted(rows - rows_max, "row").text);
+                  phrase_counted(rows - ROWS_MAX, "row").text);
 }
 
 static void add_evidence(const struct sheet *p, const struct story *s, struct grid *g,
@@ -26,18 +24,21 @@ static void add_evidence(const struct sheet *p, const struct story *s, struct gr
 {
     struct builder b;
     FILE *out = builder_open(&b, p->arena);
-    for (unsigned i = 0; i < evidence->count; i++) {
-        const struct log_event *e = evidence->list[i];
-        const struct sentence says
-            = said(s, "%s %s", words_time(s, e->at).text, words_event(s, e).text);
+    struct shown_line lines[EVIDENCE_MAX + QUOTES_MAX];
+    const unsigned count = show_evidence(s, evidence, lines);
+    for (const struct shown_line *l = lines; l < lines + count; l++) {
+        const struct sentence says = said(s, "%s %s", l->time, l->says);
+        const struct sentence source
+            = said(s, "%s%s%s%s", l->place, l->repeats, l->quote != NULL ? ": " : "",
+                   l->quote != NULL ? l->quote : "");
         if (p->markdown) {
-            fprintf(out, "%s%s (%s)", i > 0 ? "; " : "", says.text, words_place(s, e).text);
+            fprintf(out, "%s%s (%s)", l > lines ? "; " : "", says.text, source.text);
             continue;
         }
         fputs("<div>", out);
         xml_escape(out, says.text);
         fputs(" <code>", out);
-        xml_escape(out, words_place(s, e).text);
+        xml_escape(out, source.text);
         fputs("</code></div>", out);
     }
     const char *text = builder_close(&b);
@@ -65,7 +66,7 @@ static void put_cure(const struct sheet *p, const struct story *s, const struct 
     const bool same = fit_verdict(s, fit) == FIT_SAME;
     const char *otherwise
         = same ? "The search found no change of settings that clearly helps."
-               : "Conclave names no cure, because it has no simulation of this incident.";
+               : "Conclave recommends nothing, because it has no simulation of this incident.";
     if (!fit_matters(s) && fit_verdict(s, fit) != FIT_REFUSAL)
         return;
     sheet_put(p, SHEET_HEADING, "Cure");
@@ -91,7 +92,7 @@ static void put_changes(const struct sheet *p, const struct story *s)
         grid_add(&g, "%s", narrate_cause(s, c).text);
         add_evidence(p, s, &g, &c->evidence);
     }
-    put_table(p, &g, said(s, "Each leader").text, rows, ROWS_MAX);
+    put_table(p, &g, said(s, "Each leader").text, rows);
     if (rows > 0)
         sheet_put(p, SHEET_NOTE, "%s", said(s, WORDS_LEGEND).text);
 }
@@ -113,20 +114,11 @@ static void put_periods(const struct sheet *p, const struct story *s)
         grid_add(&g, "%s", narrate_reason(s, t).text);
         add_evidence(p, s, &g, &t->evidence);
     }
-    put_table(p, &g, "Other trouble", rows, ROWS_MAX);
-}
-
-static void put_stalls(const struct sheet *p, const struct story *s)
-{
-    struct grid g = {p->arena, "ll", .heading_count = 1, .labelled = true};
-    size_t rows = 0;
-    GRID_ROW(&g, "from", "what the line says");
-    for (const struct log_event *e = s->log->events; e < s->log->events_end; e++)
-        if (event_is_stall(e) && rows++ < STALLS_MAX) {
-            grid_add(&g, "%s", words_time(s, e->at - e->number).text);
-            add_evidence(p, s, &g, &(struct evidence){{e}, 1});
-        }
-    put_table(p, &g, "Logged stalls", rows, STALLS_MAX);
+    put_table(p, &g, "Other problems", rows);
+    struct grid lines = {p->arena, "l", .heading_count = 1};
+    GRID_ROW(&lines, "what the lines say");
+    add_evidence(p, s, &lines, &s->other_lines);
+    put_table(p, &lines, "Notable lines", s->other_lines.quote_count);
 }
 
 static const char style[]
@@ -144,7 +136,7 @@ void page_write(FILE *out, const struct story *story, const struct fit *fit, boo
 {
     const struct story brief = story_with_short_names(story), *s = &brief;
     const struct sheet p = {out, s->log->arena, .markdown = markdown};
-    const struct sentence impact = narrate_impact(s), cause = narrate_explanation(s);
+    const struct sentence impact = narrate_impact(s), cause = narrate_answer(s, false);
     const struct notes notes = narrate_notes(s, false);
     sheet_begin(&p, words_scope(s).text, style);
     sheet_put(&p, SHEET_TITLE, "%s", title_of(s).text);
@@ -158,12 +150,9 @@ void page_write(FILE *out, const struct story *story, const struct fit *fit, boo
     sheet_put(&p, SHEET_HEADING, "Evidence");
     put_changes(&p, s);
     put_periods(&p, s);
-    put_stalls(&p, s);
-    if (notes.count + s->log->unmatched.count > 0)
+    if (notes.count > 0)
         sheet_put(&p, SHEET_HEADING, "Limits of these logs");
     for (unsigned i = 0; i < notes.count; i++)
         sheet_put(&p, SHEET_PARAGRAPH, "%s", notes.list[i]);
-    if (s->log->unmatched.count > 0)
-        sheet_put(&p, SHEET_PARAGRAPH, "%s", log_warnings(s->log));
     sheet_end(&p);
 }

@@ -1,4 +1,4 @@
-/* Turns a story into a scenario. Where lines allow several causes, runs decide. */
+/* Turns a story into a scenario. Where lines allow several faults, it has the likeliest one. */
 #include <inttypes.h>
 #include <string.h>
 
@@ -12,9 +12,6 @@
 #include "scenarios/language/systems/translation.h"
 
 #define SETTINGS_MAX 32u
-#define FIT_SEEDS 50u
-#define TRIAL_SEEDS 8u
-#define TRIAL_EVENTS UINT64_C(20000000) /* no further fault is tried after so many */
 
 static const char *const recorded_of[INCIDENT_RECORDINGS] = {"leader", "store"};
 
@@ -30,7 +27,6 @@ struct writer {
     const char *nodes_origin;
     bool nodes_guessed;
     struct incidents incidents;
-    bool records;         /* false: the stalls are written as faults */
     const char *unlisted; /* the key of a guess that the cluster does not list itself; or NULL */
     const char *recordings[INCIDENT_RECORDINGS]; /* names; NULL: there is no such stall */
     sim_ns margin;         /* before the first line or fault, and after the last line */
@@ -137,17 +133,13 @@ static void write_faults(struct draft *d, const struct writer *w)
         const struct phrase at = time_text(i->at - w->zero);
         if (i->kind == INCIDENT_LEFT_OUT)
             draft_line(d, NULL, origin_of(w, i), "  # at %s, no fault for: %s", at.text, i->fault);
-        if (i->kind == INCIDENT_LEFT_OUT || (i->kind != INCIDENT_FAULT && w->records))
+        if (i->kind != INCIDENT_FAULT)
             continue;
-        const char *what = i->kind == INCIDENT_FAULT
-                               ? i->fault
-                               : builder_format(w->arena, "%s: %s", stall_faults[i->stall],
-                                                recorded_of[i->kind]);
         if (faults++ == 0)
             draft_line(d, NULL, NULL, "faults:");
         const char *fault
             = builder_format(w->arena, "{at: %s%s%s, %s}", at.text, i->length > 0 ? ", for: " : "",
-                             i->length > 0 ? time_text(i->length).text : "", what);
+                             i->length > 0 ? time_text(i->length).text : "", i->fault);
         draft_line(d, NULL, origin_of(w, i), "  - %s", fault);
         if (i->guess != NULL)
             draft_assume(d, phrase_format("faults.%u", faults - 1).text, fault);
@@ -164,15 +156,6 @@ static void assume_recording(struct draft *d, const struct writer *w, unsigned k
     draft_assume(d, phrase_format("hiccups.%u", entry).text, builder_close(&b));
 }
 
-/* Of the stalls, only those count that a line reports. */
-static uint32_t count_stalls(const struct story *s)
-{
-    uint32_t count = s->log->store_stall.number > 0;
-    for (const struct log_event *e = s->log->events; e < s->log->events_end; e++)
-        count += event_is_stall(e) && e->number >= s->timing.timeout / 2;
-    return count;
-}
-
 static void write_fault_set(FILE *out, const char *key, unsigned set)
 {
     fprintf(out, "%s: [", key);
@@ -186,19 +169,18 @@ static void write_doubts(FILE *out, const struct writer *w)
 {
     const struct incidents *found = &w->incidents;
     struct sentence signs = {""};
-    unsigned assumed = 0;
     sim_ns silence = 0;
-    for (unsigned f = 0; f < POSSIBLE_FAULT_COUNT; f++)
-        assumed |= (unsigned) (found->guesses[f] > 0) << f;
     for (uint32_t i = 0; i < found->count; i++)
         silence = later(silence, found->list[i].estimated ? found->list[i].length : 0);
     if (__builtin_popcount(found->possible) > 1) {
         write_fault_set(out, ",\n  possible_faults", found->possible);
-        write_fault_set(out, ", assumed_faults", assumed);
+        write_fault_set(out, ", assumed_faults", found->assumed);
         if (silence > 0)
             fprintf(out, ", silence: %s", time_text(silence).text);
     }
     (void) say_findings(&signs, w->story, true);
+    if (story_is_short(w->story))
+        say(&signs, w->story, "The logs span fewer than %d election timeouts.", STABLE_TIMEOUTS);
     if (*signs.text != '\0') {
         fputs(",\n  unexplained: ", out);
         yaml_write_text(out, signs.text);
@@ -221,8 +203,6 @@ static void write_observed(struct draft *d, const struct writer *w)
         fprintf(out, ", two_leaders: %s", time_text(two).text);
     if (s->stays_leaderless)
         fputs(", ends_without_leader: true", out);
-    if (count_stalls(s) > 0)
-        fprintf(out, ", stalls: %u", count_stalls(s));
     write_doubts(out, w);
     if (refusal != NULL) {
         fputs(",\n  failed_failover: ", out);
@@ -308,10 +288,11 @@ static bool make_first_draft(struct writer *w)
         return false;
     /* Two members are likely only if the loss of one took the majority away. */
     const bool may_lack_third = s->partial || (s->log->listed == 0 && s->log->needs_majority);
-    const bool guess = may_lack_third && s->log->candidates < 3 && s->short_of == NULL;
+    const uint32_t members = s->log->candidates - s->log->aliases;
+    const bool guess = may_lack_third && members < 3 && s->short_of == NULL;
     w->nodes_origin = guess ? "a guess; give --nodes" : "as many as the logs show";
     w->nodes_guessed = guess || s->log->listed < s->log->candidates;
-    request.nodes = guess ? 3 : s->log->candidates;
+    request.nodes = guess ? 3 : members;
     return try_cluster(w, &request);
 }
 
@@ -387,19 +368,15 @@ static bool prepare_incidents(struct writer *w)
         found->accepted[cause]
             = incident_faults[cause] != NULL && accepts(w, incident_faults[cause]);
     found->accepts_voters = accepts(w, "kill: s3");
-    found->playable = 1u << POSSIBLE_PAUSE | 1u << POSSIBLE_CUT | 1u << POSSIBLE_FOLLOWER_CUT;
-    if (accepts(w, "for: 1s, pause: store"))
-        found->playable |= 1u << POSSIBLE_STORE;
+    found->accepts_store = accepts(w, "for: 1s, pause: store");
     return evaluate(w, s->system->timeout, &found->timeout)
            && evaluate(w, s->system->lease_timeout, &found->lease_timeout);
 }
 
-static bool find_incidents(struct writer *w, enum possible_fault wanted, unsigned stretch)
+static bool find_incidents(struct writer *w)
 {
     const struct story *s = w->story;
     struct incidents *found = &w->incidents;
-    found->wanted = wanted;
-    found->stretch = stretch;
     if (!incidents_find(found, s))
         return false;
     if (found->count == found->room)
@@ -411,9 +388,7 @@ static bool find_incidents(struct writer *w, enum possible_fault wanted, unsigne
     if (found->count > 0 && found->list[0].at < s->log->begin)
         w->zero = (found->list[0].at - margin) / SECOND * SECOND;
     w->duration = (s->log->end + margin - w->zero) / SECOND * SECOND;
-    w->fit->guessed = w->fit->left_out = 0;
-    memcpy(w->fit->assumed, found->guesses, sizeof found->guesses);
-    w->fit->possible = found->possible;
+    w->fit->assumed = found->assumed;
     for (const struct incident *i = found->list; i < found->list + found->count; i++) {
         w->fit->guessed += i->estimated;
         w->fit->left_out += i->kind == INCIDENT_LEFT_OUT;
@@ -446,60 +421,21 @@ static bool add_recording(struct writer *w, enum incident_kind kind)
     return true;
 }
 
-/* ---- The choice ------------------------------------------------------------------------------ */
-
-static bool measure(struct writer *w, uint32_t seeds, struct fit_runs *trial)
-{
-    return fit_measure(trial, w->story, w->cluster->scenario, w->zero, w->margin, seeds);
-}
-
-/* Keeps the first faults whose runs nearly all tell the story, or else the nearest ones. The
- * likeliest faults come first. */
-static bool choose_faults(struct writer *w)
-{
-    const struct incidents *found = &w->incidents;
-    struct fit_runs best = {0}, trial;
-    enum possible_fault chosen = POSSIBLE_FAULT_COUNT;
-    unsigned chosen_stretch = 0;
-    uint64_t events = 0;
-    for (unsigned n = 0; n < (POSSIBLE_FAULT_COUNT + 1) * STRETCHES && events < TRIAL_EVENTS; n++) {
-        const enum possible_fault fault = n < STRETCHES ? POSSIBLE_FAULT_COUNT : n / STRETCHES - 1;
-        if (n >= STRETCHES && (found->alternatives >> fault & 1) == 0)
-            continue;
-        if (!find_incidents(w, fault, n % STRETCHES))
-            return false;
-        if (found->possible == 0)
-            break;
-        if (!make_draft(w))
-            return forgive(w) && find_incidents(w, POSSIBLE_FAULT_COUNT, 0);
-        if (!measure(w, TRIAL_SEEDS, &trial))
-            return false;
-        if (n == 0 || fit_is_nearer(&trial, &best)) {
-            best = trial;
-            chosen = fault;
-            chosen_stretch = n % STRETCHES;
-        }
-        events += trial.events;
-        if (trial.seeds == 0 || (trial.same == trial.seeds && 4 * trial.distance <= trial.seeds))
-            break;
-    }
-    return find_incidents(w, chosen, chosen_stretch);
-}
-
 static bool make_scenario(struct writer *w)
 {
     char limit[LIMIT_TEXT_MAX];
     if (w->story->changes > limit_infos[LIMIT_LOG_FAULTS].most)
         return failure_set_user(w->story->log->failure, "-o: %s; give the logs of a shorter time",
                                 limit_write(limit, LIMIT_LOG_FAULTS));
-    if (!make_first_draft(w) || !guess_settings(w) || !prepare_incidents(w) || !choose_faults(w))
+    if (!make_first_draft(w) || !guess_settings(w) || !prepare_incidents(w) || !find_incidents(w))
         return false;
-    w->records = true;
     if (!add_recording(w, INCIDENT_LEADER) || !add_recording(w, INCIDENT_STORE))
         return false;
     if (w->fit->fitted != NULL)
         w->fit->defaults = false;
-    return make_draft(w) && measure(w, FIT_SEEDS, &w->fit->runs) && !w->notes.out_of_memory;
+    return make_draft(w)
+           && fit_measure(&w->fit->runs, w->story, w->cluster->scenario, w->zero, w->margin)
+           && !w->notes.out_of_memory;
 }
 
 bool story_write_scenario(const struct story *s, const struct logs_request *request,

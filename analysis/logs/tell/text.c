@@ -30,31 +30,26 @@ static void write_table(FILE *out, const struct story *s, bool all, int columns)
     wording_print(out, &s->log->wording, WORDS_LEGEND "\n");
 }
 
+static void write_evidence(FILE *out, const struct story *s, const struct evidence *evidence)
+{
+    struct shown_line lines[EVIDENCE_MAX + QUOTES_MAX];
+    const unsigned count = show_evidence(s, evidence, lines);
+    for (const struct shown_line *l = lines; l < lines + count; l++) {
+        fprintf(out, "  %s%s%s (%s%s)\n", l->time, *l->time != '\0' ? "  " : "", l->says, l->place,
+                l->repeats);
+        if (l->quote != NULL)
+            fprintf(out, "      > %s\n", l->quote);
+    }
+}
+
 /* Ends the paragraph about a change or a period with the faults that look alike, and the lines. */
 static void write_case(FILE *out, const struct story *s, struct sentence *t, unsigned possible,
                        const struct evidence *evidence)
 {
-    static const char *const tests[POSSIBLE_FAULT_COUNT] = {
-        [POSSIBLE_PAUSE] = "any line that the old leader wrote meanwhile rules out a pause",
-        [POSSIBLE_DISK_STALL] = "a line about a slow write shows the disk",
-        [POSSIBLE_FOLLOWER_CUT] = "repeated candidacies of one follower show that it was cut off",
-        [POSSIBLE_STORE] = "errors of another member at that time point to the store",
-        [POSSIBLE_OTHERS_LOST] = "the logs of the others show whether they ran",
-        [POSSIBLE_CRASH] = "a later line of the same process rules out its end"};
-    fprintf(out, "\n%s", t->text);
-    if (__builtin_popcount(possible) > 1) {
-        fprintf(out, " The lines allow %s", words_faults(s, possible).text);
-        for (unsigned f = 0, told = 0; f < POSSIBLE_FAULT_COUNT; f++)
-            if ((possible >> f & 1) != 0 && tests[f] != NULL)
-                fprintf(out, "%s%s", told++ == 0 ? ". To tell them apart: " : "; ",
-                        words_own(s, tests[f]).text);
-        fputc('.', out);
-    }
-    fputc('\n', out);
-    for (const struct log_event *const *e = evidence->list; e < evidence->list + evidence->count;
-         e++)
-        fprintf(out, "  %s  %s (%s)\n", words_time(s, (*e)->at).text, words_event(s, *e).text,
-                words_place(s, *e).text);
+    if (__builtin_popcount(possible) > 1)
+        say(t, s, "The lines allow %s.", words_faults(s, possible).text);
+    fprintf(out, "\n%s\n", t->text);
+    write_evidence(out, s, evidence);
 }
 
 /* These functions return true if they leave something out. */
@@ -112,13 +107,16 @@ static bool write_absences(FILE *out, const struct story *s, bool all)
 void narrate_story(FILE *out, const struct story *s, bool all, int columns)
 {
     const struct notes notes = narrate_notes(s, true);
-    fprintf(out, "%s\n", narrate_answer(s).text);
+    fprintf(out, "%s\n", narrate_answer(s, true).text);
     if (!s->log->is_excerpt)
         fprintf(out, "\n%s\n", words_scope(s).text);
     if (s->ending->old != NULL)
         write_table(out, s, all, columns);
     bool shortened = write_periods(out, s, all);
     shortened |= write_changes(out, s, all);
+    if (s->other_lines.quote_count > 0)
+        fputs("\nNotable lines:\n", out);
+    write_evidence(out, s, &s->other_lines);
     shortened |= write_absences(out, s, all);
     if (shortened || notes.count > 0)
         fputc('\n', out);

@@ -242,7 +242,8 @@ struct sentence words_event(const struct story *s, const struct log_event *e)
 
 struct sentence words_span(const struct story *s, const struct member_span *span, bool with_end)
 {
-    const bool is_open = span->to == s->log->end && span->last->kind != SEEN_START;
+    const bool is_open = span->to == s->log->end && span->last->kind != SEEN_START
+                         && span->last->kind != SEEN_ANSWER;
     const bool is_instant = with_end && span->to - span->from < SECOND && !is_open;
     const bool refuses = span->first->kind == SEEN_REFUSAL && span->witnesses.count == 1;
     struct sentence t = said(s, "%s ", s->members[span->member].title);
@@ -269,7 +270,7 @@ struct sentence words_span(const struct story *s, const struct member_span *span
 struct sentence words_cause(const struct story *s, enum log_cause cause, name_id leader)
 {
     static const char *const causes[LOG_CAUSE_COUNT]
-        = {[LOG_CAUSE_UNKNOWN] = "the logs do not tell why",
+        = {[LOG_CAUSE_UNKNOWN] = "Conclave found no cause",
            [LOG_CAUSE_STARTUP] = "the winner had just started, and no earlier leader shows",
            [LOG_CAUSE_TRANSFER] = "a transfer replaced @",
            [LOG_CAUSE_TAKEOVER] = "a better candidate took over from @",
@@ -309,9 +310,9 @@ struct sentence words_state(const struct story *s, enum period_state state)
 struct sentence narrate_cause(const struct story *s, const struct leadership *c)
 {
     if (c->cause == LOG_CAUSE_UNKNOWN)
-        return said(s, "The logs do not %s.",
-                    c->old == NULL && c->member != 0 && !c->exact ? "show this election"
-                                                                  : "tell why");
+        return words_own(s, c->old == NULL && c->member != 0 && !c->exact
+                                ? "The logs do not show this election."
+                                : "Conclave found no cause.");
     struct sentence t = said(s, "%s: %s", c->inferred ? "Inferred" : "Logged",
                              words_cause(s, c->cause, c->predecessor).text);
     if (c->stall != NULL)
@@ -346,10 +347,12 @@ void say_why_it_lasted(struct sentence *t, const struct story *s, const struct p
         say_shortage(t, s, p->leadership->shortage);
     if (reason == NULL || (lacks_voters && refusal_is_about_votes(reason->refusal)))
         return;
+    const bool is_alone = s->log->logs == 1 && s->members[e->who].is_candidate;
     if (p->failures > 0)
-        say(t, s, "From %s on, %s failed: ", words_second(s, e->at).text,
+        say(t, s, "From %s on, %s%s%s failed: ", words_second(s, e->at).text,
             phrase_counted(p->failures, s->members[e->who].is_candidate ? "election" : "failover")
-                .text);
+                .text,
+            is_alone ? " of " : "", is_alone ? s->members[e->who].title : "");
     else
         say(t, s, "At %s, %s reported that ", words_second(s, e->at).text,
             s->members[e->who].title);
@@ -363,9 +366,9 @@ struct sentence narrate_reason(const struct story *s, const struct period *p)
     const name_id leader = p->leadership->member;
     const char *other = p->other != 0 ? s->members[p->other].title : "Another member";
     struct sentence t = said(s, "%s", "");
-    if (p->kind == PERIOD_OF_LEADERSHIP)
+    if (p->state == PERIOD_LEADER)
         say(&t, s, "%s was the leader.", s->members[leader].title);
-    else if (p->kind == PERIOD_OF_GAP)
+    else if (p->kind == PERIOD_OF_GAP || p->kind == PERIOD_OF_LEADERSHIP)
         say(&t, s, "The logs do not tell who was the leader.");
     else if (p->kind == PERIOD_OF_LAPSE)
         say(&t, s, "Inferred: %s, and then returned to it.",

@@ -51,19 +51,12 @@ static inline bool outage_is_estimated(const struct leadership *c)
 {
     return !c->is_seamless && (c->vacant_late || c->outage.end != c->at);
 }
-/* Whether the period tells something that no change does. */
-static inline bool period_is_remarkable(const struct period *p)
-{
-    const bool is_stuck = p->kind == PERIOD_OF_CHANGE && (p->open || p->leadership->shortage);
-    return is_stuck || p->kind == PERIOD_OF_LAPSE || p->kind == PERIOD_OF_OVERLAP || p->refusal;
-}
 /* The same story, in which each file has only as many folders as tell it from the others. */
 struct story story_with_short_names(const struct story *s);
 
 /* Whole sentences. Some can be empty. */
-struct sentence narrate_answer(const struct story *s); /* the next two together */
 struct sentence narrate_impact(const struct story *s);
-struct sentence narrate_explanation(const struct story *s); /* the causes, and the next step */
+struct sentence narrate_answer(const struct story *s, bool with_impact); /* causes, and next step */
 struct sentence narrate_cause(const struct story *s, const struct leadership *c);
 struct sentence narrate_reason(const struct story *s, const struct period *p);
 void say_why_it_lasted(struct sentence *t, const struct story *s, const struct period *p);
@@ -71,6 +64,20 @@ void say_mistakes(struct sentence *t, const struct story *s);
 /* Either the warning signs, or the other findings. True: one of them says what to do. */
 bool say_findings(struct sentence *t, const struct story *s, bool warning_signs);
 void say_excerpt(struct sentence *t, const struct story *s);
+/* "e2 and e3 rejected a certificate" */
+struct sentence words_error(const struct story *s, const struct finding *f);
+
+/* A line as all outputs show it. The arena owns the texts. */
+struct shown_line {
+    sim_ns at;
+    const char *time, *says;
+    const char *place, *repeats; /* "a.log:5", and ", 3 times until 10:00:37" or "" */
+    const char *quote;           /* without secrets; or NULL */
+};
+struct shown_line show_remark(const struct story *s, const struct log_remark *m);
+/* The events and the quotes in the order of time. Returns their number. */
+unsigned show_evidence(const struct story *s, const struct evidence *evidence,
+                       struct shown_line lines[EVIDENCE_MAX + QUOTES_MAX]);
 
 /* The verdict with its figures, and the guesses of the scenario. They name no option. */
 struct sentence fit_describe(const struct story *s, const struct fit *fit);

@@ -23,8 +23,8 @@ struct guess {
 /* Faults that can leave the same lines in logs: X(IDENTIFIER, key, words) */
 #define POSSIBLE_FAULTS(X)                                                                         \
     X(PAUSE, "pause", "a pause")                                                                   \
-    X(CUT, "cut", "a cut")                                                                         \
-    X(FOLLOWER_CUT, "follower_cut", "a cut of another member")                                     \
+    X(CUT, "cut", "a partition")                                                                   \
+    X(FOLLOWER_CUT, "follower_cut", "a partition of another member")                               \
     X(STORE, "store", "an outage of the store")                                                    \
     X(DISK_STALL, "disk_stall", "a slow disk")                                                     \
     X(OTHERS_LOST, "others_lost", "the loss of the other members")                                 \
@@ -52,6 +52,7 @@ struct observed {
     unsigned possible_faults, assumed_faults;
     sim_ns silence;          /* the longest of these faults lasted about so long; or 0 */
     const char *unexplained; /* warning signs for which the scenario has no fault; or NULL */
+    const char *question;    /* whether the real cluster can form and fail over; or NULL */
 };
 
 struct provenance {

@@ -336,6 +336,9 @@ static const struct key observed_array[] = {
              "the longest of these faults lasted about so long"),
     READ("unexplained", read_unexplained, "", "text", TEXT_SCHEMA,
          "warning signs for which the scenario has no fault. With them, `tune` never says Keep"),
+    READ("question", read_question, "", "text", TEXT_SCHEMA,
+         "open questions about whether the real cluster can form and fail over. `review` asks them "
+         "first"),
     LIST_OF(
         "mistakes", read_mistakes, mistake_keys, "list of mistakes",
         "mistakes in the real cluster's set-up, such as a wrong certificate. While the list has "

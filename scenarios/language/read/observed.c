@@ -35,18 +35,30 @@ void read_failed_failover(struct reader *r, const struct yaml *value, void *base
         r->provenance.observed.failed_failover = value->text;
 }
 
-void read_unexplained(struct reader *r, const struct yaml *value, void *base)
+/* NULL for an empty text, and after a complaint. */
+static const char *read_sentences(struct reader *r, const struct yaml *value)
 {
-    (void) base;
     if (!need_scalar(r, value, "a text"))
-        return;
+        return NULL;
     const unsigned char *text = (const unsigned char *) value->text;
     for (size_t i = 0; i < value->length; i++)
         if (text[i] < ' ' || is_control_character(text + i, value->length - i)) {
             complain(r, value, NULL, "this text has a control character");
-            return;
+            return NULL;
         }
-    r->provenance.observed.unexplained = value->text;
+    return value->length > 0 ? value->text : NULL;
+}
+
+void read_unexplained(struct reader *r, const struct yaml *value, void *base)
+{
+    (void) base;
+    r->provenance.observed.unexplained = read_sentences(r, value);
+}
+
+void read_question(struct reader *r, const struct yaml *value, void *base)
+{
+    (void) base;
+    r->provenance.observed.question = read_sentences(r, value);
 }
 
 static unsigned read_fault_set(struct reader *r, const struct yaml *value)

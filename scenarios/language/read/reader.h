@@ -157,7 +157,7 @@ read_function read_title, read_about, read_expectations, read_nothing;
 /* assumed.c */
 read_function read_assumed;
 /* observed.c */
-read_function read_possible_faults, read_assumed_faults, read_unexplained;
+read_function read_possible_faults, read_assumed_faults, read_unexplained, read_question;
 read_function read_observed_changes, read_observed_field, read_failed_failover, read_mistakes,
     read_mistake_kind, read_mistake_says, read_mistake_check, read_mistake_members,
     read_mistake_evidence;

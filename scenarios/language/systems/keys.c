@@ -202,6 +202,10 @@ const struct system_key system_import_keys[] = {
      "settings that affect elections, but that Conclave does not model. A text in place of the "
      "keys says what the setting does",
      left_out_keys},
+    {"questions", SHAPE_LEFT_OUT,
+     "settings with which the cluster may not form or fail over. Here, `does` is the question "
+     "that `review` asks first",
+     left_out_keys},
     {"left_out_of_store", SHAPE_LEFT_OUT, "the same for the settings of its store", left_out_keys},
     {"below_nodes", SHAPE_VALUES,
      "settings that the model limits to fewer than the nodes, each with what the real system "
