@@ -21,13 +21,13 @@
 #define LEADERSHIP_RULES(X)                                                                        \
     X(victory, "a member leads from its line about its victory")                                   \
     X(service, "a member that acts as leader leads")                                               \
-    X(hearsay, "a member that others follow leads, unless its own log would tell")                 \
-    X(mourning, "a line about the loss of a leader shows who led")                                 \
+    X(followed_peer, "a member that others follow leads, unless its own log would tell")           \
+    X(lost_leader, "a line about the loss of a leader shows who led")                              \
     X(founder, "a member that starts as leader is the first leader, once another line agrees")     \
     X(resumption, "a leader that restarts as leader before a failover leads again")                \
     X(renewal, "a leader that takes its lease anew while it serves stays the same leader")         \
     X(failed_victory, "a winner that finds too few followers has not led")                         \
-    X(retraction, "an old leader that wakes up claims its office for a moment, and does not lead") \
+    X(retraction, "an old leader that resumes calls itself leader for a moment, in error")         \
     X(placeholder, "an address that was only missed, and then forgotten, has not led")             \
     X(hidden_leader, "if a term or a log is missing, another member can have led in between")      \
     X(wrong_clocks, "if the clocks contradict the terms, the order of lines means nothing")
@@ -57,13 +57,13 @@
     X(return_of_leader, "an outage ends when the old leader restarts as leader")                   \
     X(former_leader, "a leader that never stepped down can have served during an outage")          \
     X(lapse, "there was no leader from the timeouts of most followers until one returned")         \
-    X(desertion, "the logs end without a leader if it is down, or others keep missing it")         \
+    X(leaderless_end, "the logs end without a leader if it is down, or others keep missing it")    \
     X(early_end, "logs that end soon after a logged loss show one change")                         \
     X(shortage, "too few voters explain an outage if half of them are down or out of reach")       \
     X(fitted_timeout, "the times between lines can rule out the default timeout")
 
 #define OVERLAP_RULES(X)                                                                           \
-    X(afterlife, "an old leader that needs no majority leads on until it gives way")               \
+    X(stale_leader, "an old leader that needs no majority leads until it steps down")              \
     X(heard_rival, "a leader that keeps hearing another one has a rival")                          \
     X(older_rival, "a leader that shows only when it hears a rival can have led before")           \
     X(hand_promotion, "a member that only a user promoted leads beside the leader")                \

@@ -271,7 +271,7 @@ static bool stays_cut_off(const struct story *s, const struct leadership *old, n
     return all != NULL && all[member].joined < old->at;
 }
 
-static bool desertion(const struct story *s, const struct leadership *c)
+static bool leaderless_end(const struct story *s, const struct leadership *c)
 {
     const struct history *h = &s->histories->of[c->predecessor];
     /* A leader that needs a majority cannot resume after a restart without an election. */
@@ -307,7 +307,7 @@ static void explain_ending(struct story *s, struct leadership *c)
            LINE_FAILS,  LINE_REFUSED,   LINE_NO_ANSWER, LINE_UNHEALTHY, LINE_STORE_ERROR,
            LINE_ABORTS, LINE_BLOCKED,   LINE_SEEKS,     LINE_LACKS,     LINE_DEPOSES};
     const bool is_proven = c->old == NULL || c->loss != NULL || vacancy_proven(c) != TIME_NONE;
-    s->leaderless = is_proven || (USES(s->log, desertion) && desertion(s, c));
+    s->leaderless = is_proven || (USES(s->log, leaderless_end) && leaderless_end(s, c));
     if (!s->leaderless)
         return;
     explain(s, c);

@@ -35,7 +35,7 @@ static bool is_of(const struct leadership *c, name_id member)
     return c != NULL && c->member == member;
 }
 
-static bool is_in_office(const struct leadership *c, name_id member)
+static bool is_leader_of(const struct leadership *c, name_id member)
 {
     return is_of(c, member) && c->end == NULL;
 }
@@ -121,7 +121,7 @@ static bool second_cluster(struct walk *w, const struct log_event *e)
 /* Patroni takes its lock anew if the store has lost it. */
 static bool renewal(const struct walk *w, const struct log_event *e)
 {
-    return is_in_office(w->now, e->who) && e->number == NO_TERM && w->log->system->quiet_start
+    return is_leader_of(w->now, e->who) && e->number == NO_TERM && w->log->system->quiet_start
            && e->at - w->states[e->who].served <= RENEWS_WITHIN;
 }
 
@@ -138,7 +138,7 @@ static void victory(struct walk *w, const struct log_event *e)
         (void) add(w, w->founder->who, w->founder, NO_TERM);
     struct leadership *c = of_term(w->story, e->who, term), *now = w->now;
     /* The line of a follower can come a moment before the winner's own one. */
-    const bool was_reported = is_in_office(now, e->who) && !now->exact && now->term == NO_TERM;
+    const bool was_reported = is_leader_of(now, e->who) && !now->exact && now->term == NO_TERM;
     if (c != NULL && !c->exact)
         require_order(w->story, e, c->shown);
     else
@@ -178,7 +178,7 @@ static void service(struct walk *w, const struct log_event *e)
     }
 }
 
-static void end_office(struct walk *w, const struct log_event *e)
+static void end_leadership(struct walk *w, const struct log_event *e)
 {
     struct state *state = &w->states[e->who];
     struct leadership *c = state->leadership;
@@ -272,7 +272,7 @@ static bool names_new_leader(const struct walk *w, const struct log_event *e)
     return now->member != e->peer || (had_ended && follows);
 }
 
-static void hearsay(struct walk *w, const struct log_event *e)
+static void followed_peer(struct walk *w, const struct log_event *e)
 {
     const bool announces = event_is(e, KIND(ANNOUNCES) | KIND(PROMOTES));
     const bool is_news = w->states[e->who].followed != e->peer || e->kind == LINE_ANNOUNCES;
@@ -292,7 +292,7 @@ static void hearsay(struct walk *w, const struct log_event *e)
         (void) add(w, e->peer, e, announces ? take_term(w, e) : NO_TERM);
 }
 
-static void mourn_peer(struct walk *w, const struct log_event *e)
+static void note_lost_peer(struct walk *w, const struct log_event *e)
 {
     const struct state *peer = &w->states[e->peer];
     const struct leadership *now = w->now;
@@ -305,14 +305,14 @@ static void mourn_peer(struct walk *w, const struct log_event *e)
     add(w, e->peer, stopped ? end : e, NO_TERM)->end = stopped || e->peer == e->who ? end : NULL;
 }
 
-static void mourning(struct walk *w, const struct log_event *e)
+static void lost_leader(struct walk *w, const struct log_event *e)
 {
     const struct log_event *end = w->states[e->who].ended;
     const bool has_stood_since
         = w->states[e->who].term > 0 && w->now != NULL && w->now->member != e->who;
     end = end != NULL && e->at - end->at <= SECOND ? end : NULL;
     if (event_is(e, KIND(LEAVES) | KIND(DEPOSES) | KIND(TIMES_OUT)) && e->peer != 0)
-        mourn_peer(w, e);
+        note_lost_peer(w, e);
     else if (e->kind == LINE_LOST_QUORUM && has_stood_since)
         (void) add(w, e->who, e, NO_TERM); /* the line about its latest victory is missing */
     else if (!event_has(e, TRAIT_LED) || e->who == 0 || w->now != NULL)
@@ -346,7 +346,7 @@ static void placeholder(struct walk *w, const struct log_event *e)
 
 static void failed_victory(struct walk *w, const struct log_event *e)
 {
-    if (is_in_office(w->states[e->who].leadership, e->who))
+    if (is_leader_of(w->states[e->who].leadership, e->who))
         w->states[e->who].leadership->end = e;
 }
 
@@ -358,19 +358,19 @@ static void take_event(struct walk *w, const struct log_event *e)
     state->apart &= !event_has(e, TRAIT_ENDS);
     if (state->apart)
         return;
-    APPLY(mourning, true);
+    APPLY(lost_leader, true);
     /* Without a term or the name of the writer, the line may only repeat an old leader's claim. */
     const bool is_fresh = e->parts[PART_MY_NAME] != 0 || e->number != NO_TERM;
     const bool follows_other = e->kind == LINE_FOLLOWS && e->peer != 0 && e->peer != e->who;
     if (event_has(e, TRAIT_ENDS) || (follows_other && is_fresh))
-        end_office(w, e);
+        end_leadership(w, e);
     if (e->kind == LINE_VACANT)
         state->followed = 0;
     if (e->kind == LINE_STANDS)
         state->term = e->number;
     if (e->kind == LINE_TERM && (w->now == NULL || e->number > w->now->term))
         w->term = e->number;
-    APPLY(hearsay, event_is(e, NAMING_KINDS) && e->peer != 0);
+    APPLY(followed_peer, event_is(e, NAMING_KINDS) && e->peer != 0);
     APPLY(retraction, e->kind == LINE_RETRACTS);
     APPLY(placeholder, e->kind == LINE_FORGETS);
     if (e->who == 0)

@@ -2,27 +2,27 @@
 #include "analysis/logs/story/parts.h"
 
 /* What the lines show about the old leader after its successor began. */
-struct afterlife {
+struct stale_leader {
     const struct log_event *first, *last; /* that show it running as leader */
     const struct log_event *end;          /* in which it gives way */
     bool leads;
     bool interrupted; /* it was down or frozen in between */
 };
 
-static void take_sign(struct afterlife *a, const struct log_event *e)
+static void take_sign(struct stale_leader *a, const struct log_event *e)
 {
     a->first = a->first != NULL ? a->first : e;
     a->last = e;
 }
 
-static void take_own_line(struct afterlife *a, const struct log_event *e)
+static void take_own_line(struct stale_leader *a, const struct log_event *e)
 {
     if (event_is(e, STARTING_KINDS))
-        *a = (struct afterlife){.interrupted = true};
+        *a = (struct stale_leader){.interrupted = true};
     else if (e->kind == LINE_BEGINS) /* Redis starts as master */
-        *a = (struct afterlife){e, e, .leads = true, .interrupted = true};
+        *a = (struct stale_leader){e, e, .leads = true, .interrupted = true};
     else if (e->kind == LINE_LATE)
-        *a = (struct afterlife){.leads = a->leads, .interrupted = true};
+        *a = (struct stale_leader){.leads = a->leads, .interrupted = true};
     else if (a->leads && event_is(e, ENDING_KINDS | KIND(SERVES) | KIND(FOLLOWS)))
         a->end = e;
     else if (a->leads)
@@ -30,7 +30,7 @@ static void take_own_line(struct afterlife *a, const struct log_event *e)
 }
 
 /* False: the old leader followed, so the line about its step down is missing. */
-static bool follow_old_leader(struct afterlife *a, const struct leadership *c)
+static bool follow_old_leader(struct stale_leader *a, const struct leadership *c)
 {
     const name_id old = c->predecessor;
     const struct log_event *end
@@ -61,9 +61,9 @@ static sim_ns led_until(const struct story *s, const struct leadership *c)
     return later(lost, outage_last_sign(c, c[1].vacant));
 }
 
-static void afterlife(struct story *s, struct leadership *c)
+static void stale_leader(struct story *s, struct leadership *c)
 {
-    struct afterlife a = {0};
+    struct stale_leader a = {0};
     if (c->predecessor == 0 || c->predecessor == c->member || !c->exact
         || !follow_old_leader(&a, c))
         return;
@@ -137,8 +137,8 @@ static void older_rival(struct story *s, const struct leadership *c)
 void overlaps_find(struct story *s)
 {
     for (struct leadership *c = s->leaderships; c < s->ending && s->system->writes_alone; c++) {
-        if (USES(s->log, afterlife))
-            afterlife(s, c);
+        if (USES(s->log, stale_leader))
+            stale_leader(s, c);
         if (USES(s->log, heard_rival))
             heard_rival(s, c);
         if (USES(s->log, older_rival))
