@@ -89,7 +89,7 @@ static bool may_have_costly_defect(const struct cures *cures)
            && worst_time_down(cures) > FAILOVERS * failover;
 }
 
-/* Short stalls need no election to stop the writes. Runs with extra hiccups tell no share. */
+/* Short stalls stop writes without an election. Runs with added stalls would skew the share. */
 static uint8_t costly_trouble(const struct cures *cures)
 {
     const struct cure_plan *plan = &cures->plan;
@@ -104,7 +104,7 @@ static uint8_t costly_trouble(const struct cures *cures)
     return bits;
 }
 
-/* The faults of a scenario from logs have really come, and a defect is still there. */
+/* Worth naming: faults that logs recorded, and defects, because they persist. */
 static uint8_t worth_naming(const struct hazards *all, const struct scenario *s)
 {
     const uint8_t bits = scenario_provenance(s)->observed.has_changes

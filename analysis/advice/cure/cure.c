@@ -43,7 +43,7 @@ static bool examine(struct search *s, struct cure *c)
     /* A setting that only makes the problem smaller has not caused it. */
     const bool only_softens = !cures->is_normal && cure_culprits(c) != NULL && !c->verdict.is_whole
                               && c->verdict.left > CURE_EQUAL;
-    /* Safety is too dear for a part of a cure. The next answer would buy it back. */
+    /* A partial fix does not justify weaker safety: the next `tune` would advise to undo it. */
     const bool sells_safety = cure_weakens(c) && c->verdict.left > CURE_EQUAL;
     if (c->is_too_costly || retests_refute(&c->last))
         c->verdict = (struct cure_verdict){RATING_NOTHING, .left = 1};
@@ -338,7 +338,7 @@ static bool search_round(struct search *s)
     return true;
 }
 
-/* If nothing helps against the grave harms, the user still wants to hear of a cure for the rest. */
+/* If no change fixes the grave harms, search for one that fixes the others. */
 static bool search_lesser(struct search *s)
 {
     struct cures *cures = s->cures;
@@ -350,7 +350,7 @@ static bool search_lesser(struct search *s)
     const bool good = search_round(s);
     cures->weights.only = cures->request.only;
     name_problem(cures);
-    /* The search for the grave harms has reached its end. */
+    /* The search for a fix of the grave harms is complete. */
     cures->doubt = DOUBT_NONE;
     cures_judge(cures);
     return good;

@@ -193,7 +193,7 @@ const struct crash *cure_crash(const struct cures *cures, const struct cure *c);
 bool cures_have_storm(const struct cures *cures);
 /* Whether the cure needs more machines. */
 bool cure_grows(const struct cure *cure);
-/* Whether it gives up a setting that buys safety or placement. */
+/* Whether it weakens a setting that provides safety or leader placement. */
 bool cure_weakens(const struct cure *cure);
 /* The user's values that the cure suspects; NULL if it suspects none. */
 const struct cure_changes *cure_culprits(const struct cure *cure);

@@ -1,4 +1,4 @@
-/* Tells which trouble of a run its faults excuse. */
+/* Tells which problems of a run are expected, given its faults. */
 #ifndef CONCLAVE_ADVICE_CURE_EXCUSES_H
 #define CONCLAVE_ADVICE_CURE_EXCUSES_H
 

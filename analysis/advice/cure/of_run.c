@@ -23,7 +23,7 @@ bool cure_of_run(const struct run_record *record, struct json *j, FILE *out, con
                  struct prevention *prevention, struct failure *failure)
 {
     const struct harms harms = harms_of(record, 0);
-    /* A longer timeout would only hide a broken promise from these faults. */
+    /* A longer timeout would only hide the violation under these faults. */
     const struct cure_request request
         = {record->scenario, .budget = CURE_BUDGET_QUICK, .seed = record->result.seed,
            .no_waiting = harms_have(&harms, HARM_BROKEN_PROMISE)};

@@ -81,7 +81,7 @@ static bool adds_grave_harm(const struct impact *before, const struct impact *af
     return after->breaks_promise && !before->breaks_promise;
 }
 
-/* Each grave harm must go. Of an outage and changes of leader, one is enough. */
+/* A fix must remove every grave harm, but only one of outage and leader changes. */
 static void measure_effect(struct cure_verdict *v, const struct impact *before,
                            const struct impact *after, const struct weights *weights)
 {
@@ -100,8 +100,8 @@ static void measure_effect(struct cure_verdict *v, const struct impact *before,
     }
     v->left = (problems & GRAVE_HARMS) != 0 ? sum / count : least;
     v->is_whole = v->left <= CURE_EQUAL;
-    /* A tenth of a storm is still a storm. And the same outage is not cured just because it is
-     * normal for a longer timeout. */
+    /* Fewer repeated elections are no complete fix. Nor is an unchanged outage fixed just because
+     * a longer timeout makes it expected. */
     const bool has_effect = v->left < 1 - CURE_EQUAL || (v->removes & UNREST) != 0;
     const bool is_less = (problems & GRAVE_HARMS) == 0 && has_effect;
     if (!weights->is_trial
@@ -156,7 +156,7 @@ struct cure_verdict cure_judge(const struct impact *before, const struct impact 
         v.rating = RATING_HARMFUL;
         return v;
     }
-    /* Half of a storm is no bargain for twice the outages. The next answer would take it back. */
+    /* Reject a partial fix that doubles the outages: the next `tune` would advise to undo it. */
     const bool doubles_outages = before->of[HARM_OUTAGE] <= MOST * after->of[HARM_OUTAGE];
     if (!grave && v.left > CURE_EQUAL && doubles_outages && v.lost_time > was)
         return (struct cure_verdict){RATING_NOTHING, .left = 1, .lost_time = v.lost_time};
@@ -164,8 +164,8 @@ struct cure_verdict cure_judge(const struct impact *before, const struct impact 
         v.rating = v.left < 1 - CURE_EQUAL ? RATING_LITTLE : RATING_NOTHING;
         return v;
     }
-    /* Time does not pay for a grave harm. But a timeout that outlasts one single fault only fits
-     * this scenario. */
+    /* Fixing a grave harm is worth any added downtime. But a timeout that outlasts a single
+     * fault only fits this scenario. */
     const bool pays = weights->at_any_price || v.gain >= fmax(weights->least_gain, SAME_TIME * was);
     const bool outlasts_once = waits && !comes_again(weights);
     const bool only_hides = outlasts_once && (problems & ~UNREST) != 0;

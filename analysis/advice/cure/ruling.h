@@ -91,7 +91,7 @@ uint32_t impact_abnormal(const struct impact *impact, const struct weights *weig
 /* The harms that a cure is sought for: the grave ones, or else the other abnormal ones, or else
  * all. */
 uint32_t impact_problems(const struct impact *impact, const struct weights *weights);
-/* The outages, and the price of the changes of leader. */
+/* The downtime, plus a fixed cost for each leader change. */
 double impact_lost_time(const struct impact *impact, const struct weights *weights);
 /* `waits`: the change makes timeouts longer. */
 struct cure_verdict cure_judge(const struct impact *before, const struct impact *after,

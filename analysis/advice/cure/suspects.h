@@ -6,7 +6,7 @@
 
 struct suspect {
     struct tune_setting setting;
-    /* Of a setting that buys safety or placement: what weakening it gives up. Else NULL. */
+    /* For a safety or placement setting: what is lost if it is weakened. Else NULL. */
     const char *weakened;
 };
 

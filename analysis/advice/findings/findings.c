@@ -7,7 +7,7 @@
 
 #define CURE_SHARES 4u /* one of so many shares of the budget is kept for cures */
 #define RETEST_SHARES 16u /* and one of so many for the retests, as a part of that */
-/* A run of a storm can need 50 MB. More threads would only save a fraction of a second. */
+/* A run with endless elections can need 50 MB. More threads would save under a second. */
 #define JOBS_MAX 4u
 
 void findings_open(struct findings *f, const struct findings_request *request)

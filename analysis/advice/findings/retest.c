@@ -57,7 +57,7 @@ static bool run_cases(struct findings *f, const struct finding *one,
     return budget_forgive(&f->budget, PART_RETEST, good, failure);
 }
 
-/* Runs the failures of the finding. The cheap runs come first, because they can end the matter. */
+/* Runs the failures of the finding. The cheap runs come first, because they can be decisive. */
 static bool run_own(struct findings *f, const struct finding *one, struct cure *c,
                     struct retests *all, struct failure *failure)
 {

@@ -202,7 +202,7 @@ static void write_load(FILE *out, const struct cures *cures)
 void cures_write_problem(FILE *out, const struct cures *cures)
 {
     const struct cure *now = cures->present;
-    /* The figures of a storm say more than that it does not end. */
+    /* For repeated elections, their number says more than that they do not end. */
     const bool is_storm = cures_have_storm(cures);
     unsigned count = 0;
     write_overlap(out, cures);

@@ -17,7 +17,7 @@ bool finding_needs_repair(const struct finding *finding);
  * user has that problem now, and then the others, the worst first. If the worst one has no cure, a
  * repair comes before it. NULL begins and ends. */
 const struct finding *findings_next_to_tell(const struct findings *f, const struct finding *last);
-/* The first finding that needs a repair; or NULL. Its defect can have spoiled any other cure. */
+/* The first finding that needs a repair; or NULL. Its defect can make any other fix fail. */
 const struct finding *findings_first_repair(const struct findings *f);
 
 /* What was found and what causes it, in sentences on one line. */

@@ -13,7 +13,7 @@ enum sighting_kind {
     SEEN_CANDIDACY,
     SEEN_LINE,
     SEEN_TRACE, /* an unknown line in its log, which another program can have written */
-    /* The lines of a witness. */
+    /* The lines of a witness: a member that logs about another one. */
     SEEN_ANSWER,
     SEEN_RESET, /* of a connection, by a cut */
     SEEN_CLOSING,

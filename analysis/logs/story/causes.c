@@ -1,4 +1,4 @@
-/* Finds the cause of a change of leader. The old leader's own words count first, then those of the
+/* Finds the cause of a change of leader. The old leader's own lines count first, then those of the
  * winner, then the old leader's history, and last what the others noticed. */
 #include "analysis/logs/story/parts.h"
 

@@ -25,7 +25,7 @@ static bool proves_vacancy(const struct leadership *c, const struct log_event *e
     return event_is(e, KIND(FAILS) | KIND(VACANT));
 }
 
-/* Whether the old leader was in office again. */
+/* Whether the old leader led again. */
 static bool shows_leader(const struct leadership *c, const struct log_event *e)
 {
     if (e->kind == LINE_REJOINS) /* also if no line names that leader */

@@ -4,7 +4,7 @@
 /* What the lines show about the old leader after its successor began. */
 struct stale_leader {
     const struct log_event *first, *last; /* that show it running as leader */
-    const struct log_event *end;          /* in which it gives way */
+    const struct log_event *end;          /* in which it steps down */
     bool leads;
     bool interrupted; /* it was down or frozen in between */
 };
@@ -81,7 +81,7 @@ static void stale_leader(struct story *s, struct leadership *c)
         p.to = earlier(p.to, s->members[c->member].last);
     const bool may_have_ended = is_watched && led_until(s, c) < p.to;
     p.to = may_have_ended ? led_until(s, c) : p.to;
-    /* A line from the moment in which the old leader gave way can be that of its waking up. */
+    /* A line at the time of the step-down can be the old leader's first after a pause. */
     const bool only_woke = a.first == NULL || (a.end && a.end->at - a.first->at <= AFTERMATH);
     const bool is_proven = !only_woke && !s->timing.fenced;
     const bool ran_all_along = is_proven && !is_watched && !a.interrupted;

@@ -101,7 +101,7 @@ struct timeouts timing_at(const struct story *s, name_id member, name_id leader,
 /* The line that shows how a member gave up on the old leader of this change; or NULL. */
 const struct log_event *outage_timeout(const struct leadership *c);
 /* Whether the writer of that line has waited for a whole timeout. It has not if the old leader gave
- * its office back. */
+ * its leadership back. */
 bool outage_has_waited(const struct leadership *c);
 /* The line that shows the moment at which the old leader's process ended; or NULL. */
 const struct log_event *outage_closing(const struct leadership *c);

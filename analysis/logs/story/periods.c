@@ -67,7 +67,7 @@ static sim_ns find_last_sign(const struct leadership *c)
     const struct leadership *old = c->old;
     if (old == NULL)
         return c->log->begin;
-    /* A leader that wakes up steps down when it hears of a successor that began long ago. */
+    /* A leader that resumes steps down when it hears of a successor that began long ago. */
     const bool is_vague = c->cause == LOG_CAUSE_UNKNOWN || c->cause == LOG_CAUSE_QUORUM;
     const bool may_have_woken = c->member != 0 && !c->exact && is_vague;
     const sim_ns latest = may_have_woken ? c->at - AFTERMATH : c->at;

@@ -57,7 +57,7 @@ static sim_ns stall_end(const struct story *s, const struct leadership *c, bool 
         return c->cut->to;
     if (lease && c->failing_to > c->noticed)
         return c->failing_to;
-    /* A member that wakes up steps down first. Before any other line, its log only has a gap. */
+    /* A member that resumes steps down first. Before any other line, its log only has a gap. */
     if (event_is(c->loss, KIND(STANDS)))
         return until;
     /* An old leader without a vote is demoted long after its return. */
