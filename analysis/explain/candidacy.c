@@ -108,18 +108,6 @@ void candidacy_skip_ignored(const struct history *h, const struct scenario *s,
     e->earlier += earlier;
 }
 
-/* The kernel of a real server also sends while its process is paused, or has ended. */
-static bool is_from_process(const struct history *h, const struct record *delivered)
-{
-    const struct record *sent = history_cause(h, delivered);
-    const struct record *change
-        = sent != NULL
-              ? history_last_change(h, sent->node, PROCESS_CHANGES & ~INTEREST(ADMIN), sent->at)
-              : NULL;
-    return change == NULL || change->number > sent->number || change->kind == RECORD_STARTED
-           || change->kind == RECORD_RESUMED;
-}
-
 void candidacy_find_last_contact(const struct history *h, const struct scenario *s,
                                  struct explanation *e)
 {
@@ -131,7 +119,8 @@ void candidacy_find_last_contact(const struct history *h, const struct scenario 
         if (r->at < e->leadership->begin)
             return;
         bool heard = r->kind == RECORD_DELIVERED && r->peer == e->leader
-                     && !s->algorithm->messages[r->detail].for_election && is_from_process(h, r);
+                     && !s->algorithm->messages[r->detail].for_election
+                     && !history_is_from_kernel(h, history_cause(h, r));
         if (r->node == e->candidate && (heard || r->kind == RECORD_STARTED)) {
             e->armed = r;
             return;

@@ -144,6 +144,8 @@ static void gather_fates(const struct past *p, struct explanation *e)
         if (r->kind != RECORD_SENT || r->node != leader || r->number <= after
             || !listens(s, e, r->peer))
             continue;
+        if (s->algorithm->sends_bytes && history_is_from_kernel(h, r))
+            continue;
         const struct record *end = message_end(h, r, e->timer->at);
         bool in_time = end != NULL && end->at <= e->timer->at;
         if (r->at <= latest || in_time)

@@ -122,6 +122,16 @@ const struct record *history_last_change(const struct history *h, node_id node, 
     return NULL;
 }
 
+bool history_is_from_kernel(const struct history *h, const struct record *sent)
+{
+    const uint64_t kinds = PROCESS_CHANGES & ~INTEREST(ADMIN);
+    if (sent == NULL)
+        return false;
+    const struct record *change = history_last_change(h, sent->node, kinds, sent->at);
+    return change != NULL && change->number < sent->number
+           && (change->kind == RECORD_PAUSED || change->kind == RECORD_CRASHED);
+}
+
 size_t history_since(const struct history *h, sim_ns at)
 {
     size_t low = 0, high = h->count;

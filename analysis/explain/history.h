@@ -44,6 +44,9 @@ const struct record *history_cause(const struct history *h, const struct record 
  * LASTING_CHANGES. */
 const struct record *history_last_change(const struct history *h, node_id node, uint64_t kinds,
                                          sim_ns at);
+/* Whether the sender's process was paused, or had ended. Only the kernel of a real server sends
+ * then. `sent` can be NULL. */
+bool history_is_from_kernel(const struct history *h, const struct record *sent);
 /* Index of the first record at or after time `at`; `count` if there is none. */
 
 size_t history_since(const struct history *h, sim_ns at);

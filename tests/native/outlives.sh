@@ -29,6 +29,26 @@ meets write '{at: 2s, for: 6s, pause: n1}'
 [ "$(grep -c '= connect None at 2.5' out)" = 2 ] || fail 'the backlog of 1 must hold two connections'
 says '= connect ETIMEDOUT at 4.0' '= write 1 at 4.0'
 
+# `why` does not take these packets for signs of life.
+cat >beats.py <<'END'
+import socket, sys, time
+if sys.argv[1] == "n1":
+    peer = socket.create_server(("", 7)).accept()[0]
+    print("I lead")
+    while peer.send(b"beat"): time.sleep(0.5)
+time.sleep(0.5)
+peer, silence = socket.create_connection(("n1", 7)), 0
+peer.setblocking(False)
+while silence < 10:
+    peer.send(b"ping"), time.sleep(0.1)
+    try: silence = 0 * len(peer.recv(99))
+    except BlockingIOError: silence += 1
+print("I lead"), time.sleep(99)
+END
+serves 'python3 -S ${here}/beats.py ${node}'
+ends_with 0 why one.yaml --program trial.yaml --set cluster.nodes=2 --set 'faults=[{at: 3s, pause: n1}]' --election 2
+matches 'from n1 had last arrived .* earlier, at (2\.|3\.0)' && says 'the leader n1 sent no message'
+
 # ---- Its clock and /dev/shm last until a crash, but no process does ----
 cat >lives.py <<'END'
 import os, time

@@ -10,6 +10,9 @@
 #include <string.h>
 #include <sys/wait.h>
 #include <unistd.h>
+#ifdef __linux__
+#include <sys/prctl.h>
+#endif
 
 #include "analysis/base/interrupt.h"
 #include "analysis/base/progress.h"
@@ -273,10 +276,25 @@ static void end_process(pid_t process)
         continue;
 }
 
+/* A server's processes are children of its launcher. We inherit them, and wait for them. So they
+ * are gone before we touch their files, and their processor time counts as ours. */
+static void end_group_of_server(struct child *c)
+{
+#ifdef __linux__
+    (void) prctl(PR_SET_CHILD_SUBREAPER, 1);
+#endif
+    (void) kill(-c->guard, SIGKILL);
+    while (waitpid(-c->guard, NULL, 0) > 0 || errno == EINTR)
+        continue;
+    c->process = c->guard = 0;
+}
+
 void child_free(struct child *c)
 {
     if (c == NULL)
         return;
+    if (c->is_server)
+        end_group_of_server(c);
     if (c->guard != 0)
         (void) kill(-c->guard, SIGKILL);
     end_process(c->process);
