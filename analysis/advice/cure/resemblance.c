@@ -63,8 +63,9 @@ static void write_figures(FILE *out, const struct cures *cures)
     const struct wording *words = &cures->request.scenario->wording;
     const struct observed *logs = logs_of(cures);
     const double *now = cures->present->impact.of;
-    wording_print(out, words, "%s changes of leader instead of %u",
-                  cure_number(now[HARM_LEADER_CHANGES]).text, logs->changes);
+    const struct phrase changes = cure_number(now[HARM_LEADER_CHANGES]);
+    wording_print(out, words, "%s change%s of leader instead of %u", changes.text,
+                  strcmp(changes.text, "1") != 0 ? "s" : "", logs->changes);
     if (logs->no_leader > 0)
         wording_print(out, words, "; %s without a leader instead of %s or more",
                       phrase_estimate(now[HARM_OUTAGE], ROUND_NEAREST).text,
