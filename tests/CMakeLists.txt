@@ -151,7 +151,7 @@ endfunction()
 conclave_label(ci native_tutorial package install subfolder without_page plugin foreign_example released mutants_apply real_clusters
   planted)
 # advice: CI runs all their cases, and only once.
-set(advice findings last_runs review survive troubles tune tune_advice transcripts)
+set(advice findings last_runs logs_evidence review survive troubles tune tune_advice transcripts)
 conclave_label(advice ${advice})
 # sampled: these take a sample of their cases, unless CONCLAVE_THOROUGH is set. `./bootstrap thorough` sets it.
 conclave_label(sampled analysis scenarios foreign_scenarios foreign_sweep released package install agreement
