@@ -125,11 +125,22 @@ struct outage_row {
     X(LEADS, "leads")                 /* it needs a follower, and selected the leader */           \
     X(IGNORED, "ignored")             /* the algorithm did not react to it */                      \
     X(STARTING, "starting")           /* only in a miss_row: it hit one of the start's leaders */  \
-    X(TOO_LATE, "too_late")           /* it never began, so it has no fault_row */
+    X(TOO_LATE, "too_late")           /* it never began, so it has no fault_row */                 \
+    /* The rest are only in a miss_row: the fault had a target, but no effect. */                  \
+    X(NO_TIME, "no_time")       /* it ended in its first instant, and met no message */            \
+    X(UNSENT, "unsent")         /* no node ever sent a message that its `only` names */            \
+    X(UNFINISHED, "unfinished") /* the run ended before a step's series reached all nodes */       \
+    X(NO_WRITE, "no_write")     /* no fault of the run met a write of the real client */
 #define MISS_ENUM(name, word) MISS_##name,
 enum fault_miss { FAULT_MISSES(MISS_ENUM) };
 #undef MISS_ENUM
 extern const char *const fault_miss_names[]; /* NULL at the end */
+
+/* Whether a fault that missed for this reason did begin, and had a target. */
+static inline bool miss_had_target(enum fault_miss reason)
+{
+    return reason >= MISS_NO_TIME;
+}
 
 /* The place in the scenario that a fault comes from. */
 enum entry_list { ENTRY_FAULTS, ENTRY_CHAOS, ENTRY_HICCUPS, ENTRY_STEPS };
@@ -164,6 +175,9 @@ struct fault_row {
     uint32_t occurrence;
     bool harmless; /* during the run: a hiccup that has caused nothing so far */
     enum fault_miss miss;
+    bool lasts;         /* it is undone at `end`; else it has no end of its own */
+    bool counts_as_hit; /* in the miss_row of its entry */
+    bool was_felt;      /* in its first instant, it met a message, or its node started again */
 };
 
 struct traffic_row { /* one for each message kind of the algorithm, in its order */
@@ -255,6 +269,7 @@ struct client_write {
     node_id node;  /* that acknowledged it, if the client said so; else NODE_NONE */
     bool has_term; /* the client said in which term */
     bool found;
+    bool may_be_found; /* a `found` line of the wrong form has its number */
 };
 
 /* Such a write is lost only if the client has read all writes back. */
@@ -272,7 +287,8 @@ enum read_back {
     READ_BACK_NOT_DUE,         /* there is no `settle`, or the run ended early */
     READ_BACK_IGNORED,         /* it went on writing */
     READ_BACK_TOO_SLOW,        /* it was still finding values when the run ended */
-    READ_BACK_UNREADABLE       /* it got no further until the run ended */
+    READ_BACK_UNREADABLE,      /* it got no further until the run ended */
+    READ_BACK_GARBLED          /* it is done, but a missing write has `may_be_found` */
 };
 
 struct client_report {
@@ -295,6 +311,31 @@ struct voided_promises {
     uint32_t promises;    /* set of enum property */
     uint32_t assumptions; /* set of enum assumption */
 };
+
+/* X(NAME, word in the database): whether liveness was checked at the end of a run, or why not. */
+#define LIVENESS_STATES(X)                                                                         \
+    X(UNDECLARED, "undeclared") /* the algorithm declares no liveness property */                  \
+    X(CHECKED, "checked")                                                                          \
+    X(NO_SETTLE, "no_settle")                                                                      \
+    X(ENDED_EARLY, "ended_early") /* the run did not reach `settle`, or enough of it */            \
+    X(MANUAL, "manual")           /* `campaigns: manual` */                                        \
+    X(FILTERED, "filtered")       /* a fault with `only` lasts to the end */                       \
+    X(LOSSY, "lossy")             /* the network loses too many messages */                        \
+    X(SLOW, "slow")               /* `time`: the longest that a message and a sync can take */     \
+    X(TOO_SHORT, "too_short")     /* `time`: the `settle` that this run would have needed */       \
+    X(EXCUSED, "excused")         /* the run broke an assumption of each liveness property */
+#define LIVENESS_ENUM(name, word) LIVENESS_##name,
+enum liveness_state { LIVENESS_STATES(LIVENESS_ENUM) LIVENESS_STATE_COUNT };
+#undef LIVENESS_ENUM
+extern const char *const liveness_state_names[]; /* NULL at the end */
+
+/* What the invariants of the algorithm covered in a run. */
+struct invariant_coverage {
+    bool has_safety; /* the algorithm declares a safety invariant */
+    enum liveness_state liveness;
+    sim_ns time; /* see LIVENESS_STATES; else 0 */
+};
+
 struct step_row; /* sim/steps/step.h */
 struct step_node;
 
@@ -357,6 +398,7 @@ struct run_result {
     uint32_t round_count;
     const struct storm_row *storms; /* in the order of time */
     uint32_t storm_count;
+    struct invariant_coverage coverage;
 };
 
 /* The row of the fault that record.fault names. NULL for 0, and for a hiccup without a row. */
@@ -364,7 +406,7 @@ const struct fault_row *result_fault(const struct run_result *r, uint32_t fault)
 
 /* The value of the metric missed_faults. */
 uint64_t result_missed_faults(const struct run_result *r);
-/* Whether a fault with `at` hit nobody, or never began. */
+/* Whether a fault with `at` had no target, or never began. */
 bool result_missed_timed_fault(const struct run_result *r);
 
 /* Whether the cluster never had a usable leader. */

@@ -65,6 +65,9 @@ void client_write_verdict(FILE *out, const struct run_record *record)
     case READ_BACK_IGNORED:
         fputs("No loss was tested, because the client went on writing after SIGTERM.", out);
         return;
+    case READ_BACK_GARBLED:
+        fputs("No loss was tested, because the client's `found` lines have the wrong form.", out);
+        return;
     case READ_BACK_NO_CLIENT:
         break;
     }

@@ -8,8 +8,8 @@
 struct expectation_outcome {
     enum truth truth;
     bool has_value;
-    double value; /* of the left side of the comparison */
-    bool measured; /* see expression_is_measured() */
+    double value;  /* of the left side of the comparison */
+    bool measured; /* see expression_is_measured() and expectation_cannot_fail() */
 };
 
 /* What becomes of the cluster if nobody helps it after the run; see runner/waiting.h. */
@@ -32,11 +32,11 @@ struct run_record {
     const uint32_t *cause_faults;
     const char *const *cause_names; /* with `causes`: by enum root_cause */
     enum outlook outlook;
-    uint64_t outlook_events; /* that run_find_outlook() needed */
-    void *block;             /* the memory of all arrays */
-    struct scenario *drawn;  /* the scenario, if the seed has drawn it; owned; or NULL */
-    double took;             /* seconds of real time; only for JUnit files and progress */
-    struct server_notes *server_notes; /* owned; NULL: no real server had a mishap */
+    uint64_t outlook_events;           /* that run_find_outlook() needed */
+    void *block;                       /* the memory of all arrays */
+    struct scenario *drawn;            /* the scenario, if the seed has drawn it; owned; or NULL */
+    double took;                       /* seconds of real time; only for JUnit files and progress */
+    struct server_notes *server_notes; /* owned; NULL: real servers left nothing to note */
 };
 
 void run_record_free(struct run_record *record);

@@ -5,11 +5,11 @@
 
 #include "analysis/base/phrase.h"
 
-const char *const server_note_names[SERVER_NOTE_KINDS + 1] = {[SERVER_EXITED] = "exited",
-                                                              [SERVER_STUCK] = "stuck",
-                                                              [SERVER_UNMATCHED] = "unmatched",
-                                                              [SERVER_UNSUPPORTED] = "unsupported",
-                                                              [SERVER_POLLED] = "polled"};
+const char *const server_note_names[SERVER_NOTE_KINDS + 1]
+    = {[SERVER_EXITED] = "exited",       [SERVER_STUCK] = "stuck",
+       [SERVER_UNMATCHED] = "unmatched", [SERVER_UNSUPPORTED] = "unsupported",
+       [SERVER_POLLED] = "polled",       [SERVER_MISSPELLED] = "misspelled",
+       [SERVER_GARBLED] = "garbled"};
 
 static const struct {
     const char *fact, *advice;
@@ -29,7 +29,14 @@ static const struct {
     [SERVER_POLLED] = {"Conclave added time",
                        "A loop that waits for the clock or a packet loses nothing by that. But if "
                        "the thread did real work, a timeout that followed may not be real."},
+    [SERVER_MISSPELLED] = {"A pattern seems misspelled",
+                           "So the roles and all metrics may be wrong. Correct the pattern, or add "
+                           "a pattern `ignore` for that line."},
+    [SERVER_GARBLED] = {"Conclave could not read a line of the client",
+                        "The form is `found NUMBER`, so `lost_writes` has no value."},
 };
+
+static bool has_named_unused; /* only the main thread prints */
 
 static const char *last_line_of(const char *lines)
 {
@@ -108,6 +115,7 @@ void server_tally_put(struct json *j, const struct server_tally *t)
 
 bool server_notes_write(FILE *out, const struct server_notes *notes)
 {
+    bool any = false;
     for (unsigned kind = 0; notes != NULL && kind < SERVER_NOTE_KINDS; kind++) {
         const struct server_note *n = &notes->of[kind];
         if (n->count == 0)
@@ -119,6 +127,37 @@ bool server_notes_write(FILE *out, const struct server_notes *notes)
         for (const char *at = n->lines; *at != '\0'; at += strcspn(at, "\n") + 1)
             fprintf(out, "  | %.*s\n", (int) strcspn(at, "\n"), at);
         fprintf(out, "%s\n", words[kind].advice);
+        any = true;
     }
-    return notes != NULL;
+    return any;
+}
+
+void server_notes_write_unused(FILE *out, const struct server_notes *notes)
+{
+    if (notes == NULL || notes->unused_count == 0)
+        return;
+    for (uint32_t i = 0; i < notes->unused_count; i++)
+        fprintf(out, "%s`%s: %.200s`", i == 0 ? "\nNo line matched " : " or ",
+                notes->unused[i].event, notes->unused[i].pattern);
+    fputs(". If such an event happened, its pattern is wrong.\n", out);
+    has_named_unused = true;
+}
+
+void server_notes_put_unused(struct json *j, const struct server_notes *notes)
+{
+    if (notes == NULL || notes->unused_count == 0)
+        return;
+    json_begin(j, "unused_patterns", '[');
+    for (uint32_t i = 0; i < notes->unused_count; i++) {
+        json_begin(j, NULL, '{');
+        json_text(j, "event", notes->unused[i].event);
+        json_text(j, "pattern", notes->unused[i].pattern);
+        json_end(j, '}');
+    }
+    json_end(j, ']');
+}
+
+bool server_notes_have_named_unused(void)
+{
+    return has_named_unused;
 }

@@ -14,6 +14,8 @@ enum server_note_kind {
     SERVER_UNMATCHED,   /* no line matched a pattern `leads` */
     SERVER_UNSUPPORTED, /* it needed what Conclave or its host cannot provide */
     SERVER_POLLED,      /* the kernel added a notable time for a thread that never waited */
+    SERVER_MISSPELLED,  /* a pattern matched no line, but resembles one that no pattern matched */
+    SERVER_GARBLED,     /* the client printed a value that it found in the wrong form */
     SERVER_NOTE_KINDS
 };
 extern const char *const server_note_names[SERVER_NOTE_KINDS + 1];
@@ -28,8 +30,16 @@ struct server_note {
     char lines[SERVER_LAST_LINES * SERVER_LINE_SIZE]; /* before an exit, each with its newline */
 };
 
+#define SERVER_UNUSED_MAX 16u
+
 struct server_notes {
     struct server_note of[SERVER_NOTE_KINDS];
+    /* The first patterns of the server file that matched no line. That is no mishap, because their
+     * events need not happen in every run. The texts stay until the process ends. */
+    struct unused_pattern {
+        const char *event, *pattern;
+    } unused[SERVER_UNUSED_MAX];
+    uint32_t unused_count;
 };
 
 /* The notes of several runs. All zero: there are none. */
@@ -50,7 +60,14 @@ void server_tally_write(FILE *out, const struct server_tally *t, uint64_t runs);
 /* Writes the key "servers", if there are notes. */
 void server_tally_put(struct json *j, const struct server_tally *t);
 
-/* Writes the notes of one run, with all last lines. False: `notes` is NULL. */
+/* Writes the notes of one run, with all last lines. False: there are none. Here and below,
+ * `notes` can be NULL. */
 bool server_notes_write(FILE *out, const struct server_notes *notes);
+/* Writes an empty line and a sentence about the unused patterns, if there are any. */
+void server_notes_write_unused(FILE *out, const struct server_notes *notes);
+/* Writes the key "unused_patterns", if there are any. */
+void server_notes_put_unused(struct json *j, const struct server_notes *notes);
+/* Whether server_notes_write_unused() has named a pattern, so that nobody needs to repeat it. */
+bool server_notes_have_named_unused(void);
 
 #endif

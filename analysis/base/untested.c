@@ -5,6 +5,7 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
+#include "scenarios/language/advice/unmeasured.h"
 
 /* ---- The facts ------------------------------------------------------------------------------- */
 
@@ -136,6 +137,18 @@ bool untested_skips(const struct untested *one)
 
 /* ---- The words ------------------------------------------------------------------------------- */
 
+const char *untested_expectation(const struct run_record *record, uint32_t expectation)
+{
+    const struct expectation_outcome *o = &record->expectations[expectation];
+    if (o->truth != TRUTH_TRUE)
+        return record->scenario->expectations[expectation].sometimes ? "this run did not show it"
+                                                                     : NULL;
+    if (o->measured)
+        return NULL;
+    const char *reason = expectation_cannot_fail(record->scenario, expectation);
+    return reason != NULL ? reason : "the run had nothing to measure";
+}
+
 static const struct {
     const char *what, *because, *advice; /* without advice: the fault should come later */
 } reasons[] = {
@@ -151,6 +164,16 @@ static const struct {
     [MISS_STARTING] = {"tested no failover", "the cluster had not agreed on one leader yet", NULL},
     [MISS_TOO_LATE]
     = {"did not happen", "the run ended first", "Let it begin sooner, or make the run longer."},
+    [MISS_NO_TIME] = {"had no effect", "it ended in the instant in which it began",
+                      "Give it a longer `for`, or let it begin sooner."},
+    [MISS_UNSENT] = {"had no effect", "no node ever sent a message that its `only` names",
+                     "Name other messages, or turn on the option that sends these."},
+    [MISS_UNFINISHED] = {"did not reach all nodes", "the steps ended first",
+                         "Add a wait that is long enough for all nodes."},
+    [MISS_NO_WRITE] = {"tested no loss",
+                       "no write of the client was acknowledged during it, or in the timeout "
+                       "before it",
+                       "Let it begin while the client writes; `run --trace -` shows when that is."},
 };
 
 struct phrase untested_entry_name(struct fault_entry entry)
@@ -167,7 +190,8 @@ static void write_subject(FILE *out, const struct missed_entry *e)
         return;
     }
     const struct fault_kind *kind = fault_kinds[e->kind];
-    fprintf(out, "The %s%s ", e->timed ? "" : "recurring ",
+    const bool recurs = !e->timed && e->entry.list != ENTRY_STEPS;
+    fprintf(out, "The %s%s ", recurs ? "recurring " : "",
             kind->noun != NULL ? kind->noun : kind->name);
     if (!e->timed || e->earliest == TIME_NONE)
         fprintf(out, "of `%s`", untested_entry_name(e->entry).text);
@@ -203,7 +227,11 @@ static void write_miss(FILE *out, const struct untested *u, const struct missed_
     fprintf(out, " %s", reasons[e->reason].what);
     write_share(out, e->runs, u->runs_told);
     fprintf(out, ", because %s. ", reasons[e->reason].because);
-    if (reasons[e->reason].advice != NULL)
+    if (e->reason == MISS_NO_TIME && e->entry.list == ENTRY_STEPS)
+        fputs("Add a wait after it, such as `wait: 2 timeouts`; a wait for a condition that is "
+              "true already takes no time.",
+              out);
+    else if (reasons[e->reason].advice != NULL)
         fputs(reasons[e->reason].advice, out);
     else
         write_later(out, e);
@@ -256,7 +284,9 @@ const char *untested_words(struct arena *arena, const struct untested *u, unsign
     if ((topics & UNTESTED_CLIENT) != 0) {
         write_fact(out, u, u->unwritten, "No write of the client was acknowledged",
                    ", so no loss was tested. `run --trace -` shows what the client printed.");
-        write_fact(out, u, u->unread, "The client did not read all of its writes back",
+        const uint64_t garbled = notes[SERVER_GARBLED].runs;
+        write_fact(out, u, u->unread > garbled ? u->unread - garbled : 0,
+                   "The client did not read all of its writes back",
                    ", so a loss could be hidden. `run` tells why.");
     }
     if ((topics & UNTESTED_OPEN) != 0)

@@ -1,5 +1,7 @@
-/* What a run, or a group of runs, did not test, and the words for it. Every command that reports
- * on runs asks this module. analysis/store/stored_untested.h reads the same from a database. */
+/* The reasons why a run, or a group of runs, tested less than its scenario says, and the words for
+ * them. --strict and JUnit fail for exactly these: untested_any() and untested_expectation(). Every
+ * command that reports on runs asks this module; `check` warns of those that need no run.
+ * analysis/store/stored_untested.h reads the same from a database. */
 #ifndef CONCLAVE_BASE_UNTESTED_H
 #define CONCLAVE_BASE_UNTESTED_H
 
@@ -25,7 +27,7 @@ struct missed_entry {
 struct untested {
     uint64_t runs;
     uint64_t runs_told;   /* that know their misses; runs from before 0.6.0 do not */
-    uint64_t missed;      /* a whole entry of `faults` or `steps` never hit */
+    uint64_t missed;      /* a whole entry of `faults` or `steps` had no target or no effect */
     uint64_t open;        /* an outage or a write outage lasted to the end: a lower bound */
     uint64_t ended_early; /* a limit or a broken rule stopped the run */
     uint64_t never_led;   /* the cluster never had a usable leader */
@@ -34,7 +36,7 @@ struct untested {
     uint64_t incomplete;  /* at least one of these six */
     struct missed_entry entries[UNTESTED_ENTRIES_MAX];
     uint32_t entry_count;
-    bool has_more_entries; /* that found no room */
+    bool has_more_entries;       /* that found no room */
     struct server_tally servers; /* a run with a note also counts as incomplete */
 };
 
@@ -52,6 +54,9 @@ bool untested_any(const struct untested *u);
  * the run ended early, or a real client checked nothing. An open outage does not count, because it
  * is a result. */
 bool untested_skips(const struct untested *one);
+
+/* Why this expectation of a run is skipped, as a clause; or NULL. */
+const char *untested_expectation(const struct run_record *record, uint32_t expectation);
 
 enum untested_topic {
     UNTESTED_MISSES = 1, /* and the mishaps of real servers */

@@ -100,6 +100,8 @@ bool regression_compare_trials(struct regression *r, struct regression_variant *
     if (drawn_anew)
         return true;
     add_time(r, v, "`leader_change_cost`", before->traits.change_cost, now->traits.change_cost);
-    add_time(r, v, "`duration`", before->traits.duration, now->traits.duration);
+    /* Steps without `duration` have only a limit, which follows from the timeouts. */
+    if (!before->traits.ends_with_steps || !now->traits.ends_with_steps)
+        add_time(r, v, "`duration`", before->traits.duration, now->traits.duration);
     return true;
 }

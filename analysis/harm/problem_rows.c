@@ -62,12 +62,68 @@ static double longest_of(const struct harm *h)
 
 /* ---- Safety ---------------------------------------------------------------------------------- */
 
+static void say_obstacle(const struct row_writer *w, enum liveness_state state)
+{
+    static const char *const obstacles[LIVENESS_STATE_COUNT]
+        = {[LIVENESS_NO_SETTLE] = "it needs `settle`",
+           [LIVENESS_ENDED_EARLY] = "the run ended early",
+           [LIVENESS_MANUAL] = "campaigns are manual",
+           [LIVENESS_FILTERED] = "a fault with `only` lasts to the end",
+           [LIVENESS_LOSSY] = "the network loses over 2 %, or long bursts",
+           [LIVENESS_EXCUSED] = "the faults broke an assumption of the algorithm"};
+    const sim_ns time = w->problems->liveness_time[state];
+    if (state == LIVENESS_TOO_SHORT)
+        SAY(w, "it needs `settle: %.0fs`", ceil((double) time / 1e9));
+    else if (state == LIVENESS_SLOW)
+        SAY(w, "latency plus disk sync is too long, up to %s", phrase_time(time).text);
+    else
+        SAY(w, "%s", obstacles[state]);
+}
+
+/* Names the most frequent obstacle from `first` on. */
+static void say_unchecked_liveness(const struct row_writer *w, enum liveness_state first)
+{
+    const uint64_t *runs = w->problems->liveness;
+    enum liveness_state usual = first;
+    uint64_t unchecked = 0;
+    for (enum liveness_state state = first; state < LIVENESS_STATE_COUNT; state++) {
+        unchecked += runs[state];
+        usual = runs[state] > runs[usual] ? state : usual;
+    }
+    if (unchecked == 0)
+        return;
+    SAY(w, "; liveness not checked");
+    if (unchecked < w->harms->runs) {
+        SAY(w, " ");
+        say_runs(w, unchecked);
+    }
+    SAY(w, runs[usual] < unchecked ? "; most often, " : ": ");
+    say_obstacle(w, usual);
+}
+
+/* A scenario without `settle` has not asked for liveness. That is only worth a line if the
+ * algorithm declares nothing else. */
+static void say_coverage(const struct row_writer *w)
+{
+    const struct problem_sums *p = w->problems;
+    const bool is_known = p->runs == w->harms->runs;
+    if (!is_known || p->runs_with_safety + p->liveness[LIVENESS_CHECKED] > 0) {
+        SAY(w, "none violated");
+        say_unchecked_liveness(w, LIVENESS_NO_SETTLE + 1);
+    } else if (p->liveness[LIVENESS_UNDECLARED] == p->runs) {
+        SAY(w, "none declared, so none checked");
+    } else {
+        SAY(w, "no safety invariant declared");
+        say_unchecked_liveness(w, LIVENESS_NO_SETTLE);
+    }
+}
+
 static void write_invariants(struct row_writer *w)
 {
     const struct harm *h = &w->harms->of[HARM_BROKEN_PROMISE];
     mark(w, h->runs, h->seed);
     if (h->runs == 0) {
-        SAY(w, "none violated");
+        say_coverage(w);
     } else if (is_single(w)) {
         SAY(w, "%s%s at %s", phrase_counted(h->count, "violation").text,
             h->count > 1 ? ", the first" : "", phrase_instant(h->at).text);

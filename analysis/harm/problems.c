@@ -133,10 +133,26 @@ static void find_allowed(struct problem_sums *p, const struct run_record *record
     p->allows_lost_writes = p->lost_writes.runs > 0 && !fails_for(record, of_lost_writes);
 }
 
+void problem_sums_cover(struct problem_sums *p, struct invariant_coverage coverage)
+{
+    p->runs_with_safety = coverage.has_safety;
+    p->liveness[coverage.liveness] = 1;
+    p->liveness_time[coverage.liveness] = coverage.time;
+}
+
+struct invariant_coverage problem_sums_coverage(const struct problem_sums *p)
+{
+    enum liveness_state state = LIVENESS_STATE_COUNT - 1;
+    while (state > 0 && p->liveness[state] == 0)
+        state--;
+    return (struct invariant_coverage){p->runs_with_safety > 0, state, p->liveness_time[state]};
+}
+
 struct problem_sums problem_sums_of(const struct run_record *record, const struct harms *harms)
 {
     const struct run_result *r = &record->result;
     struct problem_sums p = {.runs = 1};
+    problem_sums_cover(&p, r->coverage);
     if (r->outage_count == 0)
         return p; /* the run had no memory to begin */
     find_storms(&p, r);
@@ -186,6 +202,12 @@ void problem_sums_add(struct problem_sums *all, const struct problem_sums *more)
     all->spurious_changes += more->spurious_changes;
     all->stale_leader_time += more->stale_leader_time;
     all->runs_checking_writes += more->runs_checking_writes;
+    all->runs_with_safety += more->runs_with_safety;
+    for (unsigned state = 0; state < LIVENESS_STATE_COUNT; state++) {
+        all->liveness[state] += more->liveness[state];
+        if (more->liveness_time[state] > all->liveness_time[state])
+            all->liveness_time[state] = more->liveness_time[state];
+    }
     all->allows_split_brain |= more->allows_split_brain;
     all->allows_lost_writes |= more->allows_lost_writes;
 }

@@ -23,20 +23,27 @@ struct problem_sums {
     struct storm_row largest_storm;
     struct incidence outages; /* without a usable leader, after the start; worst: the longest */
     double downtime, availability;
-    struct incidence slow_starts;         /* longer than a plain failover; worst: the longest */
-    struct incidence unexplained_outages; /* worst: the longest */
-    struct incidence unexplained_changes; /* worst: their number */
-    uint64_t spurious_changes;            /* of these, elections against a healthy leader */
-    double stale_leader_time;             /* beside a newer leader, and unable to commit */
-    struct incidence double_grants;       /* worst: their number */
-    uint64_t runs_checking_writes;        /* in which `lost_writes` has a value */
-    struct incidence lost_writes;         /* worst: their number */
+    struct incidence slow_starts;            /* longer than a plain failover; worst: the longest */
+    struct incidence unexplained_outages;    /* worst: the longest */
+    struct incidence unexplained_changes;    /* worst: their number */
+    uint64_t spurious_changes;               /* of these, elections against a healthy leader */
+    double stale_leader_time;                /* beside a newer leader, and unable to commit */
+    struct incidence double_grants;          /* worst: their number */
+    uint64_t runs_checking_writes;           /* in which `lost_writes` has a value */
+    struct incidence lost_writes;            /* worst: their number */
+    uint64_t runs_with_safety;               /* whose algorithm declares a safety invariant */
+    uint64_t liveness[LIVENESS_STATE_COUNT]; /* the runs in each state */
+    sim_ns liveness_time[LIVENESS_STATE_COUNT]; /* their largest invariant_coverage.time */
     /* A run had this problem, and nothing in the scenario made it fail for that. */
     bool allows_split_brain, allows_lost_writes;
 };
 
 /* Of one run, in which something happened `count` times. */
 struct incidence incidence_of(uint64_t count, double worst, uint64_t seed);
+
+/* Sets the coverage of sums that have one run, and returns it again. */
+void problem_sums_cover(struct problem_sums *p, struct invariant_coverage coverage);
+struct invariant_coverage problem_sums_coverage(const struct problem_sums *p);
 
 /* `harms` are those of the whole run. */
 struct problem_sums problem_sums_of(const struct run_record *record, const struct harms *harms);

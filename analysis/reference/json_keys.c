@@ -78,6 +78,7 @@ static const struct json_key {
     {NULL, "violations[].other_node", "second node of the conflict, or null"},
     {NULL, "violations[].detail", "what happened"},
     {NULL, "void_promises[]", "promise that does not hold, because the run broke its assumption"},
+    {NULL, "unused_patterns[]", "patterns of a server file that matched no line: event, pattern"},
     {NULL, "metrics.METRIC",
      "value of each metric, in its base unit; null if there was nothing to measure"},
     {NULL, "steps[].line", "line of the step in the scenario; only with `steps`"},
@@ -89,7 +90,8 @@ static const struct json_key {
     {NULL, "expectations[].text", "the expectation"},
     {NULL, "expectations[].sometimes", "whether one run of a sweep is enough"},
     {NULL, "expectations[].outcome", "passed, failed or undecided"},
-    {NULL, "expectations[].measured", "false if the outcome rests on a metric without a value"},
+    {NULL, "expectations[].measured",
+     "false if it rests on a metric without a value, or cannot fail"},
     {NULL, "expectations[].value", "value of the metric, or null"},
 
     {"sweep", "scenario", "title of the scenario"},

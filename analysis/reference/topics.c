@@ -235,8 +235,24 @@ static const struct topic topics[] = {
      "Real systems have limits of their own: for example, a replica set of MongoDB has at most 50 "
      "members. `conclave check` names them, too.\n",
      print_limits},
-    {"summary", "how to read what `run` prints",
-     "The first sentence names the harms, the worst first (`conclave describe harms`).\n"
+    {"summary", "how to read what `run`, `sweep` and `report` begin with",
+     "The summary has the same rows for one run and for many: invariants, split brain, lost writes "
+     "where they can be measured, election storms, downtime and leader changes. Problems are "
+     "marked with `!`, and come first. With many runs, a row says in how many runs it was a "
+     "problem, and names the worst seed. A mark does not change the exit status; an expectation "
+     "such as `split_brain == 0` or `storms == 0` does.\n"
+     "\n"
+     "Downtime and leader changes are marked only beyond plain failovers. An outage is a plain "
+     "failover if a fault began it, and it ended within five election timeouts, plus the time for "
+     "messages, disks and clients. The same limit holds for the start. Each node that a fault "
+     "affects explains two leader changes: the "
+     "failover and the return. Spurious elections, which depose a healthy leader, and elections "
+     "after `hiccups` are never explained. A scenario with `steps` gets neither mark.\n"
+     "\n"
+     "The row of invariants says what was not checked. Liveness is checked at the end of `settle`, "
+     "and needs enough time, a network and disks that are fast for the timeouts, and at most 2 % "
+     "loss. If a scenario has `settle` but lacks one of these, the row says which. That is no "
+     "failure; to require the check, expect `liveness_checks > 0`.\n"
      "\n"
      "`What happened` lists the faults and the leaders in order. The words in parentheses say why "
      "a leader stopped leading.\n"
@@ -267,20 +283,6 @@ static const struct topic topics[] = {
      "long pause. That incident lasts from the begin of the new leader to this write.\n",
      print_harms},
     {"storm", "what counts as an election storm, and how to find one", "", print_storm},
-    {"summary", "the table that run, sweep and report begin with",
-     "The summary has the same rows for one run and for many: invariants, split brain, lost writes "
-     "where they can be measured, election storms, downtime and leader changes. Problems are "
-     "marked with `!`, and come first. With many runs, a row says in how many runs it was a "
-     "problem, and names the worst seed. A mark does not change the exit status; an expectation "
-     "such as `split_brain == 0` or `storms == 0` does.\n"
-     "\n"
-     "Downtime and leader changes are marked only beyond plain failovers. An outage is a plain "
-     "failover if a fault began it, and it ended within five election timeouts, plus the time for "
-     "messages, disks and clients. The same limit holds for the start. Each node that a fault "
-     "affects explains two leader changes: the "
-     "failover and the return. Spurious elections, which depose a healthy leader, and elections "
-     "after `hiccups` are never explained. A scenario with `steps` gets neither mark.\n",
-     NULL},
     {"causes", "the root causes that why and sweep --causes name",
      "To find the cause of an election, Conclave starts at its first candidate and goes back in "
      "time: which timer expired, what had set the timer, what happened to the messages of the "

@@ -56,6 +56,20 @@ static bool leave_out_handovers(struct report *r, struct table *t)
     return true;
 }
 
+/* Without a workload, `stale_writes` is 0 even during split brain. The table then has no value. */
+static bool leave_out_unwritten(struct report *r, struct table *stale)
+{
+    static const char name[] = "client_availability";
+    struct table served = {0};
+    const bool good = table_read(r->database, &metric_infos[metric_find(name, strlen(name))],
+                                 &r->groups, &served, r->failure);
+    for (size_t i = 0; good && i < stale->count; i++)
+        if (served.rows[i].count == 0 && stale->rows[i].estimate == 0)
+            stale->rows[i].count = 0;
+    table_free(&served);
+    return good;
+}
+
 static bool read_untested(struct report *r, struct column_tables *tables)
 {
     const struct run_groups *groups = &r->groups;
@@ -84,6 +98,8 @@ bool columns_read(struct report *r, struct column_tables *tables)
                           r->failure);
         if (good && strcmp(columns[i].metric, "effective_split_brain_time") == 0)
             good = leave_out_handovers(r, &tables->of[i]);
+        if (good && strcmp(columns[i].metric, "stale_writes") == 0)
+            good = leave_out_unwritten(r, &tables->of[i]);
         /* It includes the start, so it only stands in for the column before it, in older runs. */
         if (good && strcmp(columns[i].metric, "election_time.p99") == 0) {
             tables->replaced[i] = table_is_stored(&tables->of[i - 1]);

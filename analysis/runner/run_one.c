@@ -14,6 +14,7 @@
 #include "analysis/runner/assertion.h"
 #include "analysis/runner/summary/trace_text.h"
 #include "analysis/runner/waiting.h"
+#include "scenarios/language/advice/unmeasured.h"
 #include "sim/metrics.h"
 #include "sim/steps/step.h"
 
@@ -236,6 +237,8 @@ static void evaluate(struct run_record *record)
         *outcome
             = (struct expectation_outcome){.truth = expression_judge(e, &record->result),
                                            .measured = expression_is_measured(e, &record->result)};
+        if (outcome->truth == TRUTH_TRUE && expectation_cannot_fail(s, i) != NULL)
+            outcome->measured = false;
         outcome->has_value = expression_value(e, record->result.metrics, &outcome->value);
         if (s->expectations[i].step != 0)
             *outcome = outcome_of_step(&record->result.steps[s->expectations[i].step - 1]);

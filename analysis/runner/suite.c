@@ -88,7 +88,6 @@ static void note_tests(struct suite *s, const struct run_record *record, bool st
 /* The runs of one scenario so far. */
 struct sums {
     struct untested untested;
-    uint64_t skipping; /* runs that --strict would not pass */
     struct harms harms;
     struct problem_sums problems;
     struct tally *tallies; /* by expectation */
@@ -109,11 +108,25 @@ static bool add_to_summary(struct suite *s, struct run_record *record, struct su
     return true;
 }
 
+/* As in a sweep, one run that measures or shows an expectation is enough. */
+static bool is_skipped(const struct tally *tally)
+{
+    return tally->shown <= tally->unmeasured;
+}
+
+static bool skips_expectation(const struct scenario *scenario, const struct tally *tallies)
+{
+    for (uint32_t i = 0; i < scenario_expect_count(scenario); i++)
+        if (is_skipped(&tallies[i]))
+            return true;
+    return false;
+}
+
 static const char *verdict_of(const struct expectation *e, const struct tally *tally)
 {
     if (tally->failures > 0 && !e->sometimes)
         return "FAIL";
-    return tally->shown > tally->unmeasured ? "PASS" : "SKIP";
+    return is_skipped(tally) ? "SKIP" : "PASS";
 }
 
 static const char *expectation_lines(struct suite *s, const struct scenario *scenario,
@@ -130,6 +143,22 @@ static const char *expectation_lines(struct suite *s, const struct scenario *sce
     return builder_close(&b);
 }
 
+/* A single seed rarely shows a `sometimes`, so that is no news. */
+static const char *untested_lines(struct suite *s, const struct scenario *scenario,
+                                  const struct sums *sums)
+{
+    const char *lines = untested_words(&s->arena, &sums->untested,
+                                       UNTESTED_MISSES | UNTESTED_ENDED_EARLY | UNTESTED_CLIENT);
+    for (uint32_t i = 0; s->seed_count > 1 && i < scenario_expect_count(scenario); i++)
+        if (scenario->expectations[i].sometimes && sums->tallies[i].shown == 0)
+            lines
+                = builder_format(&s->arena,
+                                 "%s%sNo run showed `sometimes: %s`. `sweep` fails for that; "
+                                 "`run` does so only with --strict.",
+                                 lines, *lines == '\0' ? "" : "\n", scenario->expectations[i].text);
+    return lines;
+}
+
 static void sum_up(struct suite *s, const struct scenario *scenario, const struct sums *sums,
                    struct suite_case *c)
 {
@@ -139,8 +168,7 @@ static void sum_up(struct suite *s, const struct scenario *scenario, const struc
     c->heading = builder_close(&b);
     c->summary = problem_table_of(&s->arena, &scenario->wording, &sums->harms, &sums->problems);
     c->expectations = expectation_lines(s, scenario, sums->tallies);
-    c->untested = untested_words(&s->arena, &sums->untested,
-                                 UNTESTED_MISSES | UNTESTED_ENDED_EARLY | UNTESTED_CLIENT);
+    c->untested = untested_lines(s, scenario, sums);
     if (c->outcome == SUITE_PASSED)
         c->detail = c->untested;
 }
@@ -155,15 +183,16 @@ static bool take_run(struct suite *s, struct run_record *record, struct sums *su
     const struct untested untested = untested_of(record);
     untested_add(&sums->untested, &untested);
     c->runs++;
-    /* As in a sweep, one run that measures an expectation is enough. */
-    sums->skipping += !summary_passes(record, true);
-    const bool strict = s->strict && (untested_any(&untested) || sums->skipping == s->seed_count);
+    if (!add_to_summary(s, record, sums))
+        return false;
+    const bool is_last = c->runs == s->seed_count;
+    const bool skips = is_last && skips_expectation(record->scenario, sums->tallies);
+    const bool strict = s->strict && (untested_any(&untested) || skips);
     if (s->junit != NULL)
         note_tests(s, record, strict, c);
     if (!summary_passes(record, strict) && c->failed_runs++ == 0)
         note_failure(s, record, c);
-    return add_to_summary(s, record, sums)
-           && (s->store == NULL || store_write(s->store, record, 0, &id, &s->failure));
+    return s->store == NULL || store_write(s->store, record, 0, &id, &s->failure);
 }
 
 static bool run_seeds(struct suite *s, const struct scenario *scenario, struct suite_case *c)

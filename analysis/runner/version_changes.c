@@ -148,6 +148,13 @@ const struct advice_change advice_changes[] = {
     {"0.6.0", "sweep, compare, report",
      "the verdict took too few runs for a tie, and the price of a change of leader could hide a "
      "difference in the time down. --prefer took a missing value for 0"},
+    {"0.7.0", "check, run, sweep, hunt, threshold",
+     "--strict also fails for a fault without an effect, for faults that met no write of a real "
+     "client, and for a pattern of a server file that seems misspelled. An expectation that cannot "
+     "fail, such as `stale_writes == 0` without a workload, is skipped; it used to pass"},
+    {"0.7.0", "compare --against",
+     "two runs of steps without `duration` no longer count as different tests if their timeouts "
+     "differ"},
     {NULL, NULL, NULL},
 };
 
@@ -405,6 +412,14 @@ const struct version_change version_changes[] = {
     {"0.7.0", NULL, EVERY_ALGORITHM,
      "in a partition, a node that a role such as `leader` selects is no longer in two groups; it "
      "swaps places with a node that no group names",
+     NULL},
+    {"0.7.0", "missed_faults", NULL,
+     "faults without an effect count, too: they ended in their first instant, no message of their "
+     "`only` was sent, or none of them met a write of a real client",
+     NULL},
+    {"0.7.0", "lost_writes", EVERY_PROGRAM,
+     "there is no value if the client printed a missing write in a `found` line of the wrong form; "
+     "such writes counted as lost",
      NULL},
     {0},
 };

@@ -194,7 +194,8 @@ static unsigned count_gaps(const struct run_result *r)
     for (uint32_t i = 0; i < r->miss_count; i++) {
         struct untested entry = untested_begin((struct run_end){.told = true});
         untested_note(&entry, &r->misses[i]);
-        gaps += entry.missed > 0;
+        /* `for: 0s` is a fair end of a range. */
+        gaps += entry.missed > 0 && !miss_had_target(r->misses[i].reason);
     }
     return gaps < GAPS_MAX ? gaps : GAPS_MAX;
 }

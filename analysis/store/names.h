@@ -11,7 +11,7 @@
 #define NAMES_PREFIX "conclave_"
 #define NAMES_YIELD_SINCE 4 /* for older tables, a name that is taken stops the conversion */
 #define NAME_SIZE 48
-#define NAMES_COLUMNS_MAX 16 /* of one table */
+#define NAMES_COLUMNS_MAX 24 /* of one table */
 
 struct sqlite3;
 

@@ -184,7 +184,7 @@ static const struct schema_column miss_columns[] = {
     {"timed", COLUMN_INTEGER, .about = "1 if the fault has `at`, or 0"},
     {"reason", COLUMN_TEXT,
      .about = "of the first miss: no_leader_yet, no_leader, nobody, down, no_link, leads, ignored, "
-              "starting or too_late"},
+              "starting, too_late, no_time, unsent, unfinished or no_write"},
     {"at_ns", COLUMN_INTEGER, .about = "time of the first miss, or NULL"},
     {"missed", COLUMN_INTEGER, .about = "number of its faults that missed"},
     {"hit", COLUMN_INTEGER, .about = "number of its faults that hit"},
@@ -200,7 +200,8 @@ static const struct schema_column regional_leader_columns[] = {
 
 static const struct schema_column server_note_columns[] = {
     RUN_ID,
-    {"kind", COLUMN_TEXT, .about = "exited, stuck, unmatched, unsupported or polled",
+    {"kind", COLUMN_TEXT,
+     .about = "exited, stuck, unmatched, unsupported, polled, misspelled or garbled",
      .required = true},
     {"count", COLUMN_INTEGER, .about = "how often it happened"},
     {"text", COLUMN_TEXT, .about = "the first time, in words"},
@@ -242,6 +243,12 @@ static const struct schema_column summary_columns[] = {
     {"allows_split", COLUMN_INTEGER,
      .about = "1 if the run had split brain, and did not fail for it"},
     {"allows_loss", COLUMN_INTEGER, .about = "1 if the run lost writes, and did not fail for that"},
+    {"has_safety", COLUMN_INTEGER, .about = "1 if the algorithm declares a safety invariant"},
+    {"liveness", COLUMN_TEXT,
+     .about = "checked, or why not: undeclared, no_settle, ended_early, manual, filtered, lossy, "
+              "slow, too_short or excused"},
+    {"liveness_ns", COLUMN_INTEGER,
+     .about = "slow: the longest delay; too_short: the `settle` that it needs; else 0"},
 };
 
 #define COLUMNS(columns) columns, sizeof(columns) / sizeof *(columns)

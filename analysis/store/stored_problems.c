@@ -1,6 +1,7 @@
 #include "analysis/store/stored_problems.h"
 
 #include <math.h>
+#include <string.h>
 
 /* The columns of RUN_ROWS_SUMMARY: those of the table, then those of the largest storm. */
 enum {
@@ -18,6 +19,9 @@ enum {
     LOST_WRITES,
     ALLOWS_SPLIT_BRAIN,
     ALLOWS_LOST_WRITES,
+    HAS_SAFETY,
+    LIVENESS,
+    LIVENESS_TIME,
     STORMS,
     STORM_BEGIN,
     STORM_END,
@@ -50,6 +54,10 @@ bool stored_problems_write(struct rows *rows, const struct problem_sums *p)
         row_null(&row);
     row_integer(&row, p->allows_split_brain);
     row_integer(&row, p->allows_lost_writes);
+    const struct invariant_coverage coverage = problem_sums_coverage(p);
+    row_integer(&row, coverage.has_safety);
+    row_fixed_text(&row, liveness_state_names[coverage.liveness]);
+    row_integer(&row, coverage.time);
     return row_end(&row);
 }
 
@@ -68,13 +76,25 @@ static struct incidence counted(const struct database_row *row, int column, uint
     return incidence_of(count_at(row, column), (double) count_at(row, column), seed);
 }
 
+/* Users can edit a database, so the text may name no state. */
+static struct invariant_coverage coverage_at(const struct database_row *row)
+{
+    struct invariant_coverage coverage
+        = {.has_safety = row_number(row, HAS_SAFETY) != 0, .time = row_number(row, LIVENESS_TIME)};
+    const char *name = row_text(row, LIVENESS);
+    for (unsigned state = 0; name != NULL && state < LIVENESS_STATE_COUNT; state++)
+        if (strcmp(name, liveness_state_names[state]) == 0)
+            coverage.liveness = state;
+    return coverage;
+}
+
 struct problem_sums stored_problems_next(struct run_rows *rows, int64_t run, uint64_t seed)
 {
     const struct database_row *row = run_rows_next(rows, run);
     if (row == NULL)
         return (struct problem_sums){0};
     const bool has_outage = count_at(row, OUTAGES) > 0 || row_number(row, DOWNTIME) > 0;
-    return (struct problem_sums){
+    struct problem_sums p = {
         .runs = 1,
         .storms = incidence_of(count_at(row, STORMS), (double) count_at(row, STORM_ROUNDS), seed),
         .largest_storm
@@ -95,4 +115,6 @@ struct problem_sums stored_problems_next(struct run_rows *rows, int64_t run, uin
         .lost_writes = counted(row, LOST_WRITES, seed),
         .allows_split_brain = row_number(row, ALLOWS_SPLIT_BRAIN) != 0,
         .allows_lost_writes = row_number(row, ALLOWS_LOST_WRITES) != 0};
+    problem_sums_cover(&p, coverage_at(row));
+    return p;
 }

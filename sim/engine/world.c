@@ -490,6 +490,7 @@ const struct run_result *world_finish(struct world *w)
     r->leaderships = elections_leaderships(w->elections, &r->leadership_count);
     r->violations = invariants_rows(w->invariants, &r->violation_count);
     r->liveness_checks = invariants_liveness_checks(w->invariants);
+    r->coverage = invariants_coverage(w->invariants);
     r->voided = invariants_voided(w->invariants);
     r->outages = collector_outages(w->collector, &r->outage_count);
     r->overlaps = collector_overlaps(w->collector, &r->overlap_count);

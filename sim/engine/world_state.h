@@ -175,6 +175,7 @@ struct world {
     uint32_t faults_begun; /* hiccups too; so there can be fewer `fault_rows` */
     struct hiccup_ledger hiccups;
     struct miss_row *misses;     /* see misses.c */
+    sim_ns newest_fault_at;      /* when the last fault began; or TIME_NONE */
     bool load_was_read;          /* by any node in this run */
     uint32_t own_observer_count; /* the first of `observers` are those of sim/ */
 
@@ -183,7 +184,7 @@ struct world {
     struct array group_leaders;
     struct requests requests;
 
-    struct array filters; /* of faults with `only` */
+    struct array filters;          /* of faults with `only` */
     struct cursor_of_steps *steps; /* NULL: the scenario has none */
     struct client_books *client;   /* NULL: there is no real client */
 };

@@ -126,6 +126,7 @@ void process_start(struct world *w, struct node *n)
     count_running(w, n, +1);
     memset(world_state(w, n->id), 0, w->state_size);
     w->cause = note(w, RECORD_STARTED, n, 0, n->ended_by);
+    misses_note_effect(w, n->ended_by);
     n->ended_by = node_disk(n)->fault = 0;
     void *state = disk_restore_annex(w, n) ? world_enter(w, n) : NULL;
     if (state == NULL)

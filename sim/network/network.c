@@ -9,6 +9,11 @@
 #include "sim/base/apart.h"
 #include "sim/engine/world_state.h"
 
+static bool is_first_instant_of_fault(const struct world *w)
+{
+    return w->now == w->newest_fault_at;
+}
+
 void network_note(struct world *w, enum record_kind kind, const struct node *n, node_id to,
                   unsigned message, const void *body, uint32_t flags, uint32_t fault)
 {
@@ -21,6 +26,8 @@ void network_note(struct world *w, enum record_kind kind, const struct node *n, 
                        .fault = fault,
                        .body = body};
     world_record(w, &r);
+    if (is_first_instant_of_fault(w))
+        misses_note_effect(w, fault);
 }
 
 /* Number of the fault behind a condition, or 0. */
@@ -191,7 +198,8 @@ void network_faults_changed(struct world *w)
 
 static uint32_t cutting_fault(const struct world *w, node_id from, node_id to)
 {
-    return world_is_observed(w, RECORD_LOST) ? connectivity_fault(w, from, to) : 0;
+    const bool is_needed = world_is_observed(w, RECORD_LOST) || is_first_instant_of_fault(w);
+    return is_needed ? connectivity_fault(w, from, to) : 0;
 }
 
 static bool is_between_regions(uint32_t from, uint32_t to)
@@ -216,7 +224,8 @@ struct packet network_packet(struct world *w, struct node *n, node_id to, struct
 static uint32_t slowing_fault(const struct world *w, node_id from, node_id to)
 {
     bool slow = w->slows.count + w->conditions[CONDITION_LATENCY].count > 0;
-    return slow && world_is_observed(w, RECORD_SENT) ? conditions_link_fault(w, from, to) : 0;
+    const bool is_needed = world_is_observed(w, RECORD_SENT) || is_first_instant_of_fault(w);
+    return slow && is_needed ? conditions_link_fault(w, from, to) : 0;
 }
 
 /* The message is to the node itself, or a fault cuts, holds or changes the link, or the network has
@@ -232,6 +241,8 @@ static APART void send_with_care(struct world *w, struct node *n, node_id to, un
                        .body = body};
     uint64_t cause = w->cause, sent = world_record(w, &r);
     w->cause = sent;
+    if (is_first_instant_of_fault(w))
+        misses_note_effect(w, r.fault);
     if (to == n->id)
         deliver_at(w, n, to, kind, body, sent, w->now);
     else if (w->connections != NULL)

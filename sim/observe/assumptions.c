@@ -7,7 +7,6 @@
 /* Bounds of liveness are many times what they are made of: clocks that are off by so little keep
  * within them. */
 #define TRIFLING_DRIFT (SECOND / 100)
-#define OF_LIVENESS ((uint32_t) (EVENTUAL_LEADER | EVENTUAL_AGREEMENT | HIGHEST_LEADS))
 
 void assumptions_open(struct assumptions *a, const struct scenario *scenario)
 {

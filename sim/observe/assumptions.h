@@ -4,6 +4,8 @@
 
 #include "sim/world.h"
 
+#define OF_LIVENESS ((uint32_t) (EVENTUAL_LEADER | EVENTUAL_AGREEMENT | HIGHEST_LEADS))
+
 struct assumptions {
     const struct scenario *scenario;
     uint32_t promises;                    /* of the algorithm with its options */

@@ -7,6 +7,7 @@
 #include "sim/observe/clients.h"
 #include "sim/observe/invariants_state.h"
 #include "sim/observe/liveness.h"
+#include "sim/observe/properties.h"
 
 #define ROWS_MAX 1000u /* of promises, and of properties that were never promised */
 
@@ -291,11 +292,15 @@ static void on_end(void *context, const struct world *w, sim_ns at)
 {
     struct invariants *i = context;
     struct liveness found = {0};
-    if (i->settled_at == TIME_NONE || !liveness_check(&found, &i->following, w, i->settled_at, at))
+    i->liveness = liveness_check(&found, &i->following, w, i->settled_at, at);
+    i->liveness_time = found.time;
+    if (i->liveness != LIVENESS_CHECKED)
         return;
     i->liveness_checks = (uint32_t) assumptions_promise(&i->assumptions, EVENTUAL_LEADER)
                          + assumptions_promise(&i->assumptions, EVENTUAL_AGREEMENT)
                          + assumptions_promise(&i->assumptions, HIGHEST_LEADS);
+    if (i->liveness_checks == 0)
+        i->liveness = LIVENESS_EXCUSED;
     for (const struct violation_row *v = found.rows; v < found.rows + found.count; v++)
         violate(i, v->property, v->at, v->node, v->other_node, 0, v->detail);
 }
@@ -561,6 +566,15 @@ const struct violation_row *invariants_rows(const struct invariants *i, uint32_t
 uint32_t invariants_liveness_checks(const struct invariants *i)
 {
     return i->liveness_checks;
+}
+
+struct invariant_coverage invariants_coverage(const struct invariants *i)
+{
+    const uint32_t declared = i->assumptions.promises & ~properties_promised(0);
+    const struct invariant_coverage none = {.has_safety = (declared & ~OF_LIVENESS) != 0};
+    if ((declared & OF_LIVENESS) == 0)
+        return none;
+    return (struct invariant_coverage){none.has_safety, i->liveness, i->liveness_time};
 }
 
 struct voided_promises invariants_voided(const struct invariants *i)

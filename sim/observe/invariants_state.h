@@ -43,6 +43,8 @@ struct invariants {
     uint64_t committed_in; /* the term of the leader that has committed that */
     sim_ns settled_at;     /* or TIME_NONE */
     uint32_t liveness_checks;
+    enum liveness_state liveness; /* on_end() sets these two */
+    sim_ns liveness_time;
     bool out_of_memory;
 };
 

@@ -3,6 +3,9 @@
 #include "sim/cluster/membership.h"
 #include "sim/observe/timely.h"
 
+#define LIVENESS_NAME(id, name) name,
+const char *const liveness_state_names[] = {LIVENESS_STATES(LIVENESS_NAME) NULL};
+
 static void violate(struct liveness *l, uint32_t property, sim_ns at, node_id node, node_id other,
                     const char *detail)
 {
@@ -30,26 +33,12 @@ static void check_highest(struct liveness *l, const struct world *w, node_id lea
         }
 }
 
-bool liveness_check(struct liveness *l, struct following *f, const struct world *w,
-                    sim_ns settled_at, sim_ns at)
+/* `peace`: since when no fault and no change of members has had an effect. */
+static void check_leader(struct liveness *l, struct following *f, const struct world *w,
+                         sim_ns peace, sim_ns bound, sim_ns at)
 {
     const struct scenario *s = world_scenario(w);
     const struct algorithm *a = s->algorithm;
-    if (a->liveness_bound == NULL)
-        return false;
-    /* No algorithm promises a leader if nobody may campaign, or if some of its messages never
-     * arrive. */
-    if (s->campaigns == CAMPAIGNS_MANUAL || world_filters_messages(w))
-        return false;
-    sim_assert(settled_at <= at);
-    sim_ns bound = a->liveness_bound(s->config, s->nodes);
-    sim_ns pending = world_pending_until(w); /* messages of a slow node can be on their way for
-                                              * hours */
-    sim_ns peace = settled_at > pending ? settled_at : pending;
-    if (s->members_change && membership_calm_since(w) > peace)
-        peace = membership_calm_since(w);
-    if (at - peace < bound || !network_is_timely(s, bound))
-        return false;
     following_look(f, w);
     sim_assert(f->led_at <= at);
     sim_assert(f->agreed_at <= f->led_at);
@@ -61,7 +50,7 @@ bool liveness_check(struct liveness *l, struct following *f, const struct world 
         violate(l, EVENTUAL_LEADER, at, NODE_NONE, NODE_NONE,
                 a->only_holds_lock ? "no node led within the promised time"
                                    : "no majority followed a leader within the promised time");
-        return true;
+        return;
     }
     if (!loses && f->led_since > sim_add(peace, bound))
         violate(l, EVENTUAL_LEADER, f->led_since, f->leader, NODE_NONE,
@@ -71,5 +60,41 @@ bool liveness_check(struct liveness *l, struct following *f, const struct world 
         violate(l, EVENTUAL_AGREEMENT, at, f->leader, NODE_NONE, "not all nodes follow the leader");
     if (f->leader != NODE_NONE)
         check_highest(l, w, f->leader, at);
-    return true;
+}
+
+/* A longer `settle` is the last reason, because it helps only if no other one holds. */
+enum liveness_state liveness_check(struct liveness *l, struct following *f, const struct world *w,
+                                   sim_ns settled_at, sim_ns at)
+{
+    const struct scenario *s = world_scenario(w);
+    if (s->algorithm->liveness_bound == NULL)
+        return LIVENESS_UNDECLARED;
+    if (settled_at == TIME_NONE)
+        return s->settle == 0 ? LIVENESS_NO_SETTLE : LIVENESS_ENDED_EARLY;
+    sim_assert(settled_at <= at);
+    /* No algorithm promises a leader if nobody may campaign, or if some of its messages never
+     * arrive. */
+    if (s->campaigns == CAMPAIGNS_MANUAL)
+        return LIVENESS_MANUAL;
+    if (world_filters_messages(w))
+        return LIVENESS_FILTERED;
+    if (network_loses_much(s))
+        return LIVENESS_LOSSY;
+    const sim_ns bound = s->algorithm->liveness_bound(s->config, s->nodes);
+    if (!network_is_timely(s, bound)) {
+        l->time = network_longest_delay(s);
+        return LIVENESS_SLOW;
+    }
+    const sim_ns pending = world_pending_until(w); /* a slow node's messages can take hours */
+    sim_ns peace = settled_at > pending ? settled_at : pending;
+    if (s->members_change && membership_calm_since(w) > peace)
+        peace = membership_calm_since(w);
+    if (at - peace >= bound) {
+        check_leader(l, f, w, peace, bound, at);
+        return LIVENESS_CHECKED;
+    }
+    if (at - settled_at < s->settle)
+        return LIVENESS_ENDED_EARLY;
+    l->time = sim_add(peace - settled_at, bound);
+    return LIVENESS_TOO_SHORT;
 }

@@ -8,11 +8,12 @@
 struct liveness {
     struct violation_row rows[3]; /* one for each property of liveness, promised or not */
     uint32_t count;
+    sim_ns time; /* as in struct invariant_coverage */
 };
 
-/* Adds what is violated at the run's end `at`. False: the cluster has not had peace for long enough
- * to tell. */
-bool liveness_check(struct liveness *l, struct following *f, const struct world *w,
-                    sim_ns settled_at, sim_ns at);
+/* Adds what is violated at the run's end `at`. Returns LIVENESS_CHECKED, or why the run cannot
+ * tell. `settled_at` is TIME_NONE if `settle` has not begun. */
+enum liveness_state liveness_check(struct liveness *l, struct following *f, const struct world *w,
+                                   sim_ns settled_at, sim_ns at);
 
 #endif

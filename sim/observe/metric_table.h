@@ -292,13 +292,16 @@
       "outages are not listed or stored. Their time counts in availability, lost_time, "           \
       "downtime.max and write_outage.max, but not in the means and percentiles. Without "          \
       "`hiccups` there is no value." WITH_START)                                                   \
-    X(MISSED_FAULTS, "missed_faults", UNIT_COUNT, true, "faults that hit nobody",                  \
+    X(MISSED_FAULTS, "missed_faults", UNIT_COUNT, true, "faults without a target or an effect",    \
       "Counts faults that selected no node or no link, found their nodes down already, or were "   \
       "ignored by the algorithm, and faults with `at` that the run did not reach. It also "        \
       "counts those that hit `leader` while the start still had several leaders. A `restart` "     \
       "with nobody down is no miss, nor is a `transfer` to a named node that leads already. "      \
-      "Hiccups, recurring faults and `chaos` miss now and then by "                                \
-      "nature, and count too." WITH_START)                                                         \
+      "A fault had no effect if it ended in its first instant and met no message, if no message "  \
+      "of its `only` was ever sent, or if it is a step's `rolling_restart` that did not reach "    \
+      "all nodes. A crash of no length is still a restart. With a real `client`, all faults "      \
+      "count if none of them met a write. Hiccups, recurring faults and `chaos` miss now and "     \
+      "then by nature, and count too." WITH_START)                                                 \
     X(FAILED_STEPS, "failed_steps", UNIT_COUNT, true, "1 if an entry of `steps` failed, else 0",   \
       "A step fails if its check is false, its wait is not reached, or its fault hits nobody. "    \
       "The run ends there, so the value is 0 or 1. Without `steps` there is no value." WITH_START) \

@@ -37,17 +37,26 @@ static bool suits(const struct scenario *s, sim_ns delay, sim_ns bound)
     return sim_times(delay, 80) <= bound;
 }
 
-bool network_is_timely(const struct scenario *s, sim_ns bound)
+bool network_loses_much(const struct scenario *s)
+{
+    for (uint32_t k = 0; k < s->link_count; k++)
+        if (!loses_little(&s->links[k].conditions))
+            return true;
+    return !loses_little(&s->network);
+}
+
+sim_ns network_longest_delay(const struct scenario *s)
 {
     sim_ns latency = distribution_upper(&s->network.latency);
-    if (!loses_little(&s->network))
-        return false;
     for (uint32_t k = 0; k < s->link_count; k++) {
         const struct link_conditions *c = &s->links[k].conditions;
-        if (!loses_little(c))
-            return false;
         if (c->has_latency && distribution_upper(&c->latency) > latency)
             latency = distribution_upper(&c->latency);
     }
-    return suits(s, sim_add(latency, scenario_disk_upper(s)), bound);
+    return sim_add(latency, scenario_disk_upper(s));
+}
+
+bool network_is_timely(const struct scenario *s, sim_ns bound)
+{
+    return !network_loses_much(s) && suits(s, network_longest_delay(s), bound);
 }

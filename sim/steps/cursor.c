@@ -72,9 +72,16 @@ bool steps_pass_over(const struct world *w, node_id node)
     return w->steps != NULL && w->steps->prefers_unnamed && w->steps->nodes[node].names != 0;
 }
 
-static bool is_over(const struct world *w)
+bool steps_are_over(const struct world *w)
 {
     return w->steps->at == w->scenario->step_count;
+}
+
+bool steps_have_failed(const struct world *w)
+{
+    struct run_result so_far = {0};
+    steps_put_result(w, &so_far);
+    return steps_failed(&so_far) != NULL;
 }
 
 /* ---- Deeds ----------------------------------------------------------------------------------- */
@@ -82,7 +89,7 @@ static bool is_over(const struct world *w)
 static void on_record(void *context, const struct world *w, const struct record *r)
 {
     struct cursor_of_steps *c = context;
-    struct deed *deed = is_over(w) ? NULL : world_append(c->world, &c->deeds, sizeof *deed);
+    struct deed *deed = steps_are_over(w) ? NULL : world_append(c->world, &c->deeds, sizeof *deed);
     if (deed != NULL)
         *deed = (struct deed){r->kind, r->node, r->peer, r->detail};
 }
@@ -134,9 +141,9 @@ static void finish_step(struct world *w, enum step_outcome outcome)
         fail(w);
         return;
     }
-    if (is_over(w) && s->ends_with_steps)
+    if (steps_are_over(w) && s->ends_with_steps)
         end_run_after(w, s->settle);
-    if (is_over(w) && s->settle > 0)
+    if (steps_are_over(w) && s->settle > 0)
         world_push(w, w->end - s->settle, EVENT_SETTLE, 0);
 }
 
@@ -180,7 +187,7 @@ static enum step_outcome look(struct world *w, const struct scenario_step *step)
 static void take_steps(struct world *w)
 {
     struct cursor_of_steps *c = w->steps;
-    while (!is_over(w) && w->status == WORLD_RUNNING) {
+    while (!steps_are_over(w) && w->status == WORLD_RUNNING) {
         const struct scenario_step *step = &w->scenario->steps[c->at];
         if (!c->has_begun && !acts_can_precede_start(w->scenario, step))
             return;
@@ -213,7 +220,7 @@ APART bool steps_handle_next(struct world *w, sim_ns until)
     struct cursor_of_steps *c = w->steps;
     if (!c->has_begun && w->events == 0)
         take_steps(w);
-    if (is_over(w))
+    if (steps_are_over(w))
         return world_handle_next(w, until < w->end ? until : w->end);
     if (c->has_begun) /* the first wait also sees what the nodes did when they started */
         forget_deeds(c);

@@ -43,6 +43,11 @@ bool steps_handle_next(struct world *w, sim_ns until);
 /* The same again and again, within the limits of world_run(). */
 void steps_run(struct world *w, sim_ns until, uint64_t events_max);
 
+/* Whether no step is left. The scenario must have steps. */
+bool steps_are_over(const struct world *w);
+/* False if the scenario has no steps. */
+bool steps_have_failed(const struct world *w);
+
 /* Whether `as` has given this name to the node. */
 bool steps_has_name(const struct world *w, node_id node, uint32_t name);
 /* Whether the selectors `follower` and `random` must not choose this node now. */

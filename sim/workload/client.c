@@ -15,7 +15,7 @@ struct client_books {
     struct client_report report;
     uint32_t late_writes; /* tried after the client was asked to read */
     sim_ns found_at;      /* of the last value that was new; or TIME_NONE */
-    bool is_done, has_ended;
+    bool is_done, is_garbled, has_ended;
 };
 
 static bool is_asked(const struct client_books *b)
@@ -122,6 +122,25 @@ static const char *note_found(struct world *w, uint64_t number)
     return NULL;
 }
 
+bool client_may_have_found(struct world *w, uint64_t number)
+{
+    const struct client_books *b = w->client;
+    struct client_write *write = is_asked(b) && !b->is_done ? find_write(b, number) : NULL;
+    if (write == NULL || !client_write_is_missing(write))
+        return false;
+    write->may_be_found = true;
+    return true;
+}
+
+static bool may_have_found_missing_write(const struct client_books *b)
+{
+    const struct client_write *writes = b->writes.items;
+    for (uint32_t i = 0; i < b->writes.count; i++)
+        if (client_write_is_missing(&writes[i]) && writes[i].may_be_found)
+            return true;
+    return false;
+}
+
 /* Lost writes share a row until an acknowledged write between them has survived. */
 static void count_losses(struct world *w)
 {
@@ -151,7 +170,9 @@ static void note_done(struct world *w)
     struct client_books *b = w->client;
     b->is_done = true;
     b->report.ended_at = w->now;
-    count_losses(w);
+    b->is_garbled = may_have_found_missing_write(b);
+    if (!b->is_garbled)
+        count_losses(w);
     if (b->losses.count == 0)
         return;
     const struct write_loss_row *row = b->losses.items;
@@ -207,7 +228,30 @@ bool client_is_done(const struct world *w)
     return w->client->is_done;
 }
 
+bool client_is_garbled(const struct world *w)
+{
+    return w->client->is_garbled;
+}
+
 /* ---- The result ------------------------------------------------------------------------------ */
+
+bool client_was_acknowledged(const struct world *w, sim_ns from, sim_ns until)
+{
+    const struct client_write *writes = w->client->writes.items;
+    for (uint32_t i = 0; i < w->client->writes.count; i++)
+        if (writes[i].acknowledged >= from && writes[i].acknowledged <= until)
+            return true;
+    return false;
+}
+
+bool client_has_tried(const struct world *w, sim_ns from, sim_ns until)
+{
+    const struct client_write *writes = w->client->writes.items;
+    for (uint32_t i = 0; i < w->client->writes.count; i++)
+        if (writes[i].tried >= from && writes[i].tried <= until)
+            return true;
+    return false;
+}
 
 static enum read_back judge(const struct world *w)
 {
@@ -217,7 +261,7 @@ static enum read_back judge(const struct world *w)
     if (b->report.acknowledged == 0)
         return READ_BACK_NOTHING_WRITTEN;
     if (b->is_done)
-        return READ_BACK_COMPLETE;
+        return b->is_garbled ? READ_BACK_GARBLED : READ_BACK_COMPLETE;
     if (!is_asked(b) || w->status != WORLD_ENDED)
         return READ_BACK_NOT_DUE;
     if (b->late_writes > LATE_WRITES_MAX)
@@ -237,7 +281,7 @@ void client_put_result(const struct world *w, struct run_result *r)
     r->client_write_count = b->writes.count;
     r->write_losses = b->losses.items;
     r->write_loss_count = b->losses.count;
-    r->lost_writes = b->is_done ? b->report.acknowledged - b->report.found : 0;
+    r->lost_writes = b->is_done && !b->is_garbled ? b->report.acknowledged - b->report.found : 0;
 }
 
 bool client_create(struct world *w)

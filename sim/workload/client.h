@@ -27,6 +27,12 @@ const char *client_tell(struct world *w, const struct client_word *word);
 /* Whether it has told CLIENT_DONE. */
 bool client_is_done(const struct world *w);
 
+/* A `found` line of the wrong form has this number. True: the client is reading, and the number is
+ * that of an acknowledged write which it has not found so far. */
+bool client_may_have_found(struct world *w, uint64_t number);
+/* Whether it is done, and such a write is still missing. Then no write counts as lost. */
+bool client_is_garbled(const struct world *w);
+
 /* ---- For the world --------------------------------------------------------------------------- */
 
 struct client_books;
@@ -38,6 +44,10 @@ void client_destroy(struct world *w);
 void client_settle(struct world *w);
 /* Adds the writes, the losses and the report to the result. */
 void client_put_result(const struct world *w, struct run_result *r);
+
+/* Whether a write was acknowledged, or was tried, within these times. They need a client. */
+bool client_was_acknowledged(const struct world *w, sim_ns from, sim_ns until);
+bool client_has_tried(const struct world *w, sim_ns from, sim_ns until);
 
 /* The handler of EVENT_CLIENT. */
 void client_ask_to_read(struct world *w);

@@ -74,7 +74,7 @@ case ${1:-} in
         bash tests/native/kafka.sh "$conclave" "$jars"
         need "python3-redis:the client of Redis" "python3-kazoo:the client of ZooKeeper"
         bash tests/go/tutorial.sh "$conclave" analysis/manual/program-clients.md \
-            'The cluster lost' 'n1 acknowledged write' 'without fault 1, this loss does not happen'
+            'The cluster lost' 'exit status 1' 'n1 acknowledged write' 'without fault 1, this loss does not happen'
         results/real/make-writes --sample sentinel zookeeper
         ;;
     *) die "this check needs one of etcd, others, tutorials and native" ;;

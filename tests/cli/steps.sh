@@ -13,9 +13,9 @@ steps:
   - wait: leaders == 1 and all.leader == leader
   - {pick: leader, as: first}
   - {duplicate: 1%, as: noise}
-  - end: noise
   - {isolate: follower, as: away}
   - wait: 5 timeouts
+  - end: noise
   - end: away
   - {check: first.role == leader, for: 1s}
   - check: leaders == 1
@@ -62,7 +62,7 @@ ends_with 0 shrink story.yaml -o small.yaml
 ends_with 0 run small.yaml --set raft.pre_vote=true
 
 ends_with 0 timeline story.yaml -o story.svg
-inside story.svg says 'FAILED 8. check: first.role == leader' '5. isolate: follower'
+inside story.svg says 'FAILED 8. check: first.role == leader' '4. isolate: follower'
 ends_with 0 timeline story.yaml --format text
 says '! step 8 FAILED'
 ends_with 0 timeline story.yaml --format perfetto

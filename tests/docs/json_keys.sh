@@ -84,7 +84,7 @@ if ! in_ci; then # without the special clusters, keys of the advice may be missi
     awk 'NR == FNR { printed[$0]; next } $0 in printed || !/^(tune|survive|review) /' printed.sorted described.sorted >sample
     mv sample described.sorted
 fi
-sed -i '/untested\.servers\[\]$/d' described.sorted # this needs a real server: tests/native/mishaps.sh
+sed -i '/untested\.servers\[\]$/d; /unused_patterns/d' described.sorted # these need a real server: tests/native/mishaps.sh
 diff described.sorted printed.sorted || fail "< described but not printed, > printed but not described"
 echo "$(wc -l <described.sorted) JSON keys"
 

@@ -37,6 +37,8 @@ is_untested() { # BEFORE AFTER TEXT [OPTION…]
 }
 is_untested "$writes" 'echo found 1; sleep 1000' 'The healed cluster could not be read: in 10 s, the client found 1 of 3' --db unread.db
 [ "$(sqlite3 unread.db "SELECT count(*) FROM harm WHERE detail = 'unreadable'")" = 1 ] || fail 'the database lacks the harm'
+is_untested "$writes" 'echo "found b<1>"; echo found 3; echo found 4; echo done' '`found` lines have the wrong form'
+says 'a line of the client: `found b<1>`'
 is_untested 'echo tried 1' 'echo done' 'the client tried 1 write, and none was acknowledged'
 has_client "$writes" 'echo found 1; echo my last words'
 checks 1 run --strict
@@ -52,6 +54,14 @@ if in_ci; then
     checks 1 sweep --seeds 1..2 --strict --db sweep.db --resume
     says 'The client did not read all of its writes back in 2 of 2 runs'
 fi
+
+# Faults must meet a write. These are acknowledged at about 1 s and 3 s, and a timeout is 1 s.
+has_client "$writes" 'echo found 3 values; echo found 1; echo found 3; echo found 4; echo done'
+checks 0 run --strict --set 'faults=[{at: 3500ms, for: 1s, crash: n1}, {at: 8s, for: 1s, crash: n1}]'
+checks 1 run --strict --set 'faults=[{at: 4500ms, for: 1s, crash: n1}]'
+says 'The crash at 4.5 s tested no loss'
+checks 1 run --strict --set 'steps=[wait: leaders == 1, crash: n1, restart: n1, wait: leaders == 1]'
+says 'The crash of `steps.1` tested no loss'
 
 # A leader without a majority commits nothing. So the logs of two leaders alone prove no second writer.
 has_client "$writes" 'echo found 1; echo found 3; echo found 4; echo done'

@@ -38,7 +38,17 @@ for command in run why; do
     omits 'the settings, the network'
 done
 sed -i 's/^logs.*/logs: [leads: leader, steps_down: resigns, ignore: never]/' trial.yaml
-ends_with 0 run "${trial[@]}" && says 'no line matched `steps_down: resigns`' && omits 'never`' 'saw no leader'
+ends_with 0 run "${trial[@]}" && inside out says 'No line matched `steps_down: resigns`' && omits 'never`' 'saw no leader'
+[ "$(cat out err | grep -c 'steps_down: resigns')" = 1 ] || fail 'the pattern is named twice'
+ends_with 0 run "${trial[@]}" --strict --json && is 'unused_patterns[0].pattern' resigns
+ends_with 0 run "${trial[@]}" --runs 2 --strict && inside err says 'no line matched `steps_down: resigns`'
+runs_script 'echo I lead; sleep 1; echo Stepping down; sleep 99'
+sed -i 's/^logs.*/logs: [leads: I lead, steps_down: stepped down]/' trial.yaml
+ends_with 1 run "${trial[@]}" --strict
+begins_with 'A pattern seems misspelled: no line matched `steps_down: stepped down`, but a server printed `Stepping down`'
+sed -i 's/^logs: ./&ignore: Stepping, /' trial.yaml
+ends_with 0 run "${trial[@]}" --strict && says 'none declared, so none checked'
+ends_with 1 run "${trial[@]}" --strict --set 'expect=[safety_violations == 0]' && says 'declares no invariants'
 sed -i 's/^logs.*/logs: hashicorp/' trial.yaml
 refuses 'consul, ' run "${trial[@]}"
 

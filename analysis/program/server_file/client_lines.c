@@ -1,6 +1,8 @@
 #include "analysis/program/server_file/client_lines.h"
 
+#include <ctype.h>
 #include <string.h>
+#include <strings.h>
 
 #include "analysis/logs/read/patterns.h"
 #include "analysis/program/server_file/mishaps.h"
@@ -65,17 +67,42 @@ static const char *read_source(const struct hosting *h, const struct node *self,
     return take_word(&rest).length == 0 ? NULL : form;
 }
 
+/* A line such as `found b'17'` is no news, but it puts the loss of write 17 in doubt. */
+static void skip_line(struct hosting *h, struct span line)
+{
+    struct span rest = line;
+    const struct span verb = take_word(&rest);
+    const size_t length = strlen(verbs[CLIENT_FOUND]);
+    if (verb.length < length || strncasecmp(verb.text, verbs[CLIENT_FOUND], length) != 0)
+        return;
+    for (size_t at = 0, digits; at < line.length; at += digits + 1) {
+        uint64_t number;
+        for (digits = 0;
+             at + digits < line.length && isdigit((unsigned char) line.text[at + digits]);)
+            digits++;
+        if (digits > 0
+            && json_span_count((struct json_span){line.text + at, digits}, INT64_MAX, &number)
+            && client_may_have_found(h->run->world, number))
+            mishaps_note_garbled(h, line);
+    }
+}
+
 /* Returns NULL, or what is wrong. A library may print "found 3 servers", which is no news. But an
  * acknowledgement that we skipped could hide a loss. */
-static const char *read_line(const struct hosting *h, const struct node *self, struct span rest)
+static const char *read_line(struct hosting *h, const struct node *self, struct span line)
 {
+    struct span rest = line;
     struct client_word word = {.news = CLIENT_TRIED, .node = NODE_NONE};
     while (word.news <= CLIENT_DONE && !take_if(&rest, verbs[word.news]))
         word.news++;
-    if (word.news > CLIENT_DONE || (word.news != CLIENT_DONE && !take_number(&rest, &word.number)))
+    const bool has_subject
+        = word.news == CLIENT_DONE || (word.news < CLIENT_DONE && take_number(&rest, &word.number));
+    if (!has_subject || (word.news != CLIENT_ACKNOWLEDGED && take_word(&rest).length > 0)) {
+        skip_line(h, line);
         return NULL;
+    }
     if (word.news != CLIENT_ACKNOWLEDGED)
-        return take_word(&rest).length == 0 ? client_tell(h->run->world, &word) : NULL;
+        return client_tell(h->run->world, &word);
     const char *wrong = read_source(h, self, rest, &word);
     return wrong != NULL ? wrong : client_tell(h->run->world, &word);
 }

@@ -182,6 +182,19 @@ static struct line_event event_of(const struct line_pattern *p, struct span line
     return e;
 }
 
+bool line_patterns_ignore(const struct line_patterns *p, struct span line)
+{
+    pcre2_match_data *data = pcre2_match_data_create(GROUPS_MAX, NULL);
+    bool ignores = false;
+    for (uint32_t i = 0; data != NULL && !ignores && i < p->count; i++)
+        ignores = p->list[i].kind == LINE_IGNORE
+                  && pcre2_match(p->list[i].code, (PCRE2_SPTR) line.text, line.length, 0,
+                                 PCRE2_NOTEMPTY, data, NULL)
+                         > 0;
+    pcre2_match_data_free(data);
+    return ignores;
+}
+
 int line_patterns_match(const struct line_patterns *p, struct span line,
                         struct line_event events[PATTERNS_PER_LINE_MAX])
 {
@@ -197,7 +210,8 @@ int line_patterns_match(const struct line_patterns *p, struct span line,
             break;
         } else if (groups > 0) {
             atomic_store_explicit(&p->list[i].has_matched, true, memory_order_relaxed);
-            events[count++] = event_of(&p->list[i], line, data, groups);
+            events[count] = event_of(&p->list[i], line, data, groups);
+            events[count++].pattern = i;
         }
     }
     pcre2_match_data_free(data);

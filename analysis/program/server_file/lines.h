@@ -14,6 +14,7 @@ struct line_patterns {
 /* What one pattern has found in a line. */
 struct line_event {
     enum line_kind kind;
+    uint32_t pattern; /* its index */
     struct span me, peer;
     bool has_term;
     uint64_t term;
@@ -32,6 +33,9 @@ struct line_pattern_facts {
     bool has_matched; /* in any run so far */
 };
 struct line_pattern_facts line_pattern_at(const struct line_patterns *p, uint32_t index);
+
+/* Whether a pattern `ignore` matches the line. */
+bool line_patterns_ignore(const struct line_patterns *p, struct span line);
 
 /* Writes what the line says, in the order of the patterns. Returns the number of events, or -1
  * without memory. Any thread may call it. */

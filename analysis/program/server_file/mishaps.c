@@ -8,21 +8,35 @@
 #include "analysis/base/status.h"
 #include "analysis/program/process/hosting.h"
 #include "analysis/program/protocol/reading.h"
+#include "analysis/program/server_file/resemblance.h"
 #include "analysis/program/server_file/server.h"
 #include "sim/observer.h"
+#include "sim/workload/client.h"
 
+#define QUOTED_MAX 160u                /* bytes of a line within a sentence */
 #define TAIL_SIZE ((size_t) 16 * 1024) /* of each life's output, at least so much is kept */
 #define NOTABLE_SHARE 10 /* added time is notable from this fraction of the timeout on */
+
+/* What one pattern has found in a run. */
+struct pattern_use {
+    bool has_matched;
+    char resembles[SERVER_LINE_SIZE]; /* the first such line that no pattern matched; or "" */
+};
+
+/* NULL: memory is out. */
+static struct server_notes *open_notes(struct hosting *h)
+{
+    struct mishaps *m = &h->mishaps;
+    if (m->notes == NULL && (m->notes = calloc(1, sizeof *m->notes)) == NULL)
+        (void) failure_set(&h->failure, "out of memory");
+    return m->notes;
+}
 
 /* Returns the note if this is the first of its kind. NULL: it is not, or memory is out. */
 static struct server_note *count_note(struct hosting *h, enum server_note_kind kind)
 {
-    struct mishaps *m = &h->mishaps;
-    if (m->notes == NULL && (m->notes = calloc(1, sizeof *m->notes)) == NULL) {
-        (void) failure_set(&h->failure, "out of memory");
-        return NULL;
-    }
-    return m->notes->of[kind].count++ == 0 ? &m->notes->of[kind] : NULL;
+    struct server_notes *notes = open_notes(h);
+    return notes != NULL && notes->of[kind].count++ == 0 ? &notes->of[kind] : NULL;
 }
 
 static struct phrase present_node(const struct hosting *h)
@@ -53,16 +67,20 @@ static struct span take_last_line(struct span *text)
     return (struct span){text->text + text->length, end - text->length};
 }
 
-/* Appends the line without control characters, and cuts it if it is too long. */
-static char *put_line(char *at, struct span line)
+/* Appends the line without control characters, and cuts it after `most` bytes. */
+static char *put_cut(char *at, struct span line, size_t most)
 {
-    const size_t most = SERVER_LINE_SIZE - sizeof "…\n";
     size_t length = line.length < most ? line.length : most;
     while (length > 0 && length < line.length && (line.text[length] & 0xc0) == 0x80)
         length--; /* keep characters whole */
     for (size_t i = 0; i < length; i++)
         *at++ = iscntrl((unsigned char) line.text[i]) ? ' ' : line.text[i];
-    return stpcpy(at, length < line.length ? "…\n" : "\n");
+    return stpcpy(at, length < line.length ? "…" : "");
+}
+
+static char *put_line(char *at, struct span line)
+{
+    return stpcpy(put_cut(at, line, SERVER_LINE_SIZE - sizeof "…\n"), "\n");
 }
 
 /* The last lines of a life, the latest first. lines[0] is the kernel's line about the exit. */
@@ -191,7 +209,66 @@ bool mishaps_note_stuck(struct hosting *h)
     return note != NULL;
 }
 
+/* ---- The client ------------------------------------------------------------------------------ */
+
+void mishaps_note_garbled(struct hosting *h, struct span line)
+{
+    if (*h->mishaps.garbled == '\0')
+        (void) put_cut(h->mishaps.garbled, line, QUOTED_MAX);
+}
+
+static void note_garbled(struct hosting *h)
+{
+    struct server_note *note = count_note(h, SERVER_GARBLED);
+    if (note != NULL)
+        (void) snprintf(note->text, sizeof note->text, "`%.200s`", h->mishaps.garbled);
+}
+
 /* ---- Patterns -------------------------------------------------------------------------------- */
+
+bool mishaps_watch_line(struct hosting *h, struct span line, const struct line_event *events,
+                        int count)
+{
+    const struct line_patterns *patterns = &h->program->server->patterns;
+    struct mishaps *m = &h->mishaps;
+    if (patterns->system != NULL)
+        return true;
+    if (m->uses == NULL && (m->uses = calloc(patterns->count, sizeof *m->uses)) == NULL)
+        return false;
+    for (int i = 0; i < count; i++)
+        m->uses[events[i].pattern].has_matched = true;
+    for (uint32_t i = 0; count == 0 && i < patterns->count; i++) {
+        const bool is_open = !m->uses[i].has_matched && *m->uses[i].resembles == '\0';
+        if (is_open && pattern_resembles(line_pattern_at(patterns, i).text, line)
+            && !line_patterns_ignore(patterns, line))
+            (void) put_cut(m->uses[i].resembles, line, QUOTED_MAX);
+    }
+    return true;
+}
+
+static void note_unused(struct hosting *h, struct line_pattern_facts pattern, const char *resembles)
+{
+    const char *event = line_kinds[pattern.kind].key;
+    struct server_notes *notes = open_notes(h);
+    /* Without a leader, no other pattern could match. */
+    if (notes != NULL && notes->unused_count < SERVER_UNUSED_MAX && h->mishaps.has_seen_leader)
+        notes->unused[notes->unused_count++] = (struct unused_pattern){event, pattern.text};
+    struct server_note *note = *resembles != '\0' ? count_note(h, SERVER_MISSPELLED) : NULL;
+    if (note != NULL)
+        (void) snprintf(note->text, sizeof note->text,
+                        "no line matched `%s: %.140s`, but a server printed `%.170s`", event,
+                        pattern.text, resembles);
+}
+
+static void note_all_unused(struct hosting *h)
+{
+    const struct line_patterns *patterns = &h->program->server->patterns;
+    for (uint32_t i = 0; i < patterns->count; i++) {
+        const struct line_pattern_facts pattern = line_pattern_at(patterns, i);
+        if (!h->mishaps.uses[i].has_matched && pattern.kind != LINE_IGNORE)
+            note_unused(h, pattern, h->mishaps.uses[i].resembles);
+    }
+}
 
 static void note_unmatched(struct hosting *h)
 {
@@ -217,6 +294,11 @@ bool mishaps_end(struct hosting *h)
         = h->program->server != NULL && !h->mishaps.has_seen_leader && !has_other_reason;
     if (is_unmatched)
         note_unmatched(h);
+    if (h->mishaps.uses != NULL && !h->failure.set)
+        note_all_unused(h);
+    if (*h->mishaps.garbled != '\0' && client_is_garbled(h->run->world))
+        note_garbled(h);
+    free(h->mishaps.uses);
     for (node_id id = 0; id < scenario_node_total(s); id++)
         bytes_free(&h->lives[id].tail);
     *h->run->notes = h->mishaps.notes;
@@ -228,7 +310,7 @@ void mishaps_name_idle_patterns(const struct program *p)
 {
     const struct line_patterns *patterns = p->server != NULL ? &p->server->patterns : NULL;
     bool has_led = false;
-    if (patterns == NULL || patterns->system != NULL)
+    if (patterns == NULL || patterns->system != NULL || server_notes_have_named_unused())
         return;
     for (uint32_t i = 0; i < patterns->count; i++) {
         const struct line_pattern_facts one = line_pattern_at(patterns, i);

@@ -12,14 +12,18 @@
 #define SERVER_EXIT_LINE "conclave: the process exits with "
 
 struct hosting;
+struct line_event;
 struct program;
+struct span;
 
 /* Zeroed at the start of a run. */
 struct mishaps {
-    struct server_notes *notes; /* NULL until the first one */
-    bool is_unsupported;        /* that has ended the run */
-    sim_ns added_time;          /* the most that one thread has got for polling */
-    bool has_seen_leader;       /* a pattern `leads` or `serves` has matched */
+    struct server_notes *notes;     /* NULL until the first one */
+    bool is_unsupported;            /* that has ended the run */
+    sim_ns added_time;              /* the most that one thread has got for polling */
+    bool has_seen_leader;           /* a pattern `leads` or `serves` has matched */
+    struct pattern_use *uses;       /* by pattern of the server file; NULL until the first line */
+    char garbled[SERVER_LINE_SIZE]; /* the client's first `found` line of the wrong form; or "" */
 };
 
 /* Takes what the present node has printed in this event. `exits`: its life ends. False: h->failure
@@ -31,12 +35,19 @@ bool mishaps_is_supported(struct hosting *h);
 /* Takes the value of `polled`, if the answer has one: the time that the kernel has added for a
  * thread since it last waited. False: h->failure says why. */
 bool mishaps_note_polling(struct hosting *h, struct json_span polled);
+/* Takes one of these lines, and the `count` events that the patterns found in it. False: out of
+ * memory. */
+bool mishaps_watch_line(struct hosting *h, struct span line, const struct line_event *events,
+                        int count);
+/* The client has printed a line for which client_may_have_found() is true. */
+void mishaps_note_garbled(struct hosting *h, struct span line);
 /* Whether the failure of the run is a server that did not answer in time. That is then noted. */
 bool mishaps_note_stuck(struct hosting *h);
 /* Hands the notes to h->run. False: out of memory. */
 bool mishaps_end(struct hosting *h);
 
-/* After the last run: names those patterns of a server file that have matched in no run. */
+/* After the last run: names those patterns of a server file that have matched in no run, unless a
+ * summary has done so. */
 void mishaps_name_idle_patterns(const struct program *p);
 
 #endif

@@ -98,7 +98,7 @@ bool output_show_role(struct hosting *h, struct announcer *a, struct node *self)
     for (struct span line = {0}; child_next_line(h->asked, &line);) {
         struct line_event events[PATTERNS_PER_LINE_MAX];
         const int count = line_patterns_match(patterns, line, events);
-        if (count < 0)
+        if (count < 0 || !mishaps_watch_line(h, line, events, count))
             return failure_set(&h->failure, "out of memory");
         bool concerns_role = false;
         for (int i = 0; i < count; i++)

@@ -1,6 +1,7 @@
 #include "analysis/runner/summary/caveats.h"
 
 #include "analysis/base/phrase.h"
+#include "analysis/base/server_notes.h"
 #include "scenarios/language/text/wording.h"
 #include "sim/observe/properties.h"
 
@@ -59,6 +60,7 @@ void caveats_print(const struct run_record *record, FILE *out)
         print_void_promises(record, out);
     if (scenario_leaves_guard_out(record->scenario))
         print_guard(record->scenario, out);
+    server_notes_write_unused(out, record->server_notes);
 }
 
 void caveats_write_json(struct json *j, const struct run_record *record)
@@ -68,4 +70,5 @@ void caveats_write_json(struct json *j, const struct run_record *record)
         if ((record->result.voided.promises & p->bit) != 0)
             json_text(j, NULL, p->name);
     json_end(j, ']');
+    server_notes_put_unused(j, record->server_notes);
 }

@@ -57,7 +57,7 @@ struct junit summary_junit(const struct run_record *record, const char *command,
         const struct expectation_outcome *o = &record->expectations[i];
         c.name = s->expectations[i].text;
         c.failure = failure_of(record, i);
-        c.skipped = summary_skipped_text(record, i);
+        c.skipped = untested_expectation(record, i);
         c.detail = o->has_value ? builder_format(arena, "value: %.6g", o->value) : "no value";
         if (steps_failed(&record->result) != NULL)
             judge_after_failed_step(record, i, arena, &c);

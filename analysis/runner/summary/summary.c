@@ -56,20 +56,12 @@ const char *summary_undecided_text(const struct run_record *record, uint32_t exp
            "`settle`";
 }
 
-const char *summary_skipped_text(const struct run_record *record, uint32_t i)
-{
-    const struct expectation_outcome *o = &record->expectations[i];
-    if (o->truth == TRUTH_TRUE)
-        return o->measured ? NULL : "the run had nothing to measure";
-    return record->scenario->expectations[i].sometimes ? "this run did not show it" : NULL;
-}
-
 bool summary_passes(const struct run_record *record, bool strict)
 {
     const struct untested untested = untested_of(record);
     bool skips = untested_any(&untested);
     for (uint32_t i = 0; i < record->scenario->expectation_count; i++)
-        skips |= summary_skipped_text(record, i) != NULL;
+        skips |= untested_expectation(record, i) != NULL;
     return !run_record_failed(record) && !(strict && skips);
 }
 
@@ -79,7 +71,7 @@ void summary_print_strict(const struct run_record *record, unsigned topics, stru
     const struct untested untested = untested_of(record);
     const char *words = untested_words(arena, &untested, topics);
     for (uint32_t i = 0; i < record->scenario->expectation_count; i++) {
-        const char *reason = summary_skipped_text(record, i);
+        const char *reason = untested_expectation(record, i);
         if (reason != NULL)
             fprintf(out, "`%s`: %s.\n", record->scenario->expectations[i].text, reason);
     }
@@ -320,7 +312,9 @@ static void print_expectation(const struct run_record *record, uint32_t i, struc
     }
     fprintf(out, "  %s%-9s%s  %s%s", colour, word, p.plain, e->sometimes ? "sometimes: " : "",
             e->text);
-    if (o->has_value)
+    if (o->truth == TRUTH_TRUE && !o->measured && undefined == NULL)
+        fprintf(out, "   (%s)", untested_expectation(record, i));
+    else if (o->has_value)
         fprintf(out, "   (is %s)", phrase_value(e->expression, o->value).text);
     if (undefined != NULL)
         fprintf(out, "   (%s: no %s)",

@@ -33,8 +33,6 @@ void summary_print_strict(const struct run_record *record, unsigned topics, stru
  * `command` repeats the run. They borrow texts from the scenario. */
 struct junit summary_junit(const struct run_record *record, const char *command, bool strict,
                            struct arena *arena);
-/* Why the run says nothing about an expectation that does not fail; or NULL. */
-const char *summary_skipped_text(const struct run_record *record, uint32_t i);
 
 /* The reason why the run could not decide this expectation, and what to do about it. */
 const char *summary_undecided_text(const struct run_record *record, uint32_t expectation);

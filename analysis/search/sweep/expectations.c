@@ -3,6 +3,7 @@
 
 #include "analysis/base/distinct.h"
 #include "analysis/search/sweep/sweep.h"
+#include "scenarios/language/advice/unmeasured.h"
 #include "sim/assert.h"
 
 /* Expectations with the same text are the same, unless only one of them has `sometimes`. */
@@ -96,6 +97,9 @@ const char *sweep_skips(const struct sweep *s, unsigned variant, uint32_t i)
         return "no run reached this step";
     if (tally->shown + tally->failures == 0)
         return "the sweep stopped before this variant";
+    const char *reason = expectation_cannot_fail(s->plan->scenarios[variant], i);
+    if (reason != NULL)
+        return reason;
     return tally->shown > 0 ? "no run had anything to measure" : "only other variants showed it";
 }
 

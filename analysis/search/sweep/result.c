@@ -11,6 +11,7 @@
 #include "analysis/runner/summary/heading.h"
 #include "analysis/runner/summary/summary.h"
 #include "analysis/search/sweep/figures.h"
+#include "scenarios/language/advice/unmeasured.h"
 
 /* Prints how many runs of a variant failed, and the command that repeats the first of them. */
 static void print_wrong(const struct sweep *s, unsigned variant, const char *how,
@@ -55,6 +56,10 @@ static void print_judged(const struct sweep *s, const struct expectation *e,
     const bool is_empty = judged->all.unmeasured == judged->all.shown && is_skipped(s, judged);
     const char *passed = is_empty ? "SKIP" : "PASS", *failed = judged->open ? "OPEN" : "FAIL";
     tally_print(text_out(), judged->good ? passed : failed, e->sometimes, e->text, judged->all);
+    const char *always = expectation_cannot_fail(s->plan->scenarios[judged->first / s->width],
+                                                 (uint32_t) (judged->first % s->width));
+    if (is_empty && always != NULL)
+        text_printf("        %s\n", always);
     for (unsigned v = 0; v < s->plan->variant_count; v++) {
         const struct tally *tally = sweep_tally_like(s, v, judged);
         const char *skipped = is_empty ? NULL : skipped_by(s, v, judged);

@@ -18,7 +18,8 @@ static const char *const queries[] = {
     = ("SELECT conclave_summary.run_id, outages, downtime_ns,"
        " longest_ns, availability, slow_start_ns, bad_outages, bad_longest_ns,"
        " bad_elections, spurious, stale_leader_ns, double_grants, lost_writes, allows_split,"
-       " allows_loss, storm.* FROM conclave_summary LEFT JOIN (SELECT count(*), begin_ns, end_ns,"
+       " allows_loss, has_safety, liveness, liveness_ns, storm.*"
+       " FROM conclave_summary LEFT JOIN (SELECT count(*), begin_ns, end_ns,"
        " max(rounds), won, run_id FROM conclave_storm GROUP BY run_id) AS storm USING (run_id)"
        " ORDER BY conclave_summary.run_id"),
     [RUN_ROWS_MISSES] = "SELECT * FROM conclave_miss ORDER BY run_id",

@@ -508,8 +508,8 @@ static void look_at_old_names(struct look *l)
     X(idle_options, look_at_switches, CLUSTER,                                                     \
       "the options of a technique have no effect while the technique is switched off")             \
     X(unmeasured, look_at_unmeasured, FILE,                                                        \
-      "an expectation tests nothing if the scenario cannot have its metric, as one about the "     \
-      "writes of clients without a `workload`")                                                    \
+      "an expectation tests nothing if it is always true, or if the scenario cannot have its "     \
+      "metric, as one about writes without a `workload`")                                          \
     X(idle_keys, look_at_needs, FILE,                                                              \
       "keys of `cluster`, `chaos`, `workload` and `network`, and `heal`, have no effect while "    \
       "the part that they configure is off")                                                       \

@@ -1,6 +1,7 @@
 /* Advice about faults that can do nothing, whatever happens in a run. What depends on the run, such
  * as a crash of the leader before the first election, is for sim/faults/schedule/misses.c. */
 #include "scenarios/language/advice/look.h"
+#include "sim/steps/step.h"
 
 /* Each of these functions returns the reason why a fault does nothing, or NULL. */
 
@@ -21,6 +22,29 @@ static const char *idle_by_time(const struct scenario *s, const struct fault_spe
         return "has no effect: `settle` ends it when it begins";
     if (f->has_for && f->lasting.max == 0 && is_undone)
         return "has no effect: `for` is 0s";
+    return NULL;
+}
+
+/* Whether no time can pass in this step, and no node can send a message. */
+static bool only_looks(const struct scenario_step *step)
+{
+    return step->kind == STEP_PICK || (step->kind == STEP_CHECK && step->time.max == 0);
+}
+
+static const char *idle_by_steps(const struct scenario *s, const struct fault_spec *f)
+{
+    if (f->step == 0 || fault_kinds[f->kind]->duration != FAULT_LASTING)
+        return NULL;
+    uint32_t next = f->step; /* the index of the step that follows */
+    while (next < s->step_count && only_looks(&s->steps[next]))
+        next++;
+    if (s->steps[f->step - 1].ended_by == next + 1)
+        return "has no effect: `end` follows in the same instant; add a wait, such as `wait: 2 "
+               "timeouts`";
+    const bool may_stay = s->settle > 0 && s->heal != HEAL_ALL;
+    if (next == s->step_count && s->ends_with_steps && !may_stay)
+        return "has no effect: the steps end in the same instant; add a wait, such as `wait: 2 "
+               "timeouts`";
     return NULL;
 }
 
@@ -127,6 +151,7 @@ void look_at_idle_faults(struct look *l)
     for (uint32_t i = 0; i < s->fault_count && i < FAULTS_LOOKED_AT; i++) {
         const struct fault_spec *f = &s->faults[i];
         const char *reason = idle_by_time(s, f);
+        reason = reason != NULL ? reason : idle_by_steps(s, f);
         reason = reason != NULL ? reason : idle_by_amount(s, f);
         reason = reason != NULL ? reason : idle_by_nodes(s, f);
         if (reason != NULL)

@@ -1,5 +1,7 @@
-/* Advice about expectations whose metric the scenario cannot have. Such an expectation fails only
- * with --strict, so a forgotten workload looks like success. */
+/* Advice about expectations that test nothing. Such an expectation fails only with --strict, so a
+ * forgotten workload looks like success. */
+#include "scenarios/language/advice/unmeasured.h"
+
 #include <string.h>
 
 #include "scenarios/language/advice/look.h"
@@ -46,6 +48,60 @@ static bool has_hiccups(const struct scenario *s)
     return s->hiccup_count > 0;
 }
 
+static bool declares_invariants(const struct scenario *s)
+{
+    return s->algorithm->promises != 0 || s->algorithm->promises_with != NULL;
+}
+
+/* ---- Expectations that cannot fail ----------------------------------------------------------- */
+
+#define CONSTANT(metric, can_vary, otherwise)                                                      \
+    {                                                                                              \
+        metric, can_vary, "`" metric "` " otherwise                                                \
+    }
+static const struct constant {
+    const char *metric;
+    bool (*can_vary)(const struct scenario *s);
+    const char *otherwise;
+} constants[] = {
+    CONSTANT("stale_writes", has_workload, "is always 0 without a `workload`"),
+    CONSTANT("hiccup_elections", has_hiccups, "is always 0 without `hiccups`"),
+    CONSTANT("safety_violations", declares_invariants,
+             "counts nothing if the algorithm declares no invariants"),
+};
+
+/* Only counts and ratios take part. `failover_time.max >= 0s` asks for a failover, because it is
+ * skipped without one. */
+static bool is_tautology(const struct expression *e)
+{
+    struct metric_value ranges[METRICS_LOOKED_AT];
+    const uint32_t count = metric_count();
+    sim_assert(count <= METRICS_LOOKED_AT);
+    for (uint32_t m = 0; m < count; m++) {
+        const enum metric_unit unit = metric_infos[m].unit;
+        ranges[m] = (struct metric_value){0};
+        if (unit == UNIT_COUNT)
+            ranges[m] = (struct metric_value){.defined = true, .unbounded = true};
+        else if (unit == UNIT_RATIO)
+            ranges[m] = (struct metric_value){.defined = true, .hi = 1};
+    }
+    return expression_shows(e, ranges);
+}
+
+const char *expectation_cannot_fail(const struct scenario *s, uint32_t expectation)
+{
+    sim_assert(expectation < s->expectation_count);
+    const struct expectation *e = &s->expectations[expectation];
+    if (e->sometimes || e->step != 0)
+        return NULL;
+    for (size_t i = 0; i < sizeof constants / sizeof *constants; i++)
+        if (!constants[i].can_vary(s) && expression_has_metric(e->expression, constants[i].metric))
+            return constants[i].otherwise;
+    return is_tautology(e->expression) ? "the condition is true for every value" : NULL;
+}
+
+/* ---- Metrics without a value ----------------------------------------------------------------- */
+
 #define PREFIXES_MAX 4
 
 static const struct need {
@@ -62,7 +118,6 @@ static const struct need {
     {{"lost_writes", "unread_writes"},
      reads_back,
      "has no value if the client has no `settle` to read in"},
-    {{"stale_writes"}, has_workload, "is always 0 without a `workload`"},
     {{"lost_writes"}, replicates, "has no value with an algorithm that replicates no writes"},
     {{"lock_grants", "double_grant", "stale_lock_writes", "fenced_lock_writes"},
      has_lock,
@@ -97,9 +152,12 @@ void look_at_unmeasured(struct look *l)
     for (uint32_t i = 0; i < scenario_expect_count(s); i++) {
         const char *metric = expression_undefined(s->expectations[i].expression, values);
         const struct yaml *at = i < expect->count ? expect->entries[i].value : expect;
+        const char *reason = expectation_cannot_fail(s, i);
         if (metric != NULL)
             tell_idle(l, at, "`%s` %s, so this tests nothing", metric,
                       unmet_need(s, metric)->otherwise);
+        else if (reason != NULL)
+            tell_idle(l, at, "%s, so this tests nothing", reason);
         else
             is_used(l, at);
     }

@@ -1,8 +1,10 @@
 #include "sim/faults/schedule/misses.h"
 
+#include "sim/cluster/times.h"
 #include "sim/engine/world_state.h"
 #include "sim/faults/schedule/chaos.h"
 #include "sim/observe/elections.h"
+#include "sim/steps/cursor.h"
 
 extern const struct fault_kind load_fault;
 
@@ -177,10 +179,14 @@ void misses_reset(struct world *w)
 {
     const struct scenario *s = w->scenario;
     w->load_was_read = false;
+    w->newest_fault_at = TIME_NONE;
     memset(w->misses, 0, row_count(s) * sizeof *w->misses);
     for (uint32_t i = 0; i < s->fault_count; i++)
-        if (s->faults[i].step == 0) /* a step that misses fails the run */
+        if (s->faults[i].step == 0)
             expect(w, i, &s->faults[i]);
+        else /* a step that the run does not reach has failed the run already */
+            w->misses[i]
+                = (struct miss_row){.entry = fault_entry_of(s, i), .kind = s->faults[i].kind};
     if (chaos_count(s, w->seed) > 0)
         expect(w, s->fault_count, &(struct fault_spec){.kind = FAULT_KIND_ANY, .recurring = true});
     for (uint32_t i = 0; i < s->hiccup_count; i++) {
@@ -197,22 +203,50 @@ bool misses_comes_too_early(const struct world *w, const struct fault_spec *spec
     return !spec->recurring && is_for_leader && elections_start_is_contested(w->elections);
 }
 
-void misses_count(struct world *w, const struct fault_row *row, bool is_too_early)
+static void count_miss(struct miss_row *m, const struct fault_row *row, enum fault_miss reason)
+{
+    if (m->missed++ > 0)
+        return;
+    m->reason = reason;
+    m->at = row->begin;
+}
+
+void misses_count(struct world *w, struct fault_row *row, bool is_too_early, bool is_omitted)
 {
     struct miss_row *m = &w->misses[row_of(w->scenario, row->spec)];
-    if (fault_entry_of(w->scenario, row->spec).list == ENTRY_STEPS)
-        return;
+    const bool is_step = m->entry.list == ENTRY_STEPS; /* without a target, it fails the run */
     if (m->reason == MISS_TOO_LATE)
         m->reason = MISS_NONE;
-    if (row->miss == MISS_NONE && !is_too_early) {
+    if (row->miss == MISS_NONE && (is_step || !is_too_early)) {
         m->hit++;
-    } else if (m->missed++ == 0) {
-        m->reason = row->miss == MISS_NONE ? MISS_STARTING : row->miss;
-        m->at = row->begin;
+        row->counts_as_hit = !is_omitted;
+    } else if (!is_step) {
+        count_miss(m, row, row->miss == MISS_NONE ? MISS_STARTING : row->miss);
     }
 }
 
-/* Only the end of a run shows that no node has ever asked for its load. */
+/* ---- What only the end of a run shows -------------------------------------------------------- */
+
+/* The other events of the last step's instant still happen, but no step sees them. */
+void misses_note_effect(struct world *w, uint32_t fault)
+{
+    const bool is_unseen = w->scenario->ends_with_steps && steps_are_over(w);
+    struct fault_row *row = fault == 0 || is_unseen ? NULL : schedule_find_row(w, fault - 1);
+    if (row != NULL && row->begin == w->now)
+        row->was_felt = true;
+}
+
+static void take_hit_back(struct world *w, struct fault_row *row, enum fault_miss reason)
+{
+    struct miss_row *m = &w->misses[row_of(w->scenario, row->spec)];
+    if (!row->counts_as_hit)
+        return;
+    sim_assert(m->hit > 0);
+    row->counts_as_hit = false;
+    m->hit--;
+    count_miss(m, row, reason);
+}
+
 static void miss_unread_loads(struct world *w)
 {
     struct fault_row *rows = w->fault_rows.items;
@@ -220,15 +254,121 @@ static void miss_unread_loads(struct world *w)
         if (fault_kinds[rows[i].kind] != &load_fault || rows[i].miss != MISS_NONE)
             continue;
         rows[i].miss = MISS_IGNORED;
-        w->misses[row_of(w->scenario, rows[i].spec)].hit--;
-        misses_count(w, &rows[i], false);
+        take_hit_back(w, &rows[i], MISS_IGNORED);
     }
+}
+
+/* Steps that end at 0 make a run of 1 ns. */
+static bool is_same_instant(sim_ns begin, sim_ns end)
+{
+    return end == begin || end == 1;
+}
+
+/* A crash, a stop or a request to the leader has consequences after its own end, so only the end of
+ * the run can cut it short. Other faults without a duration are complete at once. */
+static bool had_no_time(const struct world *w, const struct fault_row *row)
+{
+    const struct fault_kind *kind = fault_kinds[row->kind];
+    const bool needs_time = kind->effects != 0 && (kind->effects & FAULT_STARTS) == 0;
+    if (row->was_felt)
+        return false;
+    if (kind->duration == FAULT_LASTING)
+        return is_same_instant(row->begin, row->end);
+    return needs_time && is_same_instant(row->begin, w->now);
+}
+
+static bool filters_unsent_messages(const struct world *w, const struct message_names *only)
+{
+    for (uint32_t i = 0; i < only->count; i++)
+        for (uint32_t kind = 0; kind < w->algorithm->message_count; kind++)
+            if (w->traffic[kind].sent > 0 && message_is_named(w->algorithm, kind, only->names[i]))
+                return false;
+    return only->count > 0;
+}
+
+static bool has_nodes_left(const struct world *w, uint32_t spec)
+{
+    const struct series *series = w->series.items;
+    for (uint32_t i = 0; i < w->series.count; i++)
+        if (series[i].spec == spec && series[i].next < series[i].end)
+            return true;
+    return false;
+}
+
+/* Of a fault that the scenario lists: why it had no effect, or MISS_NONE. */
+static enum fault_miss miss_of_effect(const struct world *w, const struct fault_row *row)
+{
+    const struct fault_spec *spec = &w->scenario->faults[row->spec];
+    if (filters_unsent_messages(w, &spec->arguments.only))
+        return MISS_UNSENT;
+    if (spec->step != 0 && has_nodes_left(w, row->spec))
+        return MISS_UNFINISHED;
+    return had_no_time(w, row) ? MISS_NO_TIME : MISS_NONE;
+}
+
+static bool ends_processes(const struct fault_row *row)
+{
+    return (fault_kinds[row->kind]->effects & (FAULT_CRASHES | FAULT_SHUTS_DOWN)) != 0;
+}
+
+/* A fault without an end of its own stays, unless a later one starts its processes again. */
+static sim_ns effect_end(const struct world *w, const struct fault_row *row)
+{
+    const struct fault_row *after = (struct fault_row *) w->fault_rows.items + w->fault_rows.count;
+    if (row->lasts || (fault_kinds[row->kind]->effects & FAULT_STARTS) != 0)
+        return row->end;
+    for (const struct fault_row *later = row; ends_processes(row) && later < after; later++)
+        if (fault_kinds[later->kind]->effects == FAULT_STARTS)
+            return later->begin;
+    return w->now;
+}
+
+/* A write that a dead process never answered says nothing about what the process stores. */
+static bool meets_write(const struct world *w, const struct fault_row *row)
+{
+    const sim_ns from = row->begin - times_timeout(w->scenario), until = effect_end(w, row);
+    return client_was_acknowledged(w, from, until)
+           || (!ends_processes(row) && client_has_tried(w, row->begin, until));
+}
+
+static bool is_fault_that_hit(const struct world *w, const struct fault_row *row)
+{
+    return row->counts_as_hit && scenario_hiccup(w->scenario, row->spec) == NULL;
+}
+
+static void miss_faults_without_writes(struct world *w)
+{
+    struct fault_row *rows = w->fault_rows.items;
+    if (!client_was_acknowledged(w, 0, w->now))
+        return; /* that has its own message */
+    for (uint32_t i = 0; i < w->fault_rows.count; i++)
+        if (is_fault_that_hit(w, &rows[i]) && meets_write(w, &rows[i]))
+            return;
+    for (uint32_t i = 0; i < w->fault_rows.count; i++)
+        if (is_fault_that_hit(w, &rows[i]))
+            take_hit_back(w, &rows[i], MISS_NO_WRITE);
+}
+
+static void miss_faults_without_effect(struct world *w)
+{
+    struct fault_row *rows = w->fault_rows.items;
+    for (uint32_t i = 0; i < w->fault_rows.count; i++) {
+        const bool is_listed = rows[i].spec < w->scenario->fault_count;
+        const enum fault_miss reason = is_listed ? miss_of_effect(w, &rows[i]) : MISS_NONE;
+        if (reason != MISS_NONE)
+            take_hit_back(w, &rows[i], reason);
+    }
+    if (scenario_has_client(w->scenario))
+        miss_faults_without_writes(w);
 }
 
 const struct miss_row *misses_finish(struct world *w, uint32_t *count)
 {
+    const bool is_whole = w->status == WORLD_ENDED && !steps_have_failed(w);
     if (!w->load_was_read)
         miss_unread_loads(w);
+    if (is_whole)
+        miss_faults_without_effect(w);
     *count = 0;
     for (uint32_t i = 0; i < row_count(w->scenario); i++) {
         struct miss_row m = w->misses[i];
@@ -252,7 +392,7 @@ uint64_t result_missed_faults(const struct run_result *r)
 bool result_missed_timed_fault(const struct run_result *r)
 {
     for (uint32_t i = 0; i < r->miss_count; i++)
-        if (r->misses[i].timed && r->misses[i].hit == 0)
+        if (r->misses[i].timed && r->misses[i].hit == 0 && !miss_had_target(r->misses[i].reason))
             return true;
     return false;
 }

@@ -1,4 +1,4 @@
-/* Notices the faults that hit nobody, and counts them for each entry of the scenario. */
+/* Notices the faults without a target or an effect, and counts them for each entry. */
 #ifndef CONCLAVE_SIM_MISSES_H
 #define CONCLAVE_SIM_MISSES_H
 
@@ -18,8 +18,11 @@ enum fault_miss misses_of_selection(const struct world *w, const struct fault_ki
 /* Whether a fault with `at` is aimed at the leader while the start still has several. It then hits
  * one of them, but tests no failover. Call it before the kind's begin(). */
 bool misses_comes_too_early(const struct world *w, const struct fault_spec *spec);
-/* Counts an occurrence that has begun. */
-void misses_count(struct world *w, const struct fault_row *row, bool is_too_early);
+/* Counts an occurrence that has begun. An omitted one stays a hit, whatever follows. */
+void misses_count(struct world *w, struct fault_row *row, bool is_too_early, bool is_omitted);
+/* The fault of this number (as record.fault) has met a message, or its node starts again. Only
+ * calls in the instant world.newest_fault_at matter. */
+void misses_note_effect(struct world *w, uint32_t fault);
 /* The run has ended. Returns the rows for run_result.misses. */
 const struct miss_row *misses_finish(struct world *w, uint32_t *count);
 

@@ -342,6 +342,7 @@ static sim_ns begin_occurrence(struct world *w, uint32_t spec, struct rng *strea
     if (r == NULL)
         return SIM_FOREVER;
     const uint32_t row = w->faults_begun++;
+    w->newest_fault_at = w->now;
     bool lasts = kind->duration == FAULT_LASTING || kind->duration == FAULT_ONE_BY_ONE
                  || (kind->duration == FAULT_EITHER && (s->has_for || s->has_end_step));
     bool omitted = (row < w->options.omitted_fault_count && w->options.omitted_faults[row])
@@ -353,7 +354,8 @@ static sim_ns begin_occurrence(struct world *w, uint32_t spec, struct rng *strea
                             .end = lasts ? SIM_FOREVER : w->now,
                             .target_begin = w->fault_targets.count,
                             .occurrence = row,
-                            .harmless = is_hiccup};
+                            .harmless = is_hiccup,
+                            .lasts = lasts};
     sim_ns lasting = draw_length(w, spec, stream);
     if (s->has_for && lasting > w->hiccups.longest)
         w->hiccups.longest = lasting;
@@ -377,7 +379,7 @@ static sim_ns begin_occurrence(struct world *w, uint32_t spec, struct rng *strea
         schedule_miss(w, misses_of_selection(w, kind, &instance));
         kind->begin(w, &instance);
     }
-    misses_count(w, schedule_row(w, row), is_too_early);
+    misses_count(w, schedule_row(w, row), is_too_early, omitted);
     silence_review(w);
     w->fault = 0;
     sim_ns end = sim_add(w->now, lasting);

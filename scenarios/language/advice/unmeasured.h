@@ -1,0 +1,13 @@
+/* Expectations that cannot fail in a scenario, whatever happens in its runs. `check` warns of them,
+ * and all commands that run the scenario count them as skipped. */
+#ifndef CONCLAVE_LANGUAGE_ADVICE_UNMEASURED_H
+#define CONCLAVE_LANGUAGE_ADVICE_UNMEASURED_H
+
+#include "sim/scenario.h"
+
+/* Why this expectation of the scenario cannot fail although its metrics have values, as a constant
+ * clause: "`stale_writes` is always 0 without a `workload`". NULL: it can fail, or is a step or a
+ * `sometimes`. */
+const char *expectation_cannot_fail(const struct scenario *s, uint32_t expectation);
+
+#endif
