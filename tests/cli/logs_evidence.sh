@@ -156,6 +156,9 @@ is ruling choose
 echo 'name: a' >>defaults.yml && echo 'initial-cluster: a=http://a:2380,b=http://b:2380,c=http://c:2380' >>defaults.yml
 tell lost-leader-keep --config defaults.yml -o lost.yaml
 recommends_nothing lost.yaml 'stopped following'
+# The excerpt ends during the pause, so it does not show which timeout would outlast it.
+ends_with 0 logs "$reports/pause-goes-on/n.log" --config "$reports/pause-goes-on/sentinel.conf" -o pause.yaml
+recommends_nothing pause.yaml 'do not show enough' 'raise the timeouts'
 for seconds in 40 50; do # 30 timeouts are 45 s
     { line 1 'I | raft: aa became leader at term 2' && line $seconds 'I | mvcc: finished scheduled compaction'; } >calm.log
     ends_with 0 logs calm.log --config defaults.yml -o calm$seconds.yaml

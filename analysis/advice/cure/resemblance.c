@@ -30,7 +30,8 @@ bool resemblance_lacks_settings(const struct cures *cures, const struct cure *c)
 {
     const struct scenario *s = cures->request.scenario;
     const struct tune_setting *timeout = tune_timeout(&cures->space);
-    bool is_assumed = timeout != NULL && scenario_guesses(s, timeout->key);
+    bool is_assumed = (timeout != NULL && scenario_guesses(s, timeout->key))
+                      || (c != NULL && c->point.stretch > 0 && logs_of(cures)->unexplained != NULL);
     for (unsigned i = 0; c != NULL && i < c->changes.count; i++)
         is_assumed |= scenario_guesses(s, c->changes.list[i].key) && !cure_grows(c);
     return is_assumed && logs_of(cures)->has_changes && cures->request.ride_out == 0
@@ -94,9 +95,8 @@ static void write_direction(FILE *out, const struct cures *cures)
     for (unsigned i = 0; i < 2 && c->remedies[i] != NULL; i++)
         for (unsigned k = 0; k < c->remedies[i]->changes.count; k++, before = ", and ") {
             const struct override *o = &c->remedies[i]->changes.list[k];
-            const char *verb = strcmp(o->value, "true") == 0    ? "enable"
-                               : strcmp(o->value, "false") == 0 ? "disable"
-                                                                : "change";
+            const char *verb = strcmp(o->value, "false") == 0 ? "disable" : "change";
+            verb = strcmp(o->value, "true") == 0 ? "enable" : verb;
             const char *dot = strchr(o->key, '.');
             fprintf(out, "%s%s `%s`", before, verb, dot != NULL ? dot + 1 : o->key);
         }
@@ -106,7 +106,6 @@ static void write_direction(FILE *out, const struct cures *cures)
 
 void resemblance_write(FILE *out, const struct cures *cures)
 {
-    const struct wording *words = &cures->request.scenario->wording;
     const struct observed *logs = logs_of(cures);
     switch (resemblance_of(cures)) {
     case RESEMBLES_FULLY:
@@ -117,7 +116,8 @@ void resemblance_write(FILE *out, const struct cures *cures)
         fputs("), so the gain can differ.", out);
         return;
     case RESEMBLES_NOT_SETTINGS:
-        fputs("The logs do not show the present settings, so Conclave recommends no value.", out);
+        fprintf(out, "The logs do not show %s, so Conclave recommends no value.",
+                resemblance_lacks_settings(cures, NULL) ? "the present settings" : "enough");
         if (cures->withheld != NULL)
             write_direction(out, cures);
         return;
@@ -127,7 +127,7 @@ void resemblance_write(FILE *out, const struct cures *cures)
         fputs("), so Conclave recommends no value.", out);
         return;
     case RESEMBLES_NOT_ENDING:
-        wording_put(out, words,
+        wording_put(out, &cures->request.scenario->wording,
                     "This scenario does not reproduce your logs: they end without a leader, and "
                     "its runs do not. So Conclave recommends no value.");
         return;

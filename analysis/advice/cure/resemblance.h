@@ -19,8 +19,8 @@ enum resemblance {
 /* Needs the runs of the present settings, except for RESEMBLES_NOT_MISTAKE. */
 enum resemblance resemblance_of(const struct cures *cures);
 
-/* Whether the scenario is from logs, and only assumes its timeout or a setting that `c` changes.
- * `c` can be NULL. With --ride-out, a value does not depend on the present one. */
+/* Whether a scenario from logs assumes its timeout or a setting that `c` (or NULL) changes; or `c`
+ * raises timeouts, but the logs may not show the whole fault. False with --ride-out. */
 bool resemblance_lacks_settings(const struct cures *cures, const struct cure *c);
 
 /* Writes sentences, without a line end; nothing for RESEMBLES_FULLY. */

@@ -326,8 +326,8 @@ static void write_decision(const struct tune *t, FILE *out)
         resemblance_write(out, written);
         if (resemblance_lacks_settings(written, written->withheld)
             && resemblance_of(written) != RESEMBLES_NOT_MISTAKE)
-            fputs(" Give your configuration to `conclave logs --config`, or state the longest "
-                  "stall with --ride-out.",
+            fputs(" Give your configuration and all logs to `conclave logs --config`, or state "
+                  "the longest stall with --ride-out.",
                   out);
     } else if (t->best == NULL) {
         write_nothing(t, out);
