@@ -59,6 +59,8 @@ static char *find_call(struct go_function caller, const char *callee)
 
 static bool redirect(const struct hook *h, char *bridge)
 {
+    /* movabs $callee, %r13; jmp *0(%rip) */
+    static const unsigned char jump[16] = {0x49, 0xbd, [10] = 0xff, 0x25};
     const struct go_function caller = go_function_named(h->caller);
     if (caller.begin == NULL) /* the linker has dropped it */
         return true;
@@ -67,9 +69,9 @@ static bool redirect(const struct hook *h, char *bridge)
     const long page = (long) call & -PAGE;
     if (call == NULL || real(mprotect, page, 2 * PAGE, PROT_READ | PROT_WRITE) != 0)
         return false;
-    memcpy(bridge, "\x49\xbd--------\xff\x25\0\0\0\0", 16); /* movabs to r13; jmp *0(%rip) */
+    memcpy(bridge, jump, sizeof jump);
     memcpy(bridge + 2, (const void *) &callee, sizeof callee);
-    memcpy(bridge + 16, (const void *) &h->code, sizeof h->code);
+    memcpy(bridge + sizeof jump, (const void *) &h->code, sizeof h->code);
     memcpy(call + 1, &(int32_t){bridge - (call + CALL_BYTES)}, sizeof(int32_t));
     return real(mprotect, page, 2 * PAGE, PROT_READ | PROT_EXEC) == 0;
 }
