@@ -165,6 +165,8 @@ bool world_returns_to_term(const struct world *w, node_id node, uint64_t term);
 /* The true time at which the node's timer fires; SIM_FOREVER: it is not set. */
 sim_ns world_timer_due(const struct world *w, node_id node, uint32_t timer);
 
+/* All messages that have been sent until now. */
+uint64_t world_message_count(const struct world *w);
 /* The election messages that members have sent: until now, and before the present or latest
  * callback. Heartbeats do not count; see struct message_kind. */
 uint64_t world_election_messages(const struct world *w);

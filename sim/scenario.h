@@ -76,6 +76,8 @@ static inline bool workload_asks_majority(const struct workload *load)
     return load->acknowledged_by == ACKNOWLEDGED_BY_MAJORITY;
 }
 
+struct clause; /* sim/steps/step.h */
+
 struct fault_spec {
     uint32_t kind; /* index into fault_kinds[] */
     bool recurring;
@@ -91,6 +93,9 @@ struct fault_spec {
     const struct distribution *gaps, *lengths;
     uint32_t step;     /* the step that begins it, from 1; 0: it has a time of its own */
     bool has_end_step; /* a later step ends it */
+    /* The actions that it waits for; or NULL. With them, it is `recurring`, and `at` is 0. */
+    const struct clause *when;
+    uint64_t chance; /* that such an action begins the fault; parts of 2^32 */
 };
 
 struct recorded_stall {
@@ -147,7 +152,7 @@ struct machine {
 };
 
 struct scenario_step; /* sim/steps/step.h */
-struct expression; /* scenarios/language/expression/expression.h */
+struct expression;    /* scenarios/language/expression/expression.h */
 
 struct expectation {
     const char *text; /* as written */

@@ -58,6 +58,7 @@ static void print_selectors(void)
     text_line("\nWords");
     for (unsigned i = 0; selector_words[i] != NULL; i++)
         print_word(selector_words[i], selector_abouts[i]);
+    print_word(SELECTOR_ACTOR_WORD, "in a fault with `when`: the node that acted");
     text_line("\nGroups of a `partition`");
     print_word("[[n1, n2], [n3]]", groups_abouts[GROUPS_LISTED]);
     for (unsigned i = GROUPS_LISTED + 1; groups_words[i] != NULL; i++)

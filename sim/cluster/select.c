@@ -104,6 +104,10 @@ static void add_item(const struct world *w, const struct selector_item *item, st
             if (steps_has_name(w, id, item->index))
                 node_set_add(set, id);
         return;
+    case SELECTOR_ACTOR:
+        if (w->actor != NODE_NONE)
+            node_set_add(set, w->actor);
+        return;
     case SELECTOR_STORE:
         for (node_id id = w->node_count; id < w->node_count + world_service_count(w); id++)
             node_set_add(set, id);

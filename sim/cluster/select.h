@@ -36,8 +36,10 @@ enum selector_kind {
 #define SELECTOR_ENUM(name, word, about) SELECTOR_##name,
     SELECTOR_WORDS(SELECTOR_ENUM)
 #undef SELECTOR_ENUM
-        SELECTOR_NAMED /* the nodes to which a step has given a name */
+        SELECTOR_NAMED, /* the nodes to which a step has given a name */
+    SELECTOR_ACTOR      /* SELECTOR_ACTOR_WORD: the node whose action begins a fault with `when` */
 };
+#define SELECTOR_ACTOR_WORD "it"
 
 struct selector_item {
     uint32_t kind;  /* enum selector_kind */

@@ -147,6 +147,11 @@ sim_ns world_patience(const struct world *w)
     return a->patience == NULL ? SECOND : a->patience(w->scenario->config, w->node_count);
 }
 
+uint64_t world_message_count(const struct world *w)
+{
+    return w->messages;
+}
+
 uint64_t world_message_size(const struct world *w)
 {
     return w->parcels.stride + SCHEDULER_EVENT_SIZE;

@@ -8,6 +8,7 @@
 #include "sim/engine/node_rules.h"
 #include "sim/engine/nodes.h"
 #include "sim/engine/world_state.h"
+#include "sim/faults/schedule/reactions.h"
 #include "sim/observe/clients.h"
 #include "sim/observe/collector.h"
 #include "sim/observe/elections.h"
@@ -168,6 +169,8 @@ static APART void handle(struct world *w, enum event_kind kind, uint32_t slot)
     case EVENT_REQUESTS:
         if (slot == SLOT_OF_SILENCE)
             silence_due(w);
+        else if (slot == SLOT_OF_REACTION)
+            reactions_due(w);
         else
             requests_due(w);
         return;
@@ -298,7 +301,7 @@ static void dispatch_to(struct world *w, struct observer observer)
 static bool create_observers(struct world *w, const struct observer *observers, uint32_t count)
 {
     sim_assert(count == 0 || observers != NULL);
-    if (count > OBSERVERS_MAX - 5)
+    if (count > OBSERVERS_MAX - 6)
         return false;
     if (!w->options.without_hash)
         w->trace_hash = trace_hash_create(&w->memory, w->scenario);
@@ -319,6 +322,9 @@ static bool create_observers(struct world *w, const struct observer *observers, 
     const struct observer of_steps = steps_observer(w);
     if (of_steps.interest != 0)
         dispatch_to(w, of_steps);
+    const struct observer of_reactions = reactions_observer(w);
+    if (of_reactions.interest != 0)
+        dispatch_to(w, of_reactions);
     w->own_observer_count = w->observer_count;
     for (uint32_t i = 0; i < count; i++)
         dispatch_to(w, observers[i]);

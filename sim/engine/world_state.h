@@ -32,7 +32,7 @@ enum event_kind {
     EVENT_FAULT_NEXT, /* slot: series of faults, whose next node is due */
     EVENT_ARRIVE,     /* slot: message of a connection that a fault has held */
     EVENT_CONNECTION, /* slot: end of a connection, see connections.c */
-    EVENT_REQUESTS    /* for changes of the members; or see SLOT_OF_SILENCE */
+    EVENT_REQUESTS    /* for changes of the members; or SLOT_OF_SILENCE, SLOT_OF_REACTION */
 };
 _Static_assert(EVENT_REQUESTS < 16, "see struct event");
 
@@ -74,7 +74,7 @@ struct array { /* growable, through memory_reserve() */
     uint32_t capacity, count;
 };
 
-#define OBSERVERS_MAX 17
+#define OBSERVERS_MAX 18
 /* The kinds of records, INTEREST_SENT_TO_SELF and INTEREST_SILENCE. */
 #define INTEREST_COUNT (RECORD_KIND_COUNT + 2)
 
@@ -187,6 +187,10 @@ struct world {
     struct array filters;          /* of faults with `only` */
     struct cursor_of_steps *steps; /* NULL: the scenario has none */
     struct client_books *client;   /* NULL: there is no real client */
+
+    struct array reactions;   /* see reactions.c */
+    uint32_t reactions_begun; /* so many of them */
+    node_id actor;            /* while a fault with `when` begins: `it`; else NODE_NONE */
 };
 
 /* ---- What the modules ask of records.c and world.c ---------------------------------------------

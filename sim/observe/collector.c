@@ -3,8 +3,10 @@
 #include <string.h>
 
 #include "sim/cluster/membership.h"
+#include "sim/cluster/times.h"
 #include "sim/metrics.h"
 #include "sim/observe/collector_state.h"
+#include "sim/observe/minority_wins.h"
 
 /* ---- Times that something held --------------------------------------------------------------- */
 
@@ -108,10 +110,13 @@ static void look(struct collector *c, const struct world *w, const struct record
     }
     c->split = c->split && c->acting >= 2;
     sim_assert(c->acting <= c->leading_count);
-    if (c->available && !was_available)
+    if (c->available && !was_available) {
         outages_end(&c->outages, r->at, false);
-    else if (!c->available && was_available)
+        stuck_before_change(&c->stuck, w, c->histories, r->at);
+    } else if (!c->available && was_available) {
         outages_begin(&c->outages, outage_cause(c, w, r), r->at);
+        stuck_begin(&c->stuck, r->at);
+    }
 }
 
 /* ---- Recovery -------------------------------------------------------------------------------- */
@@ -174,6 +179,36 @@ static void look_for_recovery(struct collector *c, const struct world *w, sim_ns
 
 /* ---- Records --------------------------------------------------------------------------------- */
 
+static struct member_history *history_of(struct collector *c, node_id node)
+{
+    return &c->histories[node % HISTORY_NODES_MAX];
+}
+
+void collector_before_fault(struct collector *c, const struct world *w, sim_ns now)
+{
+    if (!c->available)
+        stuck_before_change(&c->stuck, w, c->histories, now);
+}
+
+static void note_start(struct collector *c, const struct world *w, const struct record *r)
+{
+    history_of(c, r->node)->started_at = r->at;
+    history_of(c, r->node)->is_candidate = false;
+    collector_before_fault(c, w, r->at);
+}
+
+/* `had_led`: the node only goes on under a new term. */
+static void note_win(struct collector *c, const struct world *w, const struct record *r,
+                     bool had_led)
+{
+    struct member_history *h = history_of(c, r->node);
+    if (c->counts_minority_wins && !had_led)
+        c->minority_wins += minority_wins_counts(w, c->histories, r, c->sent_before_cuts);
+    h->is_candidate = false;
+    h->has_led = true;
+    h->led_term = r->term;
+}
+
 static void stop_leading(struct collector *c, node_id node)
 {
     sim_assert(node < c->scenario->nodes);
@@ -186,7 +221,9 @@ static void stop_leading(struct collector *c, node_id node)
 
 static void start_leading(struct collector *c, const struct world *w, const struct record *r)
 {
+    const uint32_t leaders = c->leading_count;
     stop_leading(c, r->node);
+    note_win(c, w, r, c->leading_count < leaders);
     void *leading = c->leading;
     if (!memory_reserve(c->memory, &leading, &c->leading_capacity, sizeof *c->leading,
                         c->leading_count + 1)) {
@@ -324,8 +361,23 @@ static void on_service(struct collector *c, const struct world *w, const struct 
                          || r->kind == RECORD_PAUSED || r->kind == RECORD_RESUMED;
     if (!comes_or_goes)
         return;
+    if (r->kind == RECORD_STARTED)
+        note_start(c, w, r);
     look(c, w, r);
     look_for_recovery(c, w, r->at);
+}
+
+/* The guard may accept another leader from now on. */
+static void on_new_role(struct collector *c, const struct world *w, const struct record *r)
+{
+    if (c->leading_count > 1 && c->scenario->workload.guard == GUARD_QUORUM)
+        look(c, w, r);
+    if (r->kind == RECORD_FOLLOWED) {
+        look_for_recovery(c, w, r->at);
+        return;
+    }
+    history_of(c, r->node)->campaigned_at = r->at;
+    history_of(c, r->node)->is_candidate = true;
 }
 
 static void on_record(void *context, const struct world *w, const struct record *r)
@@ -356,6 +408,10 @@ static void on_record(void *context, const struct world *w, const struct record 
     case RECORD_STEPPED_DOWN:
     case RECORD_CRASHED:
     case RECORD_STARTED:
+        if (r->kind == RECORD_STARTED)
+            note_start(c, w, r);
+        if (r->kind == RECORD_CRASHED)
+            history_of(c, r->node)->crashed_at = r->at;
         if (!world_serves(w, r->node))
             stop_leading(c, r->node);
         break;
@@ -368,13 +424,13 @@ static void on_record(void *context, const struct world *w, const struct record 
         c->healed_at = r->at;
         break;
     case RECORD_CAMPAIGNED:
-    case RECORD_FOLLOWED: /* the guard may accept another leader from now on */
-        if (c->leading_count > 1 && c->scenario->workload.guard == GUARD_QUORUM)
-            look(c, w, r);
-        if (r->kind == RECORD_FOLLOWED)
-            look_for_recovery(c, w, r->at);
+    case RECORD_FOLLOWED:
+        on_new_role(c, w, r);
         return;
-    default: /* STARTED, PAUSED, RESUMED, CONNECTIVITY, MEMBER */
+    case RECORD_CONNECTIVITY:
+        c->sent_before_cuts |= r->at == 0 && world_message_count(w) > 0;
+        break;
+    default: /* PAUSED, RESUMED, MEMBER */
         break;
     }
     look(c, w, r);
@@ -385,6 +441,7 @@ static void on_end(void *context, const struct world *w, sim_ns at)
 {
     struct collector *c = context;
     account(c, at);
+    collector_before_fault(c, w, at);
     if (!c->available)
         outages_end(&c->outages, at, true);
     struct overlap_row *overlaps = c->overlaps;
@@ -405,6 +462,8 @@ struct collector *collector_create(const struct sim_memory *memory, const struct
         return NULL;
     c->memory = memory;
     c->scenario = scenario;
+    c->counts_minority_wins = minority_wins_apply(scenario);
+    c->stuck.timeout = times_timeout(scenario);
     outages_open(&c->outages, memory);
     c->values = memory_zeroed(memory, metric_count() * sizeof *c->values);
     if (c->values == NULL) {
@@ -429,7 +488,10 @@ void collector_reset(struct collector *c)
                             .stale_write_capacity = c->stale_write_capacity,
                             .values = c->values,
                             .elections = c->elections,
-                            .outages = c->outages};
+                            .outages = c->outages,
+                            .counts_minority_wins = c->counts_minority_wins,
+                            .stuck.timeout = c->stuck.timeout};
+    stuck_begin(&c->stuck, 0);
     outages_reset(&c->outages);
 }
 

@@ -20,6 +20,8 @@ void collector_ask(struct collector *c, const struct elections *elections);
 void collector_reset(struct collector *c);
 void collector_destroy(struct collector *c); /* NULL is fine */
 struct observer collector_observer(struct collector *c);
+/* A fault is about to begin or to end. This call costs less than a record. */
+void collector_before_fault(struct collector *c, const struct world *w, sim_ns now);
 bool collector_out_of_memory(const struct collector *c);
 /* Call this after on_end(), when `result` has all its rows. Returns every metric, in the order of
  * metric_infos. The collector owns them until the next reset. */

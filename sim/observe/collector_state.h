@@ -4,6 +4,7 @@
 
 #include "sim/observe/collector.h"
 #include "sim/observe/outages.h"
+#include "sim/observe/stuck.h"
 
 struct leading_member {
     uint64_t term; /* in which it leads */
@@ -48,6 +49,11 @@ struct collector {
     struct outages outages;
     bool recovered_for_good;   /* all nodes follow the leader: the heal can depose nobody now */
     uint64_t hiccup_elections; /* set by hiccups_finish() */
+
+    bool counts_minority_wins, sent_before_cuts; /* see minority_wins.h */
+    uint64_t minority_wins;
+    struct stuck stuck;
+    struct member_history histories[HISTORY_NODES_MAX]; /* in a larger cluster, nobody reads them */
 };
 
 /* Computes c->values from the collector and the rows of the result. */

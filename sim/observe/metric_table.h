@@ -331,6 +331,22 @@
       "a handover takes: four long round trips, and with fencing one interval of the workload. A " \
       "write that an old leader completes later than that counts, too. Unlike "                    \
       "split_brain_events, it leaves out stale leaders that cannot commit, so it is 0 for a "      \
-      "correct Raft." WITH_START)
+      "correct Raft." WITH_START)                                                                  \
+    X(ELECTED_WITHOUT_QUORUM, "elected_without_quorum", UNIT_COUNT, true,                          \
+      "leaders that no majority can have voted for",                                               \
+      "Counts the times that a node became leader although partitions and crashes had kept a "     \
+      "majority from reaching it, also through other nodes, for three election timeouts and "      \
+      "since it became a candidate. Held, late and queued messages extend that time. After a "     \
+      "`latency` or `slow` fault, only a partition from 0 s on counts. It needs only roles. "      \
+      "There is no value unless leaders need a majority of at most 64 fixed members with equal "   \
+      "weights, and there are no services." WITH_START)                                            \
+    X(STUCK_WITHOUT_LEADER, "stuck_without_leader", UNIT_COUNT, true,                              \
+      "outages in which a healthy quorum elected nobody for 100 timeouts",                         \
+      "Counts the outages in which a majority of the members, and all services, were healthy and " \
+      "fully connected for 100 election timeouts. Time with a `loss` or `latency` fault, or one "  \
+      "with `only`, does not count; nor does a network that is too slow or lossy for "             \
+      "eventual_leader. Correct code can be stuck under a fault that it does not claim to "        \
+      "survive. There is no value with more than 64 nodes, or if the members can "                 \
+      "change." WITH_START)
 
 #endif

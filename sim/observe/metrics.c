@@ -539,6 +539,10 @@ void metrics_compute(struct collector *c, const struct run_result *r)
     set(c, METRIC_AVAILABILITY, ratio(c->available_time, c->ended_at));
     set(c, METRIC_STABILITY, ratio(longest_leadership(r), c->ended_at));
     set(c, METRIC_SPLIT_BRAIN, split_brain_count(c->scenario, r));
+    if (c->counts_minority_wins)
+        set(c, METRIC_ELECTED_WITHOUT_QUORUM, (double) c->minority_wins);
+    if (member_history_is_kept(c->scenario))
+        set(c, METRIC_STUCK_WITHOUT_LEADER, (double) c->stuck.count);
     set(c, METRIC_SPLIT_BRAIN_EVENTS, (double) c->split_events);
     set(c, METRIC_SPLIT_BRAIN_TIME, seconds(c->split_time));
     set(c, METRIC_EFFECTIVE_SPLIT_BRAIN_TIME, seconds(c->effective_split_time));

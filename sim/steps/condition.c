@@ -168,19 +168,21 @@ static bool compare_groups(struct asking *a, const struct clause *c, uint32_t gr
     return a->bound[group] == NODE_NONE ? compare_groups(a, c, group + 1) : !g->one_is_enough;
 }
 
+static bool is_action(const struct asking *a, const struct clause *c, const struct deed *d)
+{
+    const bool is_the_kind
+        = d->kind == c->number
+          && (c->message == NULL || message_is_named(a->world->algorithm, d->message, c->message));
+    const bool is_the_peer = !c->has_peer || (d->peer != NODE_NONE && means(a, c->peer, d->peer));
+    return is_the_kind && is_the_peer && means(a, c->who, d->node);
+}
+
 static bool was_done(struct asking *a, const struct clause *c)
 {
     const struct cursor_of_steps *cursor = a->world->steps;
     const struct deed *deeds = cursor->deeds.items;
     for (uint32_t i = cursor->deeds_used; i < cursor->deeds.count; i++) {
-        const struct deed *d = &deeds[i];
-        const bool is_the_kind
-            = d->kind == c->number
-              && (c->message == NULL
-                  || message_is_named(a->world->algorithm, d->message, c->message));
-        const bool is_the_peer
-            = !c->has_peer || (d->peer != NODE_NONE && means(a, c->peer, d->peer));
-        if (!is_the_kind || !is_the_peer || !means(a, c->who, d->node))
+        if (!is_action(a, c, &deeds[i]))
             continue;
         if (i >= a->answer.deeds_used)
             a->answer.deeds_used = i + 1;
@@ -209,6 +211,20 @@ struct condition_answer condition_ask(const struct world *w, const struct clause
         = {.world = w, .leader = select_leader(w), .answer.deeds_used = w->steps->deeds_used};
     a.answer.holds = holds(&a, condition);
     return a.answer;
+}
+
+bool condition_names_record(const struct world *w, const struct clause *actions,
+                            const struct record *r)
+{
+    if (actions->kind == CLAUSE_OR)
+        return condition_names_record(w, actions->left, r)
+               || condition_names_record(w, actions->right, r);
+    sim_assert(actions->kind == CLAUSE_ACTION);
+    if (actions->number != r->kind)
+        return false;
+    const bool needs_leader = actions->who.kind == WHO_LEADER || actions->peer.kind == WHO_LEADER;
+    const struct asking a = {.world = w, .leader = needs_leader ? select_leader(w) : NODE_NONE};
+    return is_action(&a, actions, &(struct deed){r->kind, r->node, r->peer, r->detail});
 }
 
 uint64_t condition_interest(const struct clause *condition)

@@ -12,6 +12,10 @@ struct condition_answer {
 
 struct condition_answer condition_ask(const struct world *w, const struct clause *condition);
 
+/* Whether the record is one of these actions, which `or` joins. */
+bool condition_names_record(const struct world *w, const struct clause *actions,
+                            const struct record *r);
+
 /* The kinds of records that the condition asks for, as in observer.interest. NULL is fine. */
 uint64_t condition_interest(const struct clause *condition);
 

@@ -242,7 +242,15 @@ Test(mistakes, impossible_faults_are_refused)
          "`cluster.spares`, which is 0)\n"},
         {"duration: 9s\ncluster: {nodes: 30, spares: 3}\nalgorithm: raft\n",
          "2:22: a cluster whose members change can have at most 32 nodes and spares\n"},
-        {BASE "faults: [{crash: n1}]\n", "4:10: `crash` needs `at` or `every`\n"},
+        {BASE "faults: [{crash: n1}]\n", "4:10: `crash` needs `at`, `every` or `when`\n"},
+        {BASE "faults: [{at: 1s, when: any votes, crash: n1}]\n",
+         "4:25: use either `at` or `when`, not both\n"},
+        {BASE "faults: [{at: 1s, crash: it}]\n",
+         "4:26: `it` is the node that acted, so the fault needs `when` (write for example `{when: "
+         "any votes, crash: it}`)\n"},
+        {BASE "faults: [{when: any vots, crash: it}]\n",
+         "4:21: `when` needs an action, such as `any votes` or `n1 leads` (did you mean "
+         "`votes`?)\n"},
         {BASE "faults: [{at: 1s, every: 2s, crash: n1}]\n",
          "4:26: use either `at` or `every`, not both\n"},
         {BASE "faults: [{every: 0s, crash: n1}]\n", "4:18: `every` must be more than 0s\n"},

@@ -13,7 +13,7 @@
 
 static bool is_in_year(const struct fault_spec *f)
 {
-    return f->has_for && f->recurring && f->lengths != NULL;
+    return f->has_for && f->recurring && f->when == NULL && f->lengths != NULL;
 }
 
 static bool has_only_hiccups(const struct scenario *s)

@@ -162,7 +162,7 @@ bool stalls_open(struct stalls *stalls, const struct scenario *scenario)
     bool good = stalls->classes != NULL;
     for (uint32_t i = 0; good && i < scenario->fault_count; i++) {
         const struct fault_spec *f = &scenario->faults[i];
-        if (!f->has_for || !f->recurring || f->lengths == NULL)
+        if (!f->has_for || !f->recurring || f->when != NULL || f->lengths == NULL)
             continue;
         struct stall_class *c = &stalls->classes[stalls->count++];
         *c = (struct stall_class){.use = STALL_WEIGHED, .fault = *f, .count = 1};

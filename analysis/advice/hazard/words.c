@@ -35,10 +35,11 @@ static struct subject subject_of_nodes(const struct scenario *s, uint64_t nodes)
 
 static struct subject subject_of(const struct scenario *s, const struct selector *selector)
 {
-    static const struct subject words[SELECTOR_NAMED + 1]
+    static const struct subject words[SELECTOR_ACTOR + 1]
         = {[SELECTOR_LEADER] = {{"the leader"}, false},
            [SELECTOR_FOLLOWER] = {{"a follower"}, false},
            [SELECTOR_RANDOM] = {{"a member"}, false},
+           [SELECTOR_ACTOR] = {{"a member"}, false},
            [SELECTOR_ALL] = {{"all members"}, true},
            [SELECTOR_MAJORITY] = {{"a majority"}, false},
            [SELECTOR_MINORITY] = {{"a minority"}, false},
@@ -168,7 +169,9 @@ static void write_times(FILE *out, const struct hazard *h)
     const bool has_length = h->size > 0 && isfinite(h->size) && f->lengths == NULL;
     if (has_length)
         fprintf(out, " for %s%s", has_one_length ? "" : "up to ", phrase_seconds(h->size).text);
-    if (h->gap > 0)
+    if (f->when != NULL)
+        fputs(" after the actions of its `when`", out);
+    else if (h->gap > 0)
         fprintf(out, "%s about every %s", has_length ? "," : "", TIME(h->gap));
     else if (has_one_time && isinf(h->size) && h->named != 0)
         fprintf(out, " from %s on", phrase_time(f->at.min).text);

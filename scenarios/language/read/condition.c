@@ -56,6 +56,12 @@ static const struct action {
      "it has handled a message; the kind and `from …` are optional"},
 };
 
+/* A step asks for the state instead, so that it does not wait in vain if the node leads already. */
+static const struct action actions_of_faults[] = {
+    {"leads", RECORD_LED, NULL, false, 0, "n2 leads", "only in `when`: it becomes leader"},
+    {"starts", RECORD_STARTED, NULL, false, 0, "n2 starts", "only in `when`: its process starts"},
+};
+
 static const struct {
     const char *sign;
     enum clause_kind kind;
@@ -255,7 +261,8 @@ static struct clause *parse_action(struct condition_text *t, size_t at, struct w
 {
     struct clause c = {.kind = CLAUSE_ACTION, .number = action->record, .who = who};
     const struct algorithm *a = t->reader->scenario->algorithm;
-    check_use(t, at, action->word);
+    if (t->step != NULL)
+        check_use(t, at, action->word);
     need_view(t, at, action->needs, action->word);
     if (action->record == RECORD_SYNCED && a->durable_size == 0 && a->durable_size_with == NULL
         && !t->failed) {
@@ -270,7 +277,8 @@ static struct clause *parse_action(struct condition_text *t, size_t at, struct w
     if (c.has_peer)
         c.peer = parse_who(t, true);
     if (who.kind == WHO_ALL || (c.has_peer && c.peer.kind == WHO_ALL))
-        condition_fail(t, at, "write `any`, or one wait for each node",
+        condition_fail(t, at,
+                       t->step != NULL ? "write `any`, or one wait for each node" : "write `any`",
                        "`%s` is about one node at a time, not `all`", action->word);
     return new_clause(t, c);
 }
@@ -486,6 +494,40 @@ const struct clause *read_condition(struct reader *r, const struct yaml *value,
     return t.failed ? NULL : c;
 }
 
+/* ---- The `when` of a fault ------------------------------------------------------------------- */
+
+static struct clause *parse_awaited(struct condition_text *t)
+{
+    const struct who who = parse_who(t, true);
+    const size_t at = t->at;
+    struct names names = {0};
+    for (size_t i = 0; i < COUNT(actions) + COUNT(actions_of_faults); i++) {
+        const struct action *action
+            = i < COUNT(actions) ? &actions[i] : &actions_of_faults[i - COUNT(actions)];
+        if (condition_take_word(t, action->word))
+            return parse_action(t, at, who, action);
+        names_add(&names, action->word);
+    }
+    const char *word = condition_word(t);
+    const char *hint = *word == '\0' ? NULL : did_you_mean(t->reader, word, strlen(word), &names);
+    condition_fail(t, at, hint != NULL ? hint : "`conclave describe steps` lists the actions",
+                   "`when` needs an action, such as `any votes` or `n1 leads`");
+    return NULL;
+}
+
+const struct clause *read_actions(struct reader *r, const struct yaml *value)
+{
+    struct condition_text t = {.reader = r, .value = value};
+    struct clause *c = parse_awaited(&t);
+    for (size_t at = t.at; condition_take_word(&t, "or"); at = t.at)
+        c = join(&t, at, CLAUSE_OR, c, parse_awaited(&t));
+    (void) condition_word(&t);
+    if (t.at < value->length)
+        condition_fail(&t, t.at, "only `or` can join the actions of `when`",
+                       "unexpected `%.40s` after this action", value->text + t.at);
+    return t.failed ? NULL : c;
+}
+
 /* ---- The words, for others ------------------------------------------------------------------- */
 
 bool condition_has_word(const char *word)
@@ -515,4 +557,6 @@ void condition_visit_words(void (*visitor)(void *context, const char *word, cons
     }
     for (size_t i = 0; i < COUNT(actions); i++)
         visitor(context, actions[i].example, actions[i].about);
+    for (size_t i = 0; i < COUNT(actions_of_faults); i++)
+        visitor(context, actions_of_faults[i].example, actions_of_faults[i].about);
 }

@@ -1,4 +1,4 @@
-/* Reads the condition of a `wait` or a `check`. */
+/* Reads the condition of a `wait` or a `check`, and the `when` of a fault. */
 #ifndef CONCLAVE_LANGUAGE_CONDITION_H
 #define CONCLAVE_LANGUAGE_CONDITION_H
 
@@ -9,6 +9,9 @@
  * or when memory is out. */
 const struct clause *read_condition(struct reader *r, const struct yaml *value,
                                     const struct scenario_step *step);
+
+/* The same for the `when` of a fault: actions, joined by `or`. */
+const struct clause *read_actions(struct reader *r, const struct yaml *value);
 
 /* Whether conditions give the word a meaning of their own. Then `as` cannot make it a name. */
 bool condition_has_word(const char *word);

@@ -9,8 +9,8 @@
 struct condition_text {
     struct reader *reader;
     const struct yaml *value;
-    const struct scenario_step *step;
-    size_t at; /* the next byte */
+    const struct scenario_step *step; /* NULL: the text is the `when` of a fault */
+    size_t at;                        /* the next byte */
     unsigned parts, depth;
     bool is_negated; /* by the `not`s around this place */
     bool failed;     /* then nothing more is taken */

@@ -75,6 +75,8 @@ static void put_selector(struct writer *w, const struct selector *s,
             put(w, "%s", scenario->regions[item->index].name);
         else if (item->kind == SELECTOR_REGION)
             put(w, "region %" PRIu32, item->index + 1);
+        else if (item->kind == SELECTOR_ACTOR)
+            put(w, SELECTOR_ACTOR_WORD);
         else if (item->kind == SELECTOR_NAMED)
             put(w, "%s", scenario != NULL ? scenario->step_names[item->index] : "a name");
         else

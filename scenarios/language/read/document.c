@@ -368,7 +368,7 @@ static bool fill(struct reader *r, const struct document *d, const struct making
     if (!finish_guest(r) || !finish_steps(r) || !finish_members(r) || !finish_guard(r))
         return false;
     finish_demands(r);
-    return true;
+    return finish_faults(r);
 }
 
 /* Keeps what is needed to make the scenario again for another seed. */

@@ -1,7 +1,7 @@
 /* Reads `faults:` and `chaos:`. */
 #include <string.h>
 
-#include "scenarios/language/read/reader.h"
+#include "scenarios/language/read/condition.h"
 #include "scenarios/language/text/units.h"
 
 bool find_fault_kind(const char *name, uint32_t *index)
@@ -218,9 +218,15 @@ static void check_times(struct reader *r, const struct yaml *entry, const struct
     const struct yaml *every = yaml_find(entry, "every", NULL);
     const struct yaml *lasting_key = NULL;
     const struct yaml *lasting = yaml_find(entry, "for", &lasting_key);
-    if (at == NULL && every == NULL && spec->step == 0)
-        complain(r, entry, NULL, "`%s` needs `at` or `every`", kind->name);
-    if (at != NULL && every != NULL)
+    const struct yaml *when = yaml_find(entry, "when", NULL), *chance_key = NULL;
+    if (at == NULL && every == NULL && when == NULL && spec->step == 0)
+        complain(r, entry, NULL, "`%s` needs `at`, `every` or `when`", kind->name);
+    if (yaml_find(entry, "chance", &chance_key) != NULL && when == NULL)
+        complain(r, chance_key, "write for example `{when: any votes, chance: 20%, crash: it}`",
+                 "`chance` needs `when`");
+    if (when != NULL && (at != NULL || every != NULL))
+        complain(r, when, NULL, "use either `%s` or `when`, not both", at != NULL ? "at" : "every");
+    else if (at != NULL && every != NULL)
         complain(r, every, NULL, "use either `at` or `every`, not both");
     else if (every != NULL && spec->recurring && spec->at.min <= 0)
         complain(r, every, NULL, "`every` must be more than 0s");
@@ -281,6 +287,7 @@ void read_fault(struct reader *r, const struct yaml *entry, struct fault_spec *i
     if (!need_kind(r, entry, YAML_MAP, "a fault like {at: 1s, crash: leader}"))
         return;
     into->line = entry->line;
+    into->chance = UINT64_C(1) << 32;
     unsigned errors = r->diagnostics->count + r->diagnostics->omitted;
     for (uint32_t i = 0; i < fault_keys.count; i++) {
         const struct field *field = &fault_keys.keys[i].field;
@@ -289,12 +296,15 @@ void read_fault(struct reader *r, const struct yaml *entry, struct fault_spec *i
             (void) read_named(r, &fault_keys, field->name, value, into);
     }
     bool times_read = r->diagnostics->count + r->diagnostics->omitted == errors;
-    into->recurring = yaml_find(entry, "every", NULL) != NULL;
+    const bool has_when = yaml_find(entry, "when", NULL) != NULL;
+    into->recurring = has_when || yaml_find(entry, "every", NULL) != NULL;
     into->has_for = yaml_find(entry, "for", NULL) != NULL;
     if (!find_kind_of(r, entry, &named, &into->kind))
         return;
     const struct fault_kind *kind = fault_kinds[into->kind];
+    r->has_actor = has_when;
     read_arguments(r, entry, named, kind, &into->arguments);
+    r->has_actor = false;
     check_links(r, entry, kind);
     need_obedience(r, named->key, kind->needs & OBEYS_CAMPAIGN);
     if (times_read)
@@ -317,6 +327,18 @@ void read_faults(struct reader *r, const struct yaml *value, void *base)
     }
     r->scenario->faults = faults;
     r->scenario->fault_count = value->count;
+}
+
+bool finish_faults(struct reader *r)
+{
+    const struct yaml *list = yaml_find(r->root, "faults", NULL);
+    struct fault_spec *faults = (struct fault_spec *) (uintptr_t) r->scenario->faults;
+    for (uint32_t i = 0; list != NULL && i < list->count; i++) {
+        const struct yaml *when = yaml_find(list->entries[i].value, "when", NULL);
+        if (when != NULL && need_scalar(r, when, "an action like `any votes`"))
+            faults[i].when = read_actions(r, when);
+    }
+    return !r->arena->failed && !r->diagnostics->out_of_memory;
 }
 
 const struct yaml *fault_in_tree(const struct yaml *root, const struct scenario *s, uint32_t fault)

@@ -242,6 +242,11 @@ static const struct key fault_array[] = {
                     "when the fault begins; from a range, each seed draws a time", NULL)},
     READ("every", read_every, "", "duration or distribution", TIME_SCHEMA,
          "instead of `at`, for a recurring fault: time between two occurrences"),
+    READ("when", read_nothing, "", "action", TEXT_SCHEMA,
+         "instead of `at`: the fault begins right after each such action, such as `any votes` or "
+         "`n1 leads`. The selector `it` is the node that acted"),
+    {.field = FIELD(struct fault_spec, chance, FIELD_RATE, "100%",
+                    "with `when`: the probability that an action begins the fault", NULL)},
     READ("for", read_for, "", "duration or distribution", TIME_SCHEMA,
          "how long the fault lasts; without `for`, the fault lasts until the end of the run"),
     {.field = FIELD(struct fault_spec, stream, FIELD_COUNT, "0",

@@ -33,6 +33,7 @@ struct reader {
     bool shuffles;                          /* the priorities depend on that seed */
     const struct kept_system *kept_systems; /* files that need no reading; see system_keep() */
     struct written_only *only_values;       /* for finish_demands(); the last one comes first */
+    bool has_actor;                         /* the fault that is being read has `when` */
 };
 
 /* Adds a diagnostic that points at a value. */
@@ -128,7 +129,7 @@ struct key_map {
 };
 
 extern const struct key_map scenario_keys;     /* keys of the document, in reading order */
-extern const struct key_map fault_keys;        /* keys of every fault: at, every, for, stream */
+extern const struct key_map fault_keys;        /* keys of every fault: at, every, when, for … */
 extern const struct key_map step_keys;         /* keys of a step, besides those of its fault */
 extern const struct key_map hiccup_entry_keys; /* keys of an entry of `hiccups:` */
 extern const struct key_map mistake_keys;      /* keys of an entry of observed.mistakes */
@@ -175,6 +176,8 @@ read_function read_faults, read_chaos_faults, read_chaos_kinds, read_chaos_for, 
     read_for;
 /* Reads an entry like those of `faults:`. */
 void read_fault(struct reader *r, const struct yaml *entry, struct fault_spec *into);
+/* Reads each `when`, once the algorithm is complete. False if there is no memory. */
+bool finish_faults(struct reader *r);
 bool find_fault_kind(const char *name, uint32_t *index);
 /* demands.c: what a scenario asks of its algorithm */
 read_function read_requires;

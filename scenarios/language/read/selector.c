@@ -149,7 +149,13 @@ static bool read_item(struct reader *r, const struct yaml *value, bool with_word
             return into->kind < SELECTOR_STORE || into->kind > SELECTOR_STORE_LEADER
                    || need_store(r, value, into->kind);
         }
-    return complain_unknown_node(r, value, with_words);
+    if (!with_words || strcmp(value->text, SELECTOR_ACTOR_WORD) != 0)
+        return complain_unknown_node(r, value, with_words);
+    *into = (struct selector_item){SELECTOR_ACTOR, 0};
+    if (!r->has_actor)
+        complain(r, value, "write for example `{when: any votes, crash: it}`",
+                 "`it` is the node that acted, so the fault needs `when`");
+    return r->has_actor;
 }
 
 static bool read_items(struct reader *r, const struct yaml *value, bool with_words,

@@ -327,6 +327,9 @@ static const struct yaml *plain_fault(struct steps_reader *sr)
         if (strcmp(e.key->text, "at") == 0 || strcmp(e.key->text, "every") == 0)
             complain(sr->r, e.key, "put `wait: 1s` before it, or move the fault to `faults:`",
                      "a step has no `%s`; it follows the step before it", e.key->text);
+        else if (strcmp(e.key->text, "when") == 0 || strcmp(e.key->text, "chance") == 0)
+            complain(sr->r, e.key, "put `wait: n1 votes` before it, or move the fault to `faults:`",
+                     "a step has no `%s`; it follows the step before it", e.key->text);
         else if (strcmp(e.key->text, "as") != 0 || adds_learner(sr->entry))
             entries[plain->count++] = e;
     }
@@ -465,7 +468,7 @@ static void derive_duration(struct reader *r, const struct yaml *list)
     for (uint32_t i = 0; faults != NULL && i < faults->count; i++) {
         const struct fault_spec *f = &s->faults[i];
         const struct yaml *at = faults->entries[i].value;
-        if (f->recurring)
+        if (f->recurring && f->at.min > 0) /* else it has `when` */
             (void) keeps_limit(r, at, LIMIT_REPETITIONS, (uint64_t) (s->duration / f->at.min));
         else if (f->at.max > s->duration)
             complain(r, at, "set `duration`, or make the fault a step",

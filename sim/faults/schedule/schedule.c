@@ -3,6 +3,8 @@
 
 #include "sim/engine/world_state.h"
 #include "sim/faults/schedule/chaos.h"
+#include "sim/faults/schedule/reactions.h"
+#include "sim/observe/collector.h"
 #include "sim/world.h"
 
 /* Each occurrence draws its time, length, nodes and arguments from its own stream. */
@@ -49,6 +51,7 @@ void schedule_destroy(struct world *w)
 {
     uint32_t chaos = w->scenario->chaos.faults;
     misses_destroy(w);
+    reactions_destroy(w);
     release_array(w, &w->faults, sizeof(struct active_fault));
     release_array(w, &w->series, sizeof(struct series));
     release_array(w, &w->series_nodes, sizeof(node_id));
@@ -151,10 +154,11 @@ void schedule_reset(struct world *w)
     w->series.count = w->series_nodes.count = 0;
     for (uint32_t spec = 0; spec < w->scenario->fault_count + drawn; spec++) {
         w->occurrences[spec] = 0;
-        if (spec_at(w, spec)->step == 0)
+        if (spec_at(w, spec)->step == 0 && spec_at(w, spec)->when == NULL)
             schedule_next(w, spec, 0);
     }
     misses_reset(w);
+    reactions_reset(w);
     w->faults_begun = 0;
     w->faults_end = 0;
     w->hiccups = (struct hiccup_ledger){0};
@@ -324,6 +328,7 @@ static void note(struct world *w, enum record_kind kind, const struct active_fau
                        .flags = scenario_hiccup(w->scenario, f->spec) != NULL,
                        .fault = f->occurrence + 1,
                        .value = f->kind};
+    collector_before_fault(w->collector, w, w->now);
     w->cause = world_record(w, &r);
 }
 
@@ -455,6 +460,21 @@ void schedule_next_node(struct world *w, uint32_t series)
         begin_next_node(w, series);
 }
 
+struct rng schedule_take_stream(struct world *w, uint32_t spec)
+{
+    const struct rng stream = occurrence_stream(w, spec);
+    w->occurrences[spec]++;
+    return stream;
+}
+
+void schedule_begin_with(struct world *w, uint32_t spec, struct rng *stream)
+{
+    if (fault_kinds[spec_at(w, spec)->kind]->duration == FAULT_ONE_BY_ONE)
+        begin_series(w, spec, stream);
+    else
+        (void) begin_occurrence(w, spec, stream, NULL);
+}
+
 void schedule_begin(struct world *w, uint32_t spec)
 {
     const struct fault_spec *s = spec_at(w, spec);
@@ -467,10 +487,7 @@ void schedule_begin(struct world *w, uint32_t spec)
     w->occurrences[spec]++;
     if (s->recurring)
         schedule_next(w, spec, w->now);
-    if (fault_kinds[s->kind]->duration == FAULT_ONE_BY_ONE)
-        begin_series(w, spec, &stream);
-    else
-        (void) begin_occurrence(w, spec, &stream, NULL);
+    schedule_begin_with(w, spec, &stream);
 }
 
 void schedule_end(struct world *w, uint32_t fault)

@@ -33,6 +33,9 @@ static inline struct fault_row *schedule_row(const struct world *w, uint32_t occ
 /* Handlers of events: a fault of this specification begins; an active fault ends. */
 void schedule_begin(struct world *w, uint32_t spec);
 void schedule_end_on_time(struct world *w, uint32_t fault);
+/* For a fault with `when`: the stream of its next action, and the begin of an occurrence. */
+struct rng schedule_take_stream(struct world *w, uint32_t spec);
+void schedule_begin_with(struct world *w, uint32_t spec, struct rng *stream);
 /* Ends a fault now, if it is still active. */
 void schedule_end(struct world *w, uint32_t fault);
 

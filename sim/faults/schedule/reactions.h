@@ -1,0 +1,20 @@
+/* Faults with `when`: each waits for an action of a node, and begins 1 ns after it. So the node's
+ * callback is complete, and a fault with `at` can take its place in a shrunk scenario. A run
+ * without such a fault has no observer for them, and pays nothing. */
+#ifndef CONCLAVE_SIM_REACTIONS_H
+#define CONCLAVE_SIM_REACTIONS_H
+
+#include "sim/engine/world_state.h"
+
+/* The slot of an EVENT_REQUESTS that is for reactions_due(); see SLOT_OF_SILENCE. */
+#define SLOT_OF_REACTION 2u
+
+/* Its interest is 0 if no fault has `when`. */
+struct observer reactions_observer(struct world *w);
+void reactions_reset(struct world *w);
+void reactions_destroy(struct world *w);
+
+/* Begins the fault that has waited longest. */
+void reactions_due(struct world *w);
+
+#endif
