@@ -27,6 +27,7 @@ struct plugin_origin {
     /* Of a program: calls run->work(). False: the machine failed, or interrupt_came(). */
     bool (*host)(struct program *program, const struct hosted_run *run);
     char digest[DIGEST_TEXT_SIZE];
+    bool starts_slowly; /* a server whose start costs as much as minutes of its life */
     const struct plugin_origin *next;
 };
 

@@ -25,6 +25,7 @@
     X(plot, VARIANTS)                                                                              \
     X(report, VARIANTS)                                                                            \
     X(merge, VARIANTS)                                                                             \
+    X(fuzz, PROBLEMS)                                                                              \
     X(hunt, PROBLEMS)                                                                              \
     X(threshold, PROBLEMS)                                                                         \
     X(shrink, PROBLEMS)                                                                            \

@@ -175,6 +175,12 @@ static bool read_server(struct program *p, struct failure *failure)
     return server_read(p->server, p->command, &p->hello, failure);
 }
 
+static bool runs_java(const struct server_part *part)
+{
+    const char *slash = strrchr(part->path, '/');
+    return strcmp(slash != NULL ? slash + 1 : part->path, "java") == 0;
+}
+
 bool program_load(const char *command, double timeout, struct failure *failure)
 {
     struct program *p = programs != NULL || set_environment() ? calloc(1, sizeof *p) : NULL;
@@ -191,6 +197,7 @@ bool program_load(const char *command, double timeout, struct failure *failure)
     adapter_complete(&p->hello);
     struct plugin_origin origin
         = {.algorithm = p->hello.algorithm, .file = command, .program = p, .host = hosting_run};
+    origin.starts_slowly = p->server != NULL && runs_java(&p->server->members);
     digest_program(p, origin.digest);
     return plugin_add(&origin, failure);
 }

@@ -1,6 +1,7 @@
 #include "analysis/runner/assertion.h"
 
 #include <inttypes.h>
+#include <pthread.h>
 #include <stdio.h>
 #include <stdlib.h>
 
@@ -15,6 +16,27 @@ static _Thread_local const struct world *watched;
 
 void assertion_watch(const struct world *world)
 {
+    watched = world;
+}
+
+static void (*save_scenario)(const struct scenario *scenario);
+
+void assertion_saves_with(void (*save)(const struct scenario *scenario))
+{
+    save_scenario = save;
+}
+
+/* Only the first thread that fails may write the file. It never unlocks, because it aborts. */
+static void save_once(const struct scenario *s)
+{
+    static pthread_mutex_t first = PTHREAD_MUTEX_INITIALIZER;
+    void (*save)(const struct scenario *) = save_scenario;
+    if (s == NULL || save == NULL)
+        return;
+    const struct world *world = watched;
+    watched = NULL; /* an assertion in save() must not come here again */
+    pthread_mutex_lock(&first);
+    save(s);
     watched = world;
 }
 
@@ -41,6 +63,7 @@ _Noreturn void sim_assert_failed(const char *condition, const char *function, co
 {
     const struct scenario *s = watched == NULL ? NULL : world_scenario(watched);
     const char *plugin = s == NULL ? NULL : plugin_file_of_scenario(s);
+    save_once(s);
     fprintf(stderr, "conclave: failed assertion `%s` in %s() at %s:%d\n", condition, function, file,
             line);
     if (s != NULL)

@@ -200,9 +200,7 @@ static enum exit_status shard_of_kubernetes(struct plan *plan)
                     plan->shard_count, plan->shard);
 }
 
-/* Reads the shard from --shard, or from the environment of a Slurm array or an indexed Kubernetes
- * job. */
-static enum exit_status choose_shard(const struct plan_request *request, struct plan *plan)
+enum exit_status plan_choose_shard(const struct plan_request *request, struct plan *plan)
 {
     if (request->shard_count > 0) {
         plan->shard = request->shard;
@@ -223,7 +221,7 @@ enum exit_status plan_make(const struct plan_request *request, const struct load
                            struct plan *plan)
 {
     *plan = (struct plan){.seed_first = request->seed_first, .seed_count = request->seed_count};
-    enum exit_status status = choose_shard(request, plan);
+    enum exit_status status = plan_choose_shard(request, plan);
     if (status == EXIT_WELL)
         status = add_variants(request, loaded, plan);
     char text[LIMIT_TEXT_MAX];

@@ -27,6 +27,9 @@ struct plan_request {
 enum exit_status plan_make(const struct plan_request *request, const struct loaded *loaded,
                            struct plan *plan);
 void plan_free(struct plan *plan);
+/* Sets only the shard: from --shard, or from the environment of a Slurm array or an indexed
+ * Kubernetes job. */
+enum exit_status plan_choose_shard(const struct plan_request *request, struct plan *plan);
 
 /* Runs have indexes from 0: first all seeds of the first variant, and so on. The database adds 1.
  */

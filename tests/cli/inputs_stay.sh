@@ -58,6 +58,8 @@ compare --junit r.db r.db --against r.db
 plot -o r.db r.db --kind downtime --format svg
 plot --csv r.db r.db --kind downtime
 report -o r.db r.db
+fuzz -o s.yaml s.yaml
+fuzz --junit s.yaml s.yaml
 shrink -o s.yaml s.yaml
 replay --trace r.db r.db 1
 END

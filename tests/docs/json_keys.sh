@@ -39,6 +39,8 @@ printed why "$root/tests/transcripts/scenarios/keepalived-preempt.yaml"
 printed why bully-partition --variant textbook
 ${CC:-cc} -std=c17 -shared -fPIC -I"$root" -I"$(dirname "$conclave")/generated/headers" "$root/tests/plugin/votes.c" -o votes.so
 printed why contested-elections --plugin ./votes.so --set algorithm=votes --set votes.mistake=never_writes --set duration=1m --violation 1
+printed fuzz --plugin ./votes.so --runs 4
+printed fuzz --plugin ./votes.so --set votes.mistake=never_writes
 printed hunt quickstart --seeds 1..20 --for 'elections > 1'
 printed hunt quickstart --seeds 1..3 --for 'elections > 100'
 printed hunt quickstart --seeds 1..3 --for 'elections > 0' --set faults.0.at=1ms

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Checks that each planted bug of tests/mutants/list still changes its file, and that the changed file compiles.
+# Checks that each planted bug of tests/mutants still changes its file, and that the changed file compiles.
 # shellcheck disable=SC2317 # the list calls mutant()
 source "$(dirname "$0")/../library"
 cd "$root"
@@ -21,6 +21,6 @@ mutant() { # name, file, change for perl, options
 }
 
 # shellcheck source=/dev/null
-source tests/mutants/list
-echo "$count planted bugs are in the list"
+for list in list rare held-out; do source "tests/mutants/$list"; done
+echo "$count planted bugs are in the lists"
 exit "$failed"

@@ -24,6 +24,9 @@ static void describe(struct attempt *a, const struct goal *goal, const struct ru
     a->availability = record->result.metrics[metric_find(metric, strlen(metric))].lo;
     a->latency_is_constant = record->scenario->network.latency.kind == DISTRIBUTION_CONSTANT;
     a->step_count = record->scenario->step_count;
+    a->fault_count = record->result.fault_count;
+    a->nodes = record->scenario->nodes;
+    a->seed = record->result.seed;
     a->ended_at = record->result.ended_at;
     a->state = failed_step_state(record);
 }
@@ -66,6 +69,7 @@ bool shrink_try(struct shrinker *s, struct run_record *record)
     if (shrink_is_over(s))
         return false;
     s->runs++;
+    progress_say(s->progress, "shrinking: %" PRIu64 " runs", s->runs);
     struct attempt a = {0};
     struct builder b;
     sketch_write(builder_open(&b, &a.arena), &s->sketch);
@@ -172,7 +176,8 @@ static void shrink_settings(struct shrinker *s)
     uint32_t count = 0;
     bool **flags = arena_array(&t->arena, t->setting_count, sizeof *flags);
     for (uint32_t i = 0; flags != NULL && i < t->setting_count; i++)
-        if (!is_subject(t, &t->settings[i]) && !is_premise(t, &t->settings[i]))
+        if (!is_subject(t, &t->settings[i]) && !is_premise(t, &t->settings[i])
+            && !(s->keeps_workload && strcmp(t->settings[i].section, "workload") == 0))
             flags[count++] = &t->settings[i].kept;
     if (flags != NULL && shrink_flags(s, flags, count, UINT32_MAX) > 0)
         shrink_tell(s, "settings removed");
@@ -223,7 +228,7 @@ bool shrink(struct shrinker *s)
         if (!goal_is_rate(&s->goal) && !s->sketch.scenario->ends_with_steps && !is_of_step)
             shrink_time(s);
         shrink_settings(s);
-        if (!is_of_step)
+        if (!is_of_step && !s->keeps_nodes)
             shrink_nodes(s);
         if (!goal_is_rate(&s->goal))
             shrink_wait(s);

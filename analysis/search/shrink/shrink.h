@@ -6,6 +6,7 @@
 #define CONCLAVE_SEARCH_SHRINK_SHRINK_H
 
 #include "analysis/base/failure.h"
+#include "analysis/base/progress.h"
 #include "analysis/search/shrink/goal.h"
 #include "analysis/search/shrink/likeness.h"
 #include "analysis/search/shrink/sketch.h"
@@ -17,7 +18,8 @@ struct attempt {
     const char *problem; /* how the run shows the problem, from goal_tell() */
     double availability;
     bool latency_is_constant;
-    uint32_t step_count;
+    uint32_t step_count, fault_count, nodes;
+    uint64_t seed;
     sim_ns ended_at;
     uint64_t state; /* see failed_step_state() */
 };
@@ -34,6 +36,9 @@ struct shrinker {
     const struct observer *watch; /* observes the next attempts, or NULL */
     struct attempt best;          /* the smallest scenario that showed the problem so far */
     bool keeps_state;             /* the next attempts must have the `state` of `best` */
+    bool keeps_nodes;             /* the code may not work with another number of nodes */
+    bool keeps_workload;          /* without its guard, correct code would show the problem, too */
+    struct progress *progress;    /* or NULL */
 };
 
 /* Makes `sketch` as small as it can. False: out of memory. */

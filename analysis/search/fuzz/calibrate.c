@@ -1,0 +1,136 @@
+/* The few runs before the search: they measure the failover of code that declares no timeout, and
+ * find out which clusters a server file describes. */
+#include "analysis/base/builder.h"
+#include "analysis/base/server_notes.h"
+#include "analysis/runner/run_one.h"
+#include "analysis/search/fuzz/draft.h"
+#include "sim/steps/step.h"
+
+#define PROBE_SEEDS 3u
+#define TIMEOUT_MIN (10 * MILLISECOND)
+#define PROBE_LIMIT "5m"
+
+enum { STEP_FIRST_LEADER = 0, STEP_NEXT_LEADER = 4 }; /* in FAILOVER */
+
+/* Some servers can fail over only after they have discovered each other. */
+#define FAILOVER(victims)                                                                          \
+    "steps:\n"                                                                                     \
+    "  - {wait: usable_leaders >= 1, within: " PROBE_LIMIT "}\n"                                   \
+    "  - {wait: 15s..20s}\n"                                                                       \
+    "  - {wait: leaders >= 1, within: " PROBE_LIMIT "}\n"                                          \
+    "  - {crash: " victims "}\n"                                                                   \
+    "  - {wait: usable_leaders >= 1, within: " PROBE_LIMIT "}\n"
+
+struct probe {
+    sim_ns startup, failover; /* TIME_NONE: no leader came */
+    uint64_t leaders;         /* the first 64 nodes that have led */
+    bool has_exit;            /* a server ended by itself */
+};
+
+static sim_ns time_of_step(const struct run_result *r, uint32_t step)
+{
+    const bool passed = step < r->step_count && r->steps[step].outcome == STEP_PASSED;
+    return passed ? r->steps[step].end - r->steps[step].begin : TIME_NONE;
+}
+
+static bool probe(struct target *t, uint32_t nodes, const char *rest, uint64_t seed,
+                  struct probe *p, struct failure *failure)
+{
+    struct builder b;
+    struct reading reading = {0};
+    struct run_record record = {0};
+    FILE *out = builder_open(&b, &t->arena);
+    target_write_sections(out, t, nodes, t->base->spares, "latency: 500us..1ms");
+    fputs(rest, out);
+    const char *text = builder_close(&b);
+    const bool good = arena_check(&t->arena, failure) && reading_open(&reading, t, text, failure)
+                      && run_once(reading.scenario, seed, DRAFT_EVENTS_MAX, NULL, &record, failure);
+    *p = (struct probe){.startup = time_of_step(&record.result, STEP_FIRST_LEADER),
+                        .failover = time_of_step(&record.result, STEP_NEXT_LEADER)};
+    for (uint32_t i = 0; i < record.result.leadership_count; i++)
+        p->leaders |= UINT64_C(1) << record.result.leaderships[i].node % 64;
+    p->has_exit = record.server_notes != NULL && record.server_notes->of[SERVER_EXITED].count > 0;
+    if (good && p->leaders == 0 && record.result.step_count > 0 && nodes == t->sizes[0])
+        (void) server_notes_write(stderr, record.server_notes);
+    run_record_free(&record);
+    reading_close(&reading);
+    return good;
+}
+
+/* To two digits. */
+static sim_ns rounded_up(sim_ns time)
+{
+    sim_ns unit = MILLISECOND;
+    while (time > 100 * unit)
+        unit *= 10;
+    return (time + unit - 1) / unit * unit;
+}
+
+static bool measure_failover(struct target *t, struct failure *failure)
+{
+    const char *name = t->base->algorithm->name;
+    const uint64_t seeds = t->timeout > 0 ? 1 : PROBE_SEEDS;
+    sim_ns longest = TIME_NONE;
+    for (uint64_t seed = 1; seed <= seeds; seed++) {
+        struct probe p;
+        if (!probe(t, t->sizes[0], FAILOVER("leader"), seed, &p, failure))
+            return false;
+        if (p.startup == TIME_NONE)
+            return failure_set_user(failure,
+                                    "`%s` had no leader within 5 min without any fault, so `fuzz` "
+                                    "cannot test it; `conclave run quickstart` with the same "
+                                    "options and `--trace -` shows what it does",
+                                    name);
+        t->startup = rounded_up(p.startup > t->startup ? p.startup : t->startup);
+        longest = p.failover > longest ? p.failover : longest;
+    }
+    t->is_measured = t->timeout == 0;
+    if (t->is_measured && longest == TIME_NONE)
+        return failure_set_user(failure,
+                                "`%s` did not replace a crashed leader within 5 min, so `fuzz` "
+                                "cannot measure its election timeout; declare it as `patience`",
+                                name);
+    if (t->is_measured)
+        t->timeout = rounded_up(longest > TIMEOUT_MIN ? longest : TIMEOUT_MIN);
+    return true;
+}
+
+/* A server file may list three members by name. Then more nodes are no members, and a majority of
+ * the nodes is no quorum. */
+static bool check_sizes(struct target *t, struct failure *failure)
+{
+    struct probe p;
+    if (!probe(t, 5, FAILOVER("[n1, n2]"), 1, &p, failure))
+        return false;
+    const bool has_new_leader = p.failover != TIME_NONE && p.leaders >> 2 != 0;
+    if (p.has_exit || !has_new_leader)
+        t->size_count = 1;
+    else if (p.startup > t->startup)
+        t->startup = rounded_up(p.startup);
+    return true;
+}
+
+/* If every isolated node leads, that is a bug. If only some do, they found the cluster, and the
+ * others join it later. Then the members are not what the metrics take them for. */
+static bool check_bootstrap(struct target *t, struct failure *failure)
+{
+    struct probe p;
+    const char *rest = builder_format(&t->arena, "duration: %s\nfaults: [{at: 0s, isolate: all}]\n",
+                                      draft_duration(t->startup + 2 * t->timeout).text);
+    if (!probe(t, t->sizes[0], rest, 1, &p, failure))
+        return false;
+    t->bootstraps = __builtin_popcountll(p.leaders) == 1;
+    if (t->bootstraps)
+        t->can &= ~(uint32_t) (NEEDS_VOTES | CAN_RECOVER);
+    return true;
+}
+
+bool target_calibrate(struct target *t, struct failure *failure)
+{
+    const bool is_server = t->kind >= TARGET_SERVER;
+    if ((is_server || t->timeout == 0) && !measure_failover(t, failure))
+        return false;
+    if (is_server && t->size_count > 1 && !check_sizes(t, failure))
+        return false;
+    return !is_server || !target_can(t, NEEDS_VOTES) || check_bootstrap(t, failure);
+}

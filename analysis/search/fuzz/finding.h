@@ -1,0 +1,29 @@
+/* Turns a run of the search into a regression test: shrinks it, and writes the scenario. */
+#ifndef CONCLAVE_SEARCH_FUZZ_FINDING_H
+#define CONCLAVE_SEARCH_FUZZ_FINDING_H
+
+#include "analysis/search/fuzz/search.h"
+
+/* All texts are in the caller's arena. */
+struct finding {
+    const char *check;   /* the invariant, or the expectation */
+    const char *problem; /* one line */
+    const char *hint;    /* what the check means, in whole sentences; or "" */
+    const char *text;    /* the scenario in the file */
+    const char *leaders; /* of its run, in the order of time */
+    const char *command; /* that runs the file */
+    const char *why;     /* that explains the run */
+    uint32_t nodes, faults, faults_before;
+    uint64_t seed, shrink_runs;
+};
+
+/* Writes the scenario of a failed run to the target's file at once, and again when it is shrunk.
+ * Ctrl-C keeps the smallest one so far. Of a run in which only a server has exited, it writes the
+ * whole scenario. False: *failure says why. */
+bool finding_make(struct finding *f, struct arena *arena, const struct search *s,
+                  struct sample sample, struct failure *failure);
+
+/* Writes a drawn scenario to its file. For a failed assertion, which ends the program. */
+void finding_save(const struct scenario *scenario);
+
+#endif

@@ -1,0 +1,213 @@
+#include "analysis/search/fuzz/search.h"
+
+#include <stdlib.h>
+#include <string.h>
+
+#include "analysis/base/builder.h"
+#include "analysis/base/interrupt.h"
+#include "analysis/runner/batch.h"
+
+#define ROUND 1024u /* scenarios whose results are in memory at once */
+/* Some models need a hundred times as many events for a run as Raft does. */
+#define EVENTS_BUDGET UINT64_C(400000000)
+#define OF_LIVENESS ((uint32_t) (EVENTUAL_LEADER | EVENTUAL_AGREEMENT | HIGHEST_LEADS))
+
+/* Each scenario of a model gets several seeds, which share the cost of reading it and of building
+ * its world. */
+static const struct {
+    uint64_t runs, seeds;
+} budgets[] = {[TARGET_MODEL] = {50000, 4},
+               [TARGET_PROGRAM] = {300, 1},
+               [TARGET_SERVER] = {100, 1},
+               [TARGET_SLOW_STARTER] = {12, 1}};
+
+uint64_t search_default_runs(const struct target *t)
+{
+    return budgets[t->kind].runs;
+}
+
+const char *search_text(struct arena *arena, const struct search *s, struct sample sample)
+{
+    const struct strategy *strategy = strategies[strategy_of(s->target, sample.scenario)];
+    return draft_scenario(arena, s->target, strategy, s->seed, sample.scenario);
+}
+
+const struct expectation *search_failed_expectation(const struct run_record *record)
+{
+    for (uint32_t i = 0; i < record->scenario->expectation_count; i++)
+        if (record->expectations[i].truth == TRUTH_FALSE)
+            return &record->scenario->expectations[i];
+    return NULL;
+}
+
+/* ---- One scenario ---------------------------------------------------------------------------- */
+
+static bool has_note(const struct run_record *record, enum server_note_kind kind)
+{
+    return record->server_notes != NULL && record->server_notes->of[kind].count > 0;
+}
+
+static uint32_t checked_properties(const struct target *t, const struct run_record *record)
+{
+    const struct run_result *r = &record->result;
+    const struct workload *load = &record->scenario->workload;
+    uint32_t unchecked = r->voided.promises;
+    unchecked |= r->liveness_checks == 0 ? OF_LIVENESS : 0;
+    unchecked |= load->interval == 0 || load->guard != GUARD_FENCING ? FENCING_MONOTONIC : 0;
+    unchecked |= load->kind != WORKLOAD_LOCK ? LOCK_TOKEN_INCREASES : 0;
+    unchecked |= load->interval == 0 || !r->knows_the_log ? WRITE_DURABILITY : 0;
+    unchecked |= r->client.read_back != READ_BACK_COMPLETE ? WRITES_SURVIVE : 0;
+    unchecked |= t->kind >= TARGET_SERVER ? LEGAL_CALLS : 0;
+    return t->promises & ~unchecked;
+}
+
+static bool expects(const struct scenario *s, const char *metric)
+{
+    for (uint32_t i = 0; i < s->expectation_count; i++)
+        if (expression_has_metric(s->expectations[i].expression, metric))
+            return true;
+    return false;
+}
+
+static void count_run(struct coverage_of_runs *c, const struct target *t,
+                      const struct run_record *record, struct sample sample)
+{
+    const struct run_result *r = &record->result;
+    /* What a server does without a system call that it needs is no evidence against it. */
+    const bool is_faithful
+        = !has_note(record, SERVER_UNSUPPORTED) && !has_note(record, SERVER_STUCK);
+    const bool is_complete = run_record_is_complete(record) && is_faithful;
+    c->runs++;
+    c->events += r->events;
+    c->faults += r->fault_count;
+    c->elections += r->election_count;
+    c->seconds += (double) r->ended_at / 1e9;
+    c->led += r->leadership_count > 0;
+    c->unfinished += !is_complete;
+    if (is_complete && r->leadership_count > 0)
+        c->properties |= checked_properties(t, record);
+    if (has_note(record, SERVER_EXITED) && c->exits++ == 0)
+        c->first_exit = sample;
+    if (is_faithful && search_failed_expectation(record) != NULL)
+        c->failed = sample;
+}
+
+struct round {
+    struct search *search;
+    uint64_t first; /* among the scenarios of this shard */
+    size_t counted;
+    struct coverage_of_runs results[ROUND];
+};
+
+static uint64_t scenario_number(const struct round *round, size_t task)
+{
+    return (round->first + task) * round->search->shard_count + round->search->shard;
+}
+
+static bool run_seeds(const struct search *s, const struct scenario *scenario, uint64_t number,
+                      struct coverage_of_runs *c, struct failure *failure)
+{
+    const uint64_t seeds = budgets[s->target->kind].seeds;
+    const struct worker_options options = {MEMORY_MAX_DEFAULT, .without_hash = true};
+    struct worker *worker = worker_create_with(scenario, &options);
+    bool good = worker != NULL;
+    if (good)
+        worker_lend(worker);
+    for (uint64_t i = 0; good && i < seeds && number * seeds + i < s->runs && !c->failed.exists;
+         i++) {
+        const struct sample sample = {true, number, scenario->seed + i, number * seeds + i + 1};
+        struct run_record record;
+        good = worker_run(worker, sample.seed, DRAFT_EVENTS_MAX, &record);
+        if (good)
+            count_run(c, s->target, &record, sample);
+        run_record_free(&record);
+    }
+    c->checked_quorum = expects(scenario, "elected_without_quorum");
+    c->checked_stuck = expects(scenario, "stuck_without_leader");
+    worker_free(worker);
+    return good || run_failed(failure);
+}
+
+static bool run_scenario(void *context, size_t task, struct failure *failure)
+{
+    struct round *round = context;
+    const struct search *s = round->search;
+    const uint64_t number = scenario_number(round, task);
+    struct arena arena = {0};
+    struct reading reading = {0};
+    const char *text = search_text(&arena, s, (struct sample){.scenario = number});
+    const bool good = arena_check(&arena, failure)
+                      && reading_open(&reading, s->target, text, failure)
+                      && run_seeds(s, reading.scenario, number, &round->results[task], failure);
+    reading_close(&reading);
+    arena_free(&arena);
+    return good;
+}
+
+/* ---- All scenarios --------------------------------------------------------------------------- */
+
+static bool is_over(const struct search *s)
+{
+    return s->done.failed.exists
+           || (s->has_budget && s->done.events >= EVENTS_BUDGET / s->shard_count);
+}
+
+static bool count_scenario(void *context, size_t task)
+{
+    struct round *round = context;
+    struct search *s = round->search;
+    struct coverage_of_runs *sum = &s->done;
+    const struct coverage_of_runs *c = &round->results[task];
+    round->counted = task + 1;
+    s->runs_of[strategy_of(s->target, scenario_number(round, task))] += c->runs;
+    sum->runs += c->runs;
+    sum->events += c->events;
+    sum->faults += c->faults;
+    sum->elections += c->elections;
+    sum->led += c->led;
+    sum->unfinished += c->unfinished;
+    sum->exits += c->exits;
+    sum->seconds += c->seconds;
+    sum->properties |= c->properties;
+    sum->checked_quorum |= c->checked_quorum && c->runs > 0;
+    sum->checked_stuck |= c->checked_stuck && c->runs > 0;
+    sum->failed = c->failed;
+    if (!sum->first_exit.exists)
+        sum->first_exit = c->first_exit;
+    if (progress_is_due(s->progress))
+        progress_say(s->progress, "%s of %s, no bug so far", phrase_count(sum->runs).text,
+                     phrase_counted(s->runs / s->shard_count, "run").text);
+    return !is_over(s);
+}
+
+static bool run_round(struct round *round, size_t count, struct failure *failure)
+{
+    const struct batch_tasks tasks
+        = {run_scenario, round, count, round->search->jobs, .finish = count_scenario};
+    round->counted = 0;
+    memset(round->results, 0, count * sizeof *round->results);
+    if (batch_run_tasks(&tasks, failure))
+        return true;
+    if (!interrupt_came())
+        return false;
+    failure_clear(failure);
+    /* Another thread may have found a bug in a later scenario. */
+    for (size_t task = round->counted; task < count && count_scenario(round, task); task++)
+        continue;
+    return true;
+}
+
+bool search_run(struct search *s, struct failure *failure)
+{
+    const uint64_t seeds = budgets[s->target->kind].seeds, all = (s->runs + seeds - 1) / seeds;
+    const uint64_t mine = all > s->shard ? (all - s->shard - 1) / s->shard_count + 1 : 0;
+    struct round *round = calloc(1, sizeof *round);
+    if (round == NULL)
+        return failure_set(failure, "out of memory");
+    bool good = true;
+    round->search = s;
+    for (; good && round->first < mine && !is_over(s) && !interrupt_came(); round->first += ROUND)
+        good = run_round(round, mine - round->first < ROUND ? mine - round->first : ROUND, failure);
+    free(round);
+    return good;
+}

@@ -1,0 +1,52 @@
+/* Draws scenarios and runs them, until one run fails. The result does not depend on the number of
+ * jobs. */
+#ifndef CONCLAVE_SEARCH_FUZZ_SEARCH_H
+#define CONCLAVE_SEARCH_FUZZ_SEARCH_H
+
+#include "analysis/base/progress.h"
+#include "analysis/base/run_record.h"
+#include "analysis/base/server_notes.h"
+#include "analysis/search/fuzz/strategy.h"
+
+/* One run of a search. */
+struct sample {
+    bool exists;
+    uint64_t scenario; /* its number for draft_scenario() */
+    uint64_t seed;
+    uint64_t run; /* counts the runs of all shards, from 1 */
+};
+
+/* What some runs have tested. */
+struct coverage_of_runs {
+    uint64_t runs, events, faults, elections;
+    uint64_t led;        /* runs that had a leader */
+    uint64_t unfinished; /* runs that a limit ended, or that Conclave could not simulate */
+    uint64_t exits;      /* runs in which a server ended by itself */
+    double seconds;      /* simulated */
+    uint32_t properties; /* set of enum property: promised and checked in some run */
+    bool checked_quorum, checked_stuck;
+    struct sample failed, first_exit;
+};
+
+struct search {
+    const struct target *target;
+    uint64_t seed, runs, shard, shard_count;
+    bool has_budget; /* it also ends after a number of events, because the user gave no --runs */
+    unsigned jobs;
+    struct progress *progress;
+
+    struct coverage_of_runs done;
+    uint64_t runs_of[STRATEGY_COUNT];
+};
+
+/* The number of runs that suits the cost of the target. */
+uint64_t search_default_runs(const struct target *t);
+/* False: *failure says why. After Ctrl-C, it is true, and `done` has the finished runs. */
+bool search_run(struct search *s, struct failure *failure);
+
+/* The scenario of a sample, as in builder.h. */
+const char *search_text(struct arena *arena, const struct search *s, struct sample sample);
+/* The first expectation that the run shows to be false, or NULL. */
+const struct expectation *search_failed_expectation(const struct run_record *record);
+
+#endif

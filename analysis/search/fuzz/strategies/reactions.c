@@ -1,0 +1,56 @@
+/* Many bugs need a fault in the moment after a vote or a win, which random times rarely hit. */
+#include "analysis/search/fuzz/strategy.h"
+
+/* Without elections, there is nothing to react to. */
+static const struct move upsets[] = {
+    {"crash: leader", 2, CAN_RESTART_OFTEN, MOVE_RESTARTS_ONE},
+    {"crash: leader", 1, 0, MOVE_RESTARTS_ONE},
+    {"isolate: leader", 4, CAN_CUT, MOVE_LASTS},
+    {"pause: leader", 2, CAN_PAUSE, MOVE_LASTS},
+    {"block: {from: leader, to: follower}", 2, CAN_CUT, MOVE_LASTS},
+};
+
+static const struct move actions[] = {
+    {"any leads", 3, 0, MOVE_IS_INSTANT},
+    {"any campaigns", 2, 0, MOVE_IS_INSTANT},
+    {"any votes", 2, SHOWS_VOTES, MOVE_IS_INSTANT},
+    {"any sends election", 1, SHOWS_ELECTION_MESSAGES, MOVE_IS_INSTANT},
+    {"any receives election", 1, SHOWS_ELECTION_MESSAGES, MOVE_IS_INSTANT},
+    {"any syncs", 1, SHOWS_SYNCS, MOVE_IS_INSTANT},
+};
+
+static const struct move answers[] = {
+    {"crash: it", 8, CAN_RESTART_OFTEN, MOVE_RESTARTS_ONE},
+    {"crash: follower", 3, CAN_RESTART_OFTEN, MOVE_RESTARTS_ONE},
+    {"isolate: it", 3, CAN_CUT, MOVE_LASTS},
+    {"partition: halves", 1, CAN_CUT, MOVE_LASTS},
+    {"hold: {from: it, to: all}", 3, CAN_CUT, MOVE_LASTS},
+    {"hold: {from: all, to: it}", 3, CAN_CUT, MOVE_LASTS},
+    {"pause: it", 2, CAN_PAUSE, MOVE_LASTS},
+    {"disk_stall: it", 1, CAN_STALL, MOVE_LASTS},
+    {"stop: it", 1, 0, MOVE_RESTARTS_ONE},
+};
+
+static void add_reaction(struct draft *d)
+{
+    static const unsigned chances[] = {10, 30, 70};
+    const struct move *action = DRAFT_MOVE(d, actions);
+    const struct move *answer = DRAFT_MOVE(d, answers);
+    const unsigned chance = DRAFT_PICK(d, chances);
+    const bool is_quick = answer->kind == MOVE_RESTARTS_ONE && !draft_one_in(d, 3);
+    const struct span length = is_quick ? SPAN_INSTANT : draft_any_length(d);
+    draft_add(d, phrase_format("when: %s, chance: %u%%", action->text, chance).text, answer,
+              length);
+}
+
+static void draw(struct draft *d)
+{
+    draft_hardships(d);
+    draft_repeat(d, DRAFT_MOVE(d, upsets), (struct span){1500, 4000}, (struct span){1000, 2500});
+    draft_rhythms(d, draft_below(d, 3));
+    for (uint32_t left = 1 + draft_below(d, 2); left > 0; left--)
+        add_reaction(d);
+}
+
+const struct strategy reactions_strategy
+    = {"reactions", "faults right after a vote, a candidacy or a win", 5, 0, draw};

@@ -1,0 +1,311 @@
+#include "analysis/search/fuzz/target.h"
+
+#include <inttypes.h>
+#include <string.h>
+
+#include "analysis/base/builder.h"
+#include "analysis/base/origins.h"
+#include "analysis/search/shrink/sketch.h"
+#include "scenarios/language/read/catalog.h"
+#include "scenarios/language/read/reader.h"
+#include "scenarios/language/text/units.h"
+#include "sim/cluster/needs.h"
+#include "sim/cluster/times.h"
+#include "sim/observe/assumptions.h"
+#include "sim/observe/minority_wins.h"
+#include "sim/observe/stuck.h"
+
+/* Each list has NULL at the end. --set can pin the keys of the first one. */
+static const char *const drawn_sections[] = {"network", "disk", "clock", "workload", NULL};
+static const char *const fault_sections[]
+    = {"duration", "settle", "heal", "faults", "chaos", "hiccups", "steps", "campaigns", NULL};
+static const char *const other_sections[]
+    = {"scenario", "about",    "seed",    "expect",  "draw",
+       "variants", "observed", "assumed", "cluster", "leader_change_cost",
+       NULL};
+
+/* `split_brain_time` and `split_brain_events` are missing: they count stale leaders, too. */
+static const char *const safety_metrics[] = {"split_brain",
+                                             "effective_split_brain_time",
+                                             "stale_writes",
+                                             "lost_writes",
+                                             "double_grants",
+                                             "double_grant_time",
+                                             "stale_lock_writes",
+                                             "elected_without_quorum",
+                                             NULL};
+
+/* Whether the first part of a dotted key is in the list. */
+static bool is_among(const char *key, const char *const *list)
+{
+    const size_t length = strcspn(key, ".");
+    for (; *list != NULL; list++)
+        if (strlen(*list) == length && strncmp(key, *list, length) == 0)
+            return true;
+    return false;
+}
+
+/* ---- What stays of the scenario -------------------------------------------------------------- */
+
+static void keep_sections(struct target *t)
+{
+    const struct yaml *root = scenario_tree(t->base);
+    struct builder b;
+    FILE *out = builder_open(&b, &t->arena);
+    for (const struct yaml_entry *e = root->entries; e < root->entries + root->count; e++) {
+        const char *key = e->key->text;
+        const bool is_of_another = catalog_find(key) != NULL && !sketch_runs(t->base, key);
+        if (is_of_another || is_among(key, drawn_sections) || is_among(key, fault_sections)
+            || is_among(key, other_sections) || yaml_is_empty(e->value))
+            continue;
+        yaml_write(out, e->key);
+        fputs(": ", out);
+        yaml_write(out, e->value);
+        fputc('\n', out);
+    }
+    t->sections = builder_close(&b);
+}
+
+static void keep_cluster(struct target *t)
+{
+    static const char *const counts[] = {"nodes", "spares", NULL};
+    const struct yaml *cluster = yaml_find(scenario_tree(t->base), "cluster", NULL);
+    struct builder b;
+    FILE *out = builder_open(&b, &t->arena);
+    for (uint32_t i = 0; cluster != NULL && i < cluster->count; i++) {
+        const struct yaml_entry *e = &cluster->entries[i];
+        if (is_among(e->key->text, counts) || yaml_is_empty(e->value))
+            continue;
+        fprintf(out, ", %s: ", e->key->text);
+        yaml_write(out, e->value);
+    }
+    t->cluster = builder_close(&b);
+}
+
+static bool keep_pins(struct target *t, struct failure *failure)
+{
+    unsigned count;
+    const struct override *changes = scenario_overrides(t->base, &count);
+    t->pins = arena_array(&t->arena, (size_t) count + 1, sizeof *t->pins);
+    for (unsigned i = 0; t->pins != NULL && i < count; i++) {
+        if (is_among(changes[i].key, fault_sections))
+            return failure_set_user(failure,
+                                    "--set %s: `fuzz` draws the faults and the length of each run; "
+                                    "`conclave hunt` searches with your own",
+                                    changes[i].key);
+        if (is_among(changes[i].key, drawn_sections))
+            t->pins[t->pin_count++] = changes[i];
+        t->keeps_cluster |= is_among(changes[i].key, (const char *const[]){"cluster", NULL});
+    }
+    return true;
+}
+
+/* Whether the expectation reads only metrics of safety, and allows none of their problems. Any
+ * other limit suits only the faults of its own scenario. */
+static bool is_about_safety(const struct expectation *e, struct metric_value *values)
+{
+    if (e->sometimes)
+        return false;
+    for (uint32_t i = 0; i < metric_count(); i++) {
+        const char *name = metric_infos[i].name;
+        if (expression_has_metric(e->expression, name) && !is_among(name, safety_metrics))
+            return false;
+        values[i] = (struct metric_value){.defined = true};
+    }
+    if (expression_evaluate(e->expression, values) != TRUTH_TRUE)
+        return false;
+    for (uint32_t i = 0; i < metric_count(); i++)
+        values[i].lo = values[i].hi = metric_infos[i].unit == UNIT_SECONDS ? 1e-9 : 1;
+    return expression_evaluate(e->expression, values) == TRUTH_FALSE;
+}
+
+static void keep_expectations(struct target *t)
+{
+    const uint32_t count = scenario_expect_count(t->base);
+    struct metric_value *values = arena_array(&t->arena, metric_count(), sizeof *values);
+    t->expectations = arena_array(&t->arena, (size_t) count + 1, sizeof *t->expectations);
+    for (uint32_t i = 0; !t->arena.failed && i < count; i++)
+        if (is_about_safety(&t->base->expectations[i], values))
+            t->expectations[t->expectation_count++] = t->base->expectations[i].text;
+}
+
+/* ---- What the code can do -------------------------------------------------------------------- */
+
+static uint32_t promises_of(const struct scenario *s)
+{
+    struct assumptions a;
+    assumptions_open(&a, s);
+    return a.promises;
+}
+
+static bool has_check_quorum(const struct scenario *s)
+{
+    static const char name[] = "check_quorum";
+    const struct field *f = catalog_option(s->algorithm, name, strlen(name));
+    for (node_id id = 0; id < s->nodes; id++)
+        if (f == NULL || f->type != FIELD_BOOL
+            || !*(const bool *) ((const char *) s->configs[id] + f->offset))
+            return false;
+    return true;
+}
+
+static bool has_election_messages(const struct algorithm *a)
+{
+    for (uint32_t i = 0; i < a->message_count; i++)
+        if (a->messages[i].for_election)
+            return !a->sends_bytes;
+    return false;
+}
+
+static bool can_change_members(const struct target *t)
+{
+    const struct member_rules *rules = t->base->algorithm->members;
+    if (t->keeps_cluster)
+        return t->base->spares > 0;
+    return rules != NULL && (rules->check == NULL || rules->check(t->base->config) == NULL);
+}
+
+static uint32_t provided(bool condition, enum ability ability)
+{
+    return condition ? (uint32_t) ability : 0;
+}
+
+static uint32_t abilities_of(const struct target *t)
+{
+    const struct scenario *s = t->base;
+    const struct algorithm *a = s->algorithm;
+    const bool is_model = t->kind == TARGET_MODEL, is_server = t->kind >= TARGET_SERVER;
+    const bool is_asynchronous = (a->assumptions & ASSUMES_SYNCHRONY) == 0;
+    const bool has_disk = a->durable_size > 0 || a->durable_size_with != NULL;
+    const bool has_tcp = s->transport == TRANSPORT_TCP || is_server;
+    /* A node that campaigns on command votes for itself, although it may owe a lease. */
+    const bool has_lease = (t->promises & (LEASE_EXCLUSIVE | ONE_LEADER)) != 0;
+    /* Few programs promise liveness. But one that needs a quorum is made to fail over. */
+    const bool is_live
+        = (t->promises & EVENTUAL_LEADER) != 0 || (!is_model && needs_of(s).what != NEEDS_NOBODY);
+    return provided(is_asynchronous, CAN_CUT)
+           | provided(is_asynchronous && (a->assumptions & ASSUMES_NO_PAUSE) == 0, CAN_PAUSE)
+           | provided(is_asynchronous && (has_disk || is_server), CAN_STALL)
+           | provided(has_tcp || a->machine_keeps_office, CAN_KILL)
+           | provided((a->assumptions & ASSUMES_DURABLE_STORAGE) == 0, CAN_WIPE)
+           | provided(is_model, CAN_JUMP) | provided((a->obeys & OBEYS_TRANSFER) != 0, CAN_TRANSFER)
+           | provided((a->obeys & OBEYS_CAMPAIGN) != 0 && !has_lease, CAN_CAMPAIGN)
+           | provided(is_asynchronous && !has_tcp && a->message_count > 0, CAN_FILTER)
+           | provided(can_change_members(t), CAN_CHANGE_MEMBERS)
+           | provided(s->services > 0 && !is_server, CAN_LOSE_STORE)
+           | provided(t->kind != TARGET_SLOW_STARTER, CAN_RESTART_OFTEN)
+           | provided(is_live, CAN_RECOVER) | provided(has_check_quorum(s), CAN_CHECK_QUORUM)
+           | provided((a->view_lacks & VIEW_VOTE) == 0, SHOWS_VOTES)
+           | provided(has_disk && !is_server, SHOWS_SYNCS)
+           | provided(has_election_messages(a), SHOWS_ELECTION_MESSAGES)
+           | provided(minority_wins_apply(s), NEEDS_VOTES);
+}
+
+static enum target_kind kind_of(const struct scenario *s)
+{
+    const struct plugin_origin *origin = plugin_origin_of(s);
+    if (origin == NULL || origin->program == NULL)
+        return TARGET_MODEL;
+    if (origin->starts_slowly)
+        return TARGET_SLOW_STARTER;
+    return s->algorithm->sends_bytes ? TARGET_SERVER : TARGET_PROGRAM;
+}
+
+/* A size counts if the options allow it, and if the code promises the same for it. */
+static void find_sizes(struct target *t)
+{
+    t->sizes[t->size_count++] = scenario_first_members(t->base);
+    for (uint32_t nodes = TARGET_NODES_MIN + 1; !t->keeps_cluster && nodes <= TARGET_NODES_MAX;
+         nodes++) {
+        struct diagnostics wrong = {0};
+        const struct override size
+            = {"cluster.nodes", builder_format(&t->arena, "%" PRIu32, nodes)};
+        struct scenario *s = scenario_changed(t->base, &size, 1, &wrong);
+        if (s != NULL && promises_of(s) == t->promises)
+            t->sizes[t->size_count++] = nodes;
+        t->arena.failed |= wrong.out_of_memory;
+        scenario_free(s);
+        diagnostics_clear(&wrong);
+    }
+}
+
+bool target_open(struct target *t, const struct scenario *base, const char *file,
+                 bool keeps_cluster, struct failure *failure)
+{
+    *t = (struct target){.base = base,
+                         .file = file,
+                         .kind = kind_of(base),
+                         .promises = promises_of(base),
+                         .keeps_cluster = keeps_cluster};
+    if (!keep_pins(t, failure))
+        return false;
+    keep_sections(t);
+    keep_cluster(t);
+    keep_expectations(t);
+    find_sizes(t);
+    t->can = abilities_of(t);
+    for (node_id id = 0; base->algorithm->patience != NULL && id < base->nodes; id++) {
+        const sim_ns patience = base->algorithm->patience(base->configs[id], base->nodes);
+        t->timeout = patience > t->timeout ? patience : t->timeout;
+    }
+    if (t->timeout > DAY)
+        return failure_set_user(failure, "`fuzz` needs an election timeout of at most one day");
+    return arena_check(&t->arena, failure);
+}
+
+void target_close(struct target *t)
+{
+    arena_free(&t->arena);
+}
+
+sim_ns target_outage_limit(const struct target *t, uint32_t nodes)
+{
+    const struct algorithm *a = t->base->algorithm;
+    const sim_ns promised
+        = a->liveness_bound != NULL ? a->liveness_bound(t->base->config, nodes) : 0;
+    const sim_ns timeout = t->is_measured && t->timeout < times_timeout(t->base)
+                               ? times_timeout(t->base) /* the metric knows no better */
+                               : t->timeout;
+    return promised > STUCK_TIMEOUTS * timeout ? promised : STUCK_TIMEOUTS * timeout;
+}
+
+/* ---- Scenarios ------------------------------------------------------------------------------- */
+
+void target_write_sections(FILE *out, const struct target *t, uint32_t nodes, uint32_t spares,
+                           const char *conditions)
+{
+    const struct scenario *s = t->base;
+    char keep_alive[UNIT_TEXT_MAX];
+    fprintf(out, "scenario: Found by conclave fuzz\n%scluster: {nodes: %" PRIu32, t->sections,
+            nodes);
+    if (spares > 0)
+        fprintf(out, ", spares: %" PRIu32, spares);
+    fprintf(out, "%s}\nnetwork: {%s%s", t->cluster, conditions, s->fifo ? ", order: fifo" : "");
+    write_duration(keep_alive, s->keep_alive);
+    if (s->transport == TRANSPORT_TCP)
+        fprintf(out, ", transport: tcp, keep_alive: %s", keep_alive);
+    fputs("}\n", out);
+}
+
+bool reading_open(struct reading *r, const struct target *t, const char *text,
+                  struct failure *failure)
+{
+    struct diagnostics wrong = {0};
+    r->document = document_open(&(struct source){t->file, text, strlen(text)}, &wrong);
+    r->scenario = r->document == NULL
+                      ? NULL
+                      : document_scenario(r->document, NULL, t->pins, t->pin_count, NULL, &wrong);
+    if (r->scenario == NULL && (wrong.count == 0 || wrong.out_of_memory))
+        (void) failure_set(failure, "out of memory");
+    else if (r->scenario == NULL)
+        (void) failure_set_user(failure, "the settings do not fit a scenario that `fuzz` drew: %s",
+                                wrong.items[0].message);
+    diagnostics_clear(&wrong);
+    return r->scenario != NULL;
+}
+
+void reading_close(struct reading *r)
+{
+    scenario_free(r->scenario);
+    document_free(r->document);
+}

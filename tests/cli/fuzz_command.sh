@@ -1,0 +1,63 @@
+#!/usr/bin/env bash
+# fuzz_command.sh CONCLAVE: `fuzz` finds planted bugs and writes a test for them, and raises no false alarm.
+source "$(dirname "$0")/../library"
+cd "$work"
+export CONCLAVE_SCENARIOS=$root/scenarios
+${CC:-cc} -std=c17 -shared -fPIC -I"$root" -I"$(dirname "$conclave")/generated/headers" "$root/tests/plugin/votes.c" -o votes.so
+votes=(--plugin ./votes.so)
+bug=("${votes[@]}" --set votes.mistake=never_writes)
+
+# The test that it writes fails with the bug, and passes without it.
+ends_with 1 fuzz "${bug[@]}" --jobs 1 --json --junit fuzz.xml
+is bug.file votes-bug.yaml
+is timeout_measured 1
+holds "j ->> '\$.bug.faults' <= 5"
+inside fuzz.xml says '<failure' 'conclave run votes-bug.yaml'
+ends_with 1 run votes-bug.yaml "${votes[@]}"
+ends_with 0 run votes-bug.yaml "${votes[@]}" --set votes.mistake=none
+
+# More jobs give the same test, and the first test stays.
+ends_with 1 fuzz "${bug[@]}" --jobs 3
+says 'Found a bug' 'Wrote votes-bug-2.yaml'
+cmp <(grep -v '^#' votes-bug.yaml) <(grep -v '^#' votes-bug-2.yaml) || fail "the number of jobs changes the test"
+
+# Without a bug, it says what it checked, and writes nothing. Shards divide the runs.
+ends_with 0 fuzz "${votes[@]}" --runs 42 -o none.yaml
+says 'No bug found in 42 runs' 'vote_once' 'elected_without_quorum'
+omits 'Warning' 'stuck_without_leader' ' members '
+[ ! -e none.yaml ] || fail "there is a test without a bug"
+ends_with 0 fuzz "${votes[@]}" --runs 42 --shard 0/2 --json
+first=$(json runs)
+ends_with 0 fuzz "${votes[@]}" --runs 42 --shard 1/2 --json
+is runs $((42 - first))
+
+# It uses only faults that the code claims to survive, and warns if it can check little.
+ends_with 0 fuzz --set algorithm=bully --runs 12
+says 'Not tried: partitions'
+ends_with 0 fuzz --set algorithm=vrrp --runs 12 --quiet
+says 'Warning: no safety invariant was checked'
+
+# Of a scenario, it keeps the cluster and the expectations that allow no problem of safety.
+echo '{duration: 9s, algorithm: vrrp, cluster: {nodes: 2}, faults: [{at: 1s, crash: leader}],
+  expect: [downtime.max < 1ms, split_brain_time == 0s, stale_writes < 5, split_brain == 0]}' >own.yaml
+ends_with 1 fuzz own.yaml --json
+is bug.check 'split_brain == 0'
+is bug.nodes 2
+
+refuses 'say what to test' fuzz
+refuses 'draws the faults' fuzz --set algorithm=raft --set chaos.faults=3
+refuses 'above 0' fuzz --set algorithm=raft --runs 0
+
+in_ci || exit 0
+for mistake in counts_twice counts_old clears_vote answers_early; do
+    ends_with 1 fuzz "${votes[@]}" --set votes.mistake=$mistake -o bug.yaml
+    ends_with 0 run bug.yaml "${votes[@]}" --set votes.mistake=none
+done
+runs=24
+if thorough; then runs=2000; fi
+while read -r algorithm; do
+    ends_with 0 fuzz --set algorithm="$algorithm" --runs $runs
+done < <(grep -oP '^ *X\(\K[a-z_]+' "$root/algorithms/registry.c")
+for system in $(system_names); do
+    ends_with 0 fuzz --set system="$system" --runs $runs
+done
