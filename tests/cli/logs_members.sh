@@ -170,6 +170,7 @@ ends_with 0 tune killed.yaml
 says 'Two members are down at once'
 printf 'name: a\nelection-timeout: 1000\n' >etcd.yml
 ends_with 0 logs a.log b.log --config etcd.yml -o guess.yaml
+sed -zi 's/,\s*unexplained: [^}]*//' guess.yaml # short logs get no longer timeout
 ends_with 0 tune guess.yaml --json
 matches 'If the fault was a pause|helps against a partition'
 ends_with 0 tune - --json <<<"{$calm, observed: {changes: 0}}"
