@@ -68,9 +68,10 @@ struct initial_state {
     uint64_t term;
     const uint32_t *log; /* the term of each entry, from index 1 on; none of them is committed */
     uint32_t log_length;
+    uint32_t vote; /* in `term`: the node_id of the candidate plus 1; 0: none */
 };
 /* For on_start(). All zero if the scenario gives none, if the node has a durable state of its own,
- * or after a wipe. Only for algorithms that declare OBEYS_INITIAL_TERM or OBEYS_INITIAL_LOG. */
+ * or after a wipe. Only for algorithms that declare OBEYS_INITIAL_TERM. */
 struct initial_state node_initial_state(const struct node *n);
 
 /* The time on this node's monotonic clock, in nanoseconds. It never goes back, but may run too fast
@@ -238,7 +239,8 @@ enum obedience {
     OBEYS_CAMPAIGN = 1u << 2,         /* it has on_campaign() */
     OBEYS_MANUAL_CAMPAIGNS = 1u << 3, /* it asks node_may_campaign() */
     OBEYS_INITIAL_TERM = 1u << 4,     /* it begins with the term of node_initial_state() */
-    OBEYS_INITIAL_LOG = 1u << 5       /* … and with its log */
+    OBEYS_INITIAL_LOG = 1u << 5,      /* … and with its log */
+    OBEYS_INITIAL_VOTE = 1u << 6      /* … and with its vote */
 };
 
 /* Scenarios call a message by its name in the paper. An algorithm that has another name for the
@@ -525,6 +527,9 @@ struct algorithm {
     bool sends_bytes;
     /* After the services comes one more node, which writes and reads: see sim/workload/client.h. */
     bool has_client;
+    /* Where it replaces the algorithm of a scenario, it takes over those of that algorithm's
+     * options that it has, too. */
+    bool inherits_options;
 };
 
 extern const struct algorithm *const algorithms[]; /* algorithms/registry.c; NULL at the end */

@@ -592,7 +592,7 @@ const struct algorithm hashicorp_raft_algorithm = {
     .members = &hashicorp_member_rules,
     .refuses_clients = true,
     .obeys = OBEYS_TRANSFER | OBEYS_CAMPAIGN | OBEYS_MANUAL_CAMPAIGNS | OBEYS_INITIAL_TERM
-             | OBEYS_INITIAL_LOG,
+             | OBEYS_INITIAL_LOG | OBEYS_INITIAL_VOTE,
     .on_campaign = on_campaign,
     .aliases = raft_aliases,
 };

@@ -308,7 +308,7 @@ const struct algorithm raft_algorithm = {
     .timing = timing,
     .members = &raft_member_rules,
     .obeys = OBEYS_TRANSFER | OBEYS_FORGET_LEADER | OBEYS_CAMPAIGN | OBEYS_MANUAL_CAMPAIGNS
-             | OBEYS_INITIAL_TERM | OBEYS_INITIAL_LOG,
+             | OBEYS_INITIAL_TERM | OBEYS_INITIAL_LOG | OBEYS_INITIAL_VOTE,
     .on_campaign = raft_on_campaign,
     .aliases = raft_aliases,
 };

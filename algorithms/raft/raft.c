@@ -233,6 +233,7 @@ static void take_initial_state(struct raft *r, struct node *self)
 {
     const struct initial_state initial = node_initial_state(self);
     r->durable.term = initial.term;
+    r->durable.voted_for = initial.vote == 0 ? NODE_NONE : initial.vote - 1;
     for (uint32_t i = 0; i < initial.log_length; i++) {
         const bool has_room = raft_log_append(&r->durable.log, self, initial.log[i], 1);
         sim_assert(has_room);

@@ -38,5 +38,5 @@ bool run_record_failed(const struct run_record *record)
     for (uint32_t i = 0; i < s->expectation_count; i++)
         if (!s->expectations[i].sometimes && record->expectations[i].truth != TRUTH_TRUE)
             return true;
-    return run_record_broken(record) > 0 || record->result.status != WORLD_ENDED;
+    return run_record_broken(record) > 0 || !run_record_is_complete(record);
 }

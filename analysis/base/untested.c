@@ -145,6 +145,8 @@ const char *untested_expectation(const struct run_record *record, uint32_t expec
                                                                      : NULL;
     if (o->measured)
         return NULL;
+    if (record->result.status == WORLD_BROKEN_RULE)
+        return "the run ended early";
     const char *reason = expectation_cannot_fail(record->scenario, expectation);
     return reason != NULL ? reason : "the run had nothing to measure";
 }

@@ -85,7 +85,8 @@ static bool add_steps(struct events *e, const struct step_row *rows)
         const struct scenario_step *step = &e->record->scenario->steps[e->next_step];
         const bool is_failed_step
             = &e->record->result.steps[e->next_step] == steps_failed(&e->record->result);
-        const bool acts = step->kind == STEP_FAULT || step->kind == STEP_END;
+        const bool acts
+            = step->kind == STEP_FAULT || step->kind == STEP_END || step->kind == STEP_WRITE;
         if (is_failed_step)
             return row->outcome < STEP_PASSED;
         if (row->outcome < (acts ? STEP_UNDER_WAY : STEP_PASSED))

@@ -223,6 +223,10 @@ enum exit_status programs_end(enum exit_status status)
         else if (p->failed_runs > 1)
             (void) cli_say("%" PRIu64 " runs ended early, because `%s` failed", p->failed_runs,
                            p->command);
+        if (p->excused_runs > 0)
+            (void) cli_say("`%s` crashed in %s after a broken assumption, such as a wiped disk; "
+                           "that is no violation",
+                           p->command, phrase_counted(p->excused_runs, "run").text);
         if (p->unsupported_runs > 0)
             status = cli_fail(EXIT_MACHINE, "%s of `%s` could not be simulated to the end",
                               phrase_counted(p->unsupported_runs, "run").text, p->command);

@@ -89,6 +89,7 @@ void describe_json_algorithm(const struct algorithm *a)
     json_end(&j, ']');
     techniques_put_of(&j, a);
     put_set(&j, "promises", properties_promised(a->promises), property_infos);
+    put_set(&j, "invariants", properties_promised(a->promises), property_infos);
     put_set(&j, "assumes", a->assumptions, assumption_infos);
     end(&j);
 }

@@ -46,7 +46,8 @@
     {NULL, "failed_step.line", "its line in the scenario"}, \
     {NULL, "failed_step.text", "the step as written"}, \
     {NULL, "failed_step.at_ns", "when it failed"}, \
-    {NULL, "failed_step.reason", "false, timed_out, nobody, missed or too_late"}, \
+    {NULL, "failed_step.reason", "false, timed_out, nobody, missed, too_late or no_leader"}, \
+    {NULL, "failed_step.setup", "whether the step only sets the test up"}, \
     {NULL, "failed_step.nodes[].node", "each node, with its state at that time"}, \
     {NULL, "failed_step.nodes[].role", "as in conditions; null: the node is down"}, \
     {NULL, "failed_step.nodes[].paused", "whether it is paused"}, \
@@ -62,6 +63,7 @@
     {NULL, "scenarios[].command", "repeats its first failure; or null"}, \
     {NULL, "scenarios[].runs", "number of its runs"}, \
     {NULL, "scenarios[].failed_runs", "number of those that failed"}, \
+    {NULL, "scenarios[].setup_failures", "number of failed runs that could not set up"}, \
     {NULL, "outcomes.passed", "number of scenarios that passed"}, \
     {NULL, "outcomes.failed", "number of those that failed"}, \
     {NULL, "outcomes.skipped", "number of those that the algorithm cannot obey"}, \

@@ -282,9 +282,9 @@ const struct topic language_topics[] = {
      "Faults can overlap. A fault ends after its `for`, or when `settle` begins. `conclave "
      "describe selectors` explains words like `follower`.\n",
      print_faults},
-    {"steps", "a test as a story: faults, waits and checks, one after the other",
-     "`steps:` is a list. Each entry is a fault without `at`, or `wait`, `check`, `pick` or "
-     "`end`:\n"
+    {"steps", "a scripted test: faults, waits and checks, one after the other",
+     "`steps:` is a list. Each entry is a fault without `at`, or `wait`, `given`, `check`, "
+     "`pick`, `write` or `end`:\n"
      "\n"
      "  steps:\n"
      "    - wait: leaders == 1\n"

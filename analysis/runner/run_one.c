@@ -231,6 +231,9 @@ static struct expectation_outcome outcome_of_step(const struct step_row *row)
 static void evaluate(struct run_record *record)
 {
     const struct scenario *s = record->scenario;
+    /* A program has crashed after a broken assumption. What that leaves undecided is skipped. */
+    const bool is_excused
+        = record->result.status == WORLD_BROKEN_RULE && run_record_broken(record) == 0;
     for (uint32_t i = 0; i < s->expectation_count; i++) {
         const struct expression *e = s->expectations[i].expression;
         struct expectation_outcome *outcome = &record->expectations[i];
@@ -244,6 +247,8 @@ static void evaluate(struct run_record *record)
             *outcome = outcome_of_step(&record->result.steps[s->expectations[i].step - 1]);
         else if (steps_failed(&record->result) != NULL) /* this is only a part of the run */
             *outcome = (struct expectation_outcome){.truth = TRUTH_UNDECIDED};
+        else if (is_excused && outcome->truth == TRUTH_UNDECIDED)
+            *outcome = (struct expectation_outcome){.truth = TRUTH_TRUE, .measured = false};
     }
 }
 

@@ -16,6 +16,7 @@
 #include "analysis/store/path.h"
 #include "analysis/store/writer.h"
 #include "scenarios/language/read/variants.h"
+#include "sim/steps/step.h"
 
 struct suite {
     const struct run_request *run; /* one of these two is NULL */
@@ -71,6 +72,17 @@ static void note_failure(struct suite *s, const struct run_record *record, struc
     c->outcome = SUITE_FAILED;
     c->detail = builder_close(&b);
     c->command = run_repeat_command(&s->arena, s->run, record);
+}
+
+/* The report shows the first run that breaks the rule, or else the first that could not set up. */
+static void count_failure(struct suite *s, const struct run_record *record, struct suite_case *c)
+{
+    const bool is_setup = steps_failed_in_setup(record->scenario, &record->result)
+                          && run_record_broken(record) == 0;
+    if (is_setup ? c->failed_runs == 0 : c->failed_runs == c->setup_failures)
+        note_failure(s, record, c);
+    c->failed_runs++;
+    c->setup_failures += is_setup;
 }
 
 static void note_tests(struct suite *s, const struct run_record *record, bool strict,
@@ -190,8 +202,8 @@ static bool take_run(struct suite *s, struct run_record *record, struct sums *su
     const bool strict = s->strict && (untested_any(&untested) || skips);
     if (s->junit != NULL)
         note_tests(s, record, strict, c);
-    if (!summary_passes(record, strict) && c->failed_runs++ == 0)
-        note_failure(s, record, c);
+    if (!summary_passes(record, strict))
+        count_failure(s, record, c);
     return s->store == NULL || store_write(s->store, record, 0, &id, &s->failure);
 }
 

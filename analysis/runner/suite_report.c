@@ -42,6 +42,16 @@ static void print_lines(const char *lines, const char *indent, FILE *out)
     }
 }
 
+static bool could_not_set_up(const struct suite_case *c)
+{
+    return c->failed_runs > 0 && c->setup_failures == c->failed_runs;
+}
+
+static const char *verb_of(const struct suite_case *c)
+{
+    return could_not_set_up(c) ? "could not set up" : "failed";
+}
+
 static void print_single(const struct suite_case *c, FILE *out)
 {
     print_lines(c->untested, "", out);
@@ -53,8 +63,8 @@ static void print_single(const struct suite_case *c, FILE *out)
         fprintf(out, "\nPASS: %s\n", phrase_counted(c->runs, "run").text);
         return;
     }
-    fprintf(out, "\nFAIL: failed in %" PRIu64 " of %s. The first failure:\n", c->failed_runs,
-            phrase_counted(c->runs, "run").text);
+    fprintf(out, "\nFAIL: %s in %" PRIu64 " of %s. The first failure:\n", verb_of(c),
+            c->failed_runs, phrase_counted(c->runs, "run").text);
     print_lines(c->detail, "  ", out);
     fprintf(out, "Repeat it: %s\n", c->command);
 }
@@ -72,9 +82,10 @@ void suite_print_case(const struct suite_report *r, FILE *out)
         return;
     }
     print_folder(r, out);
-    fprintf(out, "  %-6s %s", outcomes[c->outcome].mark, c->title);
+    fprintf(out, "  %-6s %s", could_not_set_up(c) ? "SETUP" : outcomes[c->outcome].mark, c->title);
     if (c->failed_runs > 0 && c->runs > 1)
-        fprintf(out, " (failed in %" PRIu64 " of %" PRIu64 " runs)", c->failed_runs, c->runs);
+        fprintf(out, " (%s in %" PRIu64 " of %" PRIu64 " runs)", verb_of(c), c->failed_runs,
+                c->runs);
     fputc('\n', out);
     problem_table_print(out, &c->summary,
                         (struct problem_style){.indent = sizeof INDENT - 1, .only_problems = true});
@@ -90,16 +101,23 @@ void suite_print_total(const struct suite_report *r, FILE *out)
 {
     const char *between = ":";
     uint64_t runs = 0;
+    size_t not_set_up = 0;
     if (has_whole_summary(r))
         return;
-    for (size_t i = 0; i < r->count; i++)
+    for (size_t i = 0; i < r->count; i++) {
         runs += r->cases[i].runs;
+        not_set_up += could_not_set_up(&r->cases[i]);
+    }
     fprintf(out, "\n%s", phrase_counted(r->count, "scenario").text);
-    for (unsigned i = 0; i < SUITE_OUTCOME_COUNT; i++)
-        if (r->counts[i] > 0) {
-            fprintf(out, "%s %zu %s", between, r->counts[i], outcomes[i].counted);
+    for (unsigned i = 0; i < SUITE_OUTCOME_COUNT; i++) {
+        const size_t count = r->counts[i] - (i == SUITE_FAILED ? not_set_up : 0);
+        if (count > 0) {
+            fprintf(out, "%s %zu %s", between, count, outcomes[i].counted);
             between = ",";
         }
+    }
+    if (not_set_up > 0)
+        fprintf(out, "%s %zu could not set up", between, not_set_up);
     fprintf(out, runs > 0 ? " (%s).\n" : ".\n", phrase_counted(runs, "run").text);
 }
 
@@ -122,6 +140,7 @@ void suite_print_json(const struct suite_report *r, FILE *out)
         json_text(&j, "command", or_null(c->command));
         json_unsigned(&j, "runs", c->runs);
         json_unsigned(&j, "failed_runs", c->failed_runs);
+        json_unsigned(&j, "setup_failures", c->setup_failures);
         if (c->runs > 0)
             problem_table_write_json(&j, &c->summary);
         json_end(&j, '}');

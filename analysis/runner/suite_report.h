@@ -20,6 +20,7 @@ struct suite_case {
     const char *detail;
     const char *command; /* repeats the first failure */
     uint64_t runs, failed_runs;
+    uint64_t setup_failures; /* failed runs that say nothing about the test's rule */
     /* For the text, if it ran. Each is empty, or has whole lines. */
     const char *untested, *heading, *expectations;
     struct problem_table summary;

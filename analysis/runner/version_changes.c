@@ -405,6 +405,10 @@ const struct version_change version_changes[] = {
     {"0.7.0", NULL, EVERY_ALGORITHM,
      "an election keeps the term that its winner won; a later term of the same leader overwrote it",
      renumbering},
+    {"0.7.0", NULL, EVERY_PROGRAM,
+     "a program takes over the options of the scenario's algorithm that it has with the same type; "
+     "and its crash after a broken assumption, such as a wiped disk, is no violation",
+     NULL},
     {"0.7.0", NULL, EVERY_ALGORITHM,
      "a recurring fault, a hiccup or the next node of a rolling restart no longer begins in the "
      "last instant of `duration`",

@@ -6,13 +6,25 @@
 #define NODE_RULE_TEXT(name, text) [RULE_##name] = (text),
 static const char *const texts[] = {NODE_RULES(NODE_RULE_TEXT)};
 
+static void end_run(struct world *w, struct node *n)
+{
+    if (w->status != WORLD_OUT_OF_MEMORY)
+        w->status = WORLD_BROKEN_RULE;
+    n->must_look = true;
+}
+
 void world_report_defect(struct world *w, node_id node, const char *text)
 {
     struct node *n = &w->nodes[node];
     invariants_report_call(w->invariants, w->now, node, node_office(n)->term, text);
-    if (w->status != WORLD_OUT_OF_MEMORY)
-        w->status = WORLD_BROKEN_RULE;
-    n->must_look = true;
+    end_run(w, n);
+}
+
+bool world_report_crash(struct world *w, node_id node, const char *text)
+{
+    struct node *n = &w->nodes[node];
+    end_run(w, n);
+    return invariants_report_crash(w->invariants, w->now, node, node_office(n)->term, text);
 }
 
 void world_report_timeout(struct world *w)

@@ -49,6 +49,9 @@ struct world;
 /* Ends the run with a violation of `legal_calls`, for a defect that only a host of foreign code
  * can see. Call it in a callback, or before world_finish(). `text` must outlive the result. */
 void world_report_defect(struct world *w, node_id node, const char *text);
+/* The same for a crash of that code. True: the run has broken one of the algorithm's assumptions,
+ * so the violation is excused. */
+bool world_report_crash(struct world *w, node_id node, const char *text);
 /* Ends the run in the same way but without a violation, because the host has stopped waiting. */
 void world_report_timeout(struct world *w);
 /* The same, because the host cannot simulate what the code has asked for. */

@@ -145,6 +145,12 @@ bool assumptions_promise(const struct assumptions *a, uint32_t property)
     return (a->promises & property) != 0 && broken_for(a, property) == 0;
 }
 
+bool assumptions_excuse_crash(const struct assumptions *a)
+{
+    const uint32_t of_disks = a->scenario->algorithm->assumptions & ASSUMES_DURABLE_STORAGE;
+    return (a->broken & of_disks) != 0 || assumptions_voided(a, false).promises != 0;
+}
+
 struct voided_promises assumptions_voided(const struct assumptions *a, bool settled)
 {
     struct voided_promises voided = {0};

@@ -34,6 +34,9 @@ void assumptions_settle(struct assumptions *a, const struct world *w);
 /* Whether the algorithm still promises this property after everything that has happened in the
  * run. */
 bool assumptions_promise(const struct assumptions *a, uint32_t property);
+/* Whether the run has broken an assumption of durable storage, or of a safety property that the
+ * algorithm promises. */
+bool assumptions_excuse_crash(const struct assumptions *a);
 /* The promises that no longer hold. Those of liveness count only in a run that has `settled`. */
 struct voided_promises assumptions_voided(const struct assumptions *a, bool settled);
 

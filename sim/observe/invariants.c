@@ -13,32 +13,36 @@
 
 static const struct ballot no_ballot = {.candidate = NODE_NONE, .receiver = NODE_NONE};
 
-static void violate(struct invariants *i, uint32_t property, sim_ns at, node_id node, node_id other,
-                    uint64_t term, const char *detail)
+static void add_row(struct invariants *i, struct violation_row row)
 {
-    sim_assert(detail != NULL);
+    sim_assert(row.detail != NULL);
     struct violation_row *rows = i->rows;
-    bool promised = assumptions_promise(&i->assumptions, property);
-    if (i->rows_of[promised] == ROWS_MAX)
+    if (i->rows_of[row.promised] == ROWS_MAX)
         return; /* before the search, which would take long each time */
     for (uint32_t k = i->row_count; k-- > 0;) /* usually, it repeats the last one */
-        if (rows[k].property == property && rows[k].node == node && rows[k].other_node == other
-            && rows[k].term == term)
+        if (rows[k].property == row.property && rows[k].node == row.node
+            && rows[k].other_node == row.other_node && rows[k].term == row.term)
             return;
     if (!memory_reserve(i->memory, &i->rows, &i->row_capacity, sizeof *rows, i->row_count + 1)) {
         i->out_of_memory = true;
         return;
     }
     rows = i->rows;
-    i->rows_of[promised]++;
-    rows[i->row_count++] = (struct violation_row){.property = property,
-                                                  .at = at,
-                                                  .node = node,
-                                                  .other_node = other,
-                                                  .term = term,
-                                                  .detail = detail,
-                                                  .promised = promised};
+    i->rows_of[row.promised]++;
+    rows[i->row_count++] = row;
     sim_assert(i->rows_of[false] + i->rows_of[true] == i->row_count);
+}
+
+static void violate(struct invariants *i, uint32_t property, sim_ns at, node_id node, node_id other,
+                    uint64_t term, const char *detail)
+{
+    add_row(i, (struct violation_row){.property = property,
+                                      .at = at,
+                                      .node = node,
+                                      .other_node = other,
+                                      .term = term,
+                                      .detail = detail,
+                                      .promised = assumptions_promise(&i->assumptions, property)});
 }
 
 /* ---- Leaders of a term ----------------------------------------------------------------------- */
@@ -545,51 +549,16 @@ void invariants_report_call(struct invariants *i, sim_ns at, node_id node, uint6
     violate(i, LEGAL_CALLS, at, node, NODE_NONE, term, detail);
 }
 
-bool invariants_out_of_memory(const struct invariants *i)
+bool invariants_report_crash(struct invariants *i, sim_ns at, node_id node, uint64_t term,
+                             const char *detail)
 {
-    return i->out_of_memory || i->voters.out_of_memory || i->committed.out_of_memory
-           || i->chain.out_of_memory || i->writes.out_of_memory || i->writes.chain.out_of_memory
-           || i->terms.out_of_memory || i->leases.out_of_memory;
-}
-
-const struct watched_member *invariants_members(const struct invariants *i)
-{
-    return i->members;
-}
-
-const struct violation_row *invariants_rows(const struct invariants *i, uint32_t *count)
-{
-    *count = i->row_count;
-    return i->rows;
-}
-
-uint32_t invariants_liveness_checks(const struct invariants *i)
-{
-    return i->liveness_checks;
-}
-
-struct invariant_coverage invariants_coverage(const struct invariants *i)
-{
-    const uint32_t declared = i->assumptions.promises & ~properties_promised(0);
-    const struct invariant_coverage none = {.has_safety = (declared & ~OF_LIVENESS) != 0};
-    if ((declared & OF_LIVENESS) == 0)
-        return none;
-    return (struct invariant_coverage){none.has_safety, i->liveness, i->liveness_time};
-}
-
-struct voided_promises invariants_voided(const struct invariants *i)
-{
-    return assumptions_voided(&i->assumptions, i->settled_at != TIME_NONE);
-}
-
-const struct write_loss_row *invariants_write_losses(const struct invariants *i, uint32_t *count)
-{
-    *count = i->writes.loss_count;
-    return i->writes.losses;
-}
-
-uint64_t invariants_lost_writes(const struct invariants *i, bool *known)
-{
-    *known = i->writes.knows_the_log;
-    return i->writes.lost;
+    const bool is_excused = assumptions_excuse_crash(&i->assumptions);
+    add_row(i, (struct violation_row){.property = LEGAL_CALLS,
+                                      .at = at,
+                                      .node = node,
+                                      .other_node = NODE_NONE,
+                                      .term = term,
+                                      .detail = detail,
+                                      .promised = !is_excused});
+    return is_excused;
 }

@@ -50,6 +50,9 @@ void invariants_note_synced(struct invariants *i, node_id node, bool lied);
 /* The algorithm has broken a rule of sim/engine/node_rules.h, in the words of `detail`. */
 void invariants_report_call(struct invariants *i, sim_ns at, node_id node, uint64_t term,
                             const char *detail);
+/* The same for a crash of foreign code. True: a broken assumption excuses it. */
+bool invariants_report_crash(struct invariants *i, sim_ns at, node_id node, uint64_t term,
+                             const char *detail);
 /* Adds what another module has found. The invariants decide whether it was promised. */
 void invariants_report(struct invariants *i, const struct violation_row *v);
 bool invariants_out_of_memory(const struct invariants *i);

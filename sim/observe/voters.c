@@ -284,11 +284,18 @@ bool voters_open(struct voters *v, const struct sim_memory *memory, const struct
 
 void voters_reset(struct voters *v)
 {
-    for (node_id id = 0; id < v->scenario->nodes; id++)
-        v->members[id] = (struct voter){.candidate = NODE_NONE,
-                                        .kept_candidate = NODE_NONE,
-                                        .writing = NO_SLOT,
-                                        .tally = NO_TALLY};
+    const struct initial_state *initial = v->scenario->initial;
+    for (node_id id = 0; id < v->scenario->nodes; id++) {
+        struct voter *m = &v->members[id];
+        *m = (struct voter){.candidate = NODE_NONE,
+                            .kept_candidate = NODE_NONE,
+                            .writing = NO_SLOT,
+                            .tally = NO_TALLY};
+        if (initial != NULL && initial[id].vote != 0) {
+            m->voted_in = m->kept_voted_in = initial[id].term;
+            m->candidate = m->kept_candidate = initial[id].vote - 1;
+        }
+    }
     pool_reset(&v->writes);
     v->count = v->early_count = 0;
     v->counted = v->weighed = v->out_of_memory = false;

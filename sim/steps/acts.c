@@ -51,7 +51,7 @@ static struct node_set select_now(const struct world *w, const struct selector *
     return set;
 }
 
-/* `[leader, follower]` without a leader is not what the story means, so each item counts. */
+/* `[leader, follower]` without a leader is not what the test means, so each item counts. */
 static bool selects_nobody(const struct world *w, const struct selector *selector)
 {
     for (uint32_t i = 0; i < selector->count; i++) {
@@ -95,6 +95,26 @@ static enum step_outcome pick(struct world *w, const struct scenario_step *step)
     const struct node_set set = select_now(w, &step->picked);
     for (node_id id = node_set_next(&set, 0); id != NODE_NONE; id = node_set_next(&set, id + 1))
         give_name(w->steps, step->name, id);
+    return STEP_PASSED;
+}
+
+/* ---- Writes ---------------------------------------------------------------------------------- */
+
+/* As with the workload, only a node that acts as leader takes a write. */
+static enum step_outcome give_writes(struct world *w, const struct scenario_step *step)
+{
+    if (selects_nobody(w, &step->picked))
+        return STEP_NOBODY;
+    const struct node_set set = select_now(w, &step->picked);
+    struct rng stream = acts_stream(w);
+    for (node_id id = node_set_next(&set, 0); id != NODE_NONE; id = node_set_next(&set, id + 1))
+        if (id >= w->node_count || !world_serves(w, id))
+            return STEP_NO_LEADER;
+    for (node_id id = node_set_next(&set, 0); id != NODE_NONE; id = node_set_next(&set, id + 1)) {
+        w->cause = UINT64_MAX;
+        workload_begin(w, &w->nodes[id],
+                       distribution_draw(&w->scenario->workload.duration, &stream), 0, 0);
+    }
     return STEP_PASSED;
 }
 
@@ -155,6 +175,8 @@ enum step_outcome acts_take(struct world *w)
     w->cause = UINT64_MAX;
     if (step->kind == STEP_END)
         return end_faults(w);
+    if (step->kind == STEP_WRITE)
+        return give_writes(w, step);
     sim_assert(step->kind == STEP_FAULT || step->kind == STEP_PICK);
     prepare_name(w, step);
     const enum step_outcome outcome

@@ -1,10 +1,10 @@
-/* The steps that take no time: they begin a fault, end faults, or give nodes a name. */
+/* The steps that take no time: they begin or end faults, name nodes, or start a write. */
 #ifndef CONCLAVE_SIM_STEPS_ACTS_H
 #define CONCLAVE_SIM_STEPS_ACTS_H
 
 #include "sim/steps/cursor.h"
 
-/* Takes the present step, which is a STEP_FAULT, a STEP_PICK or a STEP_END. */
+/* Takes the present step, which is a STEP_FAULT, a STEP_PICK, a STEP_WRITE or a STEP_END. */
 enum step_outcome acts_take(struct world *w);
 
 /* Whether the step only changes the network, and needs no running node to select its nodes. */

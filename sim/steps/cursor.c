@@ -42,7 +42,7 @@ void steps_reset(struct world *w)
     c->at = c->deeds.count = c->deeds_used = 0;
     c->due = 0;
     c->has_begun = c->has_waited = false;
-    w->end = scenario_end(w->scenario); /* a story has no overtime */
+    w->end = scenario_end(w->scenario); /* a scripted test has no overtime */
 }
 
 void steps_put_result(const struct world *w, struct run_result *r)

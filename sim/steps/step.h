@@ -87,7 +87,7 @@ struct clause {
 
 /* ---- Steps ----------------------------------------------------------------------------------- */
 
-enum step_kind { STEP_FAULT, STEP_PICK, STEP_END, STEP_SLEEP, STEP_WAIT, STEP_CHECK };
+enum step_kind { STEP_FAULT, STEP_PICK, STEP_END, STEP_SLEEP, STEP_WAIT, STEP_CHECK, STEP_WRITE };
 
 struct scenario_step {
     enum step_kind kind;
@@ -97,10 +97,11 @@ struct scenario_step {
     uint32_t fault;    /* of STEP_FAULT: index into scenario.faults */
     uint32_t ended_by; /* of STEP_FAULT: the STEP_END that ends it, from 1; or 0 */
     uint32_t name;     /* that `as` gives, or STEP_NO_NAME */
-    struct selector picked;         /* of STEP_PICK */
+    struct selector picked;         /* of STEP_PICK and STEP_WRITE */
     const struct clause *condition; /* of STEP_WAIT and STEP_CHECK */
     /* The length of a sleep, the `within` of a wait, or the `for` of a check; else 0. */
     struct sim_range time;
+    bool is_given; /* a STEP_WAIT for a precondition of the test */
 };
 
 enum step_outcome {
@@ -112,7 +113,8 @@ enum step_outcome {
     STEP_TIMED_OUT, /* the condition of a wait did not become true */
     STEP_NOBODY,    /* a selector has selected no node */
     STEP_MISSED,    /* the fault has done nothing: see fault_row.miss */
-    STEP_TOO_LATE   /* `duration` was over */
+    STEP_TOO_LATE,  /* `duration` was over */
+    STEP_NO_LEADER  /* a write was for a node that does not act as leader */
 };
 
 struct step_row {
@@ -138,6 +140,17 @@ static inline const struct step_row *steps_failed(const struct run_result *r)
         if (r->steps[i].outcome > STEP_PASSED)
             return &r->steps[i];
     return NULL;
+}
+
+/* Whether a step has failed that only sets the test up. Then the run says nothing about the rule
+ * that the test is for. */
+static inline bool steps_failed_in_setup(const struct scenario *s, const struct run_result *r)
+{
+    const struct step_row *row = steps_failed(r);
+    if (row == NULL || row->outcome == STEP_TOO_LATE)
+        return false;
+    const struct scenario_step *step = &s->steps[row - r->steps];
+    return step->is_given || step->condition == NULL;
 }
 
 /* The rows of a run that still goes on: scenario.step_count of them. */

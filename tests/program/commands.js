@@ -5,12 +5,12 @@ const conclave = require("conclave");
 /** @type {(host: conclave.Host<object, object, object>) => conclave.Node<object>} */
 function start(host)
 {
-    const {term, log} = host.initial;
+    const {term, vote, log} = host.initial;
     /** @type {conclave.View} */
-    let view = {role : "follower", term, lastIndex : log.length, lastTerm : log.at(-1) ?? 0};
+    let view = {role : "follower", term, vote, lastIndex : log.length, lastTerm : log.at(-1) ?? 0, commitIndex : 0};
     function lead()
     {
-        view = {role : "leader", term : term + 1, lastIndex : log.length + 1, lastTerm : term + 1};
+        view = {role : "leader", term : term + 1, lastIndex : log.length + 1, lastTerm : term + 1, commitIndex : 0};
     }
     if (host.mayCampaign)
         lead();
@@ -24,6 +24,13 @@ function start(host)
         onForgetLeader() {
             view = {...view, leader : null};
         },
+        async onWrite() {
+            await new Promise((resolve) => setTimeout(resolve, 100));
+            if (view.lastIndex === 4)
+                return null;
+            view = {...view, lastIndex : 4, commitIndex : 4};
+            return 4;
+        },
         view : () => view,
     };
 }
@@ -32,10 +39,10 @@ conclave.run(
     {
         name : "commands",
         messages : [ "Lead" ],
-        promises : [],
-        events : [ "campaign", "transfer", "forget_leader" ],
-        initial : [ "log" ],
-        reports : [ "term", "log" ],
+        invariants : [],
+        events : [ "campaign", "transfer", "forget_leader", "write" ],
+        initial : [ "vote", "log" ],
+        reports : [ "vote" ],
     },
     start,
 );

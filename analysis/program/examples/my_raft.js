@@ -95,6 +95,7 @@ conclave.run(
         promises : [
             "election_safety", "vote_once", "term_monotonic", "leader_has_quorum", "eventual_leader"
         ],
+        guard : "quorum", // the whole Raft commits a write only with a majority
         events : [ "campaign" ],
         initial : [ "term" ],
         aliases : {RequestVoteResponse : "Vote"},

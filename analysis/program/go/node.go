@@ -43,6 +43,7 @@ type Node struct {
 	shown           bool
 	hasTerms        bool // a promise needs a term in every view
 	hasLog          bool // the program reports its log
+	hasWrites       bool // and also its commit index
 	watch           func() View
 	watching        bool
 
@@ -51,6 +52,7 @@ type Node struct {
 	onDisconnect  func(peer string)
 	onCommand     func(Command)
 	earlyCommands []Command
+	onWrite       func() (index uint64, ok bool)
 
 	stored    json.RawMessage
 	saveCount int // of the answers that had a state to store
@@ -75,7 +77,8 @@ type Command struct {
 // InitialState is what "cluster.initial" of the scenario gives to a node.
 type InitialState struct {
 	Term uint64   `json:"term"`
-	Log  []uint64 `json:"log"` // the term of each entry
+	Vote string   `json:"vote"` // "": none
+	Log  []uint64 `json:"log"`  // the term of each entry
 }
 
 // save is a call of Save that waits until the first count answers with a state are durable.
@@ -88,8 +91,9 @@ func newNode(start *event, program *Program) *Node {
 	n := &Node{ID: start.Node, Nodes: start.Nodes, life: hooks.create(start.Seed, os.Getenv("CONCLAVE_SCHEDULE") != ""),
 		Services: start.Services, HasTCP: start.Transport == "tcp", main: program.Main, options: start.Options, began: start.Now}
 	n.hasTerms = slices.ContainsFunc(program.Promises, func(name string) bool { return slices.Contains(promisesOfTerms, name) })
-	n.hasTerms = n.hasTerms || slices.Contains(program.Reports, "term")
-	n.hasLog = slices.Contains(program.Reports, "log")
+	n.hasTerms = n.hasTerms || program.Writes || slices.Contains(program.Reports, "term")
+	n.hasWrites = program.Writes
+	n.hasLog = program.Writes || slices.Contains(program.Reports, "log")
 	n.MayCampaign, n.Initial = start.Campaigns != "manual", start.Initial
 	n.Peers = slices.DeleteFunc(slices.Clone(n.Nodes), func(id string) bool { return id == n.ID })
 	n.isFirstLife = string(start.Stored) == "null"
@@ -172,6 +176,8 @@ func (n *Node) handle(e *event) {
 		} else {
 			n.earlyCommands = append(n.earlyCommands, c)
 		}
+	case "write":
+		n.write(e.ID)
 	case "synced":
 		for ; len(n.saves) > 0 && n.saves[0].count <= e.Count; n.saves = n.saves[1:] {
 			close(n.saves[0].durable)
@@ -211,6 +217,22 @@ func (n *Node) OnCommand(handler func(Command)) {
 		go handler(c)
 	}
 	n.earlyCommands = nil
+}
+
+// OnWrite calls the handler for each write of a client, in a new goroutine. Only a leader gets writes, and
+// only with Program.Writes. The handler appends the write to the log and returns its index, or refuses it.
+// It may block until the entry is committed. The client has its acknowledgement when View.CommitIndex
+// reaches the index. Without a handler, the node refuses writes.
+func (n *Node) OnWrite(handler func() (index uint64, ok bool)) { n.onWrite = handler }
+
+func (n *Node) write(id uint64) {
+	answered := answeredWrite{ID: id}
+	if n.onWrite != nil {
+		if index, ok := n.onWrite(); ok {
+			answered.Index = &index
+		}
+	}
+	n.answer.Writes = append(n.answer.Writes, answered)
 }
 
 // OnDisconnect calls the handler in a new goroutine when a connection is closed or refused. That

@@ -32,12 +32,15 @@ type Program struct {
 	Options    map[string]any `json:"options,omitempty"`
 	Patience   string         `json:"patience,omitempty"`
 	Promises   []string       `json:"promises"`
+	Invariants []string       `json:"-"` // another name for Promises
+	Guard      string         `json:"guard,omitempty"`
+	Writes     bool           `json:"-"` // the program has a log: see Node.OnWrite
 	Assumes    []string       `json:"assumes,omitzero"`
 	Needs      string         `json:"needs,omitempty"`
 	DriftBound string         `json:"drift_bound,omitempty"`
 	Services   int            `json:"services,omitempty"` // s1, s2, …: they run Main, too
 
-	// What stories can ask of the program.
+	// What scripted tests can ask of the program.
 	Commands []string          `json:"-"` // "campaign", "transfer", "forget_leader": see Node.OnCommand
 	Initial  []string          `json:"initial,omitempty"`
 	Reports  []string          `json:"reports,omitempty"`
@@ -57,14 +60,18 @@ func Run(program Program) {
 		fmt.Fprintln(os.Stderr, "conclave: the Program has no Main")
 		os.Exit(2)
 	}
-	program.Promises = append([]string{}, program.Promises...)
+	program.Promises = append([]string{}, slices.Concat(program.Promises, program.Invariants)...)
+	events := append([]string{"synced", "disconnect", "stop", "end"}, program.Commands...)
+	if program.Writes {
+		events = append(events, "write")
+	}
 	program.Heartbeats = slices.Concat(program.Heartbeats, []string{machine.TCP, machine.UDP})
 	firstLine := struct {
 		Protocol int      `json:"protocol"`
 		Events   []string `json:"events"`
 		Folder   bool     `json:"folder"`
 		Program
-	}{1, append([]string{"synced", "disconnect", "stop", "end"}, program.Commands...), true, program}
+	}{1, events, true, program}
 	run(firstLine, os.Args[0], func(*event) *Program { return &program })
 }
 

@@ -21,7 +21,9 @@ type View struct {
 	Vote   string    // the node that this one has voted for in Term
 	Until  time.Time // a leader's role ends at this time by itself, also during a pause
 
-	LastIndex, LastTerm uint64 // the end of the log, if Program.Reports names "log"
+	LastIndex, LastTerm uint64 // the end of the log, if Program.Reports names "log", or with Program.Writes
+
+	CommitIndex, CommitTerm uint64 // with Program.Writes: the last entry that is known to be committed
 }
 
 type wireView struct {
@@ -33,6 +35,9 @@ type wireView struct {
 
 	LastIndex *uint64 `json:"last_index,omitempty"`
 	LastTerm  *uint64 `json:"last_term,omitempty"`
+
+	CommitIndex *uint64 `json:"commit_index,omitempty"`
+	CommitTerm  uint64  `json:"commit_term,omitempty"`
 }
 
 var promisesOfTerms = []string{"election_safety", "vote_once", "term_monotonic", "leader_has_quorum", "leader_of_term"}
@@ -60,6 +65,9 @@ func (n *Node) reportView() {
 	}
 	if n.hasLog {
 		wire.LastIndex, wire.LastTerm = &v.LastIndex, &v.LastTerm
+	}
+	if n.hasWrites {
+		wire.CommitIndex, wire.CommitTerm = &v.CommitIndex, v.CommitTerm
 	}
 	if v.Role == Leader && !v.Until.IsZero() {
 		until := n.now + max(0, min(int64(time.Until(v.Until)), timeMax-n.now))

@@ -26,6 +26,7 @@ type event struct {
 	Type       string                     `json:"type"`
 	Body       json.RawMessage            `json:"body"`
 	Count      int                        `json:"count"`
+	ID         uint64                     `json:"id"`
 	Peer       string                     `json:"peer"`
 	To         string                     `json:"to"`
 	Campaigns  string                     `json:"campaigns"`
@@ -38,8 +39,14 @@ type answer struct {
 	Store    json.RawMessage
 	Send     []message
 	Requests []request
+	Writes   []answeredWrite
 	Exit     bool
 	Error    string
+}
+
+type answeredWrite struct {
+	ID    uint64  `json:"id"`
+	Index *uint64 `json:"index"` // nil: refused
 }
 
 type message struct {
@@ -118,6 +125,9 @@ func (a *answer) appendTo(line []byte) []byte {
 	}
 	if a.Requests != nil {
 		line = append(append(line, `,"requests":`...), encode(a.Requests)...)
+	}
+	if a.Writes != nil {
+		line = append(append(line, `,"writes":`...), encode(a.Writes)...)
 	}
 	if a.Exit {
 		line = append(line, `,"exit":true`...)

@@ -169,6 +169,7 @@ static bool explain_end(struct child *c, struct failure *failure)
     int status = 0;
     if (!ends_within_a_second(c, &status))
         return failure_set_user(failure, "closed file descriptor 3");
+    c->has_crashed = true;
     if (WIFSIGNALED(status))
         return failure_set_user(failure, "was ended by signal %d", WTERMSIG(status));
     return failure_set_user(failure, "ended with status %d", WEXITSTATUS(status));

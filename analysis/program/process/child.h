@@ -19,6 +19,7 @@ struct child {
      * SIGURG, a server prints the stack that does not wait, and fails. */
     bool is_server;
     bool is_late;         /* it has got that signal since the last question */
+    bool has_crashed;     /* it has ended by itself, or has answered with `error` */
     bool has_run;         /* it has hosted the nodes of an earlier run */
     unsigned core;        /* to which core_share() has bound it, counted from 1; 0: none */
     struct child *next;   /* in a list of idle children */

@@ -326,10 +326,30 @@ static void end_as_unsupported(struct hosting *h)
     world_report_unsupported(h->run->world);
 }
 
+/* Libraries panic on purpose when their disk has lost what it had synced. A crash in a repetition
+ * shows that the program is not deterministic, which nothing excuses. A server's crash is an exit
+ * of its node, and does not come here. */
+static bool is_crash(const struct hosting *h)
+{
+    const bool is_first_run = h->program->server == NULL && !h->repeats;
+    return is_first_run && h->failure.user && h->asked != NULL && h->asked->has_crashed;
+}
+
+/* False: the failure is a crash that a broken assumption excuses. */
+static bool end_run(struct hosting *h, const char *reason, bool is_stuck)
+{
+    if (is_stuck)
+        world_report_timeout(h->run->world);
+    else if (is_crash(h))
+        return !world_report_crash(h->run->world, h->turn.node, reason);
+    else
+        world_report_defect(h->run->world, h->turn.node, reason);
+    return true;
+}
+
 void hosting_fail(struct hosting *h)
 {
     struct program *p = h->program;
-    const char *reason = "the machine failed";
     const bool differs = h->first_answer.at != NULL;
     if (h->mishaps.is_unsupported) {
         end_as_unsupported(h);
@@ -343,21 +363,19 @@ void hosting_fail(struct hosting *h)
     pthread_mutex_lock(&p->lock);
     struct distinct_text *entry
         = h->failure.user ? distinct_entry(&p->reasons, text, strlen(text)) : NULL;
-    if (entry != NULL) {
-        reason = entry->text;
+    const char *reason = entry != NULL ? entry->text : "the machine failed";
+    h->failure.user = entry != NULL;
+    if (!end_run(h, reason, is_stuck)) {
+        p->excused_runs++;
+    } else if (entry != NULL) {
         p->failed_runs++;
         p->has_differed = p->has_differed || differs;
-        if (entry->value++ == 0 && (entry->number < TOLD_MAX || differs))
+        if (entry->value++ == 0 && (p->told_count++ < TOLD_MAX || differs))
             tell(h, reason);
     } else if (!interrupt_came()) {
         fprintf(stderr, "conclave: `%s`: %s\n", p->command, failure_text(&h->failure));
     }
     pthread_mutex_unlock(&p->lock);
-    h->failure.user = entry != NULL;
-    if (is_stuck)
-        world_report_timeout(h->run->world);
-    else
-        world_report_defect(h->run->world, h->turn.node, reason);
 }
 
 /* ---- Determinism ----------------------------------------------------------------------------- */

@@ -28,7 +28,9 @@ struct program {
     struct child *idle;      /* children between two runs */
     struct distinct reasons; /* of failed runs; their results point to these texts */
     uint64_t failed_runs, unsupported_runs;
-    unsigned checked; /* the kinds of runs of which one was repeated */
+    uint64_t excused_runs; /* in which it crashed after a broken assumption */
+    unsigned told_count;   /* different reasons of failed runs */
+    unsigned checked;      /* the kinds of runs of which one was repeated */
     bool has_differed;
 };
 

@@ -4,6 +4,7 @@
 
 #include "analysis/program/disk/folder.h"
 #include "analysis/program/protocol/reading.h"
+#include "analysis/program/protocol/writes.h"
 #include "analysis/program/server_file/client_lines.h"
 #include "analysis/program/server_file/output.h"
 #include "analysis/program/server_file/placeholders.h"
@@ -30,6 +31,7 @@ struct member {
     const struct program_config *config; /* NULL: this is a node of the store */
     struct announcer announcer;
     struct store_client client;
+    struct pending_writes writes;
     node_id node;      /* in the whole cluster */
     sim_ns wake;       /* on the node's clock; or NEVER */
     sim_ns spun_at;    /* the last instant at which the node caused an event for itself */
@@ -126,7 +128,7 @@ static bool show_role(struct hosting *h, struct member *m, struct node *self, st
            || role_show(h, &m->announcer, self, view);
 }
 
-/* Otherwise a story would fail for a rule that the program keeps. */
+/* Otherwise a scripted test would fail for a rule that the program keeps. */
 static bool waits_for_command(struct hosting *h, const struct member *m, const struct node *self)
 {
     return m->was_prompted || m->announcer.view.role == ROLE_FOLLOWER || node_may_campaign(self)
@@ -136,9 +138,9 @@ static bool waits_for_command(struct hosting *h, const struct member *m, const s
 
 static bool obey(struct hosting *h, struct member *m, struct node *self, const struct bytes *answer)
 {
-    enum { POLLED, WAKE, SEND, VIEW, STORE, REQUESTS, EXIT, ERROR, COUNT };
+    enum { POLLED, WAKE, SEND, VIEW, STORE, REQUESTS, WRITES, EXIT, ERROR, COUNT };
     static const char *const keys[COUNT + 1]
-        = {"polled", "wake", "send", "view", "store", "requests", "exit", "error"};
+        = {"polled", "wake", "send", "view", "store", "requests", "writes", "exit", "error"};
     const unsigned first = h->program->server != NULL ? POLLED : WAKE; /* only kernels know it */
     struct json_span all, v[COUNT] = {{0}};
     sim_ns wake;
@@ -147,8 +149,10 @@ static bool obey(struct hosting *h, struct member *m, struct node *self, const s
         || !reading_object(all, "its answer", keys + first, v + first, &h->failure)
         || !reading_list(v[SEND], "`send`", &h->failure)
         || !reading_list(v[REQUESTS], "`requests`", &h->failure)
-        || !reading_error(v[ERROR], &h->failure)
         || (!json_span_is_null(v[EXIT]) && !reading_flag(v[EXIT], "`exit`", &exits, &h->failure)))
+        return false;
+    h->asked->has_crashed = !reading_error(v[ERROR], &h->failure);
+    if (h->asked->has_crashed)
         return false;
     if (!m->is_client && !(mishaps_watch(h, exits) && mishaps_note_polling(h, v[POLLED])))
         return false;
@@ -156,7 +160,8 @@ static bool obey(struct hosting *h, struct member *m, struct node *self, const s
         v[STORE] = (struct json_span){0};
     else if (!persist(h, m, self, &v[STORE]))
         return false;
-    if (!show_role(h, m, self, v[VIEW]) || !waits_for_command(h, m, self))
+    if (!show_role(h, m, self, v[VIEW]) || !waits_for_command(h, m, self)
+        || !pending_writes_settle(h, &m->writes, self, v[WRITES], &m->announcer.view))
         return false;
     for (struct json_span item = {0}; json_span_next(v[SEND], NULL, &item);)
         if (!send_message(h, self, item, v[STORE]))
@@ -233,6 +238,10 @@ static void add_initial_state(struct hosting *h, struct initial_state initial)
     if (initial.term == 0)
         return;
     bytes_add_number(&h->event, ",\"initial\":{\"term\":", (int64_t) initial.term);
+    if (initial.vote != 0) {
+        hosting_add_name(h, &h->event, ",\"vote\":\"", initial.vote - 1);
+        bytes_add_text(&h->event, "\"");
+    }
     bytes_add_text(&h->event, ",\"log\":[");
     for (uint32_t i = 0; i < initial.log_length; i++)
         bytes_add_number(&h->event, i == 0 ? "" : ",", initial.log[i]);
@@ -416,6 +425,16 @@ static void on_campaign(void *state, struct node *self)
     give_command(state, self, ASKS_CAMPAIGN, NODE_NONE);
 }
 
+static void on_operation(void *state, struct node *self, uint64_t operation)
+{
+    struct member *m = state;
+    struct hosting *h = hosting_present();
+    pending_writes_add(&m->writes, operation, m->announcer.view.term);
+    begin_event(h, self, program_event_names[ASKS_WRITE]);
+    bytes_add_number(&h->event, ",\"id\":", (int64_t) operation);
+    end_event(h, m, self, false);
+}
+
 static void on_end(void *state)
 {
     if (store_of(state) == NULL)
@@ -459,6 +478,7 @@ void adapter_complete(struct hello *h)
         = h->asks[ASKS_STOP] || h->asks[ASKS_TRANSFER] || h->asks[ASKS_FORGET_LEADER];
     a->on_admin = takes_commands ? on_admin : NULL;
     a->on_campaign = h->asks[ASKS_CAMPAIGN] ? on_campaign : NULL;
+    a->on_operation = h->asks[ASKS_WRITE] ? on_operation : NULL;
     a->on_end = h->asks[ASKS_END] ? on_end : NULL;
     a->sends_bytes = h->is_server;
     h->words.timers = h->is_server ? timers_of_servers : NULL;

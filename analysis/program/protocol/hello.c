@@ -3,17 +3,18 @@
 #include <ctype.h>
 #include <string.h>
 
+#include "algorithms/shared/guard.h"
 #include "algorithms/shared/needs.h"
 #include "analysis/base/message_fields.h"
 #include "analysis/program/protocol/reading.h"
 #include "analysis/program/store/store.h"
 #include "sim/observe/properties.h"
+#include "sim/scenario.h"
 
 #define PROTOCOL 1
 #define NAME_LENGTH_MAX 40
 #define LIVENESS_PATIENCES 100 /* generous: split votes in a row must not count as a bug */
 
-/* The other promises need a log, which the protocol does not carry. */
 #define LIVENESS (EVENTUAL_LEADER | EVENTUAL_AGREEMENT | HIGHEST_LEADS)
 #define PROMISES (PROMISES_OF_TERMS | ONE_LEADER | LIVENESS)
 
@@ -34,15 +35,17 @@ enum key {
     INITIAL,
     REPORTS,
     ALIASES,
+    GUARD,
+    INVARIANTS,
     KEY_COUNT
 };
 static const char *const keys[KEY_COUNT + 1]
     = {"protocol", "name",    "messages", "heartbeats", "options",     "patience",
        "promises", "assumes", "needs",    "events",     "drift_bound", "folder",
-       "services", "initial", "reports",  "aliases"};
+       "services", "initial", "reports",  "aliases",    "guard",       "invariants"};
 
 const char *const program_event_names[ASKS_COUNT + 1]
-    = {"synced", "disconnect", "stop", "end", "campaign", "transfer", "forget_leader"};
+    = {"synced", "disconnect", "stop", "end", "campaign", "transfer", "forget_leader", "write"};
 
 static const struct field store_options[] = {OBJECT_STORE_OPTIONS(struct program_config)};
 
@@ -353,7 +356,40 @@ static bool read_set(struct json_span list, const char *what, const struct prope
     return json_span_begins(list, '[') || reading_refuse(list, what, "a list", failure);
 }
 
-/* ---- What stories can ask of the program ----------------------------------------------------- */
+/* With writes come the invariants of a replicated log, whether the line lists them or not. */
+static bool read_promises(struct hello *h, struct json_span promises, struct json_span invariants,
+                          struct failure *failure)
+{
+    const uint32_t of_logs = h->asks[ASKS_WRITE] ? PROMISES_OF_LOGS : 0;
+    const uint32_t possible
+        = PROMISES | (h->is_server ? WRITES_SURVIVE : PROMISES_OF_LOGS | WRITE_DURABILITY);
+    const bool has_alias = !json_span_is_null(invariants);
+    uint32_t *set = &h->algorithm.promises;
+    if (has_alias && !json_span_is_null(promises))
+        return failure_set_user(failure, "gave both `promises` and its other name, `invariants`");
+    if (!read_set(has_alias ? invariants : promises, has_alias ? "`invariants`" : "`promises`",
+                  property_infos, possible, set, failure))
+        return false;
+    const uint32_t need_writes = *set & (PROMISES_OF_LOGS | WRITE_DURABILITY);
+    if (need_writes != 0 && of_logs == 0)
+        return failure_set_user(failure, "promised %s, which needs `write` in `events`",
+                                property_name(need_writes & -need_writes));
+    *set |= of_logs;
+    return true;
+}
+
+static bool read_guard(struct hello *h, struct json_span value, struct failure *failure)
+{
+    unsigned guard = h->asks[ASKS_WRITE] ? GUARD_QUORUM : GUARD_NONE;
+    if (!json_span_is_null(value)
+        && !reading_choice(value, "`guard`", operation_guard_names, &guard, failure))
+        return false;
+    if (guard != GUARD_NONE)
+        h->algorithm.natural_guard = guard == GUARD_QUORUM ? guard_by_quorum : guard_by_fencing;
+    return true;
+}
+
+/* ---- What scripted tests can ask of the program ---------------------------------------------- */
 
 /* Adds bits[i] to *set for each of `names` in the list. */
 static bool read_words(struct json_span list, const char *what, const char *const *names,
@@ -370,8 +406,9 @@ static bool read_words(struct json_span list, const char *what, const char *cons
 
 static bool read_obedience(struct hello *h, struct json_span initial, struct failure *failure)
 {
-    static const char *const names[] = {"term", "log", NULL};
-    static const uint32_t bits[] = {OBEYS_INITIAL_TERM, OBEYS_INITIAL_TERM | OBEYS_INITIAL_LOG};
+    static const char *const names[] = {"term", "vote", "log", NULL};
+    static const uint32_t bits[] = {OBEYS_INITIAL_TERM, OBEYS_INITIAL_TERM | OBEYS_INITIAL_VOTE,
+                                    OBEYS_INITIAL_TERM | OBEYS_INITIAL_LOG};
     static const uint32_t of_events[ASKS_COUNT]
         = {[ASKS_CAMPAIGN] = OBEYS_CAMPAIGN | OBEYS_MANUAL_CAMPAIGNS,
            [ASKS_TRANSFER] = OBEYS_TRANSFER,
@@ -389,6 +426,8 @@ static bool read_reports(struct hello *h, struct json_span list, struct failure 
     struct algorithm *a = &h->algorithm;
     uint32_t reported = ((a->promises & PROMISES_OF_TERMS) != 0 ? VIEW_TERM : 0)
                         | ((a->promises & (VOTE_ONCE | LEADER_HAS_QUORUM)) != 0 ? VIEW_VOTE : 0);
+    if (h->asks[ASKS_WRITE])
+        reported |= VIEW_LOG | VIEW_COMMIT;
     const bool good = read_words(list, "`reports`", names, bits, &reported, failure);
     a->view_lacks = ~reported;
     return good;
@@ -441,6 +480,7 @@ bool hello_read(struct hello *h, const struct bytes *line, struct failure *failu
     a->config_size = sizeof(struct program_config);
     a->messages = h->messages;
     a->check = check;
+    a->inherits_options = true;
     if (json_span_is_null(v[ASSUMED]))
         a->assumptions = ASSUMES_DURABLE_STORAGE | ASSUMES_CLEAN_CUT;
     else if (!read_set(v[ASSUMED], "`assumes`", assumption_infos, ~(uint32_t) ASSUMES_KNOWN_MEMBERS,
@@ -453,10 +493,10 @@ bool hello_read(struct hello *h, const struct bytes *line, struct failure *failu
           && read_events(h, v[EVENTS], failure) && read_messages(h, v[MESSAGES], true, failure)
           && read_messages(h, v[HEARTBEATS], false, failure) && read_options(h, v[OPTIONS], failure)
           && read_drift_bound(h, v[DRIFT_BOUND], failure)
-          && read_set(v[PROMISED], "`promises`", property_infos,
-                      PROMISES | (h->is_server ? WRITES_SURVIVE : 0), &a->promises, failure)
-          && read_patience(h, v[PATIENCE], failure) && read_obedience(h, v[INITIAL], failure)
-          && read_reports(h, v[REPORTS], failure) && read_aliases(h, v[ALIASES], failure);
+          && read_promises(h, v[PROMISED], v[INVARIANTS], failure)
+          && read_guard(h, v[GUARD], failure) && read_patience(h, v[PATIENCE], failure)
+          && read_obedience(h, v[INITIAL], failure) && read_reports(h, v[REPORTS], failure)
+          && read_aliases(h, v[ALIASES], failure);
     h->words.without_terms = (a->promises & PROMISES_OF_TERMS) == 0;
     a->words = &h->words;
     return good;

@@ -37,13 +37,16 @@ enum program_event {
     ASKS_CAMPAIGN,
     ASKS_TRANSFER,
     ASKS_FORGET_LEADER,
+    ASKS_WRITE,
     ASKS_COUNT
 };
 extern const char *const program_event_names[ASKS_COUNT + 1];
 
+#define PROMISES_OF_LOGS (LEADER_COMPLETENESS | STATE_MACHINE_SAFETY)
 /* The other promises hold without terms. */
 #define PROMISES_OF_TERMS                                                                          \
-    (ELECTION_SAFETY | VOTE_ONCE | TERM_MONOTONIC | LEADER_HAS_QUORUM | LEADER_OF_TERM)
+    (ELECTION_SAFETY | VOTE_ONCE | TERM_MONOTONIC | LEADER_HAS_QUORUM | LEADER_OF_TERM             \
+     | PROMISES_OF_LOGS)
 
 #define PROGRAM_SERVICES_MAX 9
 #define ADDED_MAX 8u /* options, and kinds of messages, that Conclave adds to those of a program */

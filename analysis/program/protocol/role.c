@@ -35,12 +35,39 @@ static bool read_log(struct hosting *h, struct json_span index, struct json_span
                || reading_refuse(term, "`last_term`", expected, &h->failure));
 }
 
+static bool read_commit(struct hosting *h, struct json_span index, struct json_span term,
+                        struct node_view *view)
+{
+    if (!h->program->hello.asks[ASKS_WRITE])
+        return (json_span_is_null(index) && json_span_is_null(term))
+               || failure_set_user(&h->failure, "reported a commit without `write` in `events`");
+    if (!json_span_count(index, view->last_index, &view->commit_index))
+        return reading_refuse(index, "`commit_index`", "a whole number from 0 to `last_index`",
+                              &h->failure);
+    return json_span_is_null(term) || json_span_count(term, view->last_term, &view->commit_term)
+           || reading_refuse(term, "`commit_term`", "a whole number from 0 to `last_term`",
+                             &h->failure);
+}
+
 static bool read_view(struct hosting *h, const struct node *self, struct json_span object,
                       struct shown *s)
 {
-    enum { ROLE, TERM, LEADER, VOTE, UNTIL, REASON, LAST_INDEX, LAST_TERM, COUNT };
+    enum {
+        ROLE,
+        TERM,
+        LEADER,
+        VOTE,
+        UNTIL,
+        REASON,
+        LAST_INDEX,
+        LAST_TERM,
+        COMMIT,
+        COMMIT_TERM,
+        COUNT
+    };
     static const char *const keys[COUNT + 1]
-        = {"role", "term", "leader", "vote", "until", "reason", "last_index", "last_term"};
+        = {"role",   "term",       "leader",    "vote",         "until",
+           "reason", "last_index", "last_term", "commit_index", "commit_term"};
     static const char *const roles[] = {"follower", "pre_candidate", "candidate", "leader", NULL};
     static const char *const reasons[]
         = {"higher_term", "lost_quorum", "lease_expired", "transfer", "stop", NULL};
@@ -63,7 +90,8 @@ static bool read_view(struct hosting *h, const struct node *self, struct json_sp
     view->role = (enum role) role;
     s->is_transfer
         = s->has_reason && s->reason == STEP_DOWN_TRANSFER && h->program->hello.asks[ASKS_TRANSFER];
-    if (!read_term(h, v[TERM], s) || !read_log(h, v[LAST_INDEX], v[LAST_TERM], view))
+    if (!read_term(h, v[TERM], s) || !read_log(h, v[LAST_INDEX], v[LAST_TERM], view)
+        || !read_commit(h, v[COMMIT], v[COMMIT_TERM], view))
         return false;
     if (view->role == ROLE_LEADER && until <= node_monotonic(self)) {
         view->role = ROLE_FOLLOWER;

@@ -25,7 +25,8 @@
 
 /* These keys go into a first line. Each one depends only on those before it. */
 static const char *const declarations[]
-    = {"name", "options", "patience", "needs", "assumes", "drift_bound", "promises", NULL};
+    = {"name",        "options",  "patience",   "needs", "assumes",
+       "drift_bound", "promises", "invariants", NULL};
 static const char *const part_keys[]
     = {"command", "environment", "files", "first_files", "start_spread", "start_at", NULL};
 static const char *const file_keys[]
@@ -114,6 +115,11 @@ static void write_json(FILE *out, const struct yaml *value)
     fputc(value->kind == YAML_MAP ? '}' : ']', out);
 }
 
+static const char *promises_key(const struct yaml *root)
+{
+    return yaml_find(root, "invariants", NULL) != NULL ? "invariants" : "promises";
+}
+
 /* Reads a first line with the first `count` declarations. A mistake is in the value `latest`. */
 static bool declare(struct reader *r, const struct yaml *root, size_t count,
                     const struct yaml *latest, struct hello *hello)
@@ -123,7 +129,8 @@ static bool declare(struct reader *r, const struct yaml *root, size_t count,
     struct builder b;
     FILE *out = builder_open(&b, r->arena);
     /* Of two equal keys, the later one counts. */
-    fputs("{\"protocol\":1,\"folder\":true,\"promises\":[],"
+    fprintf(out, "{\"%s\":[],", promises_key(root));
+    fputs("\"protocol\":1,\"folder\":true,"
           "\"events\":[\"synced\",\"disconnect\",\"stop\"],"
           "\"heartbeats\":[\"TCP-segment\",\"UDP-datagram\"]",
           out);
@@ -155,7 +162,7 @@ static bool declare(struct reader *r, const struct yaml *root, size_t count,
 /* One more key in each round tells which key is wrong. */
 static bool read_declarations(struct reader *r, const struct yaml *root, struct hello *hello)
 {
-    if (required(r, root, "name") == NULL || required(r, root, "promises") == NULL)
+    if (required(r, root, "name") == NULL || required(r, root, promises_key(root)) == NULL)
         return false;
     for (size_t i = 0; declarations[i] != NULL; i++) {
         const struct yaml *value = yaml_find(root, declarations[i], NULL);
@@ -420,7 +427,7 @@ static bool read_client(struct server *s, struct reader *r, const struct yaml *r
         return has_only_keys(r, client, (const char *const *[]){part_keys, NULL})
                && read_part(s, r, client, NULL, hello, &s->client);
     if ((hello->algorithm.promises & WRITES_SURVIVE) != 0)
-        complain(r, yaml_find(root, "promises", NULL), "see program-clients.md",
+        complain(r, yaml_find(root, promises_key(root), NULL), "see program-clients.md",
                  "the promise writes_survive needs a `client`");
     return !diagnostics_any(r->diagnostics);
 }
@@ -440,7 +447,7 @@ static bool read_tree(struct server *s, struct reader *r, struct hello *hello)
     if (!line_patterns_read_plain(&s->expected_exits, r, yaml_find(root, "expected_exits", NULL)))
         return false;
     if ((hello->algorithm.promises & PROMISES_OF_TERMS) != 0 && !s->patterns.has_terms) {
-        complain(r, yaml_find(root, "promises", NULL), "without terms, promise one_leader",
+        complain(r, yaml_find(root, promises_key(root), NULL), "without terms, promise one_leader",
                  "these promises need terms, but no pattern `leads` has {term}");
         return false;
     }

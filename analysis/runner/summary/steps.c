@@ -62,6 +62,8 @@ void steps_write_reason(FILE *out, const struct run_record *record)
         fprintf(out, "the condition did not become true within %s", took.text);
     else if (row->outcome == STEP_NOBODY)
         write_nobody(out, record->scenario, row->empty);
+    else if (row->outcome == STEP_NO_LEADER)
+        fputs("only a node that acts as leader takes a write", out);
     else if (row->outcome == STEP_MISSED)
         fputs(miss_words(result_fault(&record->result, row->fault)->miss), out);
     else
@@ -74,8 +76,9 @@ void steps_write_failure_line(FILE *out, const struct run_record *record)
 {
     const struct step_row *row = steps_failed(&record->result);
     const struct scenario_step *step = step_of(record, row);
-    fprintf(out, "%s:%" PRIu32 ": at %s, `%s` failed: ", record->scenario->file, step->line,
-            phrase_instant(row->end).text, step->text);
+    const bool is_setup = steps_failed_in_setup(record->scenario, &record->result);
+    fprintf(out, "%s:%" PRIu32 ": %sat %s, `%s` failed: ", record->scenario->file, step->line,
+            is_setup ? "could not set up: " : "", phrase_instant(row->end).text, step->text);
     steps_write_reason(out, record);
 }
 
@@ -220,17 +223,16 @@ static void put_node(struct json *j, const struct scenario *s, node_id id,
 void steps_put_failure(struct json *j, const struct run_record *record)
 {
     const struct step_row *row = steps_failed(&record->result);
-    static const char *const reasons[] = {[STEP_FALSE] = "false",
-                                          [STEP_TIMED_OUT] = "timed_out",
-                                          [STEP_NOBODY] = "nobody",
-                                          [STEP_MISSED] = "missed",
-                                          [STEP_TOO_LATE] = "too_late"};
+    static const char *const reasons[] = {
+        [STEP_FALSE] = "false",   [STEP_TIMED_OUT] = "timed_out", [STEP_NOBODY] = "nobody",
+        [STEP_MISSED] = "missed", [STEP_TOO_LATE] = "too_late",   [STEP_NO_LEADER] = "no_leader"};
     json_begin(j, "failed_step", '{');
     json_unsigned(j, "number", (uint64_t) (row - record->result.steps) + 1);
     json_unsigned(j, "line", step_of(record, row)->line);
     json_text(j, "text", step_of(record, row)->text);
     json_number(j, "at_ns", row->end);
     json_text(j, "reason", reasons[row->outcome]);
+    json_bool(j, "setup", steps_failed_in_setup(record->scenario, &record->result));
     json_begin(j, "nodes", '[');
     for (node_id id = 0; id < record->result.step_node_count; id++)
         put_node(j, record->scenario, id, &record->result.step_nodes[id]);

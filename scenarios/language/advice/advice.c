@@ -228,9 +228,12 @@ static void look_at_guard(struct look *l)
     const struct yaml *at = yaml_find(yaml_find(l->root, "workload", NULL), "guard", NULL);
     char setting[ADVICE_SETTING_MAX];
     const char *why;
-    if (l->scenario->workload.interval > 0 && l->scenario->workload.kind == WORKLOAD_OPERATIONS
-        && l->scenario->workload.guard == GUARD_QUORUM && a->on_operation == NULL
-        && quorum_of(a) == NULL && !technique_works(l, "quorum", setting, sizeof setting, &why))
+    const struct workload *load = &l->scenario->workload;
+    const bool asks_quorum
+        = load->interval > 0 && load->kind == WORKLOAD_OPERATIONS && load->guard == GUARD_QUORUM;
+    const bool has_quorum = a->on_operation != NULL || quorum_of(a) != NULL
+                            || scenario_natural_guard(l->scenario) == GUARD_QUORUM;
+    if (asks_quorum && !has_quorum && !technique_works(l, "quorum", setting, sizeof setting, &why))
         tell(l, at,
              "`%s` uses no quorum; with this guard the writes of its old leaders look harmless, "
              "although nothing stops them; use `fencing` or `none`",

@@ -6,6 +6,7 @@
 #include "algorithms/techniques.h"
 #include "scenarios/language/read/catalog.h"
 #include "scenarios/language/read/reader.h"
+#include "sim/cluster/needs.h"
 #include "sim/observe/properties.h"
 
 /* ---- Commands -------------------------------------------------------------------------------- */
@@ -21,6 +22,7 @@ static const struct {
     {OBEYS_MANUAL_CAMPAIGNS, "wait for a command to campaign", "`campaign` in `events`"},
     {OBEYS_INITIAL_TERM, "begin with a given term", "`term` in `initial`"},
     {OBEYS_INITIAL_LOG, "begin with a given log", "`log` in `initial`"},
+    {OBEYS_INITIAL_VOTE, "begin with a given vote", "`vote` in `initial`"},
 };
 
 static const char *who_obeys(struct reader *r, uint32_t bit, const char *declaration)
@@ -168,6 +170,20 @@ static bool is_off(const struct field *f, const void *config)
     return strcmp(f->choices[*(const uint32_t *) value], "false") == 0;
 }
 
+void need_writes(struct reader *r, const struct yaml *at)
+{
+    const struct scenario *s = r->scenario;
+    const struct field *replication = switch_of(s->algorithm, "replication");
+    if (s->algorithm->on_operation == NULL)
+        complain_unfit(r, at, "a program asks for them with `write` in `events`",
+                       "`%s` takes no writes", s->algorithm->name);
+    else if (replication != NULL && is_off(replication, s->config))
+        complain_unfit(r, at, NULL, "`%s.replication` is off, so it takes no writes",
+                       s->algorithm->name);
+    else if (s->workload.kind == WORKLOAD_LOCK)
+        complain(r, at, "remove `workload.kind`", "`write` is not possible with a lock workload");
+}
+
 static void require_option(struct reader *r, const struct yaml *word)
 {
     const struct algorithm *a = r->scenario->algorithm;
@@ -185,15 +201,27 @@ static void require_option(struct reader *r, const struct yaml *word)
             complain_unfit(r, word, NULL, "`%s` has no option `%s`", a->name, word->text);
             return;
         }
-    struct names names = {{"store"}, 1};
+    struct names names = {{"store", "majority", "nobody", "liveness"}, 4};
     for (const struct property_info *p = property_infos; p->name != NULL; p++)
         names_add(&names, p->name);
     for (uint32_t i = 0; i < a->option_count; i++)
         if (switch_of(a, a->options[i].name) != NULL)
             names_add(&names, a->options[i].name);
     complain(r, word, did_you_mean(r, word->text, word->length, &names),
-             "expected a promise, `store`, or an option that `true` turns on, not `%.80s`",
+             "expected a promise, `store`, `majority`, `nobody`, `liveness`, or an option that "
+             "`true` turns on, not `%.80s`",
              word->text);
+}
+
+/* Code that says nothing about liveness should still elect a leader. Only a model knows that some
+ * of its options, such as a fixed election timeout, give that up. */
+static void require_liveness(struct reader *r, const struct yaml *word)
+{
+    const struct scenario *s = r->scenario;
+    const struct algorithm *a = s->algorithm;
+    if (a->promises_with != NULL && (a->promises_with(s->config, s->nodes) & EVENTUAL_LEADER) == 0)
+        complain_unfit(r, word, NULL, "with these options, `%s` does not promise eventual_leader",
+                       a->name);
 }
 
 static void require(struct reader *r, const struct yaml *word)
@@ -203,15 +231,25 @@ static void require(struct reader *r, const struct yaml *word)
     const struct property_info *p = property_infos;
     while (p->name != NULL && strcmp(p->name, word->text) != 0)
         p++;
+    const enum leader_need need = needs_of(s).what;
     if (p->name != NULL) {
         const uint32_t promises
             = a->promises_with != NULL ? a->promises_with(s->config, s->nodes) : a->promises;
         if ((properties_promised(promises) & p->bit) == 0)
             complain_unfit(r, word, NULL, "`%s` does not promise %s", a->name, p->name);
-    } else if (strcmp(word->text, "store") != 0) {
+    } else if (strcmp(word->text, "store") == 0) {
+        if (need != NEEDS_STORE)
+            complain_unfit(r, word, NULL, "the leader of `%s` needs no store", a->name);
+    } else if (strcmp(word->text, "majority") == 0) {
+        if (need != NEEDS_MAJORITY && need != NEEDS_WEIGHT)
+            complain_unfit(r, word, NULL, "the quorum of `%s` is no majority", a->name);
+    } else if (strcmp(word->text, "nobody") == 0) {
+        if (need != NEEDS_NOBODY)
+            complain_unfit(r, word, NULL, "the leader of `%s` needs other nodes", a->name);
+    } else if (strcmp(word->text, "liveness") == 0) {
+        require_liveness(r, word);
+    } else {
         require_option(r, word);
-    } else if (a->needs == NULL || a->needs(s->config, s->nodes).what != NEEDS_STORE) {
-        complain_unfit(r, word, NULL, "the leader of `%s` needs no store", a->name);
     }
 }
 
@@ -221,7 +259,7 @@ void read_requires(struct reader *r, const struct yaml *value, void *base)
     if (!need_kind(r, value, YAML_LIST, "a list like [vote_once, pre_vote]"))
         return;
     for (uint32_t i = 0; i < value->count; i++)
-        if (need_scalar(r, value->entries[i].value, "a promise, `store`, or an option")
+        if (need_scalar(r, value->entries[i].value, "a promise, a need, or an option")
             && r->nodes_known && r->services_known)
             require(r, value->entries[i].value);
 }

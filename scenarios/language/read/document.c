@@ -7,6 +7,7 @@
 
 #include "scenarios/language/read/draw.h"
 #include "scenarios/language/read/graft.h"
+#include "scenarios/language/read/inherit.h"
 #include "scenarios/language/read/recordings.h"
 #include "scenarios/language/read/renamed.h"
 #include "scenarios/language/read/variants.h"
@@ -115,13 +116,19 @@ static bool read_variants(struct reader *r, struct document *d)
     return good;
 }
 
-/* Notes the section that `algorithm: raft`, `system: etcd 3.4` or `system: ./own.yaml` has. */
+/* The section that `algorithm: raft`, `system: etcd 3.4` or `system: ./own.yaml` has. NULL when
+ * memory is out. */
+static const char *section_of(struct arena *arena, const struct yaml *name)
+{
+    const char *slash = strrchr(name->text, '/'), *begin = slash != NULL ? slash + 1 : name->text;
+    return arena_text(arena, begin, strcspn(begin, " ."));
+}
+
 static bool note_section(struct document *d, const struct yaml *name)
 {
     if (name == NULL || name->kind != YAML_SCALAR)
         return true;
-    const char *slash = strrchr(name->text, '/'), *begin = slash != NULL ? slash + 1 : name->text;
-    const char *section = arena_text(&d->arena, begin, strcspn(begin, " ."));
+    const char *section = section_of(&d->arena, name);
     d->sections[d->section_count++] = section;
     return section != NULL;
 }
@@ -247,6 +254,25 @@ bool document_needs_variant(const struct document *document)
 
 /* ---- Scenarios ----------------------------------------------------------------------------- */
 
+static const struct yaml *algorithm_or_system(const struct yaml *map)
+{
+    const struct yaml *name = yaml_find(map, "algorithm", NULL);
+    return name != NULL ? name : yaml_find(map, "system", NULL);
+}
+
+/* A scenario that draws its algorithm has none of its own. It also draws values with which only the
+ * model knows that it promises less, such as a fixed election timeout. */
+static bool inherit(struct reader *r, const struct document *d, const struct yaml *set)
+{
+    const struct yaml *name = algorithm_or_system(set);
+    if (name == NULL && !draws_algorithm(&d->draws))
+        name = algorithm_or_system(d->root);
+    if (name == NULL || name->kind != YAML_SCALAR)
+        return true;
+    const char *section = section_of(r->arena, name);
+    return section != NULL && inherit_options(r, section);
+}
+
 static bool apply_all(struct reader *r, const struct document *d, const struct making *making)
 {
     const struct yaml *set = making->variant != NULL ? making->variant->set : NULL;
@@ -268,6 +294,7 @@ static bool apply_all(struct reader *r, const struct document *d, const struct m
         good &= changes_add_override(r, &changes, &making->overrides[i]);
     }
     good &= changes_apply(r, &changes);
+    good = good && inherit(r, d, set);
     r->scenario->parameters = write_parameters(r, changes.items, changes.count);
     return good && r->scenario->parameters != NULL;
 }

@@ -97,8 +97,9 @@ static const struct key cluster_array[] = {
     READ("weights", read_weights, "", "mapping of nodes to counts", MAP_SCHEMA,
          "number of votes of each member, for weighted quorums: {n1: 3}; default 1"),
     READ("initial", read_initial, "", "mapping of members to states", MAP_SCHEMA,
-         "the term and the log with which members begin: {all: {term: 2}, n1: {log: [1, 1, 2]}}. A "
-         "log lists the term of each entry. The default term is the highest one in any log"),
+         "the term, the vote and the log with which members begin: {all: {term: 2, vote: n1}, n1: "
+         "{log: [1, 1, 2]}}. A log lists the term of each entry. The default term is the highest "
+         "one in any log"),
     READ(
         "overrides", read_overrides, "", "mapping of nodes to options", MAP_SCHEMA,
         "settings of single nodes: options of the algorithm, `disk`, `clock`, and `latency`, "
@@ -262,6 +263,9 @@ const struct key_map fault_keys = KEYS(fault_array);
 static const struct key step_array[] = {
     READ("wait", read_nothing, "", "condition, duration or range", TIME_SCHEMA,
          "waits until the condition is true, or for this time"),
+    READ("given", read_nothing, "", "condition", "\"type\": \"string\"",
+         "waits for a precondition. If it does not come, the test could not set up, and says "
+         "nothing about its rule"),
     READ("within", read_nothing, "100 timeouts", "duration", TIME_SCHEMA,
          "the wait fails if its condition is not true after this time"),
     READ("check", read_nothing, "", "condition", "\"type\": \"string\"",
@@ -274,6 +278,8 @@ static const struct key step_array[] = {
     READ("as", read_nothing, "", "name", "\"type\": \"string\"",
          "names a fault and its nodes, or the nodes of `pick`. Of a fault on links, the name means "
          "the senders; of a partition, its first group"),
+    READ("write", read_nothing, "", "nodes", SELECTOR_SCHEMA,
+         "gives one write to this node, which must act as leader; it does not wait for the commit"),
     READ("end", read_nothing, "", "name, list of names, or all", SELECTOR_SCHEMA,
          "ends the faults of earlier steps: cuts heal, held messages arrive, and crashed nodes "
          "start"),
@@ -379,7 +385,8 @@ static const struct key scenario_array[] = {
         "instead of `algorithm`: a system with its own rules, defaults and names of settings, such "
         "as `etcd: {election-timeout: 1000}`. `conclave list systems` shows all systems"),
     READ("requires", read_requires, "", "list of words", LIST_SCHEMA,
-         "what any algorithm needs for this scenario: promises such as `vote_once`, `store`, or "
+         "what any algorithm needs for this scenario: promises such as `vote_once`; what a leader "
+         "must reach: `majority`, `store` or `nobody`; `liveness`, which some options give up; or "
          "options such as `pre_vote`, which Conclave then turns on. A suite skips the scenario for "
          "an algorithm that lacks one"),
     CHOICE_IN(campaigns, "campaigns", campaigns_words, "automatic",
@@ -403,7 +410,7 @@ static const struct key scenario_array[] = {
         "\"exponential(10m)\", for: \"lognormal(200ms, 1)\"} or {recorded: FILE, of: n1}. Results "
         "list only those that caused something"),
     LIST_OF("steps", read_steps, step_keys, "list of steps",
-            "a test as a story: faults, waits and checks, one after the other. See `conclave "
+            "a scripted test: faults, waits and checks, one after the other. See `conclave "
             "describe steps`"),
     INSIDE("chaos", chaos_keys, 0, "random faults, drawn from the seed"),
     READ("expect", read_expectations, "", "list of expressions", LIST_SCHEMA,

@@ -183,6 +183,8 @@ bool find_fault_kind(const char *name, uint32_t *index);
 read_function read_requires;
 /* Complains unless the algorithm declares `needs`, a set of enum obedience. */
 void need_obedience(struct reader *r, const struct yaml *at, uint32_t needs);
+/* Complains unless a step can give the algorithm a write. */
+void need_writes(struct reader *r, const struct yaml *at);
 bool read_only(struct reader *r, const struct yaml *value, struct message_names *into);
 /* Whether the algorithm has a kind of message with this name. If not, a diagnostic says so. */
 bool need_message(struct reader *r, const struct yaml *name);

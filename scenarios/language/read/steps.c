@@ -180,6 +180,16 @@ static void read_wait(struct steps_reader *sr, const struct yaml *value)
     sr->step->condition = read_condition(sr->r, value, sr->step);
 }
 
+static void read_given(struct steps_reader *sr, const struct yaml *value)
+{
+    sr->step->is_given = true;
+    if (value->kind == YAML_SCALAR && is_time(value))
+        complain(sr->r, value, "to let time pass, write `wait`",
+                 "`given` takes a condition, not the time `%.80s`", value->text);
+    else
+        read_wait(sr, value);
+}
+
 static void read_check(struct steps_reader *sr, const struct yaml *value)
 {
     const struct yaml *lasting = yaml_find(sr->entry, "for", NULL);
@@ -196,6 +206,12 @@ static void read_pick(struct steps_reader *sr, const struct yaml *value)
         complain(sr->r, sr->entry, "write for example `{pick: leader, as: first}`",
                  "`pick` needs `as`, the name for the nodes");
     read_name(sr);
+}
+
+static void read_write(struct steps_reader *sr, const struct yaml *value)
+{
+    (void) read_selector(sr->r, value, &sr->step->picked);
+    need_writes(sr->r, value);
 }
 
 static bool can_end(const struct steps_reader *sr, const struct scenario_step *step)
@@ -270,10 +286,10 @@ static const struct step_word {
     enum step_kind kind;
     const char *other_key; /* or "" */
     void (*read)(struct steps_reader *sr, const struct yaml *value);
-} step_words[] = {{"wait", STEP_WAIT, "within", read_wait},
-                  {"check", STEP_CHECK, "for", read_check},
-                  {"pick", STEP_PICK, "as", read_pick},
-                  {"end", STEP_END, "", read_end}};
+} step_words[]
+    = {{"wait", STEP_WAIT, "within", read_wait}, {"given", STEP_WAIT, "within", read_given},
+       {"check", STEP_CHECK, "for", read_check}, {"pick", STEP_PICK, "as", read_pick},
+       {"write", STEP_WRITE, "", read_write},    {"end", STEP_END, "", read_end}};
 
 static void complain_of_key(struct steps_reader *sr, const struct step_word *word,
                             const struct yaml *key)

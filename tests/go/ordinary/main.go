@@ -233,12 +233,20 @@ func eachLifeHasItsOwnMachine(_ context.Context, node *conclave.Node) {
 func commandsArrive(_ context.Context, node *conclave.Node) {
 	term, log := node.Initial.Term, node.Initial.Log
 	check(!node.MayCampaign)
-	view := conclave.View{Term: term, LastIndex: uint64(len(log)), LastTerm: log[len(log)-1]}
+	view := conclave.View{Term: term, Vote: node.Initial.Vote, LastIndex: uint64(len(log)), LastTerm: log[len(log)-1]}
 	lead := func() {
 		view = conclave.View{Role: conclave.Leader, Term: term + 1, LastIndex: view.LastIndex + 1, LastTerm: term + 1}
 	}
 	node.WatchView(func() conclave.View { return view })
 	node.OnMessage(func(conclave.Message) { lead() })
+	node.OnWrite(func() (uint64, bool) {
+		time.Sleep(100 * time.Millisecond)
+		if view.LastIndex == 4 {
+			return 0, false
+		}
+		view.LastIndex, view.CommitIndex = 4, 4
+		return 4, true
+	})
 	node.OnCommand(func(c conclave.Command) {
 		if c.Name == "campaign" {
 			lead()
@@ -254,7 +262,8 @@ func commandsArrive(_ context.Context, node *conclave.Node) {
 func main() {
 	conclave.Run(conclave.Program{
 		Name: "ordinary", Messages: []string{"Note"}, Needs: "store",
-		Commands: []string{"campaign", "transfer", "forget_leader"}, Initial: []string{"log"}, Reports: []string{"term", "log"},
+		Commands: []string{"campaign", "transfer", "forget_leader"}, Initial: []string{"vote", "log"}, Reports: []string{"vote"},
+		Writes: true, Guard: "quorum",
 		Options: map[string]any{"test": slices.Sorted(maps.Keys(tests))},
 		Main: func(ctx context.Context, node *conclave.Node) error {
 			tests[node.Choice("test")](ctx, node)

@@ -23,6 +23,9 @@ const ANSWERS = 3; // file descriptor
  *   "transfer" also marks a candidate whom its leader has asked.
  * @property {number} [lastIndex] The end of the log, if `reports` names "log".
  * @property {number} [lastTerm]
+ * @property {number} [commitIndex] The last entry that is known to be committed, if `events` names "write". Then the
+ *   end of the log is required, too.
+ * @property {number} [commitTerm]
  *
  * @typedef {object} Request
  * @property {"get" | "set" | "set_if_absent" | "compare_and_swap" | "delete" | "delete_if_equal"} op
@@ -42,16 +45,18 @@ const ANSWERS = 3; // file descriptor
  * @typedef {object} Hello The first line of the protocol.
  * @property {string} name
  * @property {string[]} [messages]
- * @property {string[]} promises
+ * @property {string[]} [promises] Required, unless `invariants` is there, which is another name for it.
+ * @property {string[]} [invariants]
+ * @property {"none" | "fencing" | "quorum"} [guard]
  * @property {string[]} [heartbeats]
  * @property {Record<string, boolean | number | string | string[]>} [options] The default gives the type:
  *   true, 3, "50ms", "150ms..300ms" or ["first", "second"].
  * @property {string} [patience]
  * @property {string[]} [assumes]
  * @property {"majority" | "store" | "nobody"} [needs]
- * @property {("synced" | "disconnect" | "stop" | "end" | "campaign" | "transfer" | "forget_leader")[]} [events]
+ * @property {("synced" | "disconnect" | "stop" | "end" | "campaign" | "transfer" | "forget_leader" | "write")[]} [events]
  * @property {string} [drift_bound]
- * @property {("term" | "log")[]} [initial]
+ * @property {("term" | "vote" | "log")[]} [initial]
  * @property {("term" | "vote" | "log")[]} [reports]
  * @property {Record<string, string>} [aliases]
  */
@@ -65,8 +70,8 @@ const ANSWERS = 3; // file descriptor
  * @property {string[]} peers All nodes but this one.
  * @property {Options} options
  * @property {Stored | null} stored The last state that had reached the disk when the node started.
- * @property {{term: number, log: number[]}} initial What to begin with if nothing is stored. `log` has the term of
- *   each entry.
+ * @property {{term: number, vote?: string, log: number[]}} initial What to begin with if nothing is stored. `log` has
+ *   the term of each entry.
  * @property {boolean} mayCampaign False: begin no election at the start or after a timeout; wait for onCampaign().
  * @property {(state: Stored) => void} store Begins to replace the durable state.
  * @property {(to: string, type: string, body: Body) => void} send Sends at once, even if the disk is busy.
@@ -82,7 +87,7 @@ const ANSWERS = 3; // file descriptor
  * @typedef {object} Node
  * @property {(from: string, type: string, body: Body) => void | Promise<void>} [onMessage]
  * @property {(count: number) => void | Promise<void>} [onSynced] The states of the first `count` events that called
- *   store() are durable. This and the next six are called only if `events` names them.
+ *   store() are durable. This and the next seven are called only if `events` names them.
  * @property {(peer: string) => void | Promise<void>} [onDisconnect] The connection to a node, or to "store", has
  *   closed, or was refused.
  * @property {() => void | Promise<void>} [onStop] The node is asked to shut down. Call exit() when it is ready.
@@ -90,6 +95,8 @@ const ANSWERS = 3; // file descriptor
  * @property {() => void | Promise<void>} [onCampaign] Begin an election now. A leader never gets this event.
  * @property {(to: string) => void | Promise<void>} [onTransfer] Hand the leadership over to this node.
  * @property {() => void | Promise<void>} [onForgetLeader] Follow nobody for now.
+ * @property {() => number | null | Promise<number | null>} [onWrite] Append a client's write to the log, and return
+ *   its index; null refuses it. The client has its acknowledgement when `commitIndex` reaches that index.
  * @property {() => View} view Conclave checks this after each event.
  */
 
@@ -170,10 +177,13 @@ class Life {
   lastRequest = 0;
   exits = false;
   reportsLog = false;
+  takesWrites = false;
+  /** @type {{id: number, index: number | null}[]} */
+  writes = [];
 
   /**
    * @param {{node: string, nodes: string[], now: number, wall_offset?: number, seed: number, options: Options,
-   *   stored: Stored | null, initial?: {term: number, log: number[]}, campaigns?: string}} event
+   *   stored: Stored | null, initial?: {term: number, vote?: string, log: number[]}, campaigns?: string}} event
    * @param {(host: Host<Options, Stored, Body>) => Node<Body>} start
    */
   constructor(event, start) {
@@ -214,7 +224,10 @@ class Life {
     this.outbox += (this.outbox === "" ? "" : ",") + JSON.stringify(message);
   }
 
-  /** @param {{event: string, from: string, type: string, body: Body, count: number, peer: string, to: string}} event */
+  /**
+   * @param {{event: string, from: string, type: string, body: Body, count: number, peer: string, to: string,
+   *   id: number}} event
+   */
   handle(event) {
     const node = this.node;
     if (event.event === "message")
@@ -225,6 +238,8 @@ class Life {
         void (node.onTransfer ?? lacks("onTransfer")).call(node, event.to);
     else if (event.event === "forget_leader")
         void (node.onForgetLeader ?? lacks("onForgetLeader")).call(node);
+    else if (event.event === "write")
+        this.answerWrite(event.id, (node.onWrite ?? lacks("onWrite")).call(node));
     else if (event.event === "wake")
         this.clock.timers[0]?.fire();
     else if (event.event === "reply") this.takeReply(/** @type {Reply & {id: number}} */ (event.body));
@@ -233,6 +248,15 @@ class Life {
     else if (event.event === "end") node.onEnd?.();
     else if (event.event === "stop" && node.onStop !== undefined) void node.onStop();
     else if (event.event === "stop") this.exits = true;
+  }
+
+  /**
+   * @param {number} id
+   * @param {number | null | Promise<number | null>} index
+   */
+  answerWrite(id, index) {
+    if (index instanceof Promise) void index.then((known) => this.writes.push({ id, index: known }));
+    else this.writes.push({ id, index });
   }
 
   /** @param {Reply & {id: number}} body */
@@ -246,19 +270,22 @@ class Life {
       const view = this.node.view();
       const {role, term, leader, vote, until, reason} = view;
       const {lastIndex, lastTerm} = this.reportsLog ? view : /** @type {Partial<View>} */ ({});
+      const {commitIndex, commitTerm} = this.takesWrites ? view : /** @type {Partial<View>} */ ({});
       const before = this.shown;
       let line = `{"wake":${this.clock.timers[0]?.due ?? null}${this.stored}`;
       const same = role === before.role && term === before.term && leader === before.leader
                    && vote === before.vote;
-      if (!same || until !== before.until || lastIndex !== before.lastIndex
-          || lastTerm !== before.lastTerm) {
-          this.shown = {role, term, leader, vote, until, lastIndex, lastTerm};
-          const log = {last_index : lastIndex, last_term : lastTerm};
+      const sameLog = lastIndex === before.lastIndex && lastTerm === before.lastTerm
+                      && commitIndex === before.commitIndex && commitTerm === before.commitTerm;
+      if (!same || !sameLog || until !== before.until) {
+          this.shown = {role, term, leader, vote, until, lastIndex, lastTerm, commitIndex, commitTerm};
+          const log = {last_index : lastIndex, last_term : lastTerm, commit_index : commitIndex, commit_term : commitTerm};
           line += `,"view":${
               JSON.stringify(
                   {role, term, leader, vote, until : nanoseconds(until), reason, ...log})}`;
       }
     if (this.requests.length > 0) line += `,"requests":${JSON.stringify(this.requests.splice(0))}`;
+    if (this.writes.length > 0) line += `,"writes":${JSON.stringify(this.writes.splice(0))}`;
     if (this.exits) line += ',"exit":true';
     if (this.outbox !== "") line += `,"send":[${this.outbox}]`;
     this.outbox = this.stored = "";
@@ -294,7 +321,8 @@ function run(hello, start) {
         for (const [name, preset] of Object.entries(hello.options ?? {}))
           if (typeof preset === "string") event.options[name] = milliseconds(event.options[name]);
         const born = new Life(event, start);
-        born.reportsLog = hello.reports?.includes("log") ?? false;
+        born.takesWrites = hello.events?.includes("write") ?? false;
+        born.reportsLog = born.takesWrites || (hello.reports?.includes("log") ?? false);
         lives.set(event.node, born);
       }
       life = lives.get(event.node);

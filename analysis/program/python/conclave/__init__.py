@@ -10,7 +10,7 @@ import json
 import os
 import random
 import sys
-from typing import Any, Callable, Literal, Mapping, NamedTuple, Optional, Sequence, Tuple
+from typing import Any, Awaitable, Callable, Literal, Mapping, NamedTuple, Optional, Sequence, Tuple
 
 __all__ = ["Node", "Reply", "Role", "View", "run"]
 
@@ -18,11 +18,11 @@ Role = Literal["follower", "pre_candidate", "candidate", "leader"]
 View = Tuple[Role, Optional[int], Optional[str], Optional[str]]
 """The role, the term (None: the code has no terms), the leader that the node follows, and its vote in this term."""
 Reason = Literal["higher_term", "lost_quorum", "lease_expired", "transfer", "stop"]
-Event = Literal["synced", "disconnect", "stop", "end", "campaign", "transfer", "forget_leader"]
+Event = Literal["synced", "disconnect", "stop", "end", "campaign", "transfer", "forget_leader", "write"]
 Operation = Literal["get", "set", "set_if_absent", "compare_and_swap", "delete", "delete_if_equal"]
 
 _ANSWERS = 3  # file descriptor
-_VIEW_KEYS = ("role", "term", "leader", "vote", "until", "reason", "last_index", "last_term")
+_VIEW_KEYS = ("role", "term", "leader", "vote", "until", "reason", "last_index", "last_term", "commit_index", "commit_term")
 _encode = json.JSONEncoder(separators=(",", ":"), allow_nan=False, check_circular=False).encode
 
 
@@ -46,10 +46,14 @@ class Node:
     # The end of the log, if `reports` of run() names "log".
     last_index: int = 0
     last_term: int = 0
+    # The last entry that is known to be committed, if `events` of run() names "write". Then the end of the log counts, too.
+    commit_index: int = 0
+    commit_term: int = 0
 
     # What the scenario asks for. These change only if `events` or `initial` of run() opts in.
     may_campaign: bool = True  # False: begin no election at the start or after a timeout; wait for on_campaign()
     initial_term: int = 0  # to begin with, if nothing is stored
+    initial_vote: str | None = None
     initial_log: Sequence[int] = ()  # the term of each entry
 
     def __init__(self, start: Mapping[str, Any]) -> None:
@@ -70,11 +74,14 @@ class Node:
         self._reply_readers: dict[int, Callable[[Reply], object]] = {}
         self._request_count = 0
         self._wants_exit = False
-        self._reports_log = False
+        self._reports_log = self._takes_writes = False
+        self._answered_writes: list[dict[str, int | None]] = []
         if start.get("campaigns") == "manual":
             self.may_campaign = False
         if "initial" in start:
             self.initial_term, self.initial_log = start["initial"]["term"], start["initial"]["log"]
+            if "vote" in start["initial"]:
+                self.initial_vote = start["initial"]["vote"]
 
     # ---- What you define ----
 
@@ -86,7 +93,7 @@ class Node:
         """Messages can arrive late, twice, or never."""
         raise NotImplementedError("define on_message(self, sender, kind, body)")
 
-    # The next seven are called only if `events` of run() names them.
+    # The next eight are called only if `events` of run() names them.
 
     def on_synced(self, count: int) -> None:
         """The states of the first `count` events that called store() are durable."""
@@ -112,6 +119,13 @@ class Node:
     def on_forget_leader(self) -> None:
         """Follow nobody for now."""
         raise NotImplementedError("define on_forget_leader(self)")
+
+    def on_write(self) -> int | None | Awaitable[int | None]:
+        """Append a client's write to the log, and return its index; None refuses it. Only a leader gets this event.
+
+        The client has its acknowledgement when `commit_index` reaches that index. In an AsyncNode, this can be a coroutine.
+        """
+        raise NotImplementedError("define on_write(self)")
 
     def view(self) -> View:
         """Conclave checks this after each event. Override it if another object has the state."""
@@ -212,11 +226,18 @@ class Node:
             self.on_transfer(event["to"])
         elif event["event"] == "forget_leader":
             self.on_forget_leader()
+        elif event["event"] == "write":
+            self._answer_write(event["id"], self.on_write())
         elif self._timers:
             first = min(self._timers, key=self._timers.__getitem__)
             if self._timers[first] <= event["now"]:
                 del self._timers[first]
                 first()
+
+    def _answer_write(self, write: int, index: int | None | Awaitable[int | None]) -> None:
+        if index is not None and not isinstance(index, int):
+            raise TypeError("on_write() must return an index, or None")
+        self._answered_writes.append({"id": write, "index": index})
 
     def _wake(self) -> int | None:
         return min(self._timers.values()) if self._timers else None
@@ -233,8 +254,10 @@ class Node:
     def _answer(self) -> str:
         wake = self._wake()
         view: tuple[object, ...] = (*self.view(), self._role_end_ns(), self._step_down_reason)
-        if self._reports_log:
+        if self._reports_log or self._takes_writes:
             view += (self.last_index, self.last_term)
+        if self._takes_writes:
+            view += (self.commit_index, self.commit_term)
         self._step_down_reason = None
         answer = '{"wake":null' if wake is None else f'{{"wake":{wake}'
         if view != self._shown:
@@ -249,6 +272,9 @@ class Node:
         if self._store_requests:
             answer += f',"requests":[{",".join(self._store_requests)}]'
             self._store_requests.clear()
+        if self._answered_writes:
+            answer += ',"writes":' + _encode(self._answered_writes)
+            self._answered_writes.clear()
         return answer + (',"exit":true}\n' if self._wants_exit else "}\n")
 
 
@@ -258,7 +284,7 @@ def _write(line: str) -> None:
         rest = rest[os.write(_ANSWERS, rest) :]
 
 
-def _serve(node_class: type[Node], times: Sequence[str], reports_log: bool) -> None:
+def _serve(node_class: type[Node], times: Sequence[str], reports_log: bool, takes_writes: bool) -> None:
     nodes: dict[str, Node] = {}
     decode = json.JSONDecoder().raw_decode
     for line in sys.stdin.buffer:
@@ -272,6 +298,7 @@ def _serve(node_class: type[Node], times: Sequence[str], reports_log: bool) -> N
             random.seed(event["seed"] + 2**32)  # another stream than that of Node.random
             nodes[event["node"]] = node_class(event)
             nodes[event["node"]]._reports_log = reports_log
+            nodes[event["node"]]._takes_writes = takes_writes
         node = nodes[event["node"]]
         node._handle(event)
         _write(node._answer())
@@ -281,7 +308,7 @@ def run(
     node_class: type[Node],
     *,
     name: str,
-    promises: Sequence[str],
+    promises: Sequence[str] | None = None,
     messages: Sequence[str] = (),
     heartbeats: Sequence[str] = (),
     options: Mapping[str, bool | int | str | Sequence[str]] | None = None,
@@ -290,13 +317,16 @@ def run(
     needs: Literal["majority", "store", "nobody"] | None = None,
     events: Sequence[Event] | None = None,
     drift_bound: str | None = None,
-    initial: Sequence[Literal["term", "log"]] | None = None,
+    initial: Sequence[Literal["term", "vote", "log"]] | None = None,
     reports: Sequence[Literal["term", "vote", "log"]] | None = None,
     aliases: Mapping[str, str] | None = None,
+    guard: Literal["none", "fencing", "quorum"] | None = None,
+    invariants: Sequence[str] | None = None,
 ) -> None:
     """Serves Conclave until it ends. The arguments are the first line of the protocol.
 
     An option's default gives its type: True, 3, "50ms", "150ms..300ms" or ["first", "second"].
+    `invariants` is another name for `promises`; give one of them.
     """
     if "CONCLAVE_PROTOCOL" not in os.environ:
         sys.exit(f"Start it with: conclave run swarm --program 'python3 {sys.argv[0]}'")
@@ -311,11 +341,12 @@ def run(
         "promises": promises,
         "assumes": assumes,
     }
-    more = {"needs": needs, "events": events, "drift_bound": drift_bound, "initial": initial, "reports": reports, "aliases": aliases}
+    more = {"needs": needs, "events": events, "drift_bound": drift_bound, "initial": initial, "reports": reports, "aliases": aliases,
+            "guard": guard, "invariants": invariants}
     _write(_encode({**hello, **{key: value for key, value in more.items() if value is not None}}) + "\n")
     try:
         times = [option for option, default in defaults.items() if isinstance(default, str)]
-        _serve(node_class, times, "log" in (reports or ()))
+        _serve(node_class, times, "log" in (reports or ()), "write" in (events or ()))
     except Exception as error:
         sys.excepthook(type(error), error, error.__traceback__)
         _write(_encode({"error": f"{type(error).__name__}: {error}"}) + "\n")

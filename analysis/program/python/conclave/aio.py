@@ -14,7 +14,7 @@ import math
 import time
 from collections import deque
 from contextvars import Context
-from typing import Any, Callable, Mapping
+from typing import Any, Awaitable, Callable, Mapping
 
 from . import Node, Operation, Reply
 
@@ -118,6 +118,15 @@ class AsyncNode(Node):
         while event["event"] == "wake" and loop.timers and loop.timers[0][0] <= event["now"]:
             loop.ready.append(heapq.heappop(loop.timers)[2])
         loop.run_ready()
+
+    def _answer_write(self, write: int, index: int | None | Awaitable[int | None]) -> None:
+        async def answer_later(pending: Awaitable[int | None]) -> None:
+            self._answer_write(write, await pending)
+
+        if isinstance(index, Awaitable):
+            self._loop.create_task(answer_later(index))
+        else:
+            super()._answer_write(write, index)
 
     def _wake(self) -> int | None:
         return min((max(0, due) for due in (super()._wake(), self._loop.next_due()) if due is not None), default=None)
