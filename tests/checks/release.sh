@@ -27,6 +27,7 @@ parts=(
     "planted-1: ./bootstrap planted 1..120"
     "planted-2: ./bootstrap planted 121..240"
     "go: ./bootstrap go --all"
+    "rust: ./bootstrap rust"
     "drills: ./bootstrap drills"
     "etcd: ./bootstrap servers etcd"
     "servers: ./bootstrap servers others"
