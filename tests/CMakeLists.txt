@@ -149,15 +149,16 @@ endfunction()
 
 # ci: the tests of packages, of our own tools, and of planted mistakes. CI runs them, and so does `./bootstrap test --all`.
 conclave_label(ci native_tutorial package install subfolder without_page plugin foreign_example released mutants_apply real_clusters
-  planted)
+  planted conformance)
 # advice: CI runs all their cases, and only once.
 set(advice findings last_runs logs_evidence review survive troubles tune tune_advice transcripts)
 conclave_label(advice ${advice})
 # sampled: these take a sample of their cases, unless CONCLAVE_THOROUGH is set. `./bootstrap thorough` sets it.
 conclave_label(sampled analysis scenarios foreign_scenarios foreign_sweep released package install agreement
-  measured program stories words locks logs_damage witnesses blame)
+  measured program stories words locks logs_damage witnesses blame conformance)
 # once: these tests read sources, or run much that the compiler cannot change. So one build is enough.
-conclave_label(once native_examples native_tutorial tidy mutants_apply without_page subfolder papers real_clusters playground planted)
+conclave_label(once native_examples native_tutorial tidy mutants_apply without_page subfolder papers real_clusters playground planted
+  conformance)
 # slow: with sanitizers, only `./bootstrap release` runs these. They simulate many runs, or mostly run other tools. Tests of
 # the parsers of untrusted input do not belong here.
 conclave_label(slow ${advice} scenarios foreign_scenarios foreign_sweep foreign_example measured advice alarms tuning

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# stories.sh CONCLAVE: the shipped stories pass with correct code and find planted bugs; suites of `run` and `check`.
+# stories.sh CONCLAVE: the conformance suite passes with correct code; suites of `run` and `check`.
 source "$(dirname "$0")/../program/library"
 seeds=1..3 program_seeds=1
 if thorough; then seeds=1..100 program_seeds=1..100; fi
@@ -12,7 +12,7 @@ for other in raft:algorithm=hashicorp_raft raft:raft.check_quorum=true bully:alg
 done
 "$conclave" check quickstart --set algorithm=etcd_raft --quiet 2>/dev/null && ends_with 0 run stories/raft --set algorithm=etcd_raft --seeds $seeds
 
-# ---- So do the examples, and they run only the stories that are for them ----
+# ---- So do the examples, and they run only the tests that are for them ----
 examples=('python3 my_raft.py')
 if in_ci && installed node; then examples+=('node my_raft.js'); fi
 if in_ci && installed go; then
@@ -20,10 +20,9 @@ if in_ci && installed go; then
     examples+=(./my_raft)
 fi
 for example in "${examples[@]}"; do
-    ends_with 0 run stories --program "$example" --seeds $program_seeds --json && is outcomes.passed 15
+    ends_with 0 run stories --program "$example" --seeds $program_seeds --json && is outcomes.passed 26
 done
-ends_with 0 run stories --program 'python3 my_lease.py' --seeds $program_seeds --json && is outcomes.passed 6
-ends_with 0 run stories/raft --program 'python3 whole_raft.py' --seeds $program_seeds --json && is outcomes.skipped 1
+ends_with 0 run stories --program 'python3 my_lease.py' --seeds $program_seeds --json && is outcomes.passed 12
 
 # ---- The libraries pass every command on ----
 cp "$root/tests/program/commands.yaml" .
@@ -31,26 +30,48 @@ ends_with 0 run commands.yaml --program 'python3 commands.py'
 if in_ci && installed node; then ends_with 0 run commands.yaml --program 'node commands.js'; fi
 refuses 'cannot hand its leadership over' run stories/raft/transfer --program 'python3 my_raft.py'
 printf 'duration: 3s\nalgorithm: raft\ncluster: {nodes: 3}\nfaults: [{at: 2s, stop: leader}]\n' >stop.yaml
-ends_with 0 run stop.yaml --program 'python3 whole_raft.py' && says 'stopped leading' # it takes commands, but not `stop`
+ends_with 0 run stop.yaml --program 'python3 reference_raft.py' && says 'stopped leading' # it takes commands, but not `stop`
 
-# ---- One story finds each bug with every seed ----
-finds() { # BUG STORY
-    ends_with 1 run "stories/raft/$2" --program 'python3 whole_raft.py' --set "whole_raft.bug=$1" --seeds $program_seeds --json
-    holds "j ->> '\$.scenarios[0].runs' = j ->> '\$.scenarios[0].failed_runs'"
-}
-finds unsaved_vote vote-survives-crash
-finds stale_vote old-vote
-finds ignores_manual asked-only && says 'campaigned unasked'
-if in_ci; then
-    finds forget_vote loser-keeps-its-vote
-    finds low_term pre-vote-from-behind
-    finds pre_vote_counts pre-vote-is-no-vote
-    finds early_vote vote-waits-for-disk
-    finds counts_twice duplicate-vote
-    finds log_length older-log
-fi
+# ---- A precondition that fails is no broken rule ----
+ends_with 1 run stories/raft/{first-leader,leader-crash} --program 'python3 idle.py raft'
+says 'FAIL A cluster elects' 'SETUP After a crash' 'could not set up: at' '2 scenarios: 1 failed, 1 could not set up'
+printf 'algorithm: raft\ncluster: {nodes: 3}\nsteps: [given: all.leader == leader, write: follower]\n' >follower.yaml
+ends_with 1 run follower.yaml --json && is failed_step.reason no_leader && is failed_step.setup 1
 
-# ---- A shrunk story is still a fair test ----
+# ---- A program with a log loses no committed entry, and has no split brain if it has a guard ----
+raft=(--program 'python3 reference_raft.py')
+printf 'duration: 3s\nalgorithm: raft\ncluster: {nodes: 3}\nfaults: [{at: 1s, for: 1s, isolate: leader}]\nexpect: [split_brain == 0]\n' >cut.yaml
+ends_with 0 run cut.yaml --program 'python3 my_raft.py'
+ends_with 1 run cut.yaml --program 'python3 my_raft.py' --set workload.guard=none
+ends_with 0 run cut.yaml "${raft[@]}" --set 'workload={interval: 50ms, guard: quorum}' --set 'expect=[lost_writes == 0, client_availability > 50%]'
+ends_with 1 run stories/raft/entry-survives-crash "${raft[@]}" --set reference.bug=vote_ignores_log && says leader_completeness
+
+# ---- A program takes over the options that it has ----
+cat >options.yaml <<END
+algorithm: raft
+raft: {rules: etcd, pre_vote: true}
+cluster: {nodes: 3}
+steps: [isolate: n3, given: leaders == 1, {check: n3.term == 0, for: 2 timeouts}]
+END
+ends_with 0 run options.yaml "${raft[@]}" && says 'ignores `rules` of `raft`' && omits '`pre_vote`'
+ends_with 1 run options.yaml "${raft[@]}" --set reference.pre_vote=false
+ends_with 1 run options.yaml "${raft[@]}" --set cluster.overrides.n3.raft.pre_vote=false
+ends_with 1 run options.yaml "${raft[@]}" --set raft.pre_vote=kafka && says '`rules`, `pre_vote`'
+
+# ---- A crash after a wiped disk is excused, and no other crash ----
+cat >fragile.py <<END
+import conclave
+class Fragile(conclave.Node):
+    def on_start(self, stored):
+        assert self.now == 0
+        self.store({})
+conclave.run(Fragile, name="fragile", invariants=["one_leader"])
+END
+printf 'duration: 2s\nalgorithm: raft\ncluster: {nodes: 3}\nexpect: [safety_violations == 0]\n' >fragile.yaml
+ends_with 0 run fragile.yaml --program 'python3 fragile.py' --set 'faults=[{at: 1s, wipe: n1}]' && says 'after a broken assumption'
+ends_with 1 run fragile.yaml --program 'python3 fragile.py' --set 'faults=[{at: 1s, for: 1ms, crash: n1}]' && says legal_calls
+
+# ---- A shrunk test is still a fair test ----
 cat >premises.yaml <<END
 algorithm: raft
 requires: [vote_once]

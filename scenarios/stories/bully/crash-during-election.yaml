@@ -1,12 +1,12 @@
 scenario: An election ends although its winner crashes
-about: Garcia-Molina 1982. n3 crashes as a candidate, before the others hear that it leads.
+about: Garcia-Molina 1982. n4 crashes as a candidate, before the others hear that it leads.
 algorithm: bully
 requires: [highest_leads]
-cluster: {nodes: 4}
+cluster: {nodes: 5}
 steps:
-  - wait: all.leader == n4
-  - wait: 1 timeouts
+  - given: all.leader == n5
+  - wait: 5 timeouts
+  - crash: n5
+  - given: n4.role == candidate
   - crash: n4
-  - wait: n3.role == candidate
-  - crash: n3
-  - wait: all.leader == n2
+  - wait: all.leader == n3

@@ -5,5 +5,5 @@ requires: [highest_leads]
 cluster: {nodes: 5}
 steps:
   - wait: all.leader == n5 and leaders == 1
-  - wait: 1 timeouts
+  - wait: 5 timeouts
   - {check: all.leader == n5, for: 5 timeouts}

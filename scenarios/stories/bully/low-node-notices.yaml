@@ -6,8 +6,9 @@ cluster: {nodes: 8}
 campaigns: manual
 steps:
   - campaign: n8
-  - wait: all.leader == n8
+  - given: all.leader == n8
   - crash: n8
   - campaign: n5
+  - wait: n5.role == leader or n6.role == leader or n7.role == leader
+  - check: leader == n7 and leaders == 1
   - wait: all.leader == n7
-  - check: leaders == 1

@@ -4,7 +4,8 @@ algorithm: bully
 requires: [highest_leads]
 cluster: {nodes: 4}
 steps:
-  - wait: all.leader == n4
+  - given: all.leader == n4
+  - wait: 5 timeouts
   - {crash: n4, as: highest}
   - wait: all.leader == n3
   - end: highest

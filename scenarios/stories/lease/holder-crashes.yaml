@@ -4,7 +4,7 @@ algorithm: lease
 requires: [store]
 cluster: {nodes: 3}
 steps:
-  - wait: leaders == 1
+  - given: leaders == 1
   - crash: leader
   - {check: leaders == 0, for: 0.5 timeouts}
   - {wait: leaders == 1, within: 3 timeouts}

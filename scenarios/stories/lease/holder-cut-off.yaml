@@ -4,7 +4,7 @@ algorithm: lease
 requires: [store]
 cluster: {nodes: 3}
 steps:
-  - wait: leaders == 1
+  - given: leaders == 1
   - {isolate: leader, as: holder}
   - {check: leaders <= 1, for: 3 timeouts}
   - check: leader != holder

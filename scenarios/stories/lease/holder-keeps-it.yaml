@@ -4,6 +4,6 @@ algorithm: lease
 requires: [store]
 cluster: {nodes: 3}
 steps:
-  - wait: leaders == 1
+  - given: leaders == 1
   - {pick: leader, as: holder}
   - {check: leaders == 1 and leader == holder, for: 3 timeouts}

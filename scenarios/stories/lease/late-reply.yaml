@@ -4,11 +4,11 @@ algorithm: lease
 requires: [store]
 cluster: {nodes: 3}
 steps:
-  - wait: leaders == 1
+  - given: leaders == 1
   - {pick: leader, as: holder}
-  - wait: holder sends
+  - given: holder sends
   - {hold: {from: store, to: holder}, as: late}
   - {isolate: holder, direction: out}
-  - wait: leader != holder
+  - given: leader != holder
   - end: late
-  - {check: holder.role != leader, for: 1 timeouts}
+  - {check: not holder.role == leader, for: 1 timeouts}

@@ -4,9 +4,9 @@ algorithm: lease
 requires: [store]
 cluster: {nodes: 3}
 steps:
-  - wait: leaders == 1
+  - given: leaders == 1
   - {pause: leader, as: holder}
-  - wait: leader != holder
+  - given: leader != holder
   - {pick: leader, as: next}
   - end: holder
   - wait: 1 timeouts

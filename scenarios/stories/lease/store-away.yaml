@@ -4,7 +4,7 @@ algorithm: lease
 requires: [store]
 cluster: {nodes: 3}
 steps:
-  - wait: leaders == 1
+  - given: leaders == 1
   - {isolate: store, as: away}
   - {wait: leaders == 0, within: 1.5 timeouts}
   - {check: leaders == 0, for: 1 timeouts}

@@ -1,7 +1,7 @@
 scenario: Half of the nodes elect no leader
 about: Raft paper, 5.2. Two of four nodes are no majority.
 algorithm: raft
-requires: [vote_once]
+requires: [vote_once, majority, liveness]
 cluster: {nodes: 4}
 steps:
   - {partition: [[n1, n2], [n3, n4]], as: halves}
