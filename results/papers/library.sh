@@ -111,17 +111,6 @@ check() {
         "$unit" "$expected" "$tolerance" >&2
 }
 
-# The rows of a file of checks as a table; with a column for the page where there are several files.
-checks_table() {
-    printf '| id | what | expected | tolerance | measured | |\n| --- | --- | --- | --- | --- | --- |\n'
-    awk -F'|' '{
-        t = $4 == "exact" || $4 == "report" ? $4 : $4 == "most" ? "at most" : $4 == "least" ? "at least" : "±" $4
-        if (t == "report") t = "–"
-        unit = $6 == "" ? "" : " " $6
-        printf "| %s | %s | %s%s | %s | %s%s | %s |\n", $1, $2, $3, unit, t, $5, unit, $7 == "FAIL" ? "**FAIL**" : $7
-    }' "$@"
-}
-
 # ---- Prose --------------------------------------------------------------------------------------------
 
 # tell NAME VALUE : a figure that the page's findings speak of.

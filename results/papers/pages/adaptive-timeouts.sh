@@ -81,7 +81,6 @@ for phi in 1 2 3; do
     echo "$phi $(calc "100 / 10 ^ $phi" %g) $(fixed_point $phi) $beats $mistakes" >>"$work/promise"
     expected=$(fixed_point $phi)
     measured=$(calc "100 * $mistakes / $beats" %.3f)
-    tell mistakes_$phi "$(calc "$measured" %.2g)"
     if [ $phi = 1 ]; then
         check PHI-rate "phi of 1: silences that are mistakes" "$(calc "$expected" %.1f)" report "$measured" "%"
     else
@@ -137,17 +136,21 @@ GP
 cat <<'MD'
 # φ-accrual and Dynatune
 
-- Hayashibara, Défago, Yared and Katayama, *The φ Accrual Failure Detector*, SRDS 2004, in akka's form.
-- Shiozaki and Nakamura, *Dynatune: Dynamic Tuning of Raft Election Parameters Using Network Measurement*, arXiv 2507.15154.
+- Hayashibara, Défago, Yared and Katayama, *The φ Accrual Failure Detector*, SRDS 2004, in Akka's form: one of 10^φ heartbeats causes
+  a false suspicion.
+- Shiozaki and Nakamura, *Dynatune: Dynamic Tuning of Raft Election Parameters Using Network Measurement*, arXiv 2507.15154. Its abstract
+  reports 80 % less detection time and 45 % less downtime.
 
-**What we ran.** Raft with each detector, five servers, 50 ms one way: the leader crashes twice a minute (detection, downtime); or
-nobody crashes and latency trebles for three seconds twice a minute (mistakes). 8 seeds of ten minutes each.
+## Method
+
+Five servers run Raft with a one-way latency of 50 ms, for ten minutes with 8 seeds. Twice a minute, either the leader crashes, or
+the latency triples for 3 s. ± is one standard error.
 
     conclave sweep scenarios/papers/adaptive-timeouts.yaml --set raft.timeouts=dynatune --seeds 1..8
 
 ![Adaptive timeouts](adaptive-timeouts.svg)
 
-| follower's timeout | crash noticed after | next leader after | healthy leaders deposed an hour: crashes only | latency wobbles | available while it wobbles | messages/s |
+| follower's timeout | detection | failover | spurious elections per hour: crashes | latency spikes | availability with spikes | messages/s |
 | --- | --- | --- | --- | --- | --- | --- |
 MD
 for i in "${!detectors[@]}"; do
@@ -156,19 +159,15 @@ for i in "${!detectors[@]}"; do
 done
 cat <<'MD'
 
-(± one standard error.) The promise of φ, that of 10^φ silences as long one is a mistake, in a calm network where each mistake is
-counted (`phi-mistakes.yaml`, 8 seeds of 20 minutes):
+False suspicions are counted in a steady network, for 20 minutes with 8 seeds:
 
     conclave sweep scenarios/papers/phi-mistakes.yaml --set raft.phi_threshold=2 --seeds 1..8
 
-| φ | promised | with akka's rule, in the long run | measured | of heartbeats |
+| φ | claimed | long-run rate with Akka's rule | measured | heartbeats |
 | --- | --- | --- | --- | --- |
 MD
 awk '{ printf "| %d | %s %% | %.3g %% | %.3g %% | %d |\n", $1, $2, $3, 100 * $5 / $4, $4 }' "$work/promise"
-phi8="φ of 8 (akka)"
 rounded() { calc "$(figure "$1" "$2")" "${3:-%.0f}"; }
-tell phi8_detection "$(rounded "$phi8" 2)"
-tell dynatune_detection "$(rounded "$dynatune" 2)"
 tell dynatune_saved "$(saved "$dynatune" 2)"
 tell dynatune_downtime_saved "$(saved "$dynatune" 3)"
 tell dynatune_downtime_error "$(awk -v a="$(figure "$dynatune" 3)" -v b="$(figure "$etcd" 3)" -v c="$(figure "$dynatune" 9)" \
@@ -177,23 +176,8 @@ tell dynatune_splits "$(rounded "$dynatune" 10)"
 tell etcd_splits "$(rounded "$etcd" 10)"
 tell dynatune_unsplit "$(rounded "$dynatune" 11)"
 tell etcd_unsplit "$(rounded "$etcd" 11)"
-tell fixed_detection "$(rounded "300 to 600 ms" 2)"
-tell fixed_downtime "$(rounded "300 to 600 ms" 3)"
-tell phi8_mistakes "$(rounded "$phi8" 5)"
-tell dynatune_mistakes "$(rounded "$dynatune" 5)"
-tell short_mistakes "$(rounded "150 to 300 ms" 5)"
-tell phi1_calm "$(rounded "φ of 1" 4 %.3g)"
-tell phi2_calm "$(rounded "φ of 2" 4 %.3g)"
-tell phi3_calm "$(rounded "φ of 3" 4 %.3g)"
-tell phi2_wobble "$(rounded "φ of 2" 5)"
-tell phi12_wobble "$(rounded "φ of 12" 5)"
-tell later_dynatune "$(calc "$(figure "Dynatune, s = 2, pre-vote" 2) - $(figure "$dynatune" 2)" %.0f)"
-tell later_phi "$(calc "$(figure "φ of 8, pre-vote" 2) - $(figure "$phi8" 2)" %.0f)"
-tell dynatune8_messages "$(calc "100 * $(figure "Dynatune, s = 8" 6) / $(figure "$dynatune" 6)" %.0f)"
 check ADAPT "300 to 600 ms: healthy leaders deposed, crashing and wobbling" 0 exact \
     "$(calc "$(figure "300 to 600 ms" 4) + $(figure "300 to 600 ms" 5)")"
 check ADAPT "pre-vote and check-quorum: healthy leaders deposed, both" 0 exact \
     "$(calc "$(figure "Dynatune, s = 2, pre-vote" 5) + $(figure "φ of 8, pre-vote" 5)")"
 findings
-printf '\n## Checks\n\n'
-checks_table "$checks"

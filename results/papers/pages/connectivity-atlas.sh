@@ -121,7 +121,6 @@ able=$((total - hopeless))
 # With equal logs a leader that reaches a majority exists wherever it can; pre-vote and check-quorum keep it.
 raft=$(number_of Raft) pv=$(number_of 'Raft, PV') cq=$(number_of 'Raft, CQ + FL') both=$(number_of 'Raft, PV + CQ + FL')
 ble=$(number_of "Omni-Paxos' BLE") vr=$(number_of 'Viewstamped Replication') fle=$(number_of "ZooKeeper's FLE") bully=$(number_of Bully)
-kraft=$(number_of KRaft) mongodb=$(number_of MongoDB)
 check ATLAS "graphs in which somebody reaches a majority both ways, of $total" "$able" report "$able"
 check ATLAS "of these, steady: Raft PV + CQ + FL stable" "$able" exact "$(graphs_with "$both" steady stable)"
 check ATLAS "and flapping" "$able" exact "$(graphs_with "$both" flapping stable)"
@@ -160,17 +159,12 @@ tell raft_high "$raft_high"
 tell hubs "$(agrees "$raft")"
 tell pv_other "$((able - $(graphs_with "$pv" steady stable)))"
 tell able "$able"
-tell hopeless "$hopeless"
 tell vr_faster "$(awk -v r="$raft" -v v="$vr" 'FILENAME ~ /hubs/ { ours[$1] = $2 == "two-way" && !$3; next }
     $1 == "steady" && ours[$2] && $3 == r { rate[$2] = $8 }
     $1 == "steady" && ours[$2] && $3 == v { of++; n += $8 > 1.5 * rate[$2] } END { print n " of the " of }' "$work/hubs" "$work/cells")"
 tell vr_high "$(rates "$vr" | cut -d' ' -f2)"
 tell bully_two "$(awk -v a="$bully" '$1 == "steady" && $3 == a { n += $10 > 0.1 } END { print n }' "$work/cells")"
 tell bully_high "$(awk -v a="$bully" '$1 == "steady" && $3 == a && $8 > high { high = $8 } END { printf "%.0f", high }' "$work/cells")"
-tell kraft_steady "$(graphs_with "$kraft" steady stable)"
-tell kraft_flapping "$(graphs_with "$kraft" flapping stable)"
-tell mongodb_steady "$(graphs_with "$mongodb" steady stable)"
-tell mongodb_flapping "$(graphs_with "$mongodb" flapping stable)"
 tell ble_flapping "$(graphs_with "$ble" flapping stable)"
 check ATLAS "two-way graphs in which Viewstamped Replication is stable exactly if one node reaches all" 29/29 report "$(agrees "$(number_of 'Viewstamped Replication')")"
 check ATLAS "the complete graph of 5, steady: algorithms that are stable" "${#atlas[@]}" exact \
@@ -245,22 +239,22 @@ GP
 cat <<MD
 # The connectivity atlas
 
-No paper: the question that the papers on [partial connectivity](partial-connectivity.md) ask of a handful of networks, asked of all
-small ones. Every connected graph of 3, 4 and 5 nodes up to isomorphism (2, 6 and 21), and of 3 nodes those with links in one
-direction only (11: the 13 connected triads less the two without).
+The papers on [partial connectivity](partial-connectivity.md) study a few topologies. This page tests every connected graph of 3, 4 and
+5 nodes up to isomorphism (2, 6 and 21), and the 11 graphs of 3 nodes with one-way links.
 
-**What we ran.** All links work for 10 s; then those that the graph has not are cut, for two minutes (steady), or for ten
-seconds of every twenty (flapping). Every node stands in every place once, three seeds each: 9, 12 or 15 runs a cell. A cell is
-judged by the last minute: *stable* if one leader that reaches a majority both ways is there all the time. \`graphs.awk\`
-enumerates the graphs, the page's script makes a variant of \`scenarios/papers/connectivity-atlas.yaml\` of each. Raft with timeouts of
-500 ms to 1 s, logs equal; PV pre-vote, CQ check-quorum, FL the follower's lease (CQ + FL is etcd's CheckQuorum). KRaft with pre-vote, MongoDB with its dry run.
+## Method
+
+After 10 s, the links that the graph lacks fail for two minutes (*steady*), or for 10 s of every 20 s (*flapping*). Each node takes
+each position with three seeds, so a cell has 9, 12 or 15 runs. A run is *stable* if one leader with a quorum stays for the whole last
+minute. Raft has timeouts of 500 ms to 1 s and equal logs. PV is pre-vote, CQ check-quorum, and FL the follower's lease; CQ + FL is
+etcd's \`CheckQuorum\`. KRaft uses pre-vote, and MongoDB its dry run.
 
     results/papers/make connectivity-atlas
-    conclave sweep scenarios/papers/connectivity-atlas.yaml --set raft.election_timeout=500ms..1s --seeds 1..3 # one graph, the chain of three
+    conclave sweep scenarios/papers/connectivity-atlas.yaml --set raft.election_timeout=500ms..1s --seeds 1..3 # the chain of three
 
 ![The atlas](connectivity-atlas.svg)
 
-In $hopeless of the $total graphs nobody reaches a majority both ways, so that nobody could lead. Of the other $able, and of all $total flapping:
+The table counts graphs: the $able in which some node reaches a quorum both ways for *steady*, and all $total for *flapping*.
 
 | | steady: stable | no leader | mixed or flapping | flapping: stable | no leader | mixed or flapping |
 | --- | --- | --- | --- | --- | --- | --- |
@@ -275,18 +269,3 @@ for i in "${!atlas[@]}"; do
     printf ' |\n'
 done
 findings
-printf '\n## Every cell\n\nRuns that are stable / that flap / without a leader, and leaders a minute; steady, then flapping.\n\n| nodes | links |'
-for row in "${atlas[@]}"; do printf ' %s |' "$(short "$row")"; done
-printf '\n| --- | --- |'
-for row in "${atlas[@]}"; do printf ' --- |'; done
-printf '\n'
-awk 'FILENAME ~ /graphs/ { graph[FNR] = $1 " | " ($2 == "one-way" ? $4 : both($4)); graphs = FNR; next }
-    { cell[$1, $2, $3] = $4 == $5 ? "stable" : $4 == $7 ? "none" : sprintf("%d/%d/%d %.1f", $5, $6, $7, $8); if ($3 > last) last = $3 }
-    function both(text,   i, n, l, out) { n = split(text, l, ",")
-        for (i = 1; i <= n; i++) if (substr(l[i], 1, 1) < substr(l[i], 2, 1)) out = out (out == "" ? "" : " ") substr(l[i], 1, 1) "–" substr(l[i], 2, 1)
-        return out }
-    END { for (g = 1; g <= graphs; g++) { text = graph[g]; gsub(/,/, " ", text); printf "| %s |", text
-        for (a = 1; a <= last; a++) printf " %s, %s |", cell["steady", g, a], cell["flapping", g, a]
-        print "" } }' "$work/graphs" "$work/cells"
-printf '\n## Checks\n\n'
-checks_table "$checks"

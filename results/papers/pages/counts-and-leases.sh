@@ -143,24 +143,24 @@ plot (x - 1) ** 2 + x - 2 with lines linetype 2 dashtype 1 title "Bully, worst: 
 GP
 
 cat >"$work/answer" <<MD
-**In short: the textbook counts hold to the message, and the bound on leases to two milliseconds.** A bully election takes n − 1 to
-(n − 1)² + n − 2 messages, a ring n H(n) on average. With clocks within 10 % two holders of a 10 s lease never act at once if
-the first stops after 8.1818 s of its own clock, and do from $found s on.
+**The textbook message counts hold exactly, and the lease bound to two milliseconds.** A Bully election takes n − 1 to
+(n − 1)² + n − 2 messages, and a ring n H(n) on average. With clock rates within 10 %, a lease of 10 s is safe if its holder stops
+after 8.1818 s on its own clock. Split brain begins at $found s.
 MD
 cat <<'MD'
-# Counts and bounds that are exact
+# Message counts and the lease bound
 
-- Garcia-Molina, *Elections in a Distributed Computing System*, IEEE Transactions on Computers C-31(1), 1982 (messages as
-  in the textbooks; the counts are derived, not quoted).
+- Garcia-Molina, *Elections in a Distributed Computing System*, IEEE Transactions on Computers C-31(1), 1982. The messages are those of
+  the textbooks; the counts are derived, not quoted.
 - Chang and Roberts, *An Improved Algorithm for Decentralized Extrema-Finding in Circular Configurations of Processes*,
   CACM 22(5), 1979.
-- Gray and Cheriton, *Leases*, SOSP 1989. Theirs: the dangerous pair is a slow holder's clock and a fast grantor's, and a term of t at
-  the grantor is max(0, t − (delay of the grant + 2 × processing) − ε) at the holder. Derived here: with rates within 1 ± e in
-  place of ε, and a holder that counts from when it asked, so that no delay is to be taken off, two never hold a lease of L
+- Gray and Cheriton, *Leases*, SOSP 1989: the dangerous case is a slow clock at the holder and a fast one at the grantor. We derive a
+  bound for clock rates within 1 ± e, and a holder that counts from its request. Two nodes never hold a lease of length L together
   exactly if the holder stops after D ≤ L (1 − e) / (1 + e) on its own clock.
 
-**What we ran.** Constant delays, so that nothing is drawn; for the ring every order of n numbers up to rotation (n = 3
-to 6), and 4000 random ones for 8 and 16.
+## Method
+
+Delays are constant. The ring runs every order of 3 to 6 nodes up to rotation, and 4000 random orders of 8 and 16 nodes.
 
     conclave sweep scenarios/papers/bully-counts.yaml --seeds 1..1
     conclave run scenarios/papers/ring-counts.yaml --set 'cluster.priorities={n1: 3, n2: 2, n3: 1}'
@@ -169,52 +169,19 @@ to 6), and 4000 random ones for 8 and 16.
 
 ![Messages](counts.svg)
 
-| Bully, n | best: formula | measured | delays | worst: formula | measured | delays |
-| --- | --- | --- | --- | --- | --- | --- |
 MD
-awk -F'|' '$2 == "best" { printf "| %d | %d | %d | %.3f", $1, $1 - 1, $3, $4 }
-    $2 == "worst" { printf " | %d | %d | %.3f |\n", ($1 - 1) ^ 2 + $1 - 2, $3, $4 }' "$work/bully"
-printf '\n| Ring, n | orders | mean: n H(n) | measured | least: 2n − 1 | measured | most: n(n + 1)/2 | measured |\n'
-printf '| --- | --- | --- | --- | --- | --- | --- | --- |\n'
-awk '{ printf "| %d | %d%s | %.4f | %.4f | %d | %d | %d | %d |\n", $1, $2, ($1 > 6 ? " random" : ", all"), $8, $3, 2 * $1 - 1, $4,
-    $1 * ($1 + 1) / 2, $5 }' "$work/ring-formula"
 cat <<MD
-
-With clocks within e = 10 % and a lease of L = 10 s, the holder must stop after L (1 − e) / (1 + e) = 8.18182 s on its own clock:
-
-| holder stops after | longest overlap in 40 runs |
-| --- | --- |
-| 8.18181 s | $(cat "$work/overlap-8.18181") s |
-| 8.19 s | $(cat "$work/overlap-8.19") s |
-| 8.19 s, 10 ms one way | $(cat "$work/overlap-delayed") s |
-| 8.181 s, renewing every millisecond | $(calc "$(cat "$work/overlap-often")" %.3f) s |
-
-The first D at which two act, found by \`threshold\` to the millisecond, for other clocks:
-
-| e | bound L (1 − e) / (1 + e) | first overlap |
+| L = 10 s: e | bound on D | first D with split brain |
 | --- | --- | --- |
 $(awk '{ printf "| %d %% | %s s | %s s |\n", $1, $2, $3 }' "$work/rates")
 
-With e = 10 % and messages that take time:
+## Results
 
-| one way | bound | first overlap |
-| --- | --- | --- |
-$(awk '{ printf "| %d ms | 8.1818 s | %s s |\n", $1, $2 }' "$work/delays")
-
-## Findings
-
-- All counts are exact, and so are the times: Bully's best election takes three delays until a majority follows, its worst
-  four, whatever n is. The worst is quadratic in messages, not in time.
-- The mean of the ring is n H(n) to the last digit where all orders are run.
-- **The bound is tight without delays**, to two milliseconds for clocks of 1 to 20 %: with 10 % two act from $found s on, and never below
-  8.1818 s. With delays it is safe and no longer tight: the rival sees each renewal late, and two act from $(awk '$1 == 10 { print $2 }' "$work/delays") s on with
-  10 ms one way, from $(awk '$1 == 100 { print $2 }' "$work/delays") s with 100 ms.
-- **client-go must not renew more than once a second.** The times in its record are whole seconds, and a candidate counts from when it
-  saw the record change: it does not see the second renewal of a second. Who sets a retry period below a second for a quicker failover
-  gives away up to a second of the lease, here enough for two leaders inside the bound (last row). This is how our lease writes
-  its record, after client-go's; with the default of 2 s it does not show.
-
-## Checks
-
+- **The counts are exact.** A Bully election takes three message delays at best and four at worst, for any n. The ring needs
+  2n − 1 to n(n + 1)/2 messages, and n more to announce the winner.
+- **With latency, the bound is safe but not tight,** because the rival sees each renewal late. With e = 10 %, split brain begins at
+  $(awk '$1 == 10 { print $2 }' "$work/delays") s with a one-way latency of 10 ms, and at $(awk '$1 == 100 { print $2 }' "$work/delays") s with 100 ms.
+- **client-go must not renew more than once a second.** Its record has whole seconds, so a candidate misses further renewals within a
+  second, and the lease gets up to a second shorter. With a renewal every millisecond and D = 8.181 s, two holders overlap for up to
+  $(calc "$(cat "$work/overlap-often")" %.3f) s. Our lease follows client-go in this; the default retry period of 2 s is not affected.
 MD
-checks_table "$checks"

@@ -142,12 +142,13 @@ GP
 cat <<'MD'
 # Kubernetes' client-go
 
-kubernetes/client-go, `tools/leaderelection/leaderelection.go` (commit 32ce75a7), with its defaults: lease duration 15 s, renew
-deadline 10 s, retry period 2 s, jitter 1.2. There is no paper; the code and its comments are what is compared.
+The source is the code and the comments of `tools/leaderelection/leaderelection.go` in kubernetes/client-go (commit 32ce75a7). Its
+defaults are a lease duration of 15 s, a renew deadline of 10 s, a retry period of 2 s and a jitter of 1.2.
 
-**What we ran.** A crash of the holder at a random instant of its renewing, 20 000 times for 1, 2 and 4 candidates; a cut
-between holder and API server and a release, 5000 times each; and `threshold` for the clock rates. The API server answers at
-once, so that nothing but client-go's own waits is seen.
+## Method
+
+The holder crashes at a random time, 20 000 times each for 1, 2 and 4 candidates. It is also partitioned from the API server, and
+releases the lease, 5000 times each. The API server answers at once, so only client-go's own waits count.
 
     conclave sweep scenarios/papers/kubernetes-client-go.yaml --variant 1 --seeds 1..20000
     conclave threshold scenarios/papers/kubernetes-clock-rate.yaml --variant '15/10/2 slow holder' \
@@ -166,19 +167,15 @@ for candidates in 1 2 4; do
 done
 cat <<'MD'
 
-The ratio of two clocks' rates at which holder and rival first overlap:
+Two holders first overlap at this ratio of their clock rates:
 
 | lease / deadline / retry, whose clock | documented: lease / deadline | by the code: lease / (deadline + retry) | found by `threshold` |
 | --- | --- | --- | --- |
 MD
 awk -F'|' '{ printf "| %s | %.3f | %.3f | %.3f |\n", $1, $2, $3, $4 }' "$work/rates"
-tell default_found "$(awk -F'|' 'NR == 1 { printf "%.3f", $4 }' "$work/rates")"
-tell openshift_found "$(awk -F'|' '/^137/ { printf "%.3f", $4 }' "$work/rates")"
 tell openshift_slow "$(awk -F'|' '/^137/ { printf "%.0f", 100 * (1 - 1 / $4) }' "$work/rates")"
 tell one_mean "$(calc "$(mean "$work/crash-1")" %.1f)"
 tell four_sooner "$(calc "$(mean "$work/crash-1") - $(mean "$work/crash-4")" %.1f)"
 tell release_mean "$(calc "$(mean "$work/release")" %.1f)"
 tell release_most "$(calc "$(quantile "$work/release" 1)" %.1f)"
 findings
-printf '\n## Checks\n\n'
-checks_table "$checks"

@@ -171,8 +171,6 @@ for cluster in 5-4 5-3 9-8 9-5; do tell "off_${cluster/-/_}" "$(off "${cluster%-
 tell high_95_half "$(cell 9 5 0.5 0 'sprintf("%.1f", ($8 + $3) / $5)')"
 tell p_95_half "$(cell 9 5 0.5 0 'sprintf("%.0f", 100 * $9)')"
 tell second_95_half "$(cell 9 5 0.5 0 'sprintf("%.0f", 100 * $10)')"
-tell p_95_third "$(cell 9 5 0.3 0 'sprintf("%.0f", 100 * $9)')"
-tell second_95_third "$(cell 9 5 0.3 0 'sprintf("%.0f", 100 * $10)')"
 tell p_98_half "$(cell 9 8 0.5 0 'sprintf("%.0f", 100 * $9)')"
 tell second_98_half "$(cell 9 8 0.5 0 'sprintf("%.0f", 100 * $10)')"
 # The reason given for it, as a gate: second terms split less often than first ones wherever l is 0.3 or more.
@@ -224,7 +222,6 @@ for down in 0 1 2; do
     check WAN-diff "$down down: what different logs add to the mean" "$theirs" report "$more" "%"
     tell more_$down "$more"
     tell their_more_$down "$theirs"
-    tell median_more_$down "$(calc "100 * ($(quantile "$work/wan-different-$down" 0.5) / $(quantile "$work/wan-same-$down" 0.5) - 1)" %.0f)"
 done
 for logs in same different; do
     for down in 0 1 2; do
@@ -236,7 +233,6 @@ done | awk '{ for (i = 1; i <= 2; i++) if ($i < 0) $i = -$i; near += $1 <= 1; if
     END { print near, worst }' >"$work/wan-near"
 tell near "$(awk '{ split("none one two three four five six", word, " "); print word[$1 + 1] }' "$work/wan-near")"
 tell errors "$(awk '{ printf "%.1f", $2 }' "$work/wan-near")"
-tell same_2 "$(calc "$(mean "$work/wan-same-2")" %.0f)"
 # What an empty log does: a server without entries begins in an earlier term.
 for down in 0 2; do
     case $down in 0) faults='[]' ;; 2) faults='[{at: 0s, crash: random}, {at: 0s, crash: random}]' ;; esac
@@ -254,10 +250,22 @@ forget empty
 cat <<'MD'
 # Ongaro's dissertation, chapter 9
 
-Ongaro, *Consensus: Bridging Theory and Practice*, Stanford 2014, chapter 9, sections 9.1 to 9.5: what Raft's election
-time should be by theory, and by AvailSim, his simulator.
+Ongaro, *Consensus: Bridging Theory and Practice*, Stanford 2014, sections 9.1 to 9.5, derives Raft's election time, and simulates
+it with AvailSim. The points that we read from its vector graphics are in `ongaro-variable.csv`, `ongaro-election-time.csv` and
+`ongaro-wan.csv` (Diego Ongaro, CC BY 4.0).
 
-**What we ran.** Timeouts of 100 to 200 ms, so that the range (100 ms) is the unit of the chapter; constant latency l.
+## Claims
+
+Of n servers, s are up. The unit of time is the width of the timeout range, l is the one-way latency, and W is a durable write.
+Heartbeats come every half minimum timeout. A vote splits if c = s − ⌊n/2⌋ + 1 servers time out within l.
+
+    mean of the earliest timeout:  1 / (s + 1)
+    probability of a split vote:   p = Σ_{k = c−1 … s} C(s, k) l^k (1 − l)^(s − k)
+    expected election time:        (1 + 1/(s + 1) + l) / (1 − p) + l + W − 1/4
+
+## Method
+
+Timeouts are 100 to 200 ms, so the unit is 100 ms, and W is 0. Latency is constant, or drawn for each message as in figure 9.6.
 
     conclave sweep scenarios/papers/ongaro-split-votes.yaml --vary network.latency=5ms,10ms,20ms,30ms,40ms,50ms --seeds 1..2000
     conclave sweep scenarios/papers/ongaro-split-votes.yaml --vary 'network.latency=uniform(0ms,10ms),uniform(10ms,20ms)' --seeds 1..2000
@@ -265,78 +273,17 @@ time should be by theory, and by AvailSim, his simulator.
         --vary network.latency=2ms,5ms,10ms,15ms,20ms,30ms,40ms,50ms --seeds 1..2000
     conclave sweep scenarios/papers/ongaro-wan.yaml --seeds 1..10000
 
-## The earliest timeout
-
 ![Earliest timeout](ongaro-earliest.svg)
-
-| servers s | mean by formula, 1/(s+1) | measured |
-| --- | --- | --- |
-MD
-for s in 2 3 4 5 6 7 8 9; do
-    printf '| %d | %s | %s |\n' $s "$(calc "1 / ($s + 1)" %.4f)" "$(calc "$(mean "$work/earliest-$s")" %.4f)"
-done
-cat <<'MD'
-
-Here whole elections, 10 000 each, to four standard errors. The draws themselves, a million for s = 2, 4 and 8, are held to half a
-percent of the mean, and to 0.002 of Pr(M₄ ≤ ¼) = 0.6836, by a test (`tests/sim/rng.c`).
-
-## Split votes
-
-Of n servers s are left, and one way takes l of the range. A term's vote is split when the c-th of the s times out within l of the
-first, c = s − ⌊n/2⌋ + 1: then fewer than ⌊n/2⌋ + 1 are left to vote for one.
-
-    Pr(split) = Pr(D_{c,s} ≤ l) = Σ_{k = c−1 … s} C(s, k) l^k (1 − l)^(s − k)
 
 ![Split votes](ongaro-splits.svg)
 
-| n | down | l = 0.05: formula | measured | 0.1 | | 0.2 | | 0.3 | | 0.4 | | 0.5 | |
-| --- | --- | --- | --- | --- | --- | --- | --- | --- | --- | --- | --- | --- | --- |
-MD
-awk "$formula"' $1 != n || $2 != s { if (n) print ""; n = $1; s = $2; printf "| %d | %d |", n, n - s }
-    { printf " %.2f %% | %.2f %% |", 100 * share_split($1, $2, $3), 100 * $5 / $4 } END { print "" }' "$work/splits"
-cat <<'MD'
-
-### With variable latency
-
-Each message's latency is drawn anew from [a, b]; a request may overtake an earlier one. There is no formula, and the
-dissertation simulates (figure 9.6). We run all of its clusters, and draw the same lines; the points on three of its panels are
-in `ongaro-variable.csv`:
-
 ![Variable latency](ongaro-variable.svg)
-
-| servers | down | published line | ours there: range .05 | .1 | .2 |
-| --- | --- | --- | --- | --- | --- |
-MD
-awk '{ key = $1 " " 100 * $4; ours[key, $3] = sprintf("%.1f %%", 100 * $5); if (!(key in seen)) order[++n] = key; seen[key] = 1 }
-    END { for (i = 1; i <= n; i++) { split(order[i], f, /[- ]/)
-        printf "| %d | %d | %d %% |", f[1], f[2], f[3]
-        for (r = 1; r <= 3; r++) printf " %s |", ((order[i], substr("0.050.100.20", 4 * r - 3, 4)) in ours) ? \
-            ours[order[i], substr("0.050.100.20", 4 * r - 3, 4)] : "–"
-        print "" } }' <(sort -k1,1 -k4,4n "$work/lines-compared")
-cat <<'MD'
-
-## Expected time
-
-In ranges, from the crash, with a durable write W (none here), a heartbeat each half least timeout, and p the share of split votes:
-
-    no split:    E[E_s] = 1 + 1/(s + 1) + 2 E[L] + E[W] − 1/4
-    with splits: E[E_s] = (1 + 1/(s + 1) + E[L]) / (1 − p) + E[L] + E[W] − 1/4
 
 ![Expected time](ongaro-election-time.svg)
 
-| n | s | l | split votes p | second terms that split | formula as printed | and one l | measured | standard error | off by | still open |
-| --- | --- | --- | --- | --- | --- | --- | --- | --- | --- | --- |
-MD
-awk '{ printf "| %d | %d | %.2f | %.1f %% | %s | %.3f | %.3f | %.3f | %.3f | %+.1f %% | %d |\n", $1, $2, $3, 100 * $9,
-    $11 < 20 ? "(" $11 " runs)" : sprintf("%.1f %%", 100 * $10), $8, $8 + $3, $5, $6, 100 * ($5 / ($8 + $3) - 1), $7 }' \
-    "$work/times-formula"
-cat <<MD
-
-## A wide-area network
-
 ![Wide-area network](ongaro-wan.svg)
 
-| logs | down | mean: published curve | ours | p99: published curve | ours | p99.9: published curve | ours | the text |
+| WAN: logs | down | mean: published | ours | p99: published | ours | p99.9: published | ours | the text says |
 | --- | --- | --- | --- | --- | --- | --- | --- | --- |
 MD
 for logs in same different; do
@@ -353,11 +300,4 @@ for logs in same different; do
             "${p999:-–}${p999:+ ms}" "$(calc "$(quantile "$file" 0.999)" %.0f)" "$said"
     done
 done
-cat <<'MD'
-
-The published curves are in the dissertation's repository as vector graphics. What was read from them is in `ongaro-wan.csv`,
-`ongaro-variable.csv` and `ongaro-election-time.csv` (Diego Ongaro, CC BY 4.0).
-MD
 findings
-printf '\n## Checks\n\n'
-checks_table "$checks"

@@ -273,39 +273,28 @@ GP
 cat <<'MD'
 # Partial connectivity
 
-- Ng, Haridi and Carbone, *Omni-Paxos: Breaking the Barriers of Partial Connectivity*, EuroSys 2023, with its table 1 and
-  artifact (haraldng/omnipaxos-artifacts): quorum-loss, constrained election, chained.
-- Howard and Abraham, *Raft does not Guarantee Liveness in the face of Network Faults*, 2020: H1 and H2.
+- Ng, Haridi and Carbone, *Omni-Paxos: Breaking the Barriers of Partial Connectivity*, EuroSys 2023, table 1, and its artifact
+  (haraldng/omnipaxos-artifacts). In *quorum-loss*, the network becomes a star whose centre is not the leader. In *constrained*, the
+  centre's log is also behind. In *chained*, the link between two of three servers fails.
+- Howard and Abraham, *Raft does not Guarantee Liveness in the face of Network Faults*, 2020: the cases H1 and H2.
 - Cloudflare, *A Byzantine failure in the real world*, 2020; Jensen, Howard and Mortier, *Examining Raft's behaviour
   during partial network failures*, HAOC 2021.
 
-**What we ran.** Each cut for two minutes, 20 seeds (ballot leader election: 400, with the servers' rounds at phases drawn anew for each
-and clocks of ±20 ppm, since it draws nothing else and all cuts would come at one instant of a round), and asked in the last minute: is there a leader that reaches a majority,
-and is it the same all the time? Timeouts of 500 ms, the middle one of the artifact (Raft 500 ms to 1 s).
+## Method
+
+Each partition lasts two minutes. A cluster *recovers* if one leader with a quorum stays for the whole last minute. We run the
+artifact's timeouts: 500 ms (Raft: 500 ms to 1 s) with 20 seeds, and 50 ms and 5 s with 10 seeds. In *constrained*, the centre's log falls
+behind for 0.6 timeouts. Ballot leader election (BLE) is not randomised, so it gets 400 seeds with random phases and clock drift of ±20 ppm.
+PV is pre-vote, CQ check-quorum, and FL the follower's lease.
 
     conclave sweep scenarios/papers/partial-connectivity.yaml --set raft.election_timeout=500ms..1s \
         --set raft.heartbeat_interval=100ms --set raft.pre_vote=true --seeds 1..20
 
 ![Partial connectivity](partial-connectivity.svg)
 
-Seconds until the leader that stays (median), or what else; leaders a minute, and the share of the cut with a leader that
-reaches a majority:
+Does the cluster make progress? A footnote of table 1 says that PV and CQ fix Raft in *quorum-loss* and *chained*.
 
-| | quorum-loss | constrained | chained | H1 | H2 | Cloudflare |
-| --- | --- | --- | --- | --- | --- | --- |
-MD
-for i in "${!compared[@]}"; do
-    awk -v label="${compared[i]%%|*}" 'BEGIN { printf "| %s", label }
-        { printf " | %s; %.1f/min, %.1f %%", $2 == $3 ? ($6 > 0 ? sprintf("**%.1f s**", $6) : "**stays**") : $2 == $5 ? "no leader" \
-            : $2 == $4 ? "flaps" : $3 " of " $2, $7, 100 * $8 }
-        END { print " |" }' "$work/outcomes-$i"
-done
-cat <<'MD'
-
-Against Omni-Paxos' table 1 (does the system make progress?) and what its artifact says of its first experiment; a dash is where they say
-nothing of it. Table 1 marks Raft's two with a footnote: pre-vote and check-quorum mend them.
-
-| | quorum-loss: table 1 | artifact | here | constrained: table 1 | artifact | here | chained: table 1 | artifact | here |
+| | quorum-loss: table 1 | artifact | ours | constrained: table 1 | artifact | ours | chained: table 1 | artifact | ours |
 | --- | --- | --- | --- | --- | --- | --- | --- | --- | --- |
 MD
 while IFS='|' read -r label star_table star lag_table lag chain_table chain; do
@@ -320,61 +309,13 @@ ZooKeeper's FLE|no|–|no|–|no|–
 END
 cat <<'MD'
 
-The artifact runs timeouts of 50 ms, 500 ms and 5 s; so do we (10 seeds for the outer two, 400 of ballot leader election; the centre's log falls behind for
-six tenths of a timeout in each, and 5 s have more time before the cut). Until the leader that stays:
-
-| | quorum-loss: 50 ms | 500 ms | 5 s | constrained: 50 ms | 500 ms | 5 s | chained: 50 ms | 500 ms | 5 s |
-| --- | --- | --- | --- | --- | --- | --- | --- | --- | --- |
-MD
-for i in "${!compared[@]}"; do
-    grep -q "^$i " "$work/timeouts" || continue
-    printf '| %s |' "${compared[i]%%|*}"
-    for cut in quorum-loss constrained chained; do
-        for timeout in 50ms 500ms 5s; do printf ' %s |' "$(verdict "$i" $timeout $cut)"; done
-    done
-    printf '\n'
-done
-cat <<'MD'
-
-Omni-Paxos claims a leader within four election timeouts (rounds). Counted are the runs in which the cut took the leader: until the leader
-that stays begins, the longest of them, from the instant of the cut, and from when the old leader began its first round in the
-cut. What it asked in the round under way was answered, so that no cut spoils that one; it is up to a round more.
-
-| cut | rounds of | runs | longest from the cut | in rounds | from the first round in it | in rounds | runs above four |
-| --- | --- | --- | --- | --- | --- | --- | --- |
-MD
-awk '$3 ~ /quorum-loss|constrained|chained/ { printf "| %s | %s ms | %d | %.3f s | %.2f | %.3f s | %.2f | %d |\n", $3, $1, $4, $5, $5 * 1e3 / $1, $6, $6 * 1e3 / $1, $7 }' "$work/longest"
-cat <<'MD'
-
-Against Omni-Paxos' table 1 ("yes": progress; * fixed by pre-vote and check-quorum) and what its artifact says that it runs:
-
-| | quorum-loss: table | artifact | ours | constrained: table | artifact | ours | chained: table | artifact | ours |
-| --- | --- | --- | --- | --- | --- | --- | --- | --- | --- |
-MD
-while IFS='|' read -r label published; do
-    printf '| %s' "$label"
-    n=0
-    for cut in quorum-loss constrained chained; do
-        n=$((n + 1))
-        printf ' | %s | %s' "$(cut -d, -f$n <<<"${published%|*}")" "$(cut -d, -f$n <<<"${published#*|}") | $(found "$label" $cut)"
-    done
-    printf ' |\n'
-done <<'END'
-Omni-Paxos' BLE|yes,yes,yes|recovers,recovers,–
-Raft|no*,no,no*|recovers,deadlocks,–
-Raft, PV + CQ|yes,no,yes|recovers,deadlocks,–
-Viewstamped Replication|no,no,no|deadlocks,deadlocks,–
-ZooKeeper's FLE|no,no,no|–,–,–
-END
-cat <<'MD'
-
-Cloudflare's link, cut for 360 s, and a follower that is cut off for ten seconds of every twenty; 40 seeds, Raft with etcd's 1 to
-2 s; elections:
+For Cloudflare's incident, one link fails for 360 s, or a follower is isolated for 10 s of every 20 s. Raft has etcd's timeouts of 1 to 2 s.
+The table counts elections, as the mean and the range of 40 seeds.
 
     conclave sweep scenarios/papers/cloudflare-2020.yaml --set raft.pre_vote=true --set raft.check_quorum=true --seeds 1..40
     conclave sweep scenarios/papers/cloudflare-2020.yaml --variant cut --set raft.replication=false --seeds 1..40
 
-| | cut: mean (least–most) in 360 s | at healing | logs that never differ: in 360 s | at healing | comes and goes: mean (least–most) in 400 s |
+| | link down, 360 s | at healing | link down, equal logs | at healing | flapping follower, 400 s |
 | --- | --- | --- | --- | --- | --- |
 MD
 for i in "${!compared[@]}"; do
@@ -400,5 +341,3 @@ tell ble_above "$(awk '$1 == 500 && $3 == "quorum-loss" { print $7 " of " $4 }' 
 tell ble_above_50 "$(awk '$1 == 50 && $3 == "quorum-loss" { print $7 " of " $4 }' "$work/longest")"
 tell cf_most "$(counted cut Raft 5)"
 findings
-printf '\n## Checks\n\n'
-checks_table "$checks"

@@ -153,37 +153,37 @@ farthest_mean=$(for range in $gated; do
     [ "$range" = 150-155 ] || calc "100 * ($(mean "$work/f16-$range.ms") / $(published "$range" mean) - 1)" '%.1f\n'
 done | tr -d - | sort -n | tail -1)
 cat >"$work/answer" <<MD
-**In short: the figure repeats if a message takes 1 to 5 ms, and not if it always takes the 7.5 ms that the text suggests.** With timeouts of
-150 to 300 ms a crashed leader is replaced after $(calc "$(mean "$work/f16-150-300.ms")" %.0f) ms on average, in the paper after 181. Over seven of the eight curves
-with random timeouts no mean is off by more than $farthest_mean %; 150–155 ms is by $(calc "100 * (1 - $(mean "$work/f16-150-155.ms") / $(published 150-155 mean))" %.0f). The latency is fitted, once for all curves.
+**We reproduce the figure with a latency of 1 to 5 ms, but not with the constant 7.5 ms that the text suggests.** With timeouts of
+150 to 300 ms, the mean failover is $(calc "$(mean "$work/f16-150-300.ms")" %.0f) ms; the paper has 181 ms. For seven of the eight checked curves, the mean is within
+$farthest_mean %. For 150–155 ms, it is $(calc "100 * (1 - $(mean "$work/f16-150-155.ms") / $(published 150-155 mean))" %.0f) % too short.
 MD
 cat <<'MD'
 # Raft, figure 16
 
-Ongaro and Ousterhout, *In Search of an Understandable Consensus Algorithm*, 2014, figure 16; figure 9.8 of Ongaro's
-dissertation, whose repository has it as vector graphics. `raft-figure-16.csv` holds its quantiles (Diego Ongaro,
-CC BY 4.0).
+Ongaro and Ousterhout, *In Search of an Understandable Consensus Algorithm*, 2014, figure 16. `raft-figure-16.csv` holds its
+quantiles, read from the vector graphics of figure 9.8 in Ongaro's dissertation (Diego Ongaro, CC BY 4.0).
 
-**What they did.** A LogCabin cluster of five, leader crashed 1000 times a line (150-150: 100 times), at a random instant
-within its heartbeat interval, half the least timeout. Worst case on purpose: a heartbeat is synchronised before the
-crash, so that all election timers start together, and the four survivors' logs differ, so that two of them cannot win.
-Measured until the others have received the new leader's first heartbeat: our `agreement_time`.
+## Method
 
-**What we ran.** The same, 20 000 crashes a line (150-151: 2000, 150-150: 200), with latency drawn from 1 to 5 ms:
+The authors crashed the leader of five LogCabin servers 1000 times for each timeout range (150-150: 100 times), at a random point of
+its heartbeat interval. All election timers start together, and two of the four survivors have logs that cannot win. The time ends
+when all survivors have the new leader's first heartbeat, which is our `agreement_time`.
+
+We do the same 20 000 times (150-151: 2000; 150-150: 200). The paper gives only a "broadcast time (network round trip plus disk write)
+of roughly 15 ms". **Our latency of 1 to 5 ms is fitted,** once for all ranges. The *literal* set-up, `raft-figure-16-literal.yaml`, has a
+constant 7.5 ms each way.
 
     conclave sweep scenarios/papers/raft-figure-16.yaml --variant 150-300 --seeds 1..20000
-
-The paper does not give its latency, only "broadcast time (network round trip plus disk write) of roughly 15 ms". The two
-ends of 1–5 ms are fitted to the curves, for all ranges together; nothing else here is. The literal set-up is
-`raft-figure-16-literal.yaml`: 7.5 ms each way, always.
 
 ![Upper panel](raft-figure-16-randomness.svg)
 
 ![Lower panel](raft-figure-16-scale.svg)
 
+![Literal](raft-figure-16-literal.svg)
+
+| range | mean: paper | ours | literal | median: paper | ours | literal | p95: paper | ours | literal | largest gap of the CDFs: ours | literal |
+| --- | --- | --- | --- | --- | --- | --- | --- | --- | --- | --- | --- |
 MD
-printf '| range | mean: paper | ours | literal 15 ms | median: paper | ours | literal | p95: paper | ours | literal | largest gap of the CDFs: ours | literal |\n'
-printf '| --- | --- | --- | --- | --- | --- | --- | --- | --- | --- | --- | --- |\n'
 for range in 150-150 150-151 $gated; do
     file=$work/f16-$range.ms other=$work/literal-$range.ms
     printf '| %s' "$range"
@@ -205,53 +205,23 @@ for range in 150-150 150-151 $gated; do
 done
 cat <<MD
 
-Milliseconds; \`open\`: no election was over when the run ended. The gap is over the published quantiles p5 to p99; a published curve
-of 1000 trials is itself known to about 0.043. Above that, 150-155 apart, are $above: real differences, not sampling. One
-latency was fitted for all ranges, and with timeouts of a few latencies its form tells most.
+Times are in milliseconds; \`open\` means that no election ended. The gap is taken at the published quantiles from p5 to p99. The sampling
+error of a published curve is about 0.043. Of the $((8 * seeds)) checked elections, $unheard are left out, because a new candidate appeared
+before all servers had heard of the winner.
 
-![Literal](raft-figure-16-literal.svg)
+## Results
 
-How much hangs on latency and disk: mean in milliseconds, and the gap of the distributions; 1000 crashes a cell, those without a
-figure counted as longer than all, their number in brackets:
-
-| one-way latency | disk |$(for range in $gated; do printf ' %s |' "$range"; done) largest gap but 150-155 |
-| --- | --- |$(for range in $gated; do printf ' --- |'; done) --- |
-$(for latency in $latencies; do
-    for disk in $disks; do
-        awk -v latency="$latency" -v disk="$disk" -v name="$(plain "$latency")" '
-            FILENAME ~ /worst$/ { if ($1 == latency && $2 == disk) worst = $3; next }
-            $1 == latency && $2 == disk { row = row ($7 == 0 ? " open" : sprintf(" %.1f, %.2f", $4, $6)) \
-                ($7 > 0 && $7 < 990 ? " (" 1000 - $7 ")" : "") " |" }
-            END { sub(/ms/, " ms", disk); print "| " name " | " disk " |" row " " worst " |" }' "$work/worst" "$work/sensitivity"
-    done
-done)
-| published | |$(for range in $gated; do printf ' %s |' "$(published "$range" mean)"; done) |
-
-    conclave sweep scenarios/papers/raft-figure-16.yaml --variant 12-24 --set disk.sync=1ms --seeds 1..1000
-
-## Findings
-
-- **The curves mean a latency that varies**, not a constant 15 ms: with 1–5 ms the eight random curves lie within the gaps of the first
-  table, and the constant misses by $(for r in $gated; do gap "$r" "$work/literal-$r.ms"; done | sort -n | head -1) to $(for r in $gated; do gap "$r" "$work/literal-$r.ms"; done | sort -n | tail -1), by most where timeouts are near it or the range is narrow: the mean of
-  12-24 would be $(calc "$(mean "$work/literal-12-24.ms")" %.0f) ms where the paper has 34.7. Of 200 elections at 150-150 $(wc -l <"$work/literal-150-150.ms") would ever end, and $(wc -l <"$work/literal-150-151.ms") at 150-151.
-- **A disk of 15 ms is excluded; one of 1 ms $small_disk, with these four latencies.** With 15 ms the best of the four latencies ($(plain "$(best 15ms 1)")) has a
-  largest gap of $(best 15ms 3); with 1 ms the best is $(plain "$(best 1ms 1)") and $(best 1ms 3), without a disk $(plain "$(best 0ms 1)") and $(best 0ms 3).
-  Latency and disk were not measured apart, and longer messages look like a slower disk. What the paper's "roughly
-  15 ms" is of, we do not know; a replicated write, which no election needs, would fit.
-- The end of the measurement matters as much as the latency: to the moment of winning 12-24 takes $won ms, to the last
-  follower's first heartbeat $(calc "$(mean "$work/f16-12-24.ms")" %.0f) ms.
-- 150-155 is where we differ most, and where most hangs on what the paper does not describe: how far apart the timers
-  start. Over the latencies of the last table, without a disk, its mean changes by a factor of $(changes 150-155), that of 150-300 by $(changes 150-300); 2–4 ms, with the
-  same mean as 1–5, would give its median and too high a mean. So do 150-151 ($left_open_151 of 2000 undecided after 37 s) and 150-150, which have
-  no gate. At 150-150 only the latency of the last heartbeat sets the timers apart, and nothing afterwards moves
-  them: with 1–5 ms $((200 - left_open)) of 200 clusters have a leader soon, and $left_open stand together every 150 ms for the whole minute
-  that we look. LogCabin's threads and disks moved its timers a little in each round, so that all got there in the
-  end (mean 54 s, longest 528 s). We know no figure for that jitter, so the model has none.
-- The steps of the published curves, one election timeout each, are split votes. Our first steps are $steps % high for 150-155, 150-175
-  and 150-200, between the published quantiles on both sides of them (25 and 50, 75 and 90, 90 and 95 %).
-- $unheard of the $((8 * seeds)) gated elections have no figure, and are left out: another server stood before all had heard of the winner.
-
-## Checks
-
+- **The curves need a variable latency.** The literal set-up has gaps of $(for r in $gated; do gap "$r" "$work/literal-$r.ms"; done | sort -n | head -1) to $(for r in $gated; do gap "$r" "$work/literal-$r.ms"; done | sort -n | tail -1).
+- **Short timeouts differ by more than sampling error:** $above. They depend most on the shape of the latency
+  distribution, and on the end of the measurement: at 12-24, the winner has its votes after $won ms on average.
+- **A disk write of 15 ms is excluded, and one of 1 ms $small_disk.** We tried latencies of 0–3, 1–5, 2–4 and 2–8 ms with
+  \`--set disk.sync=…\` and 1000 seeds. Without 150-155, the best fit has a largest gap of $(best 15ms 3) with 15 ms, $(best 1ms 3) with 1 ms, and
+  $(best 0ms 3) without a disk ($(plain "$(best 0ms 1)")). The paper's 15 ms may be a replicated write, which no election needs.
+- **The narrowest ranges differ most.** They depend on how far apart the timers start, which the paper does not describe. Over the four
+  latencies, the mean of 150-155 changes by a factor of $(changes 150-155), and that of 150-300 by $(changes 150-300).
+- **No check judges 150-150 and 150-151.** LogCabin's threads and disks shifted its timers in each round, so every election ended, after at
+  most 528 s. We know no value for that jitter, so the model has none. At 150-150, $left_open of 200 clusters have no leader after a minute;
+  at 150-151, $left_open_151 of 2000 after 37 s. The table leaves them out.
+- **The steps of the curves are split votes.** Our first steps are $steps % high for 150-155, 150-175 and 150-200. Each lies between
+  the published quantiles on its two sides.
 MD
-checks_table "$checks"

@@ -80,34 +80,22 @@ cat <<'MD'
 Howard, Schwarzkopf, Madhavapeddy and Crowcroft, *Raft Refloated: Do We Have Consensus?*, Operating Systems Review 49(1),
 2015, section 4.3; code at https://github.com/heidihoward/ocaml-raft (`lib/config.ml`, `lib/simulator.ml`).
 
-**What they did.** Repeated figure 16 in a discrete-event simulator, latency normal (5 ms, deviation 3 ms, negative draws
-drawn again), and asked why a split vote must cost an election timeout. *Fixed* lets candidates wait 23 to 46 ms,
-*Expo* doubles a candidate's timeout with each election that half the cluster denied it, *Combo* does both.
-In a contested set-up the 95th percentile fell from 1330 to 281 ms.
+## Claim
 
-**What we ran.** Those parameters twice: in the set-up of figure 16, where the leader crashes and two of four survivors
-can win, and in that of the code, where nobody has crashed, all five start together and three can win.
+A split vote need not cost a whole election timeout. *Fixed* lets candidates wait 23 to 46 ms, *Expo* doubles a candidate's timeout
+whenever half the cluster denies it, and *Combo* does both. In a contested election, *Fixed* reduces p95 from 1330 to 281 ms.
+
+## Method
+
+The latency is normal, with a mean of 5 ms and a deviation of 3 ms; negative values are drawn again. In the set-up *crash*, that of
+Raft's figure 16, two of four survivors can win. In *code*, that of the authors' code, five servers start together and three can win.
 
     conclave sweep scenarios/papers/raft-refloated.yaml --seeds 1..5000
 
 ![Distribution](raft-refloated-distribution.svg)
 
 ![Ranges](raft-refloated-ranges.svg)
-
-Milliseconds, median / 95th percentile, 1000 elections a cell (in brackets: without a figure, since another server
-stood before all had heard of the winner):
-
-| follower timeouts | set-up | Original | Fixed | Expo | Combo |
-| --- | --- | --- | --- | --- | --- |
 MD
-for range in $ranges; do
-    for setup in crash code; do
-        awk -v range="$range" -v setup=$setup '$2 == range {
-                p = setup == "crash" ? 4 : 7
-                row = row sprintf(" %.0f / %.0f%s |", $p, $(p + 1), $(p + 2) < 1000 ? " (" 1000 - $(p + 2) ")" : "")
-            } END { printf "| %s | %s |%s\n", range, setup, row }' "$work/ranges"
-    done
-done
 at() { awk -v range="$1" -v variant="$2" -v field="$3" '$2 == range && $3 == variant { print $field }' "$work/ranges"; }
 less() { calc "100 * (1 - $(at "$1" Expo "$2") / $(at "$1" Original "$2"))" %.0f; } # p95: field 5 with a crash, 8 as in the code
 original=$(quantile "$work/refloated-Original.ms" 0.95) fixed=$(quantile "$work/refloated-Fixed.ms" 0.95)
@@ -126,5 +114,3 @@ tell without_12 "$((1000 - $(at 12-24 Original 6)))"
 check REF-wide "150-300, code: share of Fixed within the p95 of Original" 0.95 "$(calc "4 * sqrt(2 * .95 * .05 / 1000)" %.2g)" \
     "$(calc "$(share_below "$work/wide-Fixed" "$(at 150-300 Original 8)")" %.4f)"
 findings
-printf '\n## Checks\n\n'
-checks_table "$checks"
