@@ -2,26 +2,23 @@ scenario: "Claim: micro-partitions cost a MongoDB cluster 127 elections in six h
 about: |
   Claim: Network micro-partitions gave a MongoDB cluster 127 elections in six hours, each with some 30 s without a primary.
 
-  Source: the leader-election pattern, and a longer page by its author (outages of 10 to 15 s, timeout of 10 s); no primary source is known
+  Source: an anecdote (interruptions of 10 to 15 s, timeout of 10 s); no primary source is known
 
-  Verdict: Possible, if each of 127 outages isolates the primary; outages of random members cause a third of these elections; each election leaves the cluster 10 s without a primary, not 30 s
+  Verdict: Possible, if all 127 partitions isolate the primary; partitions of random members cause a third as many elections; each costs 10 s, not 30 s
 
   Seeds: 1..12
 
   Figures: elections needless_elections downtime.mean downtime.max availability
 
-  127 elections in six hours are one every 170 s. So here a member is isolated every 170 s,
-  for 10 to 15 s. The other members wait 10 to 11.5 s before they start an election.
-    - An outage of the primary usually causes one election. An outage of another member causes
-      none, because the dry run keeps its term from rising.
-    - Without the dry run, an isolated member returns with a higher term. Most elections are
-      then needless.
-    - An outage of 5 s causes no election.
-    - If only one secondary does not hear the primary, there is no election. That secondary
-      follows the primary through the other one.
-    - With an election timeout of 30 s there is no election, but the cluster has no reachable
-      primary for longer. The elections solve the problem; they do not cause it.
-    - An election itself takes milliseconds. The timeout before it takes 10 s, and about twice
+  127 elections in six hours are one every 170 s. So a member is isolated every 170 s, for 10 to
+  15 s. The election timeout is 10 to 11.5 s.
+    - Isolating the primary usually causes one election. Isolating another member causes none,
+      because the dry run keeps its term from rising. Without the dry run, most elections are
+      spurious.
+    - An isolation of 5 s causes no election. Neither does a broken link between the primary and
+      one secondary, which then syncs through the other one.
+    - A timeout of 30 s prevents the elections, but lengthens the downtime.
+    - The election itself takes milliseconds. The timeout before it takes 10 s, and about twice
       as long if the first election fails.
 duration: 6h
 settle: 1m

@@ -1,28 +1,26 @@
 scenario: "Claim: which alarms to set for leader elections"
 about: |
-  Claim: Raise an alarm for more than one election an hour, an election of more than 10 s, less than 95 % of availability, any split brain.
+  Claim: Alert on more than one election an hour, an election of more than 10 s, an availability below 95 %, and any split brain.
 
-  Source: the leader-election pattern, monitoring; this is a recommendation, so there is no source to compare it with
+  Source: common advice on monitoring; no primary source is known
 
-  Verdict: The alarms fire for harmless events and miss harmful ones; set them for `downtime` (more than 10 s without a leader) and for `effective_split_brain_time` (two leaders were obeyed)
+  Verdict: These alerts fire for harmless events and miss harmful ones; alert on `downtime` above 10 s, and on `effective_split_brain_time`
 
   Seeds: 1..4
 
   Figures: elections_per_hour election_time.max downtime.max availability split_brain_events effective_split_brain_time stale_writes
 
   Each variant runs for one day with one kind of fault.
-    - Split brain: the alarm fires when Raft's leader is isolated for a minute. That leader
-      cannot commit anything. The alarm also fires when Bully's leader is isolated for an
-      hour. That leader writes 3600 times. Only `effective_split_brain_time` distinguishes the
-      two.
-    - Elections per hour: the alarm fires for a leader that restarts every ten minutes. These
-      restarts cost about 0.2 % of the day.
-    - An operator who needs 65 to 70 minutes for a failover causes no alarm: there is one
-      election, it is decided at once, and a leader exists for 95.3 % of the day.
-    - A Kubernetes lease causes no alarm, either, although the cluster has no leader for up to
-      19 s. The alarm measures the election, and the long wait comes before the election.
-    - An alarm for more than 10 s without a leader fires for the operator and for the lease,
-      and for none of the Raft variants.
+    - The alert on split brain fires for Raft's stale leader, which cannot commit. It also fires
+      for Bully's isolated leader, which writes 3600 times. Only `effective_split_brain_time`
+      distinguishes the two.
+    - The alert on elections fires for a leader that restarts every ten minutes, although that
+      costs only about 0.2 % of the day.
+    - A manual failover of 65 to 70 minutes fires no alert: there is one instant election, and
+      the availability is 95.3 %.
+    - Neither does a Kubernetes lease with up to 19 s of downtime, because the wait comes before
+      the election.
+    - An alert on more than 10 s of downtime fires for these two, and for no Raft variant.
 duration: 24h
 settle: 1m
 seed: 1

@@ -2,7 +2,7 @@ scenario: "Claim: Bully elects a leader in 50 to 200 ms"
 about: |
   Claim: Bully's election time is 50 to 200 ms.
 
-  Source: table of the leader-election pattern; Garcia-Molina 1982 for the time limits
+  Source: a common comparison of algorithms; Garcia-Molina 1982 for the time limits
 
   Verdict: True for the election alone, if the limit for a message delay is 25 to 100 ms; the detection of the crash takes additional time
 
@@ -10,17 +10,12 @@ about: |
 
   Query: SELECT variant, count(*) AS crashes, printf('%.1f ms', min(decided_ns - started_ns) / 1e6) AS 'election, shortest', printf('%.1f ms', avg(decided_ns - started_ns) / 1e6) AS mean, printf('%.1f ms', max(decided_ns - started_ns) / 1e6) AS longest, printf('%.0f ms', avg(decided_ns - vacant_ns) / 1e6) AS 'downtime, mean', printf('%.0f ms', max(decided_ns - vacant_ns) / 1e6) AS 'downtime, longest' FROM election JOIN run ON run_id = id WHERE trigger = 'crash' GROUP BY variant ORDER BY min(id)
 
-  The leader crashes and stays away. Later its successor crashes, too. The next server asks
-  all higher servers, which have crashed. It waits for an answer for twice the assumed limit
-  of a message delay (`message_delay`) plus the processing time. The real latency of 1 to 5 ms
-  does not matter.
-    - A limit of 10 ms gives an election of 21 ms, 50 ms gives 101 ms, and 500 ms (a busy
-      wide-area network) gives one second. So 50 to 200 ms correspond to limits of about 25 to
-      100 ms.
-    - Users also wait for the detection of the crash. `downtime` includes it. Heartbeats come
-      every 100 ms here.
-    - The table does not contain the first election of a run, nor the takeover by a server
-      that returns. The highest server knows that no server is above it, and leads at once.
+  The leader crashes, and later its successor. The next server asks all higher servers, and
+  waits for twice the assumed limit of a message delay (`message_delay`) plus the processing
+  time. The real latency of 1 to 5 ms does not matter.
+    - The downtime also includes the detection of the crash. Heartbeats come every 100 ms.
+    - The table leaves out the first election and the takeover by a returning server, because
+      the highest server leads at once.
 duration: 60s
 seed: 1
 

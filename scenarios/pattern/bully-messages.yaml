@@ -2,25 +2,19 @@ scenario: "Claim: Bully needs O(n²) messages for an election"
 about: |
   Claim: An election of Bully takes O(n²) messages.
 
-  Source: table of the leader-election pattern; Garcia-Molina 1982
+  Source: a common comparison of algorithms; Garcia-Molina 1982
 
-  Verdict: True; because of the heartbeats, the worst case is the usual case: all servers detect the crash at the same time and start an election
+  Verdict: True; with heartbeats, the worst case is also the usual one
 
   Seeds: 1..100
 
   Query: SELECT variant, count(*) AS crashes, min(e.messages) AS 'messages, least', avg(e.messages) AS mean, max(e.messages) AS most FROM election e JOIN run ON run_id = id WHERE trigger = 'crash' GROUP BY variant ORDER BY min(id)
 
-  The leader crashes once and stays away.
-    - Each server that detects the crash asks all higher servers. All living servers among
-      them answer. The highest server then informs the others.
-    - If all servers detect the crash, this takes n(n-1)/2 questions, (n-1)(n-2)/2 answers and
-      n-2 announcements. The total is n² - n - 1.
-    - The heartbeats of the leader stop for all servers at the same time. So every run has
-      exactly this worst case.
-    - The best case needs n-1 messages. It happens only if the next highest server alone
-      detects the crash.
-    - When the highest server returns, it takes over with n-1 announcements. The table does
-      not count this as an election after a crash.
+  The leader crashes once. Each server that detects this asks all higher servers.
+    - The heartbeats stop for all servers at once, so every run has the worst case: n(n-1)/2
+      requests, (n-1)(n-2)/2 answers and n-2 announcements, or n² - n - 1 messages.
+    - The best case of n-1 messages needs the next highest server to detect the crash alone.
+    - The table leaves out the n-1 announcements with which a returning server takes over.
 duration: 30s
 seed: 1
 

@@ -2,7 +2,7 @@ scenario: "Claim: fencing tokens prevent the damage of a paused leader"
 about: |
   Claim: Fencing tokens keep a stale leader from doing damage.
 
-  Source: the leader-election pattern; Kleppmann 2016
+  Source: common advice; Kleppmann 2016
 
   Verdict: True, if the resource checks the tokens; the protection begins with the first write of the new leader
 
@@ -10,17 +10,14 @@ about: |
 
   Figures: split_brain_events stale_writes client_availability
 
-  The leader holds a lease. It is paused for longer than the lease, in the middle of a write,
-  and then wakes up.
-    - Without a guard, the resource accepts about twenty stale writes per pause, not only the
-      one that had begun. client-go's holder reads that another server has the lease. It still
-      tries to renew its own lease until its deadline of 10 s has passed, and acts as the
-      leader during this time.
-    - With fencing, the resource has seen a newer token and refuses these writes. There are
-      still two servers that believe that they lead (`split_brain_events`). Fencing orders the
-      writes. It does not prevent two leaders.
-    - A write of the old leader that arrives before the first write of the new leader is
-      accepted. The order of the writes is still correct.
+  The holder of a lease is paused in the middle of a write, for longer than the lease.
+    - Without a guard, the resource accepts about twenty stale writes per pause. client-go's
+      holder sees that it has lost the lease, but acts as leader until its renew deadline of
+      10 s has passed.
+    - With fencing, the resource refuses these writes. The stale leader remains, and
+      `split_brain_events` counts it.
+    - A stale write is still accepted if it arrives before the new leader's first write. The
+      order of the writes stays correct.
 duration: 1h
 settle: 1m
 seed: 1

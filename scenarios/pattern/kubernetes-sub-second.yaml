@@ -2,7 +2,7 @@ scenario: "Claim: Kubernetes fails over in less than a second"
 about: |
   Claim: Kubernetes' leader election gives sub-second failover, with 15-second leases and a 10-second timeout.
 
-  Source: the leader-election pattern, compared with tools/leaderelection of client-go
+  Source: a common statement, compared with tools/leaderelection of client-go
 
   Verdict: Wrong: with these numbers, a failover takes 13 to 24 s after a crash, and up to 4.4 s after a stop that releases the lease
 
@@ -16,7 +16,7 @@ about: |
       crash and 4.4 s after it.
     - Then a candidate must read the lease again, which takes up to 4.4 s. More candidates
       shorten only this part.
-    - An alarm for more than 10 s without a leader fires at every crash.
+    - An alert on more than 10 s of downtime fires at every crash.
 duration: 2h
 settle: 1m
 seed: 1

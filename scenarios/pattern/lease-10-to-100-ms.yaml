@@ -2,7 +2,7 @@ scenario: "Claim: a lease is acquired in 10 to 100 ms"
 about: |
   Claim: Lease-based election takes 10 to 100 ms.
 
-  Source: table of the leader-election pattern; client-go's defaults for the timing
+  Source: a common comparison of algorithms; client-go's defaults for the timing
 
   Verdict: Misleading: a candidate needs 10 to 100 ms to take a free lease, but after a crash the lease is free only when it has expired
 
@@ -17,7 +17,7 @@ about: |
       up to 21 s.
     - A leader that stops and releases its lease saves the duration of the lease, but not the
       retry period.
-    - The API allows leases of one second and more. With one second, a failover usually takes
+    - The API allows leases of one second and more. With one second, the median failover takes
       most of a second, and at most 1.5 s. Some failovers are much shorter: client-go stores
       times in whole seconds, so other candidates do not see a second renewal within the same
       second. For them, such a short lease can expire while its holder is alive.

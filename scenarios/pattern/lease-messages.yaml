@@ -2,7 +2,7 @@ scenario: "Claim: a lease needs O(n) messages"
 about: |
   Claim: Lease-based election takes O(n) messages.
 
-  Source: table of the leader-election pattern; client-go's defaults for the timing
+  Source: a common comparison of algorithms; client-go's defaults for the timing
 
   Verdict: Wrong for an election, which needs one or two messages; true for the messages per second, because all candidates read the lease all the time
 

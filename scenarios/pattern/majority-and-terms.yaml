@@ -2,24 +2,21 @@ scenario: "Claim: a majority and terms invalidate stale leaders"
 about: |
   Claim: A majority of N/2+1 prevents split brain, and terms invalidate stale leaders.
 
-  Source: the leader-election pattern; Ongaro and Ousterhout 2014, section 5
+  Source: common advice; Ongaro and Ousterhout 2014, section 5
 
-  Verdict: True for Raft, if it means what an old leader can do, not what it believes; a majority without terms, as in Bully, leaves a short split brain
+  Verdict: True for Raft, whose stale leader cannot commit; a quorum without terms, as in Bully, leaves a short split brain
 
   Seeds: 1..12
 
   Figures: split_brain_time effective_split_brain_time stale_writes
 
   The leader is isolated for 20 s, again and again.
-    - Raft: the old leader believes that it leads (`split_brain_time`) until it hears the
-      newer term. With check-quorum, it stops when it receives no answers. It cannot commit
-      anything in the meantime (`effective_split_brain_time` is 0).
-    - Bully has two leaders that are obeyed during the whole isolation.
-    - Bully that requires a majority has two such leaders only for a fraction of a second per
-      isolation, which is one or two seconds in half an hour. The isolated leader steps down
-      when acknowledgements are missing for some time. The others may have elected a new
-      leader before that. There are no terms, so no guard can refuse the writes of the old
-      leader.
+    - Raft has a stale leader (`split_brain_time`) until it hears the newer term, or until
+      check-quorum ends it. It cannot commit, so `effective_split_brain_time` is 0.
+    - Bully has split brain during the whole isolation.
+    - Bully with a quorum has split brain for a fraction of a second per isolation, because the
+      others can elect a leader before the old one steps down. Without terms, no guard can
+      refuse its writes.
 duration: 30m
 settle: 1m
 seed: 1

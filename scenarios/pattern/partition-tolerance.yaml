@@ -2,7 +2,7 @@ scenario: "Claim: Raft's partition tolerance is high, Bully's low"
 about: |
   Claim: Partition tolerance is high for Raft, low for Bully, and medium for leases.
 
-  Source: table of the leader-election pattern; Cloudflare 2020-11-02 and Howard and Abraham 2020 for partial partitions
+  Source: a common comparison of algorithms; Cloudflare 2020-11-02 and Howard and Abraham 2020 for partial partitions
 
   Verdict: True for complete partitions; if only some links fail, Raft needs pre-vote and check-quorum
 
@@ -10,17 +10,14 @@ about: |
 
   Figures: availability effective_split_brain_time elections
 
-  The scenario tests three kinds of partitions.
-    - For ten minutes, the leader is on the smaller side of a partition. Raft has a leader on
-      the larger side. Bully has a leader on both sides, and both are obeyed, because nothing
-      guards the resource. A lease has a leader on the side of the lease store.
-    - For ten minutes, only n1 reaches the other servers (a star), and the leader is another
-      server. With pre-vote alone, the leader is never replaced: n1 still hears the leader, so
-      n1 refuses each pre-vote and does not become a candidate. With pre-vote and
-      check-quorum, n1 becomes the leader.
-    - A follower is isolated for 10 s of every 20 s. In plain Raft, each return of this
-      follower causes an election. With pre-vote and check-quorum there is hardly any
-      election.
+  The scenario has three kinds of partition.
+    - The leader is on the minority side for ten minutes. Raft elects a leader on the majority
+      side, and the lease on the side of its store. Bully has split brain.
+    - Only n1 reaches the others for ten minutes, and another server leads. With pre-vote alone,
+      n1 still hears the leader, so it refuses each pre-vote and never becomes a candidate. With
+      check-quorum as well, n1 becomes the leader.
+    - A follower is isolated for 10 s of every 20 s. In plain Raft, each return causes an
+      election. Pre-vote with check-quorum prevents nearly all of them.
 duration: 20m
 settle: 2m
 seed: 1

@@ -2,21 +2,16 @@ scenario: "Claim: Raft elects a leader in 100 to 500 ms"
 about: |
   Claim: Raft's election time is 100 to 500 ms.
 
-  Source: table of the leader-election pattern; timeouts of Ongaro and Ousterhout 2014, section 9.3
+  Source: a common comparison of algorithms; timeouts of Ongaro and Ousterhout 2014, section 9.3
 
-  Verdict: True if the election timeout has about this size, because the timeout decides about the time, not the algorithm
+  Verdict: True only if the election timeout has about this size; the timeout decides, not the algorithm
 
   Seeds: 1..12
 
   Figures: downtime.p50 downtime.p99 downtime.max
 
-  The downtime after a crash is about one election timeout, minus the age of the last
-  heartbeat. So measure a failover in timeouts and latencies, not in milliseconds.
-    - With the timeouts of the Raft paper, half of the crashes cost less than about 150 ms.
-      With the paper's shortest timeouts (12-24 ms), they cost less than 30 ms.
-    - With etcd's defaults (1-2 s), half of the crashes cost more than a second.
-    - Between continents, with timeouts twice as long as in the paper, half of the crashes
-      cost less than 500 ms. The slowest failovers take more than a second.
+  The downtime after a crash is about one election timeout, minus the age of the last heartbeat.
+  So state a failover in timeouts and latencies, not in milliseconds.
 duration: 30m
 settle: 10s
 seed: 1

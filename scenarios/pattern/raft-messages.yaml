@@ -2,7 +2,7 @@ scenario: "Claim: Raft needs O(n²) messages for an election"
 about: |
   Claim: An election of Raft takes O(n²) messages.
 
-  Source: table of the leader-election pattern; Ongaro and Ousterhout 2014, figure 2, for the messages
+  Source: a common comparison of algorithms; Ongaro and Ousterhout 2014, figure 2, for the messages
 
   Verdict: Wrong: a candidate sends n-1 requests and receives at most n-1 answers, which is O(n); only several candidates at the same time need more
 

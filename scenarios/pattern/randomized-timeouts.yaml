@@ -2,21 +2,17 @@ scenario: "Claim: randomised timeouts prevent split votes"
 about: |
   Claim: Randomised election timeouts prevent split votes.
 
-  Source: the leader-election pattern; Ongaro and Ousterhout 2014, sections 5.2 and 9.3
+  Source: common advice; Ongaro and Ousterhout 2014, sections 5.2 and 9.3
 
-  Verdict: Randomised timeouts make split votes rare, but not impossible; the wider the range of the timeouts is, compared with the latency, the fewer votes split
+  Verdict: They make split votes rare, but not impossible; what matters is the width of the range, compared with the latency
 
   Seeds: 1..12
 
   Figures: elections split_votes election_time.p50 election_time.max
 
-  All variants have the same crashes. Their ranges of election timeouts differ.
-    - If all servers have the same timeout, there is no leader in half an hour. All servers
-      become candidates at the same time, again and again, and each votes for itself.
-    - A range of 5 ms is about as long as a message takes. There are more split votes than
-      elections.
-    - A range of 50 ms causes a few split votes in half an hour. The paper's range of 150 ms
-      causes fewer, and 450 ms hardly any.
+  All variants have the same crashes. With one fixed timeout, all servers become candidates
+  together in every term, and there is no leader in half an hour. A range of 5 ms is about one
+  latency, and gives more split votes than elections.
 duration: 30m
 settle: 10s
 seed: 1

@@ -1,8 +1,8 @@
 scenario: "Claim: renew a lease at a third of its duration"
 about: |
-  Claim: Renew at a third of the timeout.
+  Claim: Renew a lease after a third of its duration.
 
-  Source: the leader-election pattern; no primary source is known
+  Source: common advice; no primary source is known
 
   Verdict: Good enough for a network that loses few messages; what matters is how many attempts fit into the renew deadline
 

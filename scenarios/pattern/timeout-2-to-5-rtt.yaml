@@ -2,30 +2,23 @@ scenario: "Claim: an election timeout of 2 to 5 round trips"
 about: |
   Claim: Set the election timeout to 2 to 5 network round trips, typically 5 to 15 seconds.
 
-  Source: the leader-election pattern, compared with Ongaro 2014, section 9.3: 10 to 20 one-way latencies
+  Source: common advice, compared with Ongaro 2014, section 9.3: 10 to 20 one-way latencies
 
-  Verdict: Half true: two round trips are best in a steady network, and five already cost time; a network with loss and varying latency needs more; 5 to 15 seconds are far more than 2 to 5 round trips
+  Verdict: Half true: two round trips are best in a steady network, but loss and jitter need more; 5 to 15 s are far more than 2 to 5 round trips
 
   Seeds: 1..12
 
   Figures: downtime.mean downtime.p99 split_votes needless_elections
 
-  A round trip takes 70 ms. Timeouts are drawn from T to 2T, and T contains two heartbeats.
-  The variants are named after T.
-    - One round trip does not elect a leader sooner than two. Votes split several times as
-      often. Healthy leaders are deposed, because a server that has voted hears the new leader
-      one round trip later.
-    - With more than two round trips, the cluster only waits longer after a crash: noticeably
-      with five, and most of a second with ten. The thesis recommends 10 to 20 one-way
-      latencies, which are 5 to 10 round trips.
-    - The claim calls 5 to 15 s typical. These are 70 to 210 round trips, and they cost
-      seconds.
-    - With 2 % loss and sometimes long latencies, two round trips depose more than a hundred
-      healthy leaders in half an hour. Five round trips depose about twenty, and ten depose
-      several.
-    - More heartbeats per timeout help most. With five heartbeats in ten round trips, there is
-      hardly any needless election. The downtime after a crash is slightly longer, because the
-      last heartbeat is younger.
+  A round trip takes 70 ms. Timeouts are drawn from T to 2T, and T contains two heartbeats. The
+  variants are named after T.
+    - One round trip is no faster than two. Votes split more often, and healthy leaders are
+      deposed, because a voter hears the new leader only one round trip after its vote.
+    - In a steady network, more than two round trips only lengthen the failover. Ongaro's
+      dissertation recommends 5 to 10.
+    - With 2 % loss and a long tail of latencies, short timeouts cause spurious elections. More
+      heartbeats per timeout help most. They lengthen the failover slightly, because the last
+      heartbeat is more recent.
 duration: 30m
 settle: 10s
 seed: 1
