@@ -203,7 +203,7 @@ def two_leaders(trial: Trial, cluster: Patroni) -> None:
     cluster.check_copy(trial)
 
 
-@drill("patroni", "lost_writes", "the primary is cut off, and takes writes", Advised)
+@drill("patroni", "lost_writes", "the primary is isolated, and takes writes", Advised)
 def lost_writes(trial: Trial, cluster: Patroni) -> None:
     procedure, old = trial.procedure("lost_writes", *WITHOUT_ADVICE), cluster.fill()
     with cluster.cut(old):

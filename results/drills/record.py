@@ -1,4 +1,4 @@
-"""record.json has the first and the latest result of each drill. The tables of README.md come from it."""
+"""record.json has the latest result of each drill. The tables of README.md come from it."""
 import json
 import os
 import re
@@ -17,13 +17,17 @@ def configuration(entry: dict[str, Any]) -> str:
     return ", ".join(filter(None, [entry.get("layout"), *(f"`{name}`" for name in entry.get("settings", []))])) or "–"
 
 
+def checked(data: str) -> str:
+    """The page says once what each drill checks about its keys."""
+    return re.sub(r"exactly the (\d+) keys, not the 10 deleted ones; a new write", r"\1 keys", data)
+
+
 def table(record: dict[str, Any], of_rollouts: bool) -> str:
     rows = [f"| {name.split('/')[0]} | {entry['case']} | {configuration(entry)} | {entry['version']} | "
-            f"{'**failed**' if entry['first_failure'] else 'passed'} | "
-            f"{'**failed**' if entry['failure'] else 'passed'} | {entry['data']} |\n"
+            f"{'**failed**' if entry['failure'] else checked(entry['data'])} |\n"
             for name, entry in sorted(record.items()) if (entry["after"] == "rollout") == of_rollouts]
-    return (f"| system | {'change' if of_rollouts else 'failure'} | configuration | program | first try | latest try | "
-            "data afterwards |\n" + "| --- " * 7 + "|\n" + "".join(rows))
+    return (f"| system | {'change' if of_rollouts else 'failure'} | configuration | program | "
+            "checked afterwards |\n" + "| --- " * 5 + "|\n" + "".join(rows))
 
 
 def with_tables(page: str, record: dict[str, Any]) -> str:
@@ -32,7 +36,7 @@ def with_tables(page: str, record: dict[str, Any]) -> str:
 
 def add(name: str, entry: dict[str, Any]) -> None:
     record = read()
-    record[name] = {**entry, "first_failure": record.get(name, {}).get("first_failure", entry["failure"])}
+    record[name] = entry
     with open(PAGE, encoding="utf8") as page:
         texts = {PAGE: with_tables(page.read(), record), RECORD: json.dumps(record, indent=1, sort_keys=True) + "\n"}
     for path, text in texts.items():

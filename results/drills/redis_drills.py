@@ -165,7 +165,7 @@ def newest_view(cluster: Redis, step: Step) -> dict[str, str] | None:
     return None if any(busy in view["flags"] for view in views) else max(views, key=lambda view: int(view["config-epoch"]))
 
 
-@drill("redis_sentinel", "two_leaders", "the master is cut off, and takes writes", Redis)
+@drill("redis_sentinel", "two_leaders", "the master is isolated, and takes writes", Redis)
 def two_leaders(trial: Trial, cluster: Redis) -> None:
     procedure = trial.procedure("two_leaders")
     cluster.fill()

@@ -138,10 +138,9 @@ class Record(unittest.TestCase):
             self.assertIn(f"\ndef {name.split('/')[1]}(", source)
             self.assertEqual(drill["failure"], "", name)
 
-    def test_is_on_the_page_with_the_reason_for_each_failed_first_try(self) -> None:
+    def test_is_on_the_page(self) -> None:
         page = Path(record.PAGE).read_text(encoding="utf8")
         self.assertEqual(page, record.with_tables(page, RECORD))
-        self.assertEqual(set(re.findall(r"(?m)^- `(\w+/\w+)`", page)), {name for name in RECORD if RECORD[name]["first_failure"]})
 
 
 if __name__ == "__main__":
