@@ -1,5 +1,5 @@
-/* The few runs before the search: they measure the failover of code that declares no timeout, and
- * find out which clusters a server file describes. */
+/* The few runs before the search: they measure the failover of code that declares no timeout, find
+ * out which clusters a server file describes, and which messages the code sends. */
 #include "analysis/base/builder.h"
 #include "analysis/base/server_notes.h"
 #include "analysis/runner/run_one.h"
@@ -24,6 +24,7 @@ enum { STEP_FIRST_LEADER = 0, STEP_NEXT_LEADER = 4 }; /* in FAILOVER */
 struct probe {
     sim_ns startup, failover; /* TIME_NONE: no leader came */
     uint64_t leaders;         /* the first 64 nodes that have led */
+    uint64_t sent;            /* bit i: a message of the kind i, or of i + 64 and so on */
     bool has_exit;            /* a server ended by itself */
 };
 
@@ -49,6 +50,8 @@ static bool probe(struct target *t, uint32_t nodes, const char *rest, uint64_t s
                         .failover = time_of_step(&record.result, STEP_NEXT_LEADER)};
     for (uint32_t i = 0; i < record.result.leadership_count; i++)
         p->leaders |= UINT64_C(1) << record.result.leaderships[i].node % 64;
+    for (uint32_t i = 0; i < record.result.traffic_count; i++)
+        p->sent |= (uint64_t) (record.result.traffic[i].sent > 0) << i % 64;
     p->has_exit = record.server_notes != NULL && record.server_notes->of[SERVER_EXITED].count > 0;
     if (good && p->leaders == 0 && record.result.step_count > 0 && nodes == t->sizes[0])
         (void) server_notes_write(stderr, record.server_notes);
@@ -125,10 +128,39 @@ static bool check_bootstrap(struct target *t, struct failure *failure)
     return true;
 }
 
+/* Most options leave some kinds of message unused, and to hold these would waste runs. */
+static bool find_messages(struct target *t, struct failure *failure)
+{
+    const struct algorithm *a = t->base->algorithm;
+    const struct phrase gap = draft_duration(4 * t->timeout),
+                        length = draft_duration(3 * t->timeout);
+    const char *rest
+        = builder_format(&t->arena,
+                         "duration: %s\nworkload: {interval: %s}\nfaults:\n  - {every: %s, for: "
+                         "%s, isolate: leader}\n"
+                         "  - {every: %s, for: %s, crash: random}\n  - {every: %s, %s}\n",
+                         draft_duration(40 * t->timeout).text, draft_duration(t->timeout).text,
+                         gap.text, length.text, draft_duration(9 * t->timeout).text, length.text,
+                         draft_duration(5 * t->timeout / 2).text,
+                         target_can(t, CAN_TRANSFER) ? "transfer: follower" : "restart: crashed");
+    struct probe p;
+    if (!probe(t, t->sizes[t->size_count - 1], rest, 1, &p, failure))
+        return false;
+    t->messages = arena_array(&t->arena, a->message_count, sizeof *t->messages);
+    for (uint32_t i = 0; t->messages != NULL && i < a->message_count; i++)
+        if ((p.sent >> i % 64 & 1) != 0)
+            t->messages[t->message_count++] = a->messages[i].name;
+    if (t->message_count == 0)
+        t->can &= ~(uint32_t) CAN_FILTER;
+    return arena_check(&t->arena, failure);
+}
+
 bool target_calibrate(struct target *t, struct failure *failure)
 {
     const bool is_server = t->kind >= TARGET_SERVER;
     if ((is_server || t->timeout == 0) && !measure_failover(t, failure))
+        return false;
+    if (target_can(t, CAN_FILTER) && !find_messages(t, failure))
         return false;
     if (is_server && t->size_count > 1 && !check_sizes(t, failure))
         return false;

@@ -15,7 +15,7 @@
 
 static const uint64_t shrink_runs[] = {[TARGET_MODEL] = 5000,
                                        [TARGET_PROGRAM] = 300,
-                                       [TARGET_SERVER] = 120,
+                                       [TARGET_SERVER] = 60,
                                        [TARGET_SLOW_STARTER] = 16};
 
 static const struct {
@@ -233,7 +233,7 @@ bool finding_make(struct finding *f, struct arena *arena, const struct search *s
     struct run_record record = {0};
     struct shrinker shrinker = {.runs_max = shrink_runs[t->kind],
                                 .progress = s->progress,
-                                .keeps_nodes = t->size_count == 1,
+                                .nodes_min = t->kind == TARGET_MODEL ? 0 : t->sizes[0],
                                 .keeps_workload = t->expectation_count > 0};
     const char *text = search_text(arena, s, sample);
     bool good = arena_check(arena, failure) && reading_open(&reading, t, text, failure);

@@ -54,6 +54,8 @@ struct target {
 
     sim_ns timeout; /* 0: not known until target_calibrate() */
     bool is_measured;
+    const char **messages; /* with CAN_FILTER: the kinds that the code sends with its options */
+    uint32_t message_count;
     sim_ns startup;  /* of a server: until the first leader, without faults */
     bool bootstraps; /* one server leads by its configuration, without votes */
 };

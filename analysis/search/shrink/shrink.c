@@ -66,7 +66,7 @@ bool shrink_try(struct shrinker *s, struct run_record *record)
     struct run_record own = {0};
     struct run_record *into = record == NULL ? &own : record;
     *into = (struct run_record){0};
-    if (shrink_is_over(s))
+    if (shrink_is_over(s) || s->sketch.nodes < s->nodes_min)
         return false;
     s->runs++;
     progress_say(s->progress, "shrinking: %" PRIu64 " runs", s->runs);
@@ -228,7 +228,7 @@ bool shrink(struct shrinker *s)
         if (!goal_is_rate(&s->goal) && !s->sketch.scenario->ends_with_steps && !is_of_step)
             shrink_time(s);
         shrink_settings(s);
-        if (!is_of_step && !s->keeps_nodes)
+        if (!is_of_step)
             shrink_nodes(s);
         if (!goal_is_rate(&s->goal))
             shrink_wait(s);

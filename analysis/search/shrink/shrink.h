@@ -36,7 +36,7 @@ struct shrinker {
     const struct observer *watch; /* observes the next attempts, or NULL */
     struct attempt best;          /* the smallest scenario that showed the problem so far */
     bool keeps_state;             /* the next attempts must have the `state` of `best` */
-    bool keeps_nodes;             /* the code may not work with another number of nodes */
+    uint32_t nodes_min;           /* the code may not even start with fewer nodes */
     bool keeps_workload;          /* without its guard, correct code would show the problem, too */
     struct progress *progress;    /* or NULL */
 };

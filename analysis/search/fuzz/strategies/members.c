@@ -14,6 +14,7 @@ static void draw(struct draft *d)
     const struct span gap = DRAFT_PICK(d, gaps);
     const struct phrase every = draft_span(d, gap);
     const bool has_learners = draft_one_in(d, 4);
+    d->length = 12 * TIMEOUTS; /* later, most requests would only wait behind earlier ones */
     d->spares = d->spares > 0 ? d->spares : SPARES;
     draft_fault(d, "every: %s, add_member: spare%s", every.text,
                 has_learners ? ", as: learner" : "");

@@ -23,6 +23,7 @@ static const struct move answers[] = {
     {"crash: it", 8, CAN_RESTART_OFTEN, MOVE_RESTARTS_ONE},
     {"crash: follower", 3, CAN_RESTART_OFTEN, MOVE_RESTARTS_ONE},
     {"isolate: it", 3, CAN_CUT, MOVE_LASTS},
+    {"isolate: leader", 3, CAN_CUT, MOVE_LASTS},
     {"partition: halves", 1, CAN_CUT, MOVE_LASTS},
     {"hold: {from: it, to: all}", 3, CAN_CUT, MOVE_LASTS},
     {"hold: {from: all, to: it}", 3, CAN_CUT, MOVE_LASTS},
