@@ -1,11 +1,12 @@
 #include "analysis/base/progress.h"
 
+#include <inttypes.h>
 #include <stdarg.h>
 #include <stdio.h>
 #include <time.h>
-#include <unistd.h>
 
 #include "analysis/base/phrase.h"
+#include "analysis/base/text.h"
 
 #define PATIENCE 1.0 /* seconds until the first message */
 #define PAUSE 0.2    /* seconds between two messages */
@@ -19,7 +20,7 @@ double seconds_now(void)
 
 struct progress progress_begin(bool quiet)
 {
-    return (struct progress){seconds_now(), .hidden = quiet || isatty(STDERR_FILENO) == 0};
+    return (struct progress){seconds_now(), .hidden = quiet || !text_is_terminal(stderr)};
 }
 
 bool progress_is_due(const struct progress *p)
@@ -40,6 +41,19 @@ void progress_say(struct progress *p, const char *format, ...)
     fputs("\r\033[K", stderr);
     vfprintf(stderr, format, arguments);
     va_end(arguments);
+}
+
+void progress_count_runs(struct progress *p, uint64_t done, uint64_t wanted, uint64_t failed)
+{
+    if (done == 0 || !progress_is_due(p))
+        return;
+    const double rate = (double) done / (seconds_now() - p->begun);
+    if (wanted < done)
+        progress_say(p, "%" PRIu64 " runs, %.1f runs/s, %" PRIu64 " failed", done, rate, failed);
+    else
+        progress_say(p, "%" PRIu64 "/%" PRIu64 " runs, %.1f runs/s, %s left, %" PRIu64 " failed",
+                     done, wanted, rate, phrase_seconds((double) (wanted - done) / rate).text,
+                     failed);
 }
 
 void progress_show(void *progress, const struct world *world)

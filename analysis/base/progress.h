@@ -20,6 +20,8 @@ bool progress_is_due(const struct progress *p);
 void progress_say(struct progress *p, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
+/* Shows how many runs are done, and the time that is left. `wanted` is 0 if it is unknown. */
+void progress_count_runs(struct progress *p, uint64_t done, uint64_t wanted, uint64_t failed);
 /* Shows how far one run is. It is a worker_watcher; `progress` is a struct progress. */
 void progress_show(void *progress, const struct world *world);
 /* Removes the message from the terminal. */

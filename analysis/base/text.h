@@ -24,8 +24,14 @@ void text_fit(FILE *out, const char *text, int columns);
 bool text_begin(void);
 void text_end(void);
 
-/* Whether standard output is a terminal that shows colours. If so, their codes pass from now on. */
-bool text_begin_colours(void);
+/* Lets the codes of colours pass to standard output, if that is a terminal that shows colours, and
+ * the variable NO_COLOR is unset or empty. */
+void text_begin_colours(void);
+/* Turns colours off if a text from outside has an escape code, which would pass with them. */
+void text_distrust(const char *text);
+bool text_has_colours(void);
+/* Whether the file is a terminal that understands escape codes. */
+bool text_is_terminal(FILE *file);
 
 /* The width of standard output, for the layout of tables: at least 40; INT_MAX if it has none. */
 int text_columns(void);

@@ -88,11 +88,26 @@ bool text_begin(void)
     return begin(&output, stdout) && begin(&errors, stderr);
 }
 
-bool text_begin_colours(void)
+bool text_is_terminal(FILE *file)
 {
-    const char *none = getenv("NO_COLOR"), *terminal = getenv("TERM");
-    output.colours = isatty(STDOUT_FILENO) && (none == NULL || *none == '\0')
-                     && (terminal == NULL || strcmp(terminal, "dumb") != 0);
+    const char *terminal = getenv("TERM");
+    return isatty(fileno(file)) && (terminal == NULL || strcmp(terminal, "dumb") != 0);
+}
+
+void text_begin_colours(void)
+{
+    const char *none = getenv("NO_COLOR");
+    output.colours = text_is_terminal(stdout) && (none == NULL || *none == '\0');
+}
+
+void text_distrust(const char *text)
+{
+    if (strchr(text, '\033') != NULL)
+        output.colours = false;
+}
+
+bool text_has_colours(void)
+{
     return output.colours;
 }
 

@@ -49,5 +49,6 @@ const struct command check_command = {
         TAKES(option_set), TAKES(option_json), TAKES(option_quiet), TAKES(option_strict_warnings),
         TAKES_AS(option_junit, "FILE", "write one test for each scenario as JUnit XML"),
         TAKES_PLUGINS),
+    .has_verdicts = true,
     .run = run,
 };

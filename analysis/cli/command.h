@@ -95,12 +95,13 @@ struct command {
     const char *example;          /* a command line that works */
     const struct command_option *options;
     bool many_variants; /* compares variants: --variant can be repeated */
+    bool has_verdicts;  /* prints PASS, FAIL or marked problems, in colour on a terminal */
     enum exit_status (*run)(struct cli *cli);
 };
 
 extern const struct command *const commands[]; /* analysis/cli/registry.c; NULL at the end */
 /* For each of `commands`, the heading of its group in the help. */
-extern const char *const command_questions[];
+extern const char *const command_groups[];
 
 /* NULL after an error message, or if there is nothing left to do. The program must then end with
  * *status. */

@@ -74,17 +74,18 @@ static void print_exit_statuses(FILE *out)
 static void print_overview(void)
 {
     FILE *out = text_out();
-    fputs("Conclave simulates leader elections, and shows what happens.\n\n"
+    fputs("Conclave is a deterministic discrete-event simulator for leader election.\n\n"
           "Usage: conclave COMMAND [ARGUMENT…] [OPTION…]\n",
           out);
     for (unsigned i = 0; commands[i] != NULL; i++) {
-        if (i == 0 || strcmp(command_questions[i], command_questions[i - 1]) != 0)
-            fprintf(out, "\n%s\n", command_questions[i]);
+        if (i == 0 || strcmp(command_groups[i], command_groups[i - 1]) != 0)
+            fprintf(out, "\n%s\n", command_groups[i]);
         text_print_beside(phrase_format("  conclave %s", commands[i]->name).text,
                           commands[i]->about, 23, 57);
     }
-    fputs("\nFirst run:   conclave run quickstart\n"
-          "Learn more:  conclave help COMMAND\n\n",
+    fputs("\nFirst run:          conclave run quickstart\n"
+          "Your own scenario:  conclave init\n"
+          "Options:            conclave help COMMAND\n\n",
           out);
     text_print(SCENARIO_PLACES, 0, 80);
     fputc('\n', out);

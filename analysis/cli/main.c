@@ -102,6 +102,10 @@ int main(int count, char **arguments)
         text_end();
         return (int) status;
     }
+    if (cli->command->has_verdicts)
+        text_begin_colours();
+    for (int i = 0; i < count; i++)
+        text_distrust(arguments[i]);
     status = cli_given(cli, &option_help) ? command_print_help(cli->command) : run(cli);
     status = programs_end(status);
     claims_end();

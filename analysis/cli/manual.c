@@ -118,7 +118,7 @@ static void print_command(const struct command *c, FILE *out)
 
 static void print_overview(FILE *out)
 {
-    put_title(out, "", "simulate leader elections, and show what happens");
+    put_title(out, "", "deterministic discrete-event simulator for leader election");
     fputs(".SH SYNOPSIS\n\\fBconclave\\fR \\fICOMMAND\\fR [\\fIARGUMENT\\fR…] "
           "[\\fIOPTION\\fR…]\n.SH COMMANDS\n",
           out);

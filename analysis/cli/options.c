@@ -63,17 +63,54 @@ const char *cli_text(const struct cli *cli, const struct cli_option *option)
     return cli_get(cli, option)->text;
 }
 
+#define STORE_A_RUN "`conclave run SCENARIO --seed N --db DB` stores the run of a seed"
+
+/* What to do instead of an option that only other commands have. The first matching row counts. */
+static const struct {
+    const struct cli_option *option;
+    const char *command; /* NULL: any */
+    const char *advice;
+} substitutes[] = {
+    {&option_seed, "plot", "select a stored run with --run ID; " STORE_A_RUN},
+    {&option_seed, "replay", "name a stored run by its id; " STORE_A_RUN},
+    {&option_seed, "compare", "remove it: the command compares all stored runs"},
+    {&option_seed, "report", "remove it: the report covers all stored runs"},
+    {&option_seed, "hunt", "write --seeds A..B, or --runs N"},
+    {&option_seed, "threshold", "write --seeds A..B, or --runs N"},
+    {&option_jobs, "run", "remove it, or run seeds in parallel: conclave sweep SCENARIO --jobs N"},
+    {&option_jobs, NULL, "remove it: this command has no setting for threads"},
+    {&option_vary, "run",
+     "use --set KEY=VALUE, or compare values: conclave sweep SCENARIO --vary KEY=V1,V2"},
+};
+
+static void fail_foreign_option(const struct command *command, const struct cli_option *option,
+                                const struct command *owner)
+{
+    for (size_t i = 0; i < sizeof substitutes / sizeof *substitutes; i++) {
+        const char *name = substitutes[i].command;
+        const bool fits_command = name == NULL || strcmp(name, command->name) == 0;
+        if (fits_command && strcmp(substitutes[i].option->spelling, option->spelling) == 0) {
+            cli_fail(EXIT_USAGE, "`conclave %s` has no option %s; %s", command->name,
+                     option->spelling, substitutes[i].advice);
+            return;
+        }
+    }
+    cli_fail(EXIT_USAGE,
+             "`conclave %s` has no option %s, but `conclave %s` has; remove it, or see `conclave "
+             "help %s`",
+             command->name, option->spelling, owner->name, command->name);
+}
+
 static bool fail_option(struct cli *cli, const char *text, size_t length)
 {
     const struct command *command = cli->command;
-    for (const struct command *const *c = commands; *c != NULL; c++)
-        if (command_option(*c, text, length) != NULL) {
-            cli_fail(
-                EXIT_USAGE,
-                "`conclave %s` has no option %.*s, but `conclave %s` has; see `conclave help %s`",
-                command->name, (int) length, text, (*c)->name, (*c)->name);
+    for (const struct command *const *c = commands; *c != NULL; c++) {
+        const struct command_option *foreign = command_option(*c, text, length);
+        if (foreign != NULL) {
+            fail_foreign_option(command, foreign->is, *c);
             return false;
         }
+    }
     const char **names = NULL;
     size_t count = 0;
     for (const struct command_option *o = command->options; o->is != NULL; o++)
@@ -177,7 +214,7 @@ static bool read_value(struct cli *cli, const struct cli_option *option, const c
 /* Reads one option, with its value if it has one. *next moves past both. */
 static bool take_option(struct cli *cli, int count, char **arguments, int *next)
 {
-    const char *text = arguments[*next];
+    const char *text = strcmp(arguments[*next], "-h") == 0 ? "--help" : arguments[*next];
     const char *equals = strncmp(text, "--", 2) == 0 ? strchr(text, '=') : NULL;
     size_t length = equals == NULL ? strlen(text) : (size_t) (equals - text);
     const struct command_option *listed = command_option(cli->command, text, length);

@@ -1,44 +1,46 @@
 /* All commands, one line each, in the order of the help. */
 #include "analysis/cli/command.h"
 
-#define ONE_RUN "What happens, and why?"
-#define OWN_CLUSTER "Is my own cluster set up well?"
-#define VARIANTS "Which algorithm or setting is better?"
-#define PROBLEMS "When does it go wrong?"
-#define REFERENCE "What else is there?"
+#define COMMON "Common commands:"
+#define INSPECT "Inspect a scenario or a run:"
+#define SEARCH "Search for failures:"
+#define RESULTS "Share and merge results:"
+#define REAL "Model a real cluster:"
+#define REFERENCE "Reference:"
 
-/* X(name, the question that it answers). Commands with the same question follow each other. */
+/* X(name, the heading of its group). The commands of a group follow each other. */
 #define COMMANDS(X)                                                                                \
-    X(run, ONE_RUN)                                                                                \
-    X(why, ONE_RUN)                                                                                \
-    X(timeline, ONE_RUN)                                                                           \
-    X(playground, ONE_RUN)                                                                         \
-    X(review, OWN_CLUSTER)                                                                         \
-    X(probe, OWN_CLUSTER)                                                                          \
-    X(import, OWN_CLUSTER)                                                                         \
-    X(logs, OWN_CLUSTER)                                                                           \
-    X(check, OWN_CLUSTER)                                                                          \
-    X(survive, OWN_CLUSTER)                                                                        \
-    X(tune, OWN_CLUSTER)                                                                           \
-    X(sweep, VARIANTS)                                                                             \
-    X(compare, VARIANTS)                                                                           \
-    X(plot, VARIANTS)                                                                              \
-    X(report, VARIANTS)                                                                            \
-    X(merge, VARIANTS)                                                                             \
-    X(fuzz, PROBLEMS)                                                                              \
-    X(hunt, PROBLEMS)                                                                              \
-    X(threshold, PROBLEMS)                                                                         \
-    X(shrink, PROBLEMS)                                                                            \
-    X(replay, PROBLEMS)                                                                            \
+    X(init, COMMON)                                                                                \
+    X(run, COMMON)                                                                                 \
+    X(why, COMMON)                                                                                 \
+    X(sweep, COMMON)                                                                               \
+    X(compare, COMMON)                                                                             \
+    X(plot, COMMON)                                                                                \
+    X(fuzz, COMMON)                                                                                \
+    X(review, COMMON)                                                                              \
+    X(check, INSPECT)                                                                              \
+    X(timeline, INSPECT)                                                                           \
+    X(playground, INSPECT)                                                                         \
+    X(replay, INSPECT)                                                                             \
+    X(hunt, SEARCH)                                                                                \
+    X(threshold, SEARCH)                                                                           \
+    X(shrink, SEARCH)                                                                              \
+    X(report, RESULTS)                                                                             \
+    X(merge, RESULTS)                                                                              \
+    X(import, REAL)                                                                                \
+    X(logs, REAL)                                                                                  \
+    X(probe, REAL)                                                                                 \
+    X(survive, REAL)                                                                               \
+    X(tune, REAL)                                                                                  \
     X(list, REFERENCE)                                                                             \
     X(describe, REFERENCE)                                                                         \
     X(completion, REFERENCE)                                                                       \
     X(help, REFERENCE)                                                                             \
     X(version, REFERENCE)
 
-#define DECLARE(name, question) extern const struct command name##_command;
+#define DECLARE(name, group) extern const struct command name##_command;
 COMMANDS(DECLARE)
-#define ENTRY(name, question) &name##_command,
+#define ENTRY(name, group) &name##_command,
 const struct command *const commands[] = {COMMANDS(ENTRY) NULL};
-#define QUESTION(name, question) question,
-const char *const command_questions[] = {COMMANDS(QUESTION) NULL};
+#define GROUP(name, group) group,
+const char *const command_groups[] = {COMMANDS(GROUP) NULL};

@@ -1,25 +1,9 @@
 /* conclave run: simulates one run, prints a summary, and stores the run if asked to. */
-#include <string.h>
-
-#include "analysis/base/text.h"
-#include "analysis/cli/requests.h"
 #include "analysis/runner/run.h"
+#include "analysis/cli/requests.h"
 #include "analysis/runner/suite.h"
 #include "analysis/runner/suite_files.h"
 #include "scenarios/language/text/limits.h"
-
-/* With colours, text_out() lets their codes pass. So no word of the user may contain one. */
-static bool use_colours(const struct cli *cli)
-{
-    bool plain = strchr(cli->arguments[0], '\033') == NULL;
-    for (size_t i = 0; cli->command->options[i].is != NULL; i++) {
-        const struct option_value *value = &cli->values[i];
-        plain = plain && (value->text == NULL || strchr(value->text, '\033') == NULL);
-        for (unsigned k = 0; k < value->count; k++)
-            plain = plain && strchr(value->texts[k], '\033') == NULL;
-    }
-    return plain && text_begin_colours();
-}
 
 static enum exit_status run_suite(const struct cli *cli, struct run_request request,
                                   struct text_list arguments)
@@ -46,7 +30,6 @@ static enum exit_status run(struct cli *cli)
     const struct run_request request = {
         .events_max = cli_number_or(cli, &option_max_events, EVENTS_MAX_DEFAULT),
         .memory_max = cli_number_or(cli, &option_max_memory, MEMORY_MAX_DEFAULT),
-        .colour = !is_suite && use_colours(cli),
         .load = cli_load_request(cli),
         .db = cli_text(cli, &option_db),
         .junit = cli_text(cli, &option_junit),
@@ -86,5 +69,6 @@ const struct command run_command = {
               TAKES(option_max_events), TAKES(option_max_memory), TAKES(option_json),
               TAKES(option_quiet), TAKES(option_all), TAKES(option_junit), TAKES(option_strict),
               TAKES(option_trace), TAKES_PLUGINS),
+    .has_verdicts = true,
     .run = run,
 };

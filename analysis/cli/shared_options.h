@@ -72,6 +72,6 @@
       "start this command, and add its algorithm, which can be in any language; repeatable")       \
     X(program_timeout, "--program-timeout", VALUE_TEXT, FILE_NONE, "DURATION",                     \
       "real time that the command of --program may take for one event; default 10s")               \
-    X(help, "--help", VALUE_FLAG, FILE_NONE, NULL, "explain this command and its options")
+    X(help, "--help", VALUE_FLAG, FILE_NONE, NULL, "print this help; also -h")
 
 #endif

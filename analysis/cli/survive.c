@@ -56,5 +56,6 @@ const struct command survive_command = {
                  "each day allows as much work as the default, for example 10d"),
         TAKES_PLUGINS),
     .many_variants = true,
+    .has_verdicts = true,
     .run = run,
 };

@@ -79,5 +79,6 @@ const struct command sweep_command = {
         TAKES(option_max_memory), TAKES(option_json), TAKES(option_quiet), TAKES(option_junit),
         TAKES(option_until), TAKES(option_causes), TAKES(option_strict), TAKES_PLUGINS),
     .many_variants = true,
+    .has_verdicts = true,
     .run = run,
 };

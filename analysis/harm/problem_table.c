@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "analysis/base/palette.h"
 #include "analysis/base/text.h"
 #include "analysis/harm/problem_rows.h"
 
@@ -54,10 +55,10 @@ static int fitting(const char *line, int width)
 static void print_row(FILE *out, const struct problem_row *row, int label_width,
                       struct problem_style style)
 {
-    const bool has_colour = row->runs > 0 && style.mark != NULL;
+    const struct palette p = row->runs > 0 ? palette_for(out) : palette(false);
     const int margin = style.indent + MARK_WIDTH + label_width;
-    fprintf(out, "%*s%s%-*s%-*s%s", style.indent, "", has_colour ? style.mark : "", MARK_WIDTH,
-            row->runs > 0 ? "!" : "", label_width, row->label, has_colour ? style.plain : "");
+    fprintf(out, "%*s%s%-*s%-*s%s", style.indent, "", p.bad, MARK_WIDTH, row->runs > 0 ? "!" : "",
+            label_width, row->label, p.plain);
     for (const char *line = row->text; *line != '\0';) {
         const int length = fitting(line, text_columns_up_to(100) - margin);
         fprintf(out, "%*s%.*s\n", line == row->text ? 0 : margin, "", length, line);

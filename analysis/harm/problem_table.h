@@ -51,7 +51,6 @@ struct problem_table problem_table_of_run(struct arena *arena, const struct run_
 struct problem_style {
     int indent;
     bool only_problems;
-    const char *mark, *plain; /* escape codes around the label of a problem; or NULL */
 };
 void problem_table_print(FILE *out, const struct problem_table *table, struct problem_style style);
 /* Prints a line for each missing expectation. */

@@ -122,6 +122,12 @@ static void digest_program(const struct program *p, char text[DIGEST_TEXT_SIZE])
     digest_end(&digest, text);
 }
 
+static bool has_printed_first_line(const struct child *c)
+{
+    const char *printed = c->printed.length > 0 ? c->printed.at : "";
+    return c->answer.length == 0 && strstr(printed, "\"protocol\"") != NULL;
+}
+
 static void explain(const struct program *p, const struct child *c, const struct failure *cause,
                     struct failure *failure)
 {
@@ -134,6 +140,8 @@ static void explain(const struct program *p, const struct child *c, const struct
     fputs(
         "  A program begins with one line of JSON on file descriptor 3; conclave.run() writes it.",
         out);
+    if (has_printed_first_line(c))
+        fputs("\n  It seems to answer on standard output. If so, end the command with `>&3`.", out);
     if (find_library(&arena, "python") == NULL)
         fprintf(out, "\n  %s.", where_libraries_are_missing(&arena));
     const char *text = builder_close(&b);

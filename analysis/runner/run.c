@@ -62,9 +62,9 @@ static bool tell(const struct run_request *request, const struct run_record *rec
     else if (quiet)
         summary_print_failures(record, text_err());
     else if (request->all)
-        whole = summary_print(record, endings, request->colour, text_out());
+        whole = summary_print(record, endings, text_has_colours(), text_out());
     else
-        whole = summary_print_brief(record, endings, request->colour, text_out());
+        whole = summary_print_brief(record, endings, text_has_colours(), text_out());
     if (id != 0 && !json && !quiet)
         text_printf("\nStored as run %lld in %s\n", (long long) id, request->db);
     return whole;

@@ -10,7 +10,7 @@ struct run_request {
     struct load_request load;
     uint64_t events_max, memory_max;
     const char *db, *junit, *trace; /* files to write, or NULL */
-    bool json, quiet, all, colour;
+    bool json, quiet, all;
     bool strict; /* EXIT_FAILED also if the run left something untested */
 };
 

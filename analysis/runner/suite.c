@@ -5,6 +5,7 @@
 #include "analysis/base/array.h"
 #include "analysis/base/builder.h"
 #include "analysis/base/output.h"
+#include "analysis/base/progress.h"
 #include "analysis/base/text.h"
 #include "analysis/base/untested.h"
 #include "analysis/runner/advise.h"
@@ -30,6 +31,11 @@ struct suite {
     struct store *store;    /* of --db, with a transaction for the present scenario; or NULL */
     struct suite_report report;
 };
+
+static FILE *report_stream(const struct suite *s)
+{
+    return s->quiet ? text_err() : text_out();
+}
 
 /* ---- Scenarios that cannot run --------------------------------------------------------------- */
 
@@ -146,11 +152,12 @@ static const char *expectation_lines(struct suite *s, const struct scenario *sce
 {
     struct builder b;
     FILE *out = builder_open(&b, &s->arena);
+    const struct palette p = palette_for(report_stream(s));
     for (uint32_t i = 0; i < scenario->expectation_count; i++) {
         const struct expectation *e = &scenario->expectations[i];
         const bool has_failed = tallies[i].failures > 0 && !e->sometimes;
         if (has_failed || (s->report.is_single && e->step == 0))
-            tally_print(out, verdict_of(e, &tallies[i]), e->sometimes, e->text, tallies[i]);
+            tally_print(out, p, verdict_of(e, &tallies[i]), e->sometimes, e->text, tallies[i]);
     }
     return builder_close(&b);
 }
@@ -217,6 +224,9 @@ static bool run_seeds(struct suite *s, const struct scenario *scenario, struct s
           || failure_set(&s->failure, "%s: the cluster needs more memory than --max-memory allows",
                          c->file);
     good = good && arena_check(&s->arena, &s->failure);
+    struct progress progress = progress_begin(s->quiet);
+    if (good && s->seed_count == 1 && !progress.hidden)
+        worker_watch(worker, progress_show, &progress);
     for (uint64_t i = 0; good && i < s->seed_count; i++) {
         struct run_record record = {0};
         good = (worker_run(worker, load_seed(&s->run->load, scenario) + i, s->run->events_max,
@@ -224,7 +234,9 @@ static bool run_seeds(struct suite *s, const struct scenario *scenario, struct s
                 || run_failed(&s->failure))
                && take_run(s, &record, &sums, c);
         run_record_free(&record);
+        progress_count_runs(&progress, c->runs, s->seed_count, c->failed_runs);
     }
+    progress_end(&progress);
     worker_free(worker);
     if (good)
         sum_up(s, scenario, &sums, c);
@@ -282,6 +294,7 @@ static bool take_file(struct suite *s, const char *path)
     struct suite_case c = {.file = path, .title = path, .detail = "", .command = ""};
     struct diagnostics wrong = {0};
     struct loaded loaded;
+    text_distrust(path);
     enum exit_status status = load_document_into(path, &loaded, &wrong);
     if (status == EXIT_WELL) {
         take_names(s, &loaded, &c);
@@ -298,7 +311,7 @@ static bool take_file(struct suite *s, const char *path)
     s->report.counts[c.outcome]++;
     const bool is_trouble = c.outcome != SUITE_PASSED && (c.outcome != SUITE_SKIPPED || s->strict);
     if (!s->json && (!s->quiet || is_trouble)) {
-        suite_print_case(&s->report, s->quiet ? text_err() : text_out());
+        suite_print_case(&s->report, report_stream(s));
         (void) fflush(text_out());
     }
     return true;

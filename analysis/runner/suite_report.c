@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/base/json.h"
+#include "analysis/base/palette.h"
 #include "analysis/base/phrase.h"
 
 static const struct {
@@ -54,17 +55,18 @@ static const char *verb_of(const struct suite_case *c)
 
 static void print_single(const struct suite_case *c, FILE *out)
 {
+    const struct palette p = palette_for(out);
     print_lines(c->untested, "", out);
     fprintf(out, "%s%s\n\n", *c->untested == '\0' ? "" : "\n", c->heading);
     problem_table_print(out, &c->summary, (struct problem_style){.indent = 2});
     fprintf(out, "%s%s", *c->expectations == '\0' ? "" : "\n", c->expectations);
     problem_table_print_hints(out, &c->summary, 0);
     if (c->outcome == SUITE_PASSED) {
-        fprintf(out, "\nPASS: %s\n", phrase_counted(c->runs, "run").text);
+        fprintf(out, "\n%sPASS%s: %s\n", p.good, p.plain, phrase_counted(c->runs, "run").text);
         return;
     }
-    fprintf(out, "\nFAIL: %s in %" PRIu64 " of %s. The first failure:\n", verb_of(c),
-            c->failed_runs, phrase_counted(c->runs, "run").text);
+    fprintf(out, "\n%sFAIL%s: %s in %" PRIu64 " of %s. The first failure:\n", p.bad, p.plain,
+            verb_of(c), c->failed_runs, phrase_counted(c->runs, "run").text);
     print_lines(c->detail, "  ", out);
     fprintf(out, "Repeat it: %s\n", c->command);
 }
@@ -82,7 +84,10 @@ void suite_print_case(const struct suite_report *r, FILE *out)
         return;
     }
     print_folder(r, out);
-    fprintf(out, "  %-6s %s", could_not_set_up(c) ? "SETUP" : outcomes[c->outcome].mark, c->title);
+    fputs("  ", out);
+    palette_put_verdict(out, palette_for(out),
+                        could_not_set_up(c) ? "SETUP" : outcomes[c->outcome].mark, 6);
+    fprintf(out, " %s", c->title);
     if (c->failed_runs > 0 && c->runs > 1)
         fprintf(out, " (%s in %" PRIu64 " of %" PRIu64 " runs)", verb_of(c), c->failed_runs,
                 c->runs);

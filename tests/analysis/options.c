@@ -89,7 +89,7 @@ Test(options, an_option_of_another_command_is_answered_with_that_command,
 {
     cr_assert_null(PARSE("run", "a.yaml", "--shard", "1/4"));
     cr_expect_stderr_eq_str("conclave: `conclave run` has no option --shard, but `conclave sweep` "
-                            "has; see `conclave help sweep`\n");
+                            "has; remove it, or see `conclave help run`\n");
 }
 
 Test(options, every_command_can_be_found_by_its_name)

@@ -43,6 +43,7 @@ quiet 0 why $quick
 quiet 0 check $quick
 for command in list describe help version; do quiet 0 $command; done
 quiet 0 completion bash
+quiet 0 init "$work/new.yaml"
 for format in svg png gp; do quiet 0 plot "$work/runs.db" --kind downtime --format $format -o -; done
 printf 'initial-cluster: a=http://10.0.0.1:2380,b=http://10.0.0.2:2380,c=http://10.0.0.3:2380\n' >"$work/etcd.yml"
 quiet 0 import "$work/etcd.yml"

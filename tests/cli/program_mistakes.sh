@@ -8,6 +8,7 @@ begins() { ends_with 2 list algorithms --program "echo '$1' >&3; read -r end" &&
 name='"protocol": 1, "name": "wrong", "promises": []'
 ends_with 2 run wrong.yaml --program ./missing && says 'ended with status 127' ./missing
 ends_with 2 run wrong.yaml --program true --program-timeout 0s && says 'a duration above 0'
+ends_with 2 run wrong.yaml --program "echo '{$name}'" && says 'end the command with `>&3`'
 begins '{"protocol": 2, "new": 1}' '`2` as `protocol`'
 begins '{"protocol": 1, "name": "raft", "promises": []}' 'there already is an algorithm `raft`'
 begins '{"protocol": 1, "name": "wrong"}' 'left out `promises`'
@@ -39,6 +40,7 @@ answers "{$view, \"stor\": 1}" 'did you mean `store`?'
 answers "{$view, \"wake\": 0.5}" 'whole nanoseconds'
 answers "{$view, \"send\": [{\"to\": \"n4\", \"type\": \"Ping\"}]}" 'from "n1" to "n3"'
 answers "{$view, \"send\": [{\"to\": \"n2\", \"type\": \"Pong\"}]}" '"Pong" as `type`'
+hello="echo '{$name}' >&3; read -r event" answers "{$view, \"send\": [{\"to\": \"n2\", \"type\": \"ping\"}]}" 'add `messages=["ping"]`'
 answers "{$view, \"requests\": [{\"id\": 1, \"op\": \"get\", \"key\": \"a\"}]}" 'lacks "needs": "store"'
 asks() { hello="echo '{$name, \"needs\": \"store\"}' >&3; read -r event" answers "{$view, \"requests\": [{\"id\": 1, \"key\": \"a\", $1}]}" "$2"; }
 asks '"op": "sett"' 'did you mean `set`?'

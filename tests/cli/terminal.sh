@@ -45,4 +45,4 @@ for list in algorithms faults metrics techniques; do fits list $list; done
 for name in raft etcd sweep language json database changes; do fits describe $name; done
 fits describe
 fits help
-[ -z "$(grep '?$' "$work/said" | sort | uniq -d)" ] || fail "a group of the help appears twice"
+[ -z "$(grep ':$' "$work/said" | sort | uniq -d)" ] || fail "a group of the help appears twice"

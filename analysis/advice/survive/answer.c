@@ -2,6 +2,7 @@
 
 #include <math.h>
 
+#include "analysis/base/palette.h"
 #include "scenarios/language/systems/translation.h"
 #include "scenarios/language/text/wording.h"
 
@@ -227,11 +228,13 @@ void answer_write(FILE *out, const struct survey *survey)
 
 void answer_write_breaches(FILE *out, const struct survey *survey)
 {
+    const struct palette p = palette_for(out);
     if (survey_breaches(survey) > 0)
-        fprintf(out, "FAIL: %zu of %zu cases do not meet --require.\n", survey_breaches(survey),
-                survey->case_count);
+        fprintf(out, "%sFAIL%s: %zu of %zu cases do not meet --require.\n", p.bad, p.plain,
+                survey_breaches(survey), survey->case_count);
     if (survey->is_undecided)
-        fputs("FAIL: --require is undecided, because not all cases were tried.\n", out);
+        fprintf(out, "%sFAIL%s: --require is undecided, because not all cases were tried.\n", p.bad,
+                p.plain);
 }
 
 /* ---- Notes ----------------------------------------------------------------------------------- */

@@ -80,6 +80,19 @@ static bool persist(struct hosting *h, struct member *m, struct node *self, stru
     return true;
 }
 
+static bool read_type(struct hosting *h, struct json_span type, unsigned *kind)
+{
+    const char *const *names = h->program->hello.message_names;
+    if (names[0] != NULL || !json_span_begins(type, '"'))
+        return reading_choice(type, "`type`", names, kind, &h->failure);
+    char name[64];
+    (void) json_span_write(name, sizeof name, type);
+    return failure_set_user(&h->failure,
+                            "sent \"%s\", but declared no messages; add `messages=[\"%s\"]` to "
+                            "conclave.run(), or `messages` to its first line",
+                            name, name);
+}
+
 static bool send_message(struct hosting *h, struct node *self, struct json_span object,
                          struct json_span stored)
 {
@@ -89,11 +102,10 @@ static bool send_message(struct hosting *h, struct node *self, struct json_span 
     struct json_span v[COUNT] = {[BODY] = {"{}", 2}};
     struct json_message message;
     node_id to = NODE_NONE;
-    unsigned kind;
+    unsigned kind = 0;
     bool after_sync;
     if (!reading_object(object, "an item of `send`", keys, v, &h->failure)
-        || !hosting_read_host(h, self, v[TO], "`to`", &to)
-        || !reading_choice(v[TYPE], "`type`", hello->message_names, &kind, &h->failure)
+        || !hosting_read_host(h, self, v[TO], "`to`", &to) || !read_type(h, v[TYPE], &kind)
         || !reading_flag(v[AFTER_SYNC], "`after_sync`", &after_sync, &h->failure)
         || !hosting_keep_message(h, v[BODY], &message))
         return false;

@@ -169,7 +169,7 @@ void steps_print_failure(FILE *out, const struct run_record *record)
 
 /* ---- All steps ------------------------------------------------------------------------------- */
 
-void steps_print(FILE *out, const struct run_record *record, struct step_colours colours)
+void steps_print(FILE *out, const struct run_record *record, struct palette colours)
 {
     const struct run_result *r = &record->result;
     if (r->step_count == 0)

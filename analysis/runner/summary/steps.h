@@ -5,6 +5,7 @@
 #include <stdio.h>
 
 #include "analysis/base/json.h"
+#include "analysis/base/palette.h"
 #include "analysis/base/run_record.h"
 #include "sim/steps/step.h"
 
@@ -26,11 +27,8 @@ void steps_put_failure(struct json *j, const struct run_record *record);
 
 /* These do nothing if the scenario has no steps. */
 
-struct step_colours {
-    const char *good, *bad, *plain;
-};
 /* The section of the summary: every step with its time, and then the failure. */
-void steps_print(FILE *out, const struct run_record *record, struct step_colours colours);
+void steps_print(FILE *out, const struct run_record *record, struct palette colours);
 /* Only the failure, if there is one. */
 void steps_print_failure(FILE *out, const struct run_record *record);
 

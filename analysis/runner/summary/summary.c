@@ -5,6 +5,7 @@
 
 #include "analysis/base/client_words.h"
 #include "analysis/base/grid.h"
+#include "analysis/base/palette.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/phrase_node.h"
 #include "analysis/base/text.h"
@@ -23,16 +24,6 @@
 #define ELECTIONS_MAX 20u /* rows of the table; the database has all elections */
 #define TIME_FIGURES 6u
 #define TIMES_WIDTH 128 /* of a line with the figures of a time */
-
-struct palette {
-    const char *good, *bad, *doubt, *strong, *plain;
-};
-
-static struct palette palette(bool colour)
-{
-    return colour ? (struct palette){"\033[32m", "\033[31m", "\033[33m", "\033[1m", "\033[0m"}
-                  : (struct palette){"", "", "", "", ""};
-}
 
 const char *summary_undecided_text(const struct run_record *record, uint32_t expectation)
 {
@@ -330,7 +321,7 @@ static void print_expectation(const struct run_record *record, uint32_t i, struc
 static void print_checks(const struct run_record *record, struct palette p, FILE *out)
 {
     print_violations(record, p, out);
-    steps_print(out, record, (struct step_colours){p.good, p.bad, p.plain});
+    steps_print(out, record, p);
     if (scenario_expect_count(record->scenario) > 0)
         fputs("\nExpectations\n", out);
     for (uint32_t i = 0; i < scenario_expect_count(record->scenario); i++)
@@ -355,8 +346,7 @@ static bool print(const struct run_record *record, const struct endings *endings
     struct palette p = palette(colour);
     const struct problem_table table = problem_table_of_run(&arena, record);
     print_header(record, p, out);
-    problem_table_print(out, &table,
-                        (struct problem_style){.indent = 2, .mark = p.bad, .plain = p.plain});
+    problem_table_print(out, &table, (struct problem_style){.indent = 2});
     if (record->result.client.read_back == READ_BACK_COMPLETE && record->result.lost_writes == 0) {
         fputc('\n', out);
         client_write_verdict(out, record);

@@ -25,10 +25,13 @@ void tally_add_expectation(struct tally *tally, const struct run_record *record,
 }
 
 /* The counts say what they count: runs that passed, or runs that did not. */
-void tally_print(FILE *out, const char *verdict, bool sometimes, const char *text, struct tally all)
+void tally_print(FILE *out, struct palette p, const char *verdict, bool sometimes, const char *text,
+                 struct tally all)
 {
     uint64_t runs = all.shown + all.failures, failed = all.failures - all.undecided;
-    fprintf(out, "  %-5s %s%s   (", verdict, sometimes ? "sometimes: " : "", text);
+    fputs("  ", out);
+    palette_put_verdict(out, p, verdict, 5);
+    fprintf(out, " %s%s   (", sometimes ? "sometimes: " : "", text);
     const struct phrase of = phrase_format("of %" PRIu64 " runs", runs);
     if (runs == 1 && sometimes)
         fprintf(out, "%s in the only run", all.shown > 0 ? "true" : "not shown");

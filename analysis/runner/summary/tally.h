@@ -4,6 +4,7 @@
 
 #include <stdio.h>
 
+#include "analysis/base/palette.h"
 #include "analysis/base/run_record.h"
 
 struct tally {
@@ -17,7 +18,7 @@ void tally_add(struct tally *tally, enum truth truth, uint64_t seed);
 /* Counts the outcome of the run's expectation with this index. */
 void tally_add_expectation(struct tally *tally, const struct run_record *record, uint32_t i);
 /* Prints a line such as "  FAIL  downtime.max < 1s   (3 of 100 runs failed)". */
-void tally_print(FILE *out, const char *verdict, bool sometimes, const char *text,
+void tally_print(FILE *out, struct palette p, const char *verdict, bool sometimes, const char *text,
                  struct tally all);
 
 #endif

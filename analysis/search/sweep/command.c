@@ -2,7 +2,6 @@
 
 #include <inttypes.h>
 #include <string.h>
-#include <unistd.h>
 
 #include "analysis/base/builder.h"
 #include "analysis/base/claims.h"
@@ -35,7 +34,7 @@ static bool consume(void *context, uint64_t round_index, struct run_record *reco
     bool broken = run_record_broken(record) > 0;
     if (!sweep_store(s, record, s->offset + (int64_t) index + 1))
         return false;
-    sweep_show_progress(s, seconds_now());
+    progress_count_runs(&s->progress, s->done, s->until != NULL ? 0 : s->wanted, s->failed_runs);
     return !(s->fail_fast && broken);
 }
 
@@ -77,9 +76,10 @@ static enum exit_status sweep_into(struct sweep *s, const struct pool_options *o
     enum pool_end end = sweep_recall_causes(s, options);
     if (!sweep_store_plan(s))
         return cli_fail_with(&s->failure);
-    s->begun = seconds_now();
+    s->progress = progress_begin(s->quiet);
     if (end == POOL_DONE)
         end = s->until != NULL ? run_rounds(s, options) : pool_run(s->plan, options, consume, s);
+    progress_end(&s->progress);
     if (!s->failure.set)
         (void) sweep_store_waiting(s);
     if (s->failure.set)
@@ -120,7 +120,6 @@ static enum exit_status sweep_plan(const struct sweep_request *request, const st
                       .plan = plan,
                       .round = plan,
                       .quiet = request->quiet,
-                      .progress = isatty(STDERR_FILENO) && !request->quiet,
                       .fail_fast = request->fail_fast};
     s.db = request->db != NULL ? request->db : default_db(&s.arena, scenario, plan);
     struct pool_options options = request->pool;

@@ -124,12 +124,11 @@ bool sweep_replace(struct sweep *s)
     s->old_store = NULL;
     s->replaced = (uint64_t) s->replacement.deleted;
     s->kept = (uint64_t) s->replacement.kept;
-    fprintf(text_err(), "%sreplaced %s in %s", s->progress ? "\n" : "", s->replacement.words,
-            s->db);
+    fprintf(text_err(), "replaced %s in %s", s->replacement.words, s->db);
     if (s->kept > 0)
         fprintf(text_err(), "; kept %" PRIu64 " %s of other variants", s->kept,
                 plural(s->kept, "run", "runs"));
-    fputs(s->progress ? "" : "\n", text_err());
+    fputc('\n', text_err());
     return store_remove(new_runs, &s->failure);
 }
 

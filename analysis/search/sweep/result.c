@@ -55,7 +55,8 @@ static void print_judged(const struct sweep *s, const struct expectation *e,
 {
     const bool is_empty = judged->all.unmeasured == judged->all.shown && is_skipped(s, judged);
     const char *passed = is_empty ? "SKIP" : "PASS", *failed = judged->open ? "OPEN" : "FAIL";
-    tally_print(text_out(), judged->good ? passed : failed, e->sometimes, e->text, judged->all);
+    tally_print(text_out(), palette_for(text_out()), judged->good ? passed : failed, e->sometimes,
+                e->text, judged->all);
     const char *always = expectation_cannot_fail(s->plan->scenarios[judged->first / s->width],
                                                  (uint32_t) (judged->first % s->width));
     if (is_empty && always != NULL)
@@ -80,7 +81,7 @@ static void print_promises(const struct sweep *s)
     }
     if (all.failures == 0)
         return;
-    tally_print(text_out(), "FAIL", false, "invariants", all);
+    tally_print(text_out(), palette_for(text_out()), "FAIL", false, "invariants", all);
     for (unsigned v = 0; v < s->plan->variant_count; v++)
         print_wrong(s, v, "violated", &s->promises[v]);
 }
@@ -109,7 +110,8 @@ static void print_untested(struct sweep *s)
         return;
     const unsigned topics = s->quiet ? UNTESTED_ALL : UNTESTED_ALL & ~(unsigned) GAPS_FIRST;
     const char *words = gaps_words(&s->arena, s->gaps, s->plan->variant_count, topics);
-    text_line("  FAIL  --strict: the runs did not test everything");
+    const struct palette p = palette_for(text_out());
+    text_printf("  %sFAIL%s  --strict: the runs did not test everything\n", p.bad, p.plain);
     if (*words != '\0')
         text_print(words, 8, 92);
 }
@@ -280,9 +282,7 @@ static bool write_junit(struct sweep *s)
  * named the database knows where they are. */
 static void tell_running(const struct sweep *s)
 {
-    double took = seconds_now() - s->begun;
-    if (s->progress)
-        fputc('\n', stderr);
+    double took = seconds_now() - s->progress.begun;
     bool known = s->quiet && s->request->db != NULL;
     const double rate = took > 0 ? (double) s->events / took : 0;
     const struct phrase speed

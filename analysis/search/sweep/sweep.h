@@ -5,6 +5,7 @@
 #ifndef CONCLAVE_SEARCH_SWEEP_SWEEP_H
 #define CONCLAVE_SEARCH_SWEEP_SWEEP_H
 
+#include "analysis/base/progress.h"
 #include "analysis/compare/gaps.h"
 #include "analysis/compare/until.h"
 #include "analysis/explain/tally.h"
@@ -33,8 +34,8 @@ struct sweep {
     struct failure failure;
     uint64_t before; /* runs that were in the database before --resume */
     uint64_t done, wanted, events, failed_runs, broken_runs, limited_runs;
-    double begun, shown;
-    bool quiet, progress, fail_fast;
+    struct progress progress;
+    bool quiet, fail_fast;
     struct waiting_run *waiting; /* finished runs that are not stored yet */
     uint32_t waiting_count;
     double store_at; /* when to store them */
@@ -56,7 +57,6 @@ void sweep_count(struct sweep *s, unsigned variant, const struct run_record *rec
 /* The command that repeats a run, with the limit of events if that ended runs of the variant. */
 const char *sweep_repeat(const struct sweep *s, struct arena *arena, unsigned variant,
                          uint64_t seed);
-void sweep_show_progress(struct sweep *s, double now);
 
 /* Opens s->db, and for a replacement the file of the new runs. *first becomes the index of the
  * first run that is not stored yet. This function and the next one return false with s->failure. */

@@ -1,4 +1,4 @@
-/* Counts each finished run of a sweep, and shows the progress. */
+/* Counts each finished run of a sweep. */
 #include <inttypes.h>
 #include <stdlib.h>
 
@@ -9,23 +9,6 @@
 #include "sim/observe/properties.h"
 
 #define TOLD 10u /* so many runs with a broken promise are printed at once, with their command */
-
-void sweep_show_progress(struct sweep *s, double now)
-{
-    double took = now - s->begun;
-    if (!s->progress || now - s->shown < 0.1 || took <= 0)
-        return;
-    s->shown = now;
-    double rate = (double) s->done / took;
-    if (s->until != NULL) {
-        fprintf(stderr, "\r%" PRIu64 " runs, %.1f runs/s, %" PRIu64 " failed   ", s->done, rate,
-                s->failed_runs);
-        return;
-    }
-    const struct phrase left = phrase_seconds(rate > 0 ? (double) (s->wanted - s->done) / rate : 0);
-    fprintf(stderr, "\r%" PRIu64 "/%" PRIu64 " runs, %.1f runs/s, %s left, %" PRIu64 " failed   ",
-            s->done, s->wanted, rate, left.text, s->failed_runs);
-}
 
 struct tally *sweep_tally_of(const struct sweep *s, size_t variant, uint32_t i)
 {
@@ -48,7 +31,8 @@ static void tell_broken(const struct sweep *s, unsigned variant, const struct ru
         row++;
     struct arena arena = {0};
     const char *command = repeat_command(&arena, s->plan->scenarios[variant], record->result.seed);
-    fprintf(stderr, "%s%s broken: %s\n", s->progress ? "\n" : "", property_name(row->property),
+    progress_end(&s->progress);
+    fprintf(stderr, "%s broken: %s\n", property_name(row->property),
             arena.failed ? "out of memory" : command);
     arena_free(&arena);
 }

@@ -6,6 +6,7 @@
 #include <string.h>
 #include <strings.h>
 
+#include "scenarios/language/expression/metric_hint.h"
 #include "scenarios/language/expression/tree.h"
 #include "scenarios/language/text/characters.h"
 #include "scenarios/language/text/decimal.h"
@@ -335,16 +336,10 @@ static enum dimension dimension_of(enum metric_unit unit)
 
 static void fail_unknown_metric(struct parser *p, size_t length)
 {
-    const char *names[256];
-    size_t count = 0;
-    for (uint32_t i = 0; i < metric_count() && count < 256; i++)
-        names[count++] = metric_infos[i].name;
+    char hint[METRIC_HINT_MAX];
     const char *word = p->text + p->at;
-    const char *nearest = nearest_name(word, length, names, count);
-    char suggestion[128] = "`conclave list metrics` shows all metrics";
-    if (nearest != NULL)
-        snprintf(suggestion, sizeof suggestion, "did you mean `%.80s`?", nearest);
-    fail(p, p->at, suggestion, "unknown metric `%.*s`", (int) (length < 80 ? length : 80), word);
+    fail(p, p->at, metric_hint(hint, word, length), "unknown metric `%.*s`",
+         (int) (length < 80 ? length : 80), word);
 }
 
 static struct term *parse_metric(struct parser *p)

@@ -149,11 +149,13 @@ static bool find_kind_of(struct reader *r, const struct yaml *entry, const struc
             || (kind != NULL && is_field_of(kind, key->text)))
             continue;
         good = false;
-        if (kind == NULL || our_word(key->text) != NULL || strcmp(key->text, "as") == 0) {
+        const char *line = line_for_guess(r, "faults", &entry->entries[i]);
+        if (line != NULL)
+            complain(r, key, line, "a fault has no key `%.80s`", key->text);
+        else if (kind == NULL || our_word(key->text) != NULL || strcmp(key->text, "as") == 0)
             complain_unknown_kind(r, key);
-            continue;
-        }
-        complain_of_key(r, kind, key);
+        else
+            complain_of_key(r, kind, key);
     }
     if (kind == NULL && good)
         complain(r, entry, "`conclave list faults` shows all faults",

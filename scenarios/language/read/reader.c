@@ -6,6 +6,7 @@
 
 #include "scenarios/language/read/catalog.h"
 #include "scenarios/language/text/characters.h"
+#include "scenarios/language/text/words.h"
 
 void complain(struct reader *r, const struct yaml *at, const char *suggestion, const char *format,
               ...)
@@ -198,15 +199,39 @@ const char *place_of_key(struct reader *r, const char *name)
     return NULL;
 }
 
-static void complain_unknown(struct reader *r, const struct key_map *keys, const struct yaml *key)
+const char *line_for_guess(struct reader *r, const char *section, const struct yaml_entry *entry)
 {
+    const char *ours = word_of_key(section, entry->key->text);
+    if (ours == NULL || r->diagnostics->count == DIAGNOSTICS_MAX)
+        return word_of_idea(section, entry->key->text);
+    const struct yaml *value = entry->value;
+    const bool is_quotable = value->kind == YAML_SCALAR && value->plain && value->length <= 60;
+    return arena_format(r->arena, "write `%s: %s`", ours, is_quotable ? value->text : "…");
+}
+
+/* The key of the top level that has these keys; "" for the top level itself; or NULL. */
+static const char *section_of(const struct key_map *keys)
+{
+    for (uint32_t i = 0; i < scenario_keys.count; i++)
+        if (scenario_keys.keys[i].inside == keys)
+            return scenario_keys.keys[i].field.name;
+    return keys == &scenario_keys ? "" : NULL;
+}
+
+static void complain_unknown(struct reader *r, const struct key_map *keys,
+                             const struct yaml_entry *entry)
+{
+    const struct yaml *key = entry->key;
     struct names names = {0};
     for (uint32_t i = 0; i < keys->count; i++)
         names_add(&names, keys->keys[i].field.name);
     if (keys == &scenario_keys)
         for (const struct algorithm *const *a = catalog(); *a != NULL; a++)
             names_add(&names, (*a)->name);
-    const char *hint = place_of_key(r, key->text);
+    const char *section = section_of(keys);
+    const char *hint = section != NULL ? line_for_guess(r, section, entry) : NULL;
+    if (hint == NULL)
+        hint = place_of_key(r, key->text);
     if (hint == NULL)
         hint = did_you_mean(r, key->text, key->length, &names);
     complain(r, key, hint != NULL ? hint : list_of_names(r, &names), "unknown key `%.80s`",
@@ -221,7 +246,7 @@ void read_map(struct reader *r, const struct yaml *map, const struct key_map *ke
             const struct yaml_entry *entry = &map->entries[i];
             if (find_key(keys, entry->key->text) == NULL
                 && (others == NULL || !others(r, entry->key, entry->value)))
-                complain_unknown(r, keys, entry->key);
+                complain_unknown(r, keys, entry);
         }
     for (uint32_t i = 0; i < keys->count; i++)
         read_key(r, map, &keys->keys[i], yaml_find(map, keys->keys[i].field.name, NULL), base);

@@ -58,6 +58,8 @@ const char *did_you_mean(struct reader *r, const char *word, size_t length,
 
 /* Says where a key belongs that stands in the wrong section; NULL if no section has such a key. */
 const char *place_of_key(struct reader *r, const char *name);
+/* What to write in place of a key that users often try in this section (see words.h); or NULL. */
+const char *line_for_guess(struct reader *r, const char *section, const struct yaml_entry *entry);
 
 /* Whether the value is a scalar with text. If not, a diagnostic says what was expected. */
 bool need_scalar(struct reader *r, const struct yaml *value, const char *expected);

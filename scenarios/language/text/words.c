@@ -8,8 +8,19 @@
 enum word_kind {
     WORD_VALUE,  /* a value of the option `where`; `ours`: a sentence */
     WORD_OPTION, /* `ours`: name of the option in Conclave */
+    WORD_KEY,    /* a key in the section `where`; `ours`: its name in Conclave */
+    WORD_IDEA,   /* the same, but no key takes its value; `ours`: a sentence */
+    WORD_METRIC, /* `ours`: a sentence */
     WORD_PAGE    /* `ours`: the page that `describe` has */
 };
+
+#define MANY_SEEDS                                                                                 \
+    "a scenario has one `seed`; remove this line, and add --runs 50 or --seeds 1..50 to the "      \
+    "command"
+#define JITTER                                                                                     \
+    "a distribution of `latency` gives jitter: write `latency: 3ms..7ms`, or `latency: "           \
+    "normal(5ms, 2ms)`"
+#define FLAP "repeat a partition: write `{every: 10s, for: 2s, isolate: n3}`"
 
 static const struct {
     enum word_kind kind;
@@ -38,6 +49,42 @@ static const struct {
     {WORD_OPTION, "electiontimeout", NULL, "lease_duration"},
     {WORD_OPTION, "heartbeatinterval", NULL, "commit_interval"},
     {WORD_OPTION, "heartbeatinterval", NULL, "heartbeat_delay"},
+
+    {WORD_KEY, "name", "", "scenario"},
+    {WORD_KEY, "title", "", "scenario"},
+    {WORD_KEY, "description", "", "about"},
+    {WORD_KEY, "expectations", "", "expect"},
+    {WORD_KEY, "assertions", "", "expect"},
+    {WORD_KEY, "failures", "", "faults"},
+    {WORD_KEY, "nemesis", "", "faults"},
+    {WORD_KEY, "size", "cluster", "nodes"},
+    {WORD_KEY, "replicas", "cluster", "nodes"},
+    {WORD_KEY, "packetloss", "network", "loss"},
+    {WORD_KEY, "delay", "network", "latency"},
+    {WORD_KEY, "duration", "faults", "for"},
+    {WORD_KEY, "restartafter", "faults", "for"},
+    {WORD_KEY, "healafter", "faults", "for"},
+    {WORD_KEY, "time", "faults", "at"},
+    {WORD_KEY, "interval", "faults", "every"},
+    {WORD_KEY, "period", "faults", "every"},
+
+    {WORD_IDEA, "seeds", "", MANY_SEEDS},
+    {WORD_IDEA, "runs", "", MANY_SEEDS},
+    {WORD_IDEA, "algorithms", "",
+     "write `algorithm: raft`; to compare several, run: conclave sweep FILE --vary "
+     "algorithm=raft,bully"},
+    {WORD_IDEA, "jitter", "network", JITTER},
+    {WORD_IDEA, "jitter", "faults", JITTER},
+    {WORD_IDEA, "flap", "faults", FLAP},
+    {WORD_IDEA, "flapping", "faults", FLAP},
+
+    {WORD_METRIC, "leaders", NULL,
+     "only `steps` can count leaders; to forbid split brain, write `split_brain == 0`"},
+    {WORD_METRIC, "leaderchanges", NULL,
+     "write `leader_moves`, or `elections` to count re-elections of the same node, too"},
+    {WORD_METRIC, "failover", NULL, "write `failover_time.max` or `failover_time.p99`"},
+    {WORD_METRIC, "uptime", NULL, "write `availability`"},
+    {WORD_METRIC, "dataloss", NULL, "write `lost_writes`"},
 
     {WORD_PAGE, "adaptive", NULL, "raft.timeouts"},
     {WORD_PAGE, "escape", NULL, "raft.timeouts"},
@@ -130,6 +177,21 @@ const char *word_of_option(const struct field *options, uint32_t count, const ch
                 && strcmp(options[k].name, words[i].ours) == 0)
                 return options[k].name;
     return NULL;
+}
+
+const char *word_of_key(const char *section, const char *word)
+{
+    return find(WORD_KEY, section, word);
+}
+
+const char *word_of_idea(const char *section, const char *word)
+{
+    return find(WORD_IDEA, section, word);
+}
+
+const char *word_of_metric(const char *word)
+{
+    return find(WORD_METRIC, NULL, word);
 }
 
 const char *word_page(const char *word)

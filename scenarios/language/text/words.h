@@ -17,6 +17,14 @@ const char *word_of_value(const char *option, const char *word);
 /* The one of these options that has the other name `word`; or NULL. */
 const char *word_of_option(const struct field *options, uint32_t count, const char *word);
 
+/* Conclave's name for a key that users try in a section, which is "" at the top level; or NULL. */
+const char *word_of_key(const char *section, const char *word);
+/* For such a key without a counterpart, a sentence about what to write; or NULL. */
+const char *word_of_idea(const char *section, const char *word);
+
+/* A sentence about what to write in place of a metric that does not exist; or NULL. */
+const char *word_of_metric(const char *word);
+
 /* The page of `describe` that explains the word; or NULL. */
 const char *word_page(const char *word);
 

@@ -1,0 +1,88 @@
+/* conclave init: writes a commented scenario to start from. */
+#include <errno.h>
+#include <string.h>
+
+#include "analysis/base/shell.h"
+#include "analysis/base/text.h"
+#include "analysis/cli/command.h"
+
+#define DEFAULT_FILE "scenario.yaml"
+
+static const char scenario[]
+    = "# A scenario for Conclave. `conclave describe language` lists all keys.\n"
+      "scenario: Failover after a leader crash and a partition\n"
+      "duration: 1m          # simulated time\n"
+      "seed: 1               # the same seed gives the same run\n"
+      "\n"
+      "cluster:\n"
+      "  nodes: 5\n"
+      "\n"
+      "algorithm: raft       # see `conclave list algorithms`\n"
+      "raft:                 # its options; see `conclave describe raft`\n"
+      "  election_timeout: 150ms..300ms\n"
+      "  heartbeat_interval: 50ms\n"
+      "\n"
+      "network:\n"
+      "  latency: 1ms..5ms   # one way, uniformly distributed\n"
+      "  loss: 0.1%\n"
+      "\n"
+      "faults:               # see `conclave list faults`\n"
+      "  - {at: 10s, for: 10s, crash: leader}\n"
+      "  - {at: 30s, for: 10s, isolate: leader}\n"
+      "\n"
+      "expect:               # the run fails if one is false; see `conclave list metrics`\n"
+      "  - failover_time.max < 2s\n"
+      "  - split_brain == 0\n"
+      "  - storms == 0\n";
+
+/* output.h would replace a file. The mode "x" refuses any name that exists, also a broken link. */
+static enum exit_status create(const char *path)
+{
+    FILE *file = fopen(path, "wx");
+    if (file == NULL && errno == EEXIST)
+        return cli_fail(EXIT_USAGE, "%s exists already; name a new file: conclave init FILE", path);
+    if (file == NULL)
+        return cli_fail(EXIT_MACHINE, "%s: %s", path, strerror(errno));
+    const bool is_written = fputs(scenario, file) >= 0;
+    if (fclose(file) == 0 && is_written)
+        return EXIT_WELL;
+    const int error = errno;
+    (void) remove(path);
+    return cli_fail(EXIT_MACHINE, "%s: %s", path, strerror(error));
+}
+
+static void print_next(const char *purpose, const char *path, const char *options)
+{
+    text_printf("%-20sconclave run", purpose);
+    shell_put_word(text_out(), path);
+    text_line(options);
+}
+
+static enum exit_status run(struct cli *cli)
+{
+    const char *path = cli->argument_count > 0 ? cli->arguments[0] : DEFAULT_FILE;
+    if (strcmp(path, "-") == 0) {
+        fputs(scenario, stdout);
+        return EXIT_WELL;
+    }
+    const enum exit_status status = create(path);
+    if (status != EXIT_WELL)
+        return status;
+    text_printf("Wrote %s: five Raft nodes, a leader crash and a partition.\n\n", path);
+    print_next("Run it:", path, "");
+    print_next("Run it 100 times:", path, " --runs 100");
+    return EXIT_WELL;
+}
+
+const struct command init_command = {
+    .name = "init",
+    .arguments = "[FILE]",
+    .arguments_max = 1,
+    .about = "write a commented scenario to start from",
+    .details = "FILE is " DEFAULT_FILE " by default; - is standard output. An existing file is "
+               "never replaced. To start from the configuration of a real cluster, use "
+               "`conclave import`.",
+    .example = "conclave init failover.yaml",
+    .options = NO_OPTIONS,
+    .run = run,
+};
