@@ -5,19 +5,17 @@ bug_runs=1 choice_runs=1 model_runs=3
 if thorough; then bug_runs=100 choice_runs=5 model_runs=100; fi
 
 for kind in raft bully lease; do
-    program=(--program "python3 reference_$kind.py")
-
     # ---- A bug breaks the rule of its test with the default seed, and with 95 of 100 seeds ----
     while read -r bug test; do
         for runs in $(printf '%s\n' 1 $bug_runs | uniq); do
-            ends_with 1 run "stories/$kind/$test" "${program[@]}" --set "reference.bug=$bug" --runs "$runs" --json
+            ends_with 1 run "stories/$kind/$test" --program "python3 reference_$kind.py $bug" --runs "$runs" --json
             holds "j ->> '\$.scenarios[0].failed_runs' - j ->> '\$.scenarios[0].setup_failures' >= 0.95 * $runs"
         done
     done < <(python3 "reference_$kind.py" --bugs)
 
     # ---- A legal choice passes every test ----
     for choice in $(python3 "reference_$kind.py" --choices); do
-        ends_with 0 run "stories/$kind" "${program[@]}" --set "reference.choice=$choice" --runs $choice_runs --json
+        ends_with 0 run "stories/$kind" --program "python3 reference_$kind.py $choice" --runs $choice_runs --json
         is outcomes.skipped 0
     done
 

@@ -20,9 +20,9 @@ if in_ci && installed go; then
     examples+=(./my_raft)
 fi
 for example in "${examples[@]}"; do
-    ends_with 0 run stories --program "$example" --seeds $program_seeds --json && is outcomes.passed 26
+    ends_with 0 run stories --program "$example" --seeds $program_seeds --json && is outcomes.passed 27
 done
-ends_with 0 run stories --program 'python3 my_lease.py' --seeds $program_seeds --json && is outcomes.passed 12
+ends_with 0 run stories --program 'python3 my_lease.py' --seeds $program_seeds --json && is outcomes.passed 13
 
 # ---- The libraries pass every command on ----
 cp "$root/tests/program/commands.yaml" .
@@ -44,7 +44,7 @@ printf 'duration: 3s\nalgorithm: raft\ncluster: {nodes: 3}\nfaults: [{at: 1s, fo
 ends_with 0 run cut.yaml --program 'python3 my_raft.py'
 ends_with 1 run cut.yaml --program 'python3 my_raft.py' --set workload.guard=none
 ends_with 0 run cut.yaml "${raft[@]}" --set 'workload={interval: 50ms, guard: quorum}' --set 'expect=[lost_writes == 0, client_availability > 50%]'
-ends_with 1 run stories/raft/entry-survives-crash "${raft[@]}" --set reference.bug=vote_ignores_log && says leader_completeness
+ends_with 1 run stories/raft/entry-survives-crash --program 'python3 reference_raft.py vote_ignores_log' && says leader_completeness
 
 # ---- A program takes over the options that it has ----
 cat >options.yaml <<END

@@ -1,6 +1,6 @@
-"""What the reference programs share. Each is correct, unless its option `bug` plants a bug.
+"""What the reference programs share. Each is correct, unless its argument names a bug.
 
-The option `choice` selects a legal variant. tests/cli/conformance.sh tests the conformance suite with both.
+The argument can also name a legal choice. tests/cli/conformance.sh tests the conformance suite with both.
 """
 
 import sys
@@ -11,7 +11,7 @@ import conclave
 
 class Reference(conclave.Node):
     def has(self, switch: str) -> bool:
-        return switch in (self.options["bug"], self.options["choice"])
+        return switch in sys.argv
 
 
 def run(node_class: type[Reference], bugs: Mapping[str, str], choices: Sequence[str], options: Mapping[str, Any], **hello: Any) -> None:
@@ -20,6 +20,7 @@ def run(node_class: type[Reference], bugs: Mapping[str, str], choices: Sequence[
         print(*(f"{bug} {test}" for bug, test in bugs.items()), sep="\n")
     elif sys.argv[1:] == ["--choices"]:
         print("none", *choices, sep="\n")
+    elif set(sys.argv[1:]) <= {"none", *bugs, *choices}:
+        conclave.run(node_class, name="reference", options=options, **hello)
     else:
-        switches = {"bug": ["none", *bugs], "choice": ["none", *choices]}
-        conclave.run(node_class, name="reference", options={**options, **switches}, **hello)
+        sys.exit("unknown switch; --bugs and --choices list them")

@@ -19,6 +19,7 @@ BUGS = {
     "releases_without_check": "late-release",
     "leads_while_releasing": "release-ends-leadership",
     "leads_after_restart": "holder-restarts",
+    "leads_when_it_reads_its_name": "late-read",
     "gives_up_without_reply": "store-away",
 }
 CHOICES = ["exits_on_loss", "never_releases", "node_is_owner", "renews_by_version", "reads_first", "short_deadline", "rare_renewals"]
@@ -27,7 +28,8 @@ CHOICES = ["exits_on_loss", "never_releases", "node_is_owner", "renews_by_versio
 class Lease(reference.Reference):
     def on_start(self, stored: Any) -> None:
         self.ttl: float = self.options["ttl"]
-        self.owner = self.id if self.has("node_is_owner") else f"{self.id}-{self.random.getrandbits(32):x}"
+        is_named_by_node = self.has("node_is_owner") or self.has("leads_when_it_reads_its_name")
+        self.owner = self.id if is_named_by_node else f"{self.id}-{self.random.getrandbits(32):x}"
         self.version: int | None = None
         self.is_stopping = self.awaits_reply = False
         if stored and self.has("leads_after_restart"):
@@ -39,7 +41,7 @@ class Lease(reference.Reference):
             return
         self.awaits_reply = True
         self.set_timer(self.ttl * (0.4 if self.has("rare_renewals") else 0.2), self.tick)
-        reads = ("reads_first", "node_is_owner", "acquires_in_two_steps", "expiry_on_wall_clock")
+        reads = ("reads_first", "node_is_owner", "acquires_in_two_steps", "expiry_on_wall_clock", "leads_when_it_reads_its_name")
         if self.role == "leader":
             self.renew()
         elif any(map(self.has, reads)):
@@ -65,6 +67,8 @@ class Lease(reference.Reference):
         if self.is_stopping or lock.error:
             return
         if lock.value == self.owner:
+            if self.has("leads_when_it_reads_its_name"):
+                self.hold(self.now)
             self.write("compare_and_swap", expect=self.owner)
         elif not lock.ok:
             self.write("set" if self.has("acquires_in_two_steps") else "set_if_absent")

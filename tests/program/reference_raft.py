@@ -26,6 +26,7 @@ BUGS = {
     "never_retries": "lost-requests",
     "fixed_timeout": "split-vote",
     "heartbeat_keeps_timer": "first-leader",
+    "old_heartbeat_restarts_timer": "old-heartbeat-keeps-timer",
     "vote_keeps_timer": "vote-restarts-timer",
     "deposed_leader_has_no_timer": "deposed-leader-campaigns",
     "restart_has_no_timer": "cluster-restarts",
@@ -49,6 +50,7 @@ BUGS = {
     # Pre-vote
     "pre_vote_raises_term": "pre-vote-keeps-term",
     "pre_vote_changes_voter": "pre-vote-changes-nothing",
+    "pre_vote_restarts_timer": "pre-vote-keeps-timer",
     "pre_vote_ignores_log": "pre-vote-checks-log",
     "pre_vote_ignores_leader": "pre-vote-respects-leader",
     "pre_vote_counts_as_vote": "pre-vote-is-no-vote",
@@ -64,6 +66,7 @@ BUGS = {
     "follower_lease_never_ends": "check-quorum-failover",
     "ignores_timeout_now": "transfer",
     "follower_lease_blocks_transfer": "transfer-with-check-quorum",
+    "transfer_needs_pre_vote": "transfer-with-pre-vote",
     "transfers_before_catch_up": "transfer-waits-for-log",
     "transfer_never_ends": "transfer-times-out",
     # Replication
@@ -253,6 +256,8 @@ class Raft(reference.Reference):
             and (self.is_up_to_date(body) or self.has("pre_vote_ignores_log"))
             and (not self.hears_leader() or self.has("pre_vote_ignores_leader"))
         )
+        if granted and self.has("pre_vote_restarts_timer"):
+            self.restart_timer()
         term = body["term"] if granted and not self.has("pre_vote_reply_has_old_term") else self.term
         self.post(sender, "PreVoteResponse", False, term=term, granted=granted)
 
@@ -414,12 +419,17 @@ class Raft(reference.Reference):
     # ---- Followers ----
 
     def on_timeout_now(self, sender: str, body: Any) -> None:
-        if body["term"] == self.term and self.role == "follower" and not self.has("ignores_timeout_now"):
-            self.begin_election(is_transfer=True)
+        if body["term"] != self.term or self.role != "follower" or self.has("ignores_timeout_now"):
+            return
+        if self.has("transfer_needs_pre_vote"):
+            return self.on_campaign()
+        self.begin_election(is_transfer=True)
 
     def on_append(self, sender: str, body: Any) -> None:
         before = body["before"]
         if body["term"] < self.term and not self.has("follows_old_leader"):
+            if self.role != "leader" and self.has("old_heartbeat_restarts_timer"):
+                self.restart_timer()
             if not self.has("old_leader_gets_no_reply"):
                 self.post(sender, "AppendEntriesResponse", True, ok=False, index=before)
             return
