@@ -64,26 +64,55 @@ fn decode(body: &Value) -> Message {
     Message::parse_from_bytes(&bytes).unwrap()
 }
 
-/// The stored state has the form of `initial`, so an entry is only its term.
-fn load(start: &Value) -> MemStorage {
+/// An entry is only its term. So the durable log lists the last index of each term, and stays short.
+struct DurableLog(Vec<(u64, u64)>);
+
+impl DurableLog {
+    /// Drops the entries from `index` on, and appends one there.
+    fn put(&mut self, index: u64, term: u64) {
+        let kept = self.0.iter().position(|&(last, _)| last + 1 >= index).filter(|_| index > 1);
+        self.0.truncate(kept.map_or(0, |at| at + 1));
+        match self.0.last_mut() {
+            Some(end) if end.1 == term => end.0 = index,
+            Some(end) => {
+                end.0 = index - 1;
+                self.0.push((index, term));
+            }
+            None => self.0.push((index, term)),
+        }
+    }
+
+    fn entries(&self) -> Vec<Entry> {
+        let mut entries = vec![];
+        for &(last, term) in &self.0 {
+            let first = entries.len() as u64 + 1;
+            entries.extend((first..=last).map(|index| Entry { term, index, ..Default::default() }));
+        }
+        entries
+    }
+}
+
+fn load(start: &Value) -> (MemStorage, DurableLog) {
     let voters: Vec<u64> = start["nodes"].as_array().unwrap().iter().map(id_of).collect();
     let state = if start["stored"].is_null() { &start["initial"] } else { &start["stored"] };
-    let terms = state["log"].as_array().into_iter().flatten();
-    let entries: Vec<Entry> =
-        terms.zip(1..).map(|(term, index)| Entry { term: number(term), index, ..Default::default() }).collect();
+    let mut log = DurableLog(serde_json::from_value(state["ends"].clone()).unwrap_or_default());
+    for (term, index) in state["log"].as_array().into_iter().flatten().zip(1..) {
+        log.put(index, number(term));
+    }
     let storage = MemStorage::new_with_conf_state((voters, vec![]));
-    storage.wl().append(&entries).unwrap();
+    storage.wl().append(&log.entries()).unwrap();
     storage.wl().set_hardstate(HardState {
         term: number(&state["term"]),
         vote: id_of(&state["vote"]),
         commit: number(&state["commit"]),
         ..Default::default()
     });
-    storage
+    (storage, log)
 }
 
 struct Node {
     raw: RawNode<MemStorage>,
+    log: DurableLog,
     random: u64,
     tick: u64,
     next_tick: u64,
@@ -107,8 +136,10 @@ impl Node {
             ..Default::default()
         };
         let logger = slog::Logger::root(slog::Discard, slog::o!());
+        let (storage, log) = load(start);
         let mut node = Node {
-            raw: RawNode::new(&config, load(start), &logger).unwrap(),
+            raw: RawNode::new(&config, storage, &logger).unwrap(),
+            log,
             random: number(&start["seed"]),
             tick: (number(&options["longest_timeout"]) / (2 * ELECTION_TICKS as u64)).max(1),
             next_tick: 0,
@@ -176,6 +207,7 @@ impl Node {
             send.extend(ready.take_messages().iter().map(|m| encode(m, false)));
             send.extend(ready.take_persisted_messages().iter().map(|m| encode(m, true)));
             self.raw.store().wl().append(ready.entries()).unwrap();
+            ready.entries().iter().for_each(|entry| self.log.put(entry.index, entry.term));
             if let Some(state) = ready.hs() {
                 self.raw.store().wl().set_hardstate(state.clone());
             }
@@ -190,9 +222,8 @@ impl Node {
     }
 
     fn durable_state(&self) -> Value {
-        let (raft, log) = (&self.raw.raft, &self.raw.raft.raft_log);
-        let terms: Vec<u64> = (1..=log.last_index()).map(|index| log.term(index).unwrap()).collect();
-        json!({"term": raft.term, "vote": name_of(raft.vote), "commit": log.committed, "log": terms})
+        let raft = &self.raw.raft;
+        json!({"term": raft.term, "vote": name_of(raft.vote), "commit": raft.raft_log.committed, "ends": self.log.0})
     }
 
     fn view(&self) -> Value {
