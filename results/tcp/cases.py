@@ -17,7 +17,7 @@ class Case(NamedTuple):
     replies: bool = False  # the receiver answers each message on the same connection
 
     def name(self) -> str:
-        parts = [f"cut of {self.cut:g} s" if self.cut else f"{100 * self.loss:g} % loss",
+        parts = [f"partition of {self.cut:g} s" if self.cut else f"{100 * self.loss:g} % loss",
                  f"every {1000 * self.interval:g} ms"]
         if self.latency != Case(0).latency:
             parts.append(f"latency {1000 * self.latency:g} ms")
