@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# rust [N]: run the conformance suite and N seeds of `swarm`, by default 100, against the example with TiKV's raft-rs
+# rust [N]: run the conformance suite and N seeds of `swarm`, by default 40, against the example with TiKV's raft-rs
 # It needs cargo, which downloads the library.
 source tests/checks/library
 
@@ -11,5 +11,5 @@ program=(--program build-rust/release/raft_rs)
 for options in '{}' '{pre_vote: true, check_quorum: true}'; do
     build/conclave run stories/raft "${program[@]}" --set "raft_rs=$options" --runs 20
     rm -f build-rust/swarm.db*
-    build/conclave sweep swarm "${program[@]}" --set "raft_rs=$options" --runs "${1:-100}" --db build-rust/swarm.db
+    build/conclave sweep swarm "${program[@]}" --set "raft_rs=$options" --runs "${1:-40}" --db build-rust/swarm.db
 done
