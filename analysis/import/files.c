@@ -191,19 +191,21 @@ static unsigned common_end(const char *a, size_t i, const char *b, size_t k)
     return parts;
 }
 
+const char *path_tell_apart(const char *path, const char *end, const char *other)
+{
+    const char *begin = path + strlen(path);
+    unsigned common = common_end(path, strlen(path), other, strlen(other));
+    while (begin > path && (begin[-1] != '/' || common-- > 0))
+        begin--;
+    return begin < end && strcmp(path, other) != 0 ? begin : end;
+}
+
 const char *input_short_name(const struct input *input, const struct import_file *file)
 {
-    const char *begin = file->name + strlen(file->name);
-    unsigned common = 0;
-    for (unsigned i = 0; i < input->file_count; i++) {
-        const char *other = input->files[i]->name;
-        const unsigned parts = common_end(file->name, strlen(file->name), other, strlen(other));
-        if (strcmp(other, file->name) != 0 && parts > common)
-            common = parts;
-    }
-    while (begin > file->name && (begin[-1] != '/' || common-- > 0))
-        begin--;
-    return or_empty(shown_name(input->arena, begin));
+    const char *end = base_name(file->name);
+    for (unsigned i = 0; i < input->file_count; i++)
+        end = path_tell_apart(file->name, end, input->files[i]->name);
+    return or_empty(shown_name(input->arena, end));
 }
 
 /* How well the item names the file or its folder; 0: not at all. */

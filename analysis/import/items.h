@@ -237,6 +237,8 @@ const char *text_copy(struct arena *arena, const char *text, size_t length);
 const char *or_empty(const char *text);
 
 const char *base_name(const char *path);
+/* Extends `end`, a suffix of `path`, by as many folders as tell it from `other`. */
+const char *path_tell_apart(const char *path, const char *end, const char *other);
 /* Whether the word is in the list, in which blanks separate the words. */
 bool is_one_of(const char *word, const char *list);
 bool is_capitals(const char *name);

@@ -2,7 +2,6 @@
 
 #include <inttypes.h>
 #include <stdlib.h>
-#include <string.h>
 
 #include "analysis/base/builder.h"
 #include "analysis/base/output.h"
@@ -24,20 +23,14 @@ struct work {
     struct store *store;
 };
 
-static bool ends_with(const char *text, const char *ending)
-{
-    const char *dot = text != NULL ? strrchr(text, '.') : NULL;
-    return dot != NULL && strcmp(dot, ending) == 0;
-}
-
 static bool wants_scenario(const struct logs_request *r)
 {
-    return ends_with(r->output, ".yaml") || ends_with(r->output, ".yml");
+    return path_has_ending(r->output, ".yaml .yml");
 }
 
 static bool wants_page(const struct logs_request *r)
 {
-    return ends_with(r->output, ".html") || ends_with(r->output, ".md");
+    return path_has_ending(r->output, ".html .md");
 }
 
 static bool check_request(struct work *w)
@@ -140,7 +133,7 @@ static bool write_page(struct work *w)
         return false;
     bool good = story_find_cure(&w->story, r, &w->fit, &w->wrong);
     if (good)
-        page_write(out.file, &w->story, &w->fit, ends_with(r->output, ".md"));
+        page_write(out.file, &w->story, &w->fit, path_has_ending(r->output, ".md"));
     good = good && !w->arena.failed;
     return output_close(&out, good, &w->failure) && good;
 }

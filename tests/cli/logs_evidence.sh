@@ -26,6 +26,8 @@ leader-stood-still 1 canceling statement due to statement timeout
 read-only-disk 1 Read-only file system
 END
 says 'No leader from 13:04:21 on, probably because z1 could not write'
+tell manual-failover
+inside <(head -n 1 out) says 'came only after an explicit request'
 tell bind-error
 says 'Conclave found no cause.' '> ERROR Exception while listening'
 
@@ -97,6 +99,33 @@ line 18 'W | mvcc: something is slow' >>a.log
 ends_with 0 logs a.log b.log --config etcd.yml --json
 is 'leaders[1].possible_faults[0]' cut
 
+# A wait is a lower bound of the timeout only while the member ran. The default is 30 s.
+redis() { printf '7:%s 03 Mar 2025 10:%s.000 # %s\n' "$@"; }
+redis S 01:00 'Connection with master lost.' S 01:00 'Error condition on socket for SYNC: Connection refused' \
+    M 01:52 'MASTER MODE enabled' >replica.log
+waited() {
+    redis X "$1" 'WARNING: something unknown' X 01:50 '+sdown master m 192.0.2.1 6379' \
+        X 01:53 '+switch-master m 192.0.2.1 6379 192.0.2.2 6379' >sentinel.log
+    ends_with 0 logs replica.log sentinel.log --json
+    is timeout.origin "$2"
+}
+waited 00:50 default
+waited 01:45 fitted
+
+# Excerpts claim no exit during a shutdown, no leader without followers, and no leader that their writer missed.
+line 1 'N | pkg/osutil: received terminated signal, shutting down...' >stops.log
+ends_with 0 logs stops.log --system etcd
+says 'began to shut down'
+omits 'was down'
+echo '2026-03-01 10:00:01,000 [myid:3] - INFO  [QuorumPeer[myid=3]:Leader@5] - LEADING - LEADER ELECTION TOOK - 8 MS' >won.log
+ends_with 0 logs won.log --json
+is leaders '[]'
+says 'won an election'
+redis X 01:00 '+sdown master m 192.0.2.1 6379' X 01:20 '-sdown master m 192.0.2.1 6379' >missed.log
+ends_with 0 logs missed.log --json
+is 'periods[0].state' unknown
+quotes '-sdown master' # it is not merged with `+sdown`
+
 # ---- No value from an unknown setting, and no "keep" without evidence -----------------------------------
 recommends_nothing() {
     ends_with 0 tune "$1" --json
@@ -133,6 +162,12 @@ inside asked.yaml omits 'question:'
 
 in_ci || exit 0
 
+ends_with 0 import "$reports/lag-zero/show-config.yml" --nodes 3 --quiet -o asked.yaml
+ends_with 0 survive asked.yaml
+inside <(head -n 1 out) says 'Question: Is `maximum_lag_on_failover` 0'
+matches '^On that condition, it survives'
+omits '^Survives'
+
 ends_with 0 review "$reports"/default-bind/*/*.conf "$reports/default-bind/rs.js" --json
 is 'verdicts[0].verdict' cannot_tell
 holds "j ->> '\$.verdicts[0].question' LIKE '%bindIp%'"
@@ -159,6 +194,23 @@ recommends_nothing lost.yaml 'stopped following'
 # The excerpt ends during the pause, so it does not show which timeout would outlast it.
 ends_with 0 logs "$reports/pause-goes-on/n.log" --config "$reports/pause-goes-on/sentinel.conf" -o pause.yaml
 recommends_nothing pause.yaml 'do not show enough' 'raise the timeouts'
+# Long logs do not help, unless a line shows the end of the fault.
+line 1 'I | raft: aa became leader at term 2' >a.log
+line 90 'I | mvcc: finished scheduled compaction' >>b.log
+ends_with 0 logs a.log b.log --config defaults.yml -o open.yaml
+recommends_nothing open.yaml 'No line shows when the fault ended'
+line 22 'I | raft: aa became follower at term 3' >>a.log
+ends_with 0 logs a.log b.log --config defaults.yml -o ended.yaml
+inside ended.yaml omits unexplained
+# `import` raises no timeout that it only assumes. A default in a given file is known.
+stalls=(--set 'faults=[{every: 20s, for: 2500ms, pause: leader}]' --json)
+ends_with 0 import --system etcd --nodes 3 --quiet -o assumed.yaml
+ends_with 0 tune assumed.yaml "${stalls[@]}"
+is ruling cannot_tell
+says 'only assumed' 'raise the timeouts' 'conclave import'
+ends_with 0 import defaults.yml --quiet -o known.yaml
+ends_with 0 tune known.yaml "${stalls[@]}"
+is 'cures[0].settings[1].key' etcd.election-timeout
 for seconds in 40 50; do # 30 timeouts are 45 s
     { line 1 'I | raft: aa became leader at term 2' && line $seconds 'I | mvcc: finished scheduled compaction'; } >calm.log
     ends_with 0 logs calm.log --config defaults.yml -o calm$seconds.yaml

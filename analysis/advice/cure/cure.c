@@ -7,7 +7,6 @@
 #include "analysis/advice/cure/measure.h"
 #include "analysis/advice/cure/resemblance.h"
 #include "analysis/base/builder.h"
-#include "scenarios/language/read/assumed.h"
 
 #define MARGIN 1.5      /* the next fault may last so many times as long */
 #define STORM_CHANGES 4 /* in a run */

@@ -5,7 +5,6 @@
 #include "analysis/advice/cure/retest.h"
 #include "analysis/advice/cure/runs.h"
 #include "analysis/advice/testbed/ride_out.h"
-#include "analysis/base/builder.h"
 #include "scenarios/language/systems/translation.h"
 
 #define SEEDS 20u

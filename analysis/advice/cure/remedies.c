@@ -106,7 +106,7 @@ static void append(struct listing *l, const struct remedy *r)
 
 /* ---- The file of a system -------------------------------------------------------------------- */
 
-static const char *text_of(const struct yaml *map, const char *key)
+const char *yaml_text_of(const struct yaml *map, const char *key)
 {
     const struct yaml *value = yaml_find(map, key, NULL);
     return value != NULL ? value->text : NULL;
@@ -204,12 +204,12 @@ static bool read_remedy(struct listing *l, const struct yaml *entry)
     const struct system *system = l->system->system;
     const struct yaml *set = yaml_find(entry, "set", NULL), *harms = yaml_find(entry, "for", NULL);
     const struct yaml *condition = yaml_find(entry, "if", NULL);
-    const char *version = text_of(entry, "version"), *why = NULL;
-    struct remedy r = {.name = text_of(entry, "say"),
+    const char *version = yaml_text_of(entry, "version"), *why = NULL;
+    struct remedy r = {.name = yaml_text_of(entry, "say"),
                        .meant_for = harms == NULL ? UINT32_MAX : 0,
-                       .cost = text_of(entry, "cost"),
-                       .how = text_of(entry, "how"),
-                       .source = text_of(entry, "source"),
+                       .cost = yaml_text_of(entry, "cost"),
+                       .how = yaml_text_of(entry, "how"),
+                       .source = yaml_text_of(entry, "source"),
                        .kind = REMEDY_ADDS};
     if (harms != NULL && !read_harms(l, harms, &r.meant_for))
         return false;

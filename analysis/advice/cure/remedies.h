@@ -59,4 +59,7 @@ bool cure_changes_are_equal(const struct cure_changes *a, const struct cure_chan
 /* Adds a change, or replaces the one with the same key. False: the list is full. */
 bool cure_changes_add(struct cure_changes *changes, struct override change);
 
+/* The text of a key in a mapping; or NULL. */
+const char *yaml_text_of(const struct yaml *map, const char *key);
+
 #endif

@@ -30,12 +30,17 @@ bool resemblance_lacks_settings(const struct cures *cures, const struct cure *c)
 {
     const struct scenario *s = cures->request.scenario;
     const struct tune_setting *timeout = tune_timeout(&cures->space);
-    bool is_assumed = (timeout != NULL && scenario_guesses(s, timeout->key))
-                      || (c != NULL && c->point.stretch > 0 && logs_of(cures)->unexplained != NULL);
+    const bool assumes_timeout = timeout != NULL && scenario_guesses(s, timeout->key);
+    const bool raises = c != NULL && c->point.stretch > 0;
+    if (cures->request.ride_out != 0 || cures->request.subject != SUBJECT_SCENARIO)
+        return false;
+    /* Without logs, the faults do not derive from the settings, so other advice still holds. */
+    if (!logs_of(cures)->has_changes)
+        return assumes_timeout && raises;
+    bool is_assumed = assumes_timeout || (raises && logs_of(cures)->unexplained != NULL);
     for (unsigned i = 0; c != NULL && i < c->changes.count; i++)
         is_assumed |= scenario_guesses(s, c->changes.list[i].key) && !cure_grows(c);
-    return is_assumed && logs_of(cures)->has_changes && cures->request.ride_out == 0
-           && cures->request.subject == SUBJECT_SCENARIO;
+    return is_assumed;
 }
 
 enum resemblance resemblance_of(const struct cures *cures)
@@ -65,8 +70,10 @@ static void write_figures(FILE *out, const struct cures *cures)
     const struct observed *logs = logs_of(cures);
     const double *now = cures->present->impact.of;
     const struct phrase changes = cure_number(now[HARM_LEADER_CHANGES]);
-    wording_print(out, words, "%s change%s of leader instead of %u", changes.text,
-                  strcmp(changes.text, "1") != 0 ? "s" : "", logs->changes);
+    wording_print(out, words, "%s change%s of leader", changes.text,
+                  strcmp(changes.text, "1") != 0 ? "s" : "");
+    if (strcmp(changes.text, cure_number(logs->changes).text) != 0)
+        fprintf(out, " instead of %u", logs->changes);
     if (logs->no_leader > 0)
         wording_print(out, words, "; %s without a leader instead of %s or more",
                       phrase_estimate(now[HARM_OUTAGE], ROUND_NEAREST).text,
@@ -116,8 +123,11 @@ void resemblance_write(FILE *out, const struct cures *cures)
         fputs("), so the gain can differ.", out);
         return;
     case RESEMBLES_NOT_SETTINGS:
-        fprintf(out, "The logs do not show %s, so Conclave recommends no value.",
-                resemblance_lacks_settings(cures, NULL) ? "the present settings" : "enough");
+        if (logs->unexplained != NULL && !resemblance_lacks_settings(cures, NULL))
+            fprintf(out, "The logs do not show enough, so Conclave recommends no value. %s",
+                    logs->unexplained);
+        else
+            fputs("The present settings are only assumed, so Conclave recommends no value.", out);
         if (cures->withheld != NULL)
             write_direction(out, cures);
         return;

@@ -20,7 +20,8 @@ enum resemblance {
 enum resemblance resemblance_of(const struct cures *cures);
 
 /* Whether a scenario from logs assumes its timeout or a setting that `c` (or NULL) changes; or `c`
- * raises timeouts, but the logs may not show the whole fault. False with --ride-out. */
+ * raises timeouts, but the logs may not show the whole fault. Without logs: whether `c` raises an
+ * assumed timeout. False with --ride-out. */
 bool resemblance_lacks_settings(const struct cures *cures, const struct cure *c);
 
 /* Writes sentences, without a line end; nothing for RESEMBLES_FULLY. */

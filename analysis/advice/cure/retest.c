@@ -1,7 +1,5 @@
 #include "analysis/advice/cure/retest.h"
 
-#include <math.h>
-
 #include "analysis/advice/cure/measure.h"
 #include "analysis/advice/cure/runs.h"
 

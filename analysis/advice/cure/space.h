@@ -12,7 +12,6 @@
 #define TUNE_VALUE_MAX (2 * UNIT_TEXT_MAX + 2)
 #define TUNE_STEPS 4 /* so many steps double a value */
 #define TUNE_NAME_MAX 80u
-#define TUNE_TEXT_MAX 400u /* names and values of all settings of a candidate */
 
 enum tune_kind {
     TUNE_DURATION,

@@ -71,7 +71,7 @@ static bool find_harms(struct findings *f, struct failure *failure)
 
 /* ---- Failures of the leader ------------------------------------------------------------------ */
 
-static const char *worded(const struct findings *f, const char *text)
+const char *findings_worded(const struct findings *f, const char *text)
 {
     struct builder b;
     wording_put(builder_open(&b, f->request.arena), &f->request.scenario->wording, text);
@@ -88,8 +88,8 @@ static void find_fatal_crash(struct findings *f)
         f->request.arena, "The cluster %s if its leader crashes; `conclave survive` says why.",
         harms_are_restless(&present->crash.harms) ? "does not come to rest" : "stays down");
     (void) findings_add(
-        f, &(struct finding){FINDING_FAILURE, HARM_STAYS_DOWN, worded(f, text),
-                             worded(f, "the loss of the leader's machine"),
+        f, &(struct finding){FINDING_FAILURE, HARM_STAYS_DOWN, findings_worded(f, text),
+                             findings_worded(f, "the loss of the leader's machine"),
                              .testbed = &present->testbed,
                              .trial = crash_fatal_trial(&present->crash, present->scenario, loss)});
 }
@@ -105,8 +105,8 @@ static void find_slow_failovers(struct findings *f)
     for (size_t i = 0; i < sizeof faults / sizeof *faults; i++)
         (void) findings_add(
             f, &(struct finding){FINDING_FAILURE, HARM_OUTAGE,
-                                 .occasion = worded(f, faults[i].occasion), .is_minor = true,
-                                 .testbed = testbed,
+                                 .occasion = findings_worded(f, faults[i].occasion),
+                                 .is_minor = true, .testbed = testbed,
                                  .trial = trial_of_leader(testbed, starts_settled(testbed),
                                                           faults[i].fault, 0, 1, f->request.arena),
                                  .tolerance = TOLERANCE_ONLY_BLAME});
@@ -129,8 +129,8 @@ static void find_slow_leader(struct findings *f)
     const struct trial trial
         = {NULL, setup, 1, ready, ready, trial_window(testbed), .has_own_load = true};
     (void) findings_add(f, &(struct finding){FINDING_FAILURE, HARM_OUTAGE,
-                                             .occasion = worded(f, occasion), .is_minor = true,
-                                             .testbed = testbed, .trial = trial});
+                                             .occasion = findings_worded(f, occasion),
+                                             .is_minor = true, .testbed = testbed, .trial = trial});
 }
 
 /* ---- Warnings -------------------------------------------------------------------------------- */

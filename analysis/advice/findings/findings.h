@@ -116,5 +116,7 @@ const struct finding *findings_first_problem(const struct findings *f);
 bool finding_is_cured(const struct finding *finding);
 /* Whether the search for its cure has tried all that it could. */
 bool finding_is_settled(const struct finding *finding);
+/* The text in the system's own terms, in the arena of the request. */
+const char *findings_worded(const struct findings *f, const char *text);
 
 #endif

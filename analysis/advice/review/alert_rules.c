@@ -5,6 +5,7 @@
 #include <math.h>
 #include <string.h>
 
+#include "analysis/advice/cure/remedies.h"
 #include "analysis/base/builder.h"
 #include "scenarios/language/systems/translation.h"
 
@@ -29,12 +30,6 @@ static const char *const name_endings[ALERT_RULE_COUNT]
 
 /* ---- The file of a system -------------------------------------------------------------------- */
 
-static const char *text_of(const struct plan *p, const char *key)
-{
-    const struct yaml *value = yaml_find(p->metrics, key, NULL);
-    return value != NULL ? value->text : NULL;
-}
-
 static void refuse(struct plan *p, const char *key, const char *why)
 {
     const struct yaml *value = yaml_find(p->metrics, key, NULL);
@@ -57,15 +52,16 @@ static void check_keys(struct plan *p)
 {
     static const char *const required[] = {"job", "leaders", "needs"};
     for (size_t i = 0; i < sizeof required / sizeof *required; i++)
-        if (text_of(p, required[i]) == NULL)
+        if (yaml_text_of(p->metrics, required[i]) == NULL)
             refuse(p, required[i], "is missing");
     if (p->failed)
         return;
-    if (!is_word(text_of(p, "job"), "_-./"))
+    if (!is_word(yaml_text_of(p->metrics, "job"), "_-./"))
         refuse(p, "job", "may only have letters, digits and the signs _ - . /");
-    if (text_of(p, "per") != NULL && !is_word(text_of(p, "per"), "_"))
+    if (yaml_text_of(p->metrics, "per") != NULL && !is_word(yaml_text_of(p->metrics, "per"), "_"))
         refuse(p, "per", "must be the name of a label");
-    if (strcmp(text_of(p, "needs"), "majority") != 0 && strcmp(text_of(p, "needs"), "one") != 0)
+    if (strcmp(yaml_text_of(p->metrics, "needs"), "majority") != 0
+        && strcmp(yaml_text_of(p->metrics, "needs"), "one") != 0)
         refuse(p, "needs", "must be majority or one");
 }
 
@@ -80,7 +76,7 @@ static const char *filled(struct plan *p, const char *key)
     const size_t count = sizeof variables / sizeof *variables;
     struct builder b;
     FILE *out = builder_open(&b, p->arena);
-    for (const char *c = text_of(p, key); *c != '\0'; c++) {
+    for (const char *c = yaml_text_of(p->metrics, key); *c != '\0'; c++) {
         size_t v = 0;
         while (v < count && strncmp(c, variables[v][0], strlen(variables[v][0])) != 0)
             v++;
@@ -100,7 +96,7 @@ static const char *filled(struct plan *p, const char *key)
 static const char *alive(struct plan *p, const char *key)
 {
     const char *up = builder_format(p->arena, "up{job=\"%s\"} == 1", p->rules->job);
-    if (text_of(p, key) == NULL)
+    if (yaml_text_of(p->metrics, key) == NULL)
         return up;
     return builder_format(p->arena, "(%s)\n  and on (instance) %s", filled(p, key), up);
 }
@@ -120,7 +116,7 @@ static uint64_t failover_wait(const struct plan *p, const struct survey *survey)
     const double failover = crash_stays_down(&survey->crash) || !crash_is_known(&survey->crash)
                                 ? (double) (survey->testbed.timeout + restart) / 1e9
                                 : survey->crash.bound;
-    const unsigned late = strstr(text_of(p, "leaders"), "$recent") != NULL ? 2 : 1;
+    const unsigned late = strstr(yaml_text_of(p->metrics, "leaders"), "$recent") != NULL ? 2 : 1;
     const double wait = FAILOVERS * failover + late * ALERT_SCRAPE_SECONDS;
     return round_up(fmax(wait, SCRAPES_MIN * ALERT_SCRAPE_SECONDS), ALERT_SCRAPE_SECONDS);
 }
@@ -129,8 +125,8 @@ static uint64_t failover_wait(const struct plan *p, const struct survey *survey)
 static uint32_t members_needed(struct plan *p, const struct survey *survey)
 {
     const struct scenario *s = p->rules->scenario;
-    const char *condition = text_of(p, "needs_two_if"), *why = NULL;
-    if (strcmp(text_of(p, "needs"), "majority") == 0)
+    const char *condition = yaml_text_of(p->metrics, "needs_two_if"), *why = NULL;
+    if (strcmp(yaml_text_of(p->metrics, "needs"), "majority") == 0)
         return p->quorum;
     uint32_t needed = 1;
     for (node_id id = 0; survey->case_count > 0 && id < p->rules->members; id++)
@@ -165,7 +161,7 @@ static const char *no_reserve(struct plan *p)
     const char *count = *p->by == '\0'
                             ? builder_format(p->arena, "count(%s)", members)
                             : builder_format(p->arena, "min(count%s(%s))", p->by, members);
-    const char *own = text_of(p, "reserve") == NULL
+    const char *own = yaml_text_of(p->metrics, "reserve") == NULL
                           ? ""
                           : builder_format(p->arena, "\nor min((%s)\n  and on (instance) %s) < 1",
                                            filled(p, "reserve"), alive(p, "leaders"));
@@ -174,7 +170,7 @@ static const char *no_reserve(struct plan *p)
 
 static enum alert_gap gap_of(const struct plan *p, enum alert_rule_kind kind)
 {
-    if (kind == ALERT_LEADER_CHANGES && text_of(p, "changes") == NULL)
+    if (kind == ALERT_LEADER_CHANGES && yaml_text_of(p->metrics, "changes") == NULL)
         return ALERT_GAP_METRIC;
     if (kind == ALERT_NO_RESERVE && p->rules->members <= p->rules->needed)
         return ALERT_GAP_NO_RESERVE;
@@ -238,10 +234,10 @@ bool alert_rules_plan(struct alert_rules *rules, const struct survey *survey, st
     check_keys(&p);
     if (p.failed)
         return false;
-    if (text_of(&p, "per") != NULL)
-        p.by = builder_format(arena, " by (%s) ", text_of(&p, "per"));
-    rules->job = text_of(&p, "job");
-    rules->setup = text_of(&p, "setup");
+    if (yaml_text_of(p.metrics, "per") != NULL)
+        p.by = builder_format(arena, " by (%s) ", yaml_text_of(p.metrics, "per"));
+    rules->job = yaml_text_of(p.metrics, "job");
+    rules->setup = yaml_text_of(p.metrics, "setup");
     rules->needed = members_needed(&p, survey);
     const uint64_t wait = failover_wait(&p, survey);
     rules->window_seconds

@@ -17,12 +17,9 @@ const char *review_next_line(const char **text, struct arena *arena)
 
 const char *review_question(const struct review *r)
 {
-    if (r->question == NULL)
-        return "";
-    return builder_format(r->arena,
-                          "Question: %s What follows holds only if the cluster can form and fail "
-                          "over. If it can, add `--set 'observed.question=\"\"'`.\n",
-                          r->question);
+    struct builder b;
+    answer_write_question(builder_open(&b, r->arena), r->scenario);
+    return builder_close(&b);
 }
 
 /* `tune` can say why nothing helps. */
@@ -180,7 +177,5 @@ const char *check_evidence(const struct review *r, enum check check)
 
 const char *check_question(const struct review *r, enum check check)
 {
-    struct builder b;
-    wording_put(builder_open(&b, r->arena), &r->scenario->wording, check_words[check].words);
-    return builder_close(&b);
+    return findings_worded(&r->survey->findings, check_words[check].words);
 }

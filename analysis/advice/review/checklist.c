@@ -143,17 +143,10 @@ static void add_line(struct review *r, enum check check, struct finding one)
     r->checklist.findings[check] = findings_add(&r->survey->findings, &one);
 }
 
-static const char *worded(const struct review *r, const char *text)
-{
-    struct builder b;
-    wording_put(builder_open(&b, r->arena), &r->scenario->wording, text);
-    return builder_close(&b);
-}
-
 static void add_long_pause(struct review *r)
 {
     const struct leader_trials *pause = &r->checklist.pause;
-    const char *occasion = worded(r, "a long pause of the leader");
+    const char *occasion = findings_worded(&r->survey->findings, "a long pause of the leader");
     struct builder b;
     if (!harms_have_overlap(&pause->harms))
         return;
@@ -244,7 +237,8 @@ bool checklist_try(struct review *review, struct failure *failure)
                               .tolerance = TOLERANCE_BY_DEFAULTS});
     add_line(review, CHECK_HANDOVER,
              (struct finding){.harm = HARM_OUTAGE,
-                              .occasion = worded(review, "a clean shutdown of the leader"),
+                              .occasion
+                              = findings_worded(&v->findings, "a clean shutdown of the leader"),
                               .is_optional = true,
                               .testbed = &v->testbed,
                               .trial = c->stop.worst.trial,

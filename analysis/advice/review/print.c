@@ -3,7 +3,6 @@
 
 #include "analysis/advice/review/answer.h"
 #include "analysis/advice/review/recovery.h"
-#include "analysis/base/builder.h"
 #include "analysis/base/mistake.h"
 #include "analysis/base/text.h"
 

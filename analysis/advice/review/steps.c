@@ -18,15 +18,9 @@ struct planning {
     unsigned count;
 };
 
-static const char *text_of(const struct yaml *map, const char *key)
-{
-    const struct yaml *value = yaml_find(map, key, NULL);
-    return value != NULL ? value->text : NULL;
-}
-
 static void add_step(struct planning *p, struct change_step step)
 {
-    const char *wait_for = text_of(p->change, "wait_for");
+    const char *wait_for = yaml_text_of(p->change, "wait_for");
     if (wait_for != NULL && strstr(step.words.where, wait_for) != NULL)
         step.wait_for = wait_for;
     (void) ARRAY_APPEND(p->steps->arena, p->steps->list, p->steps->count, step);
@@ -85,7 +79,7 @@ static void find_settings(struct planning *p, const struct cure *cure)
 
 static const char *place_of(const struct planning *p, const struct yaml *way, const struct edits *e)
 {
-    const char *owner = text_of(way, "owner"), *where = text_of(way, "where");
+    const char *owner = yaml_text_of(way, "owner"), *where = yaml_text_of(way, "where");
     const char *file = input_short_name(&p->steps->cluster->input, e->file);
     struct arena *arena = p->steps->arena;
     if (owner != NULL)
@@ -93,7 +87,7 @@ static const char *place_of(const struct planning *p, const struct yaml *way, co
     if (e->is_rendered)
         return builder_format(arena, "in the values of the chart that has written %s%s", file,
                               e->count > 0 ? ", so that its lines change like this" : "");
-    const char *then = text_of(way, "then");
+    const char *then = yaml_text_of(way, "then");
     if (then == NULL)
         then = recipe_rollout(p->change, arena);
     if (e->count > 0)
@@ -110,8 +104,8 @@ static const char *meanwhile_of(const struct planning *p, const struct setting_c
     if (texts == NULL || texts->kind != YAML_MAP)
         return texts != NULL ? texts->text : NULL;
     for (unsigned i = 0; i < count; i++)
-        if (text_of(texts, settings[i].name) != NULL)
-            return text_of(texts, settings[i].name);
+        if (yaml_text_of(texts, settings[i].name) != NULL)
+            return yaml_text_of(texts, settings[i].name);
     return NULL;
 }
 
@@ -136,11 +130,11 @@ static void add_way(struct planning *p, const struct yaml *way)
     const char *text = builder_close(&b);
     if (e.count > 0)
         step.words.lines = text;
-    else if (text_of(way, "say") != NULL)
-        step.words.where = text_of(way, "say");
+    else if (yaml_text_of(way, "say") != NULL)
+        step.words.where = yaml_text_of(way, "say");
     else
         step.words.where = builder_format(p->steps->arena, "%s %s", text, step.words.where);
-    if (yaml_find(way, "watched", NULL) == NULL && text_of(way, "say") == NULL)
+    if (yaml_find(way, "watched", NULL) == NULL && yaml_text_of(way, "say") == NULL)
         step.words.meanwhile = meanwhile_of(p, own, count);
     add_step(p, step);
 }
@@ -194,12 +188,12 @@ static void add_recipe(struct planning *p, const struct cure *cure)
         }
     }
     const struct recipe recipe = recipe_of(p->cures, &rest, p->steps->arena);
-    const char *begin = text_of(p->change, "begin");
+    const char *begin = yaml_text_of(p->change, "begin");
     for (unsigned i = 0; i < recipe.count; i++) {
         struct change_step step = {.words = recipe.steps[i]};
         const char *lines = step.words.lines;
         if (lines != NULL && begin != NULL && strncmp(lines, begin, strlen(begin)) == 0)
-            step.run_in = text_of(p->change, "run_in");
+            step.run_in = yaml_text_of(p->change, "run_in");
         if (step.run_in != NULL && p->steps->cluster != NULL)
             step.words.lines = filled(p, lines);
         add_step(p, step);

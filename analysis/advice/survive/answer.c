@@ -157,7 +157,9 @@ static void write_survival(FILE *out, const struct survey *v, enum case_kind kin
     const struct outcome all = survey_outcome(v, kind);
     if (all.harms.runs == 0 || outcome_is_defeat(&all))
         return;
-    fprintf(out, "Survives %s", case_words[kind].all);
+    const bool has_question = scenario_provenance(v->testbed.source)->observed.question != NULL;
+    fprintf(out, "%s %s", has_question ? "On that condition, it survives" : "Survives",
+            case_words[kind].all);
     if (outcome_kind(&all) == OUTCOME_UNAFFECTED)
         fputs(", without an outage", out);
     else if (kind == CASE_STORE || crash_stays_down(&v->crash)
@@ -205,8 +207,19 @@ void answer_write_gaps(FILE *out, const struct survey *survey)
     findings_write_budget(out, &survey->findings);
 }
 
+void answer_write_question(FILE *out, const struct scenario *s)
+{
+    const char *question = scenario_provenance(s)->observed.question;
+    if (question != NULL)
+        fprintf(out,
+                "Question: %s What follows holds only if the cluster can form and fail over. If it "
+                "can, add `--set 'observed.question=\"\"'`.\n",
+                question);
+}
+
 void answer_write(FILE *out, const struct survey *survey)
 {
+    answer_write_question(out, survey->testbed.source);
     for (const struct finding *one = findings_next_to_tell(&survey->findings, NULL); one != NULL;
          one = findings_next_to_tell(&survey->findings, one)) {
         if (!finding_is_told(one))

@@ -12,6 +12,8 @@ void answer_write(FILE *out, const struct survey *survey);
 void answer_write_notes(FILE *out, const struct survey *survey);
 
 /* Parts of these two, for answers with another order. */
+/* The open question about whether the cluster can form; or nothing. */
+void answer_write_question(FILE *out, const struct scenario *s);
 /* What was not tried, and why. */
 void answer_write_gaps(FILE *out, const struct survey *survey);
 void answer_write_crash(FILE *out, const struct survey *v);

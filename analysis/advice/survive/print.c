@@ -162,7 +162,8 @@ unsigned surveys_kinds(const struct surveys *all, enum case_kind kinds[CASE_KIND
     return count;
 }
 
-struct phrase survey_cell(const struct survey *survey, enum case_kind kind)
+/* For variants side by side: "down", "37 s, loses writes". */
+static struct phrase survey_cell(const struct survey *survey, enum case_kind kind)
 {
     const struct outcome all = survey_outcome(survey, kind);
     const bool loses = harms_worst(&all.harms) == HARM_LOST_WRITES;

@@ -18,8 +18,6 @@ struct surveys {
 /* Lists the kinds of cases that at least one variant has, and returns their number. */
 unsigned surveys_kinds(const struct surveys *all, enum case_kind kinds[CASE_KIND_COUNT]);
 
-/* For variants side by side: "down", "37 s, loses writes". */
-struct phrase survey_cell(const struct survey *survey, enum case_kind kind);
 /* The worst outage of each kind of case, and the hiccups, with a column for each variant. The table
  * borrows `alignment`. */
 struct grid surveys_side_by_side(const struct surveys *all, char alignment[GRID_COLUMNS_MAX + 1]);

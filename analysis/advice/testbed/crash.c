@@ -92,7 +92,7 @@ static size_t list_trials(const struct testbed *testbed, const struct crash_samp
     return count;
 }
 
-static int by_length(const void *a, const void *b)
+int seconds_ascending(const void *a, const void *b)
 {
     const double x = *(const double *) a, y = *(const double *) b;
     return (x > y) - (x < y);
@@ -118,7 +118,7 @@ static bool find_figures(const struct testbed *testbed, const struct crash_sampl
         return failure_set(failure, "out of memory");
     for (size_t i = 0; i < sample->count; i++)
         outages[i] = trial_outage(&sample->results[i]);
-    qsort(outages, sample->count, sizeof *outages, by_length);
+    qsort(outages, sample->count, sizeof *outages, seconds_ascending);
     crash->usual = outages[sample->count / 2];
     crash->bound = outages[sample->count - 1] + (double) trial_interval(testbed) / 1e9;
     return true;

@@ -57,5 +57,6 @@ struct phrase crash_phrase(const struct crash *crash);
 /* Writes the key "crash": {"p50", "p99"}, or null if the cluster stays down. Both figures are null
  * if they are not known. */
 void crash_write_json(struct json *j, const struct crash *crash);
+int seconds_ascending(const void *a, const void *b); /* for qsort() of doubles */
 
 #endif

@@ -97,7 +97,8 @@ bool testbed_run_tasks(const struct testbed *testbed, struct testbed_tasks *task
 
 /* ---- Times ----------------------------------------------------------------------------------- */
 
-sim_ns testbed_fault_length(const struct testbed *testbed, const struct fault_spec *fault)
+/* The time from the begin of an occurrence to its latest end; 0 if the fault has no `for`. */
+static sim_ns testbed_fault_length(const struct testbed *testbed, const struct fault_spec *fault)
 {
     sim_ns length = fault->has_for ? fault->lasting.max : 0;
     if (fault_kinds[fault->kind]->duration == FAULT_ONE_BY_ONE)

@@ -68,8 +68,6 @@ struct testbed_tasks {
 bool testbed_run_tasks(const struct testbed *testbed, struct testbed_tasks *tasks,
                        struct failure *failure);
 
-/* The time from the begin of an occurrence to its latest end; 0 if the fault has no `for`. */
-sim_ns testbed_fault_length(const struct testbed *testbed, const struct fault_spec *fault);
 /* Changes *fault so that it happens once, at a random phase of the settled cluster's timers. The
  * experiment borrows it, and lasts until the cluster has had time to react. */
 struct experiment testbed_single(const struct testbed *testbed, struct fault_spec *fault);

@@ -326,9 +326,10 @@ static void write_decision(const struct tune *t, FILE *out)
         resemblance_write(out, written);
         if (resemblance_lacks_settings(written, written->withheld)
             && resemblance_of(written) != RESEMBLES_NOT_MISTAKE)
-            fputs(" Give your configuration and all logs to `conclave logs --config`, or state "
-                  "the longest stall with --ride-out.",
-                  out);
+            fprintf(out, " Give %s, or state the longest stall with --ride-out.",
+                    scenario_provenance(t->request.scenario)->observed.has_changes
+                        ? "your configuration and all logs to `conclave logs --config`"
+                        : "the present values to `conclave import`");
     } else if (t->best == NULL) {
         write_nothing(t, out);
     } else if (t->ruling == CURE_CHOOSE && t->reason == REASON_SCENARIO) {

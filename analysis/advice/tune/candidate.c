@@ -235,7 +235,9 @@ static bool run_written(struct tune *t, struct watching *w, unsigned shares,
     return good;
 }
 
-bool tune_run(struct tune *t, struct tune_candidate *c, enum depth depth, struct failure *failure)
+/* Runs the failures of a year, and the scenario if the user's conditions need it. */
+static bool tune_run(struct tune *t, struct tune_candidate *c, enum depth depth,
+                     struct failure *failure)
 {
     static const unsigned shares[]
         = {[DEPTH_GLANCE] = 1, [DEPTH_ROW] = YEARS_MAX / 4, [DEPTH_FULL] = YEARS_MAX};

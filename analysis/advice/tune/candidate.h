@@ -27,8 +27,6 @@ bool tune_find_step(struct tune *t, int step, struct tune_candidate **found,
 
 /* The same for the same cure. NULL for NULL, or without memory. */
 struct tune_candidate *tune_candidate_of(struct tune *t, struct cure *cure);
-/* Runs the failures of a year, and the scenario if the user's conditions need it. */
-bool tune_run(struct tune *t, struct tune_candidate *c, enum depth depth, struct failure *failure);
 /* Fills in c->unmet. It stops at the first condition that rules the candidate out. */
 bool tune_check(struct tune *t, struct tune_candidate *c, enum depth depth,
                 struct failure *failure);

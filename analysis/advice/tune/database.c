@@ -1,7 +1,6 @@
 /* What `tune --db` stores. The experiments of the search differ between settings, so their runs
  * cannot stand side by side. Runs of the whole scenario can, and `replay` and `why` repeat them. */
 #include "analysis/advice/tune/answer.h"
-#include "analysis/advice/tune/candidate.h"
 #include "analysis/base/builder.h"
 #include "analysis/store/stored_advice.h"
 

@@ -8,7 +8,6 @@
 #include "analysis/base/builder.h"
 #include "analysis/base/json.h"
 #include "analysis/base/observed.h"
-#include "analysis/base/phrase.h"
 #include "scenarios/language/language.h"
 
 /* The logs only estimate the length. A fault that is too short to cause the incident grows by half,

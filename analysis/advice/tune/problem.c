@@ -1,5 +1,4 @@
 /* What the answer says about the scenario's problem, and about its cures. */
-#include <math.h>
 
 #include "analysis/advice/tune/answer.h"
 #include "analysis/advice/tune/candidate.h"
@@ -130,8 +129,8 @@ void tune_write_doubt(const struct tune *t, FILE *out)
     const struct cures *cures = t->finding != NULL ? t->finding->cures : t->cures;
     if (t->rule == TUNE_RULE_LOGS_UNEXPLAINED)
         fprintf(out,
-                "Cannot tell whether the settings are good: the logs do not show a stable cluster. "
-                "%s When that is explained, delete `observed.unexplained`, and ask again.",
+                "Cannot tell whether the settings are good. %s When that is explained, delete "
+                "`observed.unexplained`, and ask again.",
                 scenario_provenance(t->request.scenario)->observed.unexplained);
     else if (cures != NULL && cures->doubt == DOUBT_OBSERVED)
         fputs("The settings of the scenario meet your options.", out);

@@ -9,7 +9,6 @@
 #include "analysis/base/builder.h"
 
 #define CLEARLY_BETTER 0.05 /* of the metric of --prefer */
-#define BUDGET_FACTOR_MAX 100.0
 
 /* ---- The user's conditions ------------------------------------------------------------------- */
 

@@ -3,6 +3,7 @@
 #include <math.h>
 #include <stdlib.h>
 
+#include "analysis/advice/testbed/crash.h"
 #include "analysis/base/array.h"
 
 #define MONTH (30 * 24 * 3600.0)
@@ -99,12 +100,6 @@ static bool add_quiet(struct part p, struct testbed *testbed)
     return good;
 }
 
-static int ascending(const void *a, const void *b)
-{
-    const double x = *(const double *) a, y = *(const double *) b;
-    return (x > y) - (x < y);
-}
-
 bool year_measure(struct year *year, struct testbed *testbed, const struct year_request *request,
                   struct failure *failure)
 {
@@ -117,7 +112,7 @@ bool year_measure(struct year *year, struct testbed *testbed, const struct year_
         return false;
     year->time_down = testbed->elects ? fmin(year->time_down, YEAR_SECONDS) : YEAR_SECONDS;
     if (year->outages.count > 0)
-        qsort(year->outages.seconds, year->outages.count, sizeof(double), ascending);
+        qsort(year->outages.seconds, year->outages.count, sizeof(double), seconds_ascending);
     return true;
 }
 

@@ -333,7 +333,8 @@ static void logged_exit(struct walk *w, const struct process *p)
         if (exit == NULL && s->kind == SEEN_EXIT)
             exit = s;
     }
-    if (exit == NULL)
+    /* If the logs end while the process shuts down, they do not show that it ever exited. */
+    if (exit == NULL || (event_is(exit->event, KIND(STOPS)) && last->at >= w->log->end))
         return;
     /* A process can go on for a while without a line. Its connections tell when it ended. */
     const struct sighting *sign = exit;
@@ -477,13 +478,7 @@ void histories_close(struct histories *all)
 const struct member_span *history_seek(const struct history *h, sim_ns at)
 {
     const struct member_span *low = h->spans, *high = h->spans_end;
-    while (low < high) {
-        const struct member_span *middle = low + (high - low) / 2;
-        if (middle->to < at)
-            low = middle + 1;
-        else
-            high = middle;
-    }
+    BISECT(low, high, middle->to < at);
     return low;
 }
 

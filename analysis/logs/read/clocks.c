@@ -2,19 +2,16 @@
 
 #include <stdlib.h>
 
-#define ONE_MINUTE (60 * SECOND)
-#define ONE_HOUR (3600 * SECOND)
 #define QUARTER (900 * SECOND)
 #define NEIGHBOURS (30 * SECOND)
 
 /* The difference in minutes, if zones can differ by it; or 0. */
 static int zone_minutes(sim_ns difference)
 {
-    if (llabs(difference) > 15 * ONE_HOUR)
+    if (llabs(difference) > 15 * HOUR)
         return 0;
-    const sim_ns rounded
-        = (difference + 16 * ONE_HOUR + QUARTER / 2) / QUARTER * QUARTER - 16 * ONE_HOUR;
-    return llabs(difference - rounded) <= NEIGHBOURS ? (int) (rounded / ONE_MINUTE) : 0;
+    const sim_ns rounded = (difference + 16 * HOUR + QUARTER / 2) / QUARTER * QUARTER - 16 * HOUR;
+    return llabs(difference - rounded) <= NEIGHBOURS ? (int) (rounded / MINUTE) : 0;
 }
 
 struct clock_reading clock_read(struct log_clock *clock, const struct calendar *c, sim_ns at,

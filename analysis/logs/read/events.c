@@ -420,6 +420,7 @@ static void match_line(struct log_events *e, struct log_line *line, const uint16
     if (event.at != TIME_NONE)
         e->recent = event.at;
     remark.at = e->recent;
+    remark.kind = event.kind;
     const bool lacks_time = errs ? wrapper_own_stamp(&line->wrapped).month == 0
                                  : event.at == TIME_NONE && e->recent != TIME_NONE;
     remark.continues = !warns && lacks_time;

@@ -25,10 +25,10 @@ static bool fail(const char *path, struct failure *failure)
                            : failure_set_user(failure, "%s: %s", path, strerror(errno));
 }
 
-static bool has_ending_of_output(const char *path)
+bool path_has_ending(const char *path, const char *endings)
 {
-    const char *dot = strrchr(path, '.');
-    return dot != NULL && is_one_of(dot, ".md .html .yaml .yml .csv");
+    const char *dot = path != NULL ? strrchr(path, '.') : NULL;
+    return dot != NULL && is_one_of(dot, endings);
 }
 
 /* An earlier command can have left its page, its scenario or its database among the logs. A line of
@@ -41,9 +41,8 @@ static bool is_output(const char *path)
         return false;
     const bool is_read = read(file, start, sizeof start - 1) > 0;
     (void) close(file);
-    return is_read
-           && (strcmp(start, "SQLite format 3") == 0
-               || (has_ending_of_output(path) && own_file_kind(start) != NULL));
+    const bool fits = path_has_ending(path, ".md .html .yaml .yml .csv");
+    return is_read && (strcmp(start, "SQLite format 3") == 0 || (fits && own_file_kind(start)));
 }
 
 static bool read_folder(const char *path, struct paths *files, struct paths *folders,

@@ -10,6 +10,9 @@ struct paths {
     unsigned count;
 };
 
+/* `endings` is a list such as ".yaml .yml". False for NULL. */
+bool path_has_ending(const char *path, const char *endings);
+
 /* Appends the path; or the regular files in and below a folder, in the order of their names. Hidden
  * files, links to folders, and what `logs` itself writes are left out. No output may replace the
  * appended files. */

@@ -71,14 +71,6 @@ static size_t remove_zeros(char *bytes, size_t count)
     return kept;
 }
 
-static size_t count_bytes(const char *at, const char *end, char byte)
-{
-    size_t count = 0;
-    for (; (at = memchr(at, byte, (size_t) (end - at))) != NULL; at++)
-        count++;
-    return count;
-}
-
 /* Removes the mark of the byte order, and finds out how lines end. */
 static void begin_text(struct input *in)
 {
@@ -86,9 +78,8 @@ static void begin_text(struct input *in)
     in->filled -= mark;
     if (mark > 0)
         memmove(in->buffer, in->buffer + mark, in->filled);
-    const char *end = in->buffer + in->filled;
-    const size_t returns = count_bytes(in->buffer, end, '\r');
-    in->line_end = returns > 0 && count_bytes(in->buffer, end - 1, '\n') == 0 ? '\r' : '\n';
+    const bool has_return = memchr(in->buffer, '\r', in->filled) != NULL;
+    in->line_end = has_return && memchr(in->buffer, '\n', in->filled - 1) == NULL ? '\r' : '\n';
     events_find_year(in->events, in->buffer, in->filled, in->line_end);
 }
 

@@ -36,10 +36,10 @@ static bool opens_value(char c)
     return c == '"' || c == '=' || c == '[' || c == '\t';
 }
 
-static bool follows(const char *line, const char *at, const char *text)
+bool span_ends_with(const char *begin, const char *end, const char *ending)
 {
-    const size_t length = strlen(text);
-    return (size_t) (at - line) >= length && memcmp(at - length, text, length) == 0;
+    const size_t length = strlen(ending);
+    return (size_t) (end - begin) >= length && memcmp(end - length, ending, length) == 0;
 }
 
 /* Some logs write the level as one character: after the time (Redis, etcd 3.3), as the value of "s"
@@ -52,7 +52,7 @@ static bool is_short_level(const char *line, const char *at, size_t length)
     return length == 1
            && ((at - line >= 2 && at[-1] == ' '
                 && (isdigit((unsigned char) at[-2]) || at[-2] == 'Z'))
-               || follows(line, at, "\"s\":\""));
+               || span_ends_with(line, at, "\"s\":\""));
 }
 
 static enum level level_of(const char *line, const char *at, size_t length)

@@ -13,5 +13,6 @@ struct level_memory {
 
 /* The first word near the beginning that names a level decides. A NUL follows the line. */
 bool level_warns(struct level_memory *memory, struct span line);
+bool span_ends_with(const char *begin, const char *end, const char *ending);
 
 #endif

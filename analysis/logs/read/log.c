@@ -30,13 +30,7 @@ void listing_add(struct listing *l, const char *name, unsigned most)
 const struct log_event *log_seek(const struct log_events *log, sim_ns at)
 {
     const struct log_event *low = log->events, *high = log->events_end;
-    while (low < high) {
-        const struct log_event *middle = low + (high - low) / 2;
-        if (middle->at < at)
-            low = middle + 1;
-        else
-            high = middle;
-    }
+    BISECT(low, high, middle->at < at);
     return low;
 }
 

@@ -31,6 +31,17 @@ bool log_refuse_empty(const struct log_events *log); /* says which log to bring 
 #define ENDING_KIND(id, key, traits, says) | (uint64_t) !!((traits) &TRAIT_ENDS) << LINE_##id % 64
 #define ENDING_KINDS (0 LINE_KINDS(ENDING_KIND))
 
+/* Binary search. `is_before` is an expression of the variable `middle`. Moves `low` to the first
+ * place for which it is false, or else to `high`. */
+#define BISECT(low, high, is_before)                                                               \
+    while ((low) < (high)) {                                                                       \
+        __typeof__(low) middle = (low) + ((high) - (low)) / 2;                                     \
+        if (is_before)                                                                             \
+            (low) = middle + 1;                                                                    \
+        else                                                                                       \
+            (high) = middle;                                                                       \
+    }
+
 /* Of two instants. The first one can be TIME_NONE, and then does not count. */
 static inline sim_ns earlier(sim_ns a, sim_ns b)
 {

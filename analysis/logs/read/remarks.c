@@ -6,7 +6,7 @@
 #include "analysis/base/array.h"
 #include "scenarios/language/text/characters.h"
 
-#define SHAPE_LETTERS 60u
+#define SHAPE_LETTERS 160u            /* the names of a thread and a class alone can take 100 */
 #define UNKNOWN_MAX (REMARKS_MAX / 4) /* of each of the two counts */
 #define ERROR_GAP (120 * SECOND)      /* a longer silence ends a series of errors */
 #define LINE_GAP (30 * SECOND)        /* or of other lines */
@@ -197,6 +197,7 @@ bool remarks_add(struct log_remarks *r, struct patterns *p, const struct remarke
                            .line = line->line,
                            .stretch = line->stretch,
                            .count = 1,
+                           .shape = line->kind,
                            .pattern = line->pattern,
                            .label = line->label,
                            .only_quoted = is_unknown && (!line->warns || line->is_event)};

@@ -53,9 +53,9 @@ struct log_remark {
 #define REMARK_CONTEXT_MAX 1024u
 
 struct log_remarks {
-    struct log_remark *list;      /* owned */
-    const struct log_remark *end; /* log_prepare() sets it */
-    uint32_t count, counts[2];    /* all; those without a pattern, by `only_quoted` */
+    struct log_remark *list;         /* owned */
+    const struct log_remark *end;    /* log_prepare() sets it */
+    uint32_t count, counts[2];       /* all; those without a pattern, by `only_quoted` */
     uint32_t signs[LOG_SYSTEMS_MAX]; /* lines that look like those of each system */
 
     /* The state of reading. */
@@ -72,6 +72,7 @@ struct remarked_line {
     sim_ns at;
     uint32_t file, line, stretch;
     uint16_t pattern, label;
+    uint8_t kind;              /* of its last event; lines of different kinds are never merged */
     enum remark_weight weight; /* of its events, or of its action */
     bool warns;
     bool is_event;  /* it also matches a pattern about elections */

@@ -7,7 +7,6 @@
 #include <strings.h>
 #include <time.h>
 
-#define ONE_DAY (86400 * SECOND)
 #define QUARTER (900 * SECOND) /* all zones differ by quarters of an hour */
 
 /* Y, M, D: digits. b: the name of a month. d: a day of one or two digits. c: the time of day.
@@ -169,7 +168,7 @@ static const char *read_unix(const char *text, struct stamp *s)
     const sim_ns instant = llround(seconds * 1e6) * 1000;
     const struct tm date = date_of(instant);
     *s = (struct stamp){
-        date.tm_year + 1900, date.tm_mon + 1, date.tm_mday, instant % ONE_DAY, 0, true, true};
+        date.tm_year + 1900, date.tm_mon + 1, date.tm_mday, instant % DAY, 0, true, true};
     return end;
 }
 
@@ -288,7 +287,7 @@ static sim_ns local_instant(const struct stamp *s, int year)
 {
     const int y = year - (s->month <= 2), month = (s->month + 9) % 12;
     const int days = y * 365 + y / 4 - y / 100 + y / 400 + (153 * month + 2) / 5 + s->day - 719469;
-    return days * ONE_DAY + s->clock;
+    return days * DAY + s->clock;
 }
 
 static sim_ns last_before(const struct stamp *s, sim_ns limit)
@@ -323,7 +322,7 @@ static void guess_change(struct calendar *c, sim_ns local)
 
 static void find_offset(struct calendar *c, sim_ns local)
 {
-    const sim_ns before = offset_at(local - ONE_DAY), after = offset_at(local + ONE_DAY);
+    const sim_ns before = offset_at(local - DAY), after = offset_at(local + DAY);
     const bool is_before = offset_at(local - before) == before;
     const bool is_after = offset_at(local - after) == after;
     c->offset = (int) ((is_before || !is_after ? before : after) / SECOND);
@@ -373,17 +372,17 @@ sim_ns calendar_instant(struct calendar *c, struct stamp own, struct stamp wrapp
         c->last = local_instant(&wrapper, wrapper.year) - wrapper.offset * SECOND;
     const sim_ns near = c->last;
     const sim_ns local = s->year != 0   ? local_instant(s, s->year)
-                         : near != 0    ? last_before(s, near + 183 * ONE_DAY)
+                         : near != 0    ? last_before(s, near + 183 * DAY)
                          : c->year != 0 ? local_instant(s, c->year)
-                                        : last_before(s, c->written + 2 * ONE_DAY);
+                                        : last_before(s, c->written + 2 * DAY);
     if (s->year != 0 || near != 0 || c->year != 0)
         c->last = local;
     *lacks = (uint8_t) ((s->year == 0 && wrapper.year == 0 ? STAMP_NO_YEAR : 0)
                         | (s->has_fraction ? 0 : STAMP_WHOLE_SECONDS));
     if (s->has_zone)
         return local - s->offset * SECOND;
-    if (wrapper.has_zone && llabs(local - near) < ONE_DAY) /* the wrapper shows the line's zone */
-        return local + (near - local + ONE_DAY + QUARTER / 2) / QUARTER * QUARTER - ONE_DAY;
+    if (wrapper.has_zone && llabs(local - near) < DAY) /* the wrapper shows the line's zone */
+        return local + (near - local + DAY + QUARTER / 2) / QUARTER * QUARTER - DAY;
     *lacks |= STAMP_NO_ZONE;
     return local - zone_offset(c, local);
 }
@@ -406,7 +405,7 @@ sim_ns stamp_length(const char *text, size_t length)
         sum += number * units[i].ns;
         text = unit + strlen(units[i].name);
     }
-    return sum < (double) ONE_DAY ? (sim_ns) sum : ONE_DAY;
+    return sum < (double) DAY ? (sim_ns) sum : DAY;
 }
 
 const char *stamp_write(char text[STAMP_TEXT_MAX], sim_ns instant)

@@ -4,6 +4,7 @@
 #include <stdio.h>
 #include <string.h>
 
+#include "analysis/logs/read/level.h"
 #include "analysis/logs/read/record.h"
 
 #define WRAPPERS_MAX 4
@@ -139,12 +140,6 @@ static bool is_level(const char *word, size_t length)
     return false;
 }
 
-static bool ends_with(const char *begin, const char *end, const char *ending)
-{
-    const size_t length = strlen(ending);
-    return (size_t) (end - begin) >= length && memcmp(end - length, ending, length) == 0;
-}
-
 /* "host program[12]: ", or "program[12]: " */
 static const char *skip_host(const char *at, struct wrapped *w)
 {
@@ -158,7 +153,7 @@ static const char *skip_host(const char *at, struct wrapped *w)
     const char *program = at + length + 1, *end = program + strcspn(program, " ");
     if (word_length(program) == 0 || end[-1] != ':' || is_level(program, word_length(program)))
         return NULL;
-    if (ends_with(program, end, "Exception:") || ends_with(program, end, "Error:"))
+    if (span_ends_with(program, end, "Exception:") || span_ends_with(program, end, "Error:"))
         return NULL; /* the first line of a stack trace */
     w->label = (struct span){at, length};
     return end;
@@ -228,7 +223,7 @@ static const char *skip_writer(const char *at, struct wrapped *w, bool has_strea
 /* `aws logs tail` writes 2026-03-02T10:00:00.100000+00:00. Go and Java would write Z. */
 static bool is_time_of_aws(const char *begin, const char *end)
 {
-    return end - begin == 32 && begin[10] == 'T' && ends_with(begin, end, "+00:00");
+    return end - begin == 32 && begin[10] == 'T' && span_ends_with(begin, end, "+00:00");
 }
 
 /* A time, and then the writer, or a message with a time of its own. */

@@ -71,6 +71,7 @@ static bool request(struct leadership *c)
      * later, the request has failed, unless the leader obeyed it. */
     const sim_ns wait = c->timeout != NULL ? c->timeout->at - e->at : 0;
     const bool has_failed = wait > MOMENT && !change_ended_before(c, e->at + AFTERMATH);
+    c->forced = wait < -MOMENT ? e : NULL;
     return wait >= -MOMENT && !has_failed && conclude(c, LOG_CAUSE_TRANSFER, LOGGED, e);
 }
 

@@ -336,10 +336,8 @@ static void placeholder(struct walk *w, const struct log_event *e)
     const struct leadership *now = w->now;
     if (!is_of(now, e->peer) || now->old != NULL || now->shown->kind != LINE_TIMES_OUT)
         return;
-    if (w->states[e->who].followed != e->peer && outage_last_sign(now, e->at) == TIME_NONE) {
-        w->story->placeholder = e;
+    if (w->states[e->who].followed != e->peer && outage_last_sign(now, e->at) == TIME_NONE)
         take_back(w);
-    }
 }
 
 /* ---- All lines ------------------------------------------------------------------------------- */
@@ -438,7 +436,9 @@ bool leaderships_find(struct story *s)
         take_event(&w, e);
     bool logs_show_terms = false; /* if they do not, the last winner may have found followers */
     for (const struct leadership *c = s->leaderships; c < s->ending; c++) {
-        const bool is_unconfirmed = is_provisional(c) && (c + 1 < s->ending || logs_show_terms);
+        const bool may_yet_fail = log->logs <= 1 && log->end - c->at < log->system->patience;
+        const bool is_unconfirmed
+            = is_provisional(c) && (c + 1 < s->ending || logs_show_terms || may_yet_fail);
         logs_show_terms |= c->exact && c->term != NO_TERM;
         if (!event_is(c->end, KIND(FAILS)) && !is_unconfirmed)
             *kept++ = *c;

@@ -17,7 +17,8 @@ struct inquiry {
     bool is_long;      /* longer than a failover */
 };
 
-bool is_failed_call(const struct pattern *error)
+/* Whether the error tells only that a member was not reached. */
+static bool is_failed_call(const struct pattern *error)
 {
     return error->mistake == MISTAKE_NAME || error->mistake == MISTAKE_UNREACHABLE;
 }

@@ -25,8 +25,8 @@ void story_choose_quotes(struct story *s);
 void story_add_period(struct story *s, struct period p);
 /* Adds a line, unless it is NULL, or the evidence has it or is full. */
 void cite(struct evidence *evidence, const struct log_event *e);
-/* Whether the error tells only that a member was not reached. */
-bool is_failed_call(const struct pattern *error);
+/* The time of the member's last line between these times, known or not; or TIME_NONE. */
+sim_ns last_line_in(const struct log_events *log, name_id who, sim_ns from, sim_ns to);
 
 /* As log_first() and log_last(), for lines about the old leader of a change. */
 #define FIRST(c, kinds, who, from, to) log_first((c)->log, kinds, who, (c)->predecessor, from, to)

@@ -116,6 +116,14 @@ static int by_begin(const void *left, const void *right)
            - (a->evidence.list[0] < b->evidence.list[0]);
 }
 
+/* A few lines of one member show a leader only until they last name it before a timeout. */
+static const struct log_event *last_naming(const struct story *s, const struct leadership *c,
+                                           sim_ns from, sim_ns to)
+{
+    const struct log_event *miss = log_first(s->log, KIND(TIMES_OUT), ANYONE, 0, from, to);
+    return log_last(s->log, JOINING_KINDS, ANYONE, c->member, from + 1, miss ? miss->at : to);
+}
+
 /* Fills the time from `now` to `to` with the leaderships from *c on. */
 static void fill(struct story *s, const struct leadership **c, sim_ns now, sim_ns to)
 {
@@ -123,11 +131,8 @@ static void fill(struct story *s, const struct leadership **c, sim_ns now, sim_n
         while (*c + 1 < s->ending && (*c)[1].at <= now)
             ++*c;
         sim_ns end = *c + 1 < s->ending ? earlier((*c)[1].at, to) : to;
-        /* A few lines of one member show a leader only until they last name it. */
         const bool is_scarce = s->log->logs <= 1 && story_is_short(s);
-        const struct log_event *sign
-            = is_scarce ? log_last(s->log, JOINING_KINDS, ANYONE, (*c)->member, now + 1, end)
-                        : NULL;
+        const struct log_event *sign = is_scarce ? last_naming(s, *c, now, end) : NULL;
         end = sign != NULL ? sign->at : end;
         story_add_period(s,
                          (struct period){is_scarce && sign == NULL ? PERIOD_UNKNOWN : PERIOD_LEADER,

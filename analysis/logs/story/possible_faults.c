@@ -58,6 +58,16 @@ void change_find_failures(struct leadership *c)
     c->failing_to = to;
 }
 
+sim_ns last_line_in(const struct log_events *log, name_id who, sim_ns from, sim_ns to)
+{
+    const struct log_event *e = log_last(log, UINT64_MAX, who, 0, from, to);
+    sim_ns last = e != NULL ? e->at : TIME_NONE;
+    for (const struct log_remark *m = log->remarks.list; m < log->remarks.end; m++)
+        if (m->who == who && m->first > from && m->first < to)
+            last = later(last, m->last < to ? m->last : m->first);
+    return last;
+}
+
 /* Whether the old leader logged something while a follower already waited for it in vain. */
 static bool ran_during_timeout(const struct story *s, const struct leadership *c)
 {
@@ -65,10 +75,7 @@ static bool ran_during_timeout(const struct story *s, const struct leadership *c
         return false;
     const sim_ns margin = LINE_DELAY + log_blur(s->log), to = c->timeout->at - margin;
     const sim_ns from = c->timeout->at - timing_at(s, c->timeout->who, c->predecessor, to).least;
-    for (const struct log_remark *m = s->log->remarks.list; m < s->log->remarks.end; m++)
-        if (m->who == c->predecessor && m->first > from + margin && m->first < to)
-            return true;
-    return log_first(s->log, UINT64_MAX, c->predecessor, 0, from + margin, to) != NULL;
+    return last_line_in(s->log, c->predecessor, from + margin, to) != TIME_NONE;
 }
 
 static bool is_store_away(const struct story *s, const struct leadership *c)

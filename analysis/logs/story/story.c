@@ -12,13 +12,7 @@ const char *const log_causes[LOG_CAUSE_COUNT] = {LOG_CAUSES(LOG_CAUSE_NAME)};
 const struct leadership *story_leadership_at(const struct story *s, sim_ns at)
 {
     const struct leadership *low = s->leaderships, *high = s->ending;
-    while (low < high) {
-        const struct leadership *middle = low + (high - low) / 2;
-        if (middle->at <= at)
-            low = middle + 1;
-        else
-            high = middle;
-    }
+    BISECT(low, high, middle->at <= at);
     return low > s->leaderships ? low - 1 : NULL;
 }
 

@@ -77,6 +77,7 @@ struct leadership {
     struct evidence evidence;
     const struct log_event *decisive;  /* the most important line of the evidence */
     const struct log_event *challenge; /* the last candidacy before a higher term deposed it */
+    const struct log_event *forced;    /* a request for a failover, after the leader was lost */
     const struct log_event *stall;     /* the old leader's line that measures its stall */
     /* From the old leader's history: it was down, or it was unreachable although it ran. */
     const struct member_span *down, *cut;
@@ -161,7 +162,6 @@ struct story {
     bool partial;          /* the logs of some members are missing */
     bool clocks_differ;    /* by so much that the order of lines means nothing */
     const struct log_event *early, *late; /* `early` must come after `late`; or NULL */
-    const struct log_event *placeholder;  /* see that rule; or NULL */
     sim_ns leaderless_since; /* the begin of the last period, or the later loss of a follower */
     uint32_t changes, restarts;
     uint32_t untimed; /* changes whose outage is unknown, and so is not in the total */

@@ -146,8 +146,14 @@ static void add_wait(struct waits *w, const struct leadership *c, sim_ns blur)
         return;
     const sim_ns wait = timeout->at - closing->at;
     w->after_end = earlier(w->after_end, wait + blur);
-    if (closing->kind == LINE_CLOSED)
-        w->longest_after_end = later(w->longest_after_end, wait - blur);
+    /* A paused member times out late. So its wait is a lower bound only up to its last line before
+     * the timeout, unless most voters waited at least as long. */
+    const sim_ns ran_until
+        = c->majority_lost != TIME_NONE
+              ? timeout->at
+              : last_line_in(c->log, timeout->who, closing->at, timeout->at - LINE_DELAY - blur);
+    if (closing->kind == LINE_CLOSED && ran_until != TIME_NONE)
+        w->longest_after_end = later(w->longest_after_end, ran_until - closing->at - blur);
     w->sum += (double) wait;
     w->count++;
 }
@@ -188,14 +194,8 @@ static void fitted_timeout(struct timing *t, struct settings *all)
 /* The member's value at that time; NULL if it is not known. */
 static const char *value_at(const struct story *s, const struct known *k, name_id member, sim_ns at)
 {
-    uint32_t after = 0;
-    for (uint32_t high = k->logged_count; after < high;) {
-        const uint32_t middle = after + (high - after) / 2;
-        if (k->logged[middle]->at <= at)
-            after = middle + 1;
-        else
-            high = middle;
-    }
+    uint32_t after = 0, high = k->logged_count;
+    BISECT(after, high, k->logged[middle]->at <= at);
     for (uint32_t i = after; i-- > 0 && after - i <= LINES_NEARBY;)
         if (k->logged[i]->who == member)
             return s->log->names[k->logged[i]->parts[PART_VALUE]];

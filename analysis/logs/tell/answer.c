@@ -111,10 +111,12 @@ static void say_changes(struct sentence *t, const struct story *s)
 {
     uint32_t counts[LOG_CAUSE_COUNT] = {0};
     name_id leaders[LOG_CAUSE_COUNT] = {0};
+    const struct leadership *forced = NULL;
     for (const struct leadership *c = s->leaderships; c < s->ending + s->ends_in_change; c++)
         if (story_is_change(c) && !story_is_restart(c)) {
             const bool is_same = counts[c->cause]++ == 0 || leaders[c->cause] == c->predecessor;
             leaders[c->cause] = is_same ? c->predecessor : 0;
+            forced = c->forced != NULL ? c : forced;
         }
     say(t, s, "%s%s of leader%s%s", s->partial ? "At least " : "",
         phrase_counted(s->changes, "change").text, span_of(s).text, s->changes == 1 ? ": " : ".");
@@ -128,6 +130,9 @@ static void say_changes(struct sentence *t, const struct story *s)
             say(t, s, "Each time, ");
         add_cause(t, s, cause, leaders[cause]);
     }
+    if (forced != NULL)
+        say(t, s, "The failover at %s came only after an explicit request (%s).",
+            words_second(s, forced->at).text, words_place(s, forced->forced).text);
 }
 
 static void say_ending(struct sentence *t, const struct story *s)

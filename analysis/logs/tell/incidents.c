@@ -70,6 +70,19 @@ static sim_ns stall_end(const struct story *s, const struct leadership *c, bool 
     return c->loss != NULL || c->is_seamless ? later(until, stepped_down) : until;
 }
 
+/* Whether a line shows that the fault was over at about this time. If none does, its length is only
+ * a lower bound. */
+static bool shows_end(const struct story *s, const struct leadership *c, sim_ns until)
+{
+    /* A leader that gives up by itself steps down while the fault goes on. */
+    const bool gave_up = event_is(c->loss, KIND(LOST_QUORUM) | KIND(LOST_LEASE));
+    const uint64_t joins = JOINING_KINDS | KIND(OUTBID) | (gave_up ? 0 : KIND(STEPS_DOWN));
+    const name_id old = c->predecessor, who = c->likeliest == POSSIBLE_STORE ? ANYONE : old;
+    const sim_ns from = later(until - SECOND, c->noticed), to = until + story_long_time(s);
+    return log_first(s->log, joins, who, 0, from, to) != NULL
+           || log_first(s->log, KIND(RETURNS) | KIND(HEARS), ANYONE, old, from, to) != NULL;
+}
+
 static struct incident stall_of(struct incidents *found, const struct story *s,
                                 const struct leadership *c)
 {
@@ -84,6 +97,8 @@ static struct incident stall_of(struct incidents *found, const struct story *s,
     const bool bounded = !lease && c->vacant_late && !c->is_seamless && o->estimate != TIME_NONE;
     const sim_ns noticed = c->vacant != TIME_NONE ? c->vacant : c->noticed;
     const sim_ns until = stall_end(s, c, lease);
+    found->stalls++;
+    found->open_stalls += !shows_end(s, c, until);
     sim_ns begin = bounded ? o->end - o->estimate
                            : noticed - (lease ? found->lease_timeout : found->timeout);
     /* The fault lasted as long as its errors, and at least long enough to lose the lease. */

@@ -31,7 +31,8 @@ struct incidents {
 
     struct incident *list; /* in the order of time */
     uint32_t count, room;
-    unsigned possible, assumed; /* a bit for each fault that some change allows, or has got */
+    unsigned possible, assumed;   /* a bit for each fault that some change allows, or has got */
+    uint32_t stalls, open_stalls; /* behind leader changes; those whose end no line shows */
     bool has_one_way_cut;
 };
 

@@ -41,9 +41,6 @@ static void note_leaders(struct writer *w, const struct story *s)
              s->clocks_differ ? "Clocks or time zones differ, or the cluster was set up anew. So "
                                 "causes and outages stay unknown; read each log alone"
                               : "Lengths can be wrong by as much");
-    if (s->placeholder != NULL)
-        NOTE(NULL, "%s (%s). No line shows that this address led",
-             words_event(s, s->placeholder).text, words_place(s, s->placeholder).text);
     if (gap != NULL)
         NOTE(NULL, "A log can be missing: another member may have led before %s took over (%s)",
              s->members[gap->member].title, words_place(s, gap->shown).text);
@@ -80,8 +77,8 @@ static void note_files(struct writer *w, const struct story *s)
         NOTE("give a file for each member", "Lines of several members are mixed, and some name no "
                                             "writer. Changes and causes can be missing");
     if (absent.count > 0)
-        NOTE(NULL, "No log is known to be that of %s. Changes and causes can be missing",
-             absent.text);
+        NOTE(NULL, "No log is known to be that of %s. Changes and causes can be missing%s",
+             absent.text, log->has_aliases ? ", and one member can appear under two names" : "");
     else if (log->logs == 1)
         NOTE(NULL, "All lines about the election count as those of one member. The logs of the "
                    "other members are missing, so changes and causes can be missing");

@@ -181,6 +181,9 @@ static void write_doubts(FILE *out, const struct writer *w)
     (void) say_findings(&signs, w->story, true);
     if (story_is_short(w->story))
         say(&signs, w->story, "The logs span fewer than %d election timeouts.", STABLE_TIMEOUTS);
+    if (2 * found->open_stalls > found->stalls)
+        say(&signs, w->story, "No line shows when %s ended.",
+            plural(found->stalls, "the fault", "most faults"));
     if (*signs.text != '\0') {
         fputs(",\n  unexplained: ", out);
         yaml_write_text(out, signs.text);

@@ -6,6 +6,7 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/base/observed.h"
+#include "analysis/import/items.h"
 #include "scenarios/language/text/wording.h"
 
 static void append(struct sentence *t, const struct story *s, const char *format, va_list list)
@@ -166,15 +167,6 @@ struct sentence words_place(const struct story *s, const struct log_event *e)
     return words_line(s, s->log->stretches[e->stretch].file, e->line);
 }
 
-/* The end of a path with so many parts. */
-static const char *tail(const char *path, unsigned parts)
-{
-    const char *at = path + strlen(path);
-    while (at > path && (at[-1] != '/' || --parts > 0))
-        at--;
-    return at;
-}
-
 struct story story_with_short_names(const struct story *s)
 {
     struct story copy = *s;
@@ -184,14 +176,10 @@ struct story story_with_short_names(const struct story *s)
         return copy;
     *log = *s->log;
     for (uint32_t i = 0; i < log->file_count; i++) {
-        const char *name = log->files[i].name;
-        unsigned parts = 1;
-        for (uint32_t k = 0; k < log->file_count; k++)
-            while (strcmp(name, log->files[k].name) != 0 && tail(name, parts) != name
-                   && strcmp(tail(name, parts), tail(log->files[k].name, parts)) == 0)
-                parts++;
         files[i] = log->files[i];
-        files[i].name = tail(name, parts);
+        files[i].name = base_name(log->files[i].name);
+        for (uint32_t k = 0; k < log->file_count; k++)
+            files[i].name = path_tell_apart(log->files[i].name, files[i].name, log->files[k].name);
     }
     log->files = files;
     copy.log = log;
@@ -231,8 +219,9 @@ struct sentence words_event(const struct story *s, const struct log_event *e)
     enum line_kind kind = e->kind;
     if (e->peer == e->who && event_is(e, KIND(FOLLOWS) | KIND(LEAVES)))
         kind = kind == LINE_FOLLOWS ? LINE_SERVES : LINE_HAD_LED;
-    struct sentence t
-        = said(s, "%s %s", s->members[e->who].title, about(s, line_kinds[kind].says, e->peer).text);
+    const bool only_won = kind == LINE_LEADS && s->log->winners_can_fail;
+    const char *says = only_won ? "won an election" : line_kinds[kind].says;
+    struct sentence t = said(s, "%s %s", s->members[e->who].title, about(s, says, e->peer).text);
     if (log_pattern(s->log, e)->refusal != REFUSAL_NONE && kind != LINE_TIMES_OUT)
         say_on(&t, s, ": %s", words_refusal(s, e).text);
     if (event_is_stall(e))
