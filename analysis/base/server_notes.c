@@ -9,11 +9,15 @@ const char *const server_note_names[SERVER_NOTE_KINDS + 1]
     = {[SERVER_EXITED] = "exited",       [SERVER_STUCK] = "stuck",
        [SERVER_UNMATCHED] = "unmatched", [SERVER_UNSUPPORTED] = "unsupported",
        [SERVER_POLLED] = "polled",       [SERVER_MISSPELLED] = "misspelled",
-       [SERVER_GARBLED] = "garbled"};
+       [SERVER_GARBLED] = "garbled",     [SERVER_SETUP_FAILED] = "setup"};
 
 static const struct {
     const char *fact, *advice;
 } words[SERVER_NOTE_KINDS] = {
+    [SERVER_SETUP_FAILED]
+    = {"The command `setup` never succeeded",
+       "So the cluster may never have been ready, and a client did not start. "
+       "`run --trace -` shows each attempt."},
     [SERVER_EXITED] = {"A server ended by itself", "If this exit is normal, add a pattern for one "
                                                    "of its last lines to `expected_exits`."},
     [SERVER_STUCK] = {"A server did not answer",
@@ -85,7 +89,7 @@ void server_tally_write(FILE *out, const struct server_tally *t, uint64_t runs)
             fprintf(out, ". With seed %" PRIu64 ", %s", e->seed, e->text);
         else
             fprintf(out, ": %s", e->text);
-        if (*e->last_line != '\0')
+        if (*e->last_line != '\0' && kind != SERVER_UNMATCHED)
             fprintf(out, ", after the line `%s`", e->last_line);
         fprintf(out, ". %s\n", words[kind].advice);
     }
@@ -123,10 +127,15 @@ bool server_notes_write(FILE *out, const struct server_notes *notes)
         fprintf(out, "%s: %s.", words[kind].fact, n->text);
         if (n->count > 1)
             fprintf(out, " %s followed.", phrase_counted(n->count - 1, "more exit").text);
-        fputs(*n->lines == '\0' ? " " : " Its last lines were:\n", out);
+        if (*n->lines == '\0')
+            fputc(' ', out);
+        else
+            fputs(kind == SERVER_UNMATCHED ? " The last lines of n1 were:\n"
+                                           : " Its last lines were:\n",
+                  out);
         for (const char *at = n->lines; *at != '\0'; at += strcspn(at, "\n") + 1)
             fprintf(out, "  | %.*s\n", (int) strcspn(at, "\n"), at);
-        fprintf(out, "%s\n", words[kind].advice);
+        fprintf(out, "%s\n%s", words[kind].advice, any ? "" : notes->causes);
         any = true;
     }
     return any;

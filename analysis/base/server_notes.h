@@ -9,13 +9,14 @@
 #include "analysis/base/json.h"
 
 enum server_note_kind {
-    SERVER_EXITED,      /* by itself, and its file does not expect that */
-    SERVER_STUCK,       /* it did not answer within --program-timeout */
-    SERVER_UNMATCHED,   /* no line matched a pattern `leads` */
-    SERVER_UNSUPPORTED, /* it needed what Conclave or its host cannot provide */
-    SERVER_POLLED,      /* the kernel added a notable time for a thread that never waited */
-    SERVER_MISSPELLED,  /* a pattern matched no line, but resembles one that no pattern matched */
-    SERVER_GARBLED,     /* the client printed a value that it found in the wrong form */
+    SERVER_SETUP_FAILED, /* the command `setup` never succeeded */
+    SERVER_EXITED,       /* by itself, and its file does not expect that */
+    SERVER_STUCK,        /* it did not answer within --program-timeout */
+    SERVER_UNMATCHED,    /* no line matched a pattern `leads` */
+    SERVER_UNSUPPORTED,  /* it needed what Conclave or its host cannot provide */
+    SERVER_POLLED,       /* the kernel added a notable time for a thread that never waited */
+    SERVER_MISSPELLED,   /* a pattern matched no line, but resembles one that no pattern matched */
+    SERVER_GARBLED,      /* the client printed a value that it found in the wrong form */
     SERVER_NOTE_KINDS
 };
 extern const char *const server_note_names[SERVER_NOTE_KINDS + 1];
@@ -27,13 +28,15 @@ extern const char *const server_note_names[SERVER_NOTE_KINDS + 1];
 struct server_note {
     uint32_t count;              /* of all occurrences; 0: the rest is empty */
     char text[SERVER_LINE_SIZE]; /* a clause: "n2 exited with status 1 at 11 s" */
-    char lines[SERVER_LAST_LINES * SERVER_LINE_SIZE]; /* before an exit, each with its newline */
+    char lines[SERVER_LAST_LINES * SERVER_LINE_SIZE]; /* the last ones, each with its newline */
 };
 
 #define SERVER_UNUSED_MAX 16u
+#define SERVER_CAUSES_SIZE 4096u
 
 struct server_notes {
     struct server_note of[SERVER_NOTE_KINDS];
+    char causes[SERVER_CAUSES_SIZE]; /* lines that may explain the first note; or "" */
     /* The first patterns of the server file that matched no line. That is no mishap, because their
      * events need not happen in every run. The texts stay until the process ends. */
     struct unused_pattern {

@@ -15,7 +15,7 @@ const struct command list_command = {
     .about = "list the systems, algorithms, faults, metrics and more",
     .details
     = "WHAT is systems, algorithms, techniques, faults, steps, distributions, metrics, plots, "
-      "scenarios or topics.",
+      "scenarios, servers or topics.",
     .example = "conclave list algorithms",
     .options = OPTIONS(TAKES(option_json), TAKES_PLUGINS),
     .run = run,

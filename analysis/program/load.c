@@ -21,8 +21,7 @@ static struct program *programs; /* they stay, because the catalog points into t
 
 static const char *const beside[] = {"/../analysis/program/", "/../share/conclave/program/", NULL};
 
-/* The folder of the library for a language; or NULL. */
-static const char *find_library(struct arena *arena, const char *language)
+const char *program_find_library(struct arena *arena, const char *language)
 {
     char *folder = program_folder();
     const char *found = NULL;
@@ -49,7 +48,7 @@ static const char *where_libraries_are_missing(struct arena *arena)
 bool program_print_go_module(struct failure *failure)
 {
     struct arena arena = {0};
-    const char *path = find_library(&arena, "go");
+    const char *path = program_find_library(&arena, "go");
     char *plain = path != NULL ? realpath(path, NULL) : NULL;
     const char *missing = where_libraries_are_missing(&arena);
     const bool good
@@ -65,7 +64,7 @@ bool program_print_go_module(struct failure *failure)
 static bool offer_library(const char *variable, const char *language)
 {
     struct arena arena = {0};
-    const char *before = getenv(variable), *path = find_library(&arena, language);
+    const char *before = getenv(variable), *path = program_find_library(&arena, language);
     if (path != NULL && before != NULL && *before != '\0')
         path = builder_format(&arena, "%s:%s", before, path);
     const bool good = !arena.failed && (path == NULL || setenv(variable, path, 1) == 0);
@@ -105,6 +104,8 @@ static void digest_program(const struct program *p, char text[DIGEST_TEXT_SIZE])
             digest_file(&digest, p->server->services.path);
         if (p->server->client.path != NULL)
             digest_file(&digest, p->server->client.path);
+        if (p->server->setup.path != NULL)
+            digest_file(&digest, p->server->setup.path);
         for (uint32_t i = 0; i < p->server->override_count; i++)
             digest_file(&digest, p->server->overrides[i].part.path);
         digest_add(&digest, p->server->source.text, p->server->source.length);
@@ -142,7 +143,7 @@ static void explain(const struct program *p, const struct child *c, const struct
         out);
     if (has_printed_first_line(c))
         fputs("\n  It seems to answer on standard output. If so, end the command with `>&3`.", out);
-    if (find_library(&arena, "python") == NULL)
+    if (program_find_library(&arena, "python") == NULL)
         fprintf(out, "\n  %s.", where_libraries_are_missing(&arena));
     const char *text = builder_close(&b);
     if (arena_check(&arena, failure))

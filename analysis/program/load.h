@@ -22,4 +22,8 @@ const char *program_only_name(void);
  * worse one if a program was not deterministic, or a run was unsupported. */
 enum exit_status programs_end(enum exit_status status);
 
+struct arena;
+/* The installed folder of the library for a language, or that of the `servers`; or NULL. */
+const char *program_find_library(struct arena *arena, const char *language);
+
 #endif

@@ -8,6 +8,7 @@
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
 #include "analysis/plot/plot.h"
+#include "analysis/program/server_file/shipped.h"
 #include "analysis/reference/measured.h"
 #include "analysis/reference/shipped_runs.h"
 #include "analysis/reference/systems.h"
@@ -270,6 +271,27 @@ static void list_scenarios(struct listing *l)
     free(folder);
 }
 
+static void list_servers(struct listing *l)
+{
+    struct arena arena = {0};
+    struct shipped_server *all;
+    const size_t count = shipped_servers(&arena, &all);
+    for (size_t i = 0; i < count; i++, l->count++) {
+        if (l->json == NULL) {
+            text_printf("  %-23s%s\n%25s%s\n", all[i].name, all[i].about, "", all[i].install);
+            continue;
+        }
+        json_begin(l->json, NULL, '{');
+        json_text(l->json, "name", all[i].name);
+        json_text(l->json, "about", all[i].about);
+        json_text(l->json, "install", all[i].install);
+        json_end(l->json, '}');
+    }
+    if (l->json == NULL && count > 0)
+        text_line("  To change one, copy it from share/conclave/program/servers.");
+    arena_free(&arena);
+}
+
 static void list_system(void *listing, const char *name, const char *about)
 {
     entry(listing, name, "", about);
@@ -299,6 +321,7 @@ static const struct category {
     {"metrics", "Metrics, for `expect:` and --for", list_metrics},
     {"plots", "Plots, for `conclave plot DB --kind`", list_plots},
     {"scenarios", "Shipped scenarios: conclave run NAME", list_scenarios},
+    {"servers", "Shipped server files, and what they need: --program NAME.yaml", list_servers},
     {"topics", "Topics: the scenario language and more, for `conclave describe`", list_topics},
 };
 
@@ -332,7 +355,7 @@ static enum exit_status unknown(const char *name)
     return cli_fail(
         EXIT_USAGE,
         "unknown list `%s`%s%s%s; the lists are systems, algorithms, techniques, faults, "
-        "distributions, metrics, plots, scenarios and topics",
+        "distributions, metrics, plots, scenarios, servers and topics",
         name, near == NULL ? "" : "; did you mean `", near == NULL ? "" : near,
         near == NULL ? "" : "`?");
 }

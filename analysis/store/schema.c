@@ -201,11 +201,11 @@ static const struct schema_column regional_leader_columns[] = {
 static const struct schema_column server_note_columns[] = {
     RUN_ID,
     {"kind", COLUMN_TEXT,
-     .about = "exited, stuck, unmatched, unsupported, polled, misspelled or garbled",
+     .about = "setup, exited, stuck, unmatched, unsupported, polled, misspelled or garbled",
      .required = true},
     {"count", COLUMN_INTEGER, .about = "how often it happened"},
     {"text", COLUMN_TEXT, .about = "the first time, in words"},
-    {"lines", COLUMN_TEXT, .about = "the last lines before that exit"},
+    {"lines", COLUMN_TEXT, .about = "the last lines of that program"},
 };
 
 static const struct schema_column storm_columns[] = {

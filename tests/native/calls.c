@@ -22,6 +22,7 @@
 #include <sys/mman.h>
 #include <sys/prctl.h>
 #include <sys/resource.h>
+#include <sys/shm.h>
 #include <sys/stat.h>
 #include <sys/syscall.h>
 #include <sys/time.h>
@@ -367,6 +368,42 @@ static void processes(void)
     SEE(waitpid(child, &status, 0) == child), SEE(status);
 }
 
+static void named_pipes(void)
+{
+    CALL(mknod, "fifo", S_IFIFO | 0600, 0), CALL(mknodat, HERE, "fifo", S_IFIFO | 0600, 0);
+    CALL(open, "fifo", O_WRONLY | O_NONBLOCK), CALL(open, "fifo", O_CREAT | O_EXCL, 0600);
+    const int in = open("fifo", O_RDONLY | O_NONBLOCK);
+    READY(in), CALL(read, in, text, 9), CALL(lseek, in, 0, SEEK_SET);
+    const int out = open("fifo", O_WRONLY), both = open("fifo", O_RDWR | O_NONBLOCK);
+    CALL(read, in, text, 9), CALL(write, out, "ab", 2), CALL(write, both, "cd", 2);
+    READY(both), TEXT(read(in, text, 3)), TEXT(read(both, text, 3));
+    CALL(write, both, text, sizeof text), READY(out), CALL(fstat, in, &facts);
+    SEE(S_ISFIFO(facts.st_mode)), close(both), close(in), CALL(write, out, "e", 1), READY(out);
+    close(out);
+    const pid_t child = fork();
+    if (child == 0)
+        _exit(write(open("fifo", O_WRONLY), "new", 3) != 3);
+    const int waited = open("fifo", O_RDONLY);
+    SEE(waitpid(child, NULL, 0) == child), TEXT(read(waited, text, 9)), READY(waited);
+    CALL(read, waited, text, 9), close(waited), CALL(unlink, "fifo");
+}
+
+static void shared_memory(void)
+{
+    struct shmid_ds segment;
+    CALL(shmget, IPC_PRIVATE, 0, 0600);
+    const int id = shmget(IPC_PRIVATE, 5000, 0600);
+    char *bytes = shmat(id, NULL, 0);
+    CALL(mincore, bytes, 1, text), CALL(shmat, -1, NULL, 0);
+    const pid_t child = fork();
+    if (child == 0)
+        _exit(shmctl(id, IPC_STAT, &segment) + (bytes[4999] = (char) segment.shm_nattch));
+    SEE(waitpid(child, NULL, 0) == child), SEE(bytes[4999]), CALL(shmctl, id, IPC_RMID, NULL);
+    CALL(shmctl, id, IPC_STAT, &segment), SEE(segment.shm_nattch), SEE(segment.shm_segsz);
+    CALL(shmdt, bytes), CALL(shmdt, bytes), CALL(shmctl, id, IPC_STAT, &segment);
+    CALL(mincore, bytes, 1, text);
+}
+
 static void machine(void)
 {
     struct timespec before, after;
@@ -385,6 +422,7 @@ static void machine(void)
     CALL(setuid, CALL(getuid, 0)), CALL(setgid, CALL(getgid, 0)), CALL(geteuid, 0);
     CALL(getegid, 0), CALL(setresuid, -1, -1, -1), CALL(setresgid, -1, -1, -1);
     CALL(getresuid, any, any, any), CALL(getresgid, any, any, any), CALL(getgroups, 0, NULL);
+    CALL(setreuid, -1, -1), CALL(setregid, -1, -1);
 }
 
 int main(void)
@@ -393,7 +431,7 @@ int main(void)
     (void) signal(SIGPIPE, SIG_IGN);
     (void) syscall(SYS_close_range, 3, ~0u, 0);
     machine(), paths(), files(), pipes_and_counters(), polling(), tcp(), udp(), unix_sockets();
-    signals(), threads(), processes(), timers();
+    signals(), threads(), processes(), timers(), named_pipes(), shared_memory();
     CALL(setpriority, PRIO_PROCESS, 0, 19), CALL(getpriority, PRIO_PROCESS, 0);
     puts("= the end");
     return 0;

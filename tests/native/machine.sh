@@ -10,13 +10,13 @@ three=(--set cluster.nodes=3)
 cat >odd.c <<'EOF'
 #include <pthread.h>
 #include <stdio.h>
-#include <sys/shm.h>
+#include <sys/syscall.h>
 #include <unistd.h>
 static void *spin(void *flag) { while (!*(volatile char *) flag) continue; return flag; }
 int main(int count, char **words)
 {
     pthread_t thread;
-    if (count == 1) return shmget(IPC_PRIVATE, 0, 0);
+    if (count == 1) return syscall(SYS_vmsplice, 1, 0, 0, 0);
     printf("I lead\n");
     if (*words[1] == 's') pthread_create(&thread, NULL, spin, "");
     return pause();
@@ -36,7 +36,7 @@ tries 3
 says 'foreign is not built for x86-64'
 serves ./static
 tries 3
-says 'the system call shmget (29) is not simulated'
+says 'the system call vmsplice (278) is not simulated'
 serves './odd spins'
 ends_with 1 run one.yaml --program trial.yaml --program-timeout 1s
 says 'thread 2 (odd) of' 'spins in'

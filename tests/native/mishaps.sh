@@ -59,12 +59,12 @@ begins_with 'A server did not answer'
 says 'ended early: program_timeout' 'spins in' '__libc_start_main' && omits legal_calls 'max-events'
 
 # ---- A gap of Conclave is no fault of the server ----
-runs_script 'echo I lead; sleep 1; [ $(($$ % 2)) = 0 ] || mkfifo pipe; sleep 99'
+runs_script 'echo I lead; sleep 1; [ $(($$ % 2)) = 0 ] || kill -STOP $$; sleep 99'
 ends_with 3 sweep "${trial[@]}" --seeds 1..6 --db gaps.db
-matches 'Conclave could not simulate a server in [1-5] of 6 runs' && says 'mknodat (259) is not simulated' && omits 'max-events' legal_calls
+matches 'Conclave could not simulate a server in [1-5] of 6 runs' && says 'stopping a process is not simulated' && omits 'max-events' legal_calls
 [ "$(sqlite3 gaps.db 'SELECT DISTINCT outcome FROM run ORDER BY 1; SELECT count(*) FROM violation' | paste -sd' ')" = 'completed unsupported 0' ] \
     || fail 'the database has other outcomes'
-runs_script 'echo I lead; sleep 1; mkfifo pipe'
+runs_script 'echo I lead; sleep 1; kill -STOP $$'
 ends_with 3 run "${trial[@]}" && begins_with 'Conclave could not simulate a server: on n1 at 1.'
 ends_with 3 hunt "${trial[@]}" --for 'availability > 0%' --seeds 1..2 --json && is matched 0
 runs_script 'echo I lead; sleep 1; head -c 2000000 /dev/zero >big; sleep 99'

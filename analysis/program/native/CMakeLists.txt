@@ -32,7 +32,7 @@ add_library(conclave_native MODULE preload.c $<TARGET_OBJECTS:conclave_kernel>)
 target_link_options(conclave_native PRIVATE LINKER:-z,initfirst)
 set_target_properties(conclave_native PROPERTIES PREFIX "" OUTPUT_NAME conclave-native)
 
-add_executable(conclave_launch launch/main.c launch/confine.c $<TARGET_OBJECTS:conclave_kernel>)
+add_executable(conclave_launch launch/main.c launch/command.c launch/confine.c $<TARGET_OBJECTS:conclave_kernel>)
 set_target_properties(conclave_launch PROPERTIES OUTPUT_NAME conclave-launch)
 
 if(CONCLAVE_INSTALL)

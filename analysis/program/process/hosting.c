@@ -133,7 +133,7 @@ static const struct bytes *ask_node(struct hosting *h, node_id node, bool is_sta
     if (is_start)
         h->turn.power_loss = world_power_loss(h->run->world, node);
     const bool answered = ask(h);
-    if (h->asked == NULL)
+    if (h->asked == NULL || !mishaps_watch_output(h))
         return NULL;
     trace(h, node, "prints", h->asked->printed.at, h->asked->printed.length);
     for (struct span line = {0}; h->program->server == NULL && child_next_line(h->asked, &line);)
@@ -302,7 +302,9 @@ static void tell(const struct hosting *h, const char *reason)
             phrase_node(world_scenario(h->run->world), h->turn.node).text,
             (double) h->turn.at / 1e9);
     quote_begin(stderr, "  event  | ", h->event.at, h->event.length);
-    if (h->asked != NULL)
+    if (h->asked != NULL && h->program->server != NULL && !h->repeats)
+        mishaps_explain(stderr, h);
+    else if (h->asked != NULL)
         quote_child(stderr, h->asked, h->first_answer);
     if (h->new_process_cures)
         fprintf(stderr,

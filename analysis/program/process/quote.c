@@ -51,16 +51,21 @@ static void quote_difference(FILE *out, struct json_span before, const struct by
     fprintf(out, "  The answers differ from byte %zu on.\n", same + 1);
 }
 
+void quote_output(FILE *out, const struct bytes *printed)
+{
+    size_t first = printed->length;
+    for (unsigned lines = 0; first > 0; first--)
+        if (printed->at[first - 1] == '\n' && lines++ == LAST_LINES)
+            break;
+    if (first < printed->length)
+        quote_lines(out, "  output | ", printed->at + first, printed->length - first);
+}
+
 void quote_child(FILE *out, const struct child *c, struct json_span before)
 {
     if (before.at != NULL)
         quote_difference(out, before, &c->answer);
     else
         quote_begin(out, "  answer | ", c->answer.at, c->answer.length);
-    size_t first = c->printed.length;
-    for (unsigned lines = 0; first > 0; first--)
-        if (c->printed.at[first - 1] == '\n' && lines++ == LAST_LINES)
-            break;
-    if (first < c->printed.length)
-        quote_lines(out, "  output | ", c->printed.at + first, c->printed.length - first);
+    quote_output(out, &c->printed);
 }

@@ -6,8 +6,11 @@
 
 #include "analysis/base/phrase_node.h"
 #include "analysis/base/status.h"
+#include "analysis/program/native/kernel_lines.h"
 #include "analysis/program/process/hosting.h"
+#include "analysis/program/process/quote.h"
 #include "analysis/program/protocol/reading.h"
+#include "analysis/program/server_file/causes.h"
 #include "analysis/program/server_file/resemblance.h"
 #include "analysis/program/server_file/server.h"
 #include "sim/observer.h"
@@ -46,10 +49,10 @@ static struct phrase present_node(const struct hosting *h)
 
 /* ---- Exits ----------------------------------------------------------------------------------- */
 
-static void keep_tail(struct bytes *tail, const struct bytes *printed)
+static void keep_line(struct bytes *tail, struct span line)
 {
-    if (printed->length > 0)
-        bytes_add(tail, printed->at, printed->length);
+    bytes_add(tail, line.text, line.length);
+    bytes_add_text(tail, "\n");
     if (tail->length <= 2 * TAIL_SIZE)
         return;
     memmove(tail->at, tail->at + tail->length - TAIL_SIZE, TAIL_SIZE + 1);
@@ -96,15 +99,22 @@ static struct ending ending_of(const struct bytes *tail)
     struct span rest = {tail->length > 0 ? tail->at : "", tail->length};
     /* The server may not have ended its own last line, and may have printed null bytes. */
     for (size_t at = rest.length; at-- > 0 && e.lines[0].text == NULL;)
-        if (strncmp(rest.text + at, SERVER_EXIT_LINE, strlen(SERVER_EXIT_LINE)) == 0) {
+        if (strncmp(rest.text + at, KERNEL_LINE_EXIT, strlen(KERNEL_LINE_EXIT)) == 0) {
             e.lines[0] = (struct span){rest.text + at, strcspn(rest.text + at, "\n")};
-            e.status = rest.text + at + strlen(SERVER_EXIT_LINE);
+            e.status = rest.text + at + strlen(KERNEL_LINE_EXIT);
             rest.length = at;
         }
     for (; e.count <= SERVER_LAST_LINES; e.count++)
         if ((e.lines[e.count] = take_last_line(&rest)).length == 0)
             break;
     return e;
+}
+
+static void quote_ending(struct server_note *note, const struct ending *e)
+{
+    char *at = note->lines;
+    for (unsigned i = e->count - 1; i > 0; i--)
+        at = put_line(at, e->lines[i]);
 }
 
 static bool note_exit(struct hosting *h, const struct bytes *tail)
@@ -123,23 +133,91 @@ static bool note_exit(struct hosting *h, const struct bytes *tail)
     (void) snprintf(note->text, sizeof note->text, "%s exited with %.*s at %s",
                     present_node(h).text, (int) strcspn(e.status, "\n"), e.status,
                     phrase_time(h->turn.at).text);
-    char *at = note->lines;
-    for (unsigned i = e.count - 1; i > 0; i--)
-        at = put_line(at, e.lines[i]);
+    quote_ending(note, &e);
     return true;
 }
 
 bool mishaps_watch(struct hosting *h, bool exits)
 {
+    if (h->program->server == NULL || !exits || world_is_stopping(h->run->world, h->turn.node))
+        return true;
+    return note_exit(h, &h->lives[h->turn.node].tail);
+}
+
+/* ---- The command `setup` --------------------------------------------------------------------- */
+
+/* Removes the prefix, if the line has it. */
+static bool take_prefix(struct span *line, const char *prefix)
+{
+    const size_t length = strlen(prefix);
+    if (line->length < length || memcmp(line->text, prefix, length) != 0)
+        return false;
+    *line = (struct span){line->text + length, line->length - length};
+    return true;
+}
+
+static void watch_setup(struct setup_progress *s, struct span line)
+{
+    if (take_prefix(&line, KERNEL_LINE_SETUP_PRINTS)) {
+        keep_line(&s->lines, line);
+    } else if (take_prefix(&line, KERNEL_LINE_SETUP_FAILS)) {
+        s->failures++;
+        (void) put_cut(s->status, line, sizeof s->status - sizeof "…");
+        bytes_free(&s->previous);
+        s->previous = s->lines;
+        s->lines = (struct bytes){0};
+    } else if (take_prefix(&line, KERNEL_LINE_SETUP_SUCCEEDS)) {
+        s->has_succeeded = true;
+        s->previous.length = s->lines.length = 0;
+    }
+}
+
+static void note_setup(struct hosting *h)
+{
+    const struct setup_progress *s = &h->mishaps.setup;
+    const struct ending e = ending_of(s->failures > 0 ? &s->previous : &s->lines);
+    struct server_note *note = count_note(h, SERVER_SETUP_FAILED);
+    if (note == NULL)
+        return;
+    if (s->failures > 0)
+        (void) snprintf(note->text, sizeof note->text, "%s failed, the last one with %s",
+                        phrase_counted(s->failures, "attempt").text, s->status);
+    else
+        (void) snprintf(note->text, sizeof note->text, "no attempt had ended when the run ended");
+    quote_ending(note, &e);
+}
+
+/* ---- Output ---------------------------------------------------------------------------------- */
+
+bool mishaps_watch_output(struct hosting *h)
+{
+    struct mishaps *m = &h->mishaps;
     struct bytes *tail = &h->lives[h->turn.node].tail;
+    const bool is_member = h->turn.node < world_scenario(h->run->world)->nodes;
     if (h->program->server == NULL)
         return true;
     if (h->turn.is_start)
         tail->length = 0;
-    keep_tail(tail, &h->asked->printed);
-    if (tail->out_of_memory)
-        return failure_set(&h->failure, "out of memory");
-    return !exits || world_is_stopping(h->run->world, h->turn.node) || note_exit(h, tail);
+    for (struct span line = {0}; child_next_line(h->asked, &line);)
+        if (causes_is_remark(line)) {
+            causes_watch_line(&m->refusals, line);
+            watch_setup(&m->setup, line);
+        } else {
+            keep_line(tail, line);
+            m->has_output |= is_member;
+        }
+    const bool lacks_memory
+        = tail->out_of_memory || m->refusals.out_of_memory || m->setup.lines.out_of_memory;
+    return !lacks_memory || failure_set(&h->failure, "out of memory");
+}
+
+void mishaps_explain(FILE *out, const struct hosting *h)
+{
+    char causes[SERVER_CAUSES_SIZE];
+    quote_begin(out, "  answer | ", h->asked->answer.at, h->asked->answer.length);
+    quote_output(out, &h->lives[h->turn.node].tail);
+    causes_write(h, causes, sizeof causes);
+    quote_lines(out, "  ", causes, strlen(causes));
 }
 
 /* ---- Gaps ------------------------------------------------------------------------------------ */
@@ -274,7 +352,10 @@ static void note_unmatched(struct hosting *h)
 {
     const struct line_patterns *patterns = &h->program->server->patterns;
     struct server_note *note = count_note(h, SERVER_UNMATCHED);
+    const struct ending e = ending_of(&h->lives[0].tail);
     uint32_t first = 0;
+    if (note != NULL)
+        quote_ending(note, &e);
     while (line_pattern_at(patterns, first).kind != LINE_LEADS)
         first++;
     if (note != NULL && patterns->system != NULL)
@@ -286,9 +367,21 @@ static void note_unmatched(struct hosting *h)
                         line_pattern_at(patterns, first).text, h->program->command);
 }
 
+static void note_causes(const struct hosting *h, struct server_notes *notes)
+{
+    const uint32_t unexplained = notes->of[SERVER_SETUP_FAILED].count
+                                 + notes->of[SERVER_EXITED].count
+                                 + notes->of[SERVER_UNMATCHED].count;
+    if (unexplained > 0)
+        causes_write(h, notes->causes, sizeof notes->causes);
+}
+
 bool mishaps_end(struct hosting *h)
 {
     const struct scenario *s = world_scenario(h->run->world);
+    const bool has_setup = h->program->server != NULL && h->program->server->setup.path != NULL;
+    if (has_setup && !h->mishaps.setup.has_succeeded && !h->failure.set)
+        note_setup(h);
     const bool has_other_reason = h->failure.set || h->mishaps.notes != NULL || s->step_count > 0;
     const bool is_unmatched
         = h->program->server != NULL && !h->mishaps.has_seen_leader && !has_other_reason;
@@ -298,7 +391,12 @@ bool mishaps_end(struct hosting *h)
         note_all_unused(h);
     if (*h->mishaps.garbled != '\0' && client_is_garbled(h->run->world))
         note_garbled(h);
+    if (h->mishaps.notes != NULL)
+        note_causes(h, h->mishaps.notes);
     free(h->mishaps.uses);
+    bytes_free(&h->mishaps.refusals);
+    bytes_free(&h->mishaps.setup.lines);
+    bytes_free(&h->mishaps.setup.previous);
     for (node_id id = 0; id < scenario_node_total(s); id++)
         bytes_free(&h->lives[id].tail);
     *h->run->notes = h->mishaps.notes;

@@ -1,5 +1,5 @@
-/* Watches the servers of one run for exits, gaps, busy loops, and patterns that match nothing.
- * analysis/base/server_notes.h has the words. */
+/* Watches the servers of one run for exits, gaps, busy loops, a `setup` that fails, and patterns
+ * that match nothing. analysis/base/server_notes.h has the words. */
 #ifndef CONCLAVE_PROGRAM_MISHAPS_H
 #define CONCLAVE_PROGRAM_MISHAPS_H
 
@@ -7,9 +7,6 @@
 #include "analysis/base/server_notes.h"
 #include "analysis/program/protocol/bytes.h"
 #include "sim/time.h"
-
-/* Both simulated kernels print this as the last line of a life, then "status N" or "signal N". */
-#define SERVER_EXIT_LINE "conclave: the process exits with "
 
 struct hosting;
 struct line_event;
@@ -24,11 +21,23 @@ struct mishaps {
     bool has_seen_leader;           /* a pattern `leads` or `serves` has matched */
     struct pattern_use *uses;       /* by pattern of the server file; NULL until the first line */
     char garbled[SERVER_LINE_SIZE]; /* the client's first `found` line of the wrong form; or "" */
+    bool has_output;                /* a member has printed a line */
+    struct bytes refusals;          /* see causes.h */
+    struct setup_progress {
+        bool has_succeeded;
+        uint32_t failures;
+        char status[16];              /* of the last failure: "status 1" */
+        struct bytes lines, previous; /* of the present attempt, and of the last one that failed */
+    } setup;
 };
 
-/* Takes what the present node has printed in this event. `exits`: its life ends. False: h->failure
+/* Takes what the present node has printed in this event, also if it has failed. False: h->failure
  * says why. */
+bool mishaps_watch_output(struct hosting *h);
+/* After that. `exits`: the life of the present node ends. False: h->failure says why. */
 bool mishaps_watch(struct hosting *h, bool exits);
+/* Writes the last lines of the present node, which has failed, and what may explain that. */
+void mishaps_explain(FILE *out, const struct hosting *h);
 /* False: the last answer says that the run needs what Conclave or its host cannot provide. That is
  * then noted, and h->failure is set. */
 bool mishaps_is_supported(struct hosting *h);

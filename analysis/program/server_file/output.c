@@ -3,6 +3,7 @@
 #include <ctype.h>
 #include <string.h>
 
+#include "analysis/program/server_file/causes.h"
 #include "analysis/program/server_file/server.h"
 #include "sim/observer.h"
 
@@ -97,6 +98,8 @@ bool output_show_role(struct hosting *h, struct announcer *a, struct node *self)
     }
     for (struct span line = {0}; child_next_line(h->asked, &line);) {
         struct line_event events[PATTERNS_PER_LINE_MAX];
+        if (causes_is_remark(line))
+            continue;
         const int count = line_patterns_match(patterns, line, events);
         if (count < 0 || !mishaps_watch_line(h, line, events, count))
             return failure_set(&h->failure, "out of memory");

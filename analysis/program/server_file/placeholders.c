@@ -228,10 +228,11 @@ static void add_entries(const struct placeholders *p, const struct yaml *all, st
     }
 }
 
-void placeholders_write(const struct placeholders *p, const struct server_part *part,
-                        struct bytes *out)
+/* Adds the keys of a part, without braces. */
+static void add_part(const struct placeholders *p, const struct server_part *part,
+                     struct bytes *out)
 {
-    bytes_add_text(out, ",\"server\":{\"command\":[");
+    bytes_add_text(out, "\"command\":[");
     if (part->command->kind == YAML_SCALAR)
         add_words(*p, part->command, out);
     else
@@ -257,5 +258,32 @@ void placeholders_write(const struct placeholders *p, const struct server_part *
         bytes_add_text(out, ",\"here\":");
         bytes_add_string(out, p->here, strlen(p->here));
     }
+    if (part->user != NULL) {
+        bytes_add_text(out, ",\"user\":");
+        bytes_add_string(out, part->user, strlen(part->user));
+    }
+}
+
+/* `setup` runs before the client. Without a client there is no such host, so n1 runs it. */
+static void add_setup(const struct placeholders *p, struct bytes *out)
+{
+    const struct hosting *h = p->hosting;
+    const struct server *s = h->program->server;
+    const bool has_client = s->client.path != NULL;
+    const node_id host = has_client ? scenario_client(world_scenario(h->run->world)) : 0;
+    const bool is_due = s->setup.path != NULL && !h->mishaps.setup.has_succeeded;
+    if (!is_due || world_current_node(h->run->world) != host)
+        return;
+    bytes_add_text(out, has_client ? ",\"setup_before\":{" : ",\"setup_beside\":{");
+    add_part(p, &s->setup, out);
+    bytes_add_text(out, "}");
+}
+
+void placeholders_write(const struct placeholders *p, const struct server_part *part,
+                        struct bytes *out)
+{
+    bytes_add_text(out, ",\"server\":{");
+    add_part(p, part, out);
+    add_setup(p, out);
     bytes_add_text(out, "}");
 }

@@ -16,9 +16,11 @@
 #include "analysis/program/native/executable.h"
 #include "analysis/program/server_file/launcher.h"
 #include "analysis/program/server_file/placeholders.h"
+#include "analysis/program/server_file/shipped.h"
 #include "scenarios/language/text/units.h"
 
 #define FILE_MAX ((size_t) 1 << 20)
+#define USER_NAME_MAX 32u
 #define MARK " conclave-server-1 " /* gobuild puts it into each server */
 /* Servers that start together tick together. Most tick at least ten times in a second. */
 #define NATIVE_START_SPREAD (100 * MILLISECOND)
@@ -28,9 +30,10 @@ static const char *const declarations[]
     = {"name",        "options",  "patience",   "needs", "assumes",
        "drift_bound", "promises", "invariants", NULL};
 static const char *const part_keys[]
-    = {"command", "environment", "files", "first_files", "start_spread", "start_at", NULL};
+    = {"command", "environment", "files", "first_files", "start_spread", "start_at", "user", NULL};
+static const char *const setup_keys[] = {"command", "environment", "files", NULL};
 static const char *const file_keys[]
-    = {"logs", "expected_exits", "service", "client", "overrides", NULL};
+    = {"logs", "expected_exits", "service", "client", "setup", "overrides", NULL};
 static const char *const service_keys[] = {"count", NULL};
 
 bool server_is_named_by(const char *command)
@@ -239,6 +242,11 @@ static void choose_native(const struct server *s, struct reader *r, const struct
     else if ((part->script = launcher_script(r->arena, file.is_go, &missing)) == NULL)
         complain(r, at, "see program-servers.md", "this machine cannot simulate %s: %s", part->path,
                  missing);
+    else if (file.kind == EXECUTABLE_SCRIPT && strstr(part->path, "/shims/") != NULL)
+        warn(*r, at, "name the program itself, such as /usr/bin/python3",
+             builder_format(r->arena,
+                            "%s is the wrapper of a version manager, which makes each start slow",
+                            part->path));
     else if (file.is_go && !file.is_known_go)
         warn(*r, at, NULL, builder_format(r->arena, "%s %s", part->path, executable_unknown_go));
 }
@@ -261,12 +269,14 @@ static bool read_program(struct server *s, struct reader *r, const struct yaml *
     part->path = find_program(s, r->arena, name);
     const int error = part->path != NULL ? read_whole(part->path, SIZE_MAX, &text) : 0;
     r->arena->failed |= error == ENOMEM;
+    const char *install
+        = s->install != NULL ? builder_format(r->arena, "install it: %s", s->install) : NULL;
     if (part->path == NULL)
-        complain(r, at, NULL, "the program `%.80s` is neither beside this file nor in the PATH",
+        complain(r, at, install, "the program `%.80s` is neither beside this file nor in the PATH",
                  name);
     else if (error != 0)
-        complain(r, at, "the path is relative to this file", "cannot read the program %s: %s",
-                 part->path, strerror(error));
+        complain(r, at, install != NULL ? install : "the path is relative to this file",
+                 "cannot read the program %s: %s", part->path, strerror(error));
     else if (has_mark(&text))
         choose_frozen(s, r, at, part);
     else
@@ -334,18 +344,33 @@ static void warn_of_quotes(struct reader r, const struct yaml *command)
              "no shell reads this command, so its quotes become part of the arguments");
 }
 
-/* The keys of `own`, which can be NULL, replace those of `map`. */
-static bool read_part(struct server *s, struct reader *r, const struct yaml *map,
-                      const struct yaml *own, const struct hello *hello, struct server_part *part)
+static bool read_user(struct reader *r, const struct yaml *name, struct server_part *part)
+{
+    static const char letters[] = "abcdefghijklmnopqrstuvwxyz_0123456789-";
+    if (name == NULL)
+        return true;
+    if (!need_scalar(r, name, "the name of a user"))
+        return false;
+    const bool is_name = *name->text >= '_' && name->length <= USER_NAME_MAX
+                         && strspn(name->text, letters) == name->length;
+    if (!is_name)
+        complain(r, name, NULL, "expected a user's name, such as postgres, but found `%.80s`",
+                 name->text);
+    else if (!part->is_native)
+        complain(r, name, "use the packaged program, or `go build`",
+                 "a program that gobuild has built cannot have a `user`");
+    part->user = name->text;
+    return !diagnostics_any(r->diagnostics);
+}
+
+/* Checks the command, the environment and the files of the part, and finds its program. */
+static bool read_command(struct server *s, struct reader *r, const struct hello *hello,
+                         struct server_part *part)
 {
     const struct program_config config = {0};
     const struct placeholders sample = {.hello = hello, .config = &config, .here = s->folder};
-    const struct yaml *first = part->command = own_or_common(own, map, "command");
-    part->environment = own_or_common(own, map, "environment");
-    part->files = own_or_common(own, map, "files");
-    part->first_files = own_or_common(own, map, "first_files");
-    if (required(r, map, "command") == NULL
-        || !has_texts(r, part->environment, YAML_MAP, "names and values", &sample)
+    const struct yaml *first = part->command;
+    if (!has_texts(r, part->environment, YAML_MAP, "names and values", &sample)
         || !has_files(r, part, &sample))
         return false;
     if (first->kind == YAML_LIST && first->count > 0) {
@@ -357,10 +382,23 @@ static bool read_part(struct server *s, struct reader *r, const struct yaml *map
     }
     if (diagnostics_any(r->diagnostics))
         return false;
-    warn_of_quotes(*r, yaml_find(own != NULL ? own : map, "command", NULL));
     const size_t length = first == part->command ? strcspn(first->text, " \t\n") : first->length;
     return read_program(s, r, first, builder_format(r->arena, "%.*s", (int) length, first->text),
-                        part)
+                        part);
+}
+
+/* The keys of `own`, which can be NULL, replace those of `map`. */
+static bool read_part(struct server *s, struct reader *r, const struct yaml *map,
+                      const struct yaml *own, const struct hello *hello, struct server_part *part)
+{
+    part->command = own_or_common(own, map, "command");
+    part->environment = own_or_common(own, map, "environment");
+    part->files = own_or_common(own, map, "files");
+    part->first_files = own_or_common(own, map, "first_files");
+    warn_of_quotes(*r, yaml_find(own != NULL ? own : map, "command", NULL));
+    if (required(r, map, "command") == NULL || !read_command(s, r, hello, part))
+        return false;
+    return read_user(r, own_or_common(own, map, "user"), part)
            && read_time(r, own_or_common(own, map, "start_spread"), &part->start_spread)
            && read_time(r, own_or_common(own, map, "start_at"), &part->start_at);
 }
@@ -432,6 +470,25 @@ static bool read_client(struct server *s, struct reader *r, const struct yaml *r
     return !diagnostics_any(r->diagnostics);
 }
 
+static bool read_setup(struct server *s, struct reader *r, const struct yaml *setup,
+                       const struct hello *hello)
+{
+    bool good;
+    if (setup == NULL)
+        return true;
+    if (setup->kind == YAML_MAP) {
+        good = has_only_keys(r, setup, (const char *const *[]){setup_keys, NULL})
+               && read_part(s, r, setup, NULL, hello, &s->setup);
+    } else {
+        warn_of_quotes(*r, s->setup.command = setup);
+        good = read_command(s, r, hello, &s->setup);
+    }
+    if (good && s->has_frozen_kernel)
+        complain(r, setup, "use the packaged programs, or `go build`",
+                 "a file with a program that gobuild has built cannot have a `setup`");
+    return good && !s->has_frozen_kernel;
+}
+
 static bool read_tree(struct server *s, struct reader *r, struct hello *hello)
 {
     const struct yaml *root = yaml_read(r->arena, &s->source, 0, r->diagnostics);
@@ -454,7 +511,33 @@ static bool read_tree(struct server *s, struct reader *r, struct hello *hello)
     if (!read_part(s, r, root, NULL, hello, &s->members)
         || (service != NULL && !read_part(s, r, service, NULL, hello, &s->services)))
         return false;
-    return read_own_parts(s, r, root, hello) && read_client(s, r, root, hello);
+    return read_own_parts(s, r, root, hello) && read_client(s, r, root, hello)
+           && read_setup(s, r, yaml_find(root, "setup", NULL), hello);
+}
+
+/* A plain name that is not in the working folder can be that of a shipped file. NULL: it is
+ * neither, and *failure says so. */
+static const char *find_file(struct arena *arena, const char *name, struct failure *failure)
+{
+    struct shipped_server *all;
+    struct stat facts;
+    struct names names = {0};
+    if (strchr(name, '/') != NULL || lstat(name, &facts) == 0)
+        return name;
+    const size_t count = shipped_servers(arena, &all);
+    for (size_t i = 0; i < count; i++) {
+        if (strcmp(all[i].name, name) == 0)
+            return all[i].path;
+        names_add(&names, all[i].name);
+    }
+    const char *near = nearest_name(name, strlen(name), names.items, names.count);
+    const char *guess = near != NULL ? builder_format(arena, "did you mean `%s`? ", near) : "";
+    if (arena_check(arena, failure))
+        (void) failure_set_user(failure,
+                                "cannot read the server file %s: %s; %s`conclave list servers` "
+                                "shows the shipped ones",
+                                name, strerror(ENOENT), guess);
+    return NULL;
 }
 
 static bool read_source(struct server *s, const char *path, struct failure *failure)
@@ -468,6 +551,7 @@ static bool read_source(struct server *s, const char *path, struct failure *fail
         s->folder = builder_format(&s->arena, "%s", dirname(absolute));
         s->source = (struct source){
             path, arena_text(&s->arena, text.length > 0 ? text.at : "", text.length), text.length};
+        s->install = shipped_install_line(&s->arena, text.length > 0 ? text.at : "");
     }
     free(absolute);
     bytes_free(&text);
@@ -482,7 +566,8 @@ bool server_read(struct server *s, const char *path, struct hello *hello, struct
 {
     struct diagnostics wrong = {0};
     struct reader reader = {.arena = &s->arena, .diagnostics = &wrong};
-    if (!read_source(s, path, failure))
+    path = find_file(&s->arena, path, failure);
+    if (path == NULL || !read_source(s, path, failure))
         return false;
     const bool good = read_tree(s, &reader, hello);
     if (!good && arena_check(&s->arena, failure)) {

@@ -10,10 +10,11 @@
 /* What each process of a server writes first. */
 #define SERVER_FIRST_LINE "{\"protocol\":1,\"server\":true}"
 
-/* The members, the services, the client, or one node of `overrides`. */
+/* The members, the services, the client, the command `setup`, or one node of `overrides`. */
 struct server_part {
     const char *path;   /* of the executable file; NULL: no such part */
     const char *script; /* starts it in a shell */
+    const char *user;   /* the pretended one; NULL: the real one */
     const struct yaml *command, *environment, *files,
         *first_files; /* only the first is never NULL */
     bool is_native;   /* it runs under the simulated kernel of native/; else gobuild has built it */
@@ -31,7 +32,8 @@ struct server {
     struct arena arena;
     struct source source;
     const char *folder; /* of the file, as an absolute path */
-    struct server_part members, services, client;
+    struct server_part members, services, client, setup;
+    const char *install; /* what the file needs: see shipped.h; or NULL */
     struct server_override *overrides;
     uint32_t override_count;
     struct line_patterns patterns, expected_exits;

@@ -1,3 +1,5 @@
+# A Bully in plain Python, with threads and TCP
+# Install: apt install python3
 name: python_bully
 command: python3 ${here}/bully.py ${node} ${nodes}
 needs: nobody

@@ -1,4 +1,5 @@
-# etcd as it is packaged, with its default settings. Debian: etcd-server.
+# etcd with its default settings
+# Install: apt install etcd-server
 name: real_etcd
 command: >
   etcd --name ${node} --data-dir ${folder}/data

@@ -1,4 +1,5 @@
-# Kafka's controllers (KRaft), without brokers. Copy this file beside the folder `libs` with the jars of Kafka 4.
+# Kafka's controllers (KRaft), without brokers
+# Install: apt install default-jre-headless; copy this file beside the `libs` of Kafka 4
 name: real_kafka
 options: {election_timeout: 1s, fetch_timeout: 2s}
 command: >

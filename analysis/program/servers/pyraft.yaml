@@ -1,4 +1,5 @@
-# pyraft, a Raft library in Python. Install it here: pip install --no-deps --target packages pyraft==1.0.0
+# pyraft, a Raft library in Python
+# Install: pip install --no-deps --target packages pyraft==1.0.0, beside this file
 name: pyraft
 command: python3 ${here}/pyraft_member.py ${node} ${nodes:${node}=${address}:5010}
 environment: {PYTHONPATH: "${here}/packages"}

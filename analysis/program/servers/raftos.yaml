@@ -1,4 +1,5 @@
-# raftos, a Raft library in Python. Install it here: pip install --no-deps --target packages raftos==0.2.6 msgpack
+# raftos, a Raft library in Python
+# Install: pip install --no-deps --target packages raftos==0.2.6 msgpack, beside this file
 name: raftos
 command: python3 ${here}/raftos_member.py ${address}:8000 ${peers:${address}:8000}
 environment: {PYTHONPATH: "${here}/packages"}

@@ -1,5 +1,6 @@
-# Redis Cluster. The nodes are one shard, and the services are the primaries of two more, which vote on a failover.
-# Debian's package is redis-server.
+# Redis Cluster
+# Install: apt install redis-server
+# The nodes are one shard, and the services are the primaries of two more, which vote on a failover.
 name: real_redis_cluster
 options: {node_timeout: 5s}
 command: sh start.sh

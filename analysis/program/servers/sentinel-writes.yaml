@@ -1,4 +1,6 @@
-# sentinel.yaml with a client. It also needs Debian's python3-redis. The options begin with the defaults of Redis.
+# sentinel.yaml with a client
+# Install: apt install redis-server redis-sentinel python3-redis
+# The options begin with the defaults of Redis.
 name: real_sentinel
 options:
   down_after: 5s

@@ -1,4 +1,5 @@
-# Redis as the nodes, and three Sentinels as the services. Debian's packages are redis-server and redis-sentinel.
+# Redis as the nodes, and three Sentinels as the services
+# Install: apt install redis-server redis-sentinel
 # Both programs keep their state in their configuration.
 name: real_sentinel
 options: {down_after: 5s, failover_timeout: 60s}

@@ -1,4 +1,5 @@
-# PySyncObj, a Raft library in Python. Debian's package is python3-pysyncobj.
+# PySyncObj, a Raft library in Python
+# Install: apt install python3-pysyncobj
 name: pysyncobj
 command: /usr/bin/python3 ${here}/syncobj.py ${node}:4321 ${peers:${node}:4321}
 promises: [election_safety]

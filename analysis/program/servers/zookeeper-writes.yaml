@@ -1,4 +1,5 @@
-# zookeeper.yaml with a client. It also needs Debian's python3-kazoo.
+# zookeeper.yaml with a client
+# Install: apt install zookeeper python3-kazoo
 name: real_zookeeper
 options: {tick_time: 2s, force_sync: ["yes", "no"]}
 command: >

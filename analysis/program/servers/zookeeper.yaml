@@ -1,4 +1,6 @@
-# ZooKeeper with three nodes. Debian's package is zookeeper. The options of Java only shorten its start.
+# ZooKeeper with three nodes
+# Install: apt install zookeeper
+# The options of Java only shorten its start.
 name: real_zookeeper
 options: {tick_time: 2s}
 command: >

@@ -144,7 +144,7 @@ static long sys_clock_nanosleep(int clock, int flags, const struct timespec *t,
     if (end < 0 || clocks_read(clock) < 0)
         return -EINVAL;
     if (clock != CLOCK_REALTIME && clock != CLOCK_MONOTONIC && clock != CLOCK_BOOTTIME)
-        gap_argument("the clock", clock);
+        return gap_refuse_argument(EINVAL, "the clock", clock);
     if (is_delay) {
         clock = CLOCK_MONOTONIC;
         end = MIN(end + clocks_read(clock), NEVER);

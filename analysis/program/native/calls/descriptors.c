@@ -11,8 +11,6 @@
 #include "analysis/program/native/core/scheduler.h"
 #include "analysis/program/native/core/trap.h"
 
-#define PIPE_SIZE 65536
-
 /* ---- Files ----------------------------------------------------------------------------------- */
 
 const struct file_type *file_type(const struct file *f)
@@ -20,7 +18,7 @@ const struct file_type *file_type(const struct file *f)
     static const struct file_type *const types[FILE_KIND_COUNT] = {
         [FILE_DISK] = &disk_type,       [FILE_SOCKET] = &ip_type,       [FILE_PIPE] = &pipe_type,
         [FILE_COUNTER] = &counter_type, [FILE_SIGNALS] = &signals_type, [FILE_EPOLL] = &epoll_type,
-        [FILE_DEVICE] = &device_type};
+        [FILE_DEVICE] = &device_type,   [FILE_FIFO] = &fifo_type};
     return types[f->kind];
 }
 
@@ -138,7 +136,7 @@ static long sys_close_range(unsigned first, unsigned last, int flags)
     if (first > last)
         return -EINVAL;
     if ((flags & ~CLOSE_RANGE_CLOEXEC) != 0)
-        gap_argument("the flags", flags);
+        return gap_refuse_argument(EINVAL, "the flags", flags);
     for (unsigned fd = first; fd <= last && fd < DESCRIPTORS_MAX; fd++)
         if (flags != 0)
             self->process->descriptors[fd].closes_on_exec = true;
@@ -210,7 +208,7 @@ static long sys_fcntl(int fd, int command, long argument)
     case F_SETFL:
         return set_flags(f, fd, argument);
     case F_GETPIPE_SZ:
-        return f->kind == FILE_PIPE ? PIPE_SIZE : -EBADF;
+        return f->kind == FILE_PIPE || f->kind == FILE_FIFO ? PIPE_SIZE : -EBADF;
     case F_SETPIPE_SZ:
         return -EPERM;
     case F_GETLK:
@@ -221,7 +219,7 @@ static long sys_fcntl(int fd, int command, long argument)
     case F_OFD_SETLKW:
         return disk_lock_range(fd, command, (struct flock *) argument);
     default:
-        gap_argument("the command", command);
+        return gap_refuse_argument(EINVAL, "the command", command);
     }
 }
 

@@ -7,6 +7,8 @@
 
 #include "analysis/program/native/network/packet.h"
 
+#define PIPE_SIZE 65536
+
 enum file_kind {
     FILE_DISK,
     FILE_SOCKET,
@@ -15,6 +17,7 @@ enum file_kind {
     FILE_SIGNALS,
     FILE_EPOLL,
     FILE_DEVICE,
+    FILE_FIFO,
     FILE_KIND_COUNT
 };
 
@@ -51,7 +54,7 @@ struct file_type {
 };
 
 extern const struct file_type disk_type, ip_type, pipe_type, counter_type, signals_type, epoll_type,
-    device_type;
+    device_type, fifo_type;
 const struct file_type *file_type(const struct file *f);
 
 /* Returns a zeroed struct of a kind, without a reference. */

@@ -6,6 +6,7 @@
 #include <sys/sysmacros.h>
 
 #include "analysis/program/native/core/events.h"
+#include "analysis/program/native/kernel_lines.h"
 
 #define MEMORY_MAJOR 1
 #define TERMINAL_MAJOR 136
@@ -28,18 +29,30 @@ static long read_device(struct file *f, char *into, long size, struct transfer *
     return size;
 }
 
+static void print_for_setup(const char *bytes, long length)
+{
+    struct buffer *b = &machine->setup_line;
+    buffer_add(b, bytes, length);
+    for (const char *end; b->length > 0 && (end = memchr(b->at, '\n', b->length)) != NULL;) {
+        events_print_apart(KERNEL_LINE_SETUP_PRINTS, b->at, end - b->at);
+        buffer_drop(b, end + 1 - b->at);
+    }
+}
+
 static long write_device(struct file *f, const char *bytes, long length, struct transfer *t)
 {
     (void) t;
     if (kind_of(f) == DEVICE_OUTPUT)
         events_print(bytes, length);
+    else if (kind_of(f) == DEVICE_SETUP_OUTPUT)
+        print_for_setup(bytes, length);
     return length;
 }
 
 static int readiness(struct file *f)
 {
     return kind_of(f) == DEVICE_KEYBOARD ? 0
-           : kind_of(f) == DEVICE_OUTPUT ? POLLOUT
+           : kind_of(f) >= DEVICE_OUTPUT ? POLLOUT
                                          : POLLIN | POLLOUT;
 }
 

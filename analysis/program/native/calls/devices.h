@@ -4,7 +4,14 @@
 
 #include "analysis/program/native/calls/descriptors.h"
 
-enum device_kind { DEVICE_NULL, DEVICE_ZERO, DEVICE_RANDOM, DEVICE_KEYBOARD, DEVICE_OUTPUT };
+enum device_kind {
+    DEVICE_NULL,
+    DEVICE_ZERO,
+    DEVICE_RANDOM,
+    DEVICE_KEYBOARD,
+    DEVICE_OUTPUT,
+    DEVICE_SETUP_OUTPUT /* its lines are marked, so that no pattern takes them for the server's */
+};
 
 struct device {
     struct file file;

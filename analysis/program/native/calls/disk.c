@@ -9,6 +9,7 @@
 #include "analysis/program/native/calls/changes.h"
 #include "analysis/program/native/calls/clocks.h"
 #include "analysis/program/native/calls/devices.h"
+#include "analysis/program/native/calls/users.h"
 #include "analysis/program/native/core/scheduler.h"
 #include "analysis/program/native/core/trap.h"
 
@@ -79,6 +80,8 @@ void disk_disguise(struct stat *facts, bool is_own)
         facts->st_ino = disk_inode(facts->st_ino);
         facts->st_dev = 1;
     }
+    if (is_own && machine->pretends_user)
+        facts->st_uid = facts->st_gid = machine->user;
     if (S_ISDIR(facts->st_mode)) {
         facts->st_size = BLOCK;
         facts->st_nlink = 1; /* the number of subfolders is not known */
@@ -95,14 +98,14 @@ long sys_fstat(int fd, struct stat *facts)
     if (f->kind == FILE_DISK) {
         const long result = real(fstat, fd, facts);
         if (result == 0)
-            disk_disguise(facts, ((struct disk_file *) f)->is_own);
+            disk_disguise(facts, ((struct disk_file *) f)->is_in_root);
         return result;
     }
     *facts = (struct stat){.st_dev = 2,
                            .st_ino = f->inode,
                            .st_nlink = 1,
                            .st_mode = 0600,
-                           .st_uid = real(geteuid, 0),
+                           .st_uid = users_user(),
                            .st_blksize = BLOCK};
     if (file_type(f)->describe != NULL)
         file_type(f)->describe(f, facts);
@@ -193,11 +196,12 @@ static void close_disk(struct file *f)
 
 const struct file_type disk_type = {.read = read_disk, .write = write_disk, .close = close_disk};
 
-long disk_adopt(int real_fd, int flags, bool is_own)
+long disk_adopt(int real_fd, int flags, bool is_own, bool is_in_root)
 {
     const int only_for_open = O_CREAT | O_EXCL | O_TRUNC | O_NOCTTY | O_CLOEXEC;
     struct disk_file *d = file_make(FILE_DISK, sizeof *d, (flags & ~only_for_open) | LARGE_FILE);
     d->is_own = is_own;
+    d->is_in_root = is_in_root;
     d->written_inode = (flags & O_ACCMODE) != O_RDONLY ? changes_inode_of(real_fd) : 0;
     const long fd = descriptor_add(&d->file, flags);
     if (fd >= 0 && fd != real_fd)
@@ -331,7 +335,7 @@ static long sys_memfd_create(const char *name, int flags)
     if (fd < 0 || real(fstat, fd, &facts) != 0)
         return fd;
     disk_created(&facts);
-    return disk_adopt(fd, O_RDWR | ((flags & MFD_CLOEXEC) != 0 ? O_CLOEXEC : 0), true);
+    return disk_adopt(fd, O_RDWR | ((flags & MFD_CLOEXEC) != 0 ? O_CLOEXEC : 0), true, true);
 }
 
 CALL_TABLE(disk, CALL(fstat), CALL(fstatfs), CALL(statfs), CALL(lseek), CALL(ftruncate),

@@ -9,7 +9,8 @@
 
 struct disk_file {
     struct file file;
-    bool is_own; /* else it is read-only */
+    bool is_own;     /* else it is read-only */
+    bool is_in_root; /* an own file, or a simulated one such as /etc/hosts */
     bool is_listed;
     unsigned long written_inode; /* the real one, if the file is open for writing; else 0 */
     struct buffer listing;       /* of a folder, as getdents64() gives it */
@@ -17,7 +18,7 @@ struct disk_file {
 };
 
 /* Takes a real descriptor. Returns the program's descriptor, or minus an error. */
-long disk_adopt(int real_fd, int flags, bool is_own);
+long disk_adopt(int real_fd, int flags, bool is_own, bool is_in_root);
 void disk_close_real(int fd);
 /* Gives a file of the node the simulated date: by its real path, or by `fd` if that is NULL. */
 void disk_changed(int fd, const char *real_path);

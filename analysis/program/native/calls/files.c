@@ -5,10 +5,12 @@
 #include "analysis/program/native/calls/changes.h"
 #include "analysis/program/native/calls/clocks.h"
 #include "analysis/program/native/calls/disk.h"
+#include "analysis/program/native/calls/fifos.h"
 #include "analysis/program/native/calls/paths.h"
+#include "analysis/program/native/calls/users.h"
 #include "analysis/program/native/core/trap.h"
 
-/* No call of this file waits. */
+/* Only fifo_open() waits, and no call uses these afterwards. */
 static struct place place, other_place;
 
 /* ---- Reading --------------------------------------------------------------------------------- */
@@ -18,14 +20,12 @@ static long sys_newfstatat(int folder, const char *path, struct stat *facts, int
     long result = path_resolve(folder, path, flags, &place);
     if (result < 0 || place.kind == PLACE_DESCRIPTOR)
         return result < 0 ? result : sys_fstat(place.number, facts);
-    const bool is_simulated = strncmp(place.name, "/proc", 5) == 0 || place.kind == PLACE_DEVICE;
-    const bool is_in_root = strncmp(place.real, machine->root, strlen(machine->root)) == 0;
-    result = strcmp(place.name, "/proc/self") == 0 ? real(stat, place.real, facts)
-                                                   : real(lstat, place.real, facts);
+    const bool is_simulated = strncmp(place.real, "/proc/", 6) == 0 || place.kind == PLACE_DEVICE;
+    result = real(lstat, place.real, facts);
     if (result == 0 && is_simulated)
         *facts = (struct stat){.st_mode = facts->st_mode, .st_rdev = facts->st_rdev, .st_nlink = 1};
     if (result == 0)
-        disk_disguise(facts, is_in_root);
+        disk_disguise(facts, place_is_in_root(&place));
     return result;
 }
 
@@ -41,7 +41,7 @@ static long sys_faccessat2(int folder, const char *path, int mode, int flags)
 static long sys_readlinkat(int folder, const char *path, char *into, int size)
 {
     long result = path_resolve(folder, path, AT_SYMLINK_NOFOLLOW, &place);
-    if (result < 0 || size <= 0 || strcmp(place.name, "/proc/self") == 0)
+    if (result < 0 || size <= 0)
         return result < 0 ? result : -EINVAL;
     if (place.is_program)
         strcpy(place.name, self->process->program);
@@ -122,10 +122,17 @@ static long sys_mkdirat(int folder, const char *path, int mode)
     return result < 0 ? result : entry_created(&place, real(mkdir, place.real, mode));
 }
 
+static long sys_mknodat(int folder, const char *path, int mode)
+{
+    const long result = resolve_entry(folder, path, &place, EEXIST);
+    if (result == 0 && (S_ISCHR(mode) || S_ISBLK(mode)))
+        return gap_refuse(EPERM, "a new device file");
+    return result < 0 ? result : entry_created(&place, real(mknod, place.real, mode, 0));
+}
+
 long disk_make_socket(const char *path)
 {
-    const long result = resolve_entry(AT_FDCWD, path, &place, EEXIST);
-    return result < 0 ? result : entry_created(&place, real(mknod, place.real, S_IFSOCK | 0777, 0));
+    return sys_mknodat(AT_FDCWD, path, S_IFSOCK | 0777);
 }
 
 static long sys_symlinkat(const char *target, int folder, const char *path)
@@ -168,6 +175,17 @@ static long sys_linkat(int folder, const char *path, int new_folder, const char 
 
 /* ---- Opening --------------------------------------------------------------------------------- */
 
+static long open_fifo(const struct stat *real_facts, int flags)
+{
+    if ((~flags & (O_CREAT | O_EXCL)) == 0)
+        return -EEXIST;
+    if ((flags & O_DIRECTORY) != 0)
+        return -ENOTDIR;
+    if ((flags & O_PATH) != 0)
+        return gap_refuse(EACCES, "O_PATH for a named pipe");
+    return fifo_open(disk_inode(real_facts->st_ino), flags);
+}
+
 static long open_real(int flags, int mode)
 {
     const int not_for_linux = O_CLOEXEC | O_SYNC | O_DIRECT | O_NOATIME | O_ASYNC;
@@ -176,11 +194,12 @@ static long open_real(int flags, int mode)
     const long found = real(lstat, place.real, &facts);
     if (!place_is_own(&place) && (found == 0 ? writes : (flags & O_CREAT) != 0))
         return found == 0 && (flags & O_EXCL) != 0 ? -EEXIST : -EROFS;
+    if (found == 0 && S_ISFIFO(facts.st_mode) && place_is_own(&place))
+        return open_fifo(&facts, flags);
     /* A real pipe, socket or device leads out of the run. */
     if (found == 0 && !S_ISREG(facts.st_mode) && !S_ISDIR(facts.st_mode) && !S_ISLNK(facts.st_mode))
         return -EACCES;
-    const int follows = strcmp(place.name, "/proc/self") == 0 ? 0 : O_NOFOLLOW;
-    const int real_flags = (flags & ~not_for_linux) | follows;
+    const int real_flags = (flags & ~not_for_linux) | O_NOFOLLOW;
     /* changes_write() reads the bytes that it replaces. */
     long fd = (flags & O_ACCMODE) == O_WRONLY
                   ? real(open, place.real, real_flags ^ O_WRONLY ^ O_RDWR, mode)
@@ -193,7 +212,7 @@ static long open_real(int flags, int mode)
         (void) entry_created(&place, fd);
     else if (writes && (flags & O_TRUNC) != 0)
         disk_resized(fd, NULL);
-    return disk_adopt(fd, flags, place_is_own(&place));
+    return disk_adopt(fd, flags, place_is_own(&place), place_is_in_root(&place));
 }
 
 static long sys_openat(int folder, const char *path, int flags, int mode)
@@ -242,6 +261,10 @@ static long sys_fchownat(int folder, const char *path, int user, int group, int 
     const long result = resolve_own(folder, path, flags);
     if (result < 0)
         return result;
+    if (machine->pretends_user && place.kind != PLACE_DESCRIPTOR && !exists(&place))
+        return -ENOENT;
+    if (machine->pretends_user)
+        return users_are_present(user, group) ? 0 : gap_refuse(EPERM, "another owner of a file");
     return place.kind == PLACE_DESCRIPTOR ? real(fchown, place.number, user, group)
                                           : real(lchown, place.real, user, group);
 }
@@ -286,6 +309,7 @@ OLDER(lstat, (const char *path, struct stat *facts), newfstatat(HERE, path, fact
 OLDER(faccessat, (int folder, const char *path, int mode), faccessat2(folder, path, mode, 0))
 OLDER(readlink, (const char *path, char *into, int size), readlinkat(HERE, path, into, size))
 OLDER(mkdir, (const char *path, int mode), mkdirat(HERE, path, mode))
+OLDER(mknod, (const char *path, int mode), mknodat(HERE, path, mode))
 OLDER(symlink, (const char *target, const char *path), symlinkat(target, HERE, path))
 OLDER(unlink, (const char *path), unlinkat(HERE, path, 0))
 OLDER(rmdir, (const char *path), unlinkat(HERE, path, AT_REMOVEDIR))
@@ -313,11 +337,11 @@ static long lacks_attributes(void)
         CALL_AS(f##verb, lacks_attributes)
 
 CALL_TABLE(file, CALL(newfstatat), CALL(faccessat2), CALL(readlinkat), CALL(getcwd), CALL(fchdir),
-           CALL(chdir), CALL(mkdirat), CALL(symlinkat), CALL(unlinkat), CALL(renameat2),
-           CALL(linkat), CALL(openat), CALL(fchmodat), CALL(fchownat), CALL(utimensat),
-           CALL(truncate), CALL(open), CALL(creat), CALL(stat), CALL(lstat), CALL(faccessat),
-           CALL(access), CALL(readlink), CALL(mkdir), CALL(symlink), CALL(unlink), CALL(rmdir),
-           CALL(rename), CALL(renameat), CALL(link), CALL(chmod), CALL(fchmod), CALL(chown),
-           CALL(lchown), CALL(fchown), CALL_REAL(umask), CALL_AS(statx, call_is_missing),
-           CALL_AS(openat2, call_is_missing), ATTRIBUTES(getxattr), ATTRIBUTES(setxattr),
-           ATTRIBUTES(listxattr), ATTRIBUTES(removexattr));
+           CALL(chdir), CALL(mkdirat), CALL(mknodat), CALL(mknod), CALL(symlinkat), CALL(unlinkat),
+           CALL(renameat2), CALL(linkat), CALL(openat), CALL(fchmodat), CALL(fchownat),
+           CALL(utimensat), CALL(truncate), CALL(open), CALL(creat), CALL(stat), CALL(lstat),
+           CALL(faccessat), CALL(access), CALL(readlink), CALL(mkdir), CALL(symlink), CALL(unlink),
+           CALL(rmdir), CALL(rename), CALL(renameat), CALL(link), CALL(chmod), CALL(fchmod),
+           CALL(chown), CALL(lchown), CALL(fchown), CALL_REAL(umask),
+           CALL_AS(statx, call_is_missing), CALL_AS(openat2, call_is_missing), ATTRIBUTES(getxattr),
+           ATTRIBUTES(setxattr), ATTRIBUTES(listxattr), ATTRIBUTES(removexattr));

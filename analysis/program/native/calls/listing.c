@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/program/native/calls/disk.h"
+#include "analysis/program/native/calls/facts.h"
 #include "analysis/program/native/calls/paths.h"
 #include "analysis/program/native/core/trap.h"
 
@@ -76,6 +77,17 @@ static void list_descriptors(struct disk_file *d)
     buffer_free(&name);
 }
 
+static void list_facts(struct disk_file *d, const char *folder)
+{
+    struct buffer names = {0};
+    add_entry(d, ".", 1, DT_DIR);
+    add_entry(d, "..", 1, DT_DIR);
+    facts_list(folder, &names);
+    for (long at = 0; at < names.length; at += strlen(names.at + at) + 1)
+        add_entry(d, names.at + at, at + 2, DT_UNKNOWN);
+    buffer_free(&names);
+}
+
 static long list(int fd, struct disk_file *d)
 {
     static char name[PATH_MAX];
@@ -85,7 +97,9 @@ static long list(int fd, struct disk_file *d)
     d->listed = 0;
     if (result == 0 && is_in_proc && strcmp(strrchr(name, '/'), "/fd") == 0)
         list_descriptors(d);
-    else if (result == 0 && !is_in_proc && strcmp(name, "/proc") != 0 && strcmp(name, "/dev") != 0)
+    else if (result == 0 && d->is_in_root && !d->is_own)
+        list_facts(d, name);
+    else if (result == 0 && strcmp(name, "/dev") != 0)
         return list_real(fd, d);
     return result;
 }

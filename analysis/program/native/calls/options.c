@@ -115,6 +115,8 @@ static long sys_setsockopt(int fd, int level, int name, const void *value, sockl
     if (level == IPPROTO_IP && (name == IP_ADD_MEMBERSHIP || name == IP_DROP_MEMBERSHIP))
         return size < sizeof(struct ip_mreq) ? -EINVAL
                                              : change_group(s, value, name == IP_ADD_MEMBERSHIP);
+    if (level == SOL_SOCKET && (name == SO_SNDBUFFORCE || name == SO_RCVBUFFORCE))
+        name = name == SO_SNDBUFFORCE ? SO_SNDBUF : SO_RCVBUF;
     const long place = find_number(level, name);
     if (place < 0 || size < (level == IPPROTO_IP ? 1 : sizeof(int)))
         return place < 0 ? place : -EINVAL;
@@ -205,7 +207,7 @@ static long describe_interface(unsigned command, struct ifreq *r)
         memcpy(&r->ifr_addr, &(struct sockaddr_in){AF_INET, 0, {htonl(address)}, {0}},
                sizeof r->ifr_addr);
     } else {
-        gap_argument("the command", command);
+        return gap_refuse_argument(EOPNOTSUPP, "the command", command);
     }
     return 0;
 }
@@ -233,7 +235,7 @@ long socket_control(struct file *f, unsigned command, void *argument)
     if (command >> 8 != SOCK_IOC_TYPE)
         return -ENOTTY;
     if (command < SIOCGIFCONF)
-        gap_argument("the command", command);
+        return gap_refuse_argument(EOPNOTSUPP, "the command", command);
     return command == SIOCGIFCONF ? list_interfaces(argument)
                                   : describe_interface(command, argument);
 }

@@ -4,16 +4,21 @@
 #include <stdio.h>
 #include <string.h>
 
-#define LINKS_MAX 40
+#include "analysis/program/native/calls/facts.h"
+#include "analysis/program/native/core/gaps.h"
 
-static const char *const own_folders[] = {"/conclave", "/tmp", "/dev/shm"};
+#define LINKS_MAX 40
+#define ENOT_SIMULATED 513 /* path_resolve() turns it into ENOENT and a note */
+
+static const char *const own_folders[] = {"/conclave", "/tmp", "/dev/shm", "/run"};
 /* The launcher writes these into the node's root. */
 static const char *const own_settings[]
     = {"/etc/hosts", "/etc/hostname", "/etc/nsswitch.conf", "/etc/resolv.conf"};
-/* All else in /proc, /sys, /dev and /run would show the real machine. */
-static const char *const hidden_folders[] = {"/proc", "/sys", "/dev", "/run"};
+static const char *const user_settings[] = {"/etc/passwd", "/etc/group"}; /* with `user` */
+/* These would show the real machine, so only the exceptions in them are real. */
+static const char *const simulated_folders[] = {"/proc", "/sys", "/dev"};
 static const char *const exceptions[]
-    = {"/proc", "/proc/self", "/proc/self/exe", "/proc/self/maps", "/proc/self/fd", "/dev"};
+    = {"/proc/self/exe", "/proc/self/maps", "/proc/self/fd", "/dev", "/dev/fd"};
 
 static const struct {
     const char *name;
@@ -63,6 +68,32 @@ bool place_is_own(const struct place *p)
     return p->kind == PLACE_OWN || p->kind == PLACE_OWN_TOP;
 }
 
+bool place_is_in_root(const struct place *p)
+{
+    return inside(p->real, machine->root) != NULL;
+}
+
+static bool is_in_window(const char *name)
+{
+    for (int i = 0; i < COUNT_OF(machine->windows); i++)
+        if (inside(name, machine->windows[i]) != NULL)
+            return true;
+    return false;
+}
+
+static bool is_own_setting(const char *name)
+{
+    return is_any(name, own_settings, COUNT_OF(own_settings))
+           || (machine->pretends_user && is_any(name, user_settings, COUNT_OF(user_settings)));
+}
+
+static long write_fact(const struct place *p)
+{
+    static const long results[]
+        = {[FACT_WRITTEN] = 0, [FACT_NO_PROCESS] = -ENOENT, [FACT_UNKNOWN] = -ENOT_SIMULATED};
+    return results[facts_write(p->name, p->real)];
+}
+
 static bool is_special(struct place *p)
 {
     const char *digits = inside(p->name, "/proc/self/fd");
@@ -89,22 +120,22 @@ static long classify(struct place *p)
     const char *rest = inside_any(name, own_folders, COUNT_OF(own_folders));
     p->kind = PLACE_READ_ONLY;
     p->is_program = strcmp(name, "/proc/self/exe") == 0;
-    if (inside(name, machine->windows[0]) != NULL || inside(name, machine->windows[1]) != NULL) {
+    bool is_fact = false;
+    if (is_in_window(name)) {
         root = "";
     } else if (rest != NULL) {
         p->kind = *rest == '\0' ? PLACE_OWN_TOP : PLACE_OWN;
         root = machine->root;
-    } else if (is_any(name, own_settings, COUNT_OF(own_settings))) {
+    } else if (is_own_setting(name)) {
         root = machine->root;
-    } else if (inside_any(name, hidden_folders, COUNT_OF(hidden_folders)) != NULL) {
-        const bool is_link_to_fd = strcmp(name, "/dev/fd") == 0;
-        if (!is_special(p) && !is_link_to_fd && !is_any(name, exceptions, COUNT_OF(exceptions)))
-            return -ENOENT;
+    } else if (inside_any(name, simulated_folders, COUNT_OF(simulated_folders)) != NULL) {
+        is_fact = !is_special(p) && !is_any(name, exceptions, COUNT_OF(exceptions));
+        root = is_fact ? machine->root : "";
     }
     if (strlen(root) + strlen(name) + 2 > sizeof p->real)
         return -ENAMETOOLONG;
     strcpy(stpcpy(p->real, root), name);
-    return 0;
+    return is_fact ? write_fact(p) : 0;
 }
 
 long path_of_descriptor(int fd, char name[PATH_MAX])
@@ -133,8 +164,7 @@ static long read_link(const struct place *p, char target[PATH_MAX])
 {
     if (p->is_program)
         return stpcpy(target, self->process->program) - target;
-    if (p->kind == PLACE_DEVICE || p->kind == PLACE_DESCRIPTOR
-        || strcmp(p->name, "/proc/self") == 0)
+    if (p->kind == PLACE_DEVICE || p->kind == PLACE_DESCRIPTOR)
         return 0;
     const long length = real(readlink, p->real, target, PATH_MAX - 1);
     return length == -EINVAL ? 0 : length;
@@ -216,6 +246,8 @@ long path_resolve(int folder, const char *path, int flags, struct place *p)
     const bool names_folder = length > 0 && path[length - 1] == '/';
     if (result == 0)
         result = walk(p, strcpy(rest, path), names_folder || (flags & AT_SYMLINK_NOFOLLOW) == 0);
+    if (result == -ENOT_SIMULATED)
+        return gap_refuse(ENOENT, "the path %s%s", p->name, rest);
     if (result == 0 && names_folder && real(lstat, p->real, &facts) == 0 && !S_ISDIR(facts.st_mode))
         return -ENOTDIR;
     return result == 0 && p->kind == PLACE_DESCRIPTOR && descriptor_file(p->number) == NULL

@@ -1,5 +1,5 @@
-/* The tree of files that a node sees. /conclave, /tmp and /dev/shm are its own. Some names in /etc
- * and /dev are simulated, /proc and /sys are missing, and the rest is the real tree, read-only.
+/* The tree of files that a node sees. /conclave, /tmp, /run and /dev/shm are its own. /proc, /sys,
+ * /dev and some names in /etc are simulated, and the rest is the real tree, read-only.
  *
  * This file follows each `..` and each link itself, so the real kernel gets only paths that have
  * none, and no spelling leads out of the node's own folders. */
@@ -29,6 +29,8 @@ struct place {
  * error. A place is too large for some stacks, so callers have it in static memory. */
 long path_resolve(int folder, const char *path, int flags, struct place *p);
 bool place_is_own(const struct place *p);
+/* Whether the real file is in the node's root: an own place, or a simulated file. */
+bool place_is_in_root(const struct place *p);
 /* The name under which the node sees a descriptor of the disk, or its working folder. */
 long path_of_descriptor(int fd, char name[PATH_MAX]);
 /* Keeps a real folder visible although it is in /tmp or the like. */

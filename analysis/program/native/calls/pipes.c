@@ -11,7 +11,7 @@
 
 static long room_in(const struct pipe_end *e)
 {
-    return (e->socket_type == 0 ? 65536 : 212992) - e->in.length;
+    return (e->socket_type == 0 ? PIPE_SIZE : 212992) - e->in.length;
 }
 
 static bool keeps_messages(const struct pipe_end *e)
@@ -166,7 +166,7 @@ static long make_pair(int socket_type, int flags, int fds[2])
 static long sys_pipe2(int fds[2], int flags)
 {
     if ((flags & ~(O_CLOEXEC | O_NONBLOCK)) != 0)
-        gap_argument("the flags", flags);
+        return gap_refuse_argument(EINVAL, "the flags", flags);
     return make_pair(0, flags, fds);
 }
 

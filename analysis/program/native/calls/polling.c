@@ -305,5 +305,4 @@ static long sys_epoll_pwait2(int set, struct epoll_event *events, int most,
 
 CALL_TABLE(poll, CALL(poll), CALL(ppoll), CALL(select), CALL(pselect6), CALL(epoll_create),
            CALL(epoll_create1), CALL(epoll_ctl), CALL(epoll_wait), CALL(epoll_pwait),
-           CALL(epoll_pwait2), CALL_AS(inotify_init, call_is_missing),
-           CALL_AS(inotify_init1, call_is_missing));
+           CALL(epoll_pwait2));

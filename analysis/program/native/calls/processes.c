@@ -6,9 +6,13 @@
 #include <sys/resource.h>
 #include <sys/wait.h>
 
+#include "analysis/program/native/calls/clocks.h"
 #include "analysis/program/native/calls/descriptors.h"
+#include "analysis/program/native/calls/segments.h"
 #include "analysis/program/native/calls/signals.h"
 #include "analysis/program/native/calls/timers.h"
+#include "analysis/program/native/calls/users.h"
+#include "analysis/program/native/core/events.h"
 #include "analysis/program/native/core/scheduler.h"
 #include "analysis/program/native/core/trap.h"
 
@@ -38,6 +42,7 @@ struct thread *process_add(void)
         memcpy(p->limits, parent->limits, sizeof p->limits);
         memcpy(p->descriptors, parent->descriptors, sizeof p->descriptors);
         strcpy(p->program, parent->program);
+        segments_inherit(p, parent);
     }
     for (int fd = 0; fd < DESCRIPTORS_MAX; fd++)
         if (p->descriptors[fd].file != NULL)
@@ -45,6 +50,7 @@ struct thread *process_add(void)
     struct thread *t = scheduler_add(p);
     p->parent = parent;
     p->id = t->id;
+    p->began_at = clocks_read(CLOCK_BOOTTIME);
     p->group = parent != NULL ? parent->group : p->id;
     p->session = parent != NULL ? parent->session : p->id;
     LIST_APPEND(machine->processes, p);
@@ -66,7 +72,7 @@ long process_clone(unsigned long flags, long *stack, int *parent_id, int *child_
     greg_t *registers = trap_registers;
     const long kind = flags & ~(CLONE_CHILD_SETTID | CLONE_CHILD_CLEARTID | CLONE_PARENT_SETTID);
     if (kind != SIGCHLD && kind != (VFORK | SIGCHLD))
-        gap_argument("the flags", flags);
+        return gap_refuse_argument(EINVAL, "the flags", flags);
     struct thread *t = process_add();
     struct process *p = t->process;
     const int id = p->id;
@@ -125,6 +131,7 @@ void process_leave_program(void)
         if (t->process == p && t != self)
             scheduler_remove(t);
     timers_forget(p, true);
+    segments_forget(p);
     if (p->vfork != NULL) {
         p->vfork->is_over = true;
         scheduler_wake_all(p->vfork);
@@ -153,6 +160,7 @@ void process_end_life(void)
             real(kill, p->real_id, SIGKILL);
         close_all(p);
         timers_forget(p, false);
+        segments_forget(p);
         memory_give(p->vfork);
     }
     while (machine->threads != NULL)
@@ -174,7 +182,7 @@ static _Noreturn void end_node(int status)
     const bool is_early = machine->is_first_life && machine->now - machine->began_at < START_TIME;
     if (status != 0 && is_early && !machine->is_stopping)
         fail("%s exited at its start with %s %d", machine->name, what, number);
-    note("the process exits with %s %d", what, number);
+    events_print_exit(what, number);
     machine->has_exited = true;
     process_end_life();
 }
@@ -277,7 +285,7 @@ static long sys_waitid(int kind, int id, siginfo_t *info, int options, struct ru
     if (kind != P_ALL && kind != P_PID && kind != P_PGID)
         return -EINVAL;
     if ((options & WEXITED) == 0)
-        gap_argument("the options", options);
+        return gap_refuse_argument(EINVAL, "the options", options);
     const long result = await_child(kind == P_ALL   ? -1
                                     : kind == P_PID ? id
                                                     : -id,
@@ -288,7 +296,7 @@ static long sys_waitid(int kind, int id, siginfo_t *info, int options, struct ru
         info->si_signo = SIGCHLD;
         info->si_code = origin_of_end(p).code;
         info->si_pid = p->id;
-        info->si_uid = real(getuid, 0);
+        info->si_uid = users_user();
         info->si_status = origin_of_end(p).value;
     }
     if (p != NULL && (options & WNOWAIT) == 0)

@@ -8,6 +8,7 @@
 #include "analysis/program/native/calls/clocks.h"
 #include "analysis/program/native/calls/polling.h"
 #include "analysis/program/native/calls/processes.h"
+#include "analysis/program/native/calls/users.h"
 #include "analysis/program/native/core/scheduler.h"
 #include "analysis/program/native/core/stacks.h"
 #include "analysis/program/native/core/trap.h"
@@ -41,8 +42,8 @@ static siginfo_t take(uint64_t set)
     *((self->pending & bit) != 0 ? &self->pending : &self->process->pending) &= ~bit;
     info.si_code = origin->code;
     info.si_pid = origin->sender;
-    info.si_uid = origin->code == SI_TIMER ? origin->overruns : real(getuid, 0); /* si_overrun */
-    info.si_value.sival_ptr = (void *) origin->value; /* also si_status */
+    info.si_uid = origin->code == SI_TIMER ? origin->overruns : users_user(); /* si_overrun */
+    info.si_value.sival_ptr = (void *) origin->value;                         /* also si_status */
     return info;
 }
 

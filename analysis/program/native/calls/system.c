@@ -1,4 +1,4 @@
-/* What a program asks about its machine and its user, and the calls for its own memory. Every node
+/* What a program asks about its machine, and the calls for its own memory. Every node
  * has the same hardware, so that a seed repeats on other machines. */
 #include <string.h>
 #include <sys/mman.h>
@@ -8,9 +8,10 @@
 #include <sys/utsname.h>
 
 #include "analysis/program/native/calls/clocks.h"
+#include "analysis/program/native/calls/facts.h"
 #include "analysis/program/native/core/trap.h"
 
-#define MEMORY_BYTES (16L << 30)
+#define PAGE 4096
 
 /* ---- The machine ----------------------------------------------------------------------------- */
 
@@ -24,8 +25,8 @@ static long sys_uname(struct utsname *names)
 static long sys_sysinfo(struct sysinfo *facts)
 {
     *facts = (struct sysinfo){.uptime = clocks_read(CLOCK_BOOTTIME) / SECOND,
-                              .totalram = MEMORY_BYTES,
-                              .freeram = MEMORY_BYTES,
+                              .totalram = FACTS_MEMORY_BYTES,
+                              .freeram = FACTS_MEMORY_BYTES,
                               .procs = 1,
                               .mem_unit = 1};
     return 0;
@@ -71,7 +72,7 @@ static long sys_prlimit64(int process, unsigned resource, const struct limit *ne
                           struct limit *before)
 {
     if (process != 0 && process != self->process->id)
-        gap_argument("the process", process);
+        return gap_refuse_argument(EPERM, "the process", process);
     if (resource >= LIMIT_COUNT || (next != NULL && next->soft > next->hard))
         return -EINVAL;
     struct limit *limit = &self->process->limits[resource];
@@ -136,37 +137,17 @@ static long sys_prctl(int command, char *argument)
     case PR_CAPBSET_READ:
         return -EINVAL;
     default:
-        gap_argument("the command", command);
+        return gap_refuse_argument(EINVAL, "the command", command);
     }
 }
 
-/* A program keeps the real user, because its files are real. */
-static long change_ids(long present, int real_id, int effective, int saved)
+/* Which pages the real kernel holds differs from run to run, so all of them are resident. */
+static long sys_mincore(void *address, size_t size, char *pages)
 {
-    const bool stays = (real_id == -1 || real_id == present)
-                       && (effective == -1 || effective == present)
-                       && (saved == -1 || saved == present);
-    return stays ? 0 : -EPERM;
-}
-
-static long sys_setresuid(int real_id, int effective, int saved)
-{
-    return change_ids(real(getuid, 0), real_id, effective, saved);
-}
-
-static long sys_setresgid(int real_id, int effective, int saved)
-{
-    return change_ids(real(getgid, 0), real_id, effective, saved);
-}
-
-static long sys_setuid(int id)
-{
-    return sys_setresuid(id, id, id);
-}
-
-static long sys_setgid(int id)
-{
-    return sys_setresgid(id, id, id);
+    const long result = real(msync, address, size, MS_ASYNC); /* fails for unmapped pages */
+    if (result == 0)
+        memset(pages, 1, (size + PAGE - 1) / PAGE);
+    return result;
 }
 
 /* The real kernel takes freed pages away only when it needs them, which a program could see. */
@@ -178,13 +159,11 @@ static long sys_madvise(void *address, size_t size, int advice)
 CALL_TABLE(system, CALL(uname), CALL(sysinfo), CALL(getrandom), CALL(sched_getaffinity),
            CALL(sched_setaffinity), CALL(sched_getparam), CALL(sched_setscheduler), CALL(prlimit64),
            CALL(getrlimit), CALL(setrlimit), CALL(getpriority), CALL(setpriority), CALL(prctl),
-           CALL(setresuid), CALL(setresgid), CALL(setuid), CALL(setgid), CALL(madvise),
-           CALL_REAL(brk), CALL_REAL(munmap), CALL_REAL(mremap), CALL_REAL(mprotect),
-           CALL_REAL(getuid), CALL_REAL(geteuid), CALL_REAL(getgid), CALL_REAL(getegid),
-           CALL_REAL(getresuid), CALL_REAL(getresgid), CALL_REAL(getgroups),
-           CALL_REAL(sched_get_priority_min), CALL_REAL(sched_get_priority_max),
-           CALL_AS(sched_getscheduler, call_succeeds), CALL_AS(mlock, call_succeeds),
-           CALL_AS(munlock, call_succeeds), CALL_AS(mlockall, call_succeeds),
-           CALL_AS(munlockall, call_succeeds), CALL_AS(setgroups, call_is_forbidden),
-           CALL_AS(capget, call_is_missing), CALL_AS(pkey_alloc, call_is_missing),
-           CALL_AS(get_mempolicy, call_is_missing), CALL_AS(mbind, call_is_missing));
+           CALL(madvise), CALL(mincore), CALL_REAL(brk), CALL_REAL(munmap), CALL_REAL(mremap),
+           CALL_REAL(mprotect), CALL_REAL(sched_get_priority_min),
+           CALL_REAL(sched_get_priority_max), CALL_AS(sched_getscheduler, call_succeeds),
+           CALL_AS(mlock, call_succeeds), CALL_AS(munlock, call_succeeds),
+           CALL_AS(mlockall, call_succeeds), CALL_AS(munlockall, call_succeeds),
+           CALL_AS(setgroups, call_is_forbidden), CALL_AS(capget, call_is_missing),
+           CALL_AS(pkey_alloc, call_is_missing), CALL_AS(get_mempolicy, call_is_missing),
+           CALL_AS(mbind, call_is_missing));

@@ -92,7 +92,7 @@ static long sys_clone(unsigned long flags, long *stack, int *parent_id, int *chi
     if ((flags & CLONE_THREAD) == 0)
         return process_clone(flags, stack, parent_id, child_id);
     if ((flags & ~THREAD_MAY_HAVE) != THREAD_NEEDS)
-        gap_argument("the flags", flags);
+        return gap_refuse_argument(EINVAL, "the flags", flags);
     struct thread *t = scheduler_add(self->process);
     stacks_add_thread(t, trap_registers, stack);
     if ((flags & CLONE_SETTLS) != 0)

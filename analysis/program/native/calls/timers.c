@@ -22,10 +22,15 @@ struct timer {
     long value;         /* for the handler */
 };
 
-static struct timer *add_timer(int clock)
+static long check_clock(int clock)
 {
     if (clock != CLOCK_REALTIME && clock != CLOCK_MONOTONIC && clock != CLOCK_BOOTTIME)
-        gap_argument("the clock", clock);
+        return gap_refuse_argument(EINVAL, "the clock", clock);
+    return 0;
+}
+
+static struct timer *add_timer(int clock)
+{
     struct timer *t = file_make(FILE_COUNTER, sizeof *t, O_RDWR);
     t->ticks.is_timer = true;
     t->clock = clock;
@@ -113,7 +118,7 @@ static long set_time(struct timer *t, int flags, const struct itimerspec *next,
 {
     const long value = clocks_join(&next->it_value), period = clocks_join(&next->it_interval);
     if ((flags & ~TIMER_ABSTIME) != 0)
-        gap_argument("the flags", flags);
+        return gap_refuse_argument(EINVAL, "the flags", flags);
     if (value < 0 || period < 0 || get_time(t, before) < 0)
         return -EINVAL;
     const long delay = flags != 0 ? value - clocks_read(t->clock) : value;
@@ -135,7 +140,8 @@ static struct timer *timer_of_file(int fd)
 
 static long sys_timerfd_create(int clock, int flags)
 {
-    return descriptor_add(&add_timer(clock)->ticks.file, flags);
+    const long result = check_clock(clock);
+    return result < 0 ? result : descriptor_add(&add_timer(clock)->ticks.file, flags);
 }
 
 static long sys_timerfd_gettime(int fd, struct itimerspec *present)
@@ -172,6 +178,8 @@ static long sys_timer_create(int clock, const struct sigevent *event, int *numbe
 {
     const bool signals = event != NULL && event->sigev_notify != SIGEV_NONE;
     if (signals && (event->sigev_signo < 1 || event->sigev_signo > SIGNAL_COUNT))
+        return -EINVAL;
+    if (check_clock(clock) < 0)
         return -EINVAL;
     struct timer *t = add_numbered(clock, *number = self->process->timers_made++);
     if (event != NULL) {
@@ -228,7 +236,7 @@ static long sys_setitimer(int which, const struct itimerval *next, struct itimer
     if (before != NULL)
         (void) sys_getitimer(which, before);
     if (which != ITIMER_REAL && clocks_join(&exact.it_value) != 0)
-        gap_argument("the timer", which);
+        return gap_refuse_argument(EINVAL, "the timer", which);
     if (numbered(ALARM) == NULL)
         (void) add_numbered(CLOCK_MONOTONIC, ALARM);
     return which == ITIMER_REAL ? set_time(numbered(ALARM), 0, &exact, NULL) : 0;

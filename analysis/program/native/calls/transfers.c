@@ -152,5 +152,4 @@ static long sys_sendfile(int to, int from, long *offset, size_t count)
 CALL_TABLE(transfer, CALL(read), CALL(readv), CALL(pread64), CALL(preadv), CALL(write),
            CALL(writev), CALL(pwrite64), CALL(pwritev), CALL(sendfile),
            CALL_AS(preadv2, call_is_missing), CALL_AS(pwritev2, call_is_missing),
-           CALL_AS(copy_file_range, call_is_missing), CALL_AS(splice, call_is_missing),
-           CALL_AS(io_uring_setup, call_is_missing), CALL_AS(io_setup, call_is_missing));
+           CALL_AS(copy_file_range, call_is_missing), CALL_AS(splice, call_is_missing));

@@ -21,7 +21,7 @@ static long read_name(const void *address, socklen_t size, struct unix_name *nam
 {
     char path[sizeof name->address] = "";
     if (size == FAMILY_SIZE)
-        gap_argument("a name of the length", 0);
+        return gap_refuse_argument(EINVAL, "a name of the length", 0);
     if (size < FAMILY_SIZE || size > sizeof name->address)
         return -EINVAL;
     *name = (struct unix_name){.length = size - FAMILY_SIZE};
@@ -68,7 +68,7 @@ long unix_bind(struct pipe_end *e, const void *address, socklen_t size)
     if (length < 0)
         return length;
     if (e->socket_type == SOCK_DGRAM)
-        gap_argument("a Unix socket of the type", SOCK_DGRAM);
+        return gap_refuse_argument(EOPNOTSUPP, "a Unix socket of the type", SOCK_DGRAM);
     const long result = *place.name != '\0'              ? disk_make_socket(place.name)
                         : bound_to_place(length) != NULL ? -EEXIST
                                                          : 0;

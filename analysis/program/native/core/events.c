@@ -7,6 +7,7 @@
 #include "analysis/program/native/calls/processes.h"
 #include "analysis/program/native/calls/signals.h"
 #include "analysis/program/native/core/scheduler.h"
+#include "analysis/program/native/kernel_lines.h"
 #include "analysis/program/native/network/host.h"
 
 #define STOP_EVENT "stop"
@@ -36,6 +37,25 @@ bool events_is_inside_line(void)
 {
     const struct buffer *b = &machine->output;
     return b->length > 0 && b->at[b->length - 1] != '\n';
+}
+
+void events_print_apart(const char *prefix, const char *text, long length)
+{
+    events_flush_output(false);
+    write_all(REAL_OUTPUT, prefix, strlen(prefix));
+    write_all(REAL_OUTPUT, text, length);
+    write_all(REAL_OUTPUT, "\n", 1);
+}
+
+void events_print_exit(const char *what, int number)
+{
+    struct buffer *b = &machine->output;
+    if (events_is_inside_line())
+        buffer_add_text(b, "\n");
+    buffer_add_text(b, KERNEL_LINE_EXIT);
+    buffer_add_text(b, what);
+    buffer_add_number(b, " ", number);
+    buffer_add_text(b, "\n");
 }
 
 void events_flush_output(bool is_last)

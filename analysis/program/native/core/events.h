@@ -28,6 +28,11 @@ void events_sync(void);
 void events_print(const char *text, long length);
 /* Whether the output ends with an incomplete line. */
 bool events_is_inside_line(void);
+/* Prints a line of the kernel: `prefix`, the text, and a newline. It comes before an incomplete
+ * line of the program, which patterns must see whole. */
+void events_print_apart(const char *prefix, const char *text, long length);
+/* Prints the last line of a life. `what` is "status" or "signal". */
+void events_print_exit(const char *what, int number);
 /* Patterns need whole lines, so the begin of a line stays unless `is_last` is set. */
 void events_flush_output(bool is_last);
 

@@ -7,12 +7,15 @@
 
 /* Ends the run with the outcome `unsupported`. */
 __attribute__((noreturn, format(printf, 1, 2))) void gap_end_run(const char *format, ...);
-/* Notes "WHAT is not simulated, and fails with ERROR", and returns minus the error. */
+/* Notes "WHAT is not simulated, and fails with ERROR" once in a life. Returns minus the error. */
 __attribute__((format(printf, 2, 3))) long gap_refuse(int error, const char *what, ...);
 
 /* The result of a call that is in no table. */
 long gap_call(int number);
-/* For an argument of the present call: "CALL with WHAT NUMBER is not simulated". */
+/* gap_refuse() for an argument of the present call: "CALL with WHAT NUMBER is not simulated". */
+long gap_refuse_argument(int error, const char *what, long number);
+/* Ends the run for such an argument. This is for errors that programs do not expect, and that would
+ * silently change what they store or send. */
 _Noreturn void gap_argument(const char *what, long number);
 /* The real disk has no room. The simulated one is never full, so the program must not see that. */
 _Noreturn void gap_full_disk(void);

@@ -7,6 +7,7 @@
 
 #include "analysis/program/native/core/events.h"
 #include "analysis/program/native/core/gaps.h"
+#include "analysis/program/native/kernel_lines.h"
 
 struct thread *self;
 
@@ -69,17 +70,15 @@ void fail(const char *format, ...)
 
 void note(const char *format, ...)
 {
-    char line[256] = "conclave: ";
+    char line[256];
     va_list arguments;
     va_start(arguments, format);
-    (void) vsnprintf(line + strlen(line), sizeof line - strlen(line) - 1, format, arguments);
+    (void) vsnprintf(line, sizeof line, format, arguments);
     va_end(arguments);
-    strcat(line, "\n");
+    const long length = strlen(line);
     struct buffer *notes = &machine->notes;
-    if (notes->length > 0 && memmem(notes->at, notes->length, line, strlen(line)) != NULL)
+    if (notes->length > 0 && memmem(notes->at, notes->length, line, length + 1) != NULL)
         return;
-    buffer_add_text(notes, line);
-    if (events_is_inside_line())
-        events_print("\n", 1);
-    events_print(line, strlen(line));
+    buffer_add(notes, line, length + 1);
+    events_print_apart(KERNEL_LINE, line, length);
 }

@@ -64,6 +64,8 @@ struct process {
     long busy;                /* its processor time: see scheduler_charge() */
     int orphan_signal;        /* comes when the parent ends */
     int nice;
+    long began_at;                  /* on CLOCK_BOOTTIME */
+    struct attachment *attachments; /* see segments.h */
     uint64_t pending;
     struct origin origins[SIGNAL_COUNT + 1];
     struct action actions[SIGNAL_COUNT + 1];
@@ -119,8 +121,10 @@ struct machine {
     uint32_t address;
     uint32_t *hosts; /* the addresses of all nodes and services */
     int host_count;
+    bool pretends_user;
+    int user;                       /* the pretended one, and its group */
     char root[PATH_MAX];            /* the real folder in which the node's own folders are */
-    char windows[2][NAME_MAX + 16]; /* real folders that these would hide: see paths.c */
+    char windows[3][NAME_MAX + 16]; /* real folders that these would hide: see paths.c */
 
     /* A life lasts from an event `start` until its first process ends, or is killed. */
     bool is_alive;
@@ -134,7 +138,8 @@ struct machine {
     bool wants_sync;
     long syncs_asked, syncs_done;
     struct buffer event, sends, output;
-    struct buffer notes; /* those that the output already has */
+    struct buffer notes;      /* those that the output already has */
+    struct buffer setup_line; /* the incomplete line of the command `setup` */
 
     struct process *processes, *first;
     struct thread *threads, *running;
@@ -149,6 +154,9 @@ struct machine {
     struct epoll *epolls;
     struct pipe_end *unix_sockets; /* those that are bound */
     struct timer *timers;
+    struct fifo *fifos;
+    struct segment *segments;
+    int last_segment;
     struct inode *inodes[4096];
     long last_inode;
     long writes;   /* those that changes.c has recorded */

@@ -23,8 +23,8 @@ struct call {
 
 /* Each file in calls/ has at most one table. */
 #define CALL_FAMILIES(X) X(clock) X(counter) X(descriptor) X(disk) X(exec) X(file) X(listing) \
-    X(option) X(pipe) X(poll) X(process) X(signal) X(socket) X(system) X(thread) X(timer) \
-    X(transfer)
+    X(option) X(pipe) X(poll) X(process) X(segment) X(signal) X(socket) X(system) X(thread) \
+    X(timer) X(transfer) X(user)
 // clang-format on
 #define DECLARE_FAMILY(name) extern const struct call name##_calls[];
 CALL_FAMILIES(DECLARE_FAMILY)

@@ -1,6 +1,6 @@
 /* The program that Conclave starts when a node boots. It makes the simulated kernel and the node's
  * folders, and stays until the machine crashes. For each event `start` it forks the first process,
- * which runs inside the simulation: it writes the node's files, and runs the command. The launcher
+ * which runs inside the simulation: see command.h. The launcher
  * is the real parent of all processes, and serves the network while there are none.
  *
  * Its arguments are the path of the library, and `go` if the command is written in Go. */
@@ -18,58 +18,13 @@
 #include "analysis/program/native/calls/clocks.h"
 #include "analysis/program/native/calls/paths.h"
 #include "analysis/program/native/calls/processes.h"
+#include "analysis/program/native/calls/users.h"
 #include "analysis/program/native/core/events.h"
 #include "analysis/program/native/core/trap.h"
+#include "analysis/program/native/launch/command.h"
 #include "analysis/program/native/launch/confine.h"
 
 #define FIRST_LINE "{\"protocol\":1,\"server\":true}\n"
-
-static const char *const variables[][2] = {
-    {"HOME", "/conclave"},
-    {"TMPDIR", "/tmp"},
-    {"PATH", "/usr/local/bin:/usr/bin:/bin"},
-    {"TZ", "UTC"},
-    {"PYTHONUNBUFFERED", "1"},
-    /* For processors whose cpuid cannot fault: OpenSSL must not use rdrand and rdseed. */
-    {"OPENSSL_ia32cap", "~0x4000000000000000:~0x40000"},
-};
-
-static void need(bool succeeded, const char *what)
-{
-    if (!succeeded && (errno == ENOSPC || errno == EDQUOT))
-        gap_full_disk();
-    if (!succeeded && self == NULL)
-        gap_end_run("the host refuses %s: %s", what, strerror(errno));
-    if (!succeeded)
-        fail("cannot prepare %s: %s", what, strerror(errno));
-}
-
-/* Decodes a string as bytes_add_string() writes it. The text stays. */
-static char *text_of(struct json_span value)
-{
-    char *text = memory_take(value.length), *end = text;
-    for (const char *at = value.at + 1; *at != '"'; at++)
-        if (*at != '\\') {
-            *end++ = *at;
-        } else {
-            *end++ = strtol((char[]){at[4], at[5], '\0'}, NULL, 16);
-            at += 5;
-        }
-    return text;
-}
-
-static void write_file(char *path, const char *text)
-{
-    for (char *slash = strchr(path + 1, '/'); slash != NULL; slash = strchr(slash + 1, '/')) {
-        *slash = '\0';
-        (void) mkdir(path, 0755);
-        *slash = '/';
-    }
-    machine->installs = true;
-    FILE *file = fopen(path, "w");
-    need(file != NULL && fputs(text, file) >= 0 && fclose(file) == 0, path);
-    machine->installs = false;
-}
 
 /* ---- Outside the simulation ------------------------------------------------------------------ */
 
@@ -142,6 +97,21 @@ static void write_settings(void)
     write_file((char[]){"etc/resolv.conf"}, "");
 }
 
+/* The real machine need not know the user. */
+static void pretend_user(const char *name)
+{
+    char users[256] = "root:x:0:0::/root:/bin/sh\n", groups[128] = "root:x:0:\n";
+    machine->pretends_user = true;
+    machine->user = strcmp(name, "root") == 0 ? 0 : USERS_ORDINARY_ID;
+    if (machine->user != 0) {
+        (void) sprintf(users + strlen(users), "%.32s:x:%d:%d::/conclave:/bin/sh\n", name,
+                       machine->user, machine->user);
+        (void) sprintf(groups + strlen(groups), "%.32s:x:%d:\n", name, machine->user);
+    }
+    write_file((char[]){"etc/passwd"}, users);
+    write_file((char[]){"etc/group"}, groups);
+}
+
 static void open_changes(void)
 {
     char name[sizeof machine->name + sizeof FILE_CHANGES_ENDING];
@@ -166,14 +136,28 @@ static void make_folders(struct json_span start)
         write_settings();
         (void) mkdir("dev", 0755);
     }
+    const struct json_span user = events_field(events_field(start, "server"), "user");
+    if (user.at != NULL)
+        pretend_user(text_of(user));
     if (json_span_is_null(events_field(start, "stored"))) {
         empty_folder("conclave", 0755);
         empty_folder("tmp", 0777);
         machine->wants_sync = true;
     }
     empty_folder("dev/shm", 0777);
+    empty_folder("run", 0755);
     confine_writes(machine->root);
     need(chdir("conclave") == 0, "the node's folder");
+}
+
+static void open_windows(struct json_span server)
+{
+    static const char *const setups[] = {"setup_before", "setup_beside"};
+    path_open_window(0, text_of(events_field(server, "here")));
+    path_open_window(1, text_of(events_field(server, "program")));
+    for (int i = 0; i < COUNT_OF(setups); i++)
+        if (events_field(server, setups[i]).at != NULL)
+            path_open_window(2, text_of(events_field(events_field(server, setups[i]), "program")));
 }
 
 static void make_first_process(void)
@@ -193,42 +177,6 @@ static void make_first_process(void)
     (void) descriptor_duplicate(1, 0, 0);
 }
 
-/* ---- Inside the simulation ------------------------------------------------------------------- */
-
-static _Noreturn void run_command(struct json_span server)
-{
-    const char *program = text_of(events_field(server, "program"));
-    const struct json_span command = events_field(server, "command"),
-                           files = events_field(server, "files");
-    const struct json_span environment = events_field(server, "environment");
-    const long spread = events_number(events_field(server, "start_spread"));
-    const long wait = events_number(events_field(server, "start_delay"));
-    const struct json_span first_files = events_field(server, "first_files");
-    struct buffer words = {0};
-    for (struct json_span word = {0}; json_span_next(command, NULL, &word);)
-        buffer_add(&words, &(const char *){words.length == 0 ? program : text_of(word)},
-                   sizeof(char *));
-    buffer_add(&words, &(char *){NULL}, sizeof(char *));
-    (void) clearenv();
-    for (int i = 0; i < COUNT_OF(variables); i++)
-        (void) setenv(variables[i][0], variables[i][1], 1);
-    (void) setenv("HOSTNAME", machine->name, 1);
-    for (struct json_span name = {0}, value = {0}; json_span_next(environment, &name, &value);)
-        need(setenv(text_of(name), text_of(value), 1) == 0, "the environment");
-    for (struct json_span name = {0}, value = {0}; json_span_next(files, &name, &value);)
-        write_file(text_of(name), text_of(value));
-    for (struct json_span name = {0}, value = {0};
-         first_files.at != NULL && json_span_next(first_files, &name, &value);)
-        if (access(text_of(name), F_OK) != 0)
-            write_file(text_of(name), text_of(value));
-    const struct timespec delay = clocks_split(wait + (spread > 0 ? machine_draw() % spread : 0));
-    if (wait + spread > 0)
-        (void) nanosleep(&delay, NULL);
-    machine->began_at = machine->now;
-    (void) execv(program, (char **) words.at);
-    fail("cannot run %s: %s", program, strerror(errno));
-}
-
 /* ---- Lives ----------------------------------------------------------------------------------- */
 
 static void begin_life(struct json_span start)
@@ -239,6 +187,7 @@ static void begin_life(struct json_span start)
     machine->is_stopping = false;
     machine->syncs_asked = machine->syncs_done = 0;
     buffer_free(&machine->notes);
+    buffer_free(&machine->setup_line);
     buffer_free(&machine->output);
     const pid_t id = fork();
     need(id >= 0, "the first process");
@@ -248,7 +197,7 @@ static void begin_life(struct json_span start)
     /* The next event takes the place of this one. */
     start.at = memcpy(memory_take(start.length + 1), start.at, start.length);
     trap_begin();
-    run_command(events_field(start, "server"));
+    command_run(events_field(start, "server"));
 }
 
 /* Only the holder of the baton leaves the shared state to us. If another process has died, the
@@ -291,8 +240,7 @@ int main(int count, char **words)
     struct json_span start = events_read();
     describe_node(start);
     make_folders(start);
-    path_open_window(0, text_of(events_field(events_field(start, "server"), "here")));
-    path_open_window(1, text_of(events_field(events_field(start, "server"), "program")));
+    open_windows(events_field(start, "server"));
     for (;; start = events_await_start()) {
         begin_life(start);
         await_end_of_life();

@@ -1,0 +1,19 @@
+/* The lines that the simulated kernel adds to a node's output, and that Conclave reads. */
+#ifndef CONCLAVE_NATIVE_KERNEL_LINES_H
+#define CONCLAVE_NATIVE_KERNEL_LINES_H
+
+#define KERNEL_LINE "conclave: " /* begins each of them */
+
+/* The last line of a life, also under gobuild. "status N" or "signal N" follows. */
+#define KERNEL_LINE_EXIT KERNEL_LINE "the process exits with "
+/* The middle of a refusal. It stands between what the program wanted, and the error. */
+#define KERNEL_LINE_REFUSAL " is not simulated, and fails with "
+
+#define KERNEL_LINE_SETUP KERNEL_LINE "setup " /* begins the next three */
+/* A line that the command has printed follows. */
+#define KERNEL_LINE_SETUP_PRINTS KERNEL_LINE_SETUP "prints: "
+/* "status N" or "signal N" follows. */
+#define KERNEL_LINE_SETUP_FAILS KERNEL_LINE_SETUP "fails with "
+#define KERNEL_LINE_SETUP_SUCCEEDS KERNEL_LINE_SETUP "has succeeded"
+
+#endif

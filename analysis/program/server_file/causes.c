@@ -1,0 +1,148 @@
+#include "analysis/program/server_file/causes.h"
+
+#include <ctype.h>
+#include <string.h>
+#include <strings.h>
+
+#include "analysis/program/native/kernel_lines.h"
+#include "analysis/program/process/hosting.h"
+#include "analysis/program/server_file/server.h"
+#include "sim/observer.h"
+
+#define REFUSALS_MAX ((size_t) 64 * 1024) /* bytes */
+#define ROOM_FOR_COUNT 64u                /* for the line that counts the omitted refusals */
+
+static const struct hint {
+    const char *signs[5]; /* one of them is in the output, in any case */
+    const char *advice;
+} hints[] = {
+    {{"not yet valid", "NotYetValid", "is not valid until"},
+     "A certificate is not yet valid, because the simulated date begins in 2000. In the scenario, "
+     "`clock: {offset: 237000h}` moves it to January 2027."},
+    {{"run as root", "running as root", "\"root\" execution"},
+     "The server refuses to run as root. Add a key such as `user: postgres` to the server file."},
+    {{"read-only file system"},
+     "A node can write only to ${folder}, /tmp, /run and /dev/shm. Move the server's data and logs "
+     "there."},
+    {{"Name or service not known", "failure in name resolution", "no such host", "UnknownHost"},
+     "A host name does not resolve. Only localhost and the names of the nodes, such as n1, exist."},
+    {{"No module named", "command not found", ": not found", "cannot open shared object",
+      "Could not find or load main class"},
+     "A program or a library is missing. A server inherits no variable, so set PATH and the like "
+     "under `environment`."},
+};
+
+static bool begins_with(struct span line, const char *text)
+{
+    return line.length >= strlen(text) && memcmp(line.text, text, strlen(text)) == 0;
+}
+
+/* The output can have null bytes. */
+static bool contains(struct span text, const char *part)
+{
+    const size_t length = strlen(part);
+    for (size_t at = 0; at + length <= text.length; at++)
+        if (strncasecmp(text.text + at, part, length) == 0)
+            return true;
+    return false;
+}
+
+static bool is_refusal(struct span line)
+{
+    return begins_with(line, KERNEL_LINE) && !begins_with(line, KERNEL_LINE_SETUP)
+           && contains(line, KERNEL_LINE_REFUSAL);
+}
+
+bool causes_is_remark(struct span line)
+{
+    return begins_with(line, KERNEL_LINE_SETUP) || is_refusal(line);
+}
+
+void causes_watch_line(struct bytes *refusals, struct span line)
+{
+    char entry[SERVER_LINE_SIZE];
+    if (!is_refusal(line) || refusals->length > REFUSALS_MAX)
+        return;
+    const int length = (int) (line.length - strlen(KERNEL_LINE));
+    (void) snprintf(entry, sizeof entry, "  - %.*s\n", length < 300 ? length : 300,
+                    line.text + strlen(KERNEL_LINE));
+    for (char *at = entry; at[1] != '\0'; at++)
+        *at = iscntrl((unsigned char) *at) ? ' ' : *at;
+    if (refusals->length == 0 || strstr(refusals->at, entry) == NULL)
+        bytes_add_text(refusals, entry);
+}
+
+static bool has_text(const struct bytes *output, const char *text)
+{
+    return contains((struct span){output->at, output->length}, text);
+}
+
+static bool anybody_printed(const struct hosting *h, const char *text)
+{
+    for (node_id id = 0; id < scenario_node_total(world_scenario(h->run->world)); id++)
+        if (has_text(&h->lives[id].tail, text))
+            return true;
+    return has_text(&h->mishaps.setup.previous, text) || has_text(&h->mishaps.setup.lines, text);
+}
+
+static bool applies(const struct hosting *h, const struct hint *hint)
+{
+    for (size_t i = 0; i < sizeof hint->signs / sizeof *hint->signs; i++)
+        if (hint->signs[i] != NULL && anybody_printed(h, hint->signs[i]))
+            return true;
+    return false;
+}
+
+static void add_hint(struct bytes *out, const char *advice)
+{
+    bytes_add_text(out, "Likely cause: ");
+    bytes_add_text(out, advice);
+    bytes_add_text(out, "\n");
+}
+
+static void add_hints(const struct hosting *h, struct bytes *out)
+{
+    const char *install = h->program->server->install;
+    for (size_t i = 0; i < sizeof hints / sizeof *hints; i++)
+        if (applies(h, &hints[i]))
+            add_hint(out, hints[i].advice);
+    if (h->mishaps.has_seen_leader)
+        return;
+    if (has_text(&h->lives[0].tail, KERNEL_LINE_EXIT "status 0"))
+        add_hint(out, "The command has exited with status 0. All processes of a node end with the "
+                      "first one, so a server must stay in the foreground.");
+    else if (!h->mishaps.has_output && !h->failure.set)
+        add_hint(out, "No server has printed anything. It must log to standard output or error, "
+                      "without a buffer; Ruby needs `STDOUT.sync = true`.");
+    if (install != NULL) {
+        bytes_add_text(out, "This server file needs: ");
+        bytes_add_text(out, install);
+        bytes_add_text(out, "\n");
+    }
+}
+
+/* The latest refusals are the likeliest causes, so the earliest ones make room. */
+static void add_refusals(const struct bytes *refusals, size_t size, struct bytes *out)
+{
+    const char *first = refusals->at;
+    int64_t omitted = 0;
+    bytes_add_text(out, "The simulated kernel refused these requests; most programs go on without "
+                        "them:\n");
+    for (; *first != '\0' && out->length + strlen(first) + ROOM_FOR_COUNT > size; omitted++)
+        first = strchr(first, '\n') + 1;
+    if (omitted > 0) {
+        bytes_add_number(out, "  - (", omitted);
+        bytes_add_text(out, " earlier ones: see --trace)\n");
+    }
+    bytes_add_text(out, first);
+}
+
+void causes_write(const struct hosting *h, char *text, size_t size)
+{
+    struct bytes all = {0};
+    add_hints(h, &all);
+    if (h->mishaps.refusals.length > 0)
+        add_refusals(&h->mishaps.refusals, size, &all);
+    (void) snprintf(text, size, "%s", all.length > 0 ? all.at : "");
+    bytes_free(&all);
+}
