@@ -7,11 +7,6 @@
 #define FAILBACKS_MAX 2u   /* more are a pattern, which has a cure */
 #define EARLIER_FAULTS 16u /* so far back, an overlap is looked for */
 
-static uint32_t effects_of(const struct fault_row *f)
-{
-    return fault_kinds[f->kind]->effects;
-}
-
 /* ---- Changes of leader ----------------------------------------------------------------------- */
 
 static bool hits_leader(const struct run_result *r, const struct fault_row *f)
@@ -39,9 +34,9 @@ static bool excuses_a_change(const struct run_result *r, const struct fault_row 
                              sim_ns longest_timeout)
 {
     const bool is_long = f->end - f->begin > longest_timeout || f->end >= r->ended_at;
-    const bool stops_leader = (effects_of(f) & ENDS_LEADERSHIP) != 0 && hits_leader(r, f);
-    return (effects_of(f) & FAULT_HANDS_OVER) != 0 || stops_leader
-           || (is_long && costs_leader(r, f));
+    const uint32_t effects = fault_kinds[f->kind]->effects;
+    const bool stops_leader = (effects & ENDS_LEADERSHIP) != 0 && hits_leader(r, f);
+    return (effects & FAULT_HANDS_OVER) != 0 || stops_leader || (is_long && costs_leader(r, f));
 }
 
 uint32_t excuses_count(const struct run_record *record, sim_ns longest_timeout)
@@ -61,7 +56,8 @@ uint32_t excuses_count(const struct run_record *record, sim_ns longest_timeout)
 
 static bool is_restart(const struct run_result *r, const struct fault_row *f)
 {
-    return (effects_of(f) & ENDS_PROCESS) != 0 && f->target_count > 0 && f->end < r->ended_at;
+    const bool ends_process = (fault_kinds[f->kind]->effects & ENDS_PROCESS) != 0;
+    return ends_process && f->target_count > 0 && f->end < r->ended_at;
 }
 
 static bool is_down_until(const struct run_result *r, sim_ns from, sim_ns until)
