@@ -92,8 +92,8 @@ grep -q "no scenarios in ./scenarios, " "$work/out" || fail "list: no word of th
 expect 0 "" "$conclave" help run
 grep -q CONCLAVE_SCENARIOS "$work/out" || fail "help run: no word of CONCLAVE_SCENARIOS"
 
-# The example of a cluster in README.md.
-awk '/^```yaml mine.yaml/ { on = 1; next } /^```/ { on = 0 } on' README.md > "$work/mine.yaml"
+# The example of a test in README.md.
+awk '/^```yaml failover.yaml/ { on = 1; next } /^```/ { on = 0 } on' README.md > "$work/mine.yaml"
 expect 0 "" "$conclave" check "$work/mine.yaml"
 [ ! -s "$work/err" ] || fail "the example of README.md" "$work/err"
 
