@@ -26,6 +26,8 @@ void announce_loss(struct announcer *a, struct node *self, uint64_t term)
 
 void announce(struct announcer *a, struct node *self, struct node_view now)
 {
+    if (a->has_exited && now.role == ROLE_LEADER)
+        return;
     struct node_view before = a->view;
     a->view = now;
     if (now.role != ROLE_LEADER || now.term != a->led_term)
@@ -47,5 +49,6 @@ void announce_exit(struct announcer *a, struct node *self)
         a->view.leader = NODE_NONE;
     }
     step_down(a, self, STEP_DOWN_STOP);
+    a->has_exited = true;
     node_exit(self);
 }

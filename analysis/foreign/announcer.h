@@ -8,6 +8,7 @@
 struct announcer {
     struct node_view view; /* the last reported state, which the algorithm's view() returns */
     bool leads;
+    bool has_exited; /* the library may still say that it leads, until the callback ends */
     uint64_t led_term;
     uint64_t handed_over_term; /* the term in which the leader asked another server to take over;
                                   UINT64_MAX: none */

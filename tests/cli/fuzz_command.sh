@@ -37,6 +37,11 @@ says 'Not tried: partitions'
 ends_with 0 fuzz --set algorithm=vrrp --runs 12 --quiet
 says 'Warning: no safety invariant was checked'
 
+# Code that promises no exclusive leader may lead without a majority, even if it declares no `needs`.
+${CC:-cc} -std=c17 -shared -fPIC -I"$root" -I"$(dirname "$conclave")/generated/headers" "$root/tests/plugin/lowest.c" -o lowest.so
+ends_with 0 fuzz --plugin ./lowest.so --runs 40
+omits elected_without_quorum
+
 # Of a scenario, it keeps the cluster and the expectations that allow no problem of safety.
 echo '{duration: 9s, algorithm: vrrp, cluster: {nodes: 2}, faults: [{at: 1s, crash: leader}],
   expect: [downtime.max < 1ms, split_brain_time == 0s, stale_writes < 5, split_brain == 0]}' >own.yaml
@@ -53,6 +58,10 @@ for mistake in counts_twice counts_old clears_vote answers_early; do
     ends_with 1 fuzz "${votes[@]}" --set votes.mistake=$mistake -o bug.yaml
     ends_with 0 run bug.yaml "${votes[@]}" --set votes.mistake=none
 done
+# A removed leader of etcd's library exits while it still leads. That is no second win.
+if "$conclave" describe etcd_raft >/dev/null 2>&1 && [ -e "$(dirname "$conclave")/libconclave_etcd.so" ]; then
+    ends_with 0 fuzz --set algorithm=etcd_raft --runs 136
+fi
 runs=24
 if thorough; then runs=2000; fi
 while read -r algorithm; do

@@ -55,7 +55,7 @@ uint32_t draft_below(struct draft *d, uint32_t bound);
 bool draft_one_in(struct draft *d, uint32_t count);
 #define DRAFT_PICK(d, array) ((array)[draft_below(d, sizeof(array) / sizeof *(array))])
 /* One of the moves that the target allows, by weight. There must be one. */
-const struct move *draft_move(struct draft *d, const struct move *moves, size_t count);
+const struct move *draft_move(struct draft *d, const struct move *table, size_t count);
 #define DRAFT_MOVE(d, moves) draft_move(d, moves, sizeof(moves) / sizeof *(moves))
 /* Any fault that the target obeys and claims to survive. */
 const struct move *draft_any_move(struct draft *d);

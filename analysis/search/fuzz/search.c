@@ -10,6 +10,9 @@
 #define ROUND 1024u /* scenarios whose results are in memory at once */
 /* Some models need a hundred times as many events for a run as Raft does. */
 #define EVENTS_BUDGET UINT64_C(400000000)
+/* A storm of messages that grows without bound fills this long before it reaches the limit of
+ * events. Other runs need a small part of it. */
+#define MEMORY_MAX (UINT64_C(16) << 20)
 #define OF_LIVENESS ((uint32_t) (EVENTUAL_LEADER | EVENTUAL_AGREEMENT | HIGHEST_LEADS))
 
 /* Each scenario of a model gets several seeds, which share the cost of reading it and of building
@@ -108,7 +111,7 @@ static bool run_seeds(const struct search *s, const struct scenario *scenario, u
                       struct coverage_of_runs *c, struct failure *failure)
 {
     const uint64_t seeds = budgets[s->target->kind].seeds;
-    const struct worker_options options = {MEMORY_MAX_DEFAULT, .without_hash = true};
+    const struct worker_options options = {MEMORY_MAX, .without_hash = true};
     struct worker *worker = worker_create_with(scenario, &options);
     bool good = worker != NULL;
     if (good)

@@ -165,6 +165,18 @@ static bool can_change_members(const struct target *t)
     return rules != NULL && (rules->check == NULL || rules->check(t->base->config) == NULL);
 }
 
+/* A majority is only the default of `needs`. So the code must also promise what no code without a
+ * quorum can keep in a partition. */
+static bool needs_votes(const struct target *t)
+{
+    const struct algorithm *a = t->base->algorithm;
+    const uint32_t of_quorums
+        = ELECTION_SAFETY | LEADER_HAS_QUORUM | LEASE_EXCLUSIVE | ONE_LEADER | WRITES_SURVIVE;
+    const bool is_implied
+        = (t->promises & of_quorums) != 0 && (a->assumptions & ASSUMES_SYNCHRONY) == 0;
+    return minority_wins_apply(t->base) && (a->needs != NULL || is_implied);
+}
+
 static uint32_t provided(bool condition, enum ability ability)
 {
     return condition ? (uint32_t) ability : 0;
@@ -198,7 +210,7 @@ static uint32_t abilities_of(const struct target *t)
            | provided((a->view_lacks & VIEW_VOTE) == 0, SHOWS_VOTES)
            | provided(has_disk && !is_server, SHOWS_SYNCS)
            | provided(has_election_messages(a), SHOWS_ELECTION_MESSAGES)
-           | provided(minority_wins_apply(s), NEEDS_VOTES);
+           | provided(needs_votes(t), NEEDS_VOTES);
 }
 
 static enum target_kind kind_of(const struct scenario *s)

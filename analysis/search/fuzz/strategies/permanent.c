@@ -18,7 +18,7 @@ static void draw(struct draft *d)
                         draft_duration(t->startup + 8 * t->timeout).text);
     const sim_ns limit = target_outage_limit(t, d->nodes) / t->timeout;
     d->length = (20 + (uint32_t) (limit < 10000 ? limit : 10000)) * TIMEOUTS;
-    d->expects_leader = !target_can(t, CAN_WIPE);
+    d->expects_leader = true;
     d->write_interval = d->write_interval > 0 ? 5 * TIMEOUTS : 0;
     draft_fault(d, "%s, %s", at.text, DRAFT_MOVE(d, losses)->text);
     for (uint32_t left = draft_below(d, 4); left > 0; left--) {
