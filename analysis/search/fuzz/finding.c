@@ -197,7 +197,6 @@ static bool shrink_and_save(struct finding *f, struct arena *arena, const struct
     cut_end(s, t, record);
     if (!shrink(s) && !interrupt_came())
         return failure_set(failure, "out of memory");
-    f->shrink_runs = s->runs;
     return s->best.text == NULL
            || (describe_best(f, arena, t, s, failure) && arena_check(arena, failure)
                && save(t->file, f->text, failure));

@@ -14,7 +14,7 @@ struct finding {
     const char *command; /* that runs the file */
     const char *why;     /* that explains the run */
     uint32_t nodes, faults, faults_before;
-    uint64_t seed, shrink_runs;
+    uint64_t seed;
 };
 
 /* Writes the scenario of a failed run to the target's file at once, and again when it is shrunk.

@@ -94,10 +94,12 @@ static void tell_bug(const struct search *s, const struct finding *f, bool quiet
                 strategies[strategy_of(s->target, at->scenario)]->name, f->problem);
     if (*f->hint != '\0')
         text_printf("  %s\n", f->hint);
-    if (f->shrink_runs > 0)
+    if (f->faults < f->faults_before)
         text_printf("\nShrunk from %s to %s, with %s%s\n",
                     phrase_counted(f->faults_before, "fault").text, phrase_count(f->faults).text,
                     phrase_counted(f->nodes, "node").text, f->faults > 0 ? ":" : ".");
+    else
+        text_printf("\nThe run has %s:\n", phrase_counted(f->nodes, "node").text);
     tell_faults(f->text);
     if (*f->leaders != '\0')
         text_printf("Leaders: %s\n", f->leaders);
