@@ -232,19 +232,18 @@ const struct technique_note technique_notes[] = {
 
     {"leader_lease", "hierarchical", TECHNIQUE_UNFIT,
      "regional leaders report how many members follow them, but not which. So two quorums need not "
-     "share a member that has promised to wait"},
+     "share a member that has agreed to wait"},
     {"leader_lease", "kraft mongodb fast_leader_election", TECHNIQUE_UNFIT,
      "the system has no leases: a leader without a majority resigns, but voters do not wait for "
      "that"},
     {"leader_lease", "ballot_leader_election", TECHNIQUE_UNFIT,
      "Omni-Paxos uses leases only for reads, which are not modelled"},
     {"leader_lease", CLAIMS " invitation vrrp " BASELINES, TECHNIQUE_UNFIT,
-     "no quorum has to agree to a new leader, so none can promise to wait for a lease"},
+     "no quorum has to agree to a new leader, so none can guarantee to wait for a lease"},
     {"leader_lease", "patroni", TECHNIQUE_BUILT_IN,
      "the lease of the leader key; but a leader that was paused notices its end too late"},
     {"leader_lease", "redis_sentinel", TECHNIQUE_UNFIT,
-     "the system has no leases; min_replicas_to_write limits the writes of a master that is cut "
-     "off"},
+     "the system has no leases; min_replicas_to_write limits the writes of an isolated master"},
     {"leader_lease", "etcd_raft", TECHNIQUE_UNFIT,
      "its ReadOnlyLeaseBased is for reads, which are not modelled; but see the option "
      "check_quorum"},

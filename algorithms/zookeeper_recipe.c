@@ -253,8 +253,8 @@ const struct algorithm zookeeper_recipe_algorithm = {
       "leader for a while. A leader stops after 2/3 of session_timeout without an answer, but it "
       "counts from the arrival of the last answer. So an answer that is late by more than 1/3 of "
       "the timeout, a pause, or a clock that is far off can lead to two leaders; with "
-      "`on_disconnect: act` a partition is enough. The promise lease_exclusive measures this. "
-      "The ZooKeeper servers of this model elect their leader by Raft, and only this leader serves "
+      "`on_disconnect: act` a partition is enough. The invariant lease_exclusive checks this. The "
+      "ZooKeeper servers of this model elect their leader by Raft, and only this leader serves "
       "clients.",
     .source = "ZooKeeper Recipes, Leader Election; ZooKeeper Programmer's Guide, ZooKeeper "
               "Sessions; ClientCnxn.java, ExpiryQueue.java, Leader.java of Apache ZooKeeper 3.9.3; "

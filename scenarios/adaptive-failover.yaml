@@ -17,14 +17,14 @@ about: |
       accrual learns more without clients (`--set workload.interval=0s`): 1.1 s instead of 2.7 s.
 
   The price can be that one lost heartbeat looks like a crash:
-    - MongoDB's secondaries start 0.1 needless elections per run against a healthy primary.
+    - MongoDB's secondaries start 0.1 spurious elections per run against a healthy primary.
       `acceptable_pause: 2s` tolerates one missing heartbeat. With this option there are no
-      needless elections, but downtime is 4.8 s.
-    - KRaft has no needless elections here. With `acceptable_pause: 700ms`, downtime is 2.7 s.
-    - ZooKeeper has no needless elections. Its follower looks for a leader, learns that the old
+      spurious elections, but downtime is 4.8 s.
+    - KRaft has no spurious elections here. With `acceptable_pause: 700ms`, downtime is 2.7 s.
+    - ZooKeeper has no spurious elections. Its follower looks for a leader, learns that the old
       one still leads, and follows it again.
 
-  All figures are means over 100 seeds per variant.
+  All values are means over 100 seeds per variant.
 duration: 240s
 settle: 30s
 seed: 1

@@ -7,7 +7,7 @@ about: |
   The leader crashes three times: at 30 s, 90 s and 150 s. Between 60 s and 120 s the network
   is bad: the median latency rises from 3 ms to 150 ms, and a fifth of all messages is lost.
 
-      variant               detection   downtime   needless    availability
+      variant               detection   downtime   spurious    availability
                              (median)   (median)   elections
       randomized               342 ms     353 ms      1.6         97.2 %
       phi accrual              157 ms     166 ms      3.9         96.2 %
@@ -30,7 +30,7 @@ about: |
       healthy leaders.
     - Dynatune sends seven times as many messages.
 
-  All figures are of 200 seeds per variant. The medians are those of the elections after a
+  All values are of 200 seeds per variant. The medians are those of the elections after a
   crash.
 duration: 180s
 settle: 20s

@@ -4,7 +4,7 @@ about: |
   partition. Look at `effective_split_brain_time` and `stale_writes`.
 
   A partition separates five servers into three and two. Each side elects its highest server,
-  so two coordinators act until the partition heals. This breaks no promise of Bully: the
+  so two coordinators act until the partition heals. This violates no invariant of Bully: the
   algorithm assumes a network that delivers every message in bounded time.
 
   In the variant `majority`, a server may only coordinate while it reaches a majority. The

@@ -1,6 +1,6 @@
 scenario: "Partial connectivity: a chain of three"
 about: |
-  This scenario shows needless elections in a chain of three servers. Look at
+  This scenario shows spurious elections in a chain of three servers. Look at
   `needless_elections`.
 
   The leader n1 and n3 lose their link to each other. n2 still reaches both, so n1 still has a
@@ -8,7 +8,7 @@ about: |
 
     - Without pre-vote, n3 no longer hears the leader and starts an election. Its higher term
       deposes n1. The leadership changes until n2 wins; then it is stable. This takes one to
-      four needless elections, depending on the seed.
+      four spurious elections, depending on the seed.
     - With pre-vote there is no election: n2 still hears the leader and refuses.
 
   This is the "chained" scenario of Omni-Paxos (Ng, Haridi, Carbone, EuroSys 2023). The

@@ -28,7 +28,7 @@ about: |
       availability.
 
   `conclave describe circuit_breaker` tells which algorithms have a breaker, and which need
-  none. All figures are means over 200 seeds per variant.
+  none. All values are means over 200 seeds per variant.
 duration: 120s
 settle: 20s
 seed: 1

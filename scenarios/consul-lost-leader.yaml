@@ -1,6 +1,6 @@
 scenario: "Consul, Nomad and Vault notice a lost leader late"
 about: |
-  This scenario cuts off the leader 50 times and compares hashicorp/raft, the Raft library of
+  This scenario isolates the leader 50 times and compares hashicorp/raft, the Raft library of
   Consul, Nomad and Vault, with the Raft of the paper. Look at `failover_time` (from the loss of
   the leader to the next leader).
 

@@ -26,7 +26,7 @@ about: |
       can prevent this: 6 writes are stale.
     - `slow clients, fencing`: the resource refuses the stale writes.
 
-  A run takes half an hour and grants the lock about 350 times. All figures are means over 50
+  A run takes half an hour and grants the lock about 350 times. All values are means over 50
   seeds.
 duration: 30m
 settle: 1m

@@ -22,7 +22,7 @@ about: |
       network heals.
     - `constrained`: the same star, but the history of n1 is old. There is no leader, either.
     - `chained`: the leader and one follower lose each other. The leader keeps its quorum. The
-      follower looks for a leader, learns which server leads, and does no harm.
+      follower looks for a leader, learns which server leads, and disrupts nothing.
 
   Ng, Haridi and Carbone (EuroSys 2023, table 1) report for Zab that it has no leader in
   `star`, `constrained` and `chained`. For `chained`, this model comes to a different result.

@@ -15,16 +15,16 @@ about: |
     - `bully`: the split brain lasts 10.0 s. Bully needs 49 messages per second instead of
       127, because Invitation's coordinators look for other groups all the time.
     - `slow network`: the latency sometimes exceeds the 10 ms that Bully assumes as its limit.
-      Invitation has 6 needless elections, as on the fast network. They come from groups of
+      Invitation has 6 spurious elections, as on the fast network. They come from groups of
       one server, which form when a coordinator is lost.
-    - `slow network, bully`: Bully has 116 needless elections on the same network.
+    - `slow network, bully`: Bully has 116 spurious elections on the same network.
     - `no delay`: all coordinators invite each other at the same time, and none of them
       accepts. The groups never merge: availability is 60 %, and there are 984 elections. The
       default `merge_delay` prevents this. A coordinator waits longer if others have a better
       claim to lead.
 
   After the loss of a coordinator, each member of its group first forms a group of its own.
-  For 0.2 s there are three to five leaders. All figures are means over 100 seeds.
+  For 0.2 s there are three to five leaders. All values are means over 100 seeds.
 duration: 40s
 settle: 10s
 seed: 1

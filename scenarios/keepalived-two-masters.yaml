@@ -8,7 +8,7 @@ about: |
   takes the address, too.
 
     - `killed`: two machines have the address until keepalived starts again.
-    - `frozen`: the old master also believes that it is the master. When it wakes up, it hears the
+    - `frozen`: the old master has not stepped down either. When it wakes up, it hears the
       new master. If its own priority is higher, it takes the address back at once, even without
       preempt.
     - `cut off`: the same happens on both sides of a partition.

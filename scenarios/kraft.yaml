@@ -9,7 +9,7 @@ about: |
     - `returning`: a voter is isolated for 10 s, again and again. It returns without any
       effect, because of pre-vote (KIP-996, Kafka 4.0).
     - `returning, without pre-vote`: the voter returns with a higher epoch and deposes a
-      healthy leader each time. There are nine needless elections in 200 s.
+      healthy leader each time. There are nine spurious elections in 200 s.
     - `crash`: the fetch timeout is the same for all followers, and each record restarts it for
       all of them at the same moment. An idle leader writes a no-op every 500 ms. So all
       followers become candidates together, and the first vote splits in seven of nine

@@ -8,7 +8,7 @@ about: |
   isolated from the API server.
 
   After a crash, the next leader comes after 13 to 24 s, not within a second. After a pause,
-  the old leader still believes that it leads. client-go documents this: it does not guarantee
+  the stale leader has not stepped down. client-go documents this: it does not guarantee
   that only one client acts as the leader. Fencing tokens keep the late writes of the old
   leader out.
 duration: 5m

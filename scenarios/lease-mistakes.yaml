@@ -1,7 +1,7 @@
 scenario: The five classic mistakes of a lease
 about: |
   This scenario tests your own code that takes a lease in a store (--program). Look at
-  `safety_violations`. Each variant exposes one mistake, and some expose others, too:
+  `safety_violations`. Each variant exposes one bug, and some expose others, too:
 
     - `pause`: a renewal does not check the owner. The holder wakes after another node has
       taken the key, and overwrites it.
@@ -11,7 +11,7 @@ about: |
     - `late release`: a release deletes the key of another holder. It arrives after the key
       has expired, and a third node takes the key.
     - `clock jump`: the code uses the wall clock. A follower's clock jumps forward, and the
-      clock of a holder that is cut off jumps back.
+      clock of an isolated holder jumps back.
 
   The times fit a lease of up to 15 s. Sweep some seeds, and let `why` explain one that fails.
 duration: 70s

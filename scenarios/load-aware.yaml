@@ -6,14 +6,14 @@ about: |
   n1 leads, and its load rises to 95 %. Two seconds later, everything that n1 sends and writes
   takes 100 times as long, for 20 s. The same happens later to n2 and n3 together.
 
-      variant                   needless elections   operations done
+      variant                   spurious elections   operations done
       blind                            5.7               98.3 %
       load-aware                       0.24              99.7 %
       pre-vote                         1.0               99.2 %
       load-aware and pre-vote          0                 99.7 %
 
     - `blind`: the late heartbeats of the slow leader cause an election. If a slow follower
-      wins, the next election follows soon. One run had 26 needless elections.
+      wins, the next election follows soon. One run had 26 spurious elections.
     - `load-aware`: followers report their load to the leader with each heartbeat. A busy
       leader hands over to the least busy follower. Busy followers wait up to twice as long
       before they start an election. This costs one more message per heartbeat: 445 messages
@@ -21,8 +21,8 @@ about: |
     - `pre-vote`: pre-vote prevents most elections, but the slow leader stays, and operations
       suffer.
 
-  All figures are means over 200 seeds per variant. One expectation of `blind` asks that some
-  run has more than ten needless elections. This happens with about one seed in ten, so use
+  All values are means over 200 seeds per variant. One expectation of `blind` asks that some
+  run has more than ten spurious elections. This happens with about one seed in ten, so use
   `--seeds 1..50`. With a few seeds this expectation may fail.
 duration: 60s
 settle: 10s

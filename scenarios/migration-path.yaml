@@ -10,8 +10,8 @@ about: |
     - `health checks`: the failover takes seconds. The isolation causes a second leader.
     - `bully`: the failover takes a fraction of a second. The isolation causes a second
       leader, too.
-    - `raft`: the failover takes one election timeout. The isolated leader still believes that
-      it leads, but it cannot commit anything (`effective_split_brain_time == 0s`).
+    - `raft`: the failover takes one election timeout. The isolated node remains a stale
+      leader, but it cannot commit anything (`effective_split_brain_time == 0s`).
 
   These are the steps that the leader-election pattern recommends on the way to consensus.
 duration: 4h

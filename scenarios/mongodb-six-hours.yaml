@@ -17,7 +17,7 @@ about: |
 
   A primary that reaches a majority exists for 98 % of the time, and for 94 % in `always the
   primary`. An outage stops the clients' writes for 12 s on average, and for at most 22 s,
-  because a new primary first waits for the isolated member. All figures are means over 20
+  because a new primary first waits for the isolated member. All values are means over 20
   seeds.
 duration: 6h
 settle: 1m

@@ -15,14 +15,14 @@ about: |
       no leader in this network; see `constrained-election`.
     - `chained`: the leader and one other server lose each other. The leadership changes once.
 
-  In `constrained` and `chained`, the old leader does not learn of the new one. It believes
-  that it leads until the network heals (59 s), but no majority accepts its writes.
+  In `constrained` and `chained`, the old leader does not learn of the new one. It remains
+  a stale leader until the network heals (59 s), but no quorum accepts its writes.
 
   `takeover: alone` is the rule of the paper's artifact: a server that reaches a majority but not
   the leader raises its own ballot. So in the other three networks the leadership changes often:
     - `lossy`: the algorithm needs links that lose nothing, such as TCP connections. If the
       answer of the leader is lost in one round, the leader is deposed. A loss of 1 % causes
-      about twelve needless elections in 90 s.
+      about twelve spurious elections in 90 s.
     - `straggler`: one server is 100 times slower than the others. It sometimes misses the
       leader's answers and then tries to lead. This causes 19 elections.
     - `circle`: n3, n4 and n5 each hear only one of the other two. Each deposes the server

@@ -4,9 +4,9 @@ about: |
   their leader three times: the leader crashes, is isolated, and is paused. Look at the four
   expectations and at `downtime`.
 
-  The scenario expects four things: the algorithm keeps its own promises
+  The scenario expects four things: the algorithm violates no invariant
   (`safety_violations`), a leader exists for 90 % of the time, each election takes less than
-  10 s, and no write of an old leader is accepted. Raft meets all of them.
+  10 s, and no write of a stale leader is accepted. Raft meets all of them.
 
   Try other options and algorithms:
 
@@ -17,7 +17,7 @@ about: |
   but the old leader still writes at the same time. `lease`, `kafka_controller`,
   `zookeeper_recipe`, `mongodb`, `kraft` and `health_check` have timeouts of seconds, so a
   leader exists for less than 90 % of the time. A fault that comes before the first election
-  hits nobody: MongoDB has its first leader after 10 s. `compare-all` gives every algorithm
+  has no target: MongoDB has its first leader after 10 s. `compare-all` gives every algorithm
   enough time.
 duration: 30s
 settle: 5s

@@ -7,7 +7,7 @@ about: |
   which now reaches only n1.
 
     - `plain`: n1 leads as soon as it starts an election with a term that is high enough.
-    - `pre-vote + check-quorum`: the leader n3 notices that it has lost its majority and steps
+    - `pre-vote + check-quorum`: the leader n3 notices that it has lost quorum and steps
       down. Only n1 can win a pre-vote.
 
   This is the "quorum-loss" scenario of Omni-Paxos (Ng, Haridi, Carbone, EuroSys 2023).

@@ -4,7 +4,7 @@ about: |
   more, so the server never learns that it is removed. It asks for votes with ever higher terms.
   It cannot win, but each request deposes the leader (Raft thesis, 4.2.3). Look at `elections`.
 
-  The thesis's cure is that servers ignore candidates while they hear from a leader. Pre-vote
+  The thesis's fix is that servers ignore candidates while they hear from a leader. Pre-vote
   helps, too.
 duration: 30s
 cluster: {nodes: 4}

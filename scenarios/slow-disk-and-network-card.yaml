@@ -1,6 +1,6 @@
 scenario: Stalled etcd disks and a failing network card under Kubernetes
 about: |
-  This scenario shows two faults that stop no process and cut no link. Look at `downtime`.
+  This scenario shows two faults that stop no process and block no link. Look at `downtime`.
 
   Three controller managers elect a leader through a Lease object. Three etcd servers (s1 to
   s3) store the object.

@@ -14,7 +14,7 @@ about: |
       failover each time, and the old primary then writes about once. The operator's
       monitoring does not notice the pauses.
     - `a fifth lost`: the network loses 20 % of all messages, so three missed checks in a row
-      happen by chance. Health checks promote the standby 130 times per hour, although the
+      happen at random. Health checks promote the standby 130 times per hour, although the
       primary is healthy. An operator checks again before the failover, and makes this mistake
       only once in seven hours.
 duration: 60m

@@ -30,7 +30,7 @@ draw:
     - [{every: 1s..4s, add_member: spare}, {every: 1s..5s, remove_member: random}]
     - [{every: 1s..3s, add_member: spare, as: learner}, {every: 1s..3s, promote_member: learner},
        {every: 2s..6s, remove_member: random}]
-    # A restless operator, and leaders that are cut off with changes that only they know.
+    # A restless operator, and isolated leaders with changes that only they know.
     - [{every: 50ms..400ms, add_member: spare}, {every: 100ms..900ms, remove_member: follower},
        {every: 300ms..700ms, for: 300ms..900ms, partition: halves}]
     - [{every: 100ms..500ms, add_member: spare}, {every: 200ms..800ms, remove_member: random},

@@ -1,7 +1,7 @@
 scenario: "Swarm test of the systems: each seed draws a system, its version and its faults"
 about: |
   This scenario searches for bugs in the models of real systems, as `swarm` does for the
-  algorithms. Look at `safety_violations`: it counts broken promises, and it must be 0.
+  algorithms. Look at `safety_violations`: it counts invariant violations, and it must be 0.
 
       conclave sweep swarm-systems --seeds 1..10000
 

@@ -1,6 +1,6 @@
 scenario: "Swarm test: each seed draws its own algorithm, cluster and faults"
 about: |
-  This scenario searches for bugs. Look at `safety_violations`: it counts broken promises, and
+  This scenario searches for bugs. Look at `safety_violations`: it counts invariant violations, and
   it must be 0.
 
       conclave sweep swarm --seeds 1..1000000     one night
@@ -16,7 +16,7 @@ about: |
   draws. The other faults stay for ever. Faults that always heal would hide an algorithm that
   cannot live with a permanent fault.
 
-  `safety_violations` includes broken promises of liveness. They count only if the simulator
+  `safety_violations` includes violations of liveness. They count only if the simulator
   has seen that their conditions hold. A run without any disturbance proves nothing, so it
   fails.
 duration: 20s
@@ -53,7 +53,7 @@ network: {latency: "uniform(1ms, 10ms)", loss: 1%}
 workload: {interval: 50ms, guard: fencing}
 
 # All kinds of faults of version 0.1.0 except `wipe`. The seed draws `wipe` below, because a lost disk
-# ends all promises that depend on stored data. Add newer kinds with --set chaos.kinds=[…].
+# voids all invariants that depend on stored data. Add newer kinds with --set chaos.kinds=[…].
 chaos:
   faults: 60
   subset: true
@@ -70,9 +70,9 @@ draw:
   heal: [all, core]
   cluster.nodes: {2: 1, 3: 2, 4: 1, 5: 2, 6: 1, 7: 1, 9: 1}
 
-  # Under these conditions no algorithm can promise a leader within a fixed time. They are faults, so they
+  # Under these conditions no algorithm can guarantee a leader within a fixed time. They are faults, so they
   # end before the final time without new faults. Most message loss is here, too, because some algorithms
-  # promise nothing while the network loses messages.
+  # guarantee nothing while the network loses messages.
   faults:
     - []
     - []
@@ -95,7 +95,7 @@ draw:
   workload.duration: [0s, "exponential(20ms)"]
   chaos.faults: [40, 60, 100]
 
-  # With some settings an algorithm does not promise that a leader exists at the end. They are drawn less
+  # With some settings an algorithm does not guarantee that a leader exists at the end. They are drawn less
   # often.
   raft.election_timeout: {150ms..300ms: 6, 100ms..400ms: 4, 200ms..400ms: 2, 250ms..250ms: 1}
   raft.timeouts: {randomized: 10, phi_accrual: 6, fixed: 1, dynatune: 1}

@@ -312,7 +312,7 @@ static const struct field options[] = {
         "(process); or to a node, which continues with its old lease after a restart (node)",
         "kube-controller-manager: hostname_uuid"),
     FIELD(struct lease_config, drift_bound, FIELD_DRIFT, "200ppm",
-          "largest assumed deviation of clock rates; it only decides which promises a run checks",
+          "largest assumed deviation of clock rates; it only decides which invariants a run checks",
           "Gray and Cheriton 1989"),
     OBJECT_STORE_OPTIONS(struct lease_config),
     FIELD(struct lease_config, round_robin, FIELD_BOOL, "false",

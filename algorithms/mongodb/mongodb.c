@@ -81,7 +81,7 @@ static const struct field options[] = {
           "repl_set_config.cpp: chainingAllowed"),
     FIELD(struct mongodb_config, noop_interval, FIELD_DURATION, "10s",
           "an idle primary writes an empty operation this often; so members that receive it have "
-          "newer data than members that are cut off; 0s: never",
+          "newer data than isolated members; 0s: never",
           "repl_server_parameters.idl: periodicNoopIntervalSecs"),
     FIELD(struct mongodb_config, arbiters, FIELD_COUNT, "0",
           "number of arbiters, which vote but hold no data; they are the last members",

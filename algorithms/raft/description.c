@@ -100,7 +100,7 @@ static const struct field options[] = {
     BREAKER_OPTIONS(struct raft_config, patience.breaker),
     FIELD(struct raft_config, strict_reconfig_check, FIELD_BOOL, "true",
           "with rules: etcd, the leader refuses to add or remove a member if the voters that have "
-          "been connected for 5 s would be no majority afterwards",
+          "been connected for 5 s would not form a quorum afterwards",
           "etcd --strict-reconfig-check; mayAddMember() and mayRemoveMember() in server.go"),
     FIELD(struct raft_config, add_needs_all, FIELD_BOOL, "false",
           "strict_reconfig_check also refuses a new member while any voter is away",

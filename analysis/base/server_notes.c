@@ -20,10 +20,10 @@ static const struct {
        "`run --trace -` shows each attempt."},
     [SERVER_EXITED] = {"A server ended by itself", "If this exit is normal, add a pattern for one "
                                                    "of its last lines to `expected_exits`."},
-    [SERVER_STUCK] = {"A server did not answer",
-                      "That breaks no promise, but the rest of the scenario was not tested. A loop "
-                      "that never blocks stops the simulated time. If the server is only slow, "
-                      "raise --program-timeout."},
+    [SERVER_STUCK]
+    = {"A server did not answer",
+       "That violates no invariant, but the rest of the scenario was not tested. A loop that never "
+       "blocks stops the simulated time. If the server is only slow, raise --program-timeout."},
     [SERVER_UNMATCHED] = {"Conclave saw no leader",
                           "Either the pattern is wrong, or no node led. `run --trace -` shows all "
                           "lines."},

@@ -154,11 +154,11 @@ const char *untested_expectation(const struct run_record *record, uint32_t expec
 static const struct {
     const char *what, *because, *advice; /* without advice: the fault should come later */
 } reasons[] = {
-    [MISS_NO_LEADER_YET] = {"hit nobody", "no leader existed yet", NULL},
-    [MISS_NO_LEADER] = {"hit nobody", "no node was the leader at that time", NULL},
-    [MISS_NOBODY] = {"hit nobody", "no node matched its selector", "Select other nodes."},
-    [MISS_DOWN] = {"hit nobody", "its nodes were down already", "Select a node that runs."},
-    [MISS_NO_LINK] = {"hit nobody", "it selected no link between two nodes",
+    [MISS_NO_LEADER_YET] = {"had no target", "no leader existed yet", NULL},
+    [MISS_NO_LEADER] = {"had no target", "no node was the leader at that time", NULL},
+    [MISS_NOBODY] = {"had no target", "no node matched its selector", "Select other nodes."},
+    [MISS_DOWN] = {"had no target", "its nodes were down already", "Select a node that runs."},
+    [MISS_NO_LINK] = {"had no target", "it selected no link between two nodes",
                       "Put different nodes on its two sides."},
     [MISS_LEADS] = {"did nothing", "it selected the leader itself", "Select a follower."},
     [MISS_IGNORED] = {"did nothing", "the algorithm ignored it",
@@ -252,7 +252,9 @@ static bool write_misses(FILE *out, const struct untested *u)
         any = true;
     }
     if (any && u->has_more_entries)
-        fputs("More faults missed; the table `conclave_miss` of a database lists them all.\n", out);
+        fputs("More faults had no target or no effect; the table `conclave_miss` of a database "
+              "lists them all.\n",
+              out);
     return any;
 }
 

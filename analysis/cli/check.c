@@ -30,18 +30,18 @@ const struct command check_command = {
     .other_arguments = FILE_SCENARIO,
     .about = "check a scenario without running it",
     .details
-    = "Checks SCENARIO with every variant. A mistake is reported with its line and column.\n"
+    = "Checks SCENARIO with every variant. An error is reported with its line and column.\n"
       "A setting that is valid but cannot have its effect gives a warning on standard error, for\n"
       "example heartbeats that are slower than the election timeout. Warnings do not change the\n"
       "exit status, except with --strict. `run` and `sweep` print the same warnings. --quiet turns "
       "them off.\n"
-      "If the scenario names a system, its settings are compared with the advice of the system's\n"
-      "makers. Short runs of the scenario then show whether the simulation agrees: whether "
-      "healthy\n"
+      "If the scenario names a system, its settings are compared with that system's documentation. "
+      "Short\n"
+      "runs of the scenario then show whether the simulation agrees: whether healthy\n"
       "leaders lose leadership, other than after a fault that hits a leader or what it needs.\n"
       "Without a workload, short runs also show whether any write waits for a `disk_stall`. Only "
       "`check` prints this warning, and it does not fail --strict.\n"
-      "With --json, each mistake has a file, a line and a column (from 1; 0: no place), a message\n"
+      "With --json, each error has a file, a line and a column (from 1; 0: no place), a message\n"
       "and the nearest valid name.\n"
       "Several scenarios, a folder, or --junit make a suite, as for `run`.",
     .example = "conclave check my-cluster.yaml",

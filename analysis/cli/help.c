@@ -45,14 +45,13 @@ enum exit_status command_print_help(const struct command *c)
 }
 
 const struct exit_text exit_texts[] = {
-    {EXIT_WELL, "everything went well"},
+    {EXIT_WELL, "success"},
     {EXIT_FAILED,
      "an expectation failed or is undecided, a replay differed, a hunt found nothing,\n"
      "or merge found that runs are missing"},
-    {EXIT_USAGE, "the command line or the scenario is wrong"},
-    {EXIT_MACHINE,
-     "the machine failed: disk full, database locked, gnuplot missing, out of memory; or a real "
-     "server needs what is not simulated"},
+    {EXIT_USAGE, "the command line or the scenario is invalid"},
+    {EXIT_MACHINE, "a system error: disk full, database locked, gnuplot missing, out of memory; or "
+                   "a real server needs what is not simulated"},
     {EXIT_WELL, NULL},
 };
 

@@ -15,9 +15,8 @@ static enum exit_status run(struct cli *cli)
 {
     const char *text = cli_text(cli, &option_condition);
     if (text == NULL)
-        return cli_fail(EXIT_USAGE,
-                        "missing condition; add for example --for 'elections_per_hour > 20', or "
-                        "for a story --for 'failed_steps > 0'");
+        return cli_fail(EXIT_USAGE, "missing condition; add for example --for 'elections_per_hour "
+                                    "> 20', or for a scripted test --for 'failed_steps > 0'");
     if (cli_given(cli, &option_limit) && cli_get(cli, &option_limit)->number == 0)
         return cli_fail(EXIT_USAGE, "--limit must be at least 1");
     const struct hunt_request request = {
@@ -43,8 +42,8 @@ const struct command hunt_command = {
     .details
     = "Runs seeds 1..10000 (or --seeds) until 10 runs (or --limit) match the condition --for.\n"
       "Without a match, it names the run that came nearest.\n"
-      "Runs in which a fault missed, that never had a leader, or that ended early are counted "
-      "apart.\n"
+      "Runs are counted separately if a fault had no effect, no leader was elected, or they ended "
+      "early.\n"
       "The number of jobs does not change the matches.\n"
       "In a Slurm array or an indexed Kubernetes job, each task searches its own part of the runs, "
       "as\n"

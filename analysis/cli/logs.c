@@ -49,7 +49,7 @@ const struct command logs_command = {
     .first_argument = FILE_READ,
     .other_arguments = FILE_READ,
     .implied_argument = "-",
-    .about = "tell from real logs who led when, and why that changed",
+    .about = "reconstruct leader changes and their causes from logs",
     .details
     = "Reads the logs of the members of etcd, Kubernetes components and operators, Patroni, Redis\n"
       "Sentinel, MongoDB, Consul, Vault, Nomad, ZooKeeper, Kafka or keepalived. FILE is text, "
@@ -57,14 +57,15 @@ const struct command logs_command = {
       "or a folder, also from journalctl, kubectl, stern or Docker, or as CSV or JSON from a log\n"
       "platform; - is standard input. Each cause names the lines that show it. The lines\n"
       "themselves are never printed, because they can hold secrets.\n"
-      "-o FILE.html writes a page for the postmortem, -o FILE.md the same for a ticket, and\n"
-      "-o FILE.yaml a scenario that tries to repeat the story.",
+      "-o FILE.html writes an HTML report for the postmortem, -o FILE.md the same for a ticket, "
+      "and\n"
+      "-o FILE.yaml a scenario that tries to reproduce the incident.",
     .example = "conclave logs etcd-*.log -o night.yaml",
     .options = OPTIONS(
-        TAKES_AS(option_db, "FILE", "store the story in this database, as an observed run"),
+        TAKES_AS(option_db, "FILE", "store the timeline in this database, as an observed run"),
         TAKES(option_json), TAKES(option_quiet),
-        TAKES_AS(option_all, NULL, "explain every change of leader"),
-        TAKES_AS(option_output, "FILE", "write a scenario (.yaml) or a page (.html)"),
+        TAKES_AS(option_all, NULL, "explain every leader change"),
+        TAKES_AS(option_output, "FILE", "write a scenario (.yaml) or a report (.html, .md)"),
         TAKES(option_system),
         TAKES_AS(option_name, "NAME", "the lease, instance or master, if the logs have several"),
         TAKES(option_nodes), TAKES(option_config), TAKES(option_year), TAKES(option_time_zone)),

@@ -31,7 +31,7 @@ const struct command merge_command = {
     .arguments_max = ARGUMENTS_MAX,
     .first_argument = FILE_DATABASE,
     .other_arguments = FILE_READ,
-    .about = "join the databases of a sharded sweep",
+    .about = "merge the databases of a sharded sweep",
     .details
     = "OUT becomes the same database as that of a sweep without shards. OUT must not exist yet.\n"
       "All databases must come from the same scenario and build of the program, and no "

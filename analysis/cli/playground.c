@@ -19,13 +19,11 @@ const struct command playground_command = {
     .arguments_max = 1,
     .first_argument = FILE_SCENARIO,
     .implied_argument = "quickstart",
-    .about = "write a web page on which you can break the cluster",
+    .about = "write an interactive web page for injecting faults",
     .details
-    = "The page shows the servers, their messages and their elections. Kill a server or cut a link "
-      "with\n"
-      "a click, and the page adds a line to the scenario. `conclave run` repeats what you see, "
-      "with "
-      "the\n"
+    = "The page shows the servers, their messages and their elections. Kill a server or block a "
+      "link with a click, and the page adds a line to the scenario. `conclave run` repeats what "
+      "you see, with the\n"
       "same trace hash. The page is one file, and needs no network. Without SCENARIO, it plays\n"
       "`quickstart`. Without -o, the page goes to standard output, or to SCENARIO.html if "
       "standard\n"

@@ -21,7 +21,7 @@ const struct command replay_command = {
     .arguments_min = 1,
     .arguments_max = 2,
     .first_argument = FILE_READ,
-    .about = "repeat a stored run, and check that it is the same",
+    .about = "repeat a stored run, and verify that it is identical",
     .details = "RUN is an id in the table `run`. The command compares leaders, elections, faults "
                "and metrics,\n"
                "and shows the first event that differs. If the same build stored the run, the "

@@ -30,7 +30,8 @@ static enum exit_status run(struct cli *cli)
     request.plan.shard_count = 1;
     request.markdown = page != NULL && (ends_with(page, ".md") || strcmp(page, "-") == 0);
     if (page != NULL && !request.markdown && !ends_with(page, ".html") && !ends_with(page, ".htm"))
-        return cli_fail(EXIT_USAGE, "-o %s: use .html for a web page, or .md for Markdown", page);
+        return cli_fail(EXIT_USAGE, "-o %s: use .html for an HTML report, or .md for Markdown",
+                        page);
     if (cli->argument_count == 0 && request.import.system == NULL)
         return cli_fail(EXIT_USAGE, "review needs a scenario, the configuration of a real system, "
                                     "or --system; see `conclave review --help`");
@@ -46,16 +47,18 @@ const struct command review_command = {
     .arguments_max = ARGUMENTS_MAX,
     .first_argument = FILE_SCENARIO,
     .other_arguments = FILE_READ,
-    .about = "say what is wrong and what helps, also as a page",
+    .about = "review a cluster's configuration, and recommend fixes",
     .details
-    = "INPUT is a scenario, or what `conclave import` takes. The answer joins those of `survive`\n"
+    = "INPUT is a scenario, or what `conclave import` takes. The review combines the results of "
+      "`survive`\n"
       "and `tune`: what the cluster survives, what it does not, and at most three changes, the\n"
-      "most important first. The page adds the layout, all failures, the trade between hiccups\n"
-      "and crashes, a checklist for production, and what to do when a person must act.\n"
+      "most important first. The report (-o) adds the topology, all failure cases, the trade-off "
+      "between stall tolerance and failover time, a production checklist, and procedures for "
+      "manual recovery.\n"
       "The exit status is 0 if the review is complete, even if the cluster needs changes.",
     .example = "conclave review /etc/etcd/etcd.conf.yml -o review.html",
     .options = OPTIONS(
-        TAKES_AS(option_output, "FILE", "write the page as .html or .md; - prints Markdown"),
+        TAKES_AS(option_output, "FILE", "write the report as .html or .md; - prints Markdown"),
         TAKES(option_alerts),
         TAKES_AS(option_require, "EXPRESSION",
                  "exit with 1 unless this holds in every failure; repeatable"),

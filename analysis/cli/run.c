@@ -49,14 +49,14 @@ const struct command run_command = {
     .arguments_max = ARGUMENTS_MAX,
     .first_argument = FILE_SCENARIO,
     .other_arguments = FILE_SCENARIO,
-    .about = "simulate one run or a suite, and print a summary",
+    .about = "simulate a scenario or a suite, and print a summary",
     .details
     = "SCENARIO is a file, - for standard input, or the name of a shipped scenario.\n"
       "The output begins with a summary (`conclave describe summary`). The main metrics and the "
       "expectations follow. --all adds the other metrics and a table of the elections. With --runs "
       "or --seeds, the summary covers all runs, and names the worst seeds.\n"
-      "--strict also fails a run in which a fault hit nobody, that never had a leader, or "
-      "that ended during an outage.\n"
+      "--strict also fails a run in which a fault had no target or no effect, that never had a "
+      "leader, or that ended during an outage.\n"
       "--db adds the run to a database. The database may already hold other runs.\n"
       "Several scenarios, or a folder such as `stories`, make a suite, which shows the problems "
       "of each scenario. A suite skips a scenario that the algorithm cannot obey; --strict "

@@ -29,7 +29,7 @@
     X(quiet, "--quiet", VALUE_FLAG, FILE_NONE, NULL, "print only problems")                        \
     X(all, "--all", VALUE_FLAG, FILE_NONE, NULL, "print all details")                              \
     X(strict, "--strict", VALUE_FLAG, FILE_NONE, NULL,                                             \
-      "exit with status 1 also if something was not tested, or cannot be told")                    \
+      "exit with status 1 also if something was not tested, or is undecided")                      \
     X(junit, "--junit", VALUE_TEXT, FILE_WRITTEN, "FILE",                                          \
       "write JUnit XML, with a test case for each expectation")                                    \
     X(trace, "--trace", VALUE_TEXT, FILE_WRITTEN, "FILE",                                          \
@@ -45,9 +45,9 @@
     X(require, "--require", VALUE_LIST, FILE_NONE, "EXPRESSION",                                   \
       "keep only settings for which this holds in every run; repeatable")                          \
     X(twin, "--twin", VALUE_LIST, FILE_NONE, "KEY=VALUE",                                          \
-      "repeat the run with this change, and show which elections differ; repeatable")              \
+      "make a counterfactual run with this change, and show which elections differ; repeatable")   \
     X(violation, "--violation", VALUE_NUMBER, FILE_NONE, "N",                                      \
-      "explain the N-th broken promise of the run")                                                \
+      "explain the N-th invariant violation of the run")                                           \
     X(election, "--election", VALUE_NUMBER, FILE_NONE, "N", "show the N-th election of the run")   \
     X(system, "--system", VALUE_TEXT, FILE_NONE, "SYSTEM",                                         \
       "the system, if its files do not show it; for example `etcd 3.4`")                           \
@@ -64,7 +64,7 @@
     X(budget, "--budget", VALUE_TEXT, FILE_NONE, "DURATION",                                       \
       "simulated time without faults; more than 1d also widens the search; default: a short one")  \
     X(ride_out, "--ride-out", VALUE_TEXT, FILE_NONE, "DURATION",                                   \
-      "a hiccup of this length must not cause a change of leader")                                 \
+      "a pause, disk stall or partition of this length must not cause a leader change")            \
     X(plugin, "--plugin", VALUE_LIST, FILE_READ, "FILE.so",                                        \
       "load the algorithms of this shared library, too; repeatable; its code runs inside the "     \
       "program")                                                                                   \

@@ -9,7 +9,7 @@
 
 static const struct cli_option option_failures
     = {"--failures", VALUE_TEXT, FILE_NONE, "N/year",
-       "so often the leader is killed or its machine is lost; default 12/year"};
+       "how often the leader is killed or its machine is lost; default 12/year"};
 
 /* "12/year" */
 static enum exit_status read_failures(const struct cli *cli, double *failures)
@@ -72,18 +72,19 @@ const struct command tune_command = {
     .arguments_min = 1,
     .arguments_max = 1,
     .first_argument = FILE_SCENARIO,
-    .about = "find better settings, and say what each choice costs",
+    .about = "recommend timeouts and settings, with their trade-offs",
     .details
-    = "Runs the scenario, names its worst harm, and tries the remedies that the system's makers\n"
-      "recommend, and longer timeouts. The ruling is one of: choose a cure, a trade, no cure, "
-      "keep\n"
-      "your settings, or the scenario cannot tell. --ride-out, --prefer and --require decide a\n"
-      "trade. Yearly figures count --failures of the leader and the scenario's `hiccups:`.\n"
+    = "Runs the scenario, identifies its worst problem, and tries longer timeouts and the fixes in "
+      "the system's documentation. The result is one of: apply a fix, decide a trade-off, no fix "
+      "exists, keep your settings, or the scenario is inconclusive. --ride-out, --prefer and "
+      "--require decide a trade-off. Yearly estimates count --failures of the leader and the "
+      "scenario's `hiccups:`.\n"
       "A simulation cannot show that your machines allow shorter timeouts. So `tune` recommends\n"
       "them only if you state the longest hiccup (--ride-out), if you ask for speed (--prefer,\n"
-      "--require, --vary), or if the system's makers advise them instead of the defaults.\n"
+      "--require, --vary), or if the system's documentation recommends them instead of the "
+      "defaults.\n"
       "It keeps the expectations that your settings pass, and never chooses timeouts that the\n"
-      "system refuses, that its makers advise against, or that give a warning in `conclave "
+      "system refuses, that its documentation advises against, or that give a warning in `conclave "
       "check`.\n"
       "With --vary, a setting of a system needs no unit: etcd.election-timeout=500..2000. If the\n"
       "setting is a range, FROM..TO sets its lower end, and the upper end keeps its ratio to it.",

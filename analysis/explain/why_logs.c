@@ -17,7 +17,7 @@ static const char *find_lack(const struct run_record *record, const struct obser
     if (logs->ends_without_leader && !run.stays_down)
         return "they end without a leader, and the run does not";
     if (observed_harms_are_missing(logs, &run))
-        return "it lacks their changes of leader, their outage or their second leader";
+        return "it lacks their leader changes, their outage or their second leader";
     return logs->unexplained != NULL && harms_worst(&harms) == HARM_COUNT
                ? "they are too short, or have warning signs for which it has no fault"
                : NULL;

@@ -8,7 +8,8 @@
 
 /* X(NAME, key in JSON, meaning), the worst first. */
 #define HARMS(X)                                                                                   \
-    X(BROKEN_PROMISE, "broken_promise", "the algorithm broke one of its promises")                 \
+    X(BROKEN_PROMISE, "broken_promise",                                                            \
+      "the algorithm violated an invariant or a liveness property")                                \
     X(STAYS_DOWN, "stays_down",                                                                    \
       "the cluster stays down, or its leader keeps changing, and waiting does not help")           \
     X(TWO_WRITERS, "two_writers", "two leaders could write for longer than a handover takes")      \

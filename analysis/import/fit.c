@@ -420,7 +420,7 @@ static bool read_rule(struct fitting *f)
     complain(&f->c->reader, kind != NULL && f->forms != NULL ? kind : m->rule,
              "`conclave describe system_import` explains `must_fit`", "%s",
              f->forms != NULL
-                 ? "this rule needs a known `kind` of mistake"
+                 ? "this rule needs a known `kind` of misconfiguration"
                  : "this rule needs `equal`, `different`, `not_loopback` or `local_if`");
     f->c->input.refused = true;
     return false;

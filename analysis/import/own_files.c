@@ -67,7 +67,7 @@ bool own_file_keys_show_scenario(struct key_tally tally)
 
 /* ---- Outputs --------------------------------------------------------------------------------- */
 
-#define PAGE "a page of Conclave"
+#define PAGE "an HTML report of Conclave"
 #define PICTURE "a picture"
 #define RESULT "a result of Conclave"
 #define RULES "a file of alerting rules"

@@ -118,7 +118,7 @@ const char *summarise(struct cluster *c)
         if ((int) strlen(c->left_out[k].name) > r.width)
             r.width = (int) strlen(c->left_out[k].name);
     for (uint32_t i = 0; i < mistakes.count; i++) {
-        fputs("Mistake: ", r.out);
+        fputs("Misconfiguration: ", r.out);
         mistake_write(r.out, &mistakes.list[i]);
         fputc('\n', r.out);
     }

@@ -247,7 +247,7 @@ static void write_network(struct draft *d, const struct cluster *c,
     const struct ping *ping = parts->ping;
     draft_line(d, NULL, NULL, "\nnetwork:");
     if (parts->needs_datagrams)
-        draft_line(d, NULL, "so that a cut can have one direction", "  transport: datagram");
+        draft_line(d, NULL, "so that a partition can be one-way", "  transport: datagram");
     if (c->unreachable != NULL) {
         draft_line(d, c->unreachable, "members have the same address and port", "  loss: 100%%");
         return;
@@ -327,7 +327,7 @@ static void write_faults(struct draft *d, const struct cluster *c, sim_ns pace)
     draft_line(d, NULL, NULL, "\nfaults:");
     draft_assume(d, "faults", "");
     write_fault(d, 2 * pace, pace, pace, what, "the leader dies, and comes back");
-    write_fault(d, 5 * pace, pace, pace / 2, "isolate: leader", "a short cut");
+    write_fault(d, 5 * pace, pace, pace / 2, "isolate: leader", "a short partition");
     if (profile_key(&c->profile, "store")->count > 0)
         write_fault(d, 8 * pace, pace, pace / 2, "pause: store", "the store does not answer");
     if (*profile_text(&c->profile, "writes") != '\0')

@@ -39,7 +39,7 @@ static bool check_request(struct work *w)
     if (r->output != NULL && !wants_scenario(r) && !wants_page(r))
         return failure_set_user(
             &w->failure,
-            "-o: write FILE.yaml for a scenario, FILE.html for a page, or FILE.md for a ticket");
+            "-o: write FILE.yaml for a scenario, FILE.html for a report, or FILE.md for a ticket");
     w->log.calendar.year = r->year;
     return r->zone == NULL || calendar_set_zone(&w->log.calendar, r->zone)
            || failure_set_user(&w->failure,

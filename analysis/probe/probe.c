@@ -178,7 +178,7 @@ static void print_summary(const struct probe *p, const char *path, sim_ns durati
         "\nStalls that are rarer than once in %s remain unseen, and so do those inside your "
         "server, such as garbage collection. A disk stall can be %d ms longer than recorded.%s\n",
         phrase_time(duration).text, (int) (SYNC_GAP / MILLISECOND),
-        duration < DAY ? " For yearly figures, record a day or more." : "");
+        duration < DAY ? " For yearly estimates, record a day or more." : "");
     fputs("\nNext: conclave import CONFIGURATION --stalls", out);
     shell_put_word(out, piped ? "FILE" : path);
     fputs(" -o mine.yaml\n", out);

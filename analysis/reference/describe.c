@@ -147,7 +147,7 @@ static void describe_algorithm(const struct algorithm *a)
     print_messages(a);
     text_printf("\nTechniques (`conclave list techniques`)\n");
     techniques_print_of(a);
-    print_set("Promises, checked in every run (some options add more)",
+    print_set("Invariants and liveness properties, checked in every run (some options add more)",
               properties_promised(a->promises), property_infos);
     print_set("Assumes", a->assumptions, assumption_infos);
     print_scenarios(a);
@@ -197,9 +197,10 @@ static void describe_property(const struct property_info *p)
     text_print_sentence(p->about);
     if (p->source != NULL)
         text_printf("Source: %s\n", p->source);
-    text_print("Conclave checks this property from outside, after every event. If an algorithm "
-               "promises the property and breaks it, the run gets a row in the table `violation`.",
-               0, 94);
+    text_print(
+        "Conclave checks this property from outside, after every event. If an algorithm declares "
+        "the property and violates it, the run gets a row in the table `violation`.",
+        0, 94);
 }
 
 struct key_search {

@@ -19,13 +19,13 @@
 
 #define HARM_KEYS \
     {NULL, "harms[].harm", "what went wrong, the worst first: see `conclave describe harms`"}, \
-    {NULL, "harms[].runs", "number of runs with this harm"}, \
+    {NULL, "harms[].runs", "number of runs with this problem"}, \
     {NULL, "harms[].of_runs", "number of all runs"}, \
-    {NULL, "harms[].count", "number of incidents in a run with this harm, on average"}, \
+    {NULL, "harms[].count", "mean number of incidents in a run with this problem"}, \
     {NULL, "harms[].seconds", "time of all incidents of such a run, on average; or null"}, \
     {NULL, "harms[].longest", "seconds of the longest incident that ended, or null"}, \
     {NULL, "harms[].remaining", "seconds from an incident to the end, if it lasted; or null"}, \
-    {NULL, "harms[].by_design", "whether the system accepts this harm"}, \
+    {NULL, "harms[].by_design", "whether the system accepts this problem by design"}, \
     {NULL, "harms[].restless_runs", "of stays_down: runs that serve between outages; else 0"}
 /* `at` is "", or the path of the object that has the key "untested", with its dot. */
 #define UNTESTED_KEYS(at) \
@@ -58,7 +58,7 @@
 #define SUITE_KEYS \
     {NULL, "scenarios[].file", "only of a suite, which has no other keys: path of each file"}, \
     {NULL, "scenarios[].title", "title of the scenario"}, \
-    {NULL, "scenarios[].outcome", "passed, failed, skipped, or wrong if it has mistakes"}, \
+    {NULL, "scenarios[].outcome", "passed, failed, skipped, or wrong if it is invalid"}, \
     {NULL, "scenarios[].detail", "why it did not pass, or what it left untested; or null"}, \
     {NULL, "scenarios[].command", "repeats its first failure; or null"}, \
     {NULL, "scenarios[].runs", "number of its runs"}, \
@@ -67,22 +67,22 @@
     {NULL, "outcomes.passed", "number of scenarios that passed"}, \
     {NULL, "outcomes.failed", "number of those that failed"}, \
     {NULL, "outcomes.skipped", "number of those that the algorithm cannot obey"}, \
-    {NULL, "outcomes.wrong", "number of those with mistakes"}
+    {NULL, "outcomes.wrong", "number of invalid ones"}
 #define FINDING_KEYS \
     {NULL, "findings[].finding", "what is wrong, in words; what is not normal comes first"}, \
     {NULL, "findings[].kind", "timeout, calm, scenario, failure, warning or checklist"}, \
     {NULL, "findings[].harm", "as in harms; or null"}, \
     {NULL, "findings[].normal", "whether a healthy cluster has it, too"}, \
     {NULL, "findings[].settings[]", "key of a setting that causes it, as for --set"}, \
-    {NULL, "findings[].cured", "whether it has a cure; a trade cures only a normal finding"}, \
+    {NULL, "findings[].cured", "whether it has a fix; a trade-off fixes only a normal one"}, \
     {NULL, "findings[].trouble", "faults, links or disks that cause it, in words; or null"}, \
     {NULL, "findings[].needs_repair", "whether that is a lasting defect of some machines"}, \
     {NULL, "untried[].part", "what the budget has left out: calm, scenario, crash, failures, " \
      "hiccups, checklist, defaults, cures or timeouts"}
 #define MISTAKE_KEYS \
     {NULL, "mistakes[].kind", "tls, auth, name, address, unreachable, disk, limits, identity or " \
-     "membership; the likeliest mistake comes first"}, \
-    {NULL, "mistakes[].says", "the mistake, as a clause"}, \
+     "membership; the likeliest misconfiguration comes first"}, \
+    {NULL, "mistakes[].says", "the misconfiguration, as a clause"}, \
     {NULL, "mistakes[].check", "what to check, as a sentence"}, \
     {NULL, "mistakes[].members[]", "a member that it concerns"}, \
     {NULL, "mistakes[].evidence[]", "FILE:LINE of a line that shows it"}

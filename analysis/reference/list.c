@@ -216,7 +216,7 @@ static void list_loaded(struct listing *l, const char *name, const struct scenar
 {
     char about[512];
     if (scenario == NULL && missing == NULL)
-        (void) snprintf(about, sizeof about, "has mistakes: see `conclave check %s`", name);
+        (void) snprintf(about, sizeof about, "has errors: see `conclave check %s`", name);
     else if (scenario == NULL)
         (void) snprintf(about, sizeof about, "needs %s, %s", missing->name, missing->why);
     else
@@ -248,7 +248,8 @@ static void list_stories(struct listing *l, const char *folder)
     struct shipped all = shipped_names(below);
     if (all.count > 0)
         entry(l, "stories", "",
-              "All stories below, one for each rule; --program COMMAND tests your own code");
+              "The conformance suite: one scripted test for each rule; --program COMMAND tests "
+              "your own code");
     for (size_t i = 0; i < all.count; i++)
         list_scenario(l, folder, builder_format(&all.arena, "stories/%s", all.names[i]));
     shipped_free(&all);

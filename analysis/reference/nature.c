@@ -43,7 +43,7 @@ void nature_print(const char *key, const char *name)
     static const char *const guards[] = {
         [GUARD_NONE] = "an old leader can write until it steps down",
         [GUARD_FENCING] = "receivers refuse an old leader once they know a newer one",
-        [GUARD_QUORUM] = "a leader that is cut off from its quorum cannot commit a write",
+        [GUARD_QUORUM] = "a leader that is partitioned from its quorum cannot commit a write",
     };
     struct nature n;
     if (!find_nature(key, name, &n))
@@ -59,7 +59,7 @@ void nature_print(const char *key, const char *name)
         text_printf("A write is acknowledged by: %s\n",
                     n.asks_majority ? "a majority" : "the leader");
     text_printf(
-        "Price of a change of leader: %g s (an assumption; set yours with `leader_change_cost`)\n",
+        "Cost of a leader change: %g s (an assumption; set yours with `leader_change_cost`)\n",
         n.price);
 }
 

@@ -141,10 +141,11 @@ static const struct topic topics[] = {
      "difference of two independent runs. `compare --baseline`, `threshold` and `why --twin` use "
      "this.\n",
      NULL},
-    {"statistics", "how compare, threshold and --until calculate figures and intervals",
-     "A figure covers runs that differ only in their seed: they have the same scenario, variant, "
-     "algorithm and settings. A run that is stored twice counts once. `compare`, `plot` and "
-     "`report` show the same figures and intervals.\n"
+    {"statistics",
+     "how compare, threshold and --until calculate estimates and confidence intervals",
+     "An estimate covers runs that differ only in their seed: they have the same scenario, "
+     "variant, algorithm and settings. A run that is stored twice counts once. `compare`, `plot` "
+     "and `report` show the same estimates and intervals.\n"
      "\n"
      "  means                  over runs, which are independent; with the 95 % interval of\n"
      "                         Student's t. If most runs have the value 0, the upper end is that\n"
@@ -165,9 +166,9 @@ static const struct topic topics[] = {
      "shares are at most 100 %.\n"
      "\n"
      "An outage or an election that had not ended with its run is open. It counts with the length "
-     "that it had by then, and a figure that it could make larger reads `≥ 40 s`. Such a figure is "
-     "never the better one. If an open election could still break an expectation, the expectation "
-     "is undecided.\n"
+     "that it had by then, and a value that it could increase reads `≥ 40 s`. Such a value never "
+     "wins a comparison. If an open election could still break an expectation, the expectation is "
+     "undecided.\n"
      "\n"
      "`sweep --until` checks the interval after every hundred seeds. It stops when the interval is "
      "narrow enough in every variant. Because of the repeated checks, the real confidence is a "
@@ -265,22 +266,22 @@ static const struct topic topics[] = {
      "`workload`. `conclave describe METRIC` explains a metric.\n",
      print_summary_words},
     {"harms", "what can go wrong in a run, the worst first",
-     "All commands judge a run by the same harms, and begin with the worst one. With --json, "
+     "All commands check a run for the same problems, and begin with the worst one. With --json, "
      "`run`, `why`, `sweep`, `survive`, `tune`, `review` and `logs` list them under `harms`.\n"
      "\n"
-     "If a run ends in trouble, Conclave lets it go on, without new faults. The cluster stays down "
-     "if it does not serve again within about a hundred timeouts; with heavy loss, the wait is "
-     "half an hour longer. Outages that keep returning for this time count as the same, "
-     "although the cluster serves between the elections. Otherwise the run only ended "
+     "If a run ends during an outage or a storm, Conclave continues it without new faults. The "
+     "cluster stays down if it does not serve again within about a hundred timeouts; with heavy "
+     "loss, the wait is half an hour longer. Outages that keep returning for this time count as "
+     "the same, although the cluster serves between the elections. Otherwise the run only ended "
      "during an outage. Such an outage has no length, so the answer names the remaining time of "
      "the run.\n"
      "\n"
      "With a `workload`, an outage also includes the time in which writes fail. Lost writes are "
-     "measured as the time in which clients made them, so the figure does not depend on their "
-     "rate. Two leaders that overlap for a few round trips are only handing over; the metric "
-     "`effective_split_brain_time` counts that time, too. An old leader also counts as a "
-     "second writer if it makes a stale write later than a handover and a write take, as after a "
-     "long pause. That incident lasts from the begin of the new leader to this write.\n",
+     "measured as the time in which clients made them, so the value does not depend on their rate. "
+     "Two leaders that overlap for a few round trips are only handing over; the metric "
+     "`effective_split_brain_time` counts that time, too. A stale leader also counts as split "
+     "brain (`two_writers`) if it makes a stale write later than a handover and a write take, as "
+     "after a long pause. That incident lasts from the election of the new leader to this write.\n",
      print_harms},
     {"storm", "what counts as an election storm, and how to find one", "", print_storm},
     {"causes", "the root causes that why and sweep --causes name",
@@ -318,8 +319,8 @@ static const struct topic topics[] = {
      "command that adds a run to a database of an earlier version converts the database. It keeps "
      "what you added, or changes nothing and names the obstacle.\n",
      database_tables_print},
-    {"changes", "figures and models that differ from earlier versions",
-     "The same scenario and seed can have other results in a later version, because a figure or a "
+    {"changes", "results and models that differ from earlier versions",
+     "The same scenario and seed can have other results in a later version, because a metric or a "
      "model was corrected. `replay` names these changes if a stored run differs. The version in "
      "parentheses is the first one with the change.\n",
      print_changes},

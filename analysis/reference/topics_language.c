@@ -164,7 +164,7 @@ const struct topic language_topics[] = {
      "you "
      "know a system better, write `system: etcd` and its own settings under `etcd`; `conclave list "
      "systems` shows all systems. "
-     "`conclave check FILE` reports every mistake with its place, and warns about settings that "
+     "`conclave check FILE` reports every error with its position, and warns about settings that "
      "cannot work.\n",
      print_all_keys},
     {"selectors", "how a fault or a link names nodes: n1, a region, or a word like `leader`",
@@ -192,8 +192,8 @@ const struct topic language_topics[] = {
      "Sometimes a metric has no value, for example because the run had no election. Then a "
      "comparison with it is true for `expect:`, but --for does not find the run. The comparison is "
      "undecided if the cluster had an outage that is longer than the limit, if a fault with `at` "
-     "missed, or if the cluster never had a leader. `not (x > 1)` means `x <= 1` here, too. A run "
-     "that ended early leaves a true expectation undecided.\n"
+     "had no effect, or if the cluster never had a leader. `not (x > 1)` means `x <= 1` here, too. "
+     "A run that ended early leaves a true expectation undecided.\n"
      "\n"
      "An expectation that is true only for lack of a value is skipped: it passes, but not with "
      "--strict. A run without an outage does meet an upper limit for `downtime` or "
@@ -232,8 +232,8 @@ const struct topic language_topics[] = {
      "                         all combinations\n"
      "\n"
      "The algorithm `lease` needs a service, s1, which the other algorithms do not have. So only "
-     "the variant `lease` puts s1 into a region. Otherwise a partition between regions would cut "
-     "off s1 from all nodes.\n",
+     "the variant `lease` puts s1 into a region. Otherwise a partition between regions would "
+     "isolate s1 from all nodes.\n",
      NULL},
     {"overrides", "which setting wins: the document, draw, variants, --vary, --set or a node's own",
      "A dotted path names a key, such as `network.loss`, `raft.pre_vote` or `cluster.nodes`. If a "
@@ -294,8 +294,9 @@ const struct topic language_topics[] = {
      "    - {check: leaders >= 1, for: 3 timeouts}\n"
      "\n"
      "The run fails and ends at a check that is false, at a wait that is not reached, and at a "
-     "fault that hits nobody. Without `duration`, the run ends after the last step. A time can be "
-     "in `timeouts`: one is the longest time that a node of the algorithm waits for its leader.\n"
+     "fault that has no target. Without `duration`, the run ends after the last step. A time can "
+     "be in `timeouts`: one is the longest time that a node of the algorithm waits for its "
+     "leader.\n"
      "\n"
      "A condition has == != < <= > >=, `and`, `or`, `not`, parentheses, and whole numbers with + "
      "and -. Instead of n2, it can have `leader` (the newest one that acts), a name, a region, "

@@ -69,7 +69,7 @@ void advise_of_mistakes(FILE *out, const struct scenario *scenario)
 {
     const struct mistakes *mistakes = mistakes_of(scenario);
     for (uint32_t i = 0; i < mistakes->count; i++) {
-        fputs("Your cluster has a mistake: ", out);
+        fputs("Your cluster is misconfigured: ", out);
         mistake_write(out, &mistakes->list[i]);
         fputs(i + 1 < mistakes->count ? "\n"
                                       : " This answer holds only for the corrected cluster.\n\n",

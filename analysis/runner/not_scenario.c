@@ -79,7 +79,7 @@ void not_scenario_hide(const struct source *file, struct diagnostics *wrong)
     const char *mistake
         = i < wrong->count
                   && !quotes_file(wrong->items[i].message, text != NULL ? text : file->text)
-              ? builder_format(&arena, "; as one, it has this mistake: %s", wrong->items[i].message)
+              ? builder_format(&arena, "; as one, it has this error: %s", wrong->items[i].message)
               : "";
     const bool out_of_memory = wrong->out_of_memory || arena.failed;
     if (t.typical < 2 && t.known < t.unknown) {

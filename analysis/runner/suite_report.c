@@ -13,7 +13,7 @@ static const struct {
     [SUITE_PASSED] = {"PASS", "passed", "passed"},
     [SUITE_FAILED] = {"FAIL", "failed", "failed"},
     [SUITE_SKIPPED] = {"SKIP", "skipped", "skipped"},
-    [SUITE_WRONG] = {"ERROR", "wrong", "with mistakes"},
+    [SUITE_WRONG] = {"ERROR", "wrong", "with errors"},
 };
 
 #define INDENT "         "
@@ -162,7 +162,7 @@ void suite_print_json(const struct suite_report *r, FILE *out)
 static struct junit tests_of(const struct suite_case *c, struct arena *arena, bool strict)
 {
     static const char *const failures[SUITE_OUTCOME_COUNT]
-        = {[SUITE_FAILED] = "the scenario failed", [SUITE_WRONG] = "the scenario has mistakes"};
+        = {[SUITE_FAILED] = "the scenario failed", [SUITE_WRONG] = "the scenario has errors"};
     struct junit tests = {.arena = arena, .strict = strict};
     if (c->tests.count > 0)
         return c->tests;

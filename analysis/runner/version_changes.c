@@ -14,7 +14,7 @@
     "downtime is now all time without a usable leader; its old meaning has the name failover_time"
 #define VACANT                                                                                     \
     "a leader now counts as lost when it loses what its algorithm needs; algorithms that need no " \
-    "majority counted a cut, too. The triggers of their elections differ for the same reason"
+    "quorum counted a partition, too. The triggers of their elections differ for the same reason"
 /* Version 0.1.0 refused operations while 64 others waited for a majority. */
 #define WAITING "a leader now appends every operation, also while 64 others wait for a majority"
 #define CHANGED(metric, what)                                                                      \
@@ -38,7 +38,7 @@
     "the old rule"
 #define TICK_PHASE                                                                                 \
     "ZooKeeper's ticks are no longer in step with the pings of its clients. So a session ends up " \
-    "to one tick earlier, and a leader rides out shorter pauses and cuts"
+    "to one tick earlier, and a leader survives only shorter pauses and partitions"
 #define LEADS_AGAIN                                                                                \
     "if a node leads again in its old term, the election no longer counts from its first "         \
     "candidacy"
@@ -48,8 +48,8 @@
 
 #define SILENT_LINKS                                                                               \
     "a link that loses everything, is held, or is delayed beyond the receiver's longest timeout "  \
-    "now counts as cut. A leader behind such links is not usable, and an election against it has " \
-    "the trigger `partition`"
+    "now counts as partitioned. A leader behind such links is not usable, and an election "        \
+    "against it has the trigger `partition`"
 #define SILENT_GUARD                                                                               \
     "for an algorithm without a log, the guard `quorum` no longer accepts a write over links "     \
     "that lose everything, are held, or are delayed beyond the timeout. The trace hashes of such " \
@@ -83,24 +83,25 @@ const struct advice_change advice_changes[] = {
     {"0.3.0", "sweep, compare, report",
      "the verdict now compares lost_time, after it has checked that a variant works, is safe and "
      "passes its expectations. It names a winner only if a statistical test shows the difference. "
-     "Earlier verdicts could choose a cluster that stayed down, or a winner by chance"},
+     "Earlier verdicts could choose a cluster that stayed down, or a winner whose lead was not "
+     "statistically significant"},
     {"0.4.0", "sweep, compare, report",
      "the verdict no longer chooses between variants with different networks, disks, clocks or "
      "faults. It says that a cluster stays down only if waiting does not help, and then gives the "
      "outage no length. Databases of earlier versions cannot show that"},
     {"0.4.0", "survive, tune",
-     "a length that the cluster rides out now holds for an idle and a busy cluster, and for cuts "
-     "also if TCP repeats a tenth later. Earlier limits for cuts could be twice too long; if you "
-     "chose timeouts by them, run `tune` again"},
+     "the longest stall through which the cluster keeps its leader now holds for an idle and a "
+     "busy cluster, and for partitions also if TCP repeats a tenth later. Earlier limits for "
+     "partitions could be twice too long; if you chose timeouts by them, run `tune` again"},
     {"0.4.0", "survive, tune",
      "for Kafka with ZooKeeper and for Curator, earlier limits for pauses could be one tick too "
-     "long: a session of 18 s rides out 12 s, not 14 s"},
+     "long: a session of 18 s survives a pause of 12 s, not 14 s"},
     {"0.4.0", "why",
      "`storm.elections` in --json leaves out the elections without a winner. From 0.5.0 on, "
      "`storm.attempts` has the number of 0.3.0"},
     {"0.4.0", "tune",
      "in --json, `outages`, `outage_p50` and `outage_p99` count only killed and crashed leaders. "
-     "`crash_outage_p99` is a bound for 99 of 100; it came from too few trials"},
+     "`crash_outage_p99` is an upper bound for the p99; it came from too few trials"},
     {"0.5.0", "review",
      "replace the pages of 0.4.0 if you keep them for emergencies. Their restore of etcd makes "
      "separate clusters, their steps for etcd, ZooKeeper and Patroni lose data that could be "
@@ -112,19 +113,18 @@ const struct advice_change advice_changes[] = {
      "only if each finding is normal. If you relied on such an answer, ask again"},
     {"0.5.0", "run, why, sweep",
      "a cluster that serves again in a longer run no longer stays down. A storm of elections that "
-     "does not end is still the harm stays_down, but is called a storm, and all its outages belong "
-     "to the harm outage. In a storm, `why` details an election of the main cause, also in --json"},
+     "does not end still counts as `stays_down`, but is called a storm, and all its outages count "
+     "as `outage`. In a storm, `why` details an election of the main cause, also in --json"},
     {"0.5.0", "logs",
      "bounds of outages rest only on lines and on known timeouts; earlier ones could miss the "
      "truth. "
      "Lines without an election or a time get an answer and the exit status 0, if they show "
      "something"},
     {"0.5.0", "tune",
-     "it advises no timeouts if the scenario's logs showed a mistake in the set-up, or another "
-     "kind "
-     "of trouble than its runs. If only the counts differ, it now advises with a caveat"},
+     "it advises no timeouts if the scenario's logs showed a misconfiguration, or another kind of "
+     "problem than its runs. If only the counts differ, it now advises with a caveat"},
     {"0.5.0", "why, shrink",
-     "they name one cure, from the same search as `tune`. A stale write long after a handover "
+     "they name one fix, from the same search as `tune`. A stale write long after a handover "
      "counts as two_writers"},
     {"0.6.0", "review",
      "replace the pages of 0.5.0 if you keep them for emergencies. Their steps for etcd apply "
@@ -135,18 +135,18 @@ const struct advice_change advice_changes[] = {
      "merged several members into one"},
     {"0.6.0", "run, sweep",
      "an expectation no longer passes if the run ended early; nor if its metric has no value, and "
-     "a fault with `at` missed or no leader ever existed. Without a value, `not (x > 1)` now "
-     "passes as `x <= 1` does"},
+     "a fault with `at` had no effect or no leader ever existed. Without a value, `not (x > 1)` "
+     "now passes as `x <= 1` does"},
     {"0.6.0", "compare, plot, report",
      "quantiles and maxima left out outages and elections that had not ended, so a cluster that "
      "stayed down could have the better tail. Intervals of rare events, and of quantiles with "
      "`draw`, were too narrow"},
     {"0.6.0", "compare --against",
-     "it also fails if more runs than chance explains miss a fault, fail an expectation, end in an "
-     "outage or have a rare harm. Nothing is better if the faults, the workload, the price or the "
-     "duration differ"},
+     "it also fails if significantly more runs have a fault without effect, fail an expectation, "
+     "end in an outage or have a rare problem. Nothing is better if the faults, the workload, the "
+     "price or the duration differ"},
     {"0.6.0", "sweep, compare, report",
-     "the verdict took too few runs for a tie, and the price of a change of leader could hide a "
+     "the verdict took too few runs for a tie, and the price of a leader change could hide a "
      "difference in the time down. --prefer took a missing value for 0"},
     {"0.7.0", "check, run, sweep, hunt, threshold",
      "--strict also fails for a fault without an effect, for faults that met no write of a real "
@@ -222,7 +222,7 @@ const struct version_change version_changes[] = {
     CHANGED_RULE("kraft", "the leader also answers a fetch when more records are committed; "
                           "`early_high_watermark: false` is the old rule"),
     CHANGED_RULE("kafka_controller",
-                 "a controller that was replaced believes that it leads until ZooKeeper tells it "
+                 "a controller that was replaced remains a stale leader until ZooKeeper tells it "
                  "otherwise; the refusal of a broker was enough"),
     CHANGED_RULE("kafka_controller", CLIENT_PAUSES),
     CHANGED_RULE(
@@ -239,9 +239,9 @@ const struct version_change version_changes[] = {
         "with `release_on_cancel`, a holder that cannot renew works on during its release, "
         "and a late release clears the next holder's lease"),
     {"0.3.0", "effective_split_brain_time", NULL,
-     "without a workload, and with a `system`, the default guard is now the algorithm's own: a "
-     "Raft leader that is cut off cannot write. With `acknowledged_by: leader`, a quorum stops no "
-     "old leader",
+     "without a workload, and with a `system`, the default guard is now the algorithm's own: an "
+     "isolated Raft leader cannot write. With `acknowledged_by: leader`, a quorum stops no old "
+     "leader",
      NULL},
     {"0.3.0", "stale_writes", NULL, SYSTEM_GUARD, NULL},
     {"0.3.0", "lost_writes", NULL, SYSTEM_GUARD, NULL},
@@ -276,7 +276,7 @@ const struct version_change version_changes[] = {
      "slow network that duplicates messages",
      raft_replicators},
     {"0.3.0", NULL, "ballot_leader_election",
-     "with `takeover: agreed`, it no longer promises that all servers follow the leader in the "
+     "with `takeover: agreed`, it no longer guarantees that all servers follow the leader in the "
      "end",
      NULL},
     {"0.3.0", NULL, "hashicorp_raft",

@@ -99,7 +99,7 @@ static const struct schema_column fault_columns[] = {
     {"number", COLUMN_INTEGER, .about = "from 1, in the order of time", .since = 5},
     {"entry", COLUMN_TEXT, .about = "its place in the scenario: faults.0, hiccups.1, chaos, …",
      .since = 5},
-    {"hit", COLUMN_INTEGER, .about = "1, or 0 if the fault missed", .since = 5},
+    {"hit", COLUMN_INTEGER, .about = "1, or 0 if the fault had no effect", .since = 5},
 };
 
 static const struct schema_column traffic_columns[] = {
@@ -127,10 +127,10 @@ static const struct schema_column outage_columns[] = {
 
 static const struct schema_column violation_columns[] = {
     RUN_ID,
-    {"property", COLUMN_TEXT, .about = "broken promise: see `conclave describe PROPERTY`",
+    {"property", COLUMN_TEXT, .about = "violated property: see `conclave describe PROPERTY`",
      .required = true},
     {"at_ns", COLUMN_INTEGER, .about = "when"},
-    {"node", COLUMN_TEXT, .about = "node that broke the promise, or NULL"},
+    {"node", COLUMN_TEXT, .about = "node that violated it, or NULL"},
     {"other_node", COLUMN_TEXT, .about = "second node of the conflict, or NULL"},
     {"detail", COLUMN_TEXT, .about = "what happened", .required = true},
 };
@@ -170,7 +170,7 @@ static const struct schema_column harm_columns[] = {
     {"longest_ns", COLUMN_INTEGER, .about = "length of the longest incident that ended, or 0"},
     {"unfinished", COLUMN_INTEGER, .about = "1 if an incident lasted to the end of the run, or 0"},
     {"remaining_ns", COLUMN_INTEGER, .about = "time from the begin of that incident to the end"},
-    {"by_design", COLUMN_INTEGER, .about = "1 if the system accepts this harm, or 0"},
+    {"by_design", COLUMN_INTEGER, .about = "1 if the system accepts this problem, or 0"},
     {"detail", COLUMN_TEXT,
      .about = "of stays_down: no_leader, no_writes, never_led or restless; of two_writers with "
               "late stale writes, and of leader_changes if the same leader won again: their "
@@ -186,7 +186,7 @@ static const struct schema_column miss_columns[] = {
      .about = "of the first miss: no_leader_yet, no_leader, nobody, down, no_link, leads, ignored, "
               "starting, too_late, no_time, unsent, unfinished or no_write"},
     {"at_ns", COLUMN_INTEGER, .about = "time of the first miss, or NULL"},
-    {"missed", COLUMN_INTEGER, .about = "number of its faults that missed"},
+    {"missed", COLUMN_INTEGER, .about = "number of its faults without effect"},
     {"hit", COLUMN_INTEGER, .about = "number of its faults that hit"},
 };
 
@@ -266,17 +266,19 @@ const struct schema_table schema_tables[TABLE_COUNT] = {
     [TABLE_OUTAGE] = {"outage", "a row for each period without a usable leader",
                       COLUMNS(outage_columns), .since = 2, .key = "run_id, number"},
     [TABLE_VIOLATION]
-    = {"violation", "a row for each broken promise", COLUMNS(violation_columns), .since = 1},
+    = {"violation", "a row for each violation of an invariant or a liveness property",
+       COLUMNS(violation_columns), .since = 1},
     [TABLE_EXPECTATION] = {"expectation", "a row for each expectation of the scenario",
                            COLUMNS(expectation_columns), .since = 1},
     [TABLE_METRIC] = {"metric", "a row for each metric", COLUMNS(metric_columns), .since = 1,
                       .key = "run_id, name"},
     [TABLE_NONVOTER] = {"nonvoter", "a row for each period in which a node had no vote",
                         COLUMNS(nonvoter_columns), .since = 3},
-    [TABLE_HARM] = {"harm", "a row for each kind of harm in a run that 0.4.0 or later simulated",
+    [TABLE_HARM] = {"harm", "a row for each kind of problem in a run that 0.4.0 or later simulated",
                     COLUMNS(harm_columns), .since = 4},
-    [TABLE_MISS] = {"conclave_miss", "a row for each entry of faults that missed, or never began",
-                    COLUMNS(miss_columns), .since = 5},
+    [TABLE_MISS]
+    = {"conclave_miss", "a row for each entry of faults that had no effect, or never began",
+       COLUMNS(miss_columns), .since = 5},
     [TABLE_REGIONAL_LEADER]
     = {"conclave_regional_leader", "a row for each period in which a node led its region",
        COLUMNS(regional_leader_columns), .since = 5},

@@ -18,7 +18,7 @@ about: |
       the fifth server has crashed.
 
   Choose the algorithm with `--set algorithm=NAME`. Raft's leader moves to the position of the
-  original story. Other algorithms choose their leader themselves: n1 for Viewstamped
+  original incident. Other algorithms choose their leader themselves: n1 for Viewstamped
   Replication, otherwise n5 or the server with the highest number.
 duration: 130s
 seed: 10

@@ -1,8 +1,8 @@
 scenario: "Phi accrual in a steady network: is one of 10^phi suspicions a mistake?"
 about: |
-  This scenario tests the promise of the phi accrual detector (Hayashibara and others, SRDS
+  This scenario tests the claim of the phi accrual detector (Hayashibara and others, SRDS
   2004): with a threshold of 1, 2 or 3, a tenth, a hundredth or a thousandth of its suspicions
-  are wrong. Count the PreVote rounds: each of them is one mistake.
+  are wrong. Count the PreVote rounds: each of them is a false suspicion.
 
   No server crashes, and the network does not change. Heartbeats come every 100 ms, with
   normally distributed latency. The option `min_standard_deviation` is lower than the true

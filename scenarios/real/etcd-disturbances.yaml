@@ -4,7 +4,7 @@ about: |
   `elections`, `downtime.max` and `client_availability`.
 
   The disturbances are those that users of etcd report: short silences of the leader, a member
-  that returns, a disk that finishes no write, a leader that is cut off, and lossy links.
+  that returns, a disk that finishes no write, an isolated leader, and lossy links.
   The library alone does not shorten the first timeout of a server (`initial_tick_advance`).
 duration: 10m
 settle: 10s

@@ -14,7 +14,7 @@ about: |
 
   etcd does this on purpose, because a server without its disk might vote twice. An operator
   must remove the member and add a new one. Our Raft accepts n2 again. It assumes that a disk
-  is never lost, so its promises do not hold after such a loss.
+  is never lost, so its invariants do not hold after such a loss.
 duration: 10s
 settle: 0s
 seed: 1

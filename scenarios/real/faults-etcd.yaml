@@ -4,7 +4,7 @@ about: |
   `elections` and `client_availability`. results/real/README.md has the results.
 
   The faults are those that users of etcd report: short silences of the leader, a member
-  that returns, a leader that is cut off, lossy links, and a disk that is slow or finishes no
+  that returns, an isolated leader, lossy links, and a disk that is slow or finishes no
   write. Since version 3.5, etcd uses pre-vote.
   The library alone does not shorten the first timeout of a server (`initial_tick_advance`).
 duration: 10m

@@ -7,7 +7,7 @@ about: |
 
     1. The leader n2 asks n1 to take over, but no server hears n1. n1 starts one election
        after the other and raises its term. n2 continues to lead and to write.
-    2. n3 crashes for good, and n1 restarts. n2 loses its majority and steps down.
+    2. n3 crashes for good, and n1 restarts. n2 loses quorum and steps down.
     3. From 15 s on, n1 and n2 are connected. Only n2 can win, because its log is longer. But
        n2 asks for a term that is lower than the term of n1, so n1 refuses.
     4. In Raft, the refusal contains the newer term (paper, figure 2), and n2 asks again with

@@ -11,7 +11,7 @@ settings:
     default: 100
   election-timeout:
     about: a server that hears from no leader for this long, and at random for up to almost twice as long, asks for
-      votes. A leader that reaches no majority for this long steps down. Only whole ticks count
+      votes. A leader that has lost quorum for this long steps down. Only whole ticks count
     unit: ms
     default: 1000
     from: election_timeout.min
@@ -22,7 +22,7 @@ settings:
     about: a server that has just started, and has reached two others, waits for a leader for a shorter time
     default: true
   strict-reconfig-check:
-    about: etcd refuses to add or remove a member if the connected voters would be no majority afterwards
+    about: etcd refuses to add or remove a member if the connected voters would not form a quorum afterwards
     default: true
   max-learners:
     about: etcd refuses more learners than this; always 1 before 3.6

@@ -89,7 +89,7 @@ remedies:
       one inside it. Add enable_script_security to global_defs, then reload keepalived
     paste: "vrrp_script service {\n    script \"/usr/bin/pidof haproxy\"\n}\ntrack_script {\n    service\n}"
     for: [stays_down, outage]
-    cost: a script that fails by mistake moves the address
+    cost: a spurious failure of the script moves the address
     source: keepalived.conf(5), track_script
 
 longest_timeout: {value: 3, source: OpenStack's Puppet module for Neutron ships it}

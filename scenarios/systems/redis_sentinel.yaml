@@ -30,7 +30,7 @@ settings:
     about: a replica that the master has not heard for longer does not count as connected (in redis.conf)
     unit: s
     default: 10
-    weakened: a master that is cut off accepts writes until min-replicas-max-lag has passed
+    weakened: an isolated master accepts writes until min-replicas-max-lag has passed
 
 refuses:
   - {if: quorum < 1, because: quorum must be at least 1}
@@ -110,7 +110,7 @@ change:
 advice:
   - {say: "at least three sentinels should run, on separate machines", if: sentinels < 3}
   - {say: "quorum should be at most the number of sentinels, or no failover begins", if: quorum > sentinels}
-  - min-replicas-to-write should be 1 if a master that is cut off must not accept writes for long
+  - min-replicas-to-write should be 1 if an isolated master must not accept writes for long
 source: sentinel.c, config.c and sentinel.conf of Redis 2.8 to 7.4; redis.io, "High availability with Redis Sentinel"
 
 placeholders:

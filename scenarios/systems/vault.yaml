@@ -64,7 +64,7 @@ remedies:
     how: in the configuration of autopilot, turn on the cleanup of dead servers, with a minimum quorum of at least 3 and a threshold
       of one minute for their last contact
     for: [stays_down]
-    cost: a server that is away for a minute is removed, and must join again; the makers advise a much longer threshold
+    cost: a server that is away for a minute is removed, and must join again; the documentation recommends a much longer threshold
     source: Vault's manual, "Autopilot", which strongly recommends a day instead of a minute
   - version: "1.18"
     for: [leader_changes, outage]

@@ -3,7 +3,7 @@
 
 static const struct field fields[] = {
     FIELD_NAMED("duplicate", struct fault_arguments, rate, FIELD_RATE, NULL,
-                "chance that a message arrives twice", NULL),
+                "probability that a message arrives twice", NULL),
     FAULT_LINKS,
 };
 
@@ -20,7 +20,7 @@ static void end(struct world *w, struct fault_instance *fault)
 
 const struct fault_kind duplicate_fault = {
     .name = "duplicate",
-    .about = "each message arrives twice with this chance",
+    .about = "each message arrives twice with this probability",
     .example = "{at: 21s, for: 2s, duplicate: 10%}",
     .fields = fields,
     .field_count = sizeof fields / sizeof *fields,

@@ -9,7 +9,7 @@ static const char *const directions[] = {"both", "in", "out", NULL};
 _Static_assert(sizeof directions / sizeof *directions == DIRECTION_OUT + 2, "and NULL");
 
 static const struct field fields[] = {
-    FAULT_TARGET("isolate", "the nodes that are cut off, also from each other; `partition: [eu]` "
+    FAULT_TARGET("isolate", "the nodes that are isolated, also from each other; `partition: [eu]` "
                             "keeps a region together"),
     FIELD_WORDS(struct fault_arguments, direction, FIELD_CHOICE, "both", directions,
                 "the messages that are lost: those to the nodes (in), from them (out), or both",

@@ -21,15 +21,13 @@ static void end(struct world *w, struct fault_instance *fault)
 
 const struct fault_kind kill_fault = {
     .name = "kill",
-    .about
-    = "the process dies, as with SIGKILL, and its machine lives on; durable data stays, "
-      "and all other data is lost. The files of a real program stay, but a later crash can lose "
-      "their unsynced writes. With `transport: tcp`, the machine closes the process's connections "
-      "at once and refuses new ones, so the peers notice. With `transport: datagram` there "
-      "are no connections, and `kill` has the same effect as `crash`, except with `algorithm: "
-      "vrrp`: "
-      "there, the machine keeps the leader's address. With `for`, the "
-      "process restarts after that time",
+    .about = "the process dies, as with SIGKILL, and its machine keeps running; durable data "
+             "stays, and all other data is lost. The files of a real program stay, but a later "
+             "crash can lose their unsynced writes. With `transport: tcp`, the machine closes the "
+             "process's connections at once and refuses new ones, so the peers notice. With "
+             "`transport: datagram` there are no connections, and `kill` has the same effect as "
+             "`crash`, except with `algorithm: vrrp`: there, the machine keeps the leader's "
+             "address. With `for`, the process restarts after that time",
     .example = "{at: 1s, kill: leader}",
     .fields = fields,
     .field_count = sizeof fields / sizeof *fields,

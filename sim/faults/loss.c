@@ -3,7 +3,7 @@
 
 static const struct field fields[] = {
     FIELD_NAMED("loss", struct fault_arguments, rate, FIELD_RATE, NULL,
-                "chance that a message is lost", NULL),
+                "probability that a message is lost", NULL),
     FAULT_LINKS,
     FAULT_ONLY,
 };
@@ -26,7 +26,7 @@ static void end(struct world *w, struct fault_instance *fault)
 
 const struct fault_kind loss_fault = {
     .name = "loss",
-    .about = "the network loses each message with this chance, whatever `network.loss` says",
+    .about = "the network loses each message with this probability, whatever `network.loss` says",
     .example = "{at: 21s, for: 2s, loss: 30%}",
     .fields = fields,
     .field_count = sizeof fields / sizeof *fields,

@@ -48,14 +48,16 @@ static void check_leader(struct liveness *l, struct following *f, const struct w
     sim_ns since = loses ? at - bound : at;
     if (f->led_at < since) {
         violate(l, EVENTUAL_LEADER, at, NODE_NONE, NODE_NONE,
-                a->only_holds_lock ? "no node led within the promised time"
-                                   : "no majority followed a leader within the promised time");
+                a->only_holds_lock
+                    ? "no node led within the declared time bound"
+                    : "no majority followed a leader within the declared time bound");
         return;
     }
     if (!loses && f->led_since > sim_add(peace, bound))
         violate(l, EVENTUAL_LEADER, f->led_since, f->leader, NODE_NONE,
-                a->only_holds_lock ? "a node led only after the promised time"
-                                   : "a majority followed a leader only after the promised time");
+                a->only_holds_lock
+                    ? "a node led only after the declared time bound"
+                    : "a majority followed a leader only after the declared time bound");
     if (f->agreed_at < since)
         violate(l, EVENTUAL_AGREEMENT, at, f->leader, NODE_NONE, "not all nodes follow the leader");
     if (f->leader != NODE_NONE)

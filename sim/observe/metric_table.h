@@ -6,14 +6,15 @@
 #include "sim/base/released_names.h"
 
 /* Sentences that several definitions need. */
-#define ACTS "A node acts as leader while it runs, is not paused, and believes that it leads. "
+#define ACTS                                                                                       \
+    "A node acts as leader while it runs, is not paused, and has the role of leader, even as a "   \
+    "stale leader. "
 #define CUT                                                                                        \
-    "A link also counts as cut while it loses everything or is held. If its delay exceeds the "    \
-    "receiver's longest timeout, it counts as cut for one round trip; and for as long as the "     \
-    "delay "                                                                                       \
-    "lasts, if the workload's clients give up sooner. Partial loss, a shorter delay and a "        \
-    "stalled "                                                                                     \
-    "disk leave a leader usable: client_availability and write_outage show what they cost. "
+    "A link also counts as partitioned while it loses everything or is held. If its delay "        \
+    "exceeds the receiver's longest timeout, it counts as partitioned for one round trip; and "    \
+    "for as long as the delay lasts, if the workload's clients give up sooner. Partial loss, a "   \
+    "shorter delay and a stalled disk leave a leader usable: client_availability and "             \
+    "write_outage show what they cost. "
 #define USABLE                                                                                     \
     "A leader is usable while it acts and reaches what it needs to lead. `conclave describe "      \
     "ALGORITHM` says what that is: a majority of the voters, a shared store, or nobody. To reach " \
@@ -21,8 +22,8 @@
     "A leader that serves its clients without "                                                    \
     "its store, as Patroni's primary does, is usable until it steps down or is isolated. "
 #define VACANCY                                                                                    \
-    "The leader is lost when it crashes, stops, is paused, gives up, or is cut off from what it "  \
-    "needs. If the leader comes back before there is a candidate, the loss does not count. "
+    "The leader is lost when it crashes, stops, is paused, gives up, or is partitioned from what " \
+    "it needs. If the leader comes back before there is a candidate, the loss does not count. "
 #define GUARD                                                                                      \
     "The guard (workload.guard) is what looks at each operation: `none` accepts everything, "      \
     "`fencing` refuses a token older than the newest it has taken, `quorum` asks that the "        \
@@ -87,13 +88,12 @@
 /* X(identifier, name, unit, less is better, about, definition). */
 #define TIMES(X, id, name, about, definition)                                                      \
     X(id##_MEAN, name ".mean", UNIT_SECONDS, true, about ": mean", definition)                     \
-    X(id##_P50, name ".p50", UNIT_SECONDS, true, about ": half are at most this (nearest rank)",   \
+    X(id##_P50, name ".p50", UNIT_SECONDS, true, about ": median (nearest rank)", definition)      \
+    X(id##_P90, name ".p90", UNIT_SECONDS, true, about ": 90th percentile (nearest rank)",         \
       definition)                                                                                  \
-    X(id##_P90, name ".p90", UNIT_SECONDS, true, about ": 90 % are at most this (nearest rank)",   \
+    X(id##_P95, name ".p95", UNIT_SECONDS, true, about ": 95th percentile (nearest rank)",         \
       definition)                                                                                  \
-    X(id##_P95, name ".p95", UNIT_SECONDS, true, about ": 95 % are at most this (nearest rank)",   \
-      definition)                                                                                  \
-    X(id##_P99, name ".p99", UNIT_SECONDS, true, about ": 99 % are at most this (nearest rank)",   \
+    X(id##_P99, name ".p99", UNIT_SECONDS, true, about ": 99th percentile (nearest rank)",         \
       definition)                                                                                  \
     X(id##_MAX, name ".max", UNIT_SECONDS, true, about ": longest", definition)
 
@@ -109,7 +109,7 @@
       "`elections` divided by the simulated time in hours. More than one per hour raises an "      \
       "alert in the report." WITHOUT_START)                                                        \
     X(LEADER_MOVES, "leader_moves", UNIT_COUNT, true,                                              \
-      "changes of the leader to another node, after the start",                                    \
+      "leader changes to another node, after the start",                                           \
       "Counts won elections whose winner is not the previous leader. Where leaders need no "       \
       "votes, it also counts when an older leader outlasts the newer one, as after a partition "   \
       "of Bully or VRRP." WITHOUT_START)                                                           \
@@ -142,14 +142,14 @@
     X(STABILITY, "stability", UNIT_RATIO, false,                                                   \
       "share of time under the longest leadership of the run",                                     \
       "The longest time from becoming leader to the end of that leadership, divided by the "       \
-      "simulated time. A leader that is paused or cut off still leads until it steps down or "     \
+      "simulated time. A leader that is paused or isolated still leads until it steps down or "    \
       "crashes. A new term begins a new leadership. A share of 1." WITH_START)                     \
     X(SPLIT_VOTES, "split_votes", UNIT_COUNT, true, "election rounds that ended without a winner", \
       "Counts rounds (terms, ballots or views) that had a candidate and no winner: all rounds of " \
       "failed elections, and all but the last round of the others. Several candidates in one "     \
       "term are one round. 0 where leaders need no votes and no store, as in Bully." WITH_START)   \
     X(NEEDLESS_ELECTIONS, "needless_elections", UNIT_COUNT, true,                                  \
-      "elections that deposed a healthy leader",                                                   \
+      "spurious elections: they deposed a healthy leader",                                         \
       "Counts elections with the trigger `timeout` in which a healthy leader lost leadership. A "  \
       "healthy leader acts and reaches what it needs to lead. Transfers, takeovers by a node "     \
       "with a better claim, and elections while the cluster starts do not count. Without votes, "  \
@@ -159,19 +159,20 @@
     X(NEEDLESS_CANDIDACIES, "needless_candidacies", UNIT_COUNT, true,                              \
       "candidacies against a healthy leader that deposed nobody",                                  \
       "Counts how often a node became a candidate although the leader was healthy, and the "       \
-      "leader kept leadership. A candidate that is cut off from the votes that it needs does not " \
-      "count, nor do transfers, takeovers and candidates while the cluster starts." WITHOUT_START) \
+      "leader kept leadership. A candidate that is partitioned from the votes that it needs does " \
+      "not count, nor do transfers, takeovers and candidates while the cluster "                   \
+      "starts." WITHOUT_START)                                                                     \
     X(SPLIT_BRAIN_EVENTS, "split_brain_events", UNIT_COUNT, true,                                  \
-      "intervals with two or more acting leaders",                                                 \
-      "Counts intervals with two or more acting leaders. " ACTS                                    \
+      "intervals with two or more acting leaders, stale leaders included",                         \
+      "Counts intervals with two or more acting leaders, stale leaders included. " ACTS            \
       "The simulator measures this from outside, and terms do not matter. An interval of no "      \
       "length does not count, for example when a resumed leader learns of its successor at "       \
       "once." WITH_START)                                                                          \
     X(SPLIT_BRAIN_TIME, "split_brain_time", UNIT_SECONDS, true,                                    \
-      "time with two or more acting leaders",                                                      \
-      "The time with two or more acting leaders, all intervals together. " ACTS                    \
-      "See effective_split_brain_time for the time in which this can do harm. In "                 \
-      "seconds." WITH_START)                                                                       \
+      "time with two or more acting leaders, stale leaders included",                              \
+      "The time with two or more acting leaders, stale leaders included, all intervals "           \
+      "together. " ACTS "See effective_split_brain_time for the time in which two leaders could "  \
+      "commit. In seconds." WITH_START)                                                            \
     X(EFFECTIVE_SPLIT_BRAIN_TIME, "effective_split_brain_time", UNIT_SECONDS, true,                \
       "time with two or more leaders whose operations the guard would accept",                     \
       "The part of split_brain_time in which the guard would accept operations of two or more "    \
@@ -187,10 +188,10 @@
       "them was no longer the newest leader when they arrived. " GUARD                             \
       "0 where there is no workload." WITH_START)                                                  \
     X(SAFETY_VIOLATIONS, "safety_violations", UNIT_COUNT, true,                                    \
-      "promises of the algorithm that were broken: rows of `violation`",                           \
-      "Counts rows of the table `violation`. Conclave checks from outside what the algorithm "     \
-      "promises under the assumptions that hold in this scenario. `conclave describe ALGORITHM` "  \
-      "lists the promises." WITH_START)                                                            \
+      "violations of invariants and liveness properties: rows of `violation`",                     \
+      "Counts rows of the table `violation`. Conclave checks from outside the properties that "    \
+      "the algorithm guarantees under the assumptions that hold in this scenario. `conclave "      \
+      "describe ALGORITHM` lists them." WITH_START)                                                \
     X(MESSAGES_PER_ELECTION, "messages_per_election", UNIT_COUNT, true,                            \
       "messages sent for a won election, mean",                                                    \
       "The mean, over won elections, of the election messages that the members sent. Heartbeats "  \
@@ -245,10 +246,10 @@
       "by a fault, crashes, pauses and clock jumps. A test can use it to check that anything "     \
       "happened at all." WITH_START)                                                               \
     X(LIVENESS_CHECKS, "liveness_checks", UNIT_COUNT, false,                                       \
-      "promises of an eventual leader or agreement that were checked at the end",                  \
-      "Counts the promises of an eventual leader, or of agreement, that Conclave checked at the "  \
-      "end of the run. They need `settle`, a healthy majority and a timely network. 0 means that " \
-      "the run proves nothing about liveness." WITH_START)                                         \
+      "liveness properties (eventual leader, agreement) that were checked at the end",             \
+      "Counts the liveness properties, eventual leader and agreement, that Conclave checked at "   \
+      "the end of the run. They need `settle`, a healthy majority and a timely network. 0 means "  \
+      "that the run proves nothing about liveness." WITH_START)                                    \
     X(LOCK_GRANTS, "lock_grants", UNIT_COUNT, false,                                               \
       "workload lock: times that a client got the lock",                                           \
       "Counts how often a client got the lock, with a grant that arrived in time. Without the "    \
@@ -269,10 +270,10 @@
     X(FENCED_LOCK_WRITES, "fenced_lock_writes", UNIT_COUNT, true,                                  \
       "workload lock: writes that the guard refused for a token older than one it had taken",      \
       "Counts writes that the guard refused because it had accepted a newer token before. "        \
-      "Without fencing, they would have done harm. " GUARD                                         \
+      "Without fencing, the resource would have accepted them. " GUARD                             \
       "Without the workload `lock` there is no value." WITH_START)                                 \
     X(LOST_TIME, "lost_time", UNIT_SECONDS, true,                                                  \
-      "time without a leader or without writes, plus a price for each change of leader",           \
+      "time without a leader or without writes, plus a cost for each leader change",               \
       "The time that outages (see downtime) or write outages (see write_outage) cover after the "  \
       "start, plus leader_change_cost for each of `elections`, and for each older leader that "    \
       "outlasts a newer one (see leader_moves). Time in both kinds of outage counts "              \
@@ -284,10 +285,10 @@
       "elections that an entry of `hiccups` caused",                                               \
       "Counts those of `elections` that a hiccup explains better than any other fault: it hit "    \
       "the leader or the store just before, or it was a long one of another member. If the "       \
-      "deposed leader takes its place back, that counts too. Times decide this, so an election "   \
-      "by chance right after a hiccup also counts; `conclave why` tests the cause." WITHOUT_START) \
+      "deposed leader takes its place back, that counts too. Times decide this, so an unrelated "  \
+      "election right after a hiccup also counts; `conclave why` tests the cause." WITHOUT_START)  \
     X(HARMLESS_HICCUPS, "harmless_hiccups", UNIT_COUNT, false,                                     \
-      "hiccups that the cluster rode out",                                                         \
+      "hiccups through which the cluster kept its leader",                                         \
       "Counts hiccups that caused no election and no outage of a second or more. They and their "  \
       "outages are not listed or stored. Their time counts in availability, lost_time, "           \
       "downtime.max and write_outage.max, but not in the means and percentiles. Without "          \
@@ -303,7 +304,7 @@
       "count if none of them met a write. Hiccups, recurring faults and `chaos` miss now and "     \
       "then by nature, and count too." WITH_START)                                                 \
     X(FAILED_STEPS, "failed_steps", UNIT_COUNT, true, "1 if an entry of `steps` failed, else 0",   \
-      "A step fails if its check is false, its wait is not reached, or its fault hits nobody. "    \
+      "A step fails if its check is false, its wait is not reached, or its fault has no target. "  \
       "The run ends there, so the value is 0 or 1. Without `steps` there is no value." WITH_START) \
     X(ACKNOWLEDGED_WRITES, "acknowledged_writes", UNIT_COUNT, false,                               \
       "writes that a server acknowledged to the `client` of its server file",                      \
@@ -326,7 +327,8 @@
       "Counts the terms, ballots or views in which a node was a candidate; `elections` counts "    \
       "only those with a winner. It leaves out a round that is open at the end, and the rounds "   \
       "of a node that cannot win while other nodes can." WITHOUT_START)                            \
-    X(SPLIT_BRAIN, "split_brain", UNIT_COUNT, true, "periods in which two leaders could commit",   \
+    X(SPLIT_BRAIN, "split_brain", UNIT_COUNT, true,                                                \
+      "periods of split brain: two leaders could commit",                                          \
       "Counts the periods in which the guard would accept writes of two leaders for longer than "  \
       "a handover takes: four long round trips, and with fencing one interval of the workload. A " \
       "write that an old leader completes later than that counts, too. Unlike "                    \

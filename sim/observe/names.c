@@ -11,19 +11,19 @@ _Static_assert(RECORD_KIND_COUNT < 64, "an observer's interest has a bit for eac
     "startup", "crash", "stop", "pause", "partition", "timeout", "transfer", "takeover"
 const char *const election_trigger_names[] = {TRIGGER_NAMES};
 const char *const outage_cause_names[] = {TRIGGER_NAMES, "store", "lease", "unhealthy", "members"};
-const char *const outage_cause_abouts[]
-    = {"the cluster starts, and has not agreed on its first leader yet",
-       "the leader crashed, or nodes that the leader needs crashed",
-       "an operator stopped the leader, or nodes that the leader needs",
-       "the leader was paused, or nodes that the leader needs were paused",
-       "a cut, total loss, a hold or a long delay separated the leader from nodes that it needs",
-       "no fault removed the leader: a node became a candidate, or the leader gave up",
-       "the leader handed its leadership over",
-       "a node with a better claim took over",
-       "the shared store did not run",
-       "a healthy leader did not renew its lease in time",
-       "the leader ran, but the program that serves its clients had failed",
-       "the leader was removed, or a change of the members left it without a majority"};
+const char *const outage_cause_abouts[] = {
+    "the cluster starts, and has not agreed on its first leader yet",
+    "the leader crashed, or nodes that the leader needs crashed",
+    "an operator stopped the leader, or nodes that the leader needs",
+    "the leader was paused, or nodes that the leader needs were paused",
+    "a partition, total loss, a hold or a long delay separated the leader from nodes that it needs",
+    "no fault removed the leader: a node became a candidate, or the leader gave up",
+    "the leader handed its leadership over",
+    "a node with a better claim took over",
+    "the shared store did not run",
+    "a healthy leader did not renew its lease in time",
+    "the leader ran, but the program that serves its clients had failed",
+    "the leader was removed, or a change of the members left it without a majority"};
 const char *const election_outcome_names[] = {"won", "failed", "open"};
 const char *const leadership_end_names[]
     = {"higher_term", "lost_quorum", "lease_expired", "transfer", "stop", "crash", "run_ended"};

@@ -60,14 +60,14 @@ const struct property_info property_infos[] = {
 
 const struct property_info assumption_infos[] = {
     {ASSUMES_SYNCHRONY, "synchrony",
-     "messages arrive in bounded time: no loss, no cut links, no slow nodes", NULL},
+     "messages arrive in bounded time: no loss, no partitions, no slow nodes", NULL},
     {ASSUMES_NO_PAUSE, "no pause", "a running process is never paused", NULL},
     {ASSUMES_BOUNDED_DRIFT, "bounded drift",
      "the rates of the clocks differ from true time by at most the bound in the options", NULL},
     {ASSUMES_DURABLE_STORAGE, "durable storage",
      "data that the disk reports as written is never lost", NULL},
     {ASSUMES_CLEAN_CUT, "clean cut",
-     "each node outside the healthy majority is down, or completely cut off from it", NULL},
+     "each node outside the healthy majority is down, or completely isolated from it", NULL},
     {ASSUMES_KNOWN_MEMBERS, "known members",
      "when faults are healed, a majority still has its log, which names the members", NULL},
     {ASSUMES_WHOLE_LINKS, "whole links",

@@ -17,7 +17,7 @@ guesses bare.yaml cluster.nodes etcd.heartbeat-interval etcd.pre-vote network.la
 printf 'name: a\ninitial-cluster: a=http://a:2380,b=http://b:2380\n' >etcd.yml
 "$conclave" import etcd.yml -o two.yaml 2>err
 guesses two.yaml network.latency workload.interval faults
-inside err says 'two.yaml:8:9: warning: the makers of etcd advise'
+inside err says 'two.yaml:8:9: warning: the documentation of etcd advises'
 "$conclave" import etcd.yml --quiet -o two.yaml 2>err
 [ ! -s err ] || fail 'import --quiet warns'
 printf 'replication: {replSetName: rs0}\n' >mongod.conf
@@ -45,7 +45,7 @@ printf 'sentinel monitor mymaster 127.0.0.1 1 2\nsentinel down-after-millisecond
 # ---- check ------------------------------------------------------------------------------------------
 refuses 'is not from 0 to 1000' check - <<<'{system: mongodb, duration: 1m, cluster: {nodes: 3, priorities: {n2: -1}}}'
 printf 'system: etcd\ncluster: {nodes: 3}\nduration: 1s\nobserved: {mistakes: [{kind: tsl, says: x}, {kind: tls}]}\n' >mistaken.yaml
-refuses 'mistaken.yaml:4:30: unknown kind of mistake' check mistaken.yaml
+refuses 'mistaken.yaml:4:30: unknown kind of misconfiguration' check mistaken.yaml
 says "did you mean \`tls\`?" "missing key \`says\`"
 printf 'duration: 1s\ncluster: {nodes: 3}\nvariants:\n- {name: a, set: {algorithm: raft}}\n' >open.yaml
 "$conclave" check open.yaml >out || fail 'check refuses a scenario that its variants complete'

@@ -79,11 +79,11 @@ reassures
 ask tune bully-wan.yaml
 chooses bully.message_delay=100ms
 ask tune raft-slow-fsync.yaml
-holds "j ->> 'answer' LIKE 'The trouble: the disks of all members%'"
+holds "j ->> 'answer' LIKE 'The problem: the disks of all members%'"
 chooses 'raft.election_timeout=[12]*s..*'
 ask tune etcd-one-bad-disk.yaml
 problem leader_changes
-holds "j ->> 'answer' LIKE 'The trouble: the disk of n1%First repair the disk of n1%' AND j ->> 'ruling' <> 'keep'"
+holds "j ->> 'answer' LIKE 'The problem: the disk of n1%First repair the disk of n1%' AND j ->> 'ruling' <> 'keep'"
 ask tune consul-fast-rolling.yaml
 holds "j ->> 'answer' LIKE 'The restarts overlap%' AND j ->> 'ruling' = 'no_cure'"
 ask tune etcd-mixed-timeouts.yaml
@@ -137,7 +137,7 @@ reassures
 ask tune "$work/a.yaml"
 problem outage etcd.heartbeat-interval
 
-# No sensible timeout rides out this pause of 2 s, so its one change of leader is normal.
+# No sensible timeout rides out this pause of 2 s, so its one leader change is normal.
 ask tune quickstart
 reassures
 

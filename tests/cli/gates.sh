@@ -16,18 +16,18 @@ YAML
 late=(--set raft.election_timeout=1100ms..2s)
 sweep 0 gate good --strict; cases good 0 0
 
-# A crash that hit nobody leaves its expectation undecided, and the answer begins with that.
+# A crash that had no target leaves its expectation undecided, and the answer begins with that.
 sweep 1 gate missed "${late[@]}"; cases missed 1 1
-[[ $(head -1 out) == 'The crash at 1 s hit nobody in 20 of 20 runs'* ]] || fail "the miss is not first"
-ends_with 0 compare missed.db; matches '^The crash at 1 s hit nobody'; omits 'has 0 s'
-ends_with 0 compare missed.db --json; inside err says 'hit nobody'
+[[ $(head -1 out) == 'The crash at 1 s had no target in 20 of 20 runs'* ]] || fail "the miss is not first"
+ends_with 0 compare missed.db; matches '^The crash at 1 s had no target'; omits 'has 0 s'
+ends_with 0 compare missed.db --json; inside err says 'had no target'
 ends_with 1 run gate.yaml "${late[@]}" --junit run.xml; matches 'UNDECIDED'; cases run 1 1
 compare 1 missed good --metric downtime.max; matches 'WORSE +runs_with_missed_fault' 'downtime.max .* none '; omits '^  better'
 # The repair of such a scenario is no regression.
 compare 0 good missed; says 'the old runs had no failover to measure'
 # Without an expectation, only --strict fails; also after --resume, and if the old runs missed, too.
 sweep 0 gate lax "${late[@]}" --set 'expect=[]'; cases lax 0 1
-sweep 1 gate lax "${late[@]}" --set 'expect=[]' --resume --strict --quiet; says 'hit nobody'; cases lax 1 0
+sweep 1 gate lax "${late[@]}" --set 'expect=[]' --resume --strict --quiet; says 'had no target'; cases lax 1 0
 compare 0 lax lax; matches '^Cannot tell'
 compare 1 lax lax --strict
 sweep 0 gate both --set 'expect=[]' --vary raft.election_timeout=150ms..300ms,1100ms..2s

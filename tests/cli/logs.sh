@@ -9,7 +9,7 @@ facts() { tell --json "$@"; }
 leaders() { facts "$@"; sed '/"member_states"/,$d' out | grep -E '"(member|term|at|cause)"'; }
 same() { leaders "${@:2}" | diff wanted - || fail "another story: $1"; }
 # at_least COUNT: so many changes, and the answer says that there may be more.
-at_least() { is changes "$1" && says "At least $1 change"; }
+at_least() { is changes "$1" && says "At least $1 "; }
 begins() { [[ $(json 'periods[0].from') == "$1"* ]] || fail "the story does not begin at $1"; }
 unpack() { gzip -dc "$logs/$1.log.gz" | awk '/^==> .* <==$/ { file = $2; next } { print >file }'; }
 
@@ -220,7 +220,7 @@ refuses 'never share a database' logs m1.log --db simulated.db
 refuses 'observed in logs' merge both.db real.db simulated.db
 refuses 'observed in logs' replay real.db 1
 "$conclave" report real.db -o report.html
-inside report.html says '19 changes of leader in 11 min'
+inside report.html says '19 leader changes in 11 min'
 "$conclave" plot odd.db --kind leadership -o leaders.svg # Kubernetes has no terms
 inside leaders.svg says '>c2<'
 refuses 'logs lack the metrics' plot real.db --kind downtime -o downtime.svg

@@ -34,7 +34,7 @@ nomad-rpc-port-blocked unreachable could not connect to each other
 patroni-same-name identity pg2 found a running member with the same name
 redis-masterauth-missing auth redis2 and redis3 had no password for the master
 zookeeper-disk-full disk z1 ran out of disk space
-kafka-control nothing 1 change
+kafka-control nothing 1 active controller change
 vault-control nothing the process of v1 ended
 keepalived-auth-pass-differs auth Two masters from 13:01:51 to 13:02:04, probably because lb1, lb2 and lb3 dropped advertisements with another auth_pass
 keepalived-vrrp-blocked nothing master
@@ -68,7 +68,7 @@ done
 blames address "$logs/broken/redis-protected-mode.log.gz" "${configs[@]}"
 says 'No master from 13:02:56 on' 'protected-mode'
 blames nothing "$logs/drills/redis-control-wrong-client-password.log.gz" "${configs[@]}"
-says 'The logs do not show its effect, but the configuration has a mistake'
+says 'The logs do not show its effect, but the configuration has an error'
 
 # ---- Noise --------------------------------------------------------------------------------------------
 # line MEMBER SECOND TEXT: prints a line of etcd.
@@ -162,7 +162,7 @@ advises_nothing() {
     is ruling "$1"
     holds "j ->> 'answer' LIKE '$2%' AND json_array_length(j, '\$.cures') = 0 AND json_array_length(j, '\$.candidates') = 1"
 }
-advises_nothing no_cure 'No timeout helps against a mistake in the set-up: e3 ran out of disk space' "$logs/broken/etcd-disk-full.log.gz"
+advises_nothing no_cure 'No timeout helps against a misconfiguration: e3 ran out of disk space' "$logs/broken/etcd-disk-full.log.gz"
 is 'mistakes[0].kind' disk
 ends_with 0,1 review night.yaml
 says 'ran out of disk space'
@@ -172,7 +172,7 @@ for command in 'survive --budget 1h' run why 'sweep --seeds 1..2 --db night.db' 
     'shrink --for elections>0' 'threshold --vary cluster.nodes=3..5 --seeds 1..2 --for elections>99' check; do
     read -ra words <<<"$command"
     ends_with 0,1 "${words[0]}" night.yaml "${words[@]:1}"
-    says 'Your cluster has a mistake: e3 ran out of disk space' 'only for the corrected cluster'
+    says 'Your cluster is misconfigured: e3 ran out of disk space' 'only for the corrected cluster'
 done
 ends_with 1 check night.yaml --strict
 
@@ -182,7 +182,7 @@ echo '2026-03-01T10:00:00Z I am the boss now' >mine.log
 echo '2026-03-01T10:00:05Z level=fatal the secret handshake failed' >>mine.log
 refuses 'write its patterns into mine.logs.yaml' logs mine.log --system ./mine.yaml
 printf '%s\n' 'logs:' "  - leads: 'I am the boss'" "  - {error: 'secret handshake', kind: auht, says: was not let in}" >mine.logs.yaml
-refuses 'mine.logs.yaml:3:39: unknown kind of mistake' logs mine.log --system ./mine.yaml
+refuses 'mine.logs.yaml:3:39: unknown kind of misconfiguration' logs mine.log --system ./mine.yaml
 sed -i s/auht/auth/ mine.logs.yaml
 blames auth mine.log --system ./mine.yaml
 is 'leaders[0].member' mine
@@ -191,7 +191,7 @@ says 'the member in mine.log was not let in'
 # The rest tunes the scenarios of more logs.
 in_ci || exit 0
 
-advises_nothing no_cure 'No timeout helps against a mistake in the set-up: the member in untimed.log met a member of another cluster' untimed.log
+advises_nothing no_cure 'No timeout helps against a misconfiguration: the member in untimed.log met a member of another cluster' untimed.log
 advises_nothing cannot_tell 'This scenario does not reproduce your logs: no run has their reason' "$excerpts/consul-all-left.log"
 advises_nothing cannot_tell 'This scenario does not reproduce your logs: they end without a leader' \
     "$logs/broken/zookeeper-election-port-blocked.log.gz"
@@ -205,6 +205,6 @@ says 'recommends no value' 'raise the timeouts'
 stalls='system: etcd, cluster: {nodes: 3}, duration: 2m, faults: [{every: 30s, for: 2500ms, pause: leader}]'
 ends_with 0 tune - --json <<<"{$stalls, observed: {changes: 30}}"
 is ruling trade
-holds "j ->> 'notes' LIKE '%same kind of trouble as your logs, but other counts%'"
+holds "j ->> 'notes' LIKE '%same kind of problem as your logs, but other counts%'"
 ends_with 0 tune - --json <<<"{$stalls, observed: {changes: 3, ends_without_leader: true, stalls: 2}}"
 is ruling cannot_tell

@@ -34,7 +34,7 @@ done
 [ "$(echo stall.*)" = 'stall.html stall.md' ] || fail 'a page leaves files behind'
 inside stall.html matches '<rect class="believer"'
 inside stall.md matches '\(a/&lt;b>\\\*\\\[x\\\]\(y\)\\\|\.log:2\)'
-[ "$(grep '^## ' stall.md | head -n 3 | xargs)" = '## Cause ## Cure ## Evidence' ] || fail 'the order'
+[ "$(grep '^## ' stall.md | head -n 3 | xargs)" = '## Cause ## Fix ## Evidence' ] || fail 'the order'
 
 # The rest simulates longer incidents, and tunes their scenarios.
 in_ci || exit 0
@@ -48,7 +48,7 @@ page follower.md "$incidents"/etcd-returning-follower-?.log
 inside follower.md says 'recommends no value' 'pre-vote'
 printf 'name: a\npre-vote: false\nelection-timeout: 1000\n' >etcd.yml
 page follower.md "$incidents"/etcd-returning-follower-?.log --config etcd.yml
-inside follower.md matches '^Cure: pre-vote true'
+inside follower.md matches '^Fix: pre-vote true'
 fits same "$incidents"/etcd-returning-follower-?.log --config etcd.yml
 ends_with 0 tune s.yaml --json
 is ruling choose
@@ -67,4 +67,4 @@ page refused.html "$incidents/sentinel-not-elected.log"
 inside refused.html matches '<h1>[^<]*1[23] min without a master'
 inside refused.html matches '<rect class="outage" [^>]*width="5..\..'
 inside refused.html matches '<rect class="needless"'
-inside refused.html omits 'Cure:'
+inside refused.html omits 'Fix:'

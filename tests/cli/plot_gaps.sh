@@ -16,7 +16,7 @@ dagger='\342\200\240' at_least='\342\211\245'
 # The first timeout is tested, the second one elects its first leader after the crash, and the third one never does.
 ends_with 0 sweep s.yaml --vary raft.election_timeout=1s..2s,6s..9s,20s..40s --vary cluster.nodes=3,5 --seeds 1..4 --db late.db
 draws late.db --kind heatmap --csv cells.csv
-says 'The crash at 5 s hit nobody in 16 of 24 runs, because no leader existed yet.' 'no leader in any run'
+says 'The crash at 5 s had no target in 16 of 24 runs, because no leader existed yet.' 'no leader in any run'
 [ "$(grep -c '"no leader" "" 1$' out)" = 2 ] && [ "$(grep -c ' †4" "†" 0$' out)" = 2 ] || fail "the cells lack their marks"
 inside cells.csv matches 'at_least,untested_runs$' '"1s..2s",0,0$' '"6s..9s",0,4$'
 draws late.db --kind sensitivity --x cluster.nodes
@@ -27,9 +27,9 @@ draws late.db --kind trade-off --csv points.csv
 [ "$(sqlite3 :memory: '.import --csv points.csv p' 'SELECT sum(best) FROM p WHERE untested_runs > 0')" = 0 ] \
     || fail "a variant that tested nothing is on the front" points.csv
 draws late.db --kind downtime --variant 'raft.election_timeout=1s..2s, cluster.nodes=3'
-omits 'hit nobody' '†'
+omits 'had no target' '†'
 ends_with 1 plot late.db --kind downtime --variant 'raft.election_timeout=6s..9s, cluster.nodes=3' --csv none.csv
-says 'nothing to draw' 'hit nobody in 4 of 4 runs'
+says 'nothing to draw' 'had no target in 4 of 4 runs'
 
 # Two nodes have no majority after the crash.
 ends_with 0 sweep s.yaml --vary cluster.nodes=2,3 --seeds 1..4 --db down.db
@@ -44,7 +44,7 @@ ends_with 0 report down.db -o down.html
 inside down.html says 'median ≥ 7 s, longest ≥ 7 s'
 ends_with 0 report late.db -o late.html
 grep -A1 '<h1>' late.html >first
-inside first says 'did not test everything' 'the crash at 5 s hit nobody'
-[ "$(grep -ci 'The crash at 5 s hit nobody' late.html)" = 1 ] || fail "the report repeats itself"
+inside first says 'did not test everything' 'the crash at 5 s had no target'
+[ "$(grep -ci 'The crash at 5 s had no target' late.html)" = 1 ] || fail "the report repeats itself"
 inside late.html says '4 not fully tested'
-! grep '6s..9s' late.html | grep -q '<i>best' || fail "a variant whose crash hit nobody is the best" late.html
+! grep '6s..9s' late.html | grep -q '<i>best' || fail "a variant whose crash had no target is the best" late.html

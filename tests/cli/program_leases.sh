@@ -105,4 +105,4 @@ quick=(--set 'my_lease={ttl: 1s, interval: 300ms}' --set duration=5s --set settl
 ends_with 0 run lease-mistakes "${lease[@]}" "${quick[@]}" --set heal=core --set 'faults=[{at: 2s, crash: store}]'
 sed 's/expect=self.me, value=self.me, ttl=ttl/expect=self.me, value=self.me/' my_lease.py >forever.py
 ends_with 0 why lease-mistakes --program 'python3 forever.py' "${quick[@]}" --set 'faults=[{at: 3s, crash: leader, for: 1s}]'
-says 'promise eventual_leader' 'op=set_if_absent' 'ok=false'
+says 'eventual_leader was violated' 'op=set_if_absent' 'ok=false'

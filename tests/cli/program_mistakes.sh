@@ -80,10 +80,10 @@ says 'output | an even seed' "--program 'python3 wrong.py sometimes'"
 ends_with 2 replay some.db 1 && says '--program COMMAND' # a database starts no program
 
 # ---- Determinism ----
-ends_with 1 run wrong.yaml --program 'python3 wrong.py clock' && says 'not deterministic' 'event 5, n2' 'before | {"store"' 'differ from byte' 'does not cure it'
+ends_with 1 run wrong.yaml --program 'python3 wrong.py clock' && says 'not deterministic' 'event 5, n2' 'before | {"store"' 'differ from byte' 'does not fix it'
 PYTHONHASHSEED=random ends_with 0 run wrong.yaml --program 'python3 wrong.py hash'
 ends_with 1 sweep wrong.yaml --program 'python3 wrong.py global' --seeds 1..2 --jobs 1 --db global.db
-says 'not deterministic' 'seed 2' 'This cures it: --set wrong.fresh_process=true'
+says 'not deterministic' 'seed 2' 'To fix it: --set wrong.fresh_process=true'
 restart=(run wrong.yaml --program 'python3 wrong.py global' --set 'faults=[{at: 100ms, for: 100ms, crash: n2}]' --trace -)
 ends_with 0 "${restart[@]}" && says '0.200001000 n2 stores 4'
 ends_with 0 "${restart[@]}" --set wrong.fresh_process=true && says '0.200001000 n2 stores 1'

@@ -12,14 +12,14 @@ algorithm: raft
 faults: [{at: 2s..2.5s, crash: leader}]
 YAML
 
-# The price of the change of leader does not hide that one outage is twice as long.
+# The price of the leader change does not hide that one outage is twice as long.
 sweep two 1..20 --vary algorithm=raft,bully
 begins 'Choose algorithm=bully (after crashes; no partition was tested):'
 ends_with 0 compare two.db --metric messages_per_election
 begins 'messages_per_election is lowest with raft:'; omits 'Choose|lost.time'
 ends_with 0 compare two.db --metric recovery_time; begins 'recovery_time has no value in any run.'
 
-# The usual tables leave the start out, and tell changes of leader from elections.
+# The usual tables leave the start out, and tell leader changes from elections.
 ends_with 0 compare two.db --all; matches '^reelection_time.mean' '^messages_per_reelection' '^leader_moves'; omits '^election_time'
 sweep same 1..2 --set cluster.nodes=3 --set raft.election_timeout=2s..3s --set 'cluster.overrides={n1: {raft.election_timeout: 200ms}}' --set faults.0.for=100ms
 says 'none; re-elections of the same leader: 1 per run'

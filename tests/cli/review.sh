@@ -67,7 +67,7 @@ keys="(SELECT group_concat(key) FROM (SELECT key FROM json_each(j) ORDER BY key)
 holds "$keys = '$(sqlite3 :memory: "SELECT $keys FROM (SELECT CAST(readfile('healthy.json') AS TEXT) AS j)")'"
 "$conclave" import ./?/consul.hcl -o mistaken.yaml --quiet
 review 1 mistaken.yaml --require 'downtime.max < 1ms'
-says 'check 1 mistake in the set-up first' 'b differs from a and c' FAIL
+says 'check 1 misconfiguration first' 'b differs from a and c' FAIL
 omits Survives
 
 sed 's/kind: membership/kind: members/' "$root/scenarios/systems/consul.yaml" >consul.yaml

@@ -13,7 +13,7 @@ YAML
 
 hunt=(hunt s.yaml --seeds 1..4 --vary 'raft.election_timeout=1s..2s,6s..9s' --for 'elections < 2')
 ends_with 0 "${hunt[@]}"
-head -1 out | grep -q '^The crash at 5 s hit nobody in 4 of 8 runs' || fail "the miss does not come first"
+head -1 out | grep -q '^The crash at 5 s had no target in 4 of 8 runs' || fail "the miss does not come first"
 says 'tested the whole scenario: 4 of 4; among the others: 4 of 4' '(not fully tested)'
 ends_with 1 "${hunt[@]}" --strict --json
 is matched 8 && is matched_tested 4 && is untested.missed 4
@@ -24,7 +24,7 @@ says 'ended early in 4 of 4 runs'
 
 threshold() { ends_with "$1" threshold s.yaml --seeds 1..12 --vary "raft.election_timeout=$2" --for "${@:3}"; }
 threshold 1 2500ms..10s 'downtime.max > 2s'
-says 'found no threshold' 'hit nobody'
+says 'found no threshold' 'had no target'
 threshold 1 1s..10s 'elections == 0'
 says 'found no threshold'
 threshold 1 300ms..2s 'downtime.max > 1h' --max-events 20
@@ -38,5 +38,5 @@ threshold 0 1s..10s 'missed_faults > 0'
 # A fault that misses everywhere changes nothing, and does not hide the misses of another one.
 always='faults=[{at: 1ms, pause: leader, for: 1s}, {at: 5s, crash: leader}]'
 threshold 0 300ms..2s 'downtime.max > 1s' --set "$always"
-says 'hit nobody'
+says 'had no target'
 threshold 1 2500ms..10s 'downtime.max > 2s' --set "$always"

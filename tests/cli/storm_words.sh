@@ -32,7 +32,7 @@ grep -qF '>isolate n3 (cannot receive)</text>' deaf.svg || fail 'the label in th
 says 'block n1 \| n2 n3 \(one way\)' run deaf.yaml --set 'faults=[{at: 1s, block: {from: n1, to: [n2, n3]}}]'
 says 'block n1 n2 \| n1 n2 until' run deaf.yaml --set 'faults=[{at: 1s, block: {from: [n1, n2], to: [n1, n2]}}]'
 
-# The first change of leader has another cause than the storm.
+# The first leader change has another cause than the storm.
 says '^Election [0-9]+ of [0-9]+ happened because n3 could send but not receive \(fault 2' why deaf.yaml \
     --set 'faults=[{at: 1s, for: 2s, crash: leader}, {at: 5s, for: 10s, isolate: n3, direction: in}]'
 

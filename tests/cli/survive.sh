@@ -166,4 +166,4 @@ is 'variants[0].complete' 0
 survive 0 'cluster: {nodes: 3}, system: kafka' --json
 holds "j ->> '\$.variants[0].crash_error' LIKE '%too many split votes%'"
 survive 0 'cluster: {nodes: 3}, system: kafka'
-grep -A1 'usually' out | grep -q 'too many split votes' || fail "the answer does not state the error for KRaft"
+grep -A1 'p50 ' out | grep -q 'too many split votes' || fail "the answer does not state the error for KRaft"

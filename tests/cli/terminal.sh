@@ -21,7 +21,7 @@ shows '^    downtime +none after the start' --set 'faults=[]' --all
 grep -q '^  term_growth ' "$work/said" || fail "--all lacks a metric"
 ! grep -q ' -$' "$work/said" || fail "a figure without a value is shown"
 shows 'stays down: it never had a usable leader' --set network.loss=100% --set settle=0s --set 'faults=[]'
-begins '^The crash at 5 s hit nobody' --set network.loss=100% --set settle=0s
+begins '^The crash at 5 s had no target' --set network.loss=100% --set settle=0s
 grep -q 'stays down: it never had a usable leader' "$work/said" || fail "the misses hide the answer"
 shows '^  ! downtime +never had a usable leader' --set duration=10ms --set 'faults=[]' --set settle=0s
 shows 'the run ended during an outage' --set 'faults=[{at: 5s, crash: leader}]' --set duration=5001ms --set settle=0s

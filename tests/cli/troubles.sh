@@ -13,14 +13,14 @@ cluster() {
 
 # A bad link explains a failure that Conclave has added. More members would only hide it.
 ask tune lease-lossy-uplink.yaml --set duration=2m --set 'faults=[]'
-begins answer 'The trouble: the link of n1 loses 60 % of its packets.%First repair the link of n1.'
+begins answer 'The problem: the link of n1 loses 60 % of its packets.%First repair the link of n1.'
 is 'findings[0].needs_repair' 1
 
 # n3 leads first, but gets no blame if the others pause as it does, also in entries of their own.
 cluster 'hiccups:' '  - {pause: n1, every: 50s..70s, for: 5s..8s}' '  - {pause: n2, every: 60s, for: 7s}' \
     '  - {pause: n3, every: 50s..70s, for: 5s..8s}'
 ask tune "$work/a.yaml" --vary zookeeper.syncLimit=2..5
-begins answer 'The trouble: all members pause'
+begins answer 'The problem: all members pause'
 is 'findings[0].needs_repair' 0
 
 # The cure of another problem does not count as the cure of timeouts that are shorter than the user has asked for.
@@ -47,7 +47,7 @@ begins 'verdicts[0].headline' 'messages from n1 do not reach n2, so two masters 
 
 # Without faults, the length of a run means nothing to the user.
 ask tune raft-slow-fsync.yaml
-begins answer 'The trouble: the disks of all members take up to'
+begins answer 'The problem: the disks of all members take up to'
 omits 'another problem' # the cluster also stays down without the crash
 cluster
 ask tune "$work/a.yaml" --set system=etcd --set 'etcd={heartbeat-interval: 100, election-timeout: 500}' --set network.loss=30%
@@ -56,7 +56,7 @@ says 'The leader changes about every'
 # A defect counts although it does harm only in the runs in which its machine leads.
 scenario '{duration: 10m, system: vault, cluster: {nodes: 3}, workload: {interval: 1s}, faults: [{every: 60s..90s, for: 5s..7500ms, disk_stall: n1}]}'
 ask tune "$work/a.yaml" --vary vault.performance_multiplier=5..6
-begins answer 'The trouble: the disk of n1 stalls%First repair the disk of n1'
+begins answer 'The problem: the disk of n1 stalls%First repair the disk of n1'
 
 # Pauses that cause no election can still stop the writes for too long.
 scenario '{duration: 1m, system: etcd, cluster: {nodes: 3}, workload: {interval: 100ms}, hiccups: [{pause: all, every: 8s..14s, for: 500ms..750ms}]}'
@@ -81,7 +81,7 @@ begins 'verdicts[0].headline' 'all members pause%heartbeat_interval %, message_d
 # Trouble that hides what failures do can also hide a mistake: here, that two members survive no failure.
 scenario '{duration: 3m, system: nomad, cluster: {nodes: 2, overrides: {n2: {disk.sync: 600ms..3s}}}, workload: {interval: 300ms}}'
 ends_with 0,1 survive "$work/a.yaml"
-says 'ask again when it is cured'
+says 'ask again when it is fixed'
 
 # The pauses of one member stop the writes only while it leads.
 scenario '{duration: 10m, system: mongodb, cluster: {nodes: 5}, network: {latency: 200us..500us}, workload: {interval: 1s},' \
@@ -94,7 +94,7 @@ scenario '{duration: 3m, system: nomad, network: {latency: 200us..500us}, worklo
     'cluster: {nodes: 3, machines: {m1: [n1, n2], m3: [n3]}, overrides: {n1: {disk.sync: 600ms..3s}}}}'
 ask review "$work/a.yaml"
 begins 'verdicts[0].headline' 'the disk of n1%First repair the disk of n1. Also, %m1. Ask again after the repair'
-omits 'no known cure'
+omits 'no known fix'
 
 # Rounding does not bring the heartbeat so near to the timeout that a second review takes it back.
 scenario '{duration: 12s, algorithm: raft, cluster: {nodes: 3}, network: {latency: 200us..500us},' \
@@ -108,7 +108,7 @@ scenario '{duration: 30m, system: patroni, cluster: {nodes: 2}, workload: {inter
 ask review "$work/a.yaml"
 says 'choose 3 members' 'synchronous_mode true, but new runs show that it does not work together with the other changes'
 
-# Five members get no advice of seven that only softens the harm.
+# Five members get no advice of seven that only mitigates the problem.
 scenario '{duration: 10m, system: mongodb, workload: {interval: 1s}, cluster: {nodes: 5, overrides: {n3: {disk.sync: 2s..10s}},' \
     'regions: {east: [n1, n4], west: [n2, n5], north: [n3]}}, network: {latency: 200us..500us}}'
 ask review "$work/a.yaml"
@@ -119,7 +119,7 @@ omits 'choose 7 members'
 scenario '{duration: 10m, system: kubernetes, kubernetes: {leader-elect-lease-duration: 150}, cluster: {nodes: 3},' \
     'workload: {interval: 2s}, faults: [{at: 100s, block: {from: s1, to: n1}}]}'
 ask tune "$work/a.yaml"
-begins answer '%First repair the link from s1 to n1.%leader-elect-lease-duration 15, the default%only softens the harm'
+begins answer '%First repair the link from s1 to n1.%leader-elect-lease-duration 15, the default%only mitigates the problem'
 
 # Trouble comes first even if the cluster copes with it. A fault that `logs` has guessed is called assumed.
 scenario '{duration: 1m, system: etcd, cluster: {nodes: 3}, faults: [{at: 20s, crash: n1}]}'
@@ -128,13 +128,13 @@ begins 'verdicts[0].headline' 'n1 is down, but the cluster copes.'
 cut='{at: 20s, for: 30s, isolate: leader}'
 scenario "{duration: 1m, system: etcd, cluster: {nodes: 3}, faults: [$cut], observed: {changes: 1}, assumed: {faults.0: $cut}}"
 ask tune "$work/a.yaml"
-begins answer 'The assumed trouble: the leader is cut off%Keep'
+begins answer 'The assumed problem: the leader is isolated%Keep'
 
 # A member with a slow disk seldom wins an election, so Conclave makes it the leader. A disk that keeps up is no trouble.
 scenario '{duration: 1m, system: etcd, cluster: {nodes: 5, overrides: {n4: {disk.sync: 200ms..1s}}},' \
     'network: {latency: 200us..500us}, workload: {interval: 100ms}}'
 ask tune "$work/a.yaml"
-begins answer 'The trouble: the disk of n4%After the choice of n4 as leader%First repair the disk of n4.'
+begins answer 'The problem: the disk of n4%After the choice of n4 as leader%First repair the disk of n4.'
 sed -i 's/200ms..1s/60ms..120ms/' "$work/a.yaml"
 ask tune "$work/a.yaml"
 begins answer Keep

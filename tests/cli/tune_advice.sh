@@ -34,7 +34,7 @@ tune "system: kubernetes" --failures 200/year
 rules keep
 finds "EXISTS (SELECT 1 FROM json_each(j, '\$.candidates') WHERE value ->> 'rides_out' < now ->> 'rides_out'
     AND value ->> 'lost_time_per_year' < now ->> 'lost_time_per_year' - 120)"
-says 'only if no network cut'
+says 'only if no partition'
 
 # Longer timeouts would hide these two masters, but only in a cut of this length.
 tune "system: keepalived, faults: [{at: 30s, for: 5s, isolate: leader}]"

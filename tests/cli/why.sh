@@ -147,7 +147,7 @@ why s.yaml
 is storm.remaining 0
 is storm.upgrade 4.0
 ask why s.yaml
-says '11 times' 'Cure: kafka 4.0' 'would have prevented all 11 elections'
+says '11 times' 'Fix: kafka 4.0' 'would have prevented all 11 elections'
 omits pre_vote
 
 scenario 2 1m 'system: keepalived' 'faults: [{at: 20s, for: 9s, isolate: leader}]'
@@ -218,7 +218,7 @@ is storm.key etcd.pre-vote
 is storm.value true
 holds "j ->> '\$.storm.prevented' = j ->> '\$.storm.elections'"
 ask why s.yaml
-matches '^Cure: pre-vote true'
+matches '^Fix: pre-vote true'
 says 'In this run, the change would have prevented all'
 omits 'Pre-vote would'
 

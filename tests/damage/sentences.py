@@ -138,7 +138,7 @@ def member_lost_leader(facts: Facts, said: re.Match[str]) -> bool:
 # ---- Leaders
 
 
-@claim(r"(?P<least>At least )?(?P<count>\d+) changes? of LEADER(?: in LENGTH)?")
+@claim(r"(?P<least>At least )?(?P<count>\d+) LEADER changes?(?: in LENGTH)?")
 def leader_changed(facts: Facts, said: re.Match[str]) -> bool:
     """A loss at the end of the logs can count as a change."""
     real = facts.incident

@@ -131,7 +131,7 @@ Test(mistakes, files_that_do_not_fit_are_blamed_without_their_secrets)
         cr_assert(i.good, "%s%s", f->texts[0], i.messages);
         (void) snprintf(entry, sizeof entry, "  mistakes:\n    - {kind: %s", f->blame);
         expect_lines(&i, entry);
-        expect_notes(&i, "Mistake: ");
+        expect_notes(&i, "Misconfiguration: ");
         cr_expect_null(strstr(i.scenario, "SECRET"), "%s", i.scenario);
         cr_expect_null(strstr(i.messages, "SECRET"), "%s", i.messages);
         imported_free(&i);
@@ -254,7 +254,7 @@ Test(mistakes, files_with_only_an_id_are_compared)
            scratch_file("myid", "2\n"), scratch_file("myid", "2\n"), scratch_file("myid", "3\n")};
     struct imported same = import_files(paths[0], paths[1], paths[2]);
     struct imported others = import_files(paths[0], paths[1], paths[1], paths[3]);
-    expect_notes(&same, "Mistake: each member needs its own `myid`");
+    expect_notes(&same, "Misconfiguration: each member needs its own `myid`");
     cr_expect_null(strstr(others.messages, "myid"), "%s", others.messages);
     imported_free(&same);
     imported_free(&others);

@@ -103,9 +103,10 @@ Test(advice, the_advice_of_a_vendor_depends_on_the_network)
 {
 #define ETCD "duration: 30s\ncluster: {nodes: 5}\nsystem: etcd\n"
     expect_no_advice(ETCD "network: {latency: 1ms}\n");
-    expect_advice(ETCD "network: {latency: 60ms}\n",
-                  "the makers of etcd advise: election-timeout should be at least ten round trips; "
-                  "here, the longest one takes 120ms");
+    expect_advice(
+        ETCD "network: {latency: 60ms}\n",
+        "the documentation of etcd advises: election-timeout should be at least ten round trips; "
+        "here, the longest one takes 120ms");
     expect_no_advice(ETCD "network: {latency: 60ms}\netcd: {election-timeout: 1200}\n");
     expect_advice(ETCD "etcd: {heartbeat-interval: 150, election-timeout: 1000}\n",
                   "etcd uses 900 ms for `election-timeout: 1000`");
@@ -142,9 +143,10 @@ Test(advice, the_simulation_can_disagree_with_the_advice_of_a_vendor)
                  "warning: in 20.0 simulated "
                  "hours of this scenario, healthy leaders lost leadership 2 times; `conclave "
                  "why` with --seed 17 --election 3 explains the first time");
-    expect_trial("network: {latency: 60ms}\n", well,
-                 "120ms. The simulation sees no harm: in 20.0 simulated hours of this scenario, no "
-                 "healthy leader lost leadership");
+    expect_trial(
+        "network: {latency: 60ms}\n", well,
+        "120ms. The simulation shows no problem: in 20.0 simulated hours of this scenario, no "
+        "healthy leader lost leadership");
     expect_trial("network: {latency: 60ms}\n", bad, "The simulation agrees: in 20.0");
     expect_trial("network: {latency: 60ms}\n", never,
                  "The simulation agrees: in 30.0 simulated minutes of this scenario, no leader was "

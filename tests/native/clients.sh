@@ -85,7 +85,7 @@ fi
 serves 'sleep 1'
 promises
 checks 2 check
-says 'trial.yaml:4:11: the promise writes_survive needs a `client`'
+says 'trial.yaml:4:11: the invariant writes_survive needs a `client`'
 
 # ---- Joining ----
 serves 'sh start.sh' 'files: {start.sh: "echo joins ${index} $(cat kept); echo changed >kept; sync; sleep 1000"}' \

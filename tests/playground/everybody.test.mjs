@@ -15,7 +15,7 @@ test("the keyboard alone is enough to kill the leader", async () => {
     await page.keyboard.press("Shift+Tab");
   await page.keyboard.press("Enter");
   await changes(page, () => page.keyboard.press("Enter"));
-  await page.getByRole("tab", { name: "Story" }).focus();
+  await page.getByRole("tab", { name: "Events" }).focus();
   await page.keyboard.press("ArrowRight");
   await page.keyboard.press("ArrowRight");
   await page.getByText(/- \{at: 3\.5s, kill: n\d\}/).waitFor();
@@ -30,7 +30,7 @@ test("a phone shows everything in its width, and servers react to a touch", asyn
   await moveTo(page, 0.1);
   await changes(page, async () => {
     await page.locator(".server.leader").tap();
-    await page.getByRole("button", { name: "Cut it off" }).tap();
+    await page.getByRole("button", { name: "Isolate it" }).tap();
   });
   assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);
   await close(page);
@@ -95,7 +95,7 @@ test("the present view can be saved as a picture", async () => {
   const page = await open(write(["quickstart"]));
   await moveTo(page, 0.1);
   const download = page.waitForEvent("download");
-  await page.getByRole("button", { name: "Save picture" }).click();
+  await page.getByRole("button", { name: "Save image" }).click();
   const image = readFileSync(await (await download).path());
   assert.equal(image.toString("latin1", 1, 4), "PNG");
   assert.ok(image.length > 20_000, `${image.length} bytes`);

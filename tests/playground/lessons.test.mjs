@@ -11,12 +11,12 @@ const claims = {
   "Why timeouts are random": [["Nobody", 0, 0, (now) => now.candidate.length === 5 && now.term > 2], ["Yes", 1, 0, (now) => now.term === 1]],
   "An election storm": [["No", undefined, undefined, (now) => now.term > 2], ["One leader stays", 1, 0, (now) => now.term === 1]],
   "What pre-vote achieves": [["Yes, when the follower returns", 1, 0, (now) => now.term > 5], ["The leader stays", 1, 0, (now) => now.term === 1]],
-  "A majority decides": [["No", 0, 1, (now) => now.down.length === 3 && /^n\d believes it leads, but has no majority\.$/.test(now.remarks)]],
-  "Why clusters have odd sizes": [["Neither", 0, 1, (now) => now.remarks.includes("no majority")], ["Yes", 1, undefined, (now) => now.follower.length >= 2]],
+  "A majority decides": [["No", 0, 1, (now) => now.down.length === 3 && /^n\d still leads, but has no quorum\.$/.test(now.remarks)]],
+  "Why clusters have odd sizes": [["Neither", 0, 1, (now) => now.remarks.includes("no quorum")], ["Yes", 1, undefined, (now) => now.follower.length >= 2]],
   "A leader that stood still": [["No", 1, 1, (now) => now.remarks.includes("is frozen")], ["The old leader", 1, 0, (now) => now.follower.length === 4]],
   "Two leaders and a fencing token": [
-    ["Both", 2, 0, (now) => /accepts \d\d+ writes/.test(now.said) && now.rival.length === 2 && /^Writes accepted: \d\d by n4, \d\d by n5\.$/.test(now.remarks)],
-    ["Yes", 1, 1, (now) => now.said.includes("accepts 0 writes") && now.rival.length === 0 && /accepted: \d\d by n4\. Writes refused: \d\d by n5/.test(now.remarks)]],
+    ["Both", 2, 0, (now) => /accepts \d\d+ stale writes/.test(now.said) && now.rival.length === 2 && /^Writes accepted: \d\d by n4, \d\d by n5\.$/.test(now.remarks)],
+    ["Yes", 1, 1, (now) => now.said.includes("accepts 0 stale writes") && now.rival.length === 0 && /accepted: \d\d by n4\. Writes refused: \d\d by n5/.test(now.remarks)]],
   "A lease and a slow clock": [
     ["No", 1, 1, (now) => now.remarks.match(/'s lease/g).length === 2 && /accepted: \d by n1, \d by n2/.test(now.remarks)],
     ["It gives up in time", 1, 0, (now) => now.remarks.match(/'s lease/g).length === 1]],
@@ -55,7 +55,7 @@ test("each explanation agrees with the picture, which stays in view on a phone",
       assert.deepEqual([now.leader.length, now.believer.length], [leaders ?? now.leader.length, believers ?? now.believer.length], shown);
       assert.equal(now.situation.startsWith("no usable leader"), now.leader.length === 0, shown);
       for (const [, name] of now.said.matchAll(/(n\d|nobody) leads/g)) assert.ok(now.leader.includes(name), shown);
-      for (const [, name] of now.said.matchAll(/(\w+) still believes/g)) assert.ok(now.believer.includes(name), shown);
+      for (const [, name] of now.said.matchAll(/(\w+) (?:is a stale|still acts as) leader/g)) assert.ok(now.believer.includes(name), shown);
       assert.ok(now.said.includes("You guessed right."), shown);
       assert.equal(now.situation.startsWith("split brain"), now.rival.length > 0, shown);
       assert.ok(holds(now) && now.inView, shown);

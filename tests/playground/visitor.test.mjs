@@ -49,7 +49,7 @@ test("the page invites a click only when no faults are coming, and then waits fo
 test("a system without terms shows none, and the timeline marks its split brain", async () => {
   const path = scenario("duration: 50s\nsystem: keepalived\ncluster: {nodes: 3}\nfaults: [{at: 20s, for: 20s, isolate: leader}]\n");
   const page = await open(write([path]));
-  await tab(page, "Figures");
+  await tab(page, "Metrics");
   for (const [share, situation] of [[0, /^no usable master/], [0.2, /^n\d is the master$/], [0.6, /^split brain: n\d and n\d lead$/]]) {
     await moveTo(page, share);
     assert.match(await page.locator("#situation").textContent(), situation);
@@ -70,7 +70,7 @@ test("a visitor of a system reads the system's own words, and follows the causes
   await moveTo(page, 0.4);
   assert.equal(await page.locator(".server.leader .role").textContent(), "primary");
   assert.match(await page.locator("#situation").textContent(), /^n\d is the primary, term \d+$/);
-  await tab(page, "Story");
+  await tab(page, "Events");
   await page.getByRole("button", { name: /^Why was election/ }).last().click();
   await page.locator(".causes li:last-child.now").waitFor();
   assert.match(await page.locator(".causes > p").first().textContent(), /^Because the primary crashed/);
@@ -111,7 +111,7 @@ test("a visitor restarts the servers of a large cluster one after the other, and
   await moveTo(page, 0.1);
   await page.locator(".server", { hasText: "n2" }).click();
   await page.getByRole("dialog").getByRole("button", { name: "n14" }).click();
-  await changes(page, () => page.getByRole("button", { name: "Cut the link" }).click());
+  await changes(page, () => page.getByRole("button", { name: "Block the link" }).click());
   await tab(page, "Scenario");
   await page.getByText(/- \{at: \S+s, for: 3s, rolling_restart: all, pause_between: 5s\}/).waitFor();
   await page.getByText(/- \{at: \S+s, for: 3s, block: \{from: n14, to: n2\}\}/).waitFor();
@@ -123,7 +123,7 @@ test("a visitor cuts off a group of servers, and makes a clock run wrong", async
   await moveTo(page, 0.1);
   await page.getByRole("button", { name: "Disturb the whole cluster" }).click();
   for (const name of ["n2", "n4"]) await page.getByLabel(name).check();
-  await changes(page, () => page.getByRole("button", { name: "Cut off the chosen servers" }).click());
+  await changes(page, () => page.getByRole("button", { name: "Partition the chosen servers" }).click());
   await moveTo(page, 0.1);
   await page.locator(".server", { hasText: "n5" }).click();
   await page.getByLabel("Make its clock run wrong").fill("fast]");
@@ -202,7 +202,7 @@ test("the editor offers the names of the present section, of algorithms and of s
 test("the figures are those of `conclave run`", async () => {
   const page = await open(write(["quickstart"]));
   const run = JSON.parse(shell("conclave run quickstart --json"));
-  await tab(page, "Figures");
+  await tab(page, "Metrics");
   for (const [title, rows] of [["Elections", run.elections], ["Outages", run.outages]]) {
     await page.getByText(`${title}: ${rows.length}`).click();
     assert.equal(await page.locator("#figures details", { hasText: title }).locator("td:first-child").count(), rows.length);
@@ -252,17 +252,17 @@ test("a scenario with a file of samples needs no other file", async () => {
 
 test("a twin shows the same run with other settings: the elections that change, their causes, messages and votes", async () => {
   const page = await open(write(["quickstart"]));
-  await page.getByRole("button", { name: "Compare with a twin" }).click();
+  await page.getByRole("button", { name: "Compare other settings" }).click();
   await page.getByLabel("Settings").fill("raft.election_timeout=1s..2s");
   await page.getByRole("button", { name: "raft.pre_vote=true" }).click();
-  await page.getByRole("button", { name: "Show the twin" }).click();
+  await page.getByRole("button", { name: "Show both runs" }).click();
   await page.locator(".stage").nth(1).waitFor();
   await moveTo(page, 5.5 / 35); // half a second after the leader's crash
   await page.locator(".caption", { hasText: /as written: n\d leads/ }).waitFor();
   await page.locator(".caption", { hasText: "raft.election_timeout=1s..2s, raft.pre_vote=true: no usable leader for 500 ms" }).waitFor();
   const why = shell("conclave why quickstart --twin raft.election_timeout=1s..2s --twin raft.pre_vote=true");
   const counts = /\d+ the same, \d+ moved, \d+ vanished, \d+ appeared/.exec(why)[0];
-  await page.getByText(`Elections in the twin: ${counts}`).waitFor();
+  await page.getByText(`Elections in the counterfactual run: ${counts}`).waitFor();
   assert.equal(await page.locator(".pairs li").count(), why.match(/^ {2}(moves|vanishes|appears) /gm).length);
   assert.equal(await traceHash(page), hashOf(shell("conclave run quickstart")));
 
@@ -272,7 +272,7 @@ test("a twin shows the same run with other settings: the elections that change, 
   await page.locator(".causes", { hasText: `${winner}` }).waitFor();
   await page.getByRole("button", { name: "Show its messages" }).click();
   await page.locator("#messages img[src^=blob]").waitFor();
-  assert.equal(await page.getByLabel("Cluster:").inputValue(), "the twin");
+  assert.equal(await page.getByLabel("Cluster:").inputValue(), "counterfactual");
   await moveTo(page, (decided_ns + 1e6) / 35e9);
   await page.locator("#twin-votes", { hasText: new RegExp(`^${winner} won\\. \\d of 5 servers voted for ${winner}: `) }).waitFor();
   await close(page);
@@ -287,7 +287,7 @@ test("a leader that cannot work says why, and services and leases have their nam
   assert.match(await page.locator("#remarks").textContent(), new RegExp(`^${old}'s leader key: (2\\d|30)\\.\\d\\ss left`));
   await moveTo(page, 0.51);
   assert.equal(await page.locator(".server.leader").count(), 0);
-  assert.match(await page.locator("#remarks").textContent(), new RegExp(`^${old} believes it .*, but reaches no working etcd\\.`));
+  assert.match(await page.locator("#remarks").textContent(), new RegExp(`^${old} still .*, but reaches no working etcd\\.`));
   await close(page);
 });
 

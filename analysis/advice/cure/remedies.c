@@ -132,7 +132,7 @@ static bool find_name(void *context, const char *name, size_t length, struct for
 
 static bool fail_file(const struct listing *l, const struct yaml *at, const char *why)
 {
-    return failure_set_user(l->failure, "%s:%u:%u: in this remedy, `%.80s` %s", at->source->name,
+    return failure_set_user(l->failure, "%s:%u:%u: in this fix, `%.80s` %s", at->source->name,
                             at->line, at->column, at->text, why);
 }
 
@@ -145,8 +145,8 @@ static bool read_harms(const struct listing *l, const struct yaml *list, uint32_
             kind++;
         if (kind == HARM_COUNT)
             return fail_file(l, word,
-                             "is no harm; use broken_promise, stays_down, two_writers, "
-                             "lost_writes, outage or leader_changes");
+                             "is no problem that Conclave knows; use broken_promise, stays_down, "
+                             "two_writers, lost_writes, outage or leader_changes");
         *harms |= HARM_BIT(kind);
     }
     return true;

@@ -70,7 +70,7 @@ static void write_figures(FILE *out, const struct cures *cures)
     const struct observed *logs = logs_of(cures);
     const double *now = cures->present->impact.of;
     const struct phrase changes = cure_number(now[HARM_LEADER_CHANGES]);
-    wording_print(out, words, "%s change%s of leader", changes.text,
+    wording_print(out, words, "%s leader change%s", changes.text,
                   strcmp(changes.text, "1") != 0 ? "s" : "");
     if (strcmp(changes.text, cure_number(logs->changes).text) != 0)
         fprintf(out, " instead of %u", logs->changes);
@@ -86,7 +86,7 @@ static void write_figures(FILE *out, const struct cures *cures)
 
 static void write_mistakes(FILE *out, const struct mistakes *mistakes)
 {
-    fputs("No timeout helps against a mistake in the set-up: ", out);
+    fputs("No timeout helps against a misconfiguration: ", out);
     for (uint32_t i = 0; i < mistakes->count; i++) {
         fputs(i > 0 ? " Also, " : "", out);
         mistake_write(out, &mistakes->list[i]);
@@ -118,7 +118,7 @@ void resemblance_write(FILE *out, const struct cures *cures)
     case RESEMBLES_FULLY:
         return;
     case RESEMBLES_BUT_COUNTS:
-        fputs("This scenario has the same kind of trouble as your logs, but other counts (", out);
+        fputs("This scenario has the same kind of problem as your logs, but other counts (", out);
         write_figures(out, cures);
         fputs("), so the gain can differ.", out);
         return;

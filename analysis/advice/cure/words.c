@@ -104,7 +104,7 @@ static void add_harm(struct clauses *all, const struct cures *cures, const struc
     const char *per = cures->plan.as_year ? " a year" : "";
     switch (kind) {
     case HARM_BROKEN_PROMISE:
-        add(all, is == 0 ? "no broken promise" : "fewer broken promises");
+        add(all, is == 0 ? "no violation" : "fewer violations");
         return;
     case HARM_STAYS_DOWN:
         if (harms_are_restless(&cures->present->harms))
@@ -138,9 +138,9 @@ static void add_harm(struct clauses *all, const struct cures *cures, const struc
         if (is == 0 && cures->plan.as_year)
             add(all, "this stops the elections");
         else if (was < 1 && is == 0)
-            add(all, "no change of leader");
+            add(all, "no leader change");
         else
-            add(all, "%s %s of leader%s instead of %s", is > 0 ? cure_number(is).text : "no",
+            add(all, "%s leader %s%s instead of %s", is > 0 ? cure_number(is).text : "no",
                 is == 0 || strcmp(cure_number(is).text, "1") == 0 ? "change" : "changes", per,
                 cure_number(was).text);
         return;
@@ -255,7 +255,8 @@ static void add_costs(struct clauses *all, const struct cures *cures, const stru
     const bool is_crash_dearer = cures->is_measured && isfinite(is->crash)
                                  && is->crash > (c->waits ? 1 : DEARER) * was->crash;
     if (is_crash_dearer && crash > crash_now)
-        add(all, "a crash usually costs %s instead of %s", TIME(crash), TIME(crash_now));
+        add(all, "the median outage after a crash is %s instead of %s", TIME(crash),
+            TIME(crash_now));
     if (c->longest_pause > 0 && isfinite(c->longest_pause))
         add(all, "a pause of more than %s then deposes the leader",
             phrase_estimate(c->longest_pause, ROUND_DOWN).text);
@@ -287,7 +288,7 @@ void cures_write_sentence(FILE *out, const struct cures *cures)
 {
     const struct cure *c = cures_best(cures);
     sim_assert(c != NULL);
-    fputs(cures->ruling == CURE_CHOOSE ? "Cure: " : "Trade-off: ", out);
+    fputs(cures->ruling == CURE_CHOOSE ? "Fix: " : "Trade-off: ", out);
     cure_write_name(out, c);
     fputs(" (", out);
     cure_write_effect(out, cures, c);

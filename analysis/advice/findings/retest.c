@@ -97,7 +97,7 @@ bool findings_retest_cure(struct findings *f, const struct finding *one, struct 
 {
     if (c->last.own != NULL)
         return true;
-    progress_say(f->request.progress, "running the cure %.60s", c->changes.list[0].key);
+    progress_say(f->request.progress, "running the fix %.60s", c->changes.list[0].key);
     return run_own(f, one, c, &c->last, failure) && add_scenario(f, &c->changes, &c->last, failure);
 }
 

@@ -21,11 +21,11 @@ static void write_changes(FILE *out, const struct wording *wording, const struct
 {
     const double changes = r->impact.of[HARM_LEADER_CHANGES];
     if (changes < 0.95) {
-        wording_print(out, wording, "a change of leader in %s of them",
+        wording_print(out, wording, "a leader change in %s of them",
                       phrase_count(r->harms.of[HARM_LEADER_CHANGES].runs).text);
         return;
     }
-    wording_print(out, wording, "%s %s of leader", cure_number(changes).text,
+    wording_print(out, wording, "%s leader %s", cure_number(changes).text,
                   changes < 1.05 ? "change" : "changes");
     if (with_time)
         fprintf(out, " in %s", phrase_time(r->duration).text);
@@ -43,9 +43,9 @@ static void write_runs(FILE *out, const struct wording *wording, const struct re
     fprintf(out, " %s%s %s%s ", phrase_counted(r->harms.runs, "new run").text, runs,
             is_left_over ? "still " : "", r->harms.runs == 1 ? "shows" : "show");
     if (untold == 0)
-        fputs(harms_in(&r->impact) == 0 ? "no harm" : "no other harm", out);
+        fputs(harms_in(&r->impact) == 0 ? "no problem" : "no other problem", out);
     else if (!has_outage && !has_changes)
-        fputs("a grave harm", out);
+        fputs("a severe problem", out);
     if (has_outage)
         wording_print(out, wording, "%s without %s in %s", TIME(r->impact.of[HARM_OUTAGE]),
                       r->harms.of_writes ? "writes" : "a leader", phrase_time(r->duration).text);
@@ -80,7 +80,7 @@ static void write_year(FILE *out, const struct cures *cures, const struct cure *
                       cures->plan.interval > 0 ? "block writes" : "take the leader away",
                       cure_time_a_year(of[HARM_OUTAGE]).text);
     if ((untold & HARM_BIT(HARM_LEADER_CHANGES)) != 0 && of[HARM_LEADER_CHANGES] >= 1.5)
-        wording_print(out, wording, " %s changes of leader a year remain.",
+        wording_print(out, wording, " %s leader changes a year remain.",
                       cure_number(of[HARM_LEADER_CHANGES]).text);
     if ((harms_in(&c->last.own->impact) & GRAVE_HARMS) != 0)
         write_runs(out, wording, c->last.own, "", ~GRAVE_HARMS);
@@ -104,14 +104,14 @@ void cure_write_remains(FILE *out, const struct cures *cures, const struct cure 
     const uint32_t told = cure_harms_told(cures, c);
     const enum harm_kind worst = harms_worst(&all->cases);
     if (all->result == RETEST_UNTRIED)
-        fputs(" This cure is" UNTRIED, out);
+        fputs(" This fix is" UNTRIED, out);
     if (all->result < RETEST_SOFTENS || all->own == NULL)
         return;
     /* See finding_choice_opening(). */
     const bool is_in_opening = cures->request.thorough && cures->hazards.blamed != 0
                                && cures->ruling == CURE_CHOOSE && c == cures->list[0];
     if (all->result == RETEST_SOFTENS && !is_in_opening)
-        fputs(" This only softens the harm.", out);
+        fputs(" This only mitigates the problem.", out);
     if (cures->plan.as_year) {
         write_year(out, cures, c, told);
     } else if (is_of_scenario(all) || (all->result == RETEST_SOFTENS && worst >= HARM_OUTAGE)) {

@@ -55,7 +55,7 @@ void cures_write_hazards(FILE *out, const struct cures *cures)
     if (has_guessed_fault(s))
         fputs("In this scenario, ", out);
     else
-        fputs(all->explains_all ? "The trouble: " : "The main trouble: ", out);
+        fputs(all->explains_all ? "The problem: " : "The main problem: ", out);
     hazards_write(out, all, all->blamed, s, true);
     fputs(". ", out);
 }
@@ -140,11 +140,11 @@ static void write_unrest(FILE *out, const struct cures *cures)
     }
     write_subject(out, cures);
     if (changes > 0 && is_rare)
-        SAY(cures, out, "a change of leader in %s of %s",
+        SAY(cures, out, "a leader change in %s of %s",
             phrase_count(now->harms.of[HARM_LEADER_CHANGES].runs).text,
             phrase_counted(now->harms.runs, "run").text);
     else if (changes > 0)
-        SAY(cures, out, "%s %s of leader", cure_number(changes).text,
+        SAY(cures, out, "%s leader %s", cure_number(changes).text,
             fabs(changes - 1) < 0.05 ? "change" : "changes");
     if (changes >= duration && !cures->plan.as_year)
         fprintf(out, " (%s a second)", cure_number(changes / duration).text);
@@ -172,7 +172,7 @@ static void write_grave(FILE *out, const struct cures *cures, enum harm_kind kin
         SAY(cures, out, "Rare long hiccups cause %s of %s a year.", TIME(now->impact.of[kind]),
             kind == HARM_TWO_WRITERS ? "two leaders" : "lost writes");
     } else {
-        fputs("Rare long hiccups break a promise of the algorithm.", out);
+        fputs("Rare long hiccups violate an invariant of the algorithm.", out);
     }
 }
 
@@ -232,12 +232,13 @@ void findings_write_borne_trouble(FILE *out, const struct findings *f)
     const struct cures *cures = &f->written;
     const struct scenario *s = cures->request.scenario;
     const double outage = cures->present->impact.of[HARM_OUTAGE];
-    fputs(has_guessed_fault(s) ? "The assumed trouble: " : "The trouble: ", out);
+    fputs(has_guessed_fault(s) ? "The assumed problem: " : "The problem: ", out);
     hazards_write(out, &cures->hazards, findings_borne_trouble(f), s, true);
     fputs(". The cluster copes with that", out);
     if (outage > 0 && !cures->plan.as_year)
-        SAY(cures, out, cures->plan.interval > 0 ? ", after %s without writes on average"
-                                                 : ", after %s without a leader on average",
+        SAY(cures, out,
+            cures->plan.interval > 0 ? ", after %s without writes on average"
+                                     : ", after %s without a leader on average",
             TIME(outage));
     fputc('.', out);
 }

@@ -155,8 +155,8 @@ static void write_long_timeout(FILE *out, const struct findings *f)
     const bool is_of_all = range_factor_of(&f->home->range, s) <= f->home->range.present;
     if (is_of_all && crash_is_known(crash) && !crash_stays_down(crash))
         wording_print(out, &s->wording,
-                      "The timeout is longer than is sensible: a crash of the leader usually stops "
-                      "%s for %s.",
+                      "The timeout is longer than is sensible: a crash of the leader stops %s for "
+                      "%s (median).",
                       findings_outage_stops(s), TIME(crash->usual));
     else
         wording_print(out, &s->wording,
@@ -190,7 +190,7 @@ const char *finding_hazards_text(const struct findings *f, const struct finding 
 
 /* Each finding has its own search, so only their words can show that two say the same. */
 static bool was_told(const struct findings *f, const struct finding *one,
-                     const char *(*text_of)(const struct findings *, const struct finding *))
+                     const char *(*text_of)(const struct findings *, const struct finding *) )
 {
     const char *own = text_of(f, one);
     for (const struct finding *other = findings_next_to_tell(f, NULL); other != one;
@@ -237,7 +237,7 @@ void finding_write(FILE *out, const struct findings *f, const struct finding *fi
     if (timeout != NULL && cure_changes_value(&culprits, timeout->key) != NULL)
         findings_write_unit(out, f);
     if (finding->dropped != NULL && finding->follows == NULL) {
-        fputs(" There is a cure, ", out);
+        fputs(" There is a fix, ", out);
         cure_write_name(out, finding->dropped);
         fputs(", but new runs show that it does not work together with the other changes.", out);
     }
@@ -274,7 +274,7 @@ static void write_effect(FILE *out, const struct finding *one)
     } else if (one->goal.kind == GOAL_RENEWAL) {
         wording_put(out, &c->scenario->wording, "the leader survives one lost renewal");
     } else if (one->goal.kind == GOAL_RANGE) {
-        fprintf(out, "a crash usually costs %s",
+        fprintf(out, "the median outage after a crash is %s",
                 crash_stays_down(cure_crash(cures, c)) ? "no more"
                                                        : TIME(cure_crash(cures, c)->usual));
         if (fabs(log(range_factor_of(range, c->scenario) / range->longest)) < 0.2)
@@ -297,7 +297,7 @@ void finding_write_cure(FILE *out, const struct finding *finding)
 {
     if (finding->cure == NULL || finding->follows != NULL)
         return;
-    fputs(finding->is_trade ? " Trade-off: " : " Cure: ", out);
+    fputs(finding->is_trade ? " Trade-off: " : " Fix: ", out);
     cure_write_name(out, finding->cure);
     fputs(" (", out);
     write_effect(out, finding);

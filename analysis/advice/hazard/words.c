@@ -125,7 +125,7 @@ static void write_network_fault(FILE *out, const struct scenario *s, const struc
         fputs("the network splits", out);
     } else {
         const struct subject who = victims_of(s, h);
-        fprintf(out, "%s %s cut off%s", who.name.text, who.is_plural ? "are" : "is",
+        fprintf(out, "%s %s isolated%s", who.name.text, who.is_plural ? "are" : "is",
                 a->direction == DIRECTION_BOTH ? "" : " in one direction");
     }
 }

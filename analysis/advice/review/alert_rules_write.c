@@ -13,7 +13,7 @@ static const struct {
     bool pages;
 } kinds[ALERT_RULE_COUNT] = {
     {"no_leader", "no leader", true},
-    {"leader_changes", "too many changes of leader", false},
+    {"leader_changes", "too many leader changes", false},
     {"no_reserve", "no reserve", false},
     {"two_leaders", "two leaders", true},
 };

@@ -14,8 +14,7 @@ struct reviews {
 
 #define REVIEW_PREMISE                                                                             \
     "This review takes for granted that the members reach and trust each other. If the cluster "   \
-    "is "                                                                                          \
-    "in trouble now, first ask `conclave logs`."
+    "has problems now, first ask `conclave logs`."
 
 /* headline.c: the worst problems and their cures, or "nothing to change". It follows a title and a
  * colon, so it has no capital and no last full stop. */

@@ -47,7 +47,7 @@ static void write_split_brain(FILE *out, const struct review *r)
         fputs(". Neither a quorum nor fencing stops it.", out);
         return;
     }
-    SAY_OF(r, out, "No two leaders wrote in %s with cuts, and in %s with a pause of %s.",
+    SAY_OF(r, out, "No two leaders wrote in %s with partitions, and in %s with a pause of %s.",
            phrase_counted(c->partitions.harms.runs, "trial").text,
            phrase_count(c->pause.harms.runs).text, pause.text);
     write_guard(out, r);
@@ -73,7 +73,7 @@ static void write_round_trip(FILE *out, const struct review *r)
     else
         SAY_OF(r, out, "In %s without faults, the leader stayed.", ABOUT(now->year.quiet_seconds));
     if (now != NULL && now->is_short)
-        fprintf(out, " The makers advise: %s.", now->ignored);
+        fprintf(out, " The documentation advises: %s.", now->ignored);
 }
 
 static void write_stalls(FILE *out, const struct review *r)
@@ -82,7 +82,7 @@ static void write_stalls(FILE *out, const struct review *r)
     const struct ride_out *ride_out = &r->survey->ride_out;
     const enum check_answer answer = r->checklist.answers[CHECK_STALLS];
     if (!isinf(ride_out_shortest(ride_out)))
-        SAY_OF(r, out, "The leader rides out hiccups of %s (%s). ",
+        SAY_OF(r, out, "The leader tolerates hiccups of %s (%s). ",
                ride_out_phrase(r->survey, ride_out_weakest(ride_out)).text,
                hiccup_words[ride_out_weakest(ride_out)]);
     if (!r->is_tuned)
@@ -134,9 +134,9 @@ static struct phrase cost_of(const struct review *r, double outage)
     const double interval = (double) trial_interval(&r->survey->testbed) / 1e9;
     if (isinf(outage))
         return phrase_format("leaves the cluster down");
-    return outage <= interval
-               ? phrase_format("usually costs at most %s", phrase_estimate(interval, ROUND_UP).text)
-               : phrase_format("usually costs %s", ABOUT(outage));
+    return outage <= interval ? phrase_format("costs at most %s (median)",
+                                              phrase_estimate(interval, ROUND_UP).text)
+                              : phrase_format("costs %s (median)", ABOUT(outage));
 }
 
 static void write_handover(FILE *out, const struct review *r)

@@ -14,7 +14,7 @@
 static const char *harm_of(const struct finding *one)
 {
     static const char *const harms[HARM_COUNT + 1]
-        = {[HARM_BROKEN_PROMISE] = "the algorithm breaks a promise",
+        = {[HARM_BROKEN_PROMISE] = "the algorithm violates an invariant",
            [HARM_STAYS_DOWN] = "the cluster stays down",
            [HARM_TWO_WRITERS] = "two leaders can write",
            [HARM_LOST_WRITES] = "acknowledged writes are lost",
@@ -74,15 +74,15 @@ static void write_problem(FILE *out, const struct review *r, const struct findin
 static const char *lack_of_cure(const struct review *r, const struct finding *one)
 {
     if (one->cure != NULL)
-        return "It has no simple cure";
+        return "It has no simple fix";
     if (one->cures != NULL && one->kind == FINDING_SCENARIO && one->cures->overlap.at > 0)
         return "Restart one member at a time";
     if (!finding_is_settled(one))
-        return "It has no cure so far";
+        return "It has no fix so far";
     if (finding_has_hazards(one))
         return "No setting helps against that";
     return findings_first_repair(&r->survey->findings) != NULL ? "Ask again after the repair"
-                                                               : "It has no known cure";
+                                                               : "It has no known fix";
 }
 
 /* The change that the review demands for this finding; or NULL. */
@@ -177,7 +177,7 @@ static unsigned write_problems(FILE *out, const struct review *r)
 {
     const struct problems all = problems_of(r);
     if (all.count == 0) { /* then only `tune` asks for a change */
-        fprintf(out, "the makers advise other timeouts for production. Choose %s",
+        fprintf(out, "the documentation recommends other timeouts for production. Choose %s",
                 change_name(r, r->changes.list));
         return 1;
     }
@@ -220,7 +220,7 @@ const char *review_headline(const struct review *r, const struct review_input *i
     else
         write_no_problem(out, r, input);
     if (needed > named)
-        fprintf(out, "; %s against other harms", phrase_counted(needed - named, "change").text);
+        fprintf(out, "; %s against other problems", phrase_counted(needed - named, "change").text);
     if (options > 0)
         fprintf(out, "; %s to consider", phrase_counted(options, "option").text);
     return builder_close(&b);

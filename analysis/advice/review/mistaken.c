@@ -4,16 +4,15 @@
 #include "analysis/base/mistake.h"
 #include "analysis/base/text.h"
 
-static const char untried[]
-    = "No timeout cures a mistake, and Conclave cannot tell what the cluster survives with it.";
-static const char way_on[]
-    = "Correct it, and review the cluster again. If it is no mistake in your cluster, add `--set "
-      "'observed.mistakes=[]'`.";
+static const char untried[] = "No timeout fixes a misconfiguration, and Conclave cannot tell what "
+                              "the cluster survives with it.";
+static const char way_on[] = "Correct it, and review the cluster again. If your cluster is not "
+                             "misconfigured, add `--set 'observed.mistakes=[]'`.";
 
 static const char *headline(const struct reviews *all)
 {
-    return builder_format(all->surveys.arena, "check %s in the set-up first",
-                          phrase_counted(all->input.mistakes.count, "mistake").text);
+    return builder_format(all->surveys.arena, "check %s first",
+                          phrase_counted(all->input.mistakes.count, "misconfiguration").text);
 }
 
 /* A sentence in each line. */
@@ -22,7 +21,7 @@ static const char *sentences_of(const struct reviews *all, const struct mistakes
     struct builder b;
     FILE *out = builder_open(&b, all->surveys.arena);
     for (uint32_t i = 0; i < mistakes->count; i++) {
-        fputs("Mistake: ", out);
+        fputs("Misconfiguration: ", out);
         mistake_write(out, &mistakes->list[i]);
         fputc('\n', out);
     }

@@ -177,7 +177,7 @@ static void put_failures(struct writer *w)
     struct grid g = {p->arena, "lllll", .heading_count = 1, .labelled = true};
     struct outcome line;
     struct builder b;
-    GRID_ROW(&g, "failure", "longest outage", "lost writes", "what happens", "cure");
+    GRID_ROW(&g, "failure", "longest outage", "lost writes", "what happens", "fix");
     for (size_t i = 0; i < v->case_count; i++)
         if (case_begins_line(v, i, &line))
             add_failure(&g, w->review, i, &line);
@@ -331,7 +331,7 @@ static void put_side_by_side(const struct sheet *p, const struct reviews *all)
         sheet_put(p, SHEET_PARAGRAPH, "%s: %s.", r->survey->name, review_headline(r, &all->input));
     sheet_put_table(p, &g, "The variants side by side");
     sheet_put(p, SHEET_NOTE,
-              "Each time is the longest in its trials, so small differences are chance.");
+              "Each time is the longest in its trials, so small differences are not significant.");
 }
 
 static const char *scope_of(const struct review *r)

@@ -21,7 +21,7 @@ static void print_findings(const struct review *r, bool normal)
         if (++count < HARMS_SHOWN || count == lines || lines <= HARMS_SHOWN + 1)
             text_line(line);
         else if (count == HARMS_SHOWN)
-            text_printf("… and %u more; the page has all of them.\n", lines - HARMS_SHOWN);
+            text_printf("… and %u more; the report has all of them.\n", lines - HARMS_SHOWN);
     }
 }
 
@@ -127,7 +127,7 @@ void reviews_print(const struct reviews *all, bool has_page)
     print_assumptions(&list);
     text_line(REVIEW_PREMISE);
     if (!has_page)
-        text_line("-o review.html writes a page with all failures, and a checklist.");
+        text_line("-o review.html writes a report with all failures, and a checklist.");
 }
 
 /* ---- JSON ------------------------------------------------------------------------------------ */

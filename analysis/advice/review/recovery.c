@@ -271,8 +271,7 @@ void recovery_put(const struct sheet *sheet, const struct review *review)
         sheet_put(sheet, SHEET_SUBHEADING, "%s", builder_close(&b));
         sheet_put(sheet, SHEET_NOTE, "After %s.", r.failures);
         if (r.step_count == 0)
-            sheet_put(sheet, SHEET_PARAGRAPH,
-                      "Conclave knows no procedure of the makers for this.");
+            sheet_put(sheet, SHEET_PARAGRAPH, "Conclave knows no documented procedure for this.");
         else
             put_procedure(sheet, review, &r);
         sheet_put_html(sheet, "</div>\n");

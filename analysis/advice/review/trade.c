@@ -156,7 +156,7 @@ void review_put_trade(const struct sheet *sheet, const struct review *r)
 {
     const struct tune *t = &r->tune;
     struct grid g = {sheet->arena, "lll", .heading_count = 1, .labelled = true};
-    GRID_ROW(&g, "settings", "rides out", "a crash usually costs");
+    GRID_ROW(&g, "settings", "tolerates", "median outage after a crash");
     for (unsigned i = 0; i < t->row_count; i++) {
         const struct tune_candidate *c = t->rows[i];
         const char *mark = tune_row_mark(t, c);
@@ -172,7 +172,7 @@ void review_put_trade(const struct sheet *sheet, const struct review *r)
     }
     sheet_put(sheet, SHEET_HEADING, "Hiccups against crashes");
     sheet_put(sheet, SHEET_PARAGRAPH,
-              "Longer timeouts ride out longer hiccups, but notice a crash later. Each row names "
+              "Longer timeouts tolerate longer hiccups, but detect a crash later. Each row names "
               "its worst kind of hiccup.");
     if (!sheet->markdown && is_drawn(t->now))
         draw(sheet->out, t);

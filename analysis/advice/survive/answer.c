@@ -202,7 +202,7 @@ void answer_write_gaps(FILE *out, const struct survey *survey)
         wording_print(out, &survey->testbed.source->wording,
                       "Cannot tell what failures do: even without any, %u of %u short runs had no "
                       "steady leader that could write. That can hide other problems, so ask again "
-                      "when it is cured.\n",
+                      "when it is fixed.\n",
                       survey->starts.troubled, survey->starts.plain);
     findings_write_budget(out, &survey->findings);
 }
@@ -278,7 +278,7 @@ void answer_write_ride_out(FILE *out, const struct survey *v)
         if (*ride_out_phrase(v, kind).text != '\0' && warning_of(v, kind) == NULL)
             kinds[count++] = kind;
     for (unsigned i = 0; i < count; i++) {
-        wording_put(out, wording, i == 0 ? "The leader rides out" : i + 1 < count ? "," : " and");
+        wording_put(out, wording, i == 0 ? "The leader survives" : i + 1 < count ? "," : " and");
         if (v->ride_out.seconds[kinds[i]] == 0)
             fprintf(out, " no %s", hiccup_words[kinds[i]]);
         else

@@ -127,7 +127,7 @@ static const char *reason_of(const struct outcome *o)
 {
     const enum outcome_kind kind = outcome_kind(o);
     if (harms_have(&o->harms, HARM_BROKEN_PROMISE))
-        return "the algorithm breaks a promise";
+        return "the algorithm violates an invariant";
     if (kind == OUTCOME_DOWN)
         return why_down(o);
     if (kind == OUTCOME_TWO_LEADERS)

@@ -190,7 +190,7 @@ struct grid surveys_side_by_side(const struct surveys *all, char alignment[GRID_
             grid_add(&g, "%s", survey_cell(v, kinds[i]).text);
     }
     for (unsigned hiccup = 0; hiccup < hiccups; hiccup++) {
-        grid_add(&g, "rides out: %s", hiccup_words[hiccup]);
+        grid_add(&g, "tolerates: %s", hiccup_words[hiccup]);
         for (const struct survey *v = first; v < end; v++)
             grid_add(&g, "%s", ride_out_phrase(v, hiccup).text);
     }
@@ -231,9 +231,8 @@ void surveys_print(const struct surveys *all, bool markdown, bool details)
     fputc('\n', p.out);
     p.survey = NULL;
     print_sentences(&p, assumptions_text(all->list, all->count, all->arena));
-    print_sentences(&p,
-                    "Each outage is the longest in its trials, so small differences are chance. "
-                    "--all shows the cases and the numbers of trials.");
+    print_sentences(&p, "Each outage is the longest in its trials, so small differences are not "
+                        "significant. --all shows the cases and the numbers of trials.");
 }
 
 /* ---- JSON ------------------------------------------------------------------------------------ */

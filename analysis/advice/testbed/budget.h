@@ -24,9 +24,9 @@
     X(HICCUPS, "hiccups", "hiccups")                                                               \
     X(CHECKLIST, "checklist", "the checklist")                                                     \
     X(DEFAULTS, "defaults", "whether the defaults do better")                                      \
-    X(CURES, "cures", "all cures")                                                                 \
+    X(CURES, "cures", "all fixes")                                                                 \
     X(TIMEOUTS, "timeouts", "other timeouts")                                                      \
-    X(RETEST, "retest", "all cures with new seeds")
+    X(RETEST, "retest", "all fixes with new seeds")
 
 #define PART_ENUM(name, key, words) PART_##name,
 enum budget_part { BUDGET_PARTS(PART_ENUM) PART_COUNT };

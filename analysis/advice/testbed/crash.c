@@ -218,9 +218,9 @@ struct phrase crash_phrase(const struct crash *crash)
     const struct phrase usual = phrase_estimate(crash->usual, ROUND_NEAREST),
                         bound = phrase_estimate(crash->bound, ROUND_UP);
     if (!crash_is_careful(crash))
-        return phrase_format("usually %s; the longest of %s took %s", usual.text,
+        return phrase_format("p50 %s; the longest of %s took %s", usual.text,
                              phrase_counted(crash->harms.runs, "trial").text, bound.text);
-    return phrase_format("usually %s; 99 of 100 within %s", usual.text, bound.text);
+    return phrase_format("p50 %s, p99 at most %s", usual.text, bound.text);
 }
 
 void crash_write_json(struct json *j, const struct crash *crash)

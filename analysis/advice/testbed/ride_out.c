@@ -215,7 +215,7 @@ bool ride_out_measure(struct testbed *testbed, unsigned phases, struct ride_out 
                       struct failure *failure)
 {
     char question[96];
-    (void) snprintf(question, sizeof question, "ride out: %u phases, %" PRId64 ", %" PRId64, phases,
+    (void) snprintf(question, sizeof question, "ride_out: %u phases, %" PRId64 ", %" PRId64, phases,
                     testbed->settled, testbed->interval);
     struct measurement *kept
         = notebook_page(testbed->budget->notebook, testbed->scenario, question, sizeof *kept);

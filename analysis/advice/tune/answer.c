@@ -84,14 +84,14 @@ static void write_crash(const struct tune *t, const struct tune_candidate *c, FI
         return;
     }
     const bool compares = c != now && !crash_stays_down(&now->cure->crash);
-    fputs("a crash usually costs ", out);
+    fputs("the median outage after a crash is ", out);
     if (compares)
         write_pair(TIME(c->cure->crash.usual), TIME(now->cure->crash.usual), out);
     else
         fputs(TIME(c->cure->crash.usual), out);
     /* A bound depends on a few rare crashes, so the difference of two would mislead. */
     if (tune_has_bound(t, c))
-        fprintf(out, " (99 of 100: within %s)", tune_bound(c).text);
+        fprintf(out, " (p99: at most %s)", tune_bound(c).text);
 }
 
 /* ---- The answer ------------------------------------------------------------------------------ */
@@ -115,15 +115,15 @@ static void write_shorter(const struct tune *t, FILE *out)
     const enum hiccup risk = tune_risk(t, c);
     fprintf(out, " Shorter ones (%s) would ", tune_name(t, c));
     if ((c->unmet & UNMET_RIDE_OUT) != 0)
-        fprintf(out, "not ride out %s.", TIME(t->request.ride_out));
+        fprintf(out, "not tolerate %s.", TIME(t->request.ride_out));
     else if (!c->rides_out_recording)
-        fputs("not have ridden out the recording.", out);
+        fputs("not have tolerated the recording.", out);
     else if (c->year.deposed > 0)
         SAY(t, out, "depose healthy leaders.");
     else if (!tune_knows_years(t))
-        fputs("have ridden out the recording, but it cannot show that they are safe.", out);
+        fputs("have tolerated the recording, but it cannot show that they are safe.", out);
     else if (tune_is_less_calm(t, c))
-        SAY(t, out, "cause %s changes of leader %s instead of %s.",
+        SAY(t, out, "cause %s leader changes %s instead of %s.",
             cure_number(c->cure->impact.of[HARM_LEADER_CHANGES]).text,
             t->cures->plan.as_year ? "a year with these hiccups" : "with these faults",
             cure_number(t->now->cure->impact.of[HARM_LEADER_CHANGES]).text);
@@ -147,7 +147,7 @@ static void write_doubt(const struct tune *t, FILE *out)
         fprintf(out, "there is never a %s", hiccup_words[ride_out_weakest(now)]);
     fprintf(out, ": they are far shorter than the defaults of %s.", maker_of(t));
     findings_write_unit(out, t->request.findings);
-    fprintf(out, " Longer ones (%s) would ride out %s; then ", tune_name(t, t->longer),
+    fprintf(out, " Longer ones (%s) would tolerate %s; then ", tune_name(t, t->longer),
             TIME(ride_out_shortest(&t->longer->ride_out)));
     write_crash(t, t->longer, out);
     fputc('.', out);
@@ -159,7 +159,7 @@ static void write_keep(const struct tune *t, FILE *out)
         write_doubt(t, out);
         return;
     }
-    fprintf(out, "Keep %s settings: they ride out hiccups of %s, and ", tune_your(t),
+    fprintf(out, "Keep %s settings: they tolerate hiccups of %s, and ", tune_your(t),
             TIME(ride_out_shortest(&t->now->ride_out)));
     write_crash(t, t->now, out);
     fputc('.', out);
@@ -176,10 +176,10 @@ static void write_gain(const struct tune *t, FILE *out)
             && best->seconds[i] > 1.1 * now->seconds[i])
             kind = i;
     if (kind == HICCUP_COUNT) {
-        fputs("the cluster then rides out hiccups of ", out);
+        fputs("the cluster then tolerates hiccups of ", out);
         write_pair(TIME(ride_out_shortest(best)), TIME(ride_out_shortest(now)), out);
     } else {
-        fprintf(out, "the cluster then rides out a %s of ", hiccup_words[kind]);
+        fprintf(out, "the cluster then tolerates a %s of ", hiccup_words[kind]);
         write_pair(TIME(best->seconds[kind]), TIME(now->seconds[kind]), out);
     }
 }
@@ -200,7 +200,7 @@ static void write_choice(const struct tune *t, FILE *out)
     const enum hiccup risk = tune_risk(t, best);
     fprintf(out, "Choose %s", tune_name(t, best));
     if (t->reason == REASON_MAKERS)
-        fprintf(out, ", as the makers of %s advise for production", maker_of(t));
+        fprintf(out, ", as the documentation of %s recommends for production", maker_of(t));
     fputs(": ", out);
     if (risk == HICCUP_COUNT) {
         write_gain(t, out);
@@ -210,7 +210,7 @@ static void write_choice(const struct tune *t, FILE *out)
     if (risk != HICCUP_COUNT)
         SAY(t, out,
             ". The risk: a %s of more than %s then deposes the leader; %s "
-            "settings ride out %s",
+            "settings tolerate %s",
             hiccup_words[risk], TIME(best->ride_out.seconds[risk]), tune_your(t),
             TIME(now->ride_out.seconds[risk]));
     fputc('.', out);
@@ -255,7 +255,7 @@ static void write_limit(const struct tune *t, const struct tune_candidate *longe
     const struct tune_candidate *most = t->now;
     if (ride_out_shortest(&longest->ride_out) > ride_out_shortest(&most->ride_out))
         most = longest;
-    fprintf(out, "none ride out %s. The limit is about %s (%s), with %s.",
+    fprintf(out, "none tolerate %s. The limit is about %s (%s), with %s.",
             TIME(t->request.ride_out), TIME(ride_out_shortest(&most->ride_out)),
             hiccup_words[ride_out_weakest(&most->ride_out)],
             most == t->now ? phrase_format("%s settings", tune_your(t)).text : tune_name(t, most));
@@ -278,7 +278,7 @@ static void write_nothing(const struct tune *t, FILE *out)
     else
         SAY(t, out, "each one that was tried %s%sharms the scenario or deposes healthy leaders.",
             t->request.required.count > 0 ? "breaks a condition of --require, " : "",
-            t->request.ride_out > 0 ? "rides out less than --ride-out, " : "");
+            t->request.ride_out > 0 ? "tolerates less than --ride-out, " : "");
 }
 
 static void write_recording(const struct tune *t, FILE *out)
@@ -300,12 +300,12 @@ static void write_recording(const struct tune *t, FILE *out)
                 TIME(worst->longest));
         return;
     }
-    fprintf(out, "%s settings would %shave ridden out ", c == t->now ? capital_your(t) : "These",
+    fprintf(out, "%s settings would %shave tolerated ", c == t->now ? capital_your(t) : "These",
             c->rides_out_recording ? "" : "not always ");
     if (worst->sources == NULL) {
         fprintf(out,
                 "the slow syncs in the histogram of `disk.sync`, which took up to %s. A histogram "
-                "does not say how often they come, so there is no yearly figure.\n",
+                "does not say how often they come, so there is no yearly estimate.\n",
                 TIME(worst->longest));
         return;
     }
@@ -315,7 +315,8 @@ static void write_recording(const struct tune *t, FILE *out)
                 TIME(worst->longest));
     if (c->rides_out_recording && !t->now->rides_out_recording)
         fprintf(out, "; %s are too short for it", is_guessed(t) ? "the assumed ones" : "yours");
-    fprintf(out, ". It covers only %s: rarer stalls remain unseen, so there is no yearly figure.\n",
+    fprintf(out,
+            ". It covers only %s: rarer stalls remain unseen, so there is no yearly estimate.\n",
             TIME((double) worst->sources->recording->period / 1e9));
 }
 
@@ -357,7 +358,7 @@ static const char *headline_of(const struct tune *t)
                                             [CURE_CHOOSE] = "Choose ",
                                             [CURE_TRADE] = "Trade-off: ",
                                             [CURE_NO_CURE] = "No setting helps",
-                                            [CURE_CANNOT_TELL] = "The scenario cannot show a cure"};
+                                            [CURE_CANNOT_TELL] = "The scenario cannot show a fix"};
     const struct tune_candidate *named = t->ruling == CURE_CHOOSE  ? t->best
                                          : t->ruling == CURE_TRADE ? t->other
                                                                    : NULL;
@@ -395,10 +396,10 @@ static void write_present(const struct tune *t, FILE *out)
             capital_your(t), phrase_counted(now->year.deposed, "time").text,
             TIME(now->year.quiet_seconds));
     if (now->is_short)
-        fprintf(out, "%s settings do not follow the advice of the makers of %s: %s.\n",
-                capital_your(t), maker_of(t), now->ignored);
+        fprintf(out, "%s settings do not follow the documentation of %s: %s.\n", capital_your(t),
+                maker_of(t), now->ignored);
     if (now->differs != NULL)
-        fprintf(out, "The makers of %s advise: %s.\n", maker_of(t), now->differs);
+        fprintf(out, "The documentation of %s advises: %s.\n", maker_of(t), now->differs);
     if (tune_members_differ(t)
         && (t->best == NULL
             || cure_changes_value(&t->best->cure->changes, "cluster.overrides") == NULL))
@@ -448,7 +449,7 @@ static void write_best(const struct tune *t, FILE *out)
     const double sync = (double) scenario_disk_upper(best->cure->scenario) / 1e9;
     if (sync > 1.1 * best->ride_out.seconds[HICCUP_DISK_STALL])
         fprintf(out,
-                "Rare syncs take up to %s (`disk.sync`), but these settings ride out disk stalls "
+                "Rare syncs take up to %s (`disk.sync`), but these settings tolerate disk stalls "
                 "of only %s. The runs were too short to count them reliably: give --ride-out, or a "
                 "longer --budget.\n",
                 TIME(sync), TIME(best->ride_out.seconds[HICCUP_DISK_STALL]));
@@ -462,13 +463,13 @@ static void write_assumptions(const struct tune *t, FILE *out)
     const struct tune_request *r = &t->request;
     SAY(t, out,
         "Assumed: the leader fails %g %s a year (--failures), half of them with its machine, and "
-        "a change of leader is as bad as %s of outage (`leader_change_cost`).",
+        "a leader change is as bad as %s of outage (`leader_change_cost`).",
         t->cures->request.failures, t->cures->request.failures == 1 ? "time" : "times",
         TIME(t->cures->weights.change_cost));
     if (t->now->year.unreplaced)
         SAY(t, out, " A cluster that stays down is repaired in %s.", TIME(YEAR_REPAIR));
     if (t->kill_count == 0 && !tune_shows_runs(t))
-        fputs(" The yearly figures leave out the scenario's `faults:`.", out);
+        fputs(" The yearly estimates exclude the scenario's `faults:`.", out);
     if (r->scenario->hiccup_count > 0)
         fputs(" Hiccups come one at a time; if they often overlap, they cost more.", out);
     else if (r->ride_out == 0)

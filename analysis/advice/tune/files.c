@@ -153,10 +153,10 @@ enum exit_status tune_check_file(const struct tune_command_request *request)
     struct failure failure = {0};
     struct output out = {0};
     if (!is_scenario(path) && request->draw == NULL)
-        return cli_fail(EXIT_USAGE,
-                        "-o %s: use .yaml for a scenario, or .svg, .png or .pdf for a "
-                        "picture of the trade-off",
-                        path);
+        return cli_fail(
+            EXIT_USAGE,
+            "-o %s: use .yaml for a scenario, or .svg, .png or .pdf for a plot of the trade-off",
+            path);
     if (!output_open(&out, path, &failure) || !output_close(&out, false, &failure))
         return cli_fail_with(&failure);
     return EXIT_WELL;

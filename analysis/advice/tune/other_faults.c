@@ -147,11 +147,11 @@ static void write_effects(FILE *out, const struct tune *t, unsigned others)
         const char *before, *after;
     } words[EFFECT_COUNT]
         = {[EFFECT_HELPS] = {"The change helps against ", ", too"},
-           [EFFECT_SOFTENS] = {"The change only softens the harm of ", ""},
+           [EFFECT_SOFTENS] = {"The change only mitigates ", ""},
            [EFFECT_NO_HELP] = {"The change does not help against ", ""},
            [EFFECT_HARMS] = {"The change makes ", " worse"},
            [EFFECT_UNKNOWN] = {"The simulation cannot repeat your incident with ",
-                               ", so nothing is promised for that"},
+                               ", so the effect on that is unknown"},
            [EFFECT_UNTRIED] = {"The change is untried against ", "; give a longer --budget"}};
     for (unsigned e = 0; e < EFFECT_COUNT; e++) {
         const unsigned faults = t->other_faults.with[e] & others;

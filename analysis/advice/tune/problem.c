@@ -102,7 +102,7 @@ void tune_write_trade(const struct tune *t, FILE *out)
     const char *expectation = tune_lost_expectation(t, t->other);
     if (t->ruling == CURE_KEEP)
         SAY(t, out, "Keep %s settings, because of %s. The alternative is ", tune_your(t),
-            t->cures->ruling == CURE_KEEP ? "your price for a change of leader" : "your options");
+            t->cures->ruling == CURE_KEEP ? "your cost of a leader change" : "your options");
     else
         fputs("There is a trade, ", out);
     tune_write_cure(out, t->cures, c);
@@ -110,10 +110,10 @@ void tune_write_trade(const struct tune *t, FILE *out)
         fprintf(out, " It fails the expectation `%s`.", expectation);
     if (c->verdict.drawback == DRAWBACK_LOST_TIME && t->cures->problem >= HARM_OUTAGE && saved > 0
         && c->verdict.gain < 0)
-        SAY(t, out, " It pays if a change of leader costs you more than %s.",
+        SAY(t, out, " It pays if a leader change costs you more than %s.",
             phrase_estimate(price - c->verdict.gain / saved, ROUND_UP).text);
     if (real_cure(t) != NULL)
-        fprintf(out, " The real cure is to %s.", real_cure(t));
+        fprintf(out, " The real fix is to %s.", real_cure(t));
 }
 
 void tune_write_no_cure(const struct tune *t, FILE *out)
@@ -135,11 +135,11 @@ void tune_write_doubt(const struct tune *t, FILE *out)
     else if (cures != NULL && cures->doubt == DOUBT_OBSERVED)
         fputs("The settings of the scenario meet your options.", out);
     else if (cures == NULL || cures->doubt == DOUBT_RARE)
-        fputs("So few runs cannot show a cure; `conclave hunt` and `conclave shrink` make a "
-              "scenario that shows the harm more often.",
+        fputs("So few runs cannot show a fix; `conclave hunt` and `conclave shrink` make a "
+              "scenario that shows the problem more often.",
               out);
     else if (t->finding != NULL)
-        fputs("The search ended before it found a cure.", out);
+        fputs("The search ended before it found a fix.", out);
     else
         fputs("Cannot tell whether the settings are good: the trials did not finish.", out);
 }
@@ -168,7 +168,7 @@ static void write_plan(const struct tune *t, FILE *out)
 {
     const struct cure_plan *plan = &t->cures->plan;
     if (plan->cut)
-        fprintf(out, "The scenario is long, so only its first %s were searched for harms.\n",
+        fprintf(out, "The scenario is long, so only its first %s were searched for problems.\n",
                 phrase_time(plan->duration).text);
     if (!is_about_faults(t))
         return;
@@ -190,7 +190,7 @@ void tune_write_other_cures(const struct tune *t, FILE *out)
     for (const struct finding *one = t->request.findings->first; one != NULL; one = one->next) {
         if (!tune_names_other_cure(t, one))
             continue;
-        fputs("Another problem has a cure of its own, ", out);
+        fputs("Another problem has its own fix, ", out);
         cure_write_name(out, one->cure);
         fputs(": ", out);
         finding_write_effect(out, one);
@@ -206,7 +206,7 @@ void tune_write_other_cures(const struct tune *t, FILE *out)
         if ((t->best != NULL && c == t->best->cure) || (t->other != NULL && c == t->other->cure))
             continue;
         fputs(cures->ruling == CURE_NO_CURE || t->reason == REASON_FINDING
-                  ? "A part of it has a remedy, "
+                  ? "It has a partial fix, "
                   : "Another way is ",
               out);
         tune_write_cure(out, cures, c);

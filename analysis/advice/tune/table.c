@@ -26,7 +26,7 @@ static const char *settings_cell(const struct tune *t, const struct tune_candida
     bool has_more = false;
     for (unsigned i = 0; c != NULL && i < c->cure->changes.count; i++)
         has_more |= tune_setting_of(t, c->cure->changes.list[i].key) == NULL;
-    fputs(has_more ? ", and the remedy" : "", out);
+    fputs(has_more ? ", and the fix" : "", out);
     return builder_close(&b);
 }
 
@@ -74,7 +74,7 @@ void tune_print(const struct tune *t, const struct tune_answer *answer, FILE *ou
 {
     struct grid g = {.arena = t->request.arena, .alignment = "lllrrrrrl", .heading_count = 2};
     const char *per = tune_shows_runs(t) ? "in a run" : "a year";
-    GRID_ROW(&g, "", "rides out hiccups of", "and the", "a crash", "99 of", "outages", "elections",
+    GRID_ROW(&g, "", "tolerates hiccups of", "and the", "a crash", "99 of", "outages", "elections",
              "messages", "settings");
     GRID_ROW(&g, "", "(the worst kind)", "recording", "usually", "100", per, per, "/s", "(*)");
     for (unsigned i = 0; i < t->row_count; i++)

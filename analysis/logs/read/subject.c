@@ -203,7 +203,7 @@ static bool choose_group(struct log_events *log, const char *wanted)
                                 groups.count > 0 ? groups.text : "none");
     log->group = log->names[best];
     if (wanted == NULL && groups.count > 1)
-        log_note(log, "This story is about %s. Choose with --name from %u elections: %s.",
+        log_note(log, "This timeline is about %s. Choose with --name from %u elections: %s.",
                  log->group, groups.count, groups.text);
     return keep_group(log, (name_id) best);
 }

@@ -118,8 +118,8 @@ static void say_changes(struct sentence *t, const struct story *s)
             leaders[c->cause] = is_same ? c->predecessor : 0;
             forced = c->forced != NULL ? c : forced;
         }
-    say(t, s, "%s%s of leader%s%s", s->partial ? "At least " : "",
-        phrase_counted(s->changes, "change").text, span_of(s).text, s->changes == 1 ? ": " : ".");
+    say(t, s, "%s%s leader %s%s%s", s->partial ? "At least " : "", phrase_count(s->changes).text,
+        plural(s->changes, "change", "changes"), span_of(s).text, s->changes == 1 ? ": " : ".");
     for (unsigned i = 1; i <= LOG_CAUSE_COUNT; i++) {
         const unsigned cause = i % LOG_CAUSE_COUNT, count = counts[cause]; /* unknown comes last */
         if (count == 0)
@@ -218,7 +218,8 @@ struct sentence narrate_impact(const struct story *s)
     struct sentence t = {""};
     say_impact(&t, s);
     if (*t.text == '\0')
-        say(&t, s, "The logs show %s of leader.", phrase_counted(s->changes, "change").text);
+        say(&t, s, "The logs show %s leader %s.", phrase_count(s->changes).text,
+            plural(s->changes, "change", "changes"));
     return t;
 }
 

@@ -110,10 +110,10 @@ static void say_trouble(struct sentence *t, const struct story *s)
         say(t, s, "%s %s no part in the cluster, probably because", who.text,
             plural(count, "takes", "take"));
     else if (f->rule == RULE_lasting_error)
-        say(t, s, "An error that no timeout cures lasts from %s to the end of the logs:",
+        say(t, s, "An error that no timeout fixes lasts from %s to the end of the logs:",
             words_second(s, f->from).text);
     else
-        say(t, s, "If the cluster is in trouble, that is probably because");
+        say(t, s, "If the cluster has problems, that is probably because");
 }
 
 static void add_mistake(struct sentence *t, const struct story *s, const struct mistake *m)
@@ -130,8 +130,7 @@ void say_mistakes(struct sentence *t, const struct story *s)
         say_trouble(t, s);
     for (uint32_t i = 0; i < all.count; i++) {
         if (i >= s->blamed_count)
-            say(t, s, "%s",
-                i > 0 ? "The configuration has a mistake:" : "of a mistake in the configuration:");
+            say(t, s, "%s", i > 0 ? "The configuration has an error:" : "of a misconfiguration:");
         else if (i > 0)
             say(t, s, "Also,");
         add_mistake(t, s, &all.list[i]);
@@ -227,7 +226,7 @@ bool say_findings(struct sentence *t, const struct story *s, bool warning_signs)
         advises |= advice != NULL && *advice != '\0';
     }
     for (uint32_t i = 0; !warning_signs && !s->is_broken && i < s->configured.count; i++) {
-        say(t, s, "The logs do not show its effect, but the configuration has a mistake:");
+        say(t, s, "The logs do not show its effect, but the configuration has an error:");
         add_mistake(t, s, &s->configured.list[i]);
     }
     return advises;

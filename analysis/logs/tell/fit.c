@@ -138,7 +138,7 @@ enum fit_verdict fit_verdict(const struct story *s, const struct fit *fit)
 struct sentence fit_describe(const struct story *s, const struct fit *fit)
 {
     static const char *const differences[FIT_VERDICT_COUNT]
-        = {[FIT_MISTAKE] = "no simulation has this mistake",
+        = {[FIT_MISTAKE] = "no simulation has this misconfiguration",
            [FIT_ENDING] = "the logs end without a leader, and most runs do not",
            [FIT_REFUSAL] = "it lacks the reason why the failover failed",
            [FIT_TWO_LEADERS] = "most runs lack the time with two leaders",
@@ -207,7 +207,8 @@ void fit_print(FILE *out, const struct story *s, const struct fit *fit, const ch
     if (verdict == FIT_SAME || verdict == FIT_UNTRIED)
         fputs("Look for better settings: conclave tune", out);
     else if (verdict == FIT_MISTAKE)
-        fputs("Correct the mistake first. Until then, `tune` advises no timeouts for", out);
+        fputs("Correct the misconfiguration first. Until then, `tune` advises no timeouts for",
+              out);
     else
         fputs("`tune` recommends nothing for this incident until you add what is missing to", out);
     shell_put_word(out, path);

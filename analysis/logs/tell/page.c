@@ -69,7 +69,7 @@ static void put_cure(const struct sheet *p, const struct story *s, const struct 
                : "Conclave recommends nothing, because it has no simulation of this incident.";
     if (!fit_matters(s) && fit_verdict(s, fit) != FIT_REFUSAL)
         return;
-    sheet_put(p, SHEET_HEADING, "Cure");
+    sheet_put(p, SHEET_HEADING, "Fix");
     sheet_put(p, SHEET_PARAGRAPH, "%s", fit->cure != NULL ? fit->cure : otherwise);
     sheet_put(p, SHEET_NOTE, "%s%s%s", fit_describe(s, fit).text, same ? " " : "",
               same ? fit_describe_guesses(s, fit).text : "");

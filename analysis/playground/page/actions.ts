@@ -45,7 +45,7 @@ export function serverActions(scene: Scene, node: number, time: number): Action[
     { words: "Kill it", about: "The process ends at once. It stays down until you start it again.", entries: () => [`kill: ${name}`] },
     { words: "Switch off its machine", about: "It starts again after the chosen time.", lasts: true, entries: () => [`crash: ${name}`] },
     { words: "Freeze it", about: "The process stands still, and does not notice.", lasts: true, entries: () => [`pause: ${name}`] },
-    { words: "Cut it off", about: "All messages from and to this server are lost.", lasts: true, entries: () => [`isolate: ${name}`] },
+    { words: "Isolate it", about: "All messages from and to this server are lost.", lasts: true, entries: () => [`isolate: ${name}`] },
     { words: "Stall its disk", about: "The disk finishes no write.", lasts: true, entries: () => [`disk_stall: ${name}`] },
   ];
   if (isMember)
@@ -65,10 +65,10 @@ export function serverActions(scene: Scene, node: number, time: number): Action[
 
 // Actions on the messages between two servers, in the chosen directions.
 export const linkActions: Action[] = [
-  { words: "Cut the link", about: "All messages are lost.", lasts: true, entries: ({ ways }) => ways.map(([from, to]) => `block: {from: ${from}, to: ${to}}`) },
+  { words: "Block the link", about: "All messages are lost.", lasts: true, entries: ({ ways }) => ways.map(([from, to]) => `block: {from: ${from}, to: ${to}}`) },
   { words: "Slow it down", about: "Each message takes longer.", lasts: true, field: { label: "Time", value: "200ms" },
     entries: ({ ways, value }) => ways.map(([from, to]) => `latency: ${value}, from: ${from}, to: ${to}`) },
-  { words: "Lose messages", about: "Chance decides about each message.", lasts: true, field: { label: "Share", value: "50%" },
+  { words: "Lose messages", about: "Each message is lost with this probability.", lasts: true, field: { label: "Share", value: "50%" },
     entries: ({ ways, value }) => ways.map(([from, to]) => `loss: ${value}, from: ${from}, to: ${to}`) },
   { words: "Hold messages", about: "They wait, and arrive together at the end.", lasts: true,
     entries: ({ ways }) => ways.map(([from, to]) => `hold: {from: ${from}, to: ${to}}`) },
@@ -91,17 +91,17 @@ export function clusterActions(scene: Scene): Action[] {
   const of = (group: string[]): string => (sides(group) === undefined ? "" : `, of: [${group.join(", ")}]`);
   return [
     { words: "Split it in two", about: "Two groups of servers do not hear each other.", lasts: true, entries: () => ["partition: halves"] },
-    { words: "Cut off the chosen servers", about: "They hear only each other.", lasts: true, needsGroup: true,
+    { words: "Partition the chosen servers", about: "They hear only each other.", lasts: true, needsGroup: true,
       entries: ({ group }) => between(group, (mine, others) => `partition: [${mine}, ${others}]`) },
     { words: "Silence the chosen servers", about: "They hear the others, but the others do not hear them.", lasts: true, needsGroup: true,
       entries: ({ group }) => between(group, (mine, others) => `block: {from: ${mine}, to: ${others}}`) },
     { words: "Hold their messages", about: "What the chosen servers send waits, and arrives at the end.", lasts: true, needsGroup: true,
       entries: ({ group }) => between(group, (mine, others) => `hold: {from: ${mine}, to: ${others}}`) },
-    ...regions.map((region) => ({ words: `Cut off ${region}`, about: "The servers of this region hear only themselves.", lasts: true,
+    ...regions.map((region) => ({ words: `Partition ${region}`, about: "The servers of this region hear only themselves.", lasts: true,
       entries: () => [`partition: [${region}]`] })),
     { words: "Slow network", about: "Each message takes longer.", lasts: true, field: { label: "Time", value: "200ms" },
       entries: ({ value, group }) => [`latency: ${value}${of(group)}`] },
-    { words: "Lose messages", about: "Chance decides about each message.", lasts: true, field: { label: "Share", value: "50%" },
+    { words: "Lose messages", about: "Each message is lost with this probability.", lasts: true, field: { label: "Share", value: "50%" },
       entries: ({ value, group }) => [`loss: ${value}${of(group)}`] },
     { words: "Restart one after the other", about: "As for an upgrade. Each server is down for the chosen time.", lasts: true,
       field: { label: "From start to next stop", value: "5s" },

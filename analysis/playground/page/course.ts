@@ -48,7 +48,7 @@ export const course: Lesson[] = [
       task: "Start the servers", from: 0, to: 0.9005,
       explain: () => "Nobody. All ask for votes at the same moment, and each votes for itself, again and again.",
     }, {
-      question: "Can chance help?", choices: ["Yes", "No"], right: 0,
+      question: "Can randomization help?", choices: ["Yes", "No"], right: 0,
       task: "Let each server draw its own timeout", change: ["fixed", "randomized"], from: 0, to: afterElection,
       explain: ({ now }) => `Yes: ${now} leads. It asked first, when the others still had their votes.`,
     }],
@@ -62,23 +62,23 @@ export const course: Lesson[] = [
       task: "Start the servers", from: 0, to: 1,
       explain: ({ metric }) => `No. A heartbeat that is a little late deposes a healthy leader. That makes ${metric("elections")} elections in ten seconds.`,
     }, {
-      question: "What changes if the servers are more patient?", choices: ["One leader stays", "The storm gets slower", "Nothing"], right: 0,
+      question: "What changes with a longer election timeout?", choices: ["One leader stays", "The storm gets slower", "Nothing"], right: 0,
       task: "Wait for 150 to 300 ms", change: ["12ms..20ms", "150ms..300ms"], from: 0, to: 2,
       explain: ({ now }) => `${now} leads, and stays. Wait at least ten times as long as a message takes.`,
     }],
   },
   {
     title: "What pre-vote achieves",
-    about: "A follower is cut off for three seconds. Watch its term, the number of the latest election that it knows.",
+    about: "A follower is isolated for three seconds. Watch its term, the number of the latest election that it knows.",
     text: `${five}raft: {pre_vote: false}\n${faults("at: 2s, for: 3s, isolate: follower")}`,
     steps: [{
-      question: "Can that harm the leader?", choices: ["Yes, at once", "Yes, when the follower returns", "No"], right: 1,
-      task: "Cut the follower off", from: 1.9, to: 5.6,
+      question: "Can that disrupt the leader?", choices: ["Yes, at once", "Yes, when the follower returns", "No"], right: 1,
+      task: "Isolate the follower", from: 1.9, to: 5.6,
       explain: ({ old }) => `Yes. The follower heard nobody, and raised its term again and again. When it returned, its high term deposed ${old}, which did nothing wrong.`,
     }, {
       question: "What if a server first asks whether it could win?", choices: ["The leader stays", "The leader is deposed later", "Nothing changes"], right: 0,
       task: "Switch pre-vote on", change: ["false", "true"], from: 1.9, to: 5.6,
-      explain: ({ now }) => `${now} leads all the time. The lonely server got no answer, and kept its old term.`,
+      explain: ({ now }) => `${now} leads all the time. The isolated server got no answer, and kept its old term.`,
     }],
   },
   {
@@ -88,7 +88,7 @@ export const course: Lesson[] = [
     steps: [{
       question: "Can the leader work with only one follower?", choices: ["Yes", "Yes, but slowly", "No"], right: 2,
       task: "Kill a third server", from: 3.7, to: 5,
-      explain: ({ old }) => `No. ${old} still believes it leads, but every write needs a majority: three of five. So two parts of a split network can never both write.`,
+      explain: ({ old }) => `No. ${old} still acts as leader, but every write needs a quorum: three of five. So two parts of a split network can never both write.`,
     }],
   },
   {
@@ -98,7 +98,7 @@ export const course: Lesson[] = [
     steps: [{
       question: "Which half of four servers works on?", choices: ["The leader's half", "Both", "Neither"], right: 2,
       task: "Split the network", from: 1.9, to: 3,
-      explain: ({ old }) => `Neither: two of four are no majority. ${old} still believes it leads, but cannot write. The other half cannot elect anybody.`,
+      explain: ({ old }) => `Neither: two of four are not a quorum. ${old} still acts as leader, but cannot write. The other half cannot elect anybody.`,
     }, {
       question: "Does one more server help?", choices: ["Yes", "No"], right: 0,
       task: "Add a fifth server", change: ["nodes: 4", "nodes: 5"], from: 1.9, to: 3,
@@ -112,7 +112,7 @@ export const course: Lesson[] = [
     steps: [{
       question: "Do the others wait for a frozen leader?", choices: ["Yes", "No"], right: 1,
       task: "Freeze the leader", from: 2.9, to: 3.9,
-      explain: ({ old, now }) => `No, they cannot tell it from a dead one. ${now} leads in a higher term, and ${old} still believes it leads.`,
+      explain: ({ old, now }) => `No, they cannot tell it from a dead one. ${now} leads in a higher term, and ${old} is a stale leader.`,
     }, {
       question: "Who gives way when the old leader wakes up?", choices: ["The old leader", "The new leader", "Neither"], right: 0,
       task: "Wake it up", from: 3.9, to: 4.2,
@@ -124,13 +124,13 @@ export const course: Lesson[] = [
     about: "Bully elects the highest number that answers, without a majority. The leader writes to a shared storage.",
     text: `${five.replace("raft", "bully")}workload: {interval: 100ms, guard: none}\n${faults("at: 3s, for: 4s, isolate: leader")}`,
     steps: [{
-      question: "Who writes while the leader is cut off from the others?", choices: ["The old leader", "A new leader", "Both", "Nobody"], right: 2,
-      task: "Cut the leader off", from: 2.9, to: 5,
-      explain: ({ metric, old, now }) => `This is a split brain: ${now} leads, and so does ${old}. Each can overwrite what the other wrote. In the whole run, the storage accepts ${metric("stale_writes")} writes of an old leader.`,
+      question: "Who writes while the leader is isolated?", choices: ["The old leader", "A new leader", "Both", "Nobody"], right: 2,
+      task: "Isolate the leader", from: 2.9, to: 5,
+      explain: ({ metric, old, now }) => `This is a split brain: ${now} leads, and so does ${old}. Each can overwrite what the other wrote. In the whole run, the storage accepts ${metric("stale_writes")} stale writes.`,
     }, {
       question: "Can the storage protect itself?", choices: ["Yes", "No"], right: 0,
       task: "Let it check the term (fencing)", change: ["none", "fencing"], from: 2.9, to: 5,
-      explain: ({ metric, old }) => `Yes. ${old} still believes it leads, but the storage refuses a term if it has seen a higher one. It accepts ${metric("stale_writes")} writes of an old leader.`,
+      explain: ({ metric, old }) => `Yes. ${old} is a stale leader, but the storage refuses a term if it has seen a higher one. It accepts ${metric("stale_writes")} stale writes.`,
     }],
   },
   {
@@ -140,8 +140,8 @@ export const course: Lesson[] = [
       + faults("at: 30s, clock_drift: leader, to: -400000ppm", "at: 60s, for: 40s, block: {from: leader, to: s1}"),
     steps: [{
       question: "Does the leader give up in time?", choices: ["Yes", "No"], right: 1,
-      task: "Cut it off from the API server", from: 58, to: lateInSplit,
-      explain: ({ metric, old, now }) => `No. ${now} leads already, and ${old} still believes it leads. Both write for ${span(metric("split_brain_time"))}.`,
+      task: "Partition it from the API server", from: 58, to: lateInSplit,
+      explain: ({ metric, old, now }) => `No. ${now} leads already, and ${old} is a stale leader. Both write for ${span(metric("split_brain_time"))}.`,
     }, {
       question: "And with a correct clock?", choices: ["It gives up in time", "It is still too late"], right: 0,
       task: "Repair the clock", change: ["-400000ppm", "0ppm"], from: 58, to: afterElection,

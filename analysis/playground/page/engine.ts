@@ -61,7 +61,7 @@ export interface Told {
   complete_until_ns: number;
   members: number; // with the spares
   spares: number;
-  guarded: boolean; // something refuses the writes of an old leader
+  guarded: boolean; // something refuses the stale writes
   has_terms: boolean; // false: the real protocol has none, and the model's terms only number the leaders
   overlaps: Span[]; // the times in which two leaders can write
   variants: string[];

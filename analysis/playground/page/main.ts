@@ -184,8 +184,8 @@ class Page {
     this.twinStage.element.hidden = this.twin === undefined;
     if (this.twin !== undefined) this.twinStage.show(this.twin);
     const [mistake] = answer?.mistakes ?? [];
-    if (mistake !== undefined) this.say(`The twin with ${twinName(this.data.twin)}: ${inWords(mistake)}`);
-    get("twin", HTMLButtonElement).textContent = this.data.twin === "" ? "Compare with a twin…" : "Change the twin…";
+    if (mistake !== undefined) this.say(`The counterfactual run with ${twinName(this.data.twin)}: ${inWords(mistake)}`);
+    get("twin", HTMLButtonElement).textContent = this.data.twin === "" ? "Compare other settings…" : "Change the other settings…";
   }
 
   private show(ask: Ask, { main: answer, twin, pairs }: Both): void {
@@ -194,7 +194,7 @@ class Page {
     const [mistake] = answer.mistakes;
     const { told } = answer;
     if (told === undefined) {
-      this.say(mistake === undefined ? "The scenario is wrong." : `Line ${mistake.line}: ${inWords(mistake)}. The picture shows the last scenario without mistakes.`);
+      this.say(mistake === undefined ? "The scenario is wrong." : `Line ${mistake.line}: ${inWords(mistake)}. The view shows the last valid scenario.`);
       delete document.body.dataset["traceHash"];
       return;
     }
@@ -245,7 +245,7 @@ class Page {
     const { told } = scene;
     if (told.run.outcome === "event_limit")
       return `The run stopped after ${told.run.events.toLocaleString("en")} events, at ${seconds(told.complete_until_ns)}. \`conclave run\` has no such limit.`;
-    if (told.complete_until_ns < told.end_ns) return `The picture ends at ${seconds(told.complete_until_ns)}. The figures are those of the whole run.`;
+    if (told.complete_until_ns < told.end_ns) return `The animation ends at ${seconds(told.complete_until_ns)}. The metrics are those of the whole run.`;
     return "";
   }
 

@@ -59,7 +59,7 @@ export class Why {
       this.open?.box.remove();
       if (!wasOpen) void this.explain(election, item, inTwin);
     }, "why");
-    made.setAttribute("aria-label", `Why was election ${election}${inTwin ? " of the twin" : ""} held?`);
+    made.setAttribute("aria-label", `Why was election ${election}${inTwin ? " of the counterfactual run" : ""} held?`);
     return made;
   }
 
@@ -181,7 +181,7 @@ export class Messages {
       this.width.append(new Option(words, String(length), false, length === 100));
     const label = element("label", "", "Time window: ");
     label.append(this.width);
-    this.cluster.append(new Option("as written"), new Option("the twin"));
+    this.cluster.append(new Option("as written"), new Option("counterfactual"));
     this.clusterLabel.append(this.cluster);
     this.picture.alt = "Space-time diagram: a lane for each server, time from left to right, messages as slanted lines, losses as crosses";
     this.picture.hidden = this.clusterLabel.hidden = true;

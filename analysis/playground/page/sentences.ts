@@ -40,7 +40,7 @@ export function hindrance(scene: Scene, node: number, time: number): string | un
   const state = scene.stateOf(node, time);
   if (!state.serves) return node < members && state.role === Role.leader && state.running && state.paused ? "is frozen" : undefined;
   switch (state.obstacle) {
-    case Obstacle.noMajority: return "has no majority";
+    case Obstacle.noMajority:
     case Obstacle.noQuorum: return "has no quorum";
     case Obstacle.noStore: return `reaches no working ${words.service}`;
     case Obstacle.unhealthy: return "fails its health check";
@@ -56,7 +56,7 @@ function otherLeaders(scene: Scene, time: number): string[] {
   return nodes.flatMap(({ name }, node) => {
     const why = hindrance(scene, node, time);
     const { serves, running, paused } = scene.stateOf(node, time);
-    if (why !== undefined) return [`${name} believes it ${words.leads}, but ${why}.`];
+    if (why !== undefined) return [`${name} still ${words.leads}, but ${why}.`];
     if (serves && (paused || !running)) return [`${name}'s process is ${running ? "frozen" : "down"}, but clients still go to its machine.`];
     return serves && !named.includes(node) ? [`${name} ${words.leads} too.`] : [];
   }).slice(0, NAMES_MAX);

@@ -45,6 +45,6 @@ export function twinList(scene: Scene, twin: Scene, pairs: Pair[], why: Why, go:
     item.append(button, there > 0 ? why.button(there, item, true) : why.button(here, item));
     list.append(item);
   }
-  box.append(element("summary", "", `Elections in the twin: ${summary}`), list);
+  box.append(element("summary", "", `Elections in the counterfactual run: ${summary}`), list);
   return box;
 }

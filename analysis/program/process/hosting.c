@@ -309,13 +309,13 @@ static void tell(const struct hosting *h, const char *reason)
     if (h->new_process_cures)
         fprintf(stderr,
                 "  Two new processes agree, so a global variable of an earlier run is the cause.\n"
-                "  This cures it: --set %s.fresh_process=true\n",
+                "  To fix it: --set %s.fresh_process=true\n",
                 h->program->hello.algorithm.name);
     else if (h->first_answer.at != NULL)
-        fputs("  A new process does not cure it. Look for the real clock, random numbers without "
-              "the\n"
-              "  seed, threads, the order of a hash table, and files.\n",
-              stderr);
+        fputs(
+            "  A new process does not fix it. Look for the real clock, random numbers without the\n"
+            "  seed, threads, the order of a hash table, and files.\n",
+            stderr);
     funlockfile(stderr);
 }
 

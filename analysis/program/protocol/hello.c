@@ -243,7 +243,7 @@ static bool read_drift_bound(struct hello *h, struct json_span value, struct fai
     struct field *f = &h->options[a->option_count++];
     *f = (struct field) FIELD(
         struct program_config, drift_bound, FIELD_DRIFT, NULL,
-        "largest assumed deviation of clock rates; it only decides which promises a run checks",
+        "largest assumed deviation of clock rates; it only decides which invariants a run checks",
         NULL);
     a->drift_bound = drift_bound;
     a->assumptions |= ASSUMES_BOUNDED_DRIFT;
@@ -372,7 +372,7 @@ static bool read_promises(struct hello *h, struct json_span promises, struct jso
         return false;
     const uint32_t need_writes = *set & (PROMISES_OF_LOGS | WRITE_DURABILITY);
     if (need_writes != 0 && of_logs == 0)
-        return failure_set_user(failure, "promised %s, which needs `write` in `events`",
+        return failure_set_user(failure, "declared %s, which needs `write` in `events`",
                                 property_name(need_writes & -need_writes));
     *set |= of_logs;
     return true;

@@ -15,8 +15,8 @@ static bool read_term(struct hosting *h, struct json_span value, struct shown *s
                || (s->view.role < ROLE_CANDIDATE && s->view.leader == NODE_NONE
                    && s->view.voted_for == NODE_NONE)
                || failure_set_user(&h->failure,
-                                   "left out `term`, but its promise %s needs terms; code without "
-                                   "terms can promise one_leader",
+                                   "left out `term`, but its invariant %s needs terms; code "
+                                   "without terms can declare one_leader",
                                    property_name(need_terms & -need_terms));
     return json_span_count(value, INT64_MAX - 1, &s->view.term)
            || reading_refuse(value, "`term`", "a whole number from 0 on", &h->failure);

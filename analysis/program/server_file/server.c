@@ -466,7 +466,7 @@ static bool read_client(struct server *s, struct reader *r, const struct yaml *r
                && read_part(s, r, client, NULL, hello, &s->client);
     if ((hello->algorithm.promises & WRITES_SURVIVE) != 0)
         complain(r, yaml_find(root, promises_key(root), NULL), "see program-clients.md",
-                 "the promise writes_survive needs a `client`");
+                 "the invariant writes_survive needs a `client`");
     return !diagnostics_any(r->diagnostics);
 }
 
@@ -504,8 +504,8 @@ static bool read_tree(struct server *s, struct reader *r, struct hello *hello)
     if (!line_patterns_read_plain(&s->expected_exits, r, yaml_find(root, "expected_exits", NULL)))
         return false;
     if ((hello->algorithm.promises & PROMISES_OF_TERMS) != 0 && !s->patterns.has_terms) {
-        complain(r, yaml_find(root, promises_key(root), NULL), "without terms, promise one_leader",
-                 "these promises need terms, but no pattern `leads` has {term}");
+        complain(r, yaml_find(root, promises_key(root), NULL), "without terms, declare one_leader",
+                 "these invariants need terms, but no pattern `leads` has {term}");
         return false;
     }
     if (!read_part(s, r, root, NULL, hello, &s->members)

@@ -32,14 +32,14 @@ static void print_void_promises(const struct run_record *record, FILE *out)
     const uint32_t broken = broken_all_the_same(&record->result);
     const unsigned count = (unsigned) __builtin_popcount(voided->promises);
     const unsigned assumptions = (unsigned) __builtin_popcount(voided->assumptions);
-    fprintf(out, "\nThis run breaks %s of the algorithm: ",
+    fprintf(out, "\nThis run violates %s of the algorithm: ",
             plural(assumptions, "an assumption", "assumptions"));
     put_names(out, assumption_infos, voided->assumptions);
-    fprintf(out, ". So %s void, and safety_violations leaves %s out: ",
-            plural(count, "a promise is", "some promises are"), plural(count, "it", "them"));
+    fprintf(out, ". So %s not guaranteed, and safety_violations excludes %s: ",
+            plural(count, "a property is", "some properties are"), plural(count, "it", "them"));
     put_names(out, property_infos, voided->promises);
     if (broken != 0) {
-        fputs(". The run did break ", out);
+        fputs(". The run did violate ", out);
         put_names(out, property_infos, broken);
     }
     fputs(".\n", out);

@@ -50,7 +50,7 @@ struct junit summary_junit(const struct run_record *record, const char *command,
     c = shared;
     c.seconds = record->took / (s->expectation_count + 1);
     c.name = "promises of the algorithm";
-    c.failure = broken > 0 ? "a promise was broken" : NULL;
+    c.failure = broken > 0 ? "an invariant was violated" : NULL;
     c.detail = builder_format(arena, "value: %u", broken);
     junit_add(&tests, c);
     for (uint32_t i = 0; i < s->expectation_count; i++) {

@@ -39,7 +39,7 @@ const char *summary_undecided_text(const struct run_record *record, uint32_t exp
     if (result_never_led(&record->result))
         return "the cluster never had a usable leader";
     if (name != NULL && result_missed_timed_fault(&record->result))
-        return "there was nothing to measure, and a fault missed";
+        return "there was nothing to measure, and a fault had no target or no effect";
     if (name != NULL && !record->result.metrics[metric_find(name, strlen(name))].unbounded)
         return "the cluster had no usable leader for some time, but no election shows this time; "
                "see downtime";
@@ -270,7 +270,7 @@ static void print_violations(const struct run_record *record, struct palette p, 
         if (!v->promised)
             continue;
         if (!titled)
-            fputs("\nViolations: broken promises of the algorithm\n", out);
+            fputs("\nViolations of invariants and liveness properties\n", out);
         titled = true;
         const bool knows_term = v->property != WRITES_SURVIVE || v->term > 0;
         const struct phrase term

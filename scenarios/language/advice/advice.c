@@ -467,10 +467,10 @@ static void look_at_old_names(struct look *l)
       "a setting of the system has two units, and its number names neither")                       \
     X(half_rules, look_at_rules, CLUSTER,                                                          \
       "one option follows etcd, but the others follow the Raft paper")                             \
-    X(vendor, look_at_vendor, CLUSTER, "the makers of the system advise against this setting")     \
+    X(vendor, look_at_vendor, CLUSTER, "the system's documentation advises against this setting")  \
     X(trial, look_at_trial, CLUSTER,                                                               \
-      "the makers of the system advise nothing against these settings, but in short runs of the "  \
-      "scenario, healthy leaders lost leadership")                                                 \
+      "the system's documentation does not advise against these settings, but in short runs of "   \
+      "the scenario, healthy leaders lost leadership")                                             \
     X(old_names, look_at_old_names, FILE,                                                          \
       "a key still has the name that it had in an earlier version")                                \
     X(idle_weights, look_at_weights, CLUSTER,                                                      \

@@ -87,9 +87,9 @@ static bool may_happen(const struct scenario *s, enum fault_effect effect)
 static const char *idle_item(const struct scenario *s, const struct selector_item *item)
 {
     if (item->kind == SELECTOR_SPARE && s->spares == 0 && !may_happen(s, FAULT_REMOVES))
-        return "hits nobody: the cluster has no `spares`";
+        return "has no target: the cluster has no `spares`";
     if (item->kind == SELECTOR_LEARNER && !may_happen(s, FAULT_ADDS))
-        return "hits nobody: no fault adds a learner";
+        return "has no target: no fault adds a learner";
     return NULL;
 }
 
@@ -141,7 +141,7 @@ static const char *idle_by_nodes(const struct scenario *s, const struct fault_sp
         return "has no effect: it names the next leader, so write `follower` or a node";
     if (effects == FAULT_CRASHES && is_only(&a->target, SELECTOR_CRASHED)
         && s->transport != TRANSPORT_TCP && !s->algorithm->machine_keeps_office)
-        return "hits nobody: `crashed` selects nodes that are down already";
+        return "has no target: `crashed` selects nodes that are down already";
     return NULL;
 }
 

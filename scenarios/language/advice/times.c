@@ -368,12 +368,12 @@ static void tell_advice(void *context, const struct yaml *at, const char *say, b
             v->look->setting = v->translation->settings[i].name;
     if (about_times && l->list->trial != NULL)
         write_trial(trial, l);
-    tell(v->look, at, "the makers of %s advise: %s%s%s%s%s", v->translation->system->name, say,
-         about_trip ? "; here, the longest one takes " : "", about_trip ? taken : "",
+    tell(v->look, at, "the documentation of %s advises: %s%s%s%s%s", v->translation->system->name,
+         say, about_trip ? "; here, the longest one takes " : "", about_trip ? taken : "",
          *trial == '\0'                  ? ""
          : shows_harm(l->list->trial)    ? ". The simulation agrees: "
          : l->list->trial->disturbed > 0 ? ". The simulation cannot tell: "
-                                         : ". The simulation sees no harm: ",
+                                         : ". The simulation shows no problem: ",
          trial);
 }
 

@@ -208,7 +208,7 @@ static void require_option(struct reader *r, const struct yaml *word)
         if (switch_of(a, a->options[i].name) != NULL)
             names_add(&names, a->options[i].name);
     complain(r, word, did_you_mean(r, word->text, word->length, &names),
-             "expected a promise, `store`, `majority`, `nobody`, `liveness`, or an option that "
+             "expected an invariant, `store`, `majority`, `nobody`, `liveness`, or an option that "
              "`true` turns on, not `%.80s`",
              word->text);
 }
@@ -220,7 +220,7 @@ static void require_liveness(struct reader *r, const struct yaml *word)
     const struct scenario *s = r->scenario;
     const struct algorithm *a = s->algorithm;
     if (a->promises_with != NULL && (a->promises_with(s->config, s->nodes) & EVENTUAL_LEADER) == 0)
-        complain_unfit(r, word, NULL, "with these options, `%s` does not promise eventual_leader",
+        complain_unfit(r, word, NULL, "with these options, `%s` does not guarantee eventual_leader",
                        a->name);
 }
 
@@ -236,7 +236,7 @@ static void require(struct reader *r, const struct yaml *word)
         const uint32_t promises
             = a->promises_with != NULL ? a->promises_with(s->config, s->nodes) : a->promises;
         if ((properties_promised(promises) & p->bit) == 0)
-            complain_unfit(r, word, NULL, "`%s` does not promise %s", a->name, p->name);
+            complain_unfit(r, word, NULL, "`%s` does not declare %s", a->name, p->name);
     } else if (strcmp(word->text, "store") == 0) {
         if (need != NEEDS_STORE)
             complain_unfit(r, word, NULL, "the leader of `%s` needs no store", a->name);
@@ -259,7 +259,7 @@ void read_requires(struct reader *r, const struct yaml *value, void *base)
     if (!need_kind(r, value, YAML_LIST, "a list like [vote_once, pre_vote]"))
         return;
     for (uint32_t i = 0; i < value->count; i++)
-        if (need_scalar(r, value->entries[i].value, "a promise, a need, or an option")
+        if (need_scalar(r, value->entries[i].value, "an invariant, a need, or an option")
             && r->nodes_known && r->services_known)
             require(r, value->entries[i].value);
 }

@@ -281,8 +281,8 @@ static const struct key step_array[] = {
     READ("write", read_nothing, "", "nodes", SELECTOR_SCHEMA,
          "gives one write to this node, which must act as leader; it does not wait for the commit"),
     READ("end", read_nothing, "", "name, list of names, or all", SELECTOR_SCHEMA,
-         "ends the faults of earlier steps: cuts heal, held messages arrive, and crashed nodes "
-         "start"),
+         "ends the faults of earlier steps: partitions heal, held messages arrive, and crashed "
+         "nodes start"),
 };
 const struct key_map step_keys = KEYS(step_array);
 
@@ -292,7 +292,7 @@ static const struct key hiccup_array[] = {
          "the processes that freeze; `all`: every machine that has a member"),
     READ("disk_stall", read_nothing, "", "nodes", SELECTOR_SCHEMA,
          "the nodes whose disks finish no write"),
-    READ("isolate", read_nothing, "", "nodes", SELECTOR_SCHEMA, "the nodes that are cut off"),
+    READ("isolate", read_nothing, "", "nodes", SELECTOR_SCHEMA, "the isolated nodes"),
     READ("direction", read_nothing, "", "both | in | out", TEXT_SCHEMA,
          "as for the fault `isolate`"),
     READ("every", read_nothing, "", "duration or distribution", TIME_SCHEMA,
@@ -313,8 +313,8 @@ const struct key_map hiccup_entry_keys = KEYS(hiccup_array);
 #define MISTAKE_KIND_WORD(id, key, about, check) " | " key
 static const struct key mistake_array[] = {
     READ("kind", read_mistake_kind, NULL, &MISTAKE_KINDS(MISTAKE_KIND_WORD)[sizeof " | " - 1],
-         TEXT_SCHEMA, "what the mistake is about"),
-    READ("says", read_mistake_says, NULL, "text", TEXT_SCHEMA, "the mistake in words"),
+         TEXT_SCHEMA, "the kind of misconfiguration"),
+    READ("says", read_mistake_says, NULL, "text", TEXT_SCHEMA, "the misconfiguration, as text"),
     READ("check", read_mistake_check, "", "text", TEXT_SCHEMA,
          "what to check; default: the usual sentence of the kind"),
     READ("members", read_mistake_members, "", "list of names", LIST_SCHEMA,
@@ -327,7 +327,7 @@ const struct key_map mistake_keys = KEYS(mistake_array);
 #define POSSIBLE_FAULT_WORD(id, key, words) " " key
 static const struct key observed_array[] = {
     READ("changes", read_observed_changes, "", "count", COUNT_SCHEMA,
-         "number of changes of leader in the logs"),
+         "number of leader changes in the logs"),
     OBSERVED(no_leader, FIELD_DURATION, "duration", TIME_SCHEMA,
              "the logs show at least so much time without a leader"),
     OBSERVED(two_leaders, FIELD_DURATION, "duration", TIME_SCHEMA,
@@ -350,10 +350,9 @@ static const struct key observed_array[] = {
     READ("question", read_question, "", "text", TEXT_SCHEMA,
          "open questions about whether the real cluster can form and fail over. `review` asks them "
          "first"),
-    LIST_OF(
-        "mistakes", read_mistakes, mistake_keys, "list of mistakes",
-        "mistakes in the real cluster's set-up, such as a wrong certificate. While the list has "
-        "one, `tune` and `review` begin with it, and advise no timeouts"),
+    LIST_OF("mistakes", read_mistakes, mistake_keys, "list of misconfigurations",
+            "misconfigurations of the real cluster, such as a wrong certificate. While the list "
+            "has one, `tune` and `review` begin with it, and advise no timeouts"),
 };
 static const struct key_map observed_keys = KEYS(observed_array);
 
@@ -385,13 +384,13 @@ static const struct key scenario_array[] = {
         "instead of `algorithm`: a system with its own rules, defaults and names of settings, such "
         "as `etcd: {election-timeout: 1000}`. `conclave list systems` shows all systems"),
     READ("requires", read_requires, "", "list of words", LIST_SCHEMA,
-         "what any algorithm needs for this scenario: promises such as `vote_once`; what a leader "
-         "must reach: `majority`, `store` or `nobody`; `liveness`, which some options give up; or "
-         "options such as `pre_vote`, which Conclave then turns on. A suite skips the scenario for "
-         "an algorithm that lacks one"),
+         "what any algorithm needs for this scenario: invariants such as `vote_once`; what a "
+         "leader must reach: `majority`, `store` or `nobody`; `liveness`, which some options give "
+         "up; or options such as `pre_vote`, which Conclave then turns on. A suite skips the "
+         "scenario for an algorithm that lacks one"),
     CHOICE_IN(campaigns, "campaigns", campaigns_words, "automatic",
               "manual: no member begins an election when it starts or when a timeout passes; the "
-              "fault `campaign` makes it. Promises of liveness are not checked then"),
+              "fault `campaign` makes it. Liveness properties are not checked then"),
     INSIDE("cluster", cluster_keys, 0, "the nodes"),
     INSIDE("network", network_keys, (uint32_t) offsetof(struct scenario, network),
            "latency, loss and duplication of messages"),
@@ -399,8 +398,8 @@ static const struct key scenario_array[] = {
     INSIDE("disk", disk_keys, 0, "disks of the nodes"),
     INSIDE("workload", workload_keys, 0, "work that needs a leader"),
     IN(leader_change_cost, "leader_change_cost", FIELD_DURATION, "1s",
-       "what one change of leader costs beyond the outage: clients reconnect, and caches are cold. "
-       "The metric lost_time adds this price for each change. A `system` has its own default: see "
+       "what one leader change costs beyond the outage: clients reconnect, and caches are cold. "
+       "The metric lost_time adds this cost for each change. A `system` has its own default: see "
        "`conclave describe SYSTEM`"),
     READ("faults", read_faults, "", "list of faults", LIST_SCHEMA,
          "faults with their times and targets"),

@@ -100,12 +100,13 @@ void read_assumed_faults(struct reader *r, const struct yaml *value, void *base)
 void read_mistakes(struct reader *r, const struct yaml *value, void *base)
 {
     (void) base;
-    if (!need_kind(r, value, YAML_LIST, "a list of mistakes"))
+    if (!need_kind(r, value, YAML_LIST, "a list of misconfigurations"))
         return;
     struct mistake *list = arena_array(r->arena, value->count, sizeof *list);
     for (uint32_t i = 0; list != NULL && i < value->count; i++) {
         const struct yaml *entry = value->entries[i].value;
-        if (need_kind(r, entry, YAML_MAP, "a mistake like {kind: disk, says: n1's disk is full}"))
+        if (need_kind(r, entry, YAML_MAP,
+                      "a misconfiguration like {kind: disk, says: n1's disk is full}"))
             read_map(r, entry, &mistake_keys, &list[i], NULL);
     }
     if (list != NULL)
@@ -116,7 +117,7 @@ void read_mistake_kind(struct reader *r, const struct yaml *value, void *base)
 {
     struct mistake *m = base;
     struct names names = {0};
-    if (!need_scalar(r, value, "a kind of mistake"))
+    if (!need_scalar(r, value, "a kind of misconfiguration"))
         return;
     for (m->kind = 0; m->kind < MISTAKE_KIND_COUNT; m->kind++) {
         if (strcmp(value->text, mistake_kinds[m->kind].key) == 0)
@@ -124,7 +125,7 @@ void read_mistake_kind(struct reader *r, const struct yaml *value, void *base)
         names_add(&names, mistake_kinds[m->kind].key);
     }
     complain(r, value, did_you_mean(r, value->text, value->length, &names),
-             "unknown kind of mistake `%.80s`", value->text);
+             "unknown kind of misconfiguration `%.80s`", value->text);
 }
 
 void read_mistake_says(struct reader *r, const struct yaml *value, void *base)

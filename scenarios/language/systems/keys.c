@@ -36,7 +36,8 @@ static const struct system_key fit_keys[] = {
      "conditions under which a member accepts only connections from its own machine. They count "
      "like `not_loopback`",
      NULL},
-    {"kind", SHAPE_TEXT, "the kind of mistake, such as `auth`, `identity` or `membership`", NULL},
+    {"kind", SHAPE_TEXT, "the kind of misconfiguration, such as `auth`, `identity` or `membership`",
+     NULL},
     {"say", SHAPE_TEXT, "what messages call the setting. Without it, its name", NULL},
     {"if_new", SHAPE_TEXT,
      "`true`: the setting counts only at the first start, or the files can belong to two "
@@ -48,7 +49,7 @@ static const struct system_key fit_keys[] = {
      NULL},
     {"default", SHAPE_VALUES,
      "conditions, each with the value of a member that sets none. Without `whole_if`, such a "
-     "value leads to a question instead of a mistake",
+     "value leads to a question instead of a reported misconfiguration",
      NULL},
     {"as_address", SHAPE_TEXT,
      "`true`: compares only the host and the port. Different names of hosts lead to a question",
@@ -283,17 +284,17 @@ static const struct system_key timeout_keys[] = {
 
 static const struct system_key remedy_keys[] = {
     {"set", SHAPE_CHANGES,
-     "settings of the system, or keys of a scenario such as `cluster.priorities`. A remedy that "
-     "sets `cluster.nodes` is only a note",
+     "settings of the system, or keys of a scenario such as `cluster.priorities`. A fix that sets "
+     "`cluster.nodes` is only a note",
      NULL},
     {"version", SHAPE_TEXT, "a newer version to upgrade to", NULL},
     {"layout", SHAPE_TEXT, "`third_site`: moves one voter out of the larger of two regions", NULL},
-    {"for", SHAPE_TEXTS, "the harms that it can remove (`conclave describe harms`)", NULL},
+    {"for", SHAPE_TEXTS, "the problems that it can fix (`conclave describe harms`)", NULL},
     {"if", SHAPE_TEXT,
-     "a comparison that must hold. Formulas in a remedy also know the numbers of `members`, "
+     "a comparison that must hold. Formulas in a fix also know the numbers of `members`, "
      "`services` and `regions`",
      NULL},
-    {"say", SHAPE_TEXT, "the name of the remedy, if its settings do not explain it", NULL},
+    {"say", SHAPE_TEXT, "the name of the fix, if its settings do not explain it", NULL},
     {"cost", SHAPE_TEXT, "a clause about the drawback that a simulation cannot see", NULL},
     {"paste", SHAPE_TEXT,
      "the lines that make the change, unless `change` fits; a brace before a space is no formula",
@@ -402,7 +403,7 @@ static const struct system_key recovery_keys[] = {
      NULL},
     {"depends_on", SHAPE_KEYS, "names of the `recovery_settings` on which the steps depend",
      dependency_keys},
-    {"source", SHAPE_TEXT, "where the makers say so", NULL},
+    {"source", SHAPE_TEXT, "where the system's documentation says so", NULL},
     {0},
 };
 
@@ -422,7 +423,7 @@ static const struct system_key metrics_keys[] = {
      "an expression for the number of further members that can fail, if the system reports it. "
      "$quorum is the size of a majority",
      NULL},
-    {"changes", SHAPE_TEXT, "an expression for the number of changes of leader in the time $window",
+    {"changes", SHAPE_TEXT, "an expression for the number of leader changes in the time $window",
      NULL},
     {"setup", SHAPE_TEXT, "sentences on how to turn the metrics on", NULL},
     {0},
@@ -444,7 +445,7 @@ const struct system_key system_file_keys[] = {
     {"algorithm", SHAPE_TEXT, "its algorithm in Conclave", NULL},
     {"terms", SHAPE_TERMS,
      "the system's own words for `leader`, `follower` and `term`: {leader: primary}. Texts and "
-     "pictures about its runs use them",
+     "plots about its runs use them",
      NULL},
     {"settings", SHAPE_SETTINGS, "the system's settings, by their names", setting_keys},
     {"options", SHAPE_VALUES, "the options of the algorithm. {…} is a formula", NULL},
@@ -459,12 +460,12 @@ const struct system_key system_file_keys[] = {
      "limits of the model",
      NULL},
     {"advice", SHAPE_RULES,
-     "the makers' advice. An entry is a text, or has the text in `say`. `check` warns if the "
-     "comparison in `if` is true, and short runs show whether the simulation agrees. Use "
-     "`differs` in place of `if` for advice that the default does not follow either; only `tune` "
-     "mentions it. Besides settings, a comparison can use the algorithm's options that are "
-     "whole numbers, `servers` (their number) and `round-trip` (the longest one between two "
-     "servers)",
+     "the recommendations of the system's documentation. An entry is a text, or has the text in "
+     "`say`. `check` warns if the comparison in `if` is true, and short runs show whether the "
+     "simulation agrees. Use `differs` in place of `if` for advice that the default does not "
+     "follow either; only `tune` mentions it. Besides settings, a comparison can use the "
+     "algorithm's options that are whole numbers, `servers` (their number) and `round-trip` (the "
+     "longest one between two servers)",
      NULL},
     {"acknowledged_by", SHAPE_VALUE,
      "who must have a write before the system acknowledges it by default: `leader` or "
@@ -486,7 +487,7 @@ const struct system_key system_file_keys[] = {
      "key, writes",
      NULL},
     {"leader_change_cost", SHAPE_KEYS,
-     "what a change of leader costs beyond the outage. It is an assumption, not a measurement. "
+     "what a leader change costs beyond the outage. It is an assumption, not a measurement. "
      "Without this key, 1 s",
      cost_keys},
     {"tunable", SHAPE_TEXTS,
@@ -501,15 +502,15 @@ const struct system_key system_file_keys[] = {
      NULL},
     {"shortest_timeout", SHAPE_KEYS,
      "where the range of sensible timeouts begins: the shortest value that vendors ship or the "
-     "makers recommend. It applies to the longest setting in the first entry of `tunable`. "
+     "documentation recommends. It applies to the longest setting in the first entry of `tunable`. "
      "Without this key, half the default",
      timeout_keys},
     {"longest_timeout", SHAPE_KEYS,
      "where that range ends: the longest such value. The range must contain the default of every "
      "version. Without this key, seven times the default",
      timeout_keys},
-    {"remedies", SHAPE_ENTRIES, "what the makers recommend against a harm, the best first",
-     remedy_keys},
+    {"remedies", SHAPE_ENTRIES,
+     "the fixes that the system's documentation recommends, the best first", remedy_keys},
     {"change", SHAPE_KEYS, "how people change settings. `tune` prints the lines to paste",
      change_keys},
     {"recovery", SHAPE_ENTRIES, "failures that do not heal without a person. `review` shows them",

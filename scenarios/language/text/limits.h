@@ -74,8 +74,7 @@
     X(LOG_EVENTS, "log events", 1000000, "logs can have at most", "events about elections")        \
     X(LOG_NAMES, "log names", LOG_NAMES_MAX, "logs can have at most", "names and addresses")       \
     X(LOG_JUMPS, "log jumps", LOG_NAMES_MAX, "the time in logs can jump back at most", "times")    \
-    X(LOG_FAULTS, "log scenario", 1000, "a scenario from logs can have at most",                   \
-      "changes of leader")                                                                         \
+    X(LOG_FAULTS, "log scenario", 1000, "a scenario from logs can have at most", "leader changes") \
     X(ALGORITHMS, "plug-ins", PLUGIN_ALGORITHMS_MAX, "plug-ins can add at most", "algorithms")     \
     X(MESSAGE_SIZE, "message size", MESSAGE_BODY_MAX, "a message of a plug-in can have at most",   \
       "bytes")
