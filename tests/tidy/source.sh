@@ -197,4 +197,6 @@ report "no folder of the layout" < <(
     find analysis -mindepth 1 -maxdepth 1 -type d -printf '%f\n' | grep -vxFf <(tr ' ' '\n' <<<"jobs manual ${layers[*]}") \
         | sed 's|^|analysis/|' || true)
 
+bash tests/tidy/terms.sh . || failed=1
+
 exit $failed
