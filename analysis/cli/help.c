@@ -87,6 +87,7 @@ static void print_overview(void)
           "Options:            conclave help COMMAND\n\n",
           out);
     text_print(SCENARIO_PLACES, 0, 80);
+    text_line("NO_COLOR=1 turns off the colours in a terminal.");
     fputc('\n', out);
     print_exit_statuses(out);
 }
