@@ -59,7 +59,8 @@ void fuzz_tell_plan(const struct search *s)
                 t->is_measured ? "the measured failover" : "the election timeout",
                 phrase_time(t->timeout).text);
     if (t->size_count == 1 && !t->keeps_cluster && t->kind >= TARGET_SERVER)
-        text_line("Larger clusters are left out: three of five nodes did not elect a leader.");
+        text_line("Larger clusters are left out, because a trial with five nodes failed; the file "
+                  "seems to list three members. Errors of that trial are no bugs.");
     if (t->bootstraps)
         text_line("One node leads even if it is isolated from the start, so it seems to bootstrap "
                   "the cluster. `elected_without_quorum` and `stuck_without_leader` are off.");
