@@ -66,6 +66,9 @@ case ${1:-} in
         need "etcd-server:etcd" "python3-pysyncobj:PySyncObj" "redis-server:Redis" "redis-sentinel:Redis" "zookeeper:ZooKeeper"
         examples=(bully etcd syncobj sentinel redis-cluster zookeeper)
         bash tests/native/examples.sh "$conclave" "${examples[@]}"
+        for name in consul kubernetes mongodb patroni; do # each is skipped if it is not installed
+            SEEDS=20 bash tests/native/examples.sh "$conclave" $name || [ $? = 77 ]
+        done
         bash tests/bench/native.sh "$conclave" "${examples[@]}"
         logs_are_true "$PWD/analysis/program/servers/sentinel.yaml" 20
         logs_are_true "$PWD/analysis/program/servers/zookeeper.yaml" 10

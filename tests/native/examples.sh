@@ -12,6 +12,10 @@ declare -A plans=(
     [sentinel]='13s 21s --set real_sentinel.down_after=1s --set real_sentinel.failover_timeout=1s'
     [redis-cluster]='10s 15s --set real_redis_cluster.node_timeout=1s'
     [zookeeper]='1s 3s --set real_zookeeper.tick_time=100ms'
+    [consul]='5s 10s --set real_consul.raft_multiplier=1'
+    [kubernetes]='8s 16s --set real_kubernetes.lease_duration=4s --set real_kubernetes.renew_deadline=3s --set real_kubernetes.retry_period=1s'
+    [mongodb]='6s 12s --set real_mongodb.election_timeout=2s'
+    [patroni]='15s 40s --set real_patroni.ttl=20 --set real_patroni.loop_wait=2 --set real_patroni.retry_timeout=5'
 )
 
 # Conclave runs the first seed twice, so one seed checks determinism, too.
