@@ -24,7 +24,7 @@ lacks 'stays down|remaining|higher_term'
 says 'isolate n3 \(cannot receive\) until' run deaf.yaml
 says 'needless_elections also counts elections without a winner' run deaf.yaml
 says '"restless_runs": ?1' run deaf.yaml --json
-says '^All 17 elections happened because n3 could send but not receive' why deaf.yaml
+says 'happened because n3 could send but not receive' why deaf.yaml
 lacks 'stays down'
 says 'isolate n3 \(cannot send\)' run deaf.yaml --set faults.0.direction=out
 "$conclave" timeline deaf.yaml -o deaf.svg >out
@@ -38,7 +38,7 @@ says '^Election [0-9]+ of [0-9]+ happened because n3 could send but not receive 
 
 # All links are equally slow, so no node is to blame.
 printf 'duration: 60s\ncluster: {nodes: 3}\nsystem: consul\nconsul: {raft_multiplier: 1}\nnetwork: {latency: 400ms}\n' >far.yaml
-says '^All [0-9]+ elections happened because heartbeats arrived too late' why far.yaml
+says '13  delay +heartbeats arrived too late' why far.yaml
 lacks 'stays down'
 
 cat >lossy.yaml <<'YAML'

@@ -268,7 +268,7 @@ test("a twin shows the same run with other settings: the elections that change, 
 
   const { elections } = JSON.parse(shell("conclave run quickstart --set raft.election_timeout=1s..2s --set raft.pre_vote=true --json"));
   const { number, winner, decided_ns } = elections.findLast((one) => one.winner !== null);
-  await page.getByRole("button", { name: `Why was election ${number} of the twin held?` }).click();
+  await page.getByRole("button", { name: `Why was election ${number} of the counterfactual run held?` }).click();
   await page.locator(".causes", { hasText: `${winner}` }).waitFor();
   await page.getByRole("button", { name: "Show its messages" }).click();
   await page.locator("#messages img[src^=blob]").waitFor();
