@@ -1,7 +1,7 @@
 # This code runs inside foreign programs and switches their stacks. So it has no sanitizers, no counters, and no checks
 # that depend on the thread.
 foreach(flags CMAKE_C_FLAGS CMAKE_EXE_LINKER_FLAGS CMAKE_MODULE_LINKER_FLAGS)
-  string(REGEX REPLACE "(-f(no-)?sanitize|--coverage|-fprofile|-fcoverage)[^ ]*" "" ${flags} "${${flags}}")
+  string(REGEX REPLACE "(-f(no-)?sanitize|-no-pie|--coverage|-fprofile|-fcoverage)[^ ]*" "" ${flags} "${${flags}}")
 endforeach()
 set(CMAKE_C_EXTENSIONS ON)
 set(CMAKE_POSITION_INDEPENDENT_CODE ON)
@@ -33,6 +33,7 @@ target_link_options(conclave_native PRIVATE LINKER:-z,initfirst)
 set_target_properties(conclave_native PROPERTIES PREFIX "" OUTPUT_NAME conclave-native)
 
 add_executable(conclave_launch launch/main.c launch/command.c launch/confine.c $<TARGET_OBJECTS:conclave_kernel>)
+target_link_options(conclave_launch PRIVATE -pie) # leaves the usual addresses free for a static program
 set_target_properties(conclave_launch PROPERTIES OUTPUT_NAME conclave-launch)
 
 if(CONCLAVE_INSTALL)
