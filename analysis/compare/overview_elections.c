@@ -17,7 +17,8 @@ static const struct {
 
 bool overview_mixes_elections(const struct overview *o)
 {
-    for (const struct overview_row *row = o->rows; row < o->rows + o->count; row++) {
+    for (size_t i = 0; i < o->count; i++) {
+        const struct overview_row *row = &o->rows[i];
         unsigned present = 0;
         for (unsigned cause = 0; cause < WON_CAUSE_COUNT; cause++)
             present += row->elections[cause].count > 0;

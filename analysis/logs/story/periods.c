@@ -214,7 +214,8 @@ static bool early_end(const struct story *s)
     const struct leadership *c = s->ending;
     const bool is_stuck = c->shortage != NULL || s->last->refusal != NULL;
     const bool is_logged = c->rule != RULE_NONE && c->decisive == c->loss && !c->inferred;
-    const bool is_recent = c->cause != LOG_CAUSE_STOP && c->at - c->noticed < story_long_time(s);
+    const bool is_old = c->noticed != TIME_NONE && c->at - c->noticed >= story_long_time(s);
+    const bool is_recent = c->cause != LOG_CAUSE_STOP && !is_old;
     return is_logged && !is_stuck && (is_recent || c->cause == LOG_CAUSE_TAKEOVER);
 }
 
