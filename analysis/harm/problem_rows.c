@@ -37,7 +37,9 @@ static void say_runs(const struct row_writer *w, uint64_t runs)
 /* " (seed 7)", unless there is only one run. */
 static struct phrase seed_of(const struct row_writer *w, uint64_t seed)
 {
-    return is_single(w) ? (struct phrase){""} : phrase_format(" (seed %" PRIu64 ")", seed);
+    if (is_single(w))
+        return (struct phrase){""};
+    return phrase_format(" (seed %" PRIu64 ")", seed);
 }
 
 /* A count of one run, or the mean of many. */

@@ -18,7 +18,9 @@ static const struct metric_value *metric(const struct run_result *r, const char 
 
 struct incidence incidence_of(uint64_t count, double worst, uint64_t seed)
 {
-    return count == 0 ? (struct incidence){0} : (struct incidence){1, count, worst, seed};
+    if (count == 0)
+        return (struct incidence){0};
+    return (struct incidence){1, count, worst, seed};
 }
 
 static struct incidence counted(double count, uint64_t seed)

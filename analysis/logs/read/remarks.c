@@ -37,10 +37,12 @@ static void copy_name(char into[REMARK_NAME_MAX], struct span name)
 static bool has(struct patterns *p, enum line_kind kind, struct span text, struct span *parts)
 {
     struct span unused[PART_COUNT];
-    for (unsigned i = 0; i < p->count; i++)
-        if (p->list[i].kind == kind
-            && patterns_match(p, i, text, &(size_t){0}, parts != NULL ? parts : unused))
+    struct span *into = parts != NULL ? parts : unused;
+    for (unsigned i = 0; i < p->count; i++) {
+        size_t at = 0;
+        if (p->list[i].kind == kind && patterns_match(p, i, text, &at, into))
             return true;
+    }
     return false;
 }
 

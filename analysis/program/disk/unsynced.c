@@ -126,7 +126,8 @@ static bool take_change(struct unsynced *u, const struct file_change *c, const c
 
 static void forget_clean_in(struct unsynced_file **link, sim_ns now)
 {
-    for (struct unsynced_file *f; (f = *link) != NULL;) {
+    while (*link != NULL) {
+        struct unsynced_file *f = *link;
         write_back_if_due(f, now);
         if (f->last != NULL || f->is_mapped || f->was_emptied) {
             link = &f->next;
