@@ -147,8 +147,8 @@ function(conclave_label label)
   endforeach()
 endfunction()
 
-# ci: the tests of packages, of our own tools, and of planted mistakes. CI runs them, and so does `./bootstrap test --all`.
-conclave_label(ci native_tutorial package install subfolder without_page plugin foreign_example released mutants_apply real_clusters
+# ci: the tests of packages, of our own tools, of planted bugs, and the longest ones of real programs. CI runs them, and so does `./bootstrap test --all`.
+conclave_label(ci native_tutorial native_outlives package install subfolder without_page plugin foreign_example released mutants_apply real_clusters
   planted conformance)
 # advice: CI runs all their cases, and only once.
 set(advice findings last_runs logs_evidence review survive troubles tune tune_advice transcripts)
