@@ -31,6 +31,9 @@ says '| cannot be run as root' 'such as `user: postgres`' '- the path /sys/class
 ends_with 1 sweep "${trial[@]}" --seeds 1..2 --db starts.db && says 'A program did not start in 2 of 2 runs' && omits max-events
 [ "$(sqlite3 starts.db 'SELECT DISTINCT outcome FROM run; SELECT count(*) FROM violation' | paste -sd' ')" = 'not_started 0' ] \
     || fail 'the database has another outcome, or a violation'
+for command in survive review; do
+    ends_with 2 $command "${trial[@]}" && says 'A program did not start' '| cannot be run as root' && omits budget
+done
 runs_script <<<'echo java.lang.Error; for i in $(seq 9); do printf "\tat a.Frame\n"; done; exit 1'
 ends_with 1 run "${trial[@]}" && says '| java.lang.Error' && omits a.Frame
 serves 'sleep 99' 'client: {command: "false"}'

@@ -1,8 +1,11 @@
 #include "analysis/advice/testbed/budget.h"
 
 #include <math.h>
+#include <string.h>
 
+#include "analysis/base/builder.h"
 #include "analysis/base/origins.h"
+#include "analysis/base/server_notes.h"
 
 #define DAYS_MAX 100.0
 #define PROGRAM_SLOWNESS 30 /* minimum cost of an event in another process, in ordinary events */
@@ -84,10 +87,34 @@ bool budget_spend(struct budget *budget, uint64_t events, struct failure *failur
     return !budget_is_spent(budget) || fail(failure);
 }
 
+/* A larger budget does not help a run that a program has ended. */
+static bool check_programs(const struct run_record *record, struct failure *failure)
+{
+    const enum world_status status = record->result.status;
+    if (status != WORLD_PROGRAM_TIMEOUT && status != WORLD_UNSUPPORTED
+        && status != WORLD_NOT_STARTED)
+        return true;
+    struct arena arena = {0};
+    struct builder b;
+    (void) server_notes_write(builder_open(&b, &arena), record->server_notes);
+    const char *notes = builder_close(&b);
+    const int length = (int) strlen(notes); /* the last newline moves to the front */
+    (status == WORLD_UNSUPPORTED ? failure_set : failure_set_user)(
+        failure, "no advice is possible, because a run ended early: %s%s%.*s",
+        world_status_names[status], length > 0 ? "\n" : "", length - 1, notes);
+    arena_free(&arena);
+    return false;
+}
+
+static bool spend_run(struct budget *budget, const struct run_record *record,
+                      struct failure *failure)
+{
+    return check_programs(record, failure) && budget_spend(budget, cost_of(record), failure);
+}
+
 bool budget_charge(struct budget *budget, const struct run_record *record, struct failure *failure)
 {
-    return budget_spend(budget, cost_of(record), failure)
-           && (run_record_is_complete(record) || fail(failure));
+    return spend_run(budget, record, failure) && (run_record_is_complete(record) || fail(failure));
 }
 
 struct account {
@@ -101,7 +128,7 @@ struct account {
 static bool charge_and_visit(void *context, const struct run_record *record)
 {
     const struct account *p = context;
-    const bool charged = p->takes_parts ? budget_spend(p->budget, cost_of(record), p->failure)
+    const bool charged = p->takes_parts ? spend_run(p->budget, record, p->failure)
                                         : budget_charge(p->budget, record, p->failure);
     return charged && p->visit(p->context, record);
 }

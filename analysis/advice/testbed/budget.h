@@ -54,7 +54,8 @@ uint64_t budget_memory_max(const struct scenario *scenario);
 
 /* These functions return false if *failure says why. */
 
-/* Charges a finished run. Fails if a limit has ended the run, or if nothing is left. */
+/* Charges a finished run. Fails if a limit has ended the run, or if nothing is left. A run that a
+ * program has ended, such as a server that did not start, is an error and not over budget. */
 bool budget_charge(struct budget *budget, const struct run_record *record, struct failure *failure);
 /* Charges this many events. Fails if nothing is left. */
 bool budget_spend(struct budget *budget, uint64_t events, struct failure *failure);
