@@ -11,7 +11,7 @@ ends_with 2 run wrong.yaml --program true --program-timeout 0s && says 'a durati
 ends_with 2 run wrong.yaml --program "echo '{$name}'" && says 'end the command with `>&3`'
 begins '{"protocol": 2, "new": 1}' '`2` as `protocol`'
 begins '{"protocol": 1, "name": "raft", "promises": []}' 'there already is an algorithm `raft`'
-begins '{"protocol": 1, "name": "wrong"}' 'left out `promises`'
+begins '{"protocol": 1, "name": "wrong"}' 'left out `invariants`'
 begins "{$name, \"promises\": [\"vote_onse\"]}" 'did you mean `vote_once`?'
 begins "{$name, \"promises\": [\"eventual_leader\"]}" 'left out `patience`'
 begins "{$name, \"events\": [\"sync\"]}" 'did you mean `synced`?'

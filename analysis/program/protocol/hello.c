@@ -363,11 +363,11 @@ static bool read_promises(struct hello *h, struct json_span promises, struct jso
     const uint32_t of_logs = h->asks[ASKS_WRITE] ? PROMISES_OF_LOGS : 0;
     const uint32_t possible
         = PROMISES | (h->is_server ? WRITES_SURVIVE : PROMISES_OF_LOGS | WRITE_DURABILITY);
-    const bool has_alias = !json_span_is_null(invariants);
+    const bool has_alias = !json_span_is_null(promises);
     uint32_t *set = &h->algorithm.promises;
-    if (has_alias && !json_span_is_null(promises))
+    if (has_alias && !json_span_is_null(invariants))
         return failure_set_user(failure, "gave both `promises` and its other name, `invariants`");
-    if (!read_set(has_alias ? invariants : promises, has_alias ? "`invariants`" : "`promises`",
+    if (!read_set(has_alias ? promises : invariants, has_alias ? "`promises`" : "`invariants`",
                   property_infos, possible, set, failure))
         return false;
     const uint32_t need_writes = *set & (PROMISES_OF_LOGS | WRITE_DURABILITY);

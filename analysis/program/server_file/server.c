@@ -120,7 +120,7 @@ static void write_json(FILE *out, const struct yaml *value)
 
 static const char *promises_key(const struct yaml *root)
 {
-    return yaml_find(root, "invariants", NULL) != NULL ? "invariants" : "promises";
+    return yaml_find(root, "promises", NULL) != NULL ? "promises" : "invariants";
 }
 
 /* Reads a first line with the first `count` declarations. A mistake is in the value `latest`. */

@@ -183,7 +183,7 @@ static void tell_warnings(const struct fuzz_result *r)
                 : invariants == 1 ? "one safety invariant was"
                                   : "two safety invariants were",
                 plugin_file_of_scenario(s->target->base) != NULL
-                    ? "Declare all that the code guarantees in `promises`."
+                    ? "Declare all that the code guarantees in `invariants`."
                     : "Give a SCENARIO with expectations such as `split_brain == 0`.");
 }
 

@@ -326,7 +326,7 @@ def run(
     """Serves Conclave until it ends. The arguments are the first line of the protocol.
 
     An option's default gives its type: True, 3, "50ms", "150ms..300ms" or ["first", "second"].
-    `invariants` is another name for `promises`; give one of them.
+    `promises` is an alias of `invariants`; give one of them.
     """
     if "CONCLAVE_PROTOCOL" not in os.environ:
         sys.exit(f"Start it with: conclave run swarm --program 'python3 {sys.argv[0]}'")
