@@ -95,6 +95,12 @@ static void fail_foreign_option(const struct command *command, const struct cli_
             return;
         }
     }
+    for (const struct command_option *own = command->options; own->is != NULL; own++)
+        if (strncmp(own->is->spelling, option->spelling, strlen(option->spelling)) == 0) {
+            cli_fail(EXIT_USAGE, "`conclave %s` has no option %s; did you mean `%s`?",
+                     command->name, option->spelling, own->is->spelling);
+            return;
+        }
     cli_fail(EXIT_USAGE,
              "`conclave %s` has no option %s, but `conclave %s` has; remove it, or see `conclave "
              "help %s`",

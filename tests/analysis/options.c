@@ -92,6 +92,14 @@ Test(options, an_option_of_another_command_is_answered_with_that_command,
                             "has; remove it, or see `conclave help run`\n");
 }
 
+Test(options, an_option_of_another_command_that_begins_an_own_one_is_answered_with_the_own_one,
+     .init = cr_redirect_stderr)
+{
+    cr_assert_null(PARSE("run", "a.yaml", "--run", "5"));
+    cr_expect_stderr_eq_str(
+        "conclave: `conclave run` has no option --run; did you mean `--runs`?\n");
+}
+
 Test(options, every_command_can_be_found_by_its_name)
 {
     for (const struct command *const *c = commands; *c != NULL; c++) {
