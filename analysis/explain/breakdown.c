@@ -255,7 +255,7 @@ static const struct clause {
     const char *before_node, *after_node;
     const char *anywhere;
 } clauses[ROOT_CAUSE_COUNT] = {
-    [ROOT_STARTUP] = {.anywhere = "the cluster had no leader yet"},
+    [ROOT_STARTUP] = {.anywhere = "the cluster was still starting"},
     [ROOT_CRASH] = {.before_node = "", .after_node = " crashed", .anywhere = "nodes crashed"},
     [ROOT_STOP]
     = {.before_node = "", .after_node = " was shut down", .anywhere = "nodes were shut down"},
@@ -359,7 +359,7 @@ void breakdown_print_group(FILE *out, const struct run_record *record,
     else
         fprintf(out, "%" PRIu32 " `%s` %s", group->faults,
                 fault_kinds[record->result.faults[group->fault].kind]->name,
-                scenario_hiccup(record->scenario, group->spec) != NULL ? "hiccups" : "faults");
+                scenario_hiccup(record->scenario, group->spec) != NULL ? "stalls" : "faults");
     fputc(')', out);
 }
 

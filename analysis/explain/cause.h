@@ -7,7 +7,7 @@
 
 /* X(NAME, name for users, explanation): all root causes. */
 #define ROOT_CAUSES(X)                                                                             \
-    X(STARTUP, "startup", "the cluster had no leader yet")                                         \
+    X(STARTUP, "startup", "the cluster was still starting")                                        \
     X(CRASH, "crash", "the leader crashed, or nodes that it needs crashed")                        \
     X(STOP, "stop", "the leader was shut down, or nodes that it needs were shut down")             \
     X(PAUSE, "pause", "the leader, the candidate or nodes that the leader needs were paused")      \

@@ -40,7 +40,7 @@ void fault_print(FILE *out, const struct run_record *record, uint32_t row)
 {
     const struct fault_row *f = &record->result.faults[row];
     fprintf(out, "fault %" PRIu32 "%s: ", row + 1,
-            scenario_hiccup(record->scenario, f->spec) != NULL ? ", a hiccup" : "");
+            scenario_hiccup(record->scenario, f->spec) != NULL ? ", a recurring stall" : "");
     fault_print_itself(out, record, row);
 }
 

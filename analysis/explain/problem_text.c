@@ -56,3 +56,10 @@ const struct problem_row *problems_row(const struct problem_table *table, enum p
             return &table->rows[i];
     return NULL;
 }
+
+const struct problem_row *problems_unmarked_row(const struct problem_table *table,
+                                                const struct harms *harms)
+{
+    return problems_row(table,
+                        harms_have(harms, HARM_OUTAGE) ? TOPIC_DOWNTIME : TOPIC_LEADER_CHANGES);
+}

@@ -13,5 +13,9 @@ void problems_print(FILE *out, const struct problem_table *table, const struct r
 enum problem_topic problems_worst(const struct problem_table *table);
 /* The row of this topic; NULL for lost writes that were not measured. */
 const struct problem_row *problems_row(const struct problem_table *table, enum problem_topic topic);
+/* The row to show if none is marked: the downtime, or else the leader changes. Plain failovers can
+ * add up to much downtime, so no sentence may say that such a run has no problem. */
+const struct problem_row *problems_unmarked_row(const struct problem_table *table,
+                                                const struct harms *harms);
 
 #endif

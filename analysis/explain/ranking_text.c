@@ -96,7 +96,7 @@ static void put_entry(const struct writer *t, const struct ranked_entry *e)
     const struct fault_entry entry = fault_entry_of(t->record->scenario, e->spec);
     const struct phrase name = untested_entry_name(entry);
     if (entry.list == ENTRY_HICCUPS) {
-        fprintf(t->out, "%s hiccups (`%s`)", kind_of(t->record, e)->name, name.text);
+        fprintf(t->out, "recurring %s (`%s`)", kind_of(t->record, e)->name, name.text);
         return;
     }
     put_fault(t, e);

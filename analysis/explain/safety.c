@@ -170,7 +170,7 @@ static void add_fault_times(struct search *s, uint32_t fault, sim_ns until)
     const struct fault_row *f = &result->faults[fault];
     FILE *out = begin_step(s, 0, "");
     fprintf(out, "Fault %" PRIu32 "%s %s: ", fault + 1,
-            scenario_hiccup(s->record->scenario, f->spec) != NULL ? ", a hiccup," : "",
+            scenario_hiccup(s->record->scenario, f->spec) != NULL ? ", a recurring stall," : "",
             f->end > f->begin ? "began" : "occurred");
     fault_print_itself(out, s->record, fault);
     fputc('.', out);

@@ -93,12 +93,7 @@ static void print_without_problem(const struct run_record *record, const struct 
         print_uneventful(result);
         return;
     }
-    if (record->scenario->step_count == 0) /* the summary does not judge a scripted test */
-        text_printf("The summary marks no problem. ");
-    const bool has_outage = harms_have(&harms, HARM_OUTAGE);
-    problem_print(text_out(),
-                  problems_row(&o->table, has_outage ? TOPIC_DOWNTIME : TOPIC_LEADER_CHANGES),
-                  result);
+    problem_print(text_out(), problems_unmarked_row(&o->table, &harms), result);
 }
 
 void why_overview_print(const struct run_record *record, const struct why_overview *o)

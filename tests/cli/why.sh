@@ -53,7 +53,7 @@ holds "j ->> '\$.outage.second_share_ns' BETWEEN 22.3e9 AND 27.8e9 AND j ->> '\$
 # Most hiccups are harmless, and have no number.
 scenario 3 10m 'system: etcd' 'hiccups: [{pause: all, every: "exponential(10s)", for: "lognormal(500ms, 1)"}]'
 ask why s.yaml
-says 'Cause: pause hiccups (`hiccups.0`)' 'a hiccup: pause'
+says 'Cause: recurring pause (`hiccups.0`)' 'a recurring stall: pause'
 why s.yaml
 blames pause 1 confirmed
 is storm.remaining 0

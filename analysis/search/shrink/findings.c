@@ -14,12 +14,11 @@
 static void tell_worst(FILE *out, const char *where, const struct problem_table *table,
                        const struct run_record *record)
 {
-    if (table->problem_count == 0) {
-        fprintf(out, "The summary of the %s marks no problem.\n", where);
-        return;
-    }
-    fprintf(out, "Worst problem of the %s:\n  ", where);
-    problem_print(out, &table->rows[0], &record->result);
+    const struct harms harms = harms_of(record, 0);
+    const bool is_marked = table->problem_count > 0;
+    fprintf(out, "%s of the %s:\n  ", is_marked ? "Worst problem" : "Result", where);
+    problem_print(out, is_marked ? &table->rows[0] : problems_unmarked_row(table, &harms),
+                  &record->result);
 }
 
 static bool tell_problems(FILE *out, const struct run_record *small,
@@ -167,8 +166,8 @@ bool findings_tell(FILE *out, const struct shrinker *s, const struct run_record 
               : run_once(scenario, scenario->seed, EVENTS_MAX_DEFAULT, NULL, &small, failure)
                     && run_find_outlook(&small, failure) && tell(out, s, &small, original, failure)
                     && fix_of_run(original, NULL, out,
-                                   "The following was tested on the original scenario:\n", NULL,
-                                   failure);
+                                  "The following was tested on the original scenario:\n", NULL,
+                                  failure);
     run_record_free(&small);
     scenario_free(scenario);
     document_free(document);
