@@ -80,7 +80,7 @@ const struct command tune_command = {
       "--require decide a trade-off. Yearly estimates count --failures of the leader and the "
       "scenario's `hiccups:`.\n"
       "A simulation cannot show that your machines allow shorter timeouts. So `tune` recommends\n"
-      "them only if you state the longest hiccup (--ride-out), if you ask for speed (--prefer,\n"
+      "them only if you state the longest stall (--ride-out), if you ask for speed (--prefer,\n"
       "--require, --vary), or if the system's documentation recommends them instead of the "
       "defaults.\n"
       "It keeps the expectations that your settings pass, and never chooses timeouts that the\n"

@@ -50,12 +50,12 @@ static void write_chart(const struct tune *t, const struct point *points, unsign
         extent_add(&ys, y, y, y);
     }
     const struct scale x = scale_make(chart, &xs, UNIT_SECONDS,
-                                      "Longest hiccup without a leader change", LOG_AUTOMATIC);
+                                      "Longest stall without a leader change", LOG_AUTOMATIC);
     const struct scale y
         = scale_make(chart, &ys, UNIT_SECONDS, "Outage after a crash", LOG_AUTOMATIC);
-    chart->title = "Hiccup tolerance against failover time";
+    chart->title = "Stall tolerance against failover time";
     chart->wide = true;
-    chart_note(chart, "Worst kind of hiccup; median outage. The lower right is better.");
+    chart_note(chart, "Worst kind of stall; median outage. The lower right is better.");
     scatter_write(chart, &(struct scatter){drawn, count, x, y, false});
 }
 

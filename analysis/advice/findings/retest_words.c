@@ -65,7 +65,7 @@ static const char *hiccups_noun(const struct fix_search *search)
     for (unsigned i = 0; i < 64; i++)
         if (kinds == UINT64_C(1) << i && fault_kinds[i]->effects == FAULT_PAUSES)
             return "pauses";
-    return "hiccups";
+    return "stalls";
 }
 
 static void write_year(FILE *out, const struct fix_search *search, const struct fix *c,

@@ -91,7 +91,7 @@ static void write_subject(FILE *out, const struct fix_search *search)
         return;
     }
     fputs(s->fault_count + s->chaos.faults > 0 && !search->plan.as_year ? "The faults "
-                                                                        : "The hiccups ",
+                                                                        : "The stalls ",
           out);
     for (unsigned i = 0; i < 64; i++)
         if ((kinds >> i & 1) != 0)
@@ -167,10 +167,10 @@ static void write_severe(FILE *out, const struct fix_search *search, enum harm_k
     } else if (harms_have(&now->harms, kind)) {
         harm_write_sentence(out, wording, &now->harms, kind);
     } else if (kind > HARM_STAYS_DOWN) {
-        fprintf(out, "Rare long hiccups cause %s of %s a year.", ABOUT(now->impact.of[kind]),
+        fprintf(out, "Rare long stalls cause %s of %s a year.", ABOUT(now->impact.of[kind]),
                 kind == HARM_TWO_WRITERS ? "split brain" : "lost writes");
     } else {
-        fputs("Rare long hiccups violate an invariant of the algorithm.", out);
+        fputs("Rare long stalls violate an invariant of the algorithm.", out);
     }
 }
 

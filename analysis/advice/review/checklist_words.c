@@ -82,7 +82,7 @@ static void write_stalls(FILE *out, const struct review *r)
     const struct tolerance *tolerance = &r->survey->tolerance;
     const enum check_answer answer = r->checklist.answers[CHECK_STALLS];
     if (!isinf(tolerance_shortest(tolerance)))
-        SAY_OF(r, out, "The leader tolerates hiccups of %s (%s). ",
+        SAY_OF(r, out, "The leader tolerates stalls of %s (%s). ",
                tolerance_phrase(r->survey, tolerance_weakest(tolerance)).text,
                hiccup_words[tolerance_weakest(tolerance)]);
     if (!r->is_tuned)

@@ -59,7 +59,7 @@ static void draw_axes(FILE *out, const struct axis *x, const struct axis *y)
                 i * y->step);
     fprintf(out,
             "<text x=\"2\" y=\"14\">failover p50 (s); lower is better</text><text x=\"%d\" "
-            "y=\"%d\" text-anchor=\"end\">hiccup tolerance (s); higher is better</text>",
+            "y=\"%d\" text-anchor=\"end\">stall tolerance (s); higher is better</text>",
             WIDTH - RIGHT, HEIGHT - 6);
 }
 
@@ -169,13 +169,13 @@ void review_put_trade_off(const struct sheet *sheet, const struct review *r)
                  is_endless ? "" : ")");
         grid_add(&g, "%s", tune_time(c->fix->crash.median, "down").text);
     }
-    sheet_put(sheet, SHEET_HEADING, "Hiccup tolerance and failover time");
+    sheet_put(sheet, SHEET_HEADING, "Stall tolerance and failover time");
     sheet_put(sheet, SHEET_PARAGRAPH,
-              "Longer timeouts tolerate longer hiccups, but detect a crash later. Each row names "
-              "its worst kind of hiccup.");
+              "Longer timeouts tolerate longer stalls, but detect a crash later. Each row names "
+              "its worst kind of stall.");
     if (!sheet->markdown && is_drawn(t->now))
         draw(sheet->out, t);
-    sheet_put_table(sheet, &g, "Hiccup tolerance and failover time");
+    sheet_put_table(sheet, &g, "Stall tolerance and failover time");
     if (t->verdict == FIX_KEEP && !tune_is_conditional(t))
         sheet_put(sheet, SHEET_PARAGRAPH, "As for the timeouts: %s", r->tune_answer.sentences);
 }

@@ -21,7 +21,7 @@
     X(SCENARIO, "scenario", "the scenario as written")                                             \
     X(CRASH, "crash", "the loss of the leader's machine")                                          \
     X(FAILURES, "failures", "all of the other failures")                                           \
-    X(HICCUPS, "hiccups", "hiccups")                                                               \
+    X(HICCUPS, "hiccups", "stalls")                                                                \
     X(CHECKLIST, "checklist", "the checklist")                                                     \
     X(DEFAULTS, "defaults", "whether the defaults do better")                                      \
     X(FIXES, "cures", "all fixes")                                                                 \

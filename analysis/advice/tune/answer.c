@@ -120,7 +120,7 @@ static void write_shorter(const struct tune *t, FILE *out)
     else if (tune_is_less_calm(t, c))
         SAY(t, out, "cause %s leader changes %s instead of %s.",
             fix_number(c->fix->impact.of[HARM_LEADER_CHANGES]).text,
-            t->search->plan.as_year ? "a year with these hiccups" : "with these faults",
+            t->search->plan.as_year ? "a year with these stalls" : "with these faults",
             fix_number(t->now->fix->impact.of[HARM_LEADER_CHANGES]).text);
     else if (gain <= 0)
         fputs("gain nothing in this scenario.", out);
@@ -154,7 +154,7 @@ static void write_keep(const struct tune *t, FILE *out)
         write_conditional_keep(t, out);
         return;
     }
-    fprintf(out, "Keep %s settings: they tolerate hiccups of %s, and ", tune_your(t),
+    fprintf(out, "Keep %s settings: they tolerate stalls of %s, and ", tune_your(t),
             TIME(tolerance_shortest(&t->now->tolerance)));
     write_crash(t, t->now, out);
     fputc('.', out);
@@ -171,7 +171,7 @@ static void write_gain(const struct tune *t, FILE *out)
             && best->seconds[i] > 1.1 * now->seconds[i])
             kind = i;
     if (kind == HICCUP_COUNT) {
-        fputs("the cluster then tolerates hiccups of ", out);
+        fputs("the cluster then tolerates stalls of ", out);
         write_pair(TIME(tolerance_shortest(best)), TIME(tolerance_shortest(now)), out);
     } else {
         fprintf(out, "the cluster then tolerates a %s of ", hiccup_words[kind]);
@@ -465,7 +465,7 @@ static void write_assumptions(const struct tune *t, FILE *out)
     if (t->kill_count == 0 && !tune_shows_runs(t))
         fputs(" The yearly estimates exclude the scenario's `faults:`.", out);
     if (r->scenario->hiccup_count > 0)
-        fputs(" Hiccups come one at a time; if they often overlap, they cost more.", out);
+        fputs(" Stalls come one at a time; if they often overlap, they cost more.", out);
     else if (r->ride_out == 0)
         fputs(" If you know your machines' longest stall, give it with --ride-out.", out);
     fputc('\n', out);

@@ -170,7 +170,7 @@ static void write_plan(const struct tune *t, FILE *out)
     if (!is_about_faults(t))
         return;
     if (plan->as_year)
-        fputs("A year also has the rare long hiccups. A short sweep seldom includes them, so it "
+        fputs("A year also has the rare long stalls. A short sweep seldom includes them, so it "
               "can give another answer.\n",
               out);
     else if (plan->gap > 0 || plan->duration > t->request.scenario->duration)

@@ -74,7 +74,7 @@ void tune_print(const struct tune *t, const struct tune_answer *answer, FILE *ou
 {
     struct grid g = {.arena = t->request.arena, .alignment = "lllrrrrrl", .heading_count = 2};
     const char *per = tune_shows_runs(t) ? "per run" : "per year";
-    GRID_ROW(&g, "", "hiccup tolerance", "tolerates", "failover", "p99", "downtime", "elections",
+    GRID_ROW(&g, "", "stall tolerance", "tolerates", "failover", "p99", "downtime", "elections",
              "messages", "settings");
     GRID_ROW(&g, "", "(worst kind)", "recording", "p50", "at most", per, per, "/s", "(*)");
     for (unsigned i = 0; i < t->row_count; i++)
