@@ -23,6 +23,8 @@ logs:
   - starts: 'newRaft {me} \[peers'
   - stops: 'received signal; shutting down'
   - stops: 'osutil: received \w+ signal, shutting down'
+  - runs: '"msg":"closed etcd server"' # a shutdown waits up to 7 s for a transfer
+  - runs: 'rafthttp: stopped peer '
   - transfer: '{me} \[term \d+\] received MsgTimeoutNow from'
   - transfer: '{me} sen(?:ds|t) MsgTimeoutNow to'
   - removed: '"local-member-id":"{me}","removed-remote-peer-id":"(?P=me)"'
