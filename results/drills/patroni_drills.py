@@ -214,8 +214,9 @@ def lost_writes(trial: Trial, cluster: Patroni) -> None:
         procedure.step("stop Patroni on the old primary")
         stop(cluster, old)
         procedure.step("Back up the old primary's").run(DATA_DIR=cluster.path(old), COPY="copy")
-        commits = procedure.step("List the lost commits").run(
-            BIN_DIR=postgresql_programs(), COPY="copy", TIMELINE=timeline, LSN=lsn).count("desc: COMMIT")
+        listed = procedure.step("List the lost commits").run(BIN_DIR=postgresql_programs(), COPY="copy", TIMELINE=timeline, LSN=lsn)
+        # An automatic ANALYZE commits, too. Unlike the drill's writes, it invalidates the catalog caches.
+        commits = sum("desc: COMMIT" in line and "inval msgs" not in line for line in listed.splitlines())
         require(commits == len(LATE), f"the list has {commits} commits")
         procedure.step("repair the network")
     cluster.start(old)

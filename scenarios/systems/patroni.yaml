@@ -231,7 +231,7 @@ recovery:
         boot. Once it reconnects to the cluster, Patroni can run `pg_rewind` automatically within seconds.
       - say: Back up the old primary's data directory. Follow symbolic links; otherwise the copy shares its WAL with the original.
         run: [cp -aL <DATA_DIR> <COPY>]
-      - say: List the lost commits. An error about an invalid record only marks the end of the WAL.
+      - say: List the lost commits, which can include those of autovacuum. An error about an invalid record only marks the end of the WAL.
         words: List the lost commits in the copy's WAL, starting where its timeline ended.
         run:
           - <BIN_DIR>/pg_waldump -p <COPY>/pg_wal -t <TIMELINE> -s $(printf '%X/%X' $((<LSN> >> 32)) $((<LSN> & 0xFFFFFFFF)))
