@@ -31,7 +31,7 @@ grows() { # what, arguments
     large=$(count "${@//@/large}")
     awk -v what="$what" -v small="$small" -v large="$large" -v most=$most 'BEGIN {
         bad = large > most * small
-        printf "%-44s %12d %12d  %5.1f times%s\n", what, small, large, large / small, bad ? ": TOO MANY" : ""
+        printf "%-44s %12.0f %12.0f  %5.1f times%s\n", what, small, large, large / small, bad ? ": TOO MANY" : ""
         exit bad }' || failed=1
 }
 
@@ -81,7 +81,7 @@ grows "compare: variants" compare @.db
 if command -v gnuplot >/dev/null; then
     if [ "${2:-}" = all ]; then grows "report: variants" report @.db -o @.html; fi
     "$conclave" report large.db -o large.html
-    grep -q 'this page shows [0-9]* of the 300 variants' large.html || { echo "the report does not say what it leaves out"; failed=1; }
+    grep -q 'this report shows [0-9]* of the 300 variants' large.html || { echo "the report does not say what it leaves out"; failed=1; }
     [ "$(grep -c '<div class="lane"><p>' large.html)" -le 160 ] || { echo "a picture of the report has more than 40 rows"; failed=1; }
 fi
 
