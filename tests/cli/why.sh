@@ -59,7 +59,7 @@ blames pause 1 confirmed
 is storm.remaining 0
 why s.yaml --outage 3
 is outage.experiment confirmed
-says 'a hiccup: pause'
+says 'a recurring stall: pause'
 
 # Over TCP, a leader that hears no answers cannot send either. Its followers still run.
 scenario 3 30s 'system: etcd' 'faults: [{at: 20s, for: 9s, isolate: leader, direction: in}]'
