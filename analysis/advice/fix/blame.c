@@ -106,9 +106,8 @@ static uint8_t costly_faults(const struct fix_search *search)
 /* Worth naming: faults that logs recorded, and defects, because they persist. */
 static uint8_t worth_naming(const struct fault_groups *all, const struct scenario *s)
 {
-    const uint8_t bits = scenario_provenance(s)->observed.has_changes
-                             ? (uint8_t) ((1u << all->count) - 1)
-                             : faults_defects(all, s);
+    const bool is_from_logs = scenario_provenance(s)->observed.has_changes;
+    const uint8_t bits = (uint8_t) (is_from_logs ? (1u << all->count) - 1 : faults_defects(all, s));
     return __builtin_popcount(bits) <= BLAMED_MAX ? bits : 0;
 }
 
