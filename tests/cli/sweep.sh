@@ -165,6 +165,8 @@ done
 if "$conclave" plot "$work/one.db" --kind downtime -o "$work/p.SVG" --csv /nowhere/p.csv 2> "$work/log"; then exit 1; fi
 [ ! -e "$work/p.SVG" ] || fail "plot: left a picture"
 
+ends_with 0 run swarm --runs 3 && says "in the first of 3 runs"
+
 # The drawn settings depend only on the seed, and not on jobs, replay or shrink.
 drawn=("$conclave" sweep swarm --seeds 1..60 --quiet)
 "${drawn[@]}" --jobs 1 --db "$work/drawn1.db" > "$work/log" 2>&1

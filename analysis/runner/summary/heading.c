@@ -3,6 +3,7 @@
 #include <inttypes.h>
 
 #include "analysis/base/phrase.h"
+#include "scenarios/language/language.h"
 #include "scenarios/language/text/words.h"
 #include "sim/steps/step.h"
 
@@ -14,7 +15,9 @@ void heading_print(FILE *out, const struct scenario *s, uint64_t runs, uint64_t 
         fprintf(out, "%s (%s)", s->system, s->algorithm->title);
     else
         fputs(s->algorithm->title, out);
-    fprintf(out, ", %s, %s ", phrase_counted(scenario_first_members(s), "node").text,
+    /* With `draw`, other seeds can have another algorithm and size. */
+    const char *joint = runs > 1 && scenario_draws(s) ? " in the first of" : ",";
+    fprintf(out, ", %s%s %s ", phrase_counted(scenario_first_members(s), "node").text, joint,
             phrase_counted(runs, "run").text);
     if (seed_first == seed_last)
         fprintf(out, "(seed %" PRIu64 ")", seed_first);
