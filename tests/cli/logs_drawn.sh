@@ -15,6 +15,17 @@ zcat "$root/tests/logs/drawn/sentinel-12070.log.gz" | sed -n '323p; 351,366p' >"
 ends_with 0 logs "$work/isolated.log"
 says 'This outage lasts from 00:00:44.469 or earlier' 'By 00:00:44,'
 
+# The leader n2 had crashed. This excerpt ends with the first lines of its restart.
+zcat "$root/tests/logs/drawn/etcd-2001.log.gz" | sed -n '/5aa594b5d9b66c42 became leader at term 2/,/already been initialized/p' \
+    >"$work/restart.log"
+ends_with 0 logs "$work/restart.log"
+says 'The logs show no successor of n2.' && omits 'only one leader'
+
+# This one ends while n1 shuts down, and still leads.
+zcat "$root/tests/logs/drawn/etcd-12781883.log.gz" | sed -n '158,173p' >"$work/stopping.log"
+ends_with 0 logs "$work/stopping.log"
+omits 'was down'
+
 if in_ci; then
     python3 -B "$root/tests/damage/excerpts.py" "$conclave" 100 "$root"/tests/logs/drawn/*.log.gz
     python3 -B "$root/tests/damage/lies.py" "$conclave" "$root"/tests/logs/drawn/*.log.gz

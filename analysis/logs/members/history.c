@@ -328,8 +328,11 @@ static void logged_exit(struct walk *w, const struct process *p)
         if (exit == NULL && s->kind == SEEN_EXIT)
             exit = s;
     }
+    if (exit == NULL)
+        return;
     /* If the logs end while the process shuts down, they do not show that it ever exited. */
-    if (exit == NULL || (event_is(exit->event, KIND(STOPS)) && last->at >= w->log->end))
+    const struct sighting *final = p->after_alive - 1;
+    if (event_is(exit->event, KIND(STOPS)) && final->at >= w->log->end)
         return;
     /* A process can outlive its last line. Its closed connections show when it exited. */
     const struct sighting *sign = exit;
@@ -338,7 +341,6 @@ static void logged_exit(struct walk *w, const struct process *p)
     if (sign < p->end && sign > last && sign->at - last->at < STALE)
         last = sign;
     /* If a peer hears the member later, its log lacks the next start. */
-    const struct sighting *final = p->after_alive - 1;
     if (p->next_start != NULL)
         claim(w, exit, p->next_start, last->at, p->next_start->at);
     else if (final->kind != SEEN_ANSWER && final->at - last->at <= w->log->system->max_gap)

@@ -181,6 +181,8 @@ static void write_uncertainty(FILE *out, const struct writer *w)
     (void) say_findings(&signs, w->timeline, true);
     if (timeline_is_short(w->timeline))
         say(&signs, w->timeline, "The logs span fewer than %d election timeouts.", STABLE_TIMEOUTS);
+    if (w->timeline->ends_after_gap)
+        say(&signs, w->timeline, "The only log ends with a new warning, after a long gap.");
     if (2 * found->open_stalls > found->stalls)
         say(&signs, w->timeline, "No line shows when %s ended.",
             plural(found->stalls, "the fault", "most faults"));

@@ -57,6 +57,12 @@ static struct phrase span_of(const struct log_timeline *t)
                          : phrase_format(" in %s", words_length(span, ROUND_NEAREST).text);
 }
 
+static bool may_hide_change(const struct log_timeline *t)
+{
+    return timeline_is_short(t) || t->ends_after_gap || t->has_mistake
+           || timeline_has_warning_sign(t);
+}
+
 static void say_impact(struct sentence *s, const struct log_timeline *t)
 {
     const bool has_outage = harms_have(&t->harms, HARM_OUTAGE);
@@ -74,8 +80,7 @@ static void say_impact(struct sentence *s, const struct log_timeline *t)
     else if (t->leaderless && t->last->state == PERIOD_UNKNOWN && !is_replaced)
         say(s, t, "%s show no leader from %s on.", has_outage ? "They also" : "The logs",
             words_second(t, t->leaderless_since).text);
-    else if (!timeline_has_problem(t)
-             && (timeline_is_short(t) || t->has_mistake || timeline_has_warning_sign(t)))
+    else if (!timeline_has_problem(t) && may_hide_change(t))
         say(s, t, "The logs show no successor of %s%s.", t->members[t->leaderships->member].title,
             timeline_is_short(t) ? ", but are too short to show that the cluster is stable" : "");
     else if (!timeline_has_problem(t))

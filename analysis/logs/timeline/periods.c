@@ -126,7 +126,8 @@ static void fill(struct log_timeline *t, const struct leadership **c, sim_ns now
         while (*c + 1 < t->ending && (*c)[1].at <= now)
             ++*c;
         sim_ns end = *c + 1 < t->ending ? earlier((*c)[1].at, to) : to;
-        const bool is_scarce = t->log->logs <= 1 && timeline_is_short(t);
+        const bool is_in_gap = t->ends_after_gap && end == t->log->end;
+        const bool is_scarce = is_in_gap || (t->log->logs <= 1 && timeline_is_short(t));
         const struct log_event *sign = is_scarce ? last_naming(t, *c, now, end) : NULL;
         end = sign != NULL ? sign->at : end;
         period_add(t, (struct period){is_scarce && sign == NULL ? PERIOD_UNKNOWN : PERIOD_LEADER,

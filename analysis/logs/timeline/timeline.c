@@ -83,6 +83,18 @@ static bool lacks_logs(const struct log_timeline *t)
     return lacks;
 }
 
+/* The writer may just have resumed or restarted, and has had no time to log whom it missed. */
+static bool ends_after_gap(const struct log_timeline *t)
+{
+    const struct log_events *log = t->log;
+    if (log->logs > 1 || log->end - log->events_end[-1].at <= t->system->max_gap)
+        return false;
+    for (const struct log_remark *m = log->remarks.list; m < log->remarks.end; m++)
+        if (m->is_unmatched && m->first != TIME_NONE && log->end - m->first < t->timing.timeout)
+            return true;
+    return false;
+}
+
 bool log_timeline_make(struct log_timeline *t, const struct log_events *log,
                        const struct histories *histories, const struct logs_request *request,
                        struct diagnostics *wrong)
@@ -100,6 +112,7 @@ bool log_timeline_make(struct log_timeline *t, const struct log_events *log,
     if (log->system->system.name != NULL && !timing_find(t))
         return false;
     if (!log->is_excerpt) {
+        t->ends_after_gap = ends_after_gap(t);
         overlaps_find(t);
         outages_estimate(t);
         periods_find(t);

@@ -162,6 +162,7 @@ struct log_timeline {
     bool stays_leaderless; /* for longer than a failover, or without any change */
     name_id sole_reporter; /* not 0: only this member's log shows that there is no leader */
     bool partial;          /* the logs of some members are missing */
+    bool ends_after_gap;   /* the only log ends with a new warning, after a long gap */
     bool clocks_differ;    /* by so much that the order of lines means nothing */
     const struct log_event *early, *late; /* `early` must come after `late`; or NULL */
     sim_ns leaderless_since; /* the begin of the last period, or the later loss of a follower */
