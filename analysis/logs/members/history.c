@@ -168,6 +168,19 @@ static bool dates_return(const struct sighting *answer)
     return answer->event->kind != LINE_FOLLOWS;
 }
 
+/* Adds a failure to the span. `latest` is the reporter whose failure dates the span's end. */
+static void extend(struct member_span *span, name_id *latest, const struct sighting *failure,
+                   sim_ns until)
+{
+    if (span->reporters.count > 0 && failure->reporter != *latest)
+        span->shared_until = later(span->shared_until, earlier(span->to, until));
+    if (until >= span->to)
+        *latest = failure->reporter;
+    span->to = later(span->to, until);
+    span->last = failure;
+    member_list_add(&span->reporters, failure->reporter);
+}
+
 static void failed_contact(struct walk *w, const struct process *p)
 {
     const uint32_t before = w->claims.count;
@@ -176,6 +189,7 @@ static void failed_contact(struct walk *w, const struct process *p)
     bool returns_are_logged = false;
     bool has_joined = false; /* since the last failure, so it may have been reachable */
     sim_ns renewed = 0;      /* when a broken connection was last replaced */
+    name_id latest = 0;
     for (const struct sighting *s = p->begin; s < p->end; s++) {
         has_joined |= s->kind == SEEN_JOIN;
         returns_are_logged |= s->kind == SEEN_ANSWER && s->event->kind == LINE_RETURNS;
@@ -200,9 +214,7 @@ static void failed_contact(struct walk *w, const struct process *p)
         if (w->failed)
             return;
         span = &w->claims.list[w->claims.count - 1];
-        span->to = later(span->to, earlier(s->until, end));
-        span->last = s;
-        member_list_add(&span->reporters, s->reporter);
+        extend(span, &latest, s, earlier(s->until, end));
     }
     for (uint32_t i = before; i < w->claims.count; i++)
         w->claims.list[i].quiet_until = first_own_line(p, &w->claims.list[i]);

@@ -29,7 +29,8 @@ struct member_span {
     const struct sighting *first, *last; /* the evidence; NULL in the state MEMBER_UNKNOWN */
     /* Of MEMBER_UNREACHABLE. */
     struct member_list reporters;
-    sim_ns quiet_until; /* its first own line in the span, or else the span's end */
+    sim_ns quiet_until;  /* its first own line in the span, or else the span's end */
+    sim_ns shared_until; /* the last time at which two reporters missed it; 0: there is only one */
 };
 
 /* The spans of a member follow each other without gaps, from the begin to the end of the logs. */

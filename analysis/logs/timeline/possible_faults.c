@@ -106,7 +106,10 @@ static const struct member_span *find_isolation(const struct log_timeline *t,
     struct member_span since_end = *span;
     if (event_is(c->loss, ~STARTING_KINDS) && span->from - c->loss->at < t->system->max_gap / 2)
         since_end.quiet_until = earlier(span->quiet_until, c->loss->at);
-    return history_was_running(&since_end) ? span : NULL;
+    /* Such a reporter can also go on missing it long after a pause has ended. */
+    const bool others_had_stopped
+        = span->shared_until != 0 && span->shared_until < since_end.quiet_until;
+    return history_was_running(&since_end) && !others_had_stopped ? span : NULL;
 }
 
 /* Whether a majority missed the old leader, and elected another one meanwhile. Members that are
