@@ -30,12 +30,6 @@ static const char *print_c_stack(const void *interrupted)
     return place.dli_fname;
 }
 
-/* Linux reads the set before it refuses the command. */
-static bool is_readable(const long *word)
-{
-    return word != NULL && real(rt_sigprocmask, -1, word, NULL, sizeof *word) != -EFAULT;
-}
-
 static const char *print_frame(int number, long address)
 {
     const char *name = go_function_at(address);
@@ -48,7 +42,8 @@ static const char *print_frame_chain(const greg_t *registers)
 {
     const char *first = print_frame(0, registers[REG_RIP]);
     const long *frame = (const long *) registers[REG_RBP];
-    for (int i = 1; i < FRAMES_MAX && is_readable(frame) && is_readable(frame + 1); i++) {
+    for (int i = 1; i < FRAMES_MAX && memory_is_readable(frame) && memory_is_readable(frame + 1);
+         i++) {
         (void) print_frame(i, frame[1]);
         frame = (const long *) frame[0];
     }

@@ -45,6 +45,12 @@ void memory_give(void *memory)
     machine->heap.unused[block->logarithm] = block;
 }
 
+/* Linux reads the set before it refuses the command. */
+bool memory_is_readable(const long *word)
+{
+    return word != NULL && real(rt_sigprocmask, -1, word, NULL, sizeof *word) != -EFAULT;
+}
+
 char *buffer_room(struct buffer *b, long more)
 {
     if (b->memory == NULL || b->at - b->memory + b->length + more >= b->size) {

@@ -3,6 +3,7 @@
 #ifndef CONCLAVE_NATIVE_MEMORY_H
 #define CONCLAVE_NATIVE_MEMORY_H
 
+#include <stdbool.h>
 #include <stddef.h>
 
 #define MIN(a, b) ((a) < (b) ? (a) : (b))
@@ -40,6 +41,8 @@ struct heap {
 void *memory_take(long size);
 /* NULL is fine. */
 void memory_give(void *memory);
+/* Takes any address of the process, and never faults. */
+bool memory_is_readable(const long *word);
 
 /* A queue of bytes. Zeroed memory is empty. */
 struct buffer {

@@ -2,16 +2,20 @@
 
 #include <sys/prctl.h>
 #include <sys/statfs.h>
+#include <time.h>
 
 #include "analysis/program/native/calls/signals.h"
 #include "analysis/program/native/core/hang.h"
 #include "analysis/program/native/core/processor.h"
 #include "analysis/program/native/core/scheduler.h"
 #include "analysis/program/native/core/shortcuts.h"
+#include "analysis/program/native/core/spins.h"
 #include "analysis/program/native/core/stacks.h"
 
 #define CALL_NUMBERS 512
 #define HAS_RESTORER 0x04000000
+#define PROBE_INTERVAL (100 * MILLISECOND) /* of real processor time */
+#define SPIN_SLEEPS_MAX 1000               /* per process, so that an endless loop is reported */
 
 /* Unwinders know a signal's frame by the bytes of gate_return. */
 __asm__(".pushsection .text\n"
@@ -114,12 +118,18 @@ static bool is_real_disk_full(void)
     return real(statfs, machine->root, &facts) == 0 && facts.f_bavail == 0;
 }
 
-static void on_fault(int signal, siginfo_t *info, void *context)
+static bool has_interrupted_kernel(const greg_t *registers)
 {
     extern const char __ehdr_start[], __etext[];
-    greg_t *registers = ((ucontext_t *) context)->uc_mcontext.gregs;
     const char *place = (const char *) registers[REG_RIP];
-    const bool is_ours = stacks_is_in_kernel() || (place >= __ehdr_start && place < __etext);
+    return stacks_is_in_kernel() || (place >= __ehdr_start && place < __etext);
+}
+
+static void on_fault(int signal, siginfo_t *info, void *context)
+{
+    greg_t *registers = ((ucontext_t *) context)->uc_mcontext.gregs;
+    const bool is_ours = has_interrupted_kernel(registers);
+    spins_end_probe(registers);
     stacks_signal_came();
     stacks_enter_kernel();
     if (signal == SIGBUS && is_real_disk_full()) /* a write through a mapping */
@@ -135,6 +145,47 @@ static void on_fault(int signal, siginfo_t *info, void *context)
     stacks_signal_returns(context);
 }
 
+static int spin_sleeps;
+static volatile bool is_hang_report_due;
+
+/* This signal comes at no reproducible moment, so it must change nothing that the program sees. */
+static void on_probe_timer(int signal, siginfo_t *info, void *context)
+{
+    (void) signal;
+    (void) info;
+    greg_t *registers = ((ucontext_t *) context)->uc_mcontext.gregs;
+    const bool may_probe
+        = !spins_is_probing() && spin_sleeps < SPIN_SLEEPS_MAX && !machine->is_late;
+    if (may_probe && !has_interrupted_kernel(registers))
+        spins_begin_probe(registers);
+}
+
+static void sleep_in_spin_wait(ucontext_t *context)
+{
+    spin_sleeps++;
+    stacks_signal_came();
+    stacks_enter_kernel();
+    trap_sleep(MILLISECOND);
+    (void) signal_deliver(context, false);
+    stacks_leave_kernel();
+    stacks_signal_returns(context);
+    if (spin_sleeps < SPIN_SLEEPS_MAX) /* the loop may go on, and the timer would be slow */
+        spins_begin_probe(context->uc_mcontext.gregs);
+}
+
+static void on_debug_trap(int signal, siginfo_t *info, void *context)
+{
+    greg_t *registers = ((ucontext_t *) context)->uc_mcontext.gregs;
+    if (!spins_is_probing()) {
+        on_fault(signal, info, context);
+    } else if (is_hang_report_due) {
+        stacks_signal_came();
+        hang_report(registers);
+    } else if (spins_step(registers)) {
+        sleep_in_spin_wait(context);
+    }
+}
+
 /* Conclave sends this signal to all processes when its time limit is over. */
 static void on_time_limit(int signal, siginfo_t *info, void *context)
 {
@@ -143,6 +194,9 @@ static void on_time_limit(int signal, siginfo_t *info, void *context)
     const bool has_baton
         = __atomic_load_n(&machine->baton_holder, __ATOMIC_SEQ_CST) == real(getpid, 0);
     if (!has_baton || machine->awaits_event)
+        return;
+    is_hang_report_due = true;
+    if (spins_is_probing()) /* the context can be that of a handler, so the next step reports */
         return;
     stacks_signal_came();
     hang_report(((ucontext_t *) context)->uc_mcontext.gregs);
@@ -156,8 +210,20 @@ static void catch_signal(int signal, void (*handler)(int, siginfo_t *, void *))
     real(rt_sigaction, signal, &action, NULL, sizeof action.mask);
 }
 
+/* A fork does not inherit this kind of timer, and an exec deletes it. If its signal is pending
+ * then, the default action ignores it. Without the timer, a spin-wait is reported as a hang. */
+static void start_probe_timer(void)
+{
+    const struct sigevent event = {.sigev_notify = SIGEV_SIGNAL, .sigev_signo = SIGWINCH};
+    const struct itimerspec period = {{0, PROBE_INTERVAL}, {0, PROBE_INTERVAL}};
+    int timer;
+    if (real(timer_create, CLOCK_THREAD_CPUTIME_ID, &event, &timer) == 0)
+        real(timer_settime, timer, 0, &period, NULL);
+}
+
 void trap_continue(void)
 {
+    start_probe_timer();
     if (real(prctl, PR_SET_SYSCALL_USER_DISPATCH, PR_SYS_DISPATCH_ON, gate_begin,
              (long) gate_end - (long) gate_begin, NULL)
         != 0)
@@ -168,7 +234,7 @@ void trap_begin(void)
 {
 #define LIST_FAMILY(name) name##_calls,
     static const struct call *const families[] = {CALL_FAMILIES(LIST_FAMILY)};
-    static const int faults[] = {SIGSEGV, SIGBUS, SIGFPE, SIGILL, SIGTRAP};
+    static const int faults[] = {SIGSEGV, SIGBUS, SIGFPE, SIGILL};
     for (int i = 0; i < COUNT_OF(families); i++)
         for (const struct call *call = families[i]; call->number >= 0; call++)
             calls[call->number] = call;
@@ -176,6 +242,8 @@ void trap_begin(void)
         catch_signal(faults[i], on_fault);
     stacks_begin();
     catch_signal(SIGSYS, on_call);
+    catch_signal(SIGTRAP, on_debug_trap);
+    catch_signal(SIGWINCH, on_probe_timer);
     catch_signal(SIGURG, on_time_limit);
     trap_continue();
 }
