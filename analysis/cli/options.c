@@ -122,9 +122,9 @@ static bool fail_option(struct cli *cli, const char *text, size_t length)
     for (const struct command_option *o = command->options; o->is != NULL; o++)
         (void) ARRAY_APPEND(&cli->arena, names, count, o->is->spelling);
     const char *near = nearest_name(text, length, names, count);
-    cli_fail(EXIT_USAGE, "unknown option `%.*s` of `conclave %s`%s%s%s; see `conclave help %s`",
+    cli_fail(EXIT_USAGE, "unknown option `%.*s` of `conclave %s`%s%s%s `conclave help %s`",
              (int) length, text, command->name, near == NULL ? "" : "; did you mean `",
-             near == NULL ? "" : near, near == NULL ? "" : "`?", command->name);
+             near == NULL ? "" : near, near == NULL ? "; see" : "`? See", command->name);
     return false;
 }
 
@@ -295,9 +295,9 @@ const struct command *command_named(const char *name)
         (void) ARRAY_APPEND(&arena, names, known, (*c)->name);
     const char *near = nearest_name(name, strlen(name), names, known);
     arena_free(&arena);
-    cli_fail(EXIT_USAGE, "unknown command `%s`%s%s%s; see `conclave help`", name,
+    cli_fail(EXIT_USAGE, "unknown command `%s`%s%s%s `conclave help`", name,
              near == NULL ? "" : "; did you mean `", near == NULL ? "" : near,
-             near == NULL ? "" : "`?");
+             near == NULL ? "; see" : "`? See");
     return NULL;
 }
 

@@ -81,7 +81,7 @@ Test(options, a_mistyped_option_is_answered_with_the_nearest, .init = cr_redirec
 {
     cr_assert_null(PARSE("run", "a.yaml", "--sed", "7"));
     cr_expect_stderr_eq_str("conclave: unknown option `--sed` of `conclave run`; did you mean "
-                            "`--seed`?; see `conclave help run`\n");
+                            "`--seed`? See `conclave help run`\n");
 }
 
 Test(options, an_option_of_another_command_is_answered_with_that_command,
