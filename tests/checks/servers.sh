@@ -63,8 +63,9 @@ case ${1:-} in
         bash tests/go/repeat_servers.sh "$conclave" "$programs/etcd.yaml"
         bash tests/bench/go.sh "$conclave" "$programs/etcd.yaml"
         logs_are_true "$programs/etcd.yaml" 40
+        rm -f "$programs/crashes.db" # a sweep refuses the runs of another build
         "$conclave" sweep "$go_servers/crashes.yaml" --program "$programs/etcd-writes.yaml" --set settle=30s --seeds 1..10 \
-            || die "etcd has lost writes: suspect the rule of analysis/program/disk/unsynced.h"
+            --db "$programs/crashes.db" || die "etcd has lost writes: suspect the rule of analysis/program/disk/unsynced.h"
         results/real/make-writes --sample etcd
         ;;
     others)
