@@ -4,6 +4,7 @@
 
 #include "analysis/base/array.h"
 #include "analysis/base/builder.h"
+#include "analysis/base/colours.h"
 #include "analysis/base/json.h"
 #include "analysis/base/markdown.h"
 
@@ -32,8 +33,9 @@ void sheet_begin(const struct sheet *sheet, const char *title, const char *style
           "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n<title>",
           sheet->out);
     xml_escape(sheet->out, title);
-    fprintf(sheet->out, " — Conclave</title>\n<style>\n%s%s</style>\n</head>\n<body>\n<main>\n",
-            page_css, style);
+    fputs(" — Conclave</title>\n<style>\n", sheet->out);
+    colours_write_css(sheet->out);
+    fprintf(sheet->out, "%s%s</style>\n</head>\n<body>\n<main>\n", page_css, style);
 }
 
 void sheet_end(const struct sheet *sheet)

@@ -5,6 +5,7 @@
 #include <strings.h>
 
 #include "analysis/base/array.h"
+#include "analysis/base/colours.h"
 #include "analysis/compare/table.h"
 #include "analysis/plot/caveats.h"
 #include "analysis/plot/gnuplot.h"
@@ -194,6 +195,7 @@ void plot_write_program(const struct plot_kind *kind, const struct chart *chart,
     fprintf(out, "# A `%s` plot by Conclave. To draw it: gnuplot THIS_FILE > plot.svg\n\n",
             kind->name);
     canvas_write(&canvas, out);
+    colours_write_gnuplot(out);
     fprintf(out, "\n%s\n%s", style_gp, chart->panel_count > 1 ? "set multiplot\n" : "");
     fputs(chart->axes_may_change ? "set clip two\n" : "", out);
     frame_write(frame);

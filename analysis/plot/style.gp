@@ -1,19 +1,18 @@
-# Style of all plots. The colours are Okabe and Ito's, told apart by colour-blind people, too.
+# Style of all plots.
 # Each curve also has its own dashes and shape, so that a picture can be read in grey.
 # Conclave has placed the axes, the title and the legend; a script draws only the data.
 set encoding utf8
-blue = '#0072B2'; vermillion = '#D55E00'; green = '#009E73'; purple = '#CC79A7'
-orange = '#E69F00'; sky = '#56B4E9'; black = '#000000'; grey = '#777777'
-dark_red = '#8F2400'; shade = '#e6e6e6'; storm_shade = '#FBE3D0'
+blue = colours[1]; vermillion = colours[2]; green = colours[3]; purple = colours[4]
+black = colours[5]; olive = colours[6]; sky = colours[7]; grey = colours[8]
+orange = split_colour; dark_red = outage_colour; shade = fault_colour; storm_shade = '#EAD9EA'
 set linetype 1 linecolor rgb blue       linewidth 1.6 dashtype solid        pointtype 7 pointsize dot
 set linetype 2 linecolor rgb vermillion linewidth 1.6 dashtype (8,4)        pointtype 4 pointsize dot
 set linetype 3 linecolor rgb green      linewidth 1.6 dashtype (2,3)        pointtype 9 pointsize dot
 set linetype 4 linecolor rgb purple     linewidth 1.6 dashtype (8,3,2,3)    pointtype 12 pointsize dot
 set linetype 5 linecolor rgb black      linewidth 1.2 dashtype solid        pointtype 2 pointsize dot
-set linetype 6 linecolor rgb orange     linewidth 1.6 dashtype (4,4)        pointtype 11 pointsize dot
+set linetype 6 linecolor rgb olive      linewidth 1.6 dashtype (4,4)        pointtype 11 pointsize dot
 set linetype 7 linecolor rgb sky        linewidth 1.6 dashtype (14,4)       pointtype 6 pointsize dot
 set linetype 8 linecolor rgb grey       linewidth 1.6 dashtype (6,3,2,3,2,3) pointtype 5 pointsize dot
-array colours[8] = [blue, vermillion, green, purple, black, orange, sky, grey]
 array shapes[8] = [7, 4, 9, 12, 2, 11, 6, 5]
 do for [i = 8:23] {
     set linetype i + 1 linecolor rgb colours[i % 8 + 1] linewidth 1.6 dashtype i / 8 + 1 \

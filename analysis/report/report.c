@@ -3,6 +3,7 @@
 #include <inttypes.h>
 #include <string.h>
 
+#include "analysis/base/colours.h"
 #include "analysis/base/json.h"
 #include "analysis/base/origins.h"
 #include "analysis/base/shell.h"
@@ -131,8 +132,9 @@ static bool write_head(struct report *r)
     if (selection_next(&runs))
         xml_escape(r->out, run.scenario);
     fputs(r->overview.scenarios > 1 ? " and others" : "", r->out);
-    fprintf(r->out, " — Conclave</title>\n<style>\n%s</style>\n</head>\n<body>\n<main>\n",
-            page_css);
+    fputs(" — Conclave</title>\n<style>\n", r->out);
+    colours_write_css(r->out);
+    fprintf(r->out, "%s</style>\n</head>\n<body>\n<main>\n", page_css);
     return selection_close(&runs);
 }
 
