@@ -33,6 +33,8 @@ static void add(const struct finder *f, struct assumed found)
 
 static const char *value_text(const struct finder *f, const struct yaml *value)
 {
+    if (value->kind == YAML_SCALAR && value->plain)
+        return builder_format(f->arena, "%s", value->text);
     struct builder b;
     yaml_write(builder_open(&b, f->arena), value);
     return builder_close(&b);

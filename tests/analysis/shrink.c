@@ -258,7 +258,8 @@ Test(shrink, a_rate_keeps_its_duration_and_the_faults_that_make_it)
     cr_expect_eq(m.scenario->duration, 120 * SECOND, "%s", text);
     run(m.scenario, m.scenario->seed, &again);
     cr_expect_geq(again.result.election_count, 11, "%s", text);
-    cr_expect_geq(m.scenario->fault_count, 5, "%s", text);
+    cr_expect_geq(again.result.fault_count, 5, "%s", text);
+    cr_expect_eq(m.scenario->fault_count, 1, "%s", text);
     cr_expect_null(strstr(text, "loss:"), "%s", text);
     run_record_free(&again);
     unmake(&m);

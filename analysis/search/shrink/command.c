@@ -26,44 +26,14 @@ static void write_comment(FILE *out, const char *text)
     fputc('\n', out);
 }
 
-static const char other_seed[] = ": fewer nodes or earlier faults change all random values, and "
-                                 "the first seed no longer showed "
-                                 "the problem";
-
-/* How to use the file as a test. The file says it in comments, too. */
-static const char *const test_advice[] = {
-    "This is a regression test. `conclave run` ends with status 1 as long as the problem exists,",
-    "and with status 0 when the problem is solved. Run the command in a step of your CI; with",
-    "--junit FILE, it also writes a report that CI servers can show."};
-
-static void write_comments(struct arena *arena, FILE *out, const char *lines)
-{
-    while (*lines != '\0') {
-        const size_t length = strcspn(lines, "\n");
-        write_comment(out, builder_format(arena, "%.*s", (int) length, lines));
-        lines += length + (lines[length] == '\n');
-    }
-}
-
 static void write_result(struct arena *arena, FILE *out, const struct shrinker *s,
-                         const struct run_record *first, const char *findings, bool as_test)
+                         const struct run_record *first, bool as_test)
 {
-    const struct scenario *was = s->sketch.scenario;
-    write_comment(out, s->best.problem);
-    write_comment(
-        out, builder_format(arena, "Shrunk in %" PRIu64 " %s from %s, %s and %.9g s: %s", s->runs,
-                            plural(s->runs, "run", "runs"),
-                            phrase_counted(first->result.fault_count, "fault").text,
-                            phrase_counted(was->nodes, "node").text,
-                            (double) (was->ends_with_steps ? first->result.ended_at : was->duration)
-                                / 1e9,
-                            repeat_command(arena, was, first->result.seed)));
-    if (s->sketch.seed != first->result.seed)
-        fprintf(out, "# With seed %" PRIu64 ", not %" PRIu64 "%s\n", s->sketch.seed,
-                first->result.seed, other_seed);
-    write_comments(arena, out, findings);
-    for (size_t i = 0; as_test && i < sizeof test_advice / sizeof *test_advice; i++)
-        write_comment(out, test_advice[i]);
+    write_comment(out, builder_format(arena, "%s%s", as_test ? "Regression test for: " : "",
+                                      s->best.problem));
+    write_comment(out,
+                  builder_format(arena, "Shrunk from: %s",
+                                 repeat_command(arena, s->sketch.scenario, first->result.seed)));
     fputs(s->best.text, out);
     /* The text ends with the list `expect:`. The run with a violation ends right after the
      * violation, where a correct algorithm may have no leader yet. */
@@ -79,18 +49,21 @@ static void tell_end(const struct shrinker *s, const struct run_record *first, c
     const sim_ns duration = was->ends_with_steps ? s->best.ended_at : s->sketch.duration;
     const struct phrase steps = phrase_format("%" PRIu32 " of %s, ", s->best.step_count,
                                               phrase_counted(was->step_count, "step").text);
-    text_printf("Shrunk to %s%s, %s, %.9g s (%" PRIu64 " runs).\n",
-                was->step_count > 0 ? steps.text : "",
-                phrase_counted(sketch_kept_faults(&s->sketch), "fault").text,
-                phrase_counted(s->sketch.nodes, "node").text, (double) duration / 1e9, s->runs);
+    text_printf(
+        "Shrunk to %s%s, %s, %.9g s (%" PRIu64 " runs).\n", was->step_count > 0 ? steps.text : "",
+        phrase_counted(was->step_count > 0 ? sketch_kept_faults(&s->sketch) : s->best.fault_count,
+                       "fault")
+            .text,
+        phrase_counted(s->sketch.nodes, "node").text, (double) duration / 1e9, s->runs);
     if (goal_is_rate(&s->goal))
         text_line("The duration did not change, because the goal is a rate or a share of the run.");
     if (s->sketch.seed != first->result.seed)
-        text_printf("It has seed %" PRIu64 ", not %" PRIu64 "%s.\n", s->sketch.seed,
-                    first->result.seed, other_seed);
+        text_printf("It has seed %" PRIu64 ", because seed %" PRIu64
+                    " does not show the problem in the smaller scenario.\n",
+                    s->sketch.seed, first->result.seed);
     text_printf("%s", findings);
-    for (size_t i = 0; as_test && i < sizeof test_advice / sizeof *test_advice; i++)
-        text_line(test_advice[i]);
+    if (as_test)
+        text_line("This regression test ends with status 1 until the problem is fixed:");
     repeat_write(
         text_out(),
         &(struct repeat){.scenario = s->sketch.scenario, .path = path, .path_has_settings = true});
@@ -104,11 +77,12 @@ static enum exit_status finish(struct arena *arena, const struct shrink_request 
     struct failure failure = {0};
     struct output out = {0};
     struct builder b;
-    const bool found = findings_tell(builder_open(&b, arena), s, first, &failure);
+    FILE *sentences = builder_open(&b, arena);
+    const bool found = request->quiet || findings_tell(sentences, s, first, &failure);
     const char *findings = builder_close(&b);
     if (!found)
         return cli_fail_with(&failure);
-    write_result(arena, builder_open(&b, arena), s, first, findings, request->as_test);
+    write_result(arena, builder_open(&b, arena), s, first, request->as_test);
     const char *file = builder_close(&b);
     if (!arena_check(arena, &failure))
         return cli_fail_with(&failure);
@@ -118,7 +92,9 @@ static enum exit_status finish(struct arena *arena, const struct shrink_request 
         fputs(file, stdout);
         return status;
     }
-    if (!request->quiet && strcmp(path, "-") != 0)
+    if (strcmp(path, "-") == 0)
+        fputs(findings, text_err());
+    else if (!request->quiet)
         tell_end(s, first, path, findings, request->as_test);
     return EXIT_WELL;
 }

@@ -6,13 +6,22 @@
 #include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
 #include "scenarios/language/language.h"
+#include "scenarios/language/read/failure_timeout.h"
 
 #define EVENTS_MAX UINT64_C(20000000) /* of one attempt; a run with more events is not small */
 #define ROUNDS_MAX 4
+/* A few fixed faults are clearer than a recurring one that occurs many times as often. */
+#define FEW_FAULTS 5u
+#define MANY_TIMES 10u
 
 bool shrink_is_over(const struct shrinker *s)
 {
     return s->sketch.arena.failed || s->runs >= s->runs_max;
+}
+
+static uint32_t count_entries(const struct scenario *scenario)
+{
+    return scenario->fault_count + scenario->chaos.faults;
 }
 
 static void describe(struct attempt *a, const struct goal *goal, const struct run_record *record)
@@ -25,6 +34,7 @@ static void describe(struct attempt *a, const struct goal *goal, const struct ru
     a->latency_is_constant = record->scenario->network.latency.kind == DISTRIBUTION_CONSTANT;
     a->step_count = record->scenario->step_count;
     a->fault_count = record->result.fault_count;
+    a->entry_count = count_entries(record->scenario);
     a->nodes = record->scenario->nodes;
     a->seed = record->result.seed;
     a->ended_at = record->result.ended_at;
@@ -152,12 +162,16 @@ static void shrink_faults(struct shrinker *s)
         shrink_tell(s, "faults removed");
 }
 
-/* The algorithm, its options and the network's latency always stay. */
+/* The title, the algorithm or system, its options and the network's latency always stay. */
 static bool is_subject(const struct sketch *t, const struct setting *setting)
 {
-    return strcmp(setting->section, "algorithm") == 0 || sketch_runs(t->scenario, setting->section)
-           || (strcmp(setting->section, "network") == 0 && setting->key != NULL
-               && strcmp(setting->key, "latency") == 0);
+    static const char *const sections[] = {"scenario", "algorithm", "system", FAILURE_TIMEOUT_KEY};
+    for (size_t i = 0; i < sizeof sections / sizeof *sections; i++)
+        if (strcmp(setting->section, sections[i]) == 0)
+            return true;
+    if (strcmp(setting->section, "network") == 0)
+        return setting->key != NULL && strcmp(setting->key, "latency") == 0;
+    return sketch_configures(t, setting->section);
 }
 
 /* The preconditions of a scripted test. Without them, the same step can fail with correct code. */
@@ -210,14 +224,17 @@ static bool freeze(struct shrinker *s)
     return true;
 }
 
-bool shrink(struct shrinker *s)
+/* A violation is a bug after any steps. */
+static bool is_of_step(const struct goal *goal)
 {
-    if (!freeze(s))
-        return !s->sketch.arena.failed;
-    /* A violation is a bug after any steps, and --twin proves that the scripted test can pass. */
-    const bool is_of_step = s->goal.end.text != NULL && s->goal.kind != GOAL_VIOLATION;
-    const bool has_twin = s->likeness != NULL && s->likeness->twin_count > 0;
-    s->keeps_state = is_of_step && !has_twin;
+    return goal->end.text != NULL && goal->kind != GOAL_VIOLATION;
+}
+
+/* Time goes first, because it makes all later attempts cheap. */
+static void repeat_passes(struct shrinker *s)
+{
+    const bool keeps_time = goal_is_rate(&s->goal);
+    const bool steps_decide_end = s->sketch.scenario->ends_with_steps || is_of_step(&s->goal);
     uint64_t before = 0;
     for (int round = 0; round < ROUNDS_MAX && !shrink_is_over(s); round++) {
         size_t size = strlen(s->best.text);
@@ -225,17 +242,67 @@ bool shrink(struct shrinker *s)
             break;
         before = size;
         shrink_faults(s);
-        if (!goal_is_rate(&s->goal) && !s->sketch.scenario->ends_with_steps && !is_of_step)
+        if (!keeps_time && !steps_decide_end)
             shrink_time(s);
-        shrink_settings(s);
-        if (!is_of_step)
-            shrink_nodes(s);
-        if (!goal_is_rate(&s->goal))
+        if (!keeps_time)
             shrink_wait(s);
-        if (!s->keeps_state) /* its new faults could fail the step with any code */
+        shrink_settings(s);
+        if (!is_of_step(&s->goal))
+            shrink_nodes(s);
+        /* New faults could fail a step with any code, and cannot join faults as written. */
+        if (!s->keeps_state && !sketch_has(&s->sketch, "faults", NULL))
             shrink_luck(s);
         shrink_digits(s);
     }
+}
+
+static bool has_unrolled(const struct shrinker *s)
+{
+    const struct scenario *original = s->sketch.scenario;
+    bool recurs = false;
+    for (uint32_t i = 0; i < original->fault_count; i++)
+        recurs |= original->faults[i].recurring;
+    return recurs && s->best.entry_count > count_entries(original);
+}
+
+/* Shrinks the original again without fixing its faults, and keeps the clearer result. */
+static void shrink_as_written(struct shrinker *s, const struct sketch_copy *original)
+{
+    struct sketch_copy fixed_sketch;
+    if (!sketch_remember(&s->sketch, &fixed_sketch))
+        return;
+    struct attempt fixed = s->best;
+    s->best = (struct attempt){.state = fixed.state};
+    sketch_restore(&s->sketch, original);
+    /* They may name files, on which the result must not depend. */
+    sketch_keep(&s->sketch, "hiccups", NULL, false);
+    const bool is_shown = shrink_try(s, NULL);
+    if (is_shown) {
+        shrink_tell(s, "again, with the faults as written");
+        repeat_passes(s);
+    }
+    const bool hides_cause
+        = fixed.fault_count <= FEW_FAULTS && s->best.fault_count > MANY_TIMES * fixed.fault_count;
+    if (is_shown && !hides_cause) {
+        arena_free(&fixed.arena);
+        return;
+    }
+    arena_free(&s->best.arena);
+    s->best = fixed;
+    sketch_restore(&s->sketch, &fixed_sketch);
+}
+
+bool shrink(struct shrinker *s)
+{
+    struct sketch_copy original;
+    if (!sketch_remember(&s->sketch, &original) || !freeze(s))
+        return !s->sketch.arena.failed;
+    /* --twin proves that the scripted test can pass. */
+    const bool has_twin = s->likeness != NULL && s->likeness->twin_count > 0;
+    s->keeps_state = is_of_step(&s->goal) && !has_twin;
+    repeat_passes(s);
+    if (has_unrolled(s))
+        shrink_as_written(s, &original);
     return !s->sketch.arena.failed;
 }
 

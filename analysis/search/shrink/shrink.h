@@ -1,7 +1,8 @@
 /* Finds the smallest scenario that still shows the problem of a run. First it replaces random
  * faults by fixed ones and removes faults by halves (delta debugging: Zeller and Hildebrandt, TSE
  * 28(2), 2002). Then it removes time, settings and nodes, replaces random losses and delays by
- * faults for single messages, and rounds the values. */
+ * faults for single messages, and rounds the values. If that unrolls a recurring fault, it shrinks
+ * the scenario again with the faults as written. */
 #ifndef CONCLAVE_SEARCH_SHRINK_SHRINK_H
 #define CONCLAVE_SEARCH_SHRINK_SHRINK_H
 
@@ -19,6 +20,7 @@ struct attempt {
     double availability;
     bool latency_is_constant;
     uint32_t step_count, fault_count, nodes;
+    uint32_t entry_count; /* of `faults:`, with each fault of `chaos:` */
     uint64_t seed;
     sim_ns ended_at;
     uint64_t state; /* see failed_step_state() */
@@ -62,7 +64,7 @@ bool shrink_is_over(const struct shrinker *s);
 /* The passes. After each of them, the sketch still shows the problem. */
 void shrink_nodes(struct shrinker *s);  /* removes nodes */
 void shrink_time(struct shrinker *s);   /* shortens the duration */
-void shrink_wait(struct shrinker *s);   /* moves the faults closer to the start */
+void shrink_wait(struct shrinker *s);   /* removes idle time before and between faults */
 void shrink_luck(struct shrinker *s);   /* replaces random losses and delays by faults */
 void shrink_digits(struct shrinker *s); /* rounds values */
 

@@ -5,14 +5,18 @@
 #include "scenarios/language/read/describe.h"
 
 #define SEEDS_TRIED 10
+#define SEEDS_MAX 200
+#define SHORT_TIME                                                                                 \
+    (30 * SECOND)    /* a shorter run, or pause between faults, is not worth a new seed */
+#define GAPS_MAX 12u /* with more faults, the time between them stays */
 
 /* After a change of all random values, another seed may show the problem. */
-static bool try_seeds(struct shrinker *s)
+static bool try_seeds(struct shrinker *s, uint64_t seeds)
 {
     uint64_t own = s->sketch.seed;
     if (shrink_try(s, NULL))
         return true;
-    for (uint64_t seed = 1; seed <= SEEDS_TRIED && !shrink_is_over(s); seed++) {
+    for (uint64_t seed = 1; seed <= seeds && !shrink_is_over(s); seed++) {
         s->sketch.seed = seed;
         if (shrink_try(s, NULL))
             return true;
@@ -23,6 +27,13 @@ static bool try_seeds(struct shrinker *s)
 
 /* ---- Time ------------------------------------------------------------------------------------ */
 
+/* The seeds for a run that was `before` long: they cost about as much as one such run. */
+static uint64_t seeds_for(const struct sketch *t, sim_ns before)
+{
+    const sim_ns ratio = before / (t->duration + SECOND);
+    return ratio < SEEDS_TRIED ? SEEDS_TRIED : ratio > SEEDS_MAX ? SEEDS_MAX : (uint64_t) ratio;
+}
+
 static bool try_duration(struct shrinker *s, sim_ns duration)
 {
     struct sketch *t = &s->sketch;
@@ -31,7 +42,10 @@ static bool try_duration(struct shrinker *s, sim_ns duration)
         if (t->faults[i].kept && t->faults[i].at > duration)
             return false;
     t->duration = duration;
-    if (shrink_try(s, NULL))
+    /* Without fixed faults, the seed decides when the problem occurs. */
+    const bool is_worth_seeds
+        = sketch_kept_faults(t) == 0 && duration >= SHORT_TIME && duration <= before / 2;
+    if (try_seeds(s, is_worth_seeds ? seeds_for(t, before) : 0))
         return true;
     t->duration = before;
     return false;
@@ -65,7 +79,7 @@ void shrink_time(struct shrinker *s)
                 shrink_tell(s, "duration shortened");
                 return;
             }
-    static const sim_ns after[] = {1, 2, 3, 5, 10};
+    static const sim_ns after[] = {1, 2, 3, 5, 10, 30, 100};
     sim_ns last = last_fault(&s->sketch) / SECOND * SECOND + SECOND;
     for (size_t i = 0; last > SECOND && i < sizeof after / sizeof *after; i++)
         if (last + after[i] * SECOND < s->sketch.duration
@@ -75,8 +89,8 @@ void shrink_time(struct shrinker *s)
         }
 }
 
-/* Moves all faults closer to the start by the same time. */
-static bool try_shift(struct shrinker *s, sim_ns by)
+/* Moves the faults that begin at `from` or later closer to the start. */
+static bool try_shift(struct shrinker *s, sim_ns from, sim_ns by)
 {
     struct sketch *t = &s->sketch;
     struct sketch_copy before;
@@ -84,9 +98,9 @@ static bool try_shift(struct shrinker *s, sim_ns by)
         return false;
     t->duration -= by;
     for (uint32_t i = 0; i < t->fault_count; i++)
-        if (t->faults[i].kept)
+        if (t->faults[i].kept && t->faults[i].at >= from)
             t->faults[i].at -= by;
-    if (try_seeds(s))
+    if (try_seeds(s, seeds_for(t, before.duration)))
         return true;
     sketch_restore(t, &before);
     return false;
@@ -101,24 +115,49 @@ static sim_ns first_fault(const struct sketch *t)
     return first;
 }
 
+/* The last time at which a fault that begins before `at` begins or ends. */
+static sim_ns idle_since(const struct sketch *t, sim_ns at)
+{
+    sim_ns last = 0;
+    for (uint32_t i = 0; i < t->fault_count; i++) {
+        const struct sketch_fault *f = &t->faults[i];
+        const sim_ns end = f->at + (f->has_for ? f->lasting : 0);
+        if (f->kept && f->at < at && end > last)
+            last = end;
+    }
+    return last;
+}
+
+/* Shortens the idle time before the fault that begins at `at`. */
+static bool close_gap(struct shrinker *s, sim_ns at)
+{
+    static const sim_ns waits[] = {1, 2, 5, 10, 20, 50, 100};
+    const sim_ns gap = at - idle_since(&s->sketch, at);
+    for (size_t i = 0; i < sizeof waits / sizeof *waits && !shrink_is_over(s); i++) {
+        const sim_ns wait = waits[i] * SECOND;
+        if (wait + wait / 10 < gap && try_shift(s, at, gap - wait))
+            return true;
+    }
+    return false;
+}
+
 /* Before the first fault there is only the first election, so most of that time can go. */
 void shrink_wait(struct shrinker *s)
 {
-    static const sim_ns begins[] = {1, 2, 5, 10, 20, 50, 100};
-    sim_ns first = first_fault(&s->sketch);
-    if (first == SIM_FOREVER)
-        return;
-    for (size_t i = 0; i < sizeof begins / sizeof *begins; i++) {
-        sim_ns begin = begins[i] * SECOND;
-        if (begin + begin / 10 >= first || shrink_is_over(s))
-            return;
-        if (try_shift(s, first - begin)) {
-            shrink_tell(s, "faults moved closer to the start");
-            shrink_time(s);
-            round_duration(s);
-            return;
-        }
+    const struct sketch *t = &s->sketch;
+    const uint32_t count = sketch_kept_faults(t);
+    bool moved = count > 0 && close_gap(s, first_fault(t));
+    for (uint32_t i = 0; count <= GAPS_MAX && i < t->fault_count; i++) {
+        const sim_ns at = t->faults[i].at;
+        const bool is_later = t->faults[i].kept && at > first_fault(t);
+        if (is_later && at - idle_since(t, at) > SHORT_TIME)
+            moved |= close_gap(s, at);
     }
+    if (!moved)
+        return;
+    shrink_tell(s, "faults moved closer to the start");
+    shrink_time(s);
+    round_duration(s);
 }
 
 /* ---- Nodes ----------------------------------------------------------------------------------- */
@@ -197,7 +236,7 @@ static bool try_nodes(struct shrinker *s, uint32_t nodes, bool by_use)
     drop_entries(t, map, t->nodes);
     if (!sketch_map_nodes(t, map, nodes))
         s->sketch.arena.failed = true;
-    else if (try_seeds(s))
+    else if (try_seeds(s, SEEDS_TRIED))
         return true;
     sketch_restore(t, &before);
     return false;

@@ -4,21 +4,36 @@
 
 #include "analysis/base/builder.h"
 #include "scenarios/language/read/catalog.h"
+#include "scenarios/language/systems/system.h"
 #include "scenarios/language/text/units.h"
 #include "scenarios/language/text/yaml.h"
 #include "sim/guest.h"
 
 /* ---- From the document ----------------------------------------------------------------------- */
 
-/* Whether sketch_write() writes this setting in its own way. */
+/* Whether sketch_write() omits this setting, or writes it in its own way. */
 static bool is_own(const char *section, const char *key)
 {
-    static const char *const own[]
-        = {"scenario", "about", "duration", "seed", "expect", "objectives", "draw", "variants"};
+    static const char *const own[] = {"about", "duration", "seed",    "expect",  "objectives",
+                                      "draw",  "variants", "assumed", "observed"};
     for (size_t i = 0; i < sizeof own / sizeof *own; i++)
         if (strcmp(section, own[i]) == 0)
             return true;
     return key != NULL && strcmp(section, "cluster") == 0 && strcmp(key, "nodes") == 0;
+}
+
+bool sketch_configures(const struct sketch *s, const char *section)
+{
+    return s->system != NULL ? strcmp(section, s->system) == 0 : sketch_runs(s->scenario, section);
+}
+
+/* Whether the section belongs to an algorithm or a system that does not run. A scenario has such
+ * sections for its variants and draws. */
+static bool is_of_another(const struct sketch *s, const char *section)
+{
+    const bool has_options
+        = catalog_find(section) != NULL || system_exists(section, strlen(section));
+    return has_options && !sketch_configures(s, section);
 }
 
 /* The overrides of a node, without the options of algorithms that do not run. */
@@ -36,7 +51,7 @@ static const struct yaml *overrides_here(struct sketch *s, const struct yaml *op
         const char *name = arena_text(&s->arena, key, strcspn(key, "."));
         if (name == NULL)
             return NULL;
-        if (catalog_find(name) == NULL || sketch_runs(s->scenario, name))
+        if (!is_of_another(s, name))
             entries[kept->count++] = options->entries[i];
     }
     return kept;
@@ -95,19 +110,21 @@ bool sketch_runs(const struct scenario *scenario, const char *algorithm)
 static bool has_its_own(const struct scenario *scenario, const char *algorithm)
 {
     const struct algorithm *host = scenario->algorithm;
-    if (guest_field(host) == NULL || strcmp(host->name, algorithm) == 0)
+    if (!sketch_runs(scenario, algorithm) || strcmp(host->name, algorithm) == 0)
         return false;
     const struct yaml *options = yaml_find(scenario_tree(scenario), host->name, NULL);
     const struct yaml *guest = yaml_find(options, guest_field(host)->name, NULL);
     return guest != NULL && guest->kind == YAML_MAP;
 }
 
-/* Whether the section belongs to an algorithm that does not run. A scenario that draws its
- * algorithm has such sections. */
-static bool is_of_another(const struct scenario *scenario, const char *section)
+/* The name of the scenario's system, without a version; or NULL. A system in a file of the user
+ * counts as none, so that the result does not depend on that file. */
+static const char *shipped_system_of(struct sketch *s)
 {
-    return catalog_find(section) != NULL
-           && (!sketch_runs(scenario, section) || has_its_own(scenario, section));
+    const struct yaml *value = yaml_find(scenario_written_tree(s->scenario), "system", NULL);
+    const size_t length = value == NULL ? 0 : strcspn(value->text, " ");
+    const bool is_shipped = value != NULL && system_exists(value->text, length);
+    return is_shipped ? arena_text(&s->arena, value->text, length) : NULL;
 }
 
 static size_t count_values(const struct yaml *value)
@@ -121,18 +138,22 @@ static size_t count_values(const struct yaml *value)
 bool sketch_open(struct sketch *s, const struct scenario *scenario, uint64_t seed,
                  const char *expectation)
 {
-    const struct yaml *tree = scenario_tree(scenario);
     *s = (struct sketch){.scenario = scenario,
                          .nodes = scenario->nodes,
                          .duration = scenario->duration,
                          .seed = seed,
                          .expectation = expectation};
+    s->system = shipped_system_of(s);
+    const struct yaml *tree
+        = s->system != NULL ? scenario_written_tree(scenario) : scenario_tree(scenario);
     s->settings = arena_array(&s->arena, count_values(tree), sizeof *s->settings);
     bool good = s->settings != NULL;
-    for (uint32_t i = 0; good && i < tree->count; i++)
-        good = is_of_another(scenario, tree->entries[i].key->text)
-               || add_section(s, tree->entries[i].key->text, tree->entries[i].value);
-    return good;
+    for (uint32_t i = 0; good && i < tree->count; i++) {
+        const char *section = tree->entries[i].key->text;
+        if (!is_of_another(s, section) && !has_its_own(scenario, section))
+            good = add_section(s, section, tree->entries[i].value);
+    }
+    return good && !s->arena.failed;
 }
 
 void sketch_free(struct sketch *s)

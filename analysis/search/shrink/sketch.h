@@ -39,6 +39,7 @@ struct sketch_fault {
 struct sketch {
     struct arena arena;
     const struct scenario *scenario; /* the original scenario; borrowed */
+    const char *system; /* the settings are those of this system; NULL: of the algorithm */
     struct setting *settings;
     uint32_t setting_count;
     struct sketch_fault *faults;
@@ -51,6 +52,8 @@ struct sketch {
 
 /* Whether the scenario runs this algorithm, either itself or inside another algorithm. */
 bool sketch_runs(const struct scenario *scenario, const char *algorithm);
+/* Whether the section has the options of the system or algorithm that runs. */
+bool sketch_configures(const struct sketch *sketch, const char *section);
 
 /* Reads the whole scenario. Its faults are settings until sketch_freeze_faults(). False: out of
  * memory.

@@ -8,6 +8,7 @@
 #include "scenarios/language/text/yaml.h"
 
 #define VALUE_MAX 512
+#define FLOW_WIDTH_MAX 80u /* of the keys and values of a section that takes one line */
 
 static void write_nodes(FILE *out, const struct sketch *s, const struct node_list *list)
 {
@@ -62,7 +63,10 @@ static void write_field(FILE *out, const struct sketch *s, const struct sketch_f
         write_nodes(out, s, &f->lists[list]);
     } else {
         field_write(value, sizeof value, field, f->arguments, s->scenario);
-        fputs(value, out);
+        if (field->type == FIELD_DISTRIBUTION)
+            yaml_write_text(out, value);
+        else
+            fputs(value, out);
     }
 }
 
@@ -114,13 +118,49 @@ static bool same_text(const char *a, const char *b)
     return a == b || (a != NULL && b != NULL && strcmp(a, b) == 0);
 }
 
-/* Writes the settings of one section. `headed`: its heading is already written. */
-static void write_section(FILE *out, const struct sketch *s, const char *section, bool headed)
+static bool is_kept_in(const struct setting *t, const char *section)
+{
+    return t->kept && strcmp(t->section, section) == 0;
+}
+
+/* Whether the section is a short mapping of plain values. */
+static bool fits_one_line(const struct sketch *s, const char *section)
+{
+    size_t width = 0;
+    for (uint32_t i = 0; i < s->setting_count; i++) {
+        const struct setting *t = &s->settings[i];
+        if (!is_kept_in(t, section))
+            continue;
+        const bool is_nested = t->item || t->entry != NULL;
+        if (t->key == NULL || is_nested)
+            return false;
+        width += strlen(t->key) + strlen(t->value) + strlen(": , ");
+    }
+    return width <= FLOW_WIDTH_MAX;
+}
+
+/* `headed`: the heading and a first key are already written. */
+static void write_flow(FILE *out, const struct sketch *s, const char *section, bool headed)
+{
+    for (uint32_t i = 0; i < s->setting_count; i++) {
+        const struct setting *t = &s->settings[i];
+        if (!is_kept_in(t, section))
+            continue;
+        if (!headed)
+            fprintf(out, "%s: {", section);
+        fprintf(out, "%s%s: %s", headed ? ", " : "", t->key, t->value);
+        headed = true;
+    }
+    if (headed)
+        fputs("}\n", out);
+}
+
+static void write_block(FILE *out, const struct sketch *s, const char *section, bool headed)
 {
     const char *key = NULL;
     for (uint32_t i = 0; i < s->setting_count; i++) {
         const struct setting *t = &s->settings[i];
-        if (!t->kept || strcmp(t->section, section) != 0)
+        if (!is_kept_in(t, section))
             continue;
         bool list = t->item && t->key == NULL, alone = t->key == NULL && !list;
         if (alone) {
@@ -161,20 +201,38 @@ uint32_t sketch_kept_faults(const struct sketch *s)
     return count;
 }
 
+static void write_cluster(FILE *out, const struct sketch *s)
+{
+    const uint32_t members
+        = s->nodes - (sketch_has(s, "cluster", "spares") ? s->scenario->spares : 0);
+    if (fits_one_line(s, "cluster")) {
+        fprintf(out, "cluster: {nodes: %" PRIu32, members);
+        write_flow(out, s, "cluster", true);
+    } else {
+        fprintf(out, "cluster:\n  nodes: %" PRIu32 "\n", members);
+        write_block(out, s, "cluster", true);
+    }
+}
+
 void sketch_write(FILE *out, const struct sketch *s)
 {
     char text[UNIT_TEXT_MAX];
-    fputs("scenario: ", out);
-    yaml_write_text(out, s->scenario->title);
+    write_block(out, s, "scenario", false);
     write_duration(text, s->duration);
     if (!s->scenario->ends_with_steps)
-        fprintf(out, "\nduration: %s", text);
-    fprintf(out, "\nseed: %" PRIu64 "\ncluster:\n  nodes: %" PRIu32 "\n", s->seed,
-            s->nodes - (sketch_has(s, "cluster", "spares") ? s->scenario->spares : 0));
-    write_section(out, s, "cluster", true);
-    for (uint32_t i = 0; i < s->setting_count; i++)
-        if (strcmp(s->settings[i].section, "cluster") != 0 && is_first_of_section(s, i))
-            write_section(out, s, s->settings[i].section, false);
+        fprintf(out, "duration: %s\n", text);
+    fprintf(out, "seed: %" PRIu64 "\n", s->seed);
+    write_cluster(out, s);
+    for (uint32_t i = 0; i < s->setting_count; i++) {
+        const char *section = s->settings[i].section;
+        const bool is_written = strcmp(section, "scenario") == 0 || strcmp(section, "cluster") == 0;
+        if (is_written || !is_first_of_section(s, i))
+            continue;
+        if (fits_one_line(s, section))
+            write_flow(out, s, section, false);
+        else
+            write_block(out, s, section, false);
+    }
     if (sketch_kept_faults(s) > 0)
         fputs("faults:\n", out);
     for (uint32_t i = 0; i < s->fault_count; i++)

@@ -50,7 +50,7 @@ struct making {
 struct scenario_owner {
     struct scenario scenario;
     struct arena arena;
-    const struct yaml *tree;
+    const struct yaml *tree, *written;
     const struct remark *remarks;
     const char *inherited;
     const struct translation *translation;
@@ -437,6 +437,7 @@ static struct scenario *make(const struct document *document, const struct makin
     if (owner->arena.failed)
         diagnostics->out_of_memory = true;
     owner->tree = r.root;
+    owner->written = r.written;
     owner->shuffles = r.shuffles;
     owner->remarks = r.remarks;
     owner->inherited = r.inherited;
@@ -537,6 +538,11 @@ const char *scenario_inherited(const struct scenario *scenario)
 const struct remark *scenario_remarks(const struct scenario *scenario)
 {
     return ((const struct scenario_owner *) scenario)->remarks;
+}
+
+const struct yaml *scenario_written_tree(const struct scenario *scenario)
+{
+    return ((const struct scenario_owner *) scenario)->written;
 }
 
 const struct yaml *scenario_tree(const struct scenario *scenario)

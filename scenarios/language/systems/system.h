@@ -58,5 +58,7 @@ void write_option_key(char *text, size_t size, const struct scenario *scenario, 
  * `cluster.overrides`. Does nothing if the scenario names an algorithm. Returns false after a
  * diagnostic, or if there is no memory. */
 bool resolve_system(struct reader *r);
+/* scenario_tree() before that replacement. It still has `assumed` and `observed`. */
+const struct yaml *scenario_written_tree(const struct scenario *scenario);
 
 #endif

@@ -3,8 +3,8 @@
 
 #include "scenarios/language/text/yaml.h"
 
-/* Whether the text needs no quotes. uniform(5ms, 10ms) needs none, although only this program reads
- * it as one value. */
+/* Whether the text needs no quotes. uniform(5ms, 10ms) needs them, because other YAML tools would
+ * end the value at the comma. */
 static bool is_plain(const char *text)
 {
     static const char letters[]
@@ -16,7 +16,7 @@ static bool is_plain(const char *text)
                && strspn(text + 1, letters) == length - 1;
     for (const char *c = text; *c != '\0'; c++) {
         depth += (*c == '(') - (*c == ')');
-        if (depth < 0 || (strchr(letters, *c) == NULL && !(*c == ',' && depth > 0)))
+        if (depth < 0 || strchr(letters, *c) == NULL)
             return false;
     }
     return depth == 0;
