@@ -96,6 +96,8 @@ enum liveness_state liveness_check(struct liveness *l, struct following *f, cons
     }
     if (at - settled_at < s->settle)
         return LIVENESS_ENDED_EARLY;
+    if (peace == SIM_FOREVER) /* the remaining members have no quorum */
+        return LIVENESS_EXCUSED;
     l->time = sim_add(peace - settled_at, bound);
     return LIVENESS_TOO_SHORT;
 }

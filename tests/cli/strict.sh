@@ -115,6 +115,7 @@ unchecked() { # TEXT OPTION…
 unchecked 'it needs `settle: 8s`' --set settle=5s
 unchecked 'latency plus disk sync is too long' --set settle=30s --set 'disk.sync=exponential(5ms)'
 unchecked 'the network loses' --set settle=30s --set network.loss=5%
+ends_with 0 run swarm-members --seed 58 && says 'liveness not checked: the faults broke an assumption' # no `settle` is enough
 ends_with 0 run s.yaml --set settle=8s --set 'expect=[liveness_checks > 0]' && omits 'not checked'
 ends_with 0 run s.yaml && says 'none violated' && omits liveness
 ends_with 0 run s.yaml --set algorithm=bully && says 'no safety invariant declared; liveness not checked: it needs `settle`'
