@@ -150,7 +150,8 @@ static enum exit_status refuse_looks(const struct cli *cli, const struct plot_ki
     const struct {
         const struct cli_option *option;
         bool taken;
-    } looks[] = {{&option_x_range, kind->has_scales},
+    } looks[] = {{&option_x_range, kind->has_scales || kind->over_time},
+                 {&option_seed, kind->over_time},
                  {&option_y_range, kind->has_scales},
                  {&option_overlay, kind->has_scales},
                  {&option_label, kind->names_variants}};
@@ -192,10 +193,14 @@ static enum exit_status run(struct cli *cli)
                                    .x = cli_text(cli, &option_x_axis),
                                    .y = cli_text(cli, &option_y_axis),
                                    .variants = cli_get(cli, &option_variant)->texts,
+                                   .has_seed = cli_given(cli, &option_seed),
+                                   .seed = (int64_t) cli_get(cli, &option_seed)->number,
                                    .one_run = cli_given(cli, &option_run),
                                    .run = (int64_t) cli_get(cli, &option_run)->number};
     if (request.one_run && request.variants != NULL)
         return cli_fail(EXIT_USAGE, "--run selects a single run; remove --variant");
+    if (request.one_run && request.has_seed)
+        return cli_fail(EXIT_USAGE, "--run selects a single run; remove --seed");
     status = read_looks(cli, &request, &to);
     status = status == EXIT_WELL ? refuse_unused(kind, &request) : status;
     status = status == EXIT_WELL ? refuse_looks(cli, kind) : status;
@@ -233,6 +238,7 @@ const struct command plot_command = {
         TAKES(option_title), TAKES(option_x_label), TAKES(option_y_label), TAKES(option_x_range),
         TAKES(option_y_range), TAKES(option_label), TAKES(option_overlay), TAKES(option_log),
         TAKES(option_size), TAKES(option_no_notes),
+        TAKES_AS(option_seed, "N", "seed for a plot over time; default: that of the first run"),
         TAKES_AS(option_run, "ID", "draw only this run of the database; short form: DB ID"),
         TAKES_AS(option_format, "FORMAT", "svg, png or pdf; default: by the extension of -o"),
         TAKES_PLUGINS),

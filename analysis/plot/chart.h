@@ -95,16 +95,16 @@ struct chart {
     struct builder program_builder, csv_builder;
     const char *program_text, *csv_text; /* after chart_finish() */
     size_t program_size, csv_size;
-    FILE *program, *csv; /* NULL after chart_finish() */
-    struct arena arena;  /* for the texts of the chart and of its plot */
-    bool in_program;     /* the open block goes to gnuplot */
-    bool in_csv;         /* the open block goes to CSV */
-    bool has_caveats;    /* the CSV has the columns of chart_row_end_with() */
-    bool has_columns;    /* the CSV has its header */
-    unsigned column;     /* of the open row */
-    const char *empty;   /* the reason why there is nothing to draw, or NULL */
-    const char *title;   /* or NULL */
-    const char *notes;   /* sentences below the legend, or NULL */
+    FILE *program, *csv;        /* NULL after chart_finish() */
+    struct arena arena;         /* for the texts of the chart and of its plot */
+    bool in_program;            /* the open block goes to gnuplot */
+    bool in_csv;                /* the open block goes to CSV */
+    bool has_caveats;           /* the CSV has the columns of chart_row_end_with() */
+    bool has_columns;           /* the CSV has its header */
+    unsigned column;            /* of the open row */
+    const char *empty;          /* the reason why there is nothing to draw, or NULL */
+    const char *title;          /* or NULL */
+    const char *notes;          /* sentences below the legend, or NULL */
     const char *legend_heading; /* what the names of the variants leave out; or NULL */
     struct chart_entry *legend;
     unsigned legend_count;
@@ -113,13 +113,14 @@ struct chart {
     /* If each panel shows another metric: that of the open panel. The CSV then has a column
      * `metric`, and the panels can stand side by side. Otherwise NULL. */
     const struct metric_info *panel_metric;
-    bool wide;              /* it is made for a screen or a whole page, not for one column */
-    const char *script;     /* NULL: that of the kind of plot */
-    struct wording wording; /* of the texts, but not of their arguments */
+    const struct strips *strips; /* of a plot over time; or NULL */
+    bool wide;                   /* it is made for a screen or a whole page, not for one column */
+    const char *script;          /* NULL: that of the kind of plot */
+    struct wording wording;      /* of the texts, but not of their arguments */
     struct chart_label *own_labels;
     unsigned own_label_count;
-    bool axes_may_change;   /* after the data are written, so a line can have both ends outside */
-    uint64_t left_out;      /* number of runs that were ignored because they are stored twice */
+    bool axes_may_change; /* after the data are written, so a line can have both ends outside */
+    uint64_t left_out;    /* number of runs that were ignored because they are stored twice */
 };
 
 bool chart_begin(struct chart *chart);

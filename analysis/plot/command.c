@@ -1,10 +1,7 @@
 #include "analysis/plot/command.h"
 
-#include <string.h>
-
 #include "analysis/base/output.h"
 #include "analysis/plot/choice.h"
-#include "analysis/plot/stale_writes.h"
 #include "analysis/store/query.h"
 
 /* Opens all files before it draws, and keeps them only if everything could be written. */
@@ -52,40 +49,22 @@ static enum exit_status show(const struct plot_kind *kind, struct chart *chart,
     return write_all(kind, chart, to, &failure) ? EXIT_WELL : cli_fail_with(&failure);
 }
 
-/* The run of --run, or else the first run that is not a duplicate. */
-static bool read_stale_writes(const char *db, struct database *database,
-                              struct plot_request *request, struct stale_writes *stale,
-                              struct failure *failure)
-{
-    struct run_groups groups = {0};
-    bool read = groups_read(database, request->variants, &groups, failure);
-    int64_t id = request->one_run ? request->run : groups.run_count > 0 ? groups.runs[0].id : 0;
-    read = read && stale_writes_read(db, database, id, stale, failure);
-    groups_free(&groups);
-    request->stale_writes = stale->marks;
-    request->stale_write_count = stale->count;
-    return read;
-}
-
 enum exit_status plot_to_files(const char *db, const struct plot_kind *kind,
                                struct plot_request request, const struct plot_outputs *to)
 {
     enum exit_status status;
     struct failure failure = {0};
     struct chart chart = {0};
-    struct stale_writes stale = {0};
     struct arena arena = {0};
     struct database *database = database_open_any(db, &failure);
     bool good = database != NULL && choice_expand(database, &request.variants, &arena, &failure);
-    if (good && strcmp(kind->name, "leadership") == 0)
-        good = read_stale_writes(db, database, &request, &stale, &failure);
+    request.path = db;
     if (good && plot_build(kind, database, &request, &chart, &failure))
         status = show(kind, &chart, to);
     else
         status = cli_fail_with(&failure);
     cli_say_left_out(chart.left_out);
     chart_free(&chart);
-    stale_writes_free(&stale);
     arena_free(&arena);
     database_close(database);
     return status;

@@ -12,6 +12,7 @@
 #include "analysis/plot/names.h"
 #include "analysis/plot/observed.h"
 #include "analysis/plot/panel.h"
+#include "analysis/plot/strips.h"
 #include "analysis/plot/wishes.h"
 #include "analysis/store/stored_wording.h"
 
@@ -23,6 +24,8 @@ extern const char style_gp[];
     X(election_time)                                                                               \
     X(heatmap)                                                                                     \
     X(sensitivity)                                                                                 \
+    X(lanes)                                                                                       \
+    X(terms)                                                                                       \
     X(storm)                                                                                       \
     X(leadership)                                                                                  \
     X(messages)                                                                                    \
@@ -88,7 +91,7 @@ static void note_early_ends(const struct plot_kind *kind, struct chart *chart,
                             const struct plot_runs *runs)
 {
     const uint64_t early = runs->untested.ended_early;
-    if (early == 0 || kind == &storm_plot || kind == &leadership_plot)
+    if (early == 0 || kind->over_time)
         return;
     if (early == runs->count)
         chart->empty = "no complete run has a value";
@@ -205,6 +208,8 @@ void plot_write_program(const struct plot_kind *kind, const struct chart *chart,
             = i + 1 < chart->panel_count ? chart->panels[i + 1].begin : chart->program_size;
         fputs(i == 0 ? "\n" : "\nunset label; unset arrow; unset object\n", out);
         panel_write(&frame->sheet, &chart->panels[i], &frame->boxes[i]);
+        if (chart->strips != NULL)
+            strips_write(chart->strips, frame->boxes, out);
         fwrite(chart->program_text + begin, 1, end - begin, out);
         fprintf(out, "\n%s", chart->script != NULL ? chart->script : kind->script);
     }
@@ -214,6 +219,10 @@ void plot_write_program(const struct plot_kind *kind, const struct chart *chart,
 bool plot_draw(const struct plot_kind *kind, const struct chart *chart,
                const struct plot_format *format, FILE *out, struct failure *failure)
 {
+    if (chart->strips != NULL && format->medium == MEDIUM_TERMINAL) {
+        strips_print(chart, out);
+        return true;
+    }
     struct arena arena = {0};
     struct builder b;
     plot_write_program(kind, chart, format, builder_open(&b, &arena));

@@ -21,6 +21,9 @@ struct plot_request {
     int64_t run;                          /* the id after --run */
     const struct plot_mark *stale_writes; /* of that run, for the plot `leadership`; borrowed */
     unsigned stale_write_count;
+    const char *path; /* of the database, for plots that repeat a run; or NULL */
+    bool has_seed;    /* --seed is given */
+    int64_t seed;
     const char *title, *x_label; /* NULL: the usual one; "": none */
     const char *const *y_labels; /* one for each panel; the last one also for further panels */
     unsigned y_label_count;
@@ -43,6 +46,7 @@ struct plot_kind {
     bool logs_x, logs_y; /* the axis can be logarithmic */
     bool has_scales;     /* it takes ranges and an overlay */
     bool names_variants; /* it takes labels */
+    bool over_time;      /* it shows single runs, and takes --seed and --x-range */
     /* Fills the chart, or calls chart_empty() with the reason why there is nothing to draw. There
      * is at least one run. False: *failure says why. */
     bool (*build)(struct database *database, struct plot_runs *runs,

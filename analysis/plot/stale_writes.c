@@ -19,36 +19,39 @@ static void on_record(void *context, const struct world *w, const struct record 
     stale->out_of_memory |= !ARRAY_APPEND(NULL, stale->marks, stale->count, mark);
 }
 
-static bool run_again(const struct loaded_run *stored, struct stale_writes *stale)
+bool plot_repeat_run(const char *path, int64_t id, struct observer observer, bool *is_same,
+                     struct failure *failure)
 {
-    struct observer observer
-        = {.context = stale, .interest = INTEREST(OPERATION), .on_record = on_record};
-    struct worker *worker = worker_create(stored->scenario, MEMORY_MAX_DEFAULT, &observer, 1);
+    struct loaded_run stored = {0};
     struct run_record record = {0};
-    bool ran = worker != NULL
-               && worker_run(worker, stored->run.seed, load_stored_events_max(stored), &record)
-               && !stale->out_of_memory;
+    const enum exit_status loaded = path != NULL ? load_stored(path, id, &stored) : EXIT_FAILED;
+    struct worker *worker = loaded == EXIT_WELL
+                                ? worker_create(stored.scenario, MEMORY_MAX_DEFAULT, &observer, 1)
+                                : NULL;
+    const bool ran
+        = worker != NULL
+          && worker_run(worker, stored.run.seed, load_stored_events_max(&stored), &record);
+    *is_same = ran && (int64_t) record.result.events == stored.run.events
+               && (int64_t) record.result.messages == stored.run.messages;
     run_record_free(&record);
     worker_free(worker);
-    return ran;
+    load_stored_free(&stored);
+    return (loaded == EXIT_WELL ? ran : loaded != EXIT_MACHINE)
+           || failure_set(failure, "out of memory");
 }
 
 bool stale_writes_read(const char *path, struct database *database, int64_t id,
                        struct stale_writes *stale, struct failure *failure)
 {
+    const struct observer observer = {stale, INTEREST(OPERATION), on_record, NULL};
     double count = 0;
-    struct loaded_run stored;
+    bool is_same = false;
     *stale = (struct stale_writes){0};
-    if (!select_stale_writes(database, id, &count, failure))
+    if (!select_stale_writes(database, id, &count, failure)
+        || (count > 0 && !plot_repeat_run(path, id, observer, &is_same, failure)))
         return false;
-    if (count <= 0)
-        return true;
-    enum exit_status loaded = load_stored(path, id, &stored);
-    bool good = loaded != EXIT_MACHINE && (loaded != EXIT_WELL || run_again(&stored, stale));
-    if (!good)
-        failure_set(failure, "out of memory");
-    load_stored_free(&stored);
-    return good;
+    stale->count = is_same ? stale->count : 0;
+    return !stale->out_of_memory || failure_set(failure, "out of memory");
 }
 
 void stale_writes_free(struct stale_writes *stale)

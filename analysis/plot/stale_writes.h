@@ -7,6 +7,12 @@
 #include <stdint.h>
 
 #include "analysis/plot/plot.h"
+#include "sim/observer.h"
+
+/* Repeats a stored run for an observer. *is_same is false if this program cannot repeat the run, or
+ * gets other numbers of events or messages. False: *failure says why. */
+bool plot_repeat_run(const char *path, int64_t id, struct observer observer, bool *is_same,
+                     struct failure *failure);
 
 struct stale_writes {
     struct plot_mark *marks; /* owned */

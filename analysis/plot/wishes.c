@@ -160,7 +160,7 @@ static bool lay_over(struct chart *chart, const struct overlay *overlay, struct 
 
 /* ---- Ranges ---------------------------------------------------------------------------------- */
 
-static bool set_range(struct chart *chart, struct chart_axis *axis, char name, const char *text,
+bool wishes_set_range(struct chart *chart, struct chart_axis *axis, char name, const char *text,
                       struct failure *failure)
 {
     const char *dots = strstr(text, "..");
@@ -197,10 +197,11 @@ bool wishes_apply(struct chart *chart, const struct plot_request *request, struc
     for (unsigned i = 0; good && i < chart->panel_count; i++) {
         struct chart_panel *p = &chart->panels[i];
         const unsigned count = request->y_range_count;
-        good = (request->x_range == NULL || set_range(chart, &p->x, 'x', request->x_range, failure))
+        good = (request->x_range == NULL
+                || wishes_set_range(chart, &p->x, 'x', request->x_range, failure))
                && (count == 0
-                   || set_range(chart, &p->y, 'y', request->y_ranges[i < count ? i : count - 1],
-                                failure));
+                   || wishes_set_range(chart, &p->y, 'y',
+                                       request->y_ranges[i < count ? i : count - 1], failure));
     }
     return good;
 }

@@ -8,4 +8,8 @@
 /* False: a value does not fit its axis, and *failure says why. */
 bool wishes_apply(struct chart *chart, const struct plot_request *request, struct failure *failure);
 
+/* Sets the axis `name` to the range A..B. False: *failure says why. */
+bool wishes_set_range(struct chart *chart, struct chart_axis *axis, char name, const char *text,
+                      struct failure *failure);
+
 #endif

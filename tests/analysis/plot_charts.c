@@ -83,7 +83,7 @@ Test(plot_charts, spurious_elections_and_failed_rounds_are_counted_apart_in_a_st
                                 ELECTION(1, 3, "timeout", "won", NULL, 2, 30000000001)
                                     ELECTION(1, 4, "timeout", "failed", NULL, 2, NULL));
     struct chart chart = plot_chart("storm", d, &plain);
-    cr_expect_str_eq(chart.panels[0].heading, "v: 2 elections (1 by timeout), 1 failed round");
+    expect_holds(chart.csv_text, "\n1,0.5,0,0,1,\"v\",1,\n");
     expect_holds(chart.csv_text, "\n1,30.5,2,1,1,\"v\",0,\n");
     chart_free(&chart);
     database_close(d);
@@ -265,7 +265,8 @@ Test(plot_charts, an_empty_result_says_so_for_every_kind)
                                            RUN_ROW(2, "a=2, b=2", 3, "{\"a\":\"2\",\"b\":\"2\"}"));
     for (const struct plot_kind *const *k = plot_kinds; *k != NULL; k++) {
         struct chart chart = plot_chart((*k)->name, d, &(struct plot_request){.x = NULL});
-        cr_expect(chart.empty != NULL || strstr(chart.panels[0].heading, ": no election") != NULL,
+        cr_expect(chart.empty != NULL
+                      || strcmp(chart.legend[chart.legend_count - 1].text, "no usable leader") == 0,
                   "%s drew nothing and said nothing", (*k)->name);
         chart_free(&chart);
     }

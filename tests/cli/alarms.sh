@@ -37,5 +37,5 @@ call plot raft.db --kind leadership --format svg -o -; matches 'stale leader: ca
 call report raft.db -o -; matches 'can commit</td><td><strong>OK'; matches '<strong>NOTE'; matches '>lost time<'
 scenario 'algorithm: bully' "$cut"
 call run cluster.yaml --db bully.db; matches '! split brain +two leaders could commit'; omits 'a stale leader'
-call plot bully.db --kind leadership --format svg -o -; matches 'both can commit'; omits 'cannot commit'
+call plot bully.db --kind leadership --format svg -o -; matches 'split brain: two leaders'; omits 'cannot commit'
 call report bully.db -o -; matches 'can commit</td><td><strong>ALERT'; omits '<strong>NOTE'; matches 'split brain for'

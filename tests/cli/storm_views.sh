@@ -18,7 +18,7 @@ ends_with 0 plot storm.db --kind storm --csv storm.csv -o storm.gp
 [ "$(csv 'SELECT sum(failed_rounds) FROM bin')" = "$failed" ] || fail "not $failed failed rounds" storm.csv
 [ "$(csv 'SELECT min(0 + time), max(0 + time), min(0 + failed_rounds) > 0 FROM bin WHERE in_storm')" = '62.5|122.5|1' ] ||
     fail 'the storm is not from 60 s to 125 s' storm.csv
-inside storm.gp says '1 storm;' 'election storm'
+inside storm.gp says "$failed rounds failed" 'election storm'
 inside storm.gp omits 'before 0.7.0'
 ends_with 0 plot storm.db --kind leadership -o leadership.gp
 inside leadership.gp says 'election storm'
@@ -28,7 +28,7 @@ cp storm.db old.db
 sqlite3 old.db 'DELETE FROM conclave_round; DELETE FROM conclave_storm; DELETE FROM conclave_summary'
 ends_with 0 plot old.db --kind storm --csv storm.csv -o old.gp --no-notes
 says 'Runs stored before 0.7.0 have no measured storms'
-inside old.gp omits 'no storm'
+inside old.gp omits 'election storm'
 [ "$(csv "SELECT sum(failed_rounds), max(in_storm), max(0 + failed_rounds) < 50 FROM bin")" = "$failed||1" ] ||
     fail 'the rounds of an old run are not spread over their election' storm.csv
 
@@ -46,8 +46,8 @@ holds "(SELECT sum(value ->> 'cat' = 'storm') = 2 AND sum(value ->> 'cat' = 'rou
 
 if installed gnuplot; then
     ends_with 0 plot storm.db --kind storm --terminal
-    says '1 storm;' '= election storm'
-    matches ' ={15,} '
+    says '~ election storm'
+    matches ' ~{15,}$'
     ends_with 0 sweep "${storm[0]}" --seeds 5 --set duration=130s --vary cluster.nodes=3,4,5,6,7 --db rows.db
     ends_with 0 plot rows.db --kind storm -o rows.svg
     inside rows.svg says 'failed round' 'election storm'

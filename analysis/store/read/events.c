@@ -112,15 +112,23 @@ static const char outages_sql[]
       " ON run.id = run_id WHERE number > 0"
       " UNION ALL " ELECTIONS_SINCE("vacant_ns") " AND run_id NOT IN (SELECT run_id FROM outage)";
 
+static const char start_sql[]
+    = "SELECT *, end_ns >= duration_ns AS open FROM (SELECT id AS run_id, duration_ns,"
+      " 0 AS begin_ns, coalesce((SELECT end_ns FROM outage WHERE run_id = id AND number = 0),"
+      " (SELECT min(begin_ns) FROM leadership WHERE run_id = id), duration_ns) AS end_ns FROM run)";
+static const char split_brain_sql[] = "SELECT * FROM conclave_split_brain WHERE kind = 'overlap'";
+static const char late_writes_sql[] = "SELECT * FROM conclave_split_brain WHERE kind <> 'overlap'";
+
 struct selection select_periods(struct database *d, int64_t run, enum period_kind kind,
                                 struct stored_period *row, struct failure *failure)
 {
     selected_columns columns
         = {INTO(&row->run, "run_id"), INTO(&row->begin, "begin_ns / 1e9"),
            INTO(&row->length, "(end_ns - begin_ns) / 1e9"), INTO(&row->open, "open")};
-    static const char *const periods[] = {[PERIOD_OUTAGE] = outages_sql,
-                                          [PERIOD_ELECTION] = elections_sql,
-                                          [PERIOD_REELECTION] = reelections_sql};
+    static const char *const periods[]
+        = {[PERIOD_OUTAGE] = outages_sql,          [PERIOD_START] = start_sql,
+           [PERIOD_SPLIT_BRAIN] = split_brain_sql, [PERIOD_LATE_WRITE] = late_writes_sql,
+           [PERIOD_ELECTION] = elections_sql,      [PERIOD_REELECTION] = reelections_sql};
     return selection_open(d, columns, run, failure, "(%s) WHERE %s", periods[kind], of_run(run));
 }
 

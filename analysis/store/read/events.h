@@ -71,8 +71,11 @@ enum period_kind {
     /* Without the one at the start of a run. Version 0.1.0 stored no outages; its runs give the
      * times between the loss of a leader and the next leader. */
     PERIOD_OUTAGE,
-    PERIOD_ELECTION,  /* from the first candidacy; without elections that failed */
-    PERIOD_REELECTION /* the same without the start of a run */
+    PERIOD_START,       /* until the first usable leader */
+    PERIOD_SPLIT_BRAIN, /* two leaders could commit; stored since 0.8.0, like the next */
+    PERIOD_LATE_WRITE,  /* from a new leader until the last stale write of an old one */
+    PERIOD_ELECTION,    /* from the first candidacy; without elections that failed */
+    PERIOD_REELECTION   /* the same without the start of a run */
 };
 struct stored_period {
     int64_t run;

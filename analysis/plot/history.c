@@ -1,0 +1,234 @@
+#include "analysis/plot/history.h"
+
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "analysis/base/array.h"
+#include "analysis/base/builder.h"
+#include "analysis/base/phrase.h"
+#include "analysis/runner/summary/fault_words.h"
+#include "analysis/store/read/events.h"
+#include "analysis/store/stored_overlap.h"
+
+struct reading {
+    struct database *database;
+    int64_t run;
+    struct arena *arena;
+    struct history *history;
+    struct failure *failure;
+    struct spans overlaps;
+};
+
+void spans_add(struct arena *arena, struct spans *spans, struct span span)
+{
+    (void) ARRAY_APPEND(arena, spans->all, spans->count, span);
+}
+
+static int by_begin(const void *a, const void *b)
+{
+    const struct span *x = a, *y = b;
+    if (x->begin != y->begin)
+        return x->begin < y->begin ? -1 : 1;
+    if (x->node != NULL && y->node != NULL && strcmp(x->node, y->node) != 0)
+        return strcmp(x->node, y->node);
+    if (x->kind != y->kind)
+        return (int) x->kind - (int) y->kind;
+    return (x->end > y->end) - (x->end < y->end);
+}
+
+void spans_sort(struct spans *spans)
+{
+    if (spans->count > 0)
+        qsort(spans->all, spans->count, sizeof *spans->all, by_begin);
+}
+
+static const char *keep(const struct reading *r, const char *text)
+{
+    return builder_format(r->arena, "%s", text);
+}
+
+/* ---- Leaders and faults ---------------------------------------------------------------------- */
+
+/* `targets` is "n1 n2 | n3", or NULL for all nodes. */
+static bool is_target(const char *targets, const char *node)
+{
+    for (const char *at = targets; at != NULL && *(at += strspn(at, " |")) != '\0';) {
+        const size_t length = strcspn(at, " |");
+        if (length == strlen(node) && strncmp(at, node, length) == 0)
+            return true;
+        at += length;
+    }
+    return targets == NULL;
+}
+
+static void add_part(const struct reading *r, struct span part, enum span_kind kind, double begin,
+                     double end)
+{
+    part.kind = kind;
+    part.begin = begin;
+    part.end = end;
+    if (begin < end)
+        spans_add(r->arena, &r->history->leaders, part);
+}
+
+/* The parts of acting leaders that lie in one of the sorted periods become `kind`. */
+static void cut_leaders(const struct reading *r, struct spans periods, enum span_kind kind)
+{
+    const struct spans whole = r->history->leaders;
+    r->history->leaders = (struct spans){0};
+    EACH_SPAN (leader, whole) {
+        double at = leader->begin;
+        EACH_SPAN (period, periods) {
+            if (leader->kind != SPAN_LEADER || period->begin >= leader->end)
+                break;
+            if (period->end <= at || !is_target(period->node, leader->node))
+                continue;
+            add_part(r, *leader, SPAN_LEADER, at, period->begin);
+            add_part(r, *leader, kind, fmax(at, period->begin), fmin(period->end, leader->end));
+            at = period->end;
+        }
+        add_part(r, *leader, leader->kind, at, leader->end);
+    }
+    spans_sort(&r->history->leaders);
+}
+
+static bool read_leaders(const struct reading *r)
+{
+    struct stored_leadership l;
+    struct selection rows
+        = select_leaderships(r->database, r->run, BY_BEGIN_AND_NODE, &l, r->failure);
+    while (selection_next(&rows))
+        spans_add(r->arena, &r->history->leaders,
+                  (struct span){SPAN_LEADER, l.begin, l.end, .node = keep(r, l.node),
+                                .term = l.term, .elected = l.begin});
+    return selection_close(&rows);
+}
+
+static bool hit_leader(const struct history *h, const struct span *fault)
+{
+    EACH_SPAN (l, h->leaders)
+        if (l->begin <= fault->begin && fault->begin <= l->end && strcmp(l->node, fault->node) == 0)
+            return true;
+    return false;
+}
+
+/* Variants have different leaders, so "crash leader" is what their faults have in common. */
+static void name_by_role(const struct reading *r, const char *kind)
+{
+    EACH_SPAN (fault, r->history->faults)
+        if (strcmp(fault->brief, kind) == 0 && !hit_leader(r->history, fault))
+            return;
+    EACH_SPAN (fault, r->history->faults)
+        if (strcmp(fault->brief, kind) == 0)
+            fault->text = builder_format(r->arena, "%s leader", kind);
+}
+
+static bool read_faults(const struct reading *r)
+{
+    struct spans pauses = {0};
+    struct stored_fault f;
+    struct selection rows = select_faults(r->database, r->run, &f, r->failure);
+    while (selection_next(&rows)) {
+        struct phrase name;
+        fault_words_short(name.text, sizeof name.text, f.kind, f.target);
+        const struct span fault = {SPAN_FAULT,         f.begin,         f.end,
+                                   keep(r, name.text), keep(r, f.kind), .node = keep(r, f.target)};
+        spans_add(r->arena, &r->history->faults, fault);
+        if (fault_named_does(f.kind, FAULT_PAUSES))
+            spans_add(r->arena, &pauses, fault);
+    }
+    for (const struct fault_kind *const *kind = fault_kinds; *kind != NULL; kind++)
+        name_by_role(r, (*kind)->name);
+    cut_leaders(r, pauses, SPAN_PAUSED);
+    return selection_close(&rows);
+}
+
+static void find_overlaps(struct reading *r)
+{
+    struct spans edges = {0}; /* `term` is the change in the number of leaders */
+    EACH_SPAN (l, r->history->leaders)
+        if (l->kind == SPAN_LEADER) {
+            spans_add(r->arena, &edges, (struct span){.begin = l->begin, .term = 1});
+            spans_add(r->arena, &edges, (struct span){.begin = l->end, .term = -1});
+        }
+    spans_sort(&edges);
+    int64_t leaders = 0;
+    for (unsigned i = 0; i + 1 < edges.count; i++) {
+        const struct span between = {.begin = edges.all[i].begin, .end = edges.all[i + 1].begin};
+        leaders += edges.all[i].term;
+        if (leaders > 1 && between.begin < between.end)
+            spans_add(r->arena, &r->overlaps, between);
+    }
+    cut_leaders(r, r->overlaps, SPAN_OVERLAP);
+}
+
+/* ---- The lane -------------------------------------------------------------------------------- */
+
+static void add_problem(const struct reading *r, enum span_kind kind, const char *name,
+                        struct stored_period p)
+{
+    const char *length
+        = builder_format(r->arena, "%s%s", p.open ? "≥ " : "", phrase_seconds(p.length).text);
+    spans_add(r->arena, &r->history->lane,
+              (struct span){kind, p.begin, p.begin + p.length, .brief = length,
+                            .text = builder_format(r->arena, "%s, %s", name, length)});
+}
+
+static bool read_periods(const struct reading *r, enum period_kind period, enum span_kind kind,
+                         const char *name)
+{
+    struct stored_period p;
+    struct selection rows = select_periods(r->database, r->run, period, &p, r->failure);
+    while (selection_next(&rows))
+        add_problem(r, kind == SPAN_START && p.open ? SPAN_OUTAGE : kind, name, p);
+    return selection_close(&rows);
+}
+
+/* Before 0.8.0, a run has only the total time in which two leaders could commit. */
+static bool read_split_brain(const struct reading *r)
+{
+    struct stored_overlap overlap;
+    const unsigned before = r->history->lane.count;
+    if (!read_periods(r, PERIOD_SPLIT_BRAIN, SPAN_SPLIT, "split brain")
+        || !stored_overlap_read(r->database, r->run, &overlap, r->failure))
+        return false;
+    if (r->history->lane.count > before || overlap.writers == WRITERS_ONE)
+        return true;
+    const bool is_known = overlap.writers == WRITERS_TWO;
+    EACH_SPAN (o, r->overlaps)
+        add_problem(r, is_known ? SPAN_SPLIT : SPAN_OVERLAP, is_known ? "split brain" : "overlap",
+                    (struct stored_period){.begin = o->begin, .length = o->end - o->begin});
+    return true;
+}
+
+static bool read_storms(const struct reading *r)
+{
+    struct stored_storm s;
+    struct selection rows = select_storms(r->database, r->run, &s, r->failure);
+    while (selection_next(&rows))
+        spans_add(r->arena, &r->history->storms,
+                  (struct span){SPAN_STORM, s.begin, s.end, "election storm", .brief = "storm"});
+    return selection_close(&rows);
+}
+
+bool history_read(struct database *database, int64_t run, double duration, struct arena *arena,
+                  struct history *history, struct failure *failure)
+{
+    struct reading r = {database, run, arena, history, .failure = failure};
+    *history = (struct history){0};
+    bool good = read_leaders(&r);
+    if (database_is_observed(database)) {
+        history->lane = history->leaders;
+        return good && arena_check(arena, failure);
+    }
+    good = good && read_faults(&r);
+    find_overlaps(&r);
+    spans_add(arena, &history->lane, (struct span){SPAN_LEADER, .end = duration});
+    good = good && read_periods(&r, PERIOD_START, SPAN_START, "no leader")
+           && read_periods(&r, PERIOD_OUTAGE, SPAN_OUTAGE, "no leader") && read_split_brain(&r)
+           && read_periods(&r, PERIOD_LATE_WRITE, SPAN_STALE_WRITE, "stale write")
+           && read_storms(&r);
+    spans_sort(&history->lane);
+    return good && arena_check(arena, failure);
+}

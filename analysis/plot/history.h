@@ -1,0 +1,67 @@
+/* What happened when in one stored run, as spans of time. All pictures over time read it. */
+#ifndef CONCLAVE_PLOT_HISTORY_H
+#define CONCLAVE_PLOT_HISTORY_H
+
+#include "analysis/store/query.h"
+#include "scenarios/language/text/arena.h"
+
+/* A later kind is drawn over an earlier one. */
+enum span_kind {
+    SPAN_TEXT, /* only its text is drawn */
+    SPAN_FAULT,
+    SPAN_STORM,
+    SPAN_NONVOTER,
+    SPAN_REGIONAL,
+    SPAN_LEADER,
+    SPAN_PAUSED,
+    SPAN_STALE,
+    SPAN_START,   /* until the first leader */
+    SPAN_OVERLAP, /* two leaders acted; whether both could commit is not known */
+    SPAN_SPLIT,
+    SPAN_OUTAGE,
+    SPAN_STALE_WRITE,
+    SPAN_VIOLATION,
+    SPAN_FAILED,
+    SPAN_WON,
+    SPAN_KINDS
+};
+
+struct span {
+    enum span_kind kind;
+    double begin, end;        /* in s */
+    const char *text, *brief; /* its label, and one for less room; each can be NULL */
+    const char *node;         /* a leader, or the targets of a fault; or NULL */
+    int64_t term;             /* of a leader */
+    double elected;           /* the begin of a leader's whole leadership */
+    double low, high;         /* of a bar of rounds, on its strip's scale */
+};
+
+struct spans {
+    struct span *all;
+    unsigned count;
+};
+
+/* Each list is sorted by begin. */
+struct history {
+    /* The state of the cluster: SPAN_LEADER, with the start, outages and split brain over it. Logs
+     * give only SPAN_LEADER. */
+    struct spans lane;
+    struct spans leaders; /* leaderships, cut into SPAN_LEADER, SPAN_PAUSED and SPAN_OVERLAP */
+    struct spans faults;  /* `text` is "crash n2" or "crash leader", and `brief` is the kind */
+    struct spans storms;
+};
+
+/* Everything lives in the arena. False: *failure says why. */
+bool history_read(struct database *database, int64_t run, double duration, struct arena *arena,
+                  struct history *history, struct failure *failure);
+
+/* If memory is out, the arena says so. */
+void spans_add(struct arena *arena, struct spans *spans, struct span span);
+/* By begin, node, kind and end. */
+void spans_sort(struct spans *spans);
+
+#define EACH_SPAN(each, spans)                                                                     \
+    for (struct span * (each) = (spans).all;                                                       \
+         (each) != NULL && (each) < (spans).all + (spans).count; (each)++)
+
+#endif

@@ -1,0 +1,282 @@
+#include "analysis/plot/strips.h"
+
+#include <math.h>
+#include <string.h>
+
+#include "analysis/base/array.h"
+#include "analysis/plot/caveats.h"
+#include "analysis/plot/names.h"
+#include "analysis/plot/wishes.h"
+
+#define FAULT_NAMES_MAX 8u
+#define RECURRING_MAX 2u   /* names of faults that recur; each needs a row */
+#define LETTER_SHARE 0.018 /* of the time axis: what a fault's name reserves for each letter */
+#define LABELLED_MAX 12u   /* a lane with more problems also gets their sums */
+
+/* ---- The runs and the time ------------------------------------------------------------------- */
+
+static bool choose_runs(struct strips *s, struct plot_runs *runs,
+                        const struct plot_request *request, unsigned most, struct failure *failure)
+{
+    const int64_t seed = request->has_seed ? request->seed : runs->runs[0].seed;
+    for (unsigned series = 0; series < runs->series_count && s->run_count < most; series++) {
+        const struct plot_run *run = NULL;
+        for (const struct plot_run *r = runs->runs; r < runs->runs + runs->count; r++) {
+            const bool is_asked = request->one_run ? r->id == request->run : r->seed == seed;
+            const bool stands_in = run == NULL && !request->one_run && !request->has_seed;
+            if (r->series == series && (is_asked || stands_in))
+                run = r;
+        }
+        if (run == NULL)
+            continue;
+        const char *name = names_of_series(s->chart, runs, series);
+        if (run->seed != seed && !request->one_run)
+            name = chart_words(s->chart, "%s (seed %lld)", name, (long long) run->seed);
+        if (run->ended_early)
+            name = chart_words(s->chart, "%s (%s)", name, caveats_early_end(run).text);
+        s->runs[s->run_count++] = (struct shown_run){run, .name = name};
+        s->to = fmax(s->to, run->duration);
+    }
+    return s->run_count > 0
+           || failure_set_user(failure, "no run has the seed %lld; the first run has --seed %lld",
+                               (long long) seed, (long long) runs->runs[0].seed);
+}
+
+static bool choose_time(struct strips *s, const char *range, struct failure *failure)
+{
+    struct chart_axis x = {.to = s->to > 0 ? s->to : 1, .unit = UNIT_SECONDS, .factor = 1};
+    if (range != NULL && !wishes_set_range(s->chart, &x, 'x', range, failure))
+        return false;
+    if (range != NULL && x.from >= s->to)
+        return failure_set_user(failure, "--x-range `%s`: the run ends at %s", range,
+                                phrase_seconds(s->to).text);
+    s->from = x.from;
+    s->to = x.to;
+    return true;
+}
+
+struct strips *strips_begin(struct database *database, struct plot_runs *runs,
+                            const struct plot_request *request, unsigned runs_max,
+                            struct chart *chart, struct failure *failure)
+{
+    struct strips *s = arena_array(&chart->arena, 1, sizeof *s);
+    struct shown_run *shown = arena_array(&chart->arena, runs_max, sizeof *shown);
+    if (s == NULL || shown == NULL || !runs_group(runs, NULL, 0)) {
+        (void) failure_set(failure, "out of memory");
+        return NULL;
+    }
+    *s = (struct strips){chart, shown, .is_observed = database_is_observed(database)};
+    if (!choose_runs(s, runs, request, runs_max, failure)
+        || !choose_time(s, request->x_range, failure))
+        return NULL;
+    for (struct shown_run *r = shown; r < shown + s->run_count; r++)
+        if (!history_read(database, r->run->id, r->run->duration, &chart->arena, &r->history,
+                          failure))
+            return NULL;
+    chart->title
+        = chart_words(chart, "%s", s->run_count > 1 ? runs_title(runs) : shown->run->scenario);
+    const bool is_part = !request->one_run && s->run_count < runs->series_count;
+    const struct phrase part
+        = phrase_format("; %u of %u variants (--variant)", s->run_count, runs->series_count);
+    if (!s->is_observed)
+        chart_note(chart, "%s%s %lld%s.", runs_max == 1 ? shown->name : "",
+                   runs_max == 1 ? ", seed" : "Seed", (long long) shown->run->seed,
+                   is_part ? part.text : "");
+    return s;
+}
+
+bool strips_show(const struct strips *s, const struct span *span)
+{
+    return span->begin <= s->to && (span->end > s->from || span->begin == s->from);
+}
+
+double strips_round_up(double value)
+{
+    const double step = fmax(2, pow(10, floor(log10(fmax(value, 2) / 2))));
+    return fmax(ceil(value / step), 1) * step;
+}
+
+/* ---- Strips ---------------------------------------------------------------------------------- */
+
+void strips_add(struct strips *s, struct strip strip)
+{
+    strip.shade = s->faults;
+    if (ARRAY_APPEND(&s->chart->arena, s->all, s->count, strip))
+        s->height += strip.height;
+}
+
+void strips_add_text(struct strips *s, const char *text, const char *brief)
+{
+    struct strip line = {.height = 1.2};
+    spans_add(&s->chart->arena, &line.spans,
+              (struct span){SPAN_TEXT, s->from, s->to, text, .brief = brief});
+    strips_add(s, line);
+}
+
+void strips_add_lane(struct strips *s, const struct history *history, const char *name)
+{
+    double time[SPAN_KINDS] = {0};
+    unsigned count[SPAN_KINDS] = {0};
+    EACH_SPAN (span, history->lane)
+        if (strips_show(s, span)) {
+            char words[WORDING_TEXT_MAX];
+            if (span->text != NULL)
+                span->text = chart_words(s->chart, "%s",
+                                         wording_text(words, &s->chart->wording, span->text));
+            count[span->kind]++;
+            time[span->kind] += fmin(span->end, s->to) - fmax(span->begin, s->from);
+        }
+    EACH_SPAN (storm, history->storms)
+        count[SPAN_STORM] += strips_show(s, storm);
+    strips_add(s, (struct strip){name, s->run_count > 8 ? 1.5 : 2.4, .spans = history->lane});
+    if (count[SPAN_STORM] > 0)
+        strips_add(s, (struct strip){.height = 1.2, .spans = history->storms});
+    if (count[SPAN_OUTAGE] + count[SPAN_SPLIT] > LABELLED_MAX) {
+        const char *outages = chart_words(s->chart, "%s, %s in all",
+                                          phrase_counted(count[SPAN_OUTAGE], "outage").text,
+                                          phrase_seconds(time[SPAN_OUTAGE]).text);
+        const char *both = chart_words(s->chart, "%s; split brain for %s", outages,
+                                       phrase_seconds(time[SPAN_SPLIT]).text);
+        strips_add_text(s, count[SPAN_SPLIT] > 0 ? both : outages, outages);
+    }
+    strips_add(s, (struct strip){.height = s->run_count > 8 ? 0.1 : 0.3});
+}
+
+/* ---- Faults ---------------------------------------------------------------------------------- */
+
+/* Faults with the same name share one label. Too many names give way to coarser ones. */
+enum naming { BY_TARGET, BY_KIND, ALL_ALIKE };
+
+struct fault_group {
+    const char *name;
+    struct spans faults;
+    double begin, end; /* with the room for its name */
+    bool is_placed;
+};
+
+/* Returns the number of groups; more than FAULT_NAMES_MAX if there are too many. */
+static unsigned group_faults(const struct strips *s, struct spans faults, enum naming naming,
+                             struct fault_group *groups)
+{
+    unsigned count = 0, recurring = 0;
+    EACH_SPAN (f, faults) {
+        const char *name = naming == BY_TARGET ? f->text : naming == BY_KIND ? f->brief : "various";
+        const double room = fmin((double) (strlen(name) + 1) * LETTER_SHARE, 1) * (s->to - s->from);
+        struct fault_group *g = groups;
+        if (!strips_show(s, f))
+            continue;
+        while (g < groups + count && strcmp(g->name, name) != 0)
+            g++;
+        if (g == groups + count) {
+            if (++count > FAULT_NAMES_MAX)
+                break;
+            *g = (struct fault_group){name, .begin = fmin(fmax(f->begin, s->from), s->to - room)};
+        }
+        g->end = fmax(g->end, fmax(f->end, g->begin + room));
+        spans_add(&s->chart->arena, &g->faults, *f);
+        recurring += g->faults.count == 3;
+    }
+    return recurring > RECURRING_MAX ? FAULT_NAMES_MAX + 1 : count;
+}
+
+/* A line of names and a line of bars, for those groups that have room beside each other. */
+static void add_fault_row(struct strips *s, struct fault_group *g, const struct fault_group *end,
+                          const char *name)
+{
+    struct arena *arena = &s->chart->arena;
+    struct strip names = {name, .height = 1.15}, bars = {.height = 0.2};
+    for (double free_from = -INFINITY; g < end && !arena->failed; g++) {
+        if (g->is_placed || g->begin < free_from)
+            continue;
+        const struct span *first = g->faults.all;
+        struct span label = {SPAN_TEXT, first->begin, s->to, g->name, .brief = first->brief};
+        if (g->faults.count > 1) {
+            label.text = builder_format(arena, "%s, %u times", g->name, g->faults.count);
+            label.brief = g->name;
+        }
+        if (names.spans.count > 0)
+            names.spans.all[names.spans.count - 1].end = label.begin;
+        spans_add(arena, &names.spans, label);
+        EACH_SPAN (f, g->faults)
+            spans_add(arena, &bars.spans, (struct span){SPAN_FAULT, f->begin, .end = f->end});
+        g->is_placed = true;
+        free_from = g->end;
+    }
+    strips_add(s, names);
+    strips_add(s, bars);
+}
+
+static bool are_same(struct spans a, struct spans b)
+{
+    for (unsigned i = 0; i < a.count && i < b.count; i++)
+        if (a.all[i].begin != b.all[i].begin || a.all[i].end != b.all[i].end
+            || strcmp(a.all[i].text, b.all[i].text) != 0)
+            return false;
+    return a.count == b.count;
+}
+
+/* A fault that hit different nodes in the runs is named by its kind, so that they share its row. */
+static void drop_different_targets(const struct strips *s)
+{
+    const struct spans first = s->runs->history.faults;
+    for (unsigned turn = 0; turn < 2 * s->run_count; turn++) {
+        const struct spans other = s->runs[turn % s->run_count].history.faults;
+        for (unsigned i = 0; i < first.count && other.count == first.count; i++) {
+            struct span *a = &first.all[i], *b = &other.all[i];
+            const bool both_hit = *a->node != '\0' && *b->node != '\0';
+            if (both_hit && strcmp(a->brief, b->brief) == 0 && strcmp(a->text, b->text) != 0)
+                a->text = b->text = a->brief;
+        }
+    }
+}
+
+void strips_add_faults(struct strips *s, struct spans faults)
+{
+    struct fault_group groups[FAULT_NAMES_MAX];
+    unsigned count = FAULT_NAMES_MAX + 1;
+    if (s->count == 0)
+        drop_different_targets(s);
+    if (are_same(s->faults, faults))
+        return;
+    for (enum naming naming = BY_TARGET; count > FAULT_NAMES_MAX; naming++)
+        count = group_faults(s, faults, naming, groups);
+    s->faults = (struct spans){0};
+    for (unsigned i = 0; i < count; i++)
+        if (!groups[i].is_placed)
+            add_fault_row(s, groups, groups + count, i == 0 ? "faults" : NULL);
+    s->faults = faults;
+    strips_add(s, (struct strip){.height = 0.3});
+}
+
+/* ---- The panel ------------------------------------------------------------------------------- */
+
+void strips_end(struct strips *s, const char *y_label)
+{
+    struct chart *chart = s->chart;
+    struct chart_panel *p = chart_panel(chart);
+    const double length = s->to - s->from, unit = length >= 7200 ? 3600 : length > 600 ? 60 : 1;
+    s->unit = unit > 60 ? "h" : unit > 1 ? "min" : "s";
+    p->x = (struct chart_axis){
+        chart_words(chart, "%s (%s)", s->is_observed ? "Time in the logs" : "Simulated time",
+                    s->unit),
+        s->from / unit, s->to / unit, .unit = UNIT_SECONDS, .factor = 1 / unit};
+    /* The panel gives each unit of an axis with names the lines that the longest name needs. */
+    double top = 0, pitch = s->height;
+    for (unsigned i = 0; i < s->count; i++)
+        if (s->all[i].name != NULL && strlen(s->all[i].name) > strlen("faults"))
+            pitch = fmin(pitch, s->all[i].height);
+    p->y = (struct chart_axis){y_label, s->height / pitch, 0, .kind = MARKS_NAMES};
+    for (unsigned i = 0; i < s->count; top += s->all[i++].height) {
+        const struct strip *t = &s->all[i];
+        if (t->name != NULL)
+            chart_mark(chart, &p->y, (top + t->height / 2) / pitch, t->name);
+        for (int half = 0; t->most > 0 && half <= 2; half++)
+            chart_mark(chart, &p->y, (top + t->height * (2 - half) / 2) / pitch,
+                       phrase_format("%.15g", t->least + (t->most - t->least) * half / 2).text);
+    }
+    p->height = s->height * SHEET_LINE;
+    p->least_height = 0.85 * p->height;
+    chart->strips = s;
+    chart->wide = true;
+    strips_explain(s);
+}

@@ -1,0 +1,427 @@
+/* Draws strips, for gnuplot or with characters. Both get the same boxes and labels. */
+#include <math.h>
+#include <string.h>
+
+#include "analysis/base/colours.h"
+#include "analysis/base/text.h"
+#include "analysis/plot/strips.h"
+#include "analysis/plot/ticks.h"
+
+#define HAIR 0.2       /* the least width of a box, in em */
+#define LABEL_GAP 0.25 /* in em */
+#define LABELS_MAX 40u /* of a strip; the longest spans get them */
+#define CELLS_MAX 100
+#define LINES_OF_SCALE 8
+
+static const struct {
+    const char *legend, *glyph;
+    enum colour_meaning colour;
+    double top, bottom; /* as shares of the strip */
+} looks[SPAN_KINDS] = {
+    [SPAN_TEXT] = {NULL, NULL, COLOUR_FAULT, 0, 1},
+    [SPAN_FAULT] = {NULL, "▔", COLOUR_OBJECTIVE, 0.2, 1},
+    [SPAN_STORM] = {"election storm", "~", COLOUR_STORM, 0, 1},
+    [SPAN_NONVOTER] = {"non-voter", ":", COLOUR_PRE_CANDIDATE, 0.1, 0.9},
+    [SPAN_REGIONAL] = {"regional leader", "r", COLOUR_SPURIOUS, 0.7, 1},
+    [SPAN_LEADER] = {"leader", "─", COLOUR_AVAILABLE, 0.1, 0.9},
+    [SPAN_PAUSED] = {"paused leader", "p", COLOUR_LEADER, 0.42, 0.58},
+    [SPAN_STALE] = {"stale leader: cannot commit", "s", COLOUR_STALE_LEADER, 0.1, 0.9},
+    [SPAN_START] = {"start", ".", COLOUR_FOLLOWER, 0.1, 0.9},
+    [SPAN_OVERLAP] = {"overlapping leaders", "?", COLOUR_CANDIDATE, 0.1, 0.9},
+    [SPAN_SPLIT] = {"split brain: two leaders", "▒", COLOUR_SPLIT_BRAIN, 0.1, 0.9},
+    [SPAN_OUTAGE] = {"no usable leader", "█", COLOUR_OUTAGE, 0.1, 0.9},
+    [SPAN_STALE_WRITE] = {"stale write", "w", COLOUR_OBJECTIVE, 0.82, 1},
+    [SPAN_VIOLATION] = {"violation", "!", COLOUR_VIOLATION, 0, 1},
+    [SPAN_FAILED] = {"failed round", "x", COLOUR_FAILED, 0, 1},
+    [SPAN_WON] = {"won round", "o", COLOUR_WON, 0, 1},
+};
+
+/* Draws one strip. x is a share of the time axis, and y a share of the strip, from its top. */
+struct pen {
+    const struct strips *s;
+    const struct strip *strip;
+    double across, top; /* in em, and in lines */
+    FILE *out;
+    int columns, lines;                               /* of a terminal; otherwise 0 */
+    const char *cells[LINES_OF_SCALE + 1][CELLS_MAX]; /* each points to a character */
+    struct phrase sums[LABELS_MAX];                   /* labels that no span has */
+    unsigned char taken[STRIP_COLUMNS];               /* the topmost kind; SPAN_KINDS: a label */
+};
+
+static double x_of(const struct strips *s, double time)
+{
+    return fmin(fmax((time - s->from) / (s->to - s->from), 0), 1);
+}
+
+static double y_of(const struct strip *t, double value)
+{
+    return (t->most - value) / (t->most - t->least);
+}
+
+static double panel_y(const struct pen *p, double y)
+{
+    return (p->top + y * p->strip->height) / p->s->height;
+}
+
+static int cell_at(double share, int count)
+{
+    return (int) fmin(fmax(share * count, 0), count - 1);
+}
+
+static bool is_drawn(const struct strips *s, const struct span *span, enum span_kind kind)
+{
+    const bool is_unseen = kind == SPAN_START && x_of(s, span->end) < 0.01;
+    return span->kind == kind && strips_show(s, span) && !is_unseen;
+}
+
+/* ---- Boxes ----------------------------------------------------------------------------------- */
+
+struct box {
+    double left, right, top, bottom;
+};
+
+static void put_box(struct pen *p, struct box b, enum colour_meaning colour, const char *glyph)
+{
+    const double hair = HAIR / p->across, left = fmin(b.left, 1 - hair);
+    if (p->columns == 0) {
+        fprintf(p->out, "%.5f %.5f %.5f %.5f 0x%s\n", left, fmax(b.right, left + hair),
+                panel_y(p, b.top), panel_y(p, b.bottom), colours[colour].fill + 1);
+        return;
+    }
+    const int first = cell_at(b.left, p->columns);
+    const int last = (int) fmax(first, cell_at(b.right - 0.5 / p->columns, p->columns));
+    const bool is_short = colour == COLOUR_OUTAGE && (b.right - b.left) * p->columns < 0.5;
+    for (int y = cell_at(b.top, p->lines); y <= cell_at(b.bottom, p->lines); y++)
+        for (int x = first; x <= last; x++)
+            if (p->cells[y][x] != glyph)
+                p->cells[y][x] = is_short ? "┃" : glyph;
+}
+
+/* Many short spans, each widened to be seen, would look like a long one. */
+static bool is_crowded(const struct strips *s, struct spans spans, enum span_kind kind)
+{
+    unsigned count = 0;
+    EACH_SPAN (span, spans)
+        count += is_drawn(s, span, kind) && span->end - span->begin < (s->to - s->from) / 300;
+    return count > LABELS_MAX && (kind == SPAN_OUTAGE || kind == SPAN_SPLIT);
+}
+
+/* Merges the boxes that touch; `are_short` chooses those below the least width, or the others. */
+static void put_boxes(struct pen *p, struct spans spans, enum span_kind kind, bool are_short,
+                      bool as_shade)
+{
+    const enum colour_meaning colour = as_shade ? COLOUR_FAULT : looks[kind].colour;
+    struct box b = {-1, -1, as_shade ? 0 : looks[kind].top, as_shade ? 1 : looks[kind].bottom};
+    if (are_short && is_crowded(p->s, spans, kind))
+        *(kind == SPAN_OUTAGE ? &b.top : &b.bottom) = kind == SPAN_OUTAGE ? 0.65 : 0.35;
+    EACH_SPAN (span, spans) {
+        const double left = x_of(p->s, span->begin), right = x_of(p->s, span->end);
+        if (!is_drawn(p->s, span, kind) || are_short != ((right - left) * p->across < HAIR))
+            continue;
+        if (span->high > 0 || p->columns > 0 || left > b.right + 1.0 / STRIP_COLUMNS) {
+            if (b.left >= 0)
+                put_box(p, b, colour, looks[kind].glyph);
+            b.left = b.right = left;
+        }
+        b.right = fmax(b.right, right);
+        if (span->high > 0) {
+            b.bottom = y_of(p->strip, span->low);
+            b.top = fmin(y_of(p->strip, span->high), b.bottom - 0.02);
+        }
+    }
+    if (b.left >= 0)
+        put_box(p, b, colour, looks[kind].glyph);
+}
+
+static void put_spans(struct pen *p)
+{
+    for (enum span_kind kind = SPAN_FAULT; kind < SPAN_KINDS; kind++) {
+        put_boxes(p, p->strip->spans, kind, false, false);
+        put_boxes(p, p->strip->spans, kind, true, false);
+    }
+}
+
+/* ---- Labels ---------------------------------------------------------------------------------- */
+
+static int character_size(const char *text)
+{
+    int size = 1;
+    while ((text[size] & 0xC0) == 0x80)
+        size++;
+    return size;
+}
+
+/* In a terminal, labels have a line of their own, below the strip. */
+static void put_text(struct pen *p, const char *text, double x, double y, const char *how,
+                     const char *colour)
+{
+    if (p->columns == 0) {
+        fputs("set label ", p->out);
+        chart_quote(p->out, text, strlen(text));
+        fprintf(p->out, " at graph %.5f, %.5f %s textcolor rgb '%s' front\n", x, 1 - panel_y(p, y),
+                how, colour);
+    }
+    for (int at = cell_at(x, p->columns); p->columns > 0 && at < p->columns && *text != '\0';
+         text += character_size(text))
+        p->cells[p->lines][at++] = text;
+}
+
+static void take(struct pen *p, double left, double right, unsigned char kind)
+{
+    for (int i = cell_at(left, STRIP_COLUMNS); i <= cell_at(right, STRIP_COLUMNS); i++)
+        p->taken[i] = kind > p->taken[i] ? kind : p->taken[i];
+}
+
+/* Takes the room, unless it has something that is drawn over `ground`. */
+static bool claim(struct pen *p, double left, double width, enum span_kind ground)
+{
+    const double gap = (p->columns > 0 ? LETTERS_CELL : LABEL_GAP) / p->across;
+    if (left < 0 || left + width > 1 + 1e-9)
+        return false;
+    for (int i = cell_at(left, STRIP_COLUMNS); i <= cell_at(left + width, STRIP_COLUMNS); i++)
+        if (p->taken[i] > ground)
+            return false;
+    take(p, left - gap, left + width + gap, SPAN_KINDS);
+    return true;
+}
+
+static bool is_longer(const struct span *a, const struct span *b)
+{
+    const double difference = (a->end - a->begin) - (b->end - b->begin);
+    return difference != 0 ? difference > 0 : a < b;
+}
+
+static double width_of(const struct pen *p, const char *text)
+{
+    return letters_width(text, strlen(text), p->columns > 0) / p->across;
+}
+
+static bool label_inside(struct pen *p, const struct span *span, const char *text)
+{
+    const double left = x_of(p->s, span->begin), right = x_of(p->s, span->end);
+    const double width = width_of(p, text);
+    const bool is_plain = span->kind == SPAN_TEXT || p->columns > 0;
+    const bool ends_line = span->kind == SPAN_TEXT && right == 1;
+    const double at = is_plain ? fmin(left, 1 - width) : (left + right - width) / 2;
+    if ((width > right - left && !ends_line)
+        || !claim(p, at, width, is_plain ? SPAN_KINDS - 1 : span->kind))
+        return false;
+    put_text(p, text, is_plain ? at : at + width / 2, 0.5, is_plain ? "left" : "center",
+             colours[looks[span->kind].colour].text);
+    return true;
+}
+
+/* Close spans look like one, so the longest of them gets a label with their sum. */
+static void label_beside(struct pen *p, const struct span *span, struct phrase *text)
+{
+    const double near = LETTERS_CELL / p->across * (p->s->to - p->s->from);
+    const struct span *longest = NULL;
+    double begin = 0, end = -INFINITY, sum = 0;
+    EACH_SPAN (other, p->strip->spans) {
+        const bool is_apart = other->begin > end + near;
+        if (other->kind != span->kind || !strips_show(p->s, other) || (is_apart && other > span))
+            continue;
+        begin = is_apart ? other->begin : begin;
+        sum = (is_apart ? 0 : sum) + other->end - other->begin;
+        longest = is_apart || longest == NULL || is_longer(other, longest) ? other : longest;
+        end = other->end;
+    }
+    *text = begin == span->begin && end == span->end
+                ? phrase_format("%s", span->brief)
+                : phrase_format("%s%s", phrase_seconds(sum).text,
+                                end - begin > near ? " in all" : "");
+    const double width = width_of(p, text->text);
+    const double at = p->columns > 0 ? fmin(x_of(p->s, begin), 1 - width)
+                                     : x_of(p->s, end) + (HAIR + LABEL_GAP) / p->across;
+    if (longest == span && claim(p, at, width, p->columns > 0 ? SPAN_KINDS - 1 : SPAN_LEADER))
+        put_text(p, text->text, at, 0.5, "left",
+                 span->kind == SPAN_OUTAGE ? colours[COLOUR_OUTAGE].fill : "#000000");
+}
+
+static void put_labels(struct pen *p)
+{
+    EACH_SPAN (span, p->strip->spans)
+        if (strips_show(p->s, span) && span->kind < SPAN_STALE_WRITE)
+            take(p, x_of(p->s, span->begin), x_of(p->s, span->end), (unsigned char) span->kind);
+    const struct span *before = NULL;
+    for (unsigned i = 0; i < LABELS_MAX; i++) {
+        const struct span *next = NULL;
+        EACH_SPAN (span, p->strip->spans) {
+            const bool waits = span->text != NULL && (before == NULL || is_longer(before, span));
+            if (waits && strips_show(p->s, span) && (next == NULL || is_longer(span, next)))
+                next = span;
+        }
+        if (next == NULL)
+            return;
+        const bool is_inside = label_inside(p, next, next->text)
+                               || (next->brief != NULL && label_inside(p, next, next->brief));
+        if (!is_inside && next->kind >= SPAN_OVERLAP
+            && !is_crowded(p->s, p->strip->spans, next->kind))
+            label_beside(p, next, &p->sums[i]);
+        before = next;
+    }
+}
+
+void strips_explain(const struct strips *s)
+{
+    struct chart *chart = s->chart;
+    for (enum span_kind kind = SPAN_STORM; kind < SPAN_KINDS; kind++) {
+        char words[WORDING_TEXT_MAX];
+        const struct chart_entry entry
+            = {chart_words(chart, "%s", wording_text(words, &chart->wording, looks[kind].legend)),
+               .box = chart_words(chart, "fillcolor rgb '%s' fillstyle solid 1 noborder",
+                                  colours[looks[kind].colour].fill),
+               .letter = looks[kind].glyph};
+        for (unsigned i = 0; i < s->count; i++) {
+            EACH_SPAN (span, s->all[i].spans)
+                if (is_drawn(s, span, kind))
+                    chart_entry(chart, entry);
+            if (is_crowded(s, s->all[i].spans, kind))
+                chart_note(chart, "Small marks are too short to draw to scale; see --x-range.");
+        }
+    }
+}
+
+/* ---- For gnuplot ----------------------------------------------------------------------------- */
+
+/* Equal curves lie side by side, so that none hides another. */
+static void write_curves(struct pen *p)
+{
+    const struct strip *t = p->strip;
+    fprintf(p->out, "curves = %u\n$curves << END_OF_DATA\n", t->curve_count);
+    for (unsigned c = 0; c < t->curve_count; c++) {
+        const double *v = t->curves[c].values;
+        const double shift = (c - (t->curve_count - 1) / 2.0) * 0.09 / t->height;
+        for (unsigned i = 0, end = 0; i < STRIP_COLUMNS; i = end) {
+            const double y = panel_y(p, y_of(t, v[i]) + shift);
+            for (end++; end < STRIP_COLUMNS && v[end] == v[i];)
+                end++;
+            if (!isnan(y))
+                fprintf(p->out, "%.5f %.5f\n%.5f %.5f\n", (i + 1.0) / STRIP_COLUMNS, y,
+                        (double) end / STRIP_COLUMNS, y);
+            else if (i == 0 || !isnan(v[i - 1]))
+                fputs("0 NaN\n", p->out);
+        }
+        fputs("\n\n", p->out);
+    }
+    fputs("END_OF_DATA\n", p->out);
+    for (unsigned c = 0; c < t->curve_count; c++) {
+        const struct strip_curve *curve = &t->curves[c];
+        const double x = (double) curve->named_at / STRIP_COLUMNS, width = 2 / p->across;
+        if (curve->named_at >= 0 && claim(p, x - width, width, SPAN_TEXT))
+            put_text(p, curve->name, x, y_of(t, curve->values[curve->named_at]) - 0.55 / t->height,
+                     "right", colour_of_look(c));
+    }
+}
+
+void strips_write(const struct strips *s, const struct panel_box *box, FILE *out)
+{
+    const double across = fmax(box->width - box->left - box->right, 1);
+    enum { SHADE, BOXES, LABELS };
+    fputs("curves = 0\n$boxes << END_OF_DATA\n0 1 0 1 0xFFFFFF\n", out);
+    for (int pass = SHADE; pass <= LABELS; pass++) {
+        double top = 0;
+        for (unsigned i = 0; i < s->count; top += s->all[i++].height) {
+            struct strip strip = s->all[i];
+            struct pen p = {s, &strip, across, top, .out = out};
+            if (pass == BOXES) {
+                for (int half = 0; strip.most > 0 && half <= 2; half++)
+                    put_box(&p, (struct box){0, 1, half / 2.0, half / 2.0 + 0.07 / strip.height},
+                            COLOUR_FOLLOWER, NULL);
+                put_spans(&p);
+            } else if (pass == LABELS) {
+                (strip.curve_count > 0 ? write_curves : put_labels)(&p);
+            } else if (i == 0 || s->all[i - 1].shade.all != strip.shade.all) {
+                for (unsigned k = i + 1; k < s->count && s->all[k].shade.all == strip.shade.all;
+                     k++)
+                    strip.height += s->all[k].height;
+                put_boxes(&p, strip.shade, SPAN_FAULT, false, true);
+                if (strip.shade.count <= LABELS_MAX)
+                    put_boxes(&p, strip.shade, SPAN_FAULT, true, true);
+            }
+        }
+        fputs(pass == BOXES ? "END_OF_DATA\n" : "", out);
+    }
+}
+
+/* ---- In a terminal --------------------------------------------------------------------------- */
+
+/* Returns whether the line had something to print. */
+static bool print_cells(const struct pen *p, int line, const char *name, int margin, bool always)
+{
+    int end = p->columns;
+    while (end > 0 && p->cells[line][end - 1] == NULL)
+        end--;
+    if (end == 0 && !always)
+        return false;
+    if (text_width(name) >= margin)
+        fprintf(p->out, "%s\n%*s", name, margin, "");
+    else
+        fprintf(p->out, "%*s%s ", margin - 1 - text_width(name), "", name);
+    for (int x = 0; x < end; x++) {
+        const char *cell = p->cells[line][x] != NULL ? p->cells[line][x] : " ";
+        fprintf(p->out, "%.*s", character_size(cell), cell);
+    }
+    return fputc('\n', p->out) != EOF;
+}
+
+static void print_strip(struct pen p, int margin)
+{
+    const struct strip *t = p.strip;
+    const char *name = t->name != NULL ? t->name : "";
+    p.lines = t->most > 0 ? LINES_OF_SCALE : 1;
+    put_spans(&p);
+    put_labels(&p);
+    for (unsigned c = 0; c < t->curve_count; c++)
+        for (int x = 0; x < p.columns; x++) {
+            const double v = t->curves[c].values[cell_at((x + 1.0) / p.columns, STRIP_COLUMNS)];
+            const char **cell = &p.cells[cell_at(y_of(t, v), p.lines)][x];
+            if (!isnan(v))
+                *cell = *cell != NULL ? "*" : &"12345678"[c];
+        }
+    for (int y = 0; t->most > 0 && y < p.lines; y++) {
+        const struct phrase number = phrase_format("%.15g", y == 0 ? t->most : t->least);
+        (void) print_cells(&p, y, y == 0 || y + 1 == p.lines ? number.text : "", margin, true);
+    }
+    if (t->most == 0 && print_cells(&p, 0, name, margin, false))
+        name = "";
+    (void) print_cells(&p, p.lines, name, margin, *name != '\0');
+}
+
+void strips_print(const struct chart *chart, FILE *out)
+{
+    const struct strips *s = chart->strips;
+    const struct chart_panel *panel = chart->panels;
+    const int width = text_columns_up_to(CELLS_MAX);
+    int margin = 1, used = 0;
+    for (unsigned i = 0; i < panel->y.mark_count; i++)
+        if (text_width(panel->y.marks[i].text) < width / 4)
+            margin = (int) fmax(margin, text_width(panel->y.marks[i].text) + 1);
+    out = out == stdout ? text_out() : out;
+    struct pen p
+        = {s, .across = (width - margin) * LETTERS_CELL, .out = out, .columns = width - margin};
+    const char *headings[] = {chart->title, chart->legend_heading, panel->y.label};
+    for (unsigned i = 0; i < sizeof headings / sizeof *headings; i++)
+        if (headings[i] != NULL && *headings[i] != '\0')
+            fprintf(out, "%s\n", headings[i]);
+    for (p.strip = s->all; p.strip < s->all + s->count; p.strip++)
+        print_strip(p, margin);
+    struct ticks ticks;
+    ticks_choose(&ticks, &panel->x, p.across / 2, false);
+    for (struct tick *t = ticks.all; t < ticks.all + ticks.count; t++) {
+        if (*t->label.text != '\0')
+            t->label = phrase_format("%s %s", t->label.text, s->unit);
+        const double last = 1 - (text_width(t->label.text) - 0.5) / p.columns;
+        put_text(&p, t->label.text, fmin(ticks_place(&panel->x, t->at), last), 0, "", "");
+    }
+    (void) print_cells(&p, 0, "", margin, true);
+    for (const struct chart_entry *e = chart->legend;
+         e != NULL && e < chart->legend + chart->legend_count; e++) {
+        const int length = text_width(e->text) + 5;
+        const bool breaks = used > 0 && used + length - 3 > width;
+        fprintf(out, "%s%s %s", breaks ? "\n" : used > 0 ? "   " : "", e->letter, e->text);
+        used = (breaks ? 0 : used) + length;
+    }
+    fprintf(out, "\n%s%s", chart->notes != NULL ? chart->notes : "",
+            chart->notes != NULL ? "\n" : "");
+}
