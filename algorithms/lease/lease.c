@@ -245,9 +245,7 @@ static void lease_on_campaign(void *state, struct node *self)
 static struct node_view lease_view(const void *state)
 {
     const struct lease_node *n = state;
-    if (!n->is_store)
-        return elector_view(&n->elector);
-    return (struct node_view){.role = ROLE_FOLLOWER, .leader = NODE_NONE, .voted_for = NODE_NONE};
+    return n->is_store ? lease_replica_view(&n->replica) : elector_view(&n->elector);
 }
 
 static uint64_t lease_store_term(const void *state)

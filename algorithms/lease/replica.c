@@ -8,7 +8,12 @@ _Static_assert(sizeof(struct lease_response) <= OBJECT_SIZE_MAX, "the store has 
 
 static void persist(struct replica *raft, struct node *self)
 {
-    node_persist(self, &((struct lease_replica *) (void *) raft)->durable);
+    struct lease_replica *r = (void *) raft;
+    const struct lease_object *object = &r->durable.object;
+    if (object->resource_version != r->seen_version)
+        r->expires_at = sim_add(node_monotonic(self), object->record.duration_seconds * SECOND);
+    r->seen_version = object->resource_version;
+    node_persist(self, &r->durable);
 }
 
 /* If the outcome is unknown, the client may ask again, and the version shows what happened. */
@@ -46,7 +51,7 @@ static void serve_alone(struct lease_replica *r, struct node *self,
     uint64_t before = r->durable.object.resource_version;
     struct lease_response response = lease_apply(&r->durable.object, op);
     if (r->durable.object.resource_version != before)
-        node_persist(self, &r->durable);
+        persist(&r->shared.raft, self);
     /* Reads wait for the disk too: what they return must not be lost. */
     node_send_after_sync(self, op->client, LEASE_RESPONSE, &response);
 }
@@ -75,6 +80,7 @@ void lease_replica_start(struct lease_replica *r, struct node *self,
                          const struct lease_config *config, const struct replica_durable *durable)
 {
     sim_assert(node_is_service(self));
+    r->is_alone = replica_is_alone(self);
     r->shared.raft.host = &host.raft;
     r->shared.object = &r->durable.object;
     r->shared.raft.election_timeout = config->store_election_timeout;
@@ -82,6 +88,7 @@ void lease_replica_start(struct lease_replica *r, struct node *self,
     r->durable.ballot.voted_for = NODE_NONE;
     if (durable != NULL)
         r->durable = *durable;
+    r->seen_version = r->durable.object.resource_version;
     replica_init(&r->shared.raft, self, &r->durable.ballot);
 }
 
@@ -92,4 +99,16 @@ void lease_replica_on_message(struct lease_replica *r, struct node *self,
         on_request(r, self, message);
     else
         object_store_on_message(&r->shared, self, message);
+}
+
+struct node_view lease_replica_view(const struct lease_replica *r)
+{
+    const struct lease_object *object = &r->durable.object;
+    const bool serves = r->is_alone || r->shared.raft.role == ROLE_LEADER;
+    const node_id holder
+        = serves && object->resource_version != 0 ? object->record.holder : NODE_NONE;
+    return (struct node_view){.role = ROLE_FOLLOWER,
+                              .leader = holder,
+                              .voted_for = NODE_NONE,
+                              .lease_until = holder == NODE_NONE ? 0 : r->expires_at};
 }

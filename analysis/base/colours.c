@@ -19,6 +19,8 @@ const struct colour colours[COLOUR_COUNT] = {
     [COLOUR_CANDIDATE] = {"candidate", "#EDE03C", "#000000", "#EDE03C", "#000000", 'c'},
     [COLOUR_PRE_CANDIDATE] = {"precandidate", "#FBF5B9", "#000000", "#7D7730", "#FFFFFF", 'p'},
     [COLOUR_FOLLOWER] = {"follower", "#BEC8CF", "#000000", "#44525C", "#FFFFFF", '.'},
+    [COLOUR_MANY_STATES] = {"many", "#8F8A3D", "#000000", "#8F8A3D", "#000000", '%'},
+    [COLOUR_EXPIRED] = {"expired", "#333333", "#FFFFFF", "#D0D0D0", "#000000", '_'},
     [COLOUR_OBJECTIVE] = {"objective", "#222222", "#FFFFFF", "#E6E9EC", "#000000", '|'},
     [COLOUR_VIOLATION] = {"violation", "#C00000", "#FFFFFF", "#FF6B6B", "#000000", '!'},
 };

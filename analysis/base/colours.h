@@ -22,6 +22,8 @@ enum colour_meaning {
     COLOUR_CANDIDATE,
     COLOUR_PRE_CANDIDATE,
     COLOUR_FOLLOWER,
+    COLOUR_MANY_STATES, /* too short to draw each */
+    COLOUR_EXPIRED,     /* the lease in a store */
     /* lines */
     COLOUR_OBJECTIVE,
     COLOUR_VIOLATION,

@@ -279,6 +279,7 @@ bool playground_draw(const struct playground *p, sim_ns from, sim_ns to, FILE *o
     struct timeline t = {.scenario = p->scenario, .from = from, .to = to, .width = 640};
     if (p->scenario == NULL)
         return false;
+    timeline_for_picture(&t, &p->record.result);
     struct observer observer = timeline_observer(&t);
     struct run_record again = {0};
     struct failure failure = {0};

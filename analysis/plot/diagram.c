@@ -18,42 +18,33 @@
 #include "sim/faults/fault.h"
 #include "sim/observe/properties.h"
 
-#define WIDTH 1200        /* the usual width, in pixels */
-#define MESSAGES_MAX 600u /* with more messages than this, the picture leaves out heartbeats */
+#define WIDTH 1200 /* the usual width, in pixels */
 
-struct role_style {
-    const char *name, *colour;
-};
-static const struct role_style role_styles[] = {
-    [ROLE_FOLLOWER] = {"follower", "#C8D3DA"},
-    [ROLE_PRE_CANDIDATE] = {"pre-candidate", "#F5DE8F"},
-    [ROLE_CANDIDATE] = {"candidate", "#F0C000"},
-    [ROLE_LEADER] = {"leader", "#009E73"},
+static const struct {
+    const char *name;
+    enum colour_meaning meaning;
+} role_styles[] = {
+    [ROLE_FOLLOWER] = {"follower", COLOUR_FOLLOWER},
+    [ROLE_PRE_CANDIDATE] = {"pre-candidate", COLOUR_PRE_CANDIDATE},
+    [ROLE_CANDIDATE] = {"candidate", COLOUR_CANDIDATE},
+    [ROLE_LEADER] = {"leader", COLOUR_LEADER},
 };
 
 /* ---- Nodes ----------------------------------------------------------------------------------- */
 
-/* width of a letter in a band, and the room beside the text, in tenths of a pixel */
-#define LETTER 60
-#define MARGIN 70
-
 /* Writes "candidate, term 2" into a band. If that is too long, writes "term 2" or nothing. */
-static void put_band_words(const struct drawing *d, const struct timeline_state *s, int64_t x,
-                           int64_t width)
+static void put_band_words(const struct drawing *d, const struct timeline_state *s,
+                           struct drawing_span span)
 {
-    char role[WORDING_TEXT_MAX], term[WORDING_TEXT_MAX], text[2 * WORDING_MAX + 32];
+    char role[WORDING_TEXT_MAX], term[WORDING_TEXT_MAX];
     const struct wording *wording = &d->run->scenario->wording;
     (void) wording_text(role, wording, role_styles[s->role].name);
-    (void) wording_text(term, wording, "term");
-    int letter = d->t->width > 0 ? LETTER * 4 / 3 : LETTER,
-        length = snprintf(text, sizeof text, "%.31s, %.31s %" PRIu64, role, term, s->term);
-    const char *words = length * letter + MARGIN < width ? text : text + strlen(role) + 2;
-    if (!own_words_have_terms(d->run->scenario))
-        words = role;
-    if ((int64_t) strlen(words) * letter + MARGIN >= width)
-        return;
-    drawing_put_text(d, x + MARGIN, drawing_y(s->node) + 4, words,
-                     (struct lettering){s->role == ROLE_LEADER ? "#FFFFFF" : NULL, .size = 11});
+    const struct phrase text = phrase_format("%.31s, %.31s %" PRIu64, role,
+                                             wording_text(term, wording, "term"), s->term);
+    const bool has_terms = own_words_have_terms(d->run->scenario);
+    drawing_put_label(d, span, drawing_y(d, s->node) + 4, has_terms ? text.text : role,
+                      has_terms ? text.text + strlen(role) + 2 : role,
+                      s->paused ? NULL : colours[role_styles[s->role].meaning].text);
 }
 
 static void put_band_tooltip(const struct drawing *d, const struct timeline_state *s)
@@ -78,17 +69,99 @@ static void draw_band(const struct drawing *d, const struct timeline_state *s, s
     if (until <= from)
         return;
     int64_t x = drawing_x(d, from), width = drawing_x(d, until) - x;
-    struct ink ink = {.fill = role_styles[s->role].colour};
+    struct ink ink = {.fill = colours[role_styles[s->role].meaning].fill};
     if (!s->running)
         ink = (struct ink){.stroke = "#999999", .dashed = true};
     else if (s->paused)
         ink = (struct ink){ink.fill, "#777777", .transparency = 0.5, .dashed = true};
     if (drawing_begin_group(d))
         put_band_tooltip(d, s);
-    drawing_put_box(d, x, drawing_y(s->node) - 8, width, 16, ink);
+    drawing_put_box(d, x, drawing_y(d, s->node) - 8, width, 16, ink);
     drawing_end_group(d);
     if (s->running && s->role != ROLE_FOLLOWER)
-        put_band_words(d, s, x, width);
+        put_band_words(d, s, (struct drawing_span){x, x + width});
+}
+
+/* Draws `count` states from *s on as one band. */
+static void draw_bands(const struct drawing *d, const struct timeline_state *s, size_t count,
+                       sim_ns until)
+{
+    if (count == 1)
+        draw_band(d, s, until);
+    if (count <= 1)
+        return;
+    const struct drawing_span span = {drawing_x_within(d, s->at), drawing_x(d, until)};
+    const int y = drawing_y(d, s->node);
+    drawing_put_box(d, span.x, y - 8, span.end - span.x, 16,
+                    (struct ink){.fill = colours[COLOUR_MANY_STATES].fill});
+    drawing_put_label(d, span, y + 4, phrase_format("%zu state changes", count).text,
+                      phrase_format("%zu", count).text, colours[COLOUR_MANY_STATES].text);
+}
+
+/* Neighbouring states that are narrower than this become one band. 0: the budget allows all. */
+static int64_t band_width_min(const struct drawing *d)
+{
+    const size_t budget = (size_t) d->width, count = d->t->state_count;
+    return count > budget && d->t->states[count - budget].at >= d->t->from ? 10 * d->lanes : 0;
+}
+
+static void draw_states(const struct drawing *d, node_id node)
+{
+    const struct timeline *t = d->t;
+    const struct timeline_state *last = NULL, *narrow = NULL;
+    size_t count = 0; /* of states from `narrow` on */
+    for (size_t i = 0; i <= t->state_count; i++) {
+        const struct timeline_state *s = i < t->state_count ? &t->states[i] : NULL;
+        if (s != NULL && s->node != node)
+            continue;
+        const sim_ns until = s != NULL ? s->at : t->to;
+        if (last != NULL && until > t->from) {
+            if (drawing_x(d, until) - drawing_x_within(d, last->at) < band_width_min(d)) {
+                narrow = count++ == 0 ? last : narrow;
+            } else {
+                draw_bands(d, narrow, count, last->at);
+                draw_band(d, last, until);
+                count = 0;
+            }
+        }
+        last = s;
+    }
+    draw_bands(d, narrow, count, t->to);
+}
+
+/* A store's band names the holder of the lease, and its expiry. */
+static void draw_lease(const struct drawing *d, const struct timeline_lease *l,
+                       struct drawing_span *span)
+{
+    const char *title = d->run->scenario->algorithm->lease_title;
+    const int y = drawing_y(d, l->store);
+    const bool expires = l->expires <= l->end && l->expires != SIM_FOREVER;
+    const bool has_expired = expires && l->expires <= d->t->to;
+    char holder[NODE_TEXT_MAX];
+    write_node_of(holder, l->holder, d->run->scenario);
+    const struct phrase name = phrase_format("%s's %.31s", holder, title != NULL ? title : "lease");
+    const struct phrase words
+        = expires ? phrase_format("%s, until %s", name.text, phrase_instant(l->expires).text)
+                  : name;
+    if (l->begin < l->expires
+        && drawing_next_span(d, l->begin, expires ? l->expires : l->end, span)) {
+        if (drawing_begin_group(d)) {
+            xml_escape(d->out, words.text);
+            drawing_end_tooltip(d);
+        }
+        drawing_put_box(
+            d, span->x, y - 8, span->end - span->x, 16,
+            (struct ink){colours[COLOUR_AVAILABLE].fill, .stroke = colours[COLOUR_LEADER].fill});
+        drawing_put_label(d, *span, y + 4, words.text, holder, NULL);
+        drawing_end_group(d);
+    }
+    if (has_expired
+        && drawing_next_span(d, l->expires > l->begin ? l->expires : l->begin, l->end, span)) {
+        drawing_put_box(d, span->x, y - 8, span->end - span->x, 16,
+                        (struct ink){.fill = colours[COLOUR_EXPIRED].fill});
+        drawing_put_label(d, *span, y + 4, phrase_format("%s has expired", name.text).text,
+                          "expired", colours[COLOUR_EXPIRED].text);
+    }
 }
 
 /* Messages carry the names of nodes, but the priorities decide who is higher. Those of a system are
@@ -98,7 +171,7 @@ static void put_priority(const struct drawing *d, node_id node)
     const struct scenario *s = d->run->scenario;
     const bool fits = d->t->width == 0 && *s->system == '\0' && node < s->nodes;
     if (fits && s->priorities != NULL && s->priorities[node] != 0)
-        drawing_put_text(d, 20, drawing_y(node) + 22,
+        drawing_put_text(d, 20, drawing_y(d, node) + 22,
                          phrase_format("priority %" PRId32, s->priorities[node]).text,
                          (struct lettering){"#555555", .size = 10});
 }
@@ -107,30 +180,23 @@ static void draw_lane(const struct drawing *d, node_id node)
 {
     char name[NODE_TEXT_MAX];
     write_node_of(name, node, d->run->scenario);
-    drawing_put_text(d, 10 * LEFT - 120, drawing_y(node) + 5, name,
+    drawing_put_text(d, 10 * LEFT - 120, drawing_y(d, node) + 5, name,
                      (struct lettering){.anchor = ANCHOR_END, .bold = true});
     put_priority(d, node);
-    const struct timeline_state *last = NULL;
-    for (size_t i = 0; i < d->t->state_count; i++) {
-        const struct timeline_state *s = &d->t->states[i];
-        if (s->node != node)
-            continue;
-        if (last != NULL)
-            draw_band(d, last, s->at);
-        last = s;
-    }
-    if (last != NULL)
-        draw_band(d, last, d->t->to);
+    draw_states(d, node);
+    struct drawing_span span = {0};
+    for (size_t i = 0; i < d->t->lease_count; i++)
+        if (d->t->leases[i].store == node)
+            draw_lease(d, &d->t->leases[i], &span);
 }
 
 static void draw_nonvoters(const struct drawing *d)
 {
     for (struct nonvoter p = {0}; nonvoter_next(d->run, &p);) {
-        const int64_t x = drawing_x(d, p.begin < d->t->from ? d->t->from : p.begin);
-        const int64_t end = drawing_x(d, p.end > d->t->to ? d->t->to : p.end);
-        const int y = drawing_y(p.node) + 17;
+        const int64_t x = drawing_x_within(d, p.begin), end = drawing_x_within(d, p.end);
+        const int y = drawing_y(d, p.node) + 17;
         const struct ink ink = {.stroke = "#555555"};
-        if (x >= end)
+        if (x >= end || timeline_lane(d->t, p.node) < 0)
             continue;
         drawing_put_line(d, x, y - 6, x, y, ink);
         drawing_put_line(d, x, y, end, y, ink);
@@ -164,34 +230,40 @@ static void name_fault(const struct drawing *d, const struct fault_row *f,
         memcpy(text + FAULT_NAME_MAX - sizeof "...", "...", sizeof "...");
 }
 
-/* A fault's shade reaches up to its name. Without room for the name, only its tooltip has it. */
-static void draw_faults(const struct drawing *d)
+/* A fault's shade reaches up to its name. Without room for the name, only its tooltip has it; and
+ * beyond the budget, such shades merge. The names come in a second pass, so no shade hides them. */
+static void draw_faults(const struct drawing *d, bool names)
 {
     const struct run_result *r = &d->run->result;
     const int bottom = TOP + (int) d->lanes * LANE;
     struct name_lines lines = drawing_lines(d, NAME_LINES_MAX);
+    struct drawing_span merged = {0};
+    int budget = d->width / 8;
     for (uint32_t i = 0; i < r->fault_count; i++) {
         const struct fault_row *f = &r->faults[i];
         if (f->begin > d->t->to || f->end < d->t->from)
             continue;
-        int64_t x = drawing_x(d, f->begin < d->t->from ? d->t->from : f->begin);
-        int64_t end = drawing_x(d, f->end > d->t->to ? d->t->to : f->end);
+        const int64_t x = drawing_x_within(d, f->begin), end = drawing_x_within(d, f->end);
         char name[FAULT_NAME_MAX];
         name_fault(d, f, name);
         const struct name_place place = name_lines_place(&lines, (double) x + 30, strlen(name));
         const int y = place.line < 0 ? TOP : TOP - 8 - 15 * place.line;
+        const bool moved = place.from < (double) x;
+        if (names && place.line >= 0)
+            drawing_put_text(
+                d, moved ? (int64_t) lines.width - 20 : (int64_t) place.from, y - 2, name,
+                (struct lettering){.size = 11, .anchor = moved ? ANCHOR_END : ANCHOR_START});
+        if (names
+            || (place.line < 0 && budget-- <= 0
+                && !drawing_next_span(d, f->begin, f->end, &merged)))
+            continue;
         if (drawing_begin_group(d)) {
             (void) fault_words_write(d->out, d->run, f);
             drawing_end_tooltip(d);
         }
         drawing_put_box(d, x, y, end - x > 10 ? end - x : 10, bottom - y,
-                        (struct ink){"#D55E00", .transparency = 0.88});
+                        (struct ink){colours[COLOUR_FAULT].fill, .stroke = "#BBBBBB"});
         drawing_end_group(d);
-        const bool moved = place.from < (double) x;
-        if (place.line >= 0)
-            drawing_put_text(
-                d, moved ? (int64_t) lines.width - 20 : (int64_t) place.from, y + 1, name,
-                (struct lettering){"#A04000", 11, .anchor = moved ? ANCHOR_END : ANCHOR_START});
     }
 }
 
@@ -199,11 +271,11 @@ static void draw_violation(const struct drawing *d, const struct violation_row *
                            struct name_lines *lines)
 {
     const int64_t x = drawing_x(d, v->at);
-    const int y = drawing_y(v->node == NODE_NONE ? 0 : v->node);
+    const int y = drawing_y(d, v->node == NODE_NONE ? d->t->shown[0] : v->node);
     char name[80];
     (void) snprintf(name, sizeof name, "violation %" PRIu32 ": %s", number,
                     property_name(v->property));
-    const struct ink ink = {.stroke = "#C00000", .width = 2};
+    const struct ink ink = {.stroke = colours[COLOUR_VIOLATION].fill, .width = 2};
     if (drawing_begin_group(d)) {
         xml_escape(d->out, v->detail);
         drawing_end_tooltip(d);
@@ -227,7 +299,7 @@ static void draw_violations(const struct drawing *d, node_id lane)
         const struct violation_row *v = &r->violations[i];
         number += v->promised;
         if (v->promised && v->at >= d->t->from && v->at <= d->t->to
-            && (v->node == NODE_NONE ? 0 : v->node) == lane)
+            && (v->node == NODE_NONE ? d->t->shown[0] : v->node) == lane)
             draw_violation(d, v, number, &lines);
     }
 }
@@ -238,12 +310,13 @@ static void draw_violations(const struct drawing *d, node_id lane)
 
 enum symbol { SYMBOL_BAND, SYMBOL_VOTE, SYMBOL_TIMER, SYMBOL_CROSS, SYMBOL_LINE, SYMBOL_NONE };
 
+/* `which` is the meaning of a band, or the kind of a message. */
 static void put_symbol(const struct drawing *d, int64_t x, int y, enum symbol symbol,
-                       const char *colour)
+                       uint32_t which)
 {
     switch (symbol) {
     case SYMBOL_BAND:
-        drawing_put_box(d, x, y - 4, 180, 9, (struct ink){.fill = colour});
+        drawing_put_box(d, x, y - 4, 180, 9, (struct ink){.fill = colours[which].fill});
         return;
     case SYMBOL_VOTE:
         events_put_vote(d, x + 90, y);
@@ -252,10 +325,10 @@ static void put_symbol(const struct drawing *d, int64_t x, int y, enum symbol sy
         events_put_timer(d, x + 90, y);
         return;
     case SYMBOL_CROSS:
-        events_put_cross(d, x + 90, y, (struct ink){.stroke = colour});
+        events_put_cross(d, x + 90, y, (struct ink){.stroke = TEXT_COLOUR});
         return;
     case SYMBOL_LINE:
-        drawing_put_line(d, x, y, x + 180, y, (struct ink){.stroke = colour, .width = 2});
+        events_put_message(d, x + 90, y, which);
         return;
     case SYMBOL_NONE:
         return;
@@ -266,7 +339,7 @@ static void put_symbol(const struct drawing *d, int64_t x, int y, enum symbol sy
 /* Writes an item of the legend at (*x, *y), and moves this position behind the item. An item that
  * does not fit begins a new line. */
 static void put_legend_item(const struct drawing *d, int *x, int *y, enum symbol symbol,
-                            const char *colour, const char *text)
+                            uint32_t which, const char *text)
 {
     int width = 40 + (d->t->width > 0 ? 8 : 7) * (int) strlen(text);
     if (*x > LEFT && *x + width > d->width) {
@@ -274,8 +347,9 @@ static void put_legend_item(const struct drawing *d, int *x, int *y, enum symbol
         *y += LEGEND_LINE;
     }
     if (!d->measures) {
-        put_symbol(d, 10 * (int64_t) *x, *y, symbol, colour);
-        drawing_put_text(d, 10 * (int64_t) (*x + 24), *y + 4, text, (struct lettering){0});
+        put_symbol(d, 10 * (int64_t) *x, *y, symbol, which);
+        drawing_put_text(d, 10 * (int64_t) (symbol == SYMBOL_NONE ? *x : *x + 24), *y + 4, text,
+                         (struct lettering){0});
     }
     *x += width;
 }
@@ -313,28 +387,40 @@ static int draw_legend(const struct drawing *d)
     char name[WORDING_TEXT_MAX];
     for (enum role role = ROLE_FOLLOWER; role <= ROLE_LEADER; role++)
         if (shows_role(d, role))
-            put_legend_item(d, &x, &y, SYMBOL_BAND, role_styles[role].colour,
+            put_legend_item(d, &x, &y, SYMBOL_BAND, role_styles[role].meaning,
                             wording_text(name, &d->run->scenario->wording, role_styles[role].name));
     if (shows_votes(d))
-        put_legend_item(d, &x, &y, SYMBOL_VOTE, NULL, "vote");
-    put_legend_item(d, &x, &y, SYMBOL_TIMER, NULL, "timer fired");
-    put_legend_item(d, &x, &y, SYMBOL_CROSS, "#000000", "lost");
+        put_legend_item(d, &x, &y, SYMBOL_VOTE, 0, "vote");
+    put_legend_item(d, &x, &y, SYMBOL_TIMER, 0, "timer fired");
+    put_legend_item(d, &x, &y, SYMBOL_CROSS, 0, "lost");
     if (round_rows_have_failures(d))
-        put_legend_item(d, &x, &y, SYMBOL_BAND, FAILED_ROUND_COLOUR, "failed round");
+        put_legend_item(d, &x, &y, SYMBOL_BAND, COLOUR_FAILED, "failed round");
+    if (round_rows_have_split_brain(d))
+        put_legend_item(d, &x, &y, SYMBOL_BAND, COLOUR_SPLIT_BRAIN, "split brain");
+    if (band_width_min(d) > 0)
+        put_legend_item(d, &x, &y, SYMBOL_BAND, COLOUR_MANY_STATES, "many state changes");
+    if (d->t->lease_count > 0) {
+        put_legend_item(d, &x, &y, SYMBOL_BAND, COLOUR_AVAILABLE,
+                        a->lease_title != NULL ? a->lease_title : "lease");
+        put_legend_item(d, &x, &y, SYMBOL_BAND, COLOUR_EXPIRED, "expired");
+    }
     x = LEFT;
     y += LEGEND_LINE;
-    for (uint32_t kind = 0; kind < a->message_count; kind++) {
-        bool present = false;
-        for (size_t i = 0; i < d->t->count && !present; i++)
-            present = d->t->records[i].record.kind == RECORD_SENT
-                      && d->t->records[i].record.at >= d->t->from
-                      && d->t->records[i].record.detail == kind;
-        if (!present || (d->without_heartbeats && !a->messages[kind].for_election))
-            continue;
-        put_legend_item(d, &x, &y, SYMBOL_LINE, events_colour(kind), a->messages[kind].name);
-    }
+    for (uint32_t kind = 0; kind < a->message_count; kind++)
+        if (events_have_message(d, kind))
+            put_legend_item(d, &x, &y, SYMBOL_LINE, kind, a->messages[kind].name);
     if (d->without_heartbeats)
-        put_legend_item(d, &x, &y, SYMBOL_NONE, NULL, "other messages are left out");
+        put_legend_item(d, &x, &y, SYMBOL_NONE, 0, "other messages are left out");
+    if (d->part.max > 0)
+        put_legend_item(d, &x, &y, SYMBOL_NONE, 0,
+                        phrase_format("events only %s to %s", phrase_instant(d->part.min).text,
+                                      phrase_instant(d->part.max).text)
+                            .text);
+    if (d->t->shows_few)
+        put_legend_item(d, &x, &y, SYMBOL_NONE, 0,
+                        phrase_format("only %" PRIu32 " of %" PRIu32 " nodes", d->lanes,
+                                      scenario_node_total(d->run->scenario))
+                            .text);
     return y;
 }
 
@@ -351,33 +437,35 @@ static void draw_title(const struct drawing *d)
 void timeline_paint(FILE *out, const struct painter *painter, const struct timeline *t,
                     const struct run_record *run)
 {
-    struct drawing d = {.out = out,
-                        .painter = painter,
-                        .t = t,
-                        .run = run,
-                        .lanes = scenario_node_total(run->scenario),
-                        .width = t->width > 0 ? t->width : WIDTH,
-                        .zoom = drawing_zoom(t),
-                        .measures = true};
-    unsigned messages = 0;
-    for (size_t i = 0; i < t->count; i++)
-        messages += t->records[i].record.kind == RECORD_SENT && t->records[i].record.at >= t->from;
-    d.without_heartbeats = messages > MESSAGES_MAX;
+    struct timeline focused = *t;
+    struct drawing d
+        = {.out = out,
+           .painter = painter,
+           .t = &focused,
+           .run = run,
+           .lanes = t->shows_few ? TIMELINE_LANES_FEW : scenario_node_total(run->scenario),
+           .width = t->width > 0 ? t->width : WIDTH,
+
+           .measures = true};
+    if (events_choose(&d))
+        focused.focus = d.part;
+    d.zoom = drawing_zoom(&focused);
     int height = draw_legend(&d) + 18;
     d.measures = false;
     painter->begin(out, d.width, height);
     if (t->width == 0)
         draw_title(&d);
+    const int below_axis = TOP + (int) d.lanes * LANE + 28;
+    draw_faults(&d, false);
+    draw_faults(&d, true);
+    round_rows_draw(&d, below_axis);
     drawing_put_axis(&d);
-    draw_faults(&d);
-    for (node_id node = 0; node < d.lanes; node++)
-        draw_lane(&d, node);
+    for (uint32_t i = 0; i < d.lanes; i++)
+        draw_lane(&d, t->shows_few ? t->shown[i] : i);
     events_draw(&d);
     draw_nonvoters(&d);
-    for (node_id node = 0; node < d.lanes; node++)
-        draw_violations(&d, node);
-    const int below_axis = TOP + (int) d.lanes * LANE + 28;
-    round_rows_draw(&d, below_axis);
+    for (uint32_t i = 0; i < d.lanes; i++)
+        draw_violations(&d, t->shows_few ? t->shown[i] : i);
     step_rows_draw(&d, below_axis + round_rows_height(&d));
     draw_legend(&d);
     painter->end(out);

@@ -31,9 +31,25 @@ int64_t drawing_x(const struct drawing *d, sim_ns at)
     return (int64_t) ((LEFT + place * (d->width - LEFT - RIGHT)) * 10);
 }
 
-int drawing_y(node_id node)
+int64_t drawing_x_within(const struct drawing *d, sim_ns at)
 {
-    return TOP + LANE / 2 + (int) node * LANE;
+    return drawing_x(d, at < d->t->from ? d->t->from : at > d->t->to ? d->t->to : at);
+}
+
+bool drawing_next_span(const struct drawing *d, sim_ns begin, sim_ns end, struct drawing_span *span)
+{
+    enum { WIDTH_MIN = 25 };
+    const int64_t left = drawing_x_within(d, begin), right = drawing_x_within(d, end);
+    if (begin > d->t->to || end < d->t->from || right < span->end)
+        return false;
+    span->x = left > span->end ? left : span->end;
+    span->end = right > span->x + WIDTH_MIN ? right : span->x + WIDTH_MIN;
+    return true;
+}
+
+int drawing_y(const struct drawing *d, node_id node)
+{
+    return TOP + LANE / 2 + timeline_lane(d->t, node) * LANE;
 }
 
 struct name_lines drawing_lines(const struct drawing *d, int count)
@@ -75,6 +91,16 @@ void drawing_put_text(const struct drawing *d, int64_t x, int y, const char *tex
     lettering.size = d->t->width > 0 ? 14 : usual;
     lettering.colour = lettering.colour != NULL ? lettering.colour : TEXT_COLOUR;
     d->painter->text(d->out, pixel_at(x, y), text, &lettering);
+}
+
+void drawing_put_label(const struct drawing *d, struct drawing_span span, int y, const char *text,
+                       const char *shorter, const char *colour)
+{
+    enum { MARGIN = 70 };
+    const int64_t room = (span.end - span.x - MARGIN) / (d->t->width > 0 ? 80 : 62);
+    text = (int64_t) strlen(text) <= room ? text : shorter;
+    if ((int64_t) strlen(text) <= room)
+        drawing_put_text(d, span.x + MARGIN, y, text, (struct lettering){colour, .size = 11});
 }
 
 bool drawing_begin_group(const struct drawing *d)
@@ -162,9 +188,12 @@ void drawing_put_axis(const struct drawing *d)
     }
     const int64_t x = drawing_x(d, t->focus.min);
     drawing_put_box(d, x, TOP, drawing_x(d, t->focus.max) - x, (int) d->lanes * LANE,
-                    (struct ink){"#EEF5FB", "#0072B2", .dashed = true});
-    const struct phrase words = phrase_format(
-        d->width < 600 ? "× %" PRId64 : "the election, magnified %" PRId64 " times", d->zoom);
+                    (struct ink){.stroke = TEXT_COLOUR, .dashed = true});
+    const struct phrase words
+        = phrase_format(d->width < 600    ? "× %" PRId64
+                        : d->part.max > 0 ? "magnified %" PRId64 " times"
+                                          : "the election, magnified %" PRId64 " times",
+                        d->zoom);
     drawing_put_text(d, x + 70, TOP + 16, words.text, (struct lettering){0});
     draw_ticks(d, t->from, t->focus.min, HALF_LABEL, &line);
     draw_ticks(d, t->focus.min, t->focus.max, HALF_LABEL, &line);

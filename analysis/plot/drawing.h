@@ -3,6 +3,7 @@
 #ifndef CONCLAVE_PLOT_DRAWING_H
 #define CONCLAVE_PLOT_DRAWING_H
 
+#include "analysis/base/colours.h"
 #include "analysis/plot/name_lines.h"
 #include "analysis/plot/painter.h"
 #include "analysis/plot/timeline.h"
@@ -22,6 +23,8 @@ struct drawing {
     const struct run_record *run;
     uint32_t lanes;
     bool without_heartbeats;
+    size_t first, after;   /* the records whose events are drawn */
+    struct sim_range part; /* their times, if others are left out; or zeros */
     int width;
     int64_t zoom;  /* how many times the focus is magnified; 1: not at all */
     bool measures; /* only compute the size of the legend, and write nothing */
@@ -31,8 +34,21 @@ struct drawing {
 int64_t drawing_zoom(const struct timeline *t);
 /* Times outside the window lie outside the picture. */
 int64_t drawing_x(const struct drawing *d, sim_ns at);
+/* The same, but such times lie on the window's edge. */
+int64_t drawing_x_within(const struct drawing *d, sim_ns at);
+
+struct drawing_span {
+    int64_t x, end;
+};
+/* Moves *span, zeros at first, on to the next period of a row. It gets a visible width, so a row
+ * has a bounded number of marks. False: it is outside the window, or the last one covers it. */
+bool drawing_next_span(const struct drawing *d, sim_ns begin, sim_ns end,
+                       struct drawing_span *span);
+/* Writes the first of two texts that fits into the span, if any. */
+void drawing_put_label(const struct drawing *d, struct drawing_span span, int y, const char *text,
+                       const char *shorter, const char *colour);
 /* The middle of the node's lane. */
-int drawing_y(node_id node);
+int drawing_y(const struct drawing *d, node_id node);
 /* Empty lines for names, across the whole picture. */
 struct name_lines drawing_lines(const struct drawing *d, int count);
 

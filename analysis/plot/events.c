@@ -1,6 +1,7 @@
 #include "analysis/plot/events.h"
 
 #include <inttypes.h>
+#include <stdlib.h>
 #include <string.h>
 
 #include "analysis/base/json.h"
@@ -14,12 +15,44 @@
 
 /* Okabe and Ito's colours, which colour-blind readers can distinguish, too. */
 static const char *const message_colours[]
-    = {"#D55E00", "#E69F00", "#CC79A7", "#882255", "#999999", "#BBBBBB", "#56B4E9", "#0072B2"};
+    = {"#D55E00", "#009E73", "#CC79A7", "#882255", "#888888", "#AAAAAA", "#56B4E9", "#0072B2"};
 #define COLOURS (sizeof message_colours / sizeof *message_colours)
 
-const char *events_colour(uint32_t kind)
+static const char *events_colour(uint32_t kind)
 {
     return message_colours[kind % COLOURS];
+}
+
+/* A request and its response mostly follow each other: they get one shape, filled and hollow. */
+static void put_head(const struct drawing *d, int64_t x, int y, uint32_t kind)
+{
+    static const struct pixel shapes[][4] = {
+        {{0, 0}}, /* a circle */
+        {{-3, -3}, {3, -3}, {3, 3}, {-3, 3}},
+        {{-3, -3}, {4, 0}, {4, 0}, {-3, 3}},
+        {{0, -4}, {4, 0}, {0, 4}, {-4, 0}},
+        {{-4, -3}, {4, 3}, {4, -3}, {-4, 3}},
+        {{-5, -1}, {5, -1}, {5, 2}, {-5, 2}},
+        {{3, -3}, {-4, 0}, {-4, 0}, {3, 3}},
+        {{-3, -4}, {3, -4}, {-3, 4}, {3, 4}},
+    };
+    const size_t shape = kind / 2 % (sizeof shapes / sizeof *shapes);
+    const struct ink ink
+        = {kind % 2 == 0 ? events_colour(kind) : "#FFFFFF", .stroke = events_colour(kind)};
+    struct pixel corners[4];
+    for (unsigned i = 0; i < 4; i++)
+        corners[i] = (struct pixel){(double) x / 10 + shapes[shape][i].x, y + shapes[shape][i].y};
+    if (shape == 0)
+        drawing_put_circle(d, x, y, 3.2, ink);
+    else
+        d->painter->area(d->out, corners, 4, &ink);
+}
+
+void events_put_message(const struct drawing *d, int64_t x, int y, uint32_t kind)
+{
+    drawing_put_line(d, x - 90, y, x + 60, y,
+                     (struct ink){.stroke = events_colour(kind), .width = 1.8});
+    put_head(d, x + 60, y, kind);
 }
 
 /* TCP had to send the message again, or the message waited for another one. */
@@ -107,7 +140,7 @@ static bool is_near_a_violation(const struct drawing *d, struct note_place place
         if (!v->promised || v->at < d->t->from || v->at > d->t->to)
             continue;
         const int64_t x = drawing_x(d, v->at);
-        const int below = place.y - drawing_y(v->node == NODE_NONE ? 0 : v->node);
+        const int below = place.y - drawing_y(d, v->node == NODE_NONE ? d->t->shown[0] : v->node);
         const bool same_height = below > -LANE / 2 && below < LANE;
         if (same_height && place.from < x + NAME_WIDTH && place.to > x - NAME_WIDTH)
             return true;
@@ -119,7 +152,7 @@ static bool is_near_a_violation(const struct drawing *d, struct note_place place
 static void put_note(const struct drawing *d, struct notes *notes, struct segment s,
                      const char *text)
 {
-    const int height = s.y2 > s.y1 ? s.y2 - s.y1 : s.y1 - s.y2;
+    const int height = abs(s.y2 - s.y1);
     const int64_t width = (d->t->width > 0 ? 80 : 65) * (int64_t) strlen(text) + 30;
     for (int away = 14; away < height && away < LANE - 22; away += 14) {
         const int64_t x = s.x1 + (s.x2 - s.x1) * (away + 6) / height + 30;
@@ -139,8 +172,8 @@ static struct segment line_of(const struct drawing *d, const struct record *sent
                               const struct record *end)
 {
     const int64_t left = (int64_t) 10 * LEFT;
-    struct segment s = {drawing_x(d, sent->at), drawing_x(d, end->at), drawing_y(sent->node),
-                        drawing_y(sent->peer)};
+    struct segment s = {drawing_x(d, sent->at), drawing_x(d, end->at), drawing_y(d, sent->node),
+                        drawing_y(d, sent->peer)};
     s.y1 += s.y2 > s.y1 ? 8 : -8;
     s.y2 += s.y2 > s.y1 ? -8 : 8;
     if (end->kind == RECORD_LOST && end->flags != LOSS_NOT_RUNNING) {
@@ -161,7 +194,7 @@ static void draw_message(const struct drawing *d, struct notes *notes, const str
     if (sent == NULL || sent->record.node == sent->record.peer)
         return;
     const struct segment s = line_of(d, &sent->record, end);
-    if ((d->without_heartbeats && !kind->for_election) || s.x2 < (int64_t) 10 * LEFT)
+    if (s.x2 < (int64_t) 10 * LEFT)
         return;
     const struct message_note note
         = message_note(d->run->scenario, kind, timeline_body(d->t, sent));
@@ -173,8 +206,10 @@ static void draw_message(const struct drawing *d, struct notes *notes, const str
     drawing_put_line(d, s.x1, s.y1, s.x2, s.y2, ink);
     if (end->kind == RECORD_LOST)
         events_put_cross(d, s.x2, s.y2, ink);
-    else
-        drawing_put_circle(d, s.x2, s.y2, 2.2, (struct ink){.fill = ink.stroke});
+    const int height = abs(s.y2 - s.y1), back = end->kind == RECORD_LOST ? 12 : 4;
+    const double way = height > back ? 1 - (double) back / height : 1;
+    put_head(d, s.x1 + (int64_t) (way * (double) (s.x2 - s.x1)), s.y1 + (int) (way * (s.y2 - s.y1)),
+             end->detail);
     if (note.text[0] != '\0' && sent->record.at >= d->t->from)
         put_note(d, notes, s, note.text);
     drawing_end_group(d);
@@ -214,9 +249,9 @@ static void draw_mark(const struct drawing *d, const struct record *r)
     if (drawing_begin_group(d))
         put_mark_tooltip(d, r);
     if (r->kind == RECORD_VOTED)
-        events_put_vote(d, drawing_x(d, r->at), drawing_y(r->node));
+        events_put_vote(d, drawing_x(d, r->at), drawing_y(d, r->node));
     else
-        events_put_timer(d, drawing_x(d, r->at), drawing_y(r->node) + 6);
+        events_put_timer(d, drawing_x(d, r->at), drawing_y(d, r->node) + 6);
     drawing_end_group(d);
 }
 
@@ -237,21 +272,98 @@ static bool acts_in_election(const struct drawing *d, const struct timeline_reco
     return false;
 }
 
+static bool ends_message(const struct record *r)
+{
+    return r->kind == RECORD_DELIVERED || r->kind == RECORD_LOST;
+}
+
+static bool is_drawn(const struct drawing *d, size_t i)
+{
+    const struct record *r = &d->t->records[i].record;
+    if (r->at < d->t->from)
+        return false;
+    if (ends_message(r))
+        return r->node != r->peer
+               && (!d->without_heartbeats
+                   || d->run->scenario->algorithm->messages[r->detail].for_election);
+    if (r->kind == RECORD_TIMER_FIRED || r->kind == RECORD_DISCONNECTED)
+        return !d->without_heartbeats || acts_in_election(d, &d->t->records[i]);
+    return r->kind == RECORD_VOTED;
+}
+
+/* The index behind `marks` events from d->first on. */
+static size_t index_after(const struct drawing *d, int marks)
+{
+    size_t i = d->first;
+    while (i < d->t->count && marks > 0)
+        marks -= is_drawn(d, i++);
+    return i;
+}
+
+/* Moves d->first to `marks` events before the first violation; or else to the election in focus
+ * with the most rounds. */
+static void find_part(struct drawing *d, int marks)
+{
+    const struct run_result *r = &d->run->result;
+    const sim_ns from = d->t->from, to = d->t->records[d->t->count - 1].record.at;
+    sim_ns at = from;
+    int before = 0;
+    for (uint32_t i = 0, rounds = 0; i < r->election_count; i++) {
+        const struct election_row *e = &r->elections[i];
+        const struct sim_range f = d->t->focus;
+        const bool is_wanted = f.max == 0 || (e->started >= f.min && e->started <= f.max);
+        if (is_wanted && e->started >= from && e->started <= to && e->rounds > rounds) {
+            at = e->started;
+            rounds = e->rounds;
+        }
+    }
+    for (uint32_t i = r->violation_count; i-- > 0;)
+        if (r->violations[i].promised && r->violations[i].at >= from && r->violations[i].at <= to) {
+            at = r->violations[i].at;
+            before = marks;
+        }
+    while (d->first + 1 < d->t->count
+           && (d->t->records[d->first].record.at < at || !is_drawn(d, d->first)))
+        d->first++;
+    for (size_t i = d->first; before > 0 && i-- > 0;)
+        if (is_drawn(d, i)) {
+            d->first = i;
+            before--;
+        }
+}
+
+bool events_choose(struct drawing *d)
+{
+    const struct timeline *t = d->t;
+    d->without_heartbeats = index_after(d, d->width * 2 / 3) < t->count;
+    d->after = index_after(d, d->width);
+    const bool is_crowded = d->after < t->count;
+    if (is_crowded) {
+        find_part(d, d->width / 10);
+        d->after = index_after(d, d->width / 8);
+    }
+    if (is_crowded || t->too_many)
+        d->part = (struct sim_range){is_crowded ? t->records[d->first].record.at : t->from,
+                                     t->records[d->after - 1].record.at};
+    return is_crowded;
+}
+
+bool events_have_message(const struct drawing *d, uint32_t kind)
+{
+    for (size_t i = d->first; i < d->after; i++)
+        if (ends_message(&d->t->records[i].record) && d->t->records[i].record.detail == kind
+            && is_drawn(d, i))
+            return true;
+    return false;
+}
+
 void events_draw(const struct drawing *d)
 {
     struct notes notes = {0};
-    for (size_t i = 0; i < d->t->count; i++) {
-        const struct record *r = &d->t->records[i].record;
-        if (r->at < d->t->from)
-            continue;
-        if (r->kind == RECORD_DELIVERED || r->kind == RECORD_LOST)
-            draw_message(d, &notes, r);
-    }
-    for (size_t i = 0; i < d->t->count; i++) {
-        const struct record *r = &d->t->records[i].record;
-        const bool event = (r->kind == RECORD_TIMER_FIRED || r->kind == RECORD_DISCONNECTED)
-                           && (!d->without_heartbeats || acts_in_election(d, &d->t->records[i]));
-        if (r->at >= d->t->from && (event || r->kind == RECORD_VOTED))
-            draw_mark(d, r);
-    }
+    for (size_t i = d->first; i < d->after; i++)
+        if (ends_message(&d->t->records[i].record) && is_drawn(d, i))
+            draw_message(d, &notes, &d->t->records[i].record);
+    for (size_t i = d->first; i < d->after; i++)
+        if (!ends_message(&d->t->records[i].record) && is_drawn(d, i))
+            draw_mark(d, &d->t->records[i].record);
 }

@@ -1,15 +1,10 @@
 #include "analysis/plot/round_rows.h"
 
-#include <string.h>
-
 #include "analysis/base/failed_rounds.h"
 
 #define ROW 20
 #define BAR 16
-/* In tenths of a pixel: */
-#define WIDTH_MIN 15
-#define GAP 10 /* between two rounds */
-#define MARGIN 60
+#define GAP 10 /* between two rounds, in tenths of a pixel */
 
 static bool is_in_window(const struct drawing *d, sim_ns begin, sim_ns end)
 {
@@ -33,47 +28,62 @@ static bool has_storm(const struct drawing *d)
     return false;
 }
 
-int round_rows_height(const struct drawing *d)
+bool round_rows_have_split_brain(const struct drawing *d)
 {
-    return ROW * (round_rows_have_failures(d) + has_storm(d));
+    const struct run_result *r = &d->run->result;
+    for (uint32_t i = 0; i < r->overlap_count; i++)
+        if (is_in_window(d, r->overlaps[i].begin, r->overlaps[i].end))
+            return true;
+    return false;
 }
 
-struct bar {
-    sim_ns begin, end;
-    struct phrase words;
-    const char *short_words; /* if `words` do not fit */
-    const char *fill;
+int round_rows_height(const struct drawing *d)
+{
+    return ROW * (round_rows_have_split_brain(d) + round_rows_have_failures(d) + has_storm(d));
+}
+
+struct row {
+    int y;
+    enum colour_meaning meaning;
+    const char *short_words;
+    struct drawing_span span;
 };
 
-static void draw_bar(const struct drawing *d, const struct bar *bar, int y)
+static bool draw_bar(const struct drawing *d, struct row *row, sim_ns begin, sim_ns end,
+                     struct phrase words)
 {
-    if (!is_in_window(d, bar->begin, bar->end))
-        return;
-    const int64_t x = drawing_x(d, bar->begin < d->t->from ? d->t->from : bar->begin);
-    const int64_t width = drawing_x(d, bar->end > d->t->to ? d->t->to : bar->end) - x - GAP;
+    if (!drawing_next_span(d, begin, end, &row->span))
+        return false;
     if (drawing_begin_group(d)) {
-        fprintf(d->out, "%s %s", phrase_instant(bar->begin).text, bar->words.text);
+        fprintf(d->out, "%s %s", phrase_instant(begin).text, words.text);
         drawing_end_tooltip(d);
     }
-    drawing_put_box(d, x, y, width > WIDTH_MIN ? width : WIDTH_MIN, BAR,
-                    (struct ink){.fill = bar->fill});
-    const double room = (double) (width - MARGIN) / drawing_lines(d, 1).letter;
-    const char *text
-        = (double) strlen(bar->words.text) <= room ? bar->words.text : bar->short_words;
-    if ((double) strlen(text) <= room)
-        drawing_put_text(d, x + MARGIN, y + 12, text, (struct lettering){"#FFFFFF", .size = 11});
+    const struct colour *colour = &colours[row->meaning];
+    drawing_put_box(d, row->span.x, row->y, row->span.end - row->span.x - GAP, BAR,
+                    (struct ink){.fill = colour->fill});
+    drawing_put_label(d, row->span, row->y + 12, words.text, row->short_words, colour->text);
     drawing_end_group(d);
+    return true;
 }
 
 void round_rows_draw(const struct drawing *d, int top)
 {
     const struct run_result *r = &d->run->result;
+    struct row row = {top, COLOUR_SPLIT_BRAIN, "split brain", {0}};
+    for (uint32_t i = 0; i < r->overlap_count; i++) {
+        const struct overlap_row *o = &r->overlaps[i];
+        if (draw_bar(d, &row, o->begin, o->end,
+                     phrase_format("split brain for %s%s", o->open ? "at least " : "",
+                                   phrase_time(o->end - o->begin).text)))
+            drawing_put_box(d, row.span.x, TOP, row.span.end - row.span.x - GAP,
+                            (int) d->lanes * LANE,
+                            (struct ink){colours[row.meaning].fill, .transparency = 0.7});
+    }
+    row = (struct row){row.y + ROW * round_rows_have_split_brain(d), COLOUR_FAILED, "failed", {0}};
     for (struct failed_round round = {0}; failed_round_next(r, &round);)
-        draw_bar(d,
-                 &(struct bar){round.begin, round.end, failed_round_words(&round), "failed",
-                               FAILED_ROUND_COLOUR},
-                 top);
-    const int y = top + (round_rows_have_failures(d) ? ROW : 0);
-    for (const struct storm_row *s = r->storms; s != NULL && s < r->storms + r->storm_count; s++)
-        draw_bar(d, &(struct bar){s->begin, s->end, storm_row_words(s), "storm", "#8F2400"}, y);
+        (void) draw_bar(d, &row, round.begin, round.end, failed_round_words(&round));
+    row = (struct row){row.y + ROW * round_rows_have_failures(d), COLOUR_STORM, "storm", {0}};
+    for (uint32_t i = 0; i < r->storm_count; i++)
+        (void) draw_bar(d, &row, r->storms[i].begin, r->storms[i].end,
+                        storm_row_words(&r->storms[i]));
 }

@@ -71,7 +71,7 @@ static void draw_step(const struct drawing *d, uint32_t index, int y)
     const int64_t x = drawing_x(d, row->begin < d->t->from ? d->t->from : row->begin);
     const int64_t end = drawing_x(d, until > d->t->to ? d->t->to : until);
     const bool is_short = end - x < 30;
-    const struct ink red = {.stroke = "#C00000", .width = 2};
+    const struct ink red = {.stroke = colours[COLOUR_VIOLATION].fill, .width = 2};
     const char *fill = is_short ? "#0072B2" : "#BFDFF2";
     if (drawing_begin_group(d)) {
         xml_escape(d->out, d->run->scenario->steps[index].text);

@@ -11,6 +11,47 @@
 #include "analysis/runner/summary/steps.h"
 #include "analysis/runner/summary/trace_text.h"
 
+/* ---- Lanes ----------------------------------------------------------------------------------- */
+
+static void show(struct timeline *t, unsigned *count, node_id node)
+{
+    unsigned at = 0;
+    while (at < *count && t->shown[at] < node)
+        at++;
+    const bool is_shown = at < *count && t->shown[at] == node;
+    if (is_shown || node == NODE_NONE || *count == TIMELINE_LANES_FEW)
+        return;
+    memmove(t->shown + at + 1, t->shown + at, ((*count)++ - at) * sizeof node);
+    t->shown[at] = node;
+}
+
+void timeline_for_picture(struct timeline *t, const struct run_result *r)
+{
+    const uint32_t total = scenario_node_total(t->scenario);
+    unsigned count = 0;
+    t->is_picture = true;
+    t->shows_few = total > TIMELINE_LANES_MAX;
+    if (!t->shows_few)
+        return;
+    for (uint32_t i = 0; i < r->violation_count; i++)
+        if (r->violations[i].promised && r->violations[i].at >= t->from
+            && r->violations[i].at <= t->to)
+            show(t, &count, r->violations[i].node);
+    for (uint32_t i = 0; i < r->leadership_count; i++)
+        if (r->leaderships[i].begin <= t->to && r->leaderships[i].end >= t->from)
+            show(t, &count, r->leaderships[i].node);
+    for (uint32_t i = 0; i < total; i++) /* services first */
+        show(t, &count, (t->scenario->nodes + i) % total);
+}
+
+int timeline_lane(const struct timeline *t, node_id node)
+{
+    for (unsigned i = 0; t->shows_few && i < TIMELINE_LANES_FEW; i++)
+        if (t->shown[i] == node)
+            return (int) i;
+    return t->shows_few ? -1 : (int) node;
+}
+
 /* ---- Gathering ------------------------------------------------------------------------------- */
 
 static size_t keep_body(struct timeline *t, const struct record *r)
@@ -35,6 +76,8 @@ static size_t keep_body(struct timeline *t, const struct record *r)
 
 static void keep(struct timeline *t, const struct record *r)
 {
+    if (t->is_picture && r->at < t->from && t->count == TIMELINE_RECORDS_MAX / 2)
+        t->count = t->body_size = 0; /* leaves room for the window itself */
     if (t->count == TIMELINE_RECORDS_MAX) {
         t->too_many = true;
         return;
@@ -67,6 +110,32 @@ static void keep_state(struct timeline *t, const struct world *w, const struct r
     t->out_of_memory |= !ARRAY_APPEND(NULL, t->states, t->state_count, s);
 }
 
+/* A record comes before its effects. So this looks at the store of the record before. */
+static void keep_lease(struct timeline *t, const struct world *w)
+{
+    const node_id store = t->last.node;
+    if (store == NODE_NONE || store < t->scenario->nodes || t->last.at > t->to)
+        return;
+    const struct node_view v = world_view(w, store);
+    const struct timeline_lease now
+        = {store, world_is_running(w, store) ? v.leader : NODE_NONE, t->last.at, SIM_FOREVER,
+           v.lease_until == 0 ? SIM_FOREVER : world_true_time(w, store, v.lease_until)};
+    size_t i = t->lease_count;
+    while (i > 0 && t->leases[i - 1].store != store)
+        i--;
+    struct timeline_lease *old = i > 0 ? &t->leases[i - 1] : NULL;
+    if (old != NULL && old->end == SIM_FOREVER) {
+        const bool is_revived = old->expires < now.begin && now.expires > now.begin;
+        if (old->holder == now.holder && !is_revived) {
+            old->expires = now.expires > now.begin ? now.expires : old->expires;
+            return;
+        }
+        old->end = now.begin;
+    }
+    if (now.holder != NODE_NONE && (v.lease_until != 0 || old != NULL))
+        t->out_of_memory |= !ARRAY_APPEND(NULL, t->leases, t->lease_count, now);
+}
+
 #define STATES                                                                                     \
     (INTEREST(LED) | INTEREST(CAMPAIGNED) | INTEREST(PRE_CAMPAIGNED) | INTEREST(FOLLOWED)          \
      | INTEREST(STEPPED_DOWN) | INTEREST(STARTED) | INTEREST(CRASHED) | INTEREST(PAUSED)           \
@@ -75,10 +144,15 @@ static void keep_state(struct timeline *t, const struct world *w, const struct r
 static void on_record(void *context, const struct world *w, const struct record *r)
 {
     struct timeline *t = context;
-    if (r->at > t->to || t->out_of_memory)
+    keep_lease(t, w);
+    t->last = *r;
+    if (r->at > t->to || t->out_of_memory || (t->shows_few && timeline_lane(t, r->node) < 0))
         return;
     if ((STATES >> r->kind & 1) != 0)
         keep_state(t, w, r);
+    if (r->kind != RECORD_VOTED && r->peer != NODE_NONE && t->shows_few
+        && timeline_lane(t, r->peer) < 0)
+        return;
     sim_ns margin = t->to - t->from;
     if (r->at >= t->from || (r->kind == RECORD_SENT && r->at >= t->from - margin))
         keep(t, r);
@@ -93,7 +167,7 @@ bool timeline_gathered(const struct timeline *t, struct failure *failure)
 {
     if (t->out_of_memory)
         return failure_set(failure, "out of memory");
-    if (t->too_many)
+    if (t->too_many && !t->is_picture)
         return failure_set_user(failure,
                                 "this time window has more than %u events; choose a shorter one "
                                 "with --from and --to",
@@ -106,6 +180,7 @@ void timeline_clear(struct timeline *t)
     free(t->records);
     free(t->bodies);
     free(t->states);
+    free(t->leases);
     *t = (struct timeline){0};
 }
 

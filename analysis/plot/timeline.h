@@ -10,8 +10,10 @@
 #include "analysis/plot/painter.h"
 #include "analysis/runner/run_one.h"
 
-/* A window with more records than this cannot be drawn. */
+/* A picture leaves out further records of its window; a trace fails. */
 #define TIMELINE_RECORDS_MAX 500000u
+#define TIMELINE_LANES_MAX 32u
+#define TIMELINE_LANES_FEW 10u /* of a cluster that is larger than that */
 
 struct timeline_record {
     struct record record; /* the body is separate: see timeline_body() */
@@ -29,7 +31,11 @@ struct timeline {
     size_t count, body_size, body_capacity;
     struct timeline_state *states; /* all changes of the nodes' roles since the start of the run */
     size_t state_count;
-    bool out_of_memory, too_many;
+    struct timeline_lease *leases; /* since the start of the run */
+    size_t lease_count;
+    struct record last;                /* the observer has not yet seen its effect on a lease */
+    node_id shown[TIMELINE_LANES_FEW]; /* rising; zeros unless `shows_few` */
+    bool is_picture, shows_few, out_of_memory, too_many;
     /* the width in pixels of a picture for a web page, which has no title and larger letters; 0:
      * a picture of the usual size with a title */
     int width;
@@ -45,11 +51,22 @@ struct timeline_state {
     bool running, paused;
 };
 
+/* A time in which a store names one holder. A renewal after the expiry begins a new one. */
+struct timeline_lease {
+    node_id store, holder;
+    sim_ns begin, end, expires; /* SIM_FOREVER: not known */
+};
+
+/* Call this after setting the window, and before gathering. Of a large cluster, it chooses the
+ * nodes that matter most in this result of the same run. */
+void timeline_for_picture(struct timeline *t, const struct run_result *result);
+/* The node's lane, from 0; or -1 if it is left out. */
+int timeline_lane(const struct timeline *t, node_id node);
+
 /* Returns an observer that fills *t. Set t->scenario, t->from and t->to before. *t must outlive the
  * observer. */
 struct observer timeline_observer(struct timeline *t);
-/* Whether the events are complete. False: *failure says why. */
-
+/* Whether the events suffice. False: *failure says why. */
 bool timeline_gathered(const struct timeline *t, struct failure *failure);
 void timeline_clear(struct timeline *t);
 

@@ -79,6 +79,8 @@ static bool choose_window(const struct timeline_request *request, const struct r
     sim_ns *from = &t->from, *to = &t->to;
     if (result->step_count > 0 && request->election == 0 && request->violation == NULL)
         around_steps(result, t);
+    else if (result->election_count == 0 && request->election == 0 && !broken)
+        *to = result->ended_at;
     else if (!whole
              && !(broken ? around_violation : around_election)(request, record, events_max, t,
                                                                failure))
@@ -93,24 +95,15 @@ static bool choose_window(const struct timeline_request *request, const struct r
                                 phrase_instant(result->ended_at).text);
     if (*to > result->ended_at)
         *to = result->ended_at;
+    if (request->format == TIMELINE_SVG || request->format == TIMELINE_PNG
+        || request->format == TIMELINE_PDF)
+        timeline_for_picture(t, result);
     return true;
 }
-
-/* gnuplot would need minutes for more events, and a PNG file cannot be higher. */
-#define CAIRO_RECORDS_MAX 30000u
-#define CAIRO_LANES_MAX 150u
 
 static bool write_with_gnuplot(FILE *out, const struct painter *painter, const struct timeline *t,
                                const struct run_record *record, struct failure *failure)
 {
-    if (scenario_node_total(t->scenario) > CAIRO_LANES_MAX)
-        return failure_set_user(failure, "PNG and PDF show at most %u nodes; write an SVG file",
-                                CAIRO_LANES_MAX);
-    if (t->count > CAIRO_RECORDS_MAX)
-        return failure_set_user(failure,
-                                "PNG and PDF show at most %u events, but this time window has %zu; "
-                                "choose a shorter one with --from and --to, or write an SVG file",
-                                CAIRO_RECORDS_MAX, t->count);
     struct arena arena = {0};
     struct builder b;
     timeline_paint(builder_open(&b, &arena), painter, t, record);

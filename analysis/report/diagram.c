@@ -45,6 +45,7 @@ static bool choose_window(const struct loaded_run *stored, const struct run_reco
     if (known) {
         timeline_around_election(&first->result, row, &e, &t->from, &t->to);
         t->focus = timeline_focus(row, &e);
+        timeline_for_picture(t, &first->result);
         *number = row->number;
     }
     history_clear(&h);
@@ -93,17 +94,15 @@ static bool write_diagram(struct report *r, const struct loaded_run *stored)
     struct run_record first = {0}, second = {0};
     struct timeline t = {.scenario = stored->scenario};
     struct observer observer = timeline_observer(&t);
-    struct failure none = {0};
     uint64_t number = 0;
     bool good = simulate(stored, NULL, &first, r->failure);
     if (good && choose_window(stored, &first, &t, &number, r->failure)) {
-        good = simulate(stored, &observer, &second, r->failure);
-        r->arena.failed |= t.out_of_memory;
-        if (good && timeline_gathered(&t, &none)) /* false: too many events */
+        good
+            = simulate(stored, &observer, &second, r->failure) && timeline_gathered(&t, r->failure);
+        if (good)
             write_figure(r, &t, &second, number);
     }
     good = good && !r->failure->set;
-    failure_clear(&none);
     timeline_clear(&t);
     run_record_free(&first);
     run_record_free(&second);

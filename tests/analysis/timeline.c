@@ -46,9 +46,10 @@ static struct drawn prepare(const char *yaml, uint64_t number, sim_ns from, sim_
         timeline_around_election(&d.record.result, row, &e, &from, &to);
         history_clear(&h);
     }
+    d.timeline = (struct timeline){.scenario = d.scenario, .from = from, .to = to};
+    timeline_for_picture(&d.timeline, &d.record.result);
     run_record_free(&d.record);
     worker_free(first);
-    d.timeline = (struct timeline){.scenario = d.scenario, .from = from, .to = to};
     return d;
 }
 
@@ -171,6 +172,58 @@ Test(timeline, a_service_is_called_what_the_scenario_calls_it)
     struct drawn d = drawn("duration: 8s\ncluster: {nodes: 2}\nalgorithm: lease\n", 1, 0, 0, true);
     cr_expect_not_null(strstr(d.text, "<title>s1 "));
     cr_expect_null(strstr(d.text, "<title>n3 "));
+    release(&d);
+}
+
+Test(timeline, a_store_shows_the_holder_of_the_lease_and_its_expiry)
+{
+    struct drawn d = drawn("{duration: 40s, cluster: {nodes: 3}, algorithm: lease, "
+                           "faults: [{at: 11s, crash: leader}]}",
+                           0, 0, 40 * SECOND, true);
+    const struct timeline_lease *leases = d.timeline.leases;
+    cr_assert_eq(d.timeline.lease_count, 2);
+    for (unsigned i = 0; i < 2; i++)
+        cr_expect_eq(leases[i].holder, d.record.result.leaderships[i].node);
+    /* It lasts 15 s, and was renewed every 2 s. */
+    cr_expect(leases[0].expires > 24 * SECOND && leases[0].expires <= 26 * SECOND);
+    cr_expect_gt(leases[1].begin, leases[0].expires);
+    cr_expect_not_null(strstr(d.text, "s lease, until 2"));
+    cr_expect_null(strstr(d.text, "split brain"));
+    release(&d);
+}
+
+Test(timeline, split_brain_is_marked_with_its_length)
+{
+    struct drawn d = drawn("{duration: 20s, cluster: {nodes: 3}, algorithm: bully, "
+                           "faults: [{at: 5s, for: 10s, isolate: leader}]}",
+                           0, SECOND, 20 * SECOND, true);
+    cr_expect_not_null(strstr(d.text, ">split brain for 9."));
+    release(&d);
+}
+
+Test(timeline, a_long_storm_is_summarised_and_its_begin_is_magnified)
+{
+    struct drawn d = drawn("{duration: 20m, cluster: {nodes: 5}, algorithm: raft, "
+                           "raft: {election_timeout: 150ms..160ms}, "
+                           "faults: [{at: 5s, latency: 200ms..250ms}]}",
+                           0, 0, 1200 * SECOND, true);
+    cr_expect(d.timeline.too_many);
+    cr_expect_lt(strlen(d.text), 300000);
+    cr_expect_not_null(strstr(d.text, ">events only 5."));
+    cr_expect_not_null(strstr(d.text, ">magnified "));
+    cr_expect_gt(occurrences(d.text, "<title>RequestVote n"), 20);
+    release(&d);
+}
+
+Test(timeline, a_large_cluster_is_drawn_with_its_leaders_and_a_few_other_nodes)
+{
+    struct drawn d = drawn("{duration: 4s, cluster: {nodes: 40}, algorithm: bully, "
+                           "faults: [{at: 2s, crash: leader}]}",
+                           0, SECOND, 4 * SECOND, true);
+    cr_expect_not_null(strstr(d.text, ">only 10 of 40 nodes<"));
+    cr_expect_not_null(strstr(d.text, "<title>n40 leader"));
+    cr_expect_not_null(strstr(d.text, "<title>n39 leader"));
+    cr_expect_null(strstr(d.text, "n20"));
     release(&d);
 }
 
