@@ -28,10 +28,19 @@ async function shipped() {
   return found;
 }
 
+// The colours that all plots and pages share.
+async function colours() {
+  const table = await readFile(join(here, "../base/colours.c"), "utf8");
+  const rows = [...table.matchAll(/\{"(\w+)", "(#\w+)", "(#\w+)", "(#\w+)", "(#\w+)"/g)];
+  if (rows.length !== table.match(/^ +\[COLOUR_/gm)?.length) throw new Error("cannot read the table in colours.c");
+  const rule = (column) => `:root { ${rows.map((row) => `--${row[1]}: ${row[column]}; --on-${row[1]}: ${row[column + 1]};`).join(" ")} }`;
+  return `${rule(2)}\n@media (prefers-color-scheme: dark) { ${rule(4)} }\n`;
+}
+
 const worker = await bundle("worker.ts", {});
 const script = (await bundle("main.ts", { WORKER: JSON.stringify(worker) })).replaceAll("</script", "<\\/script");
 const parts = {
-  style: await readFile(join(here, "page/page.css"), "utf8"),
+  style: await colours() + await readFile(join(here, "page/page.css"), "utf8"),
   "script-hash": createHash("sha256").update(script).digest("base64"),
   script,
   scenarios: pack(JSON.stringify(await shipped())),

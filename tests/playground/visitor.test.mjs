@@ -37,12 +37,46 @@ test("the page invites a click only when no faults are coming, and then waits fo
   const calm = await changes(page, () => hint.getByRole("button", { name: "remove the faults" }).click());
   assert.equal(calm, hashOf(shell("conclave run quickstart --set 'faults=[]'")));
   await page.locator("#play", { hasText: "Play" }).waitFor();
-  assert.match(await hint.textContent(), /Click on the green one/);
+  assert.match(await hint.textContent(), /Click on the blue one/);
   assert.deepEqual([await page.locator("#clock").textContent(), await page.locator(".server.leader").count()], ["1.00 s", 1]);
   assert.equal(await changes(page, () => page.locator("#undo").click()), first);
   assert.doesNotMatch(await hint.textContent(), /Click/);
   await changes(page, () => page.locator("#shipped").selectOption("lease-fast-clock")); // its variants set `faults.0.to`
   assert.match(await hint.textContent(), /Watch\.$/);
+  await close(page);
+});
+
+test("a visitor switches to a lease on three nodes, and sees it expire in the store", async () => {
+  const path = scenario("duration: 50s\nalgorithm: raft\ncluster: {nodes: 5}\nfaults: [{at: 11s, crash: leader}]\n");
+  const page = await open(write([path]));
+  const first = await traceHash(page);
+  await changes(page, () => page.locator("#set-algorithm").selectOption("lease"));
+  const hash = await changes(page, () => page.locator("#set-nodes").selectOption("3"));
+  assert.equal(hash, hashOf(shell(`conclave run '${path}' --set algorithm=lease --set cluster.nodes=3`)));
+  await moveTo(page, 0.2);
+  const [old, store] = [await leader(page), page.locator(".server.service .term")];
+  await moveTo(page, 0.4);
+  assert.match(await store.textContent(), new RegExp(`^${old}: 5\\.\\d\\ss$`));
+  await moveTo(page, 0.503);
+  assert.equal(await store.textContent(), `${old}: expired`);
+  await changes(page, () => page.locator("#set-algorithm").selectOption(""));
+  assert.equal(await changes(page, () => page.locator("#set-nodes").selectOption("")), first);
+  await close(page);
+});
+
+test("a cluster keeps its links when its caption changes height", async () => {
+  const page = await open(write([scenario("duration: 50s\nalgorithm: raft\ncluster: {nodes: 3}\nfaults: [{at: 11s, isolate: leader}]\n")]));
+  await page.locator("#twin").click();
+  await page.locator("#twin-changes").fill("algorithm=lease\nlease.lease_duration=15s");
+  await page.getByRole("button", { name: "Show both runs" }).click();
+  const [twin, heights] = [page.locator(".stage").nth(1), new Set()];
+  await twin.waitFor();
+  for (const share of [0.1, 0.3, 0.9]) {
+    await moveTo(page, share);
+    heights.add((await twin.locator(".caption").boundingBox()).height);
+    assert.ok(await twin.locator("canvas").evaluate((one) => one.getContext("2d").getImageData(0, 0, one.width, one.height).data.some((byte) => byte > 0)));
+  }
+  assert.ok(heights.size > 1);
   await close(page);
 });
 

@@ -16,7 +16,7 @@ export function restingTime(scene: Scene): number | undefined {
 // `calm` removes the scenario's faults; undefined: the page cannot remove them.
 export function hintFor(scene: Scene, calm: (() => void) | undefined): (string | HTMLElement)[] {
   const { run: { faults }, words: { leader } } = scene.told;
-  if (restingTime(scene) !== undefined) return [`These servers need exactly one ${leader}. Click on the green one and kill it. Can the others elect a new one?`];
+  if (restingTime(scene) !== undefined) return [`These servers need exactly one ${leader}. Click on the blue one and kill it. Can the others elect a new one?`];
   if (faults.length === 0) return [];
   const first = span(faults.reduce((soonest, one) => Math.min(soonest, one.begin_ns), Infinity) / 1e9);
   const coming = `This scenario has ${faults.length === 1 ? "one fault of its own," : `${faults.length} faults of its own, the first`} at ${first}. Watch`;

@@ -17,7 +17,7 @@ export function drawLedger(pen: Pen, colours: Record<string, string>, scene: Sce
   const left = top.x - (cells * CELL) / 2;
   const writes = scene.writesUpTo(time, cells);
   const old = `an old ${scene.told.words.leader}`;
-  const key = writes.some((one) => one.stale) ? `; purple: by ${old}` : writes.some((one) => !one.accepted) ? "; crossed out: refused" : "";
+  const key = writes.some((one) => one.stale) ? `; amber: by ${old}` : writes.some((one) => !one.accepted) ? "; crossed out: refused" : "";
   pen.textAlign = "center";
   pen.textBaseline = "middle";
   pen.font = "13px system-ui, sans-serif";
@@ -31,7 +31,7 @@ export function drawLedger(pen: Pen, colours: Record<string, string>, scene: Sce
     pen.fillStyle = pen.strokeStyle = colours[writeColour(write)] ?? "";
     if (write.accepted) {
       pen.fillRect(x + 2, top.y + 2, CELL - 4, 22);
-      pen.fillStyle = colours["paper"] ?? "";
+      pen.fillStyle = colours[`on-${writeColour(write)}`] ?? "";
     } else {
       pen.lineWidth = 1;
       pen.beginPath();

@@ -16,6 +16,7 @@ import { Scene } from "./scene";
 import { cluster, remarks, situation, voting } from "./sentences";
 import { command, copy, pack, save, unpackLink } from "./share";
 import { Stage } from "./stage";
+import { Switch } from "./switch";
 import { TimeBar } from "./timebar";
 import { ideaButtons, twinList } from "./twin";
 import type { Pen } from "./vector";
@@ -24,6 +25,7 @@ declare const WORKER: string; // the worker's program, put in by the build
 
 // The folders of the shipped scenarios.
 const GROUPS = [["", "Examples"], ["pattern/", "Rules of thumb"], ["papers/", "From papers"], ["real/", "Next to real libraries"]] as const;
+const SIZES = ["1", "2", "3", "4", "5", "6", "7", "9", "15", "25"];
 
 function get<T extends HTMLElement>(id: string, type: new () => T): T {
   const found = document.getElementById(id);
@@ -56,6 +58,8 @@ class Page {
   private readonly seed = get("seed", HTMLInputElement);
   private readonly variant = get("variant", HTMLSelectElement);
   private readonly shipped = get("shipped", HTMLSelectElement);
+  private readonly algorithms = new Switch(get("set-algorithm", HTMLSelectElement), "algorithm", (changes) => this.override(changes));
+  private readonly sizes = new Switch(get("set-nodes", HTMLSelectElement), "cluster.nodes", (changes) => this.override(changes));
   private readonly still = window.matchMedia("(prefers-reduced-motion: reduce)");
   private readonly player = new Player(() => this.scene, (time, speed) => this.draw(time, speed));
   private readonly menu = new Menu(get("menu", HTMLDialogElement), (entries) => this.act(entries));
@@ -100,10 +104,20 @@ class Page {
       group.append(...names.map((name) => new Option(name, name)));
       this.shipped.append(group);
     }
-    this.showName();
+    this.sizes.values = SIZES;
+    this.algorithms.values = (await this.client.schema()).properties?.["algorithm"]?.enum?.map(String) ?? [];
+    this.showChoices();
   }
 
-  private showName(): void {
+  private override(changes: [string, string][]): void {
+    this.data.changes = changes;
+    this.showChoices();
+    this.simulate();
+  }
+
+  private showChoices(): void {
+    this.algorithms.show(this.data.changes);
+    this.sizes.show(this.data.changes);
     this.shipped.value = this.scenarios.has(this.data.name) ? this.data.name : "";
   }
 
@@ -121,7 +135,7 @@ class Page {
     this.hint.hidden = this.data.name === "lesson";
     this.seed.value = this.data.seed;
     this.rewind();
-    this.showName();
+    this.showChoices();
     this.editor.text = this.data.text;
     this.simulate();
   }
@@ -194,7 +208,7 @@ class Page {
     const [mistake] = answer.mistakes;
     const { told } = answer;
     if (told === undefined) {
-      this.say(mistake === undefined ? "The scenario is wrong." : `Line ${mistake.line}: ${inWords(mistake)}. The view shows the last valid scenario.`);
+      this.say(mistake === undefined ? "The scenario is wrong." : `${mistake.line > 0 ? `Line ${mistake.line}: ` : ""}${inWords(mistake)}. The view shows the last valid scenario.`);
       delete document.body.dataset["traceHash"];
       return;
     }
@@ -265,14 +279,13 @@ class Page {
   private draw(time: number, speed: number): void {
     const { scene } = this;
     if (scene === undefined) return;
+    // A caption of another height arranges its stage anew, which clears the canvas. So the captions come first.
+    this.stage.caption(this.twin === undefined ? "" : "as written", scene, time);
+    if (this.twin !== undefined) this.twinStage.caption(twinName(this.data.twin), this.twin, time);
     const ballot = this.stage.draw(time, speed, this.still.matches);
     this.votes.textContent = voting(scene, ballot);
     this.twinVotes.hidden = this.twin === undefined;
-    if (this.twin !== undefined) {
-      this.twinVotes.textContent = voting(this.twin, this.twinStage.draw(time, speed, this.still.matches));
-      this.stage.caption("as written", scene, time);
-      this.twinStage.caption(twinName(this.data.twin), this.twin, time);
-    } else this.stage.caption("", scene, time);
+    if (this.twin !== undefined) this.twinVotes.textContent = voting(this.twin, this.twinStage.draw(time, speed, this.still.matches));
     this.situation.hidden = this.remarks.hidden = this.twin !== undefined;
     this.timeBar.move(time);
     this.story.move(time);

@@ -228,6 +228,15 @@ export class Scene {
     };
   }
 
+  // When the node's lease got its present expiry.
+  renewalOf(node: number, time: number): number {
+    const times = this.states[node]?.times ?? [];
+    const { leaseUntil } = this.stateOf(node, time);
+    let i = lastUpTo(times, time);
+    while (i > 0 && this.stateOf(node, times[i - 1] ?? 0).leaseUntil === leaseUntil) i--;
+    return times[i] ?? 0;
+  }
+
   // The votes of the latest term in which somebody has voted, first vote first.
   votesAt(time: number): Vote[] {
     const last = lastUpTo(this.votedAt, time);

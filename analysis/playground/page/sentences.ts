@@ -72,13 +72,21 @@ function rivalWrites(scene: Scene, time: number): string[] {
   });
 }
 
-// A store that shows the lease knows best. Otherwise each leader says how long it counts on its lease.
+// "n1: 8.2 s" for a store that keeps a lease; else nothing.
+export function holding(scene: Scene, node: number, time: number): string {
+  const { leader, leaseUntil } = scene.stateOf(node, time);
+  if (node < scene.told.members || leaseUntil === 0) return "";
+  return `${scene.nameOf(leader)}: ${leaseUntil > time ? span((leaseUntil - time) / 1e9) : "expired"}`;
+}
+
+// Each leader says how long it counts on its lease. If none does, the store tells.
 function leases(scene: Scene, time: number): string[] {
   const { nodes, members, words } = scene.told;
-  const known = nodes.map((_, node) => ({ node, ...scene.stateOf(node, time) })).filter((one) => one.leaseUntil > time);
+  const known = nodes.map((_, node) => ({ node, ...scene.stateOf(node, time) })).filter((one) => one.leaseUntil > 0);
+  const own = known.filter((one) => one.role === Role.leader && one.leaseUntil > time).slice(0, NAMES_MAX);
   const stored = known.filter((one) => one.node >= members).sort((a, b) => b.leaseUntil - a.leaseUntil).slice(0, 1);
-  return (stored.length > 0 ? stored : known.filter((one) => one.role === Role.leader)).slice(0, NAMES_MAX)
-    .map((one) => `${scene.nameOf(one.leader)}'s ${words.lease}: ${span((one.leaseUntil - time) / 1e9)} left to renew it.`);
+  return (own.length > 0 ? own : stored).map(({ leader, leaseUntil }) => `${scene.nameOf(leader)}'s ${words.lease}`
+    + (leaseUntil > time ? `: ${span((leaseUntil - time) / 1e9)} left${own.length > 0 ? " to renew it" : ""}.` : " has expired."));
 }
 
 // Where members change, the picture alone does not tell which of the dead servers still count.

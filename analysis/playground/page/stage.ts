@@ -3,7 +3,7 @@ import type { Pen } from "./vector";
 import { LEDGER_HEIGHT, drawLedger, writeColour } from "./ledger";
 import { Ring, type Place } from "./ring";
 import { Role, type Ballot, type Scene, type ServerState, hasVote } from "./scene";
-import { hindrance, remarks, situation, termOf, withTerm } from "./sentences";
+import { hindrance, holding, remarks, situation, termOf, withTerm } from "./sentences";
 
 const FLIGHTS_MAX = 1200;
 const LINKED_MAX = 12; // a larger cluster has too many links to click on
@@ -81,7 +81,7 @@ export class Stage {
 
   readColours(): void {
     const style = getComputedStyle(document.documentElement);
-    for (const name of ["line", "soft", "ink", "quiet", "message", "vote", "lost", "timer", "cut", "candidate", "leader", "split", "paper"])
+    for (const name of ["line", "soft", "ink", "quiet", "message", "vote", "lost", "timer", "cut", "ballot", "leader", "split", "on-leader", "on-split"])
       this.colours[name] = style.getPropertyValue(`--${name}`);
   }
 
@@ -250,7 +250,7 @@ export class Stage {
     this.drawLinks();
     this.drawCuts(scene, time);
     const ballot = scene.ballotAt(time, REMEMBERED * speed * 1e9);
-    for (const vote of ballot?.votes ?? []) if (vote.voter !== vote.candidate) this.drawArrow(this.place(vote.voter), this.place(vote.candidate), this.radius + 9, "candidate");
+    for (const vote of ballot?.votes ?? []) if (vote.voter !== vote.candidate) this.drawArrow(this.place(vote.voter), this.place(vote.candidate), this.radius + 9, "ballot");
     this.drawMessages(scene, time, speed, still);
     if (scene.hasRivalWrites) this.drawWrites(scene, time);
     const split = scene.splitAt(time);
@@ -355,7 +355,8 @@ export class Stage {
     const state = scene.stateOf(node, time);
     const role = roleWords(scene, node, state, time, ballot);
     const look = `${roleClass(scene, node, state, time)}${isRival ? " rival" : ""}`;
-    const term = look === "outside" ? "" : termOf(scene, node, time);
+    const lease = holding(scene, node, time);
+    const term = look === "outside" ? "" : termOf(scene, node, time) + lease;
     const shown = `${role} ${term} ${look}`;
     if (server.shown !== shown) {
       server.shown = shown;
@@ -365,15 +366,16 @@ export class Stage {
       server.button.title = withTerm(`${scene.nameOf(node)}: ${role}`, term);
     }
     const mayCampaign = node < scene.told.members && state.running && state.role !== Role.leader && state.standing !== "learner";
-    if (mayCampaign && state.due > time) this.drawTimer(node, state, time);
+    if (mayCampaign && state.due > time) this.drawArc(node, state.armed, state.due, time, "timer");
+    if (lease !== "" && state.leaseUntil > time) this.drawArc(node, scene.renewalOf(node, time), state.leaseUntil, time, "leader");
   }
 
-  // The arc shrinks until the timer fires.
-  private drawTimer(node: number, state: ServerState, time: number): void {
+  // The arc shrinks until the timer fires, or the lease expires.
+  private drawArc(node: number, from: number, to: number, time: number, colour: string): void {
     const { sketch } = this;
     const place = this.place(node);
-    const left = (state.due - time) / Math.max(1, state.due - state.armed);
-    sketch.strokeStyle = this.colours["timer"] ?? "";
+    const left = (to - time) / Math.max(1, to - from);
+    sketch.strokeStyle = this.colours[colour] ?? "";
     sketch.lineWidth = this.radius < 24 ? 3 : 5;
     sketch.beginPath();
     sketch.arc(place.x, place.y, this.radius + 5, -Math.PI / 2, -Math.PI / 2 + 2 * Math.PI * Math.min(1, left));
