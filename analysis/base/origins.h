@@ -27,6 +27,7 @@ struct plugin_origin {
     /* Of a program: calls run->work(). False: the machine failed, or interrupt_came(). */
     bool (*host)(struct program *program, const struct hosted_run *run);
     char digest[DIGEST_TEXT_SIZE];
+    bool is_lab;        /* a program that declares nothing, and fails if applied entries differ */
     bool is_server;     /* a program with the sockets of a simulated kernel */
     bool logs_quorum;   /* a server whose file has a pattern for `lost_quorum` */
     bool starts_slowly; /* a server whose start costs as much as minutes of its run */

@@ -69,7 +69,7 @@
       "load the algorithms of this shared library, too; repeatable; its code runs inside the "     \
       "program")                                                                                   \
     X(program, "--program", VALUE_LIST, FILE_COMMAND, "COMMAND",                                   \
-      "start this command, and add its algorithm, which can be in any language; repeatable")       \
+      "add the algorithm of a command, a server file or a Raft lab's folder; repeatable")          \
     X(program_timeout, "--program-timeout", VALUE_TEXT, FILE_NONE, "DURATION",                     \
       "real time that the command of --program may take for one event; default 10s")               \
     X(help, "--help", VALUE_FLAG, FILE_NONE, NULL, "print this help; also -h")

@@ -12,12 +12,14 @@
 #include "analysis/base/program_path.h"
 #include "analysis/base/status.h"
 #include "analysis/foreign/plugin/plugin.h"
+#include "analysis/program/lab/build.h"
 #include "analysis/program/process/hosting.h"
 #include "analysis/program/process/quote.h"
 #include "analysis/program/protocol/adapter.h"
 #include "analysis/program/server_file/server.h"
 
 static struct program *programs; /* they stay, because the catalog points into them */
+static struct arena lab_texts;   /* they stay with the programs */
 
 static const char *const beside[] = {"/../analysis/program/", "/../share/conclave/program/", NULL};
 
@@ -93,11 +95,14 @@ static void digest_file(struct digest *digest, const char *path)
 
 /* Covers the first line and the files that the command names before any redirection or pipe. We
  * cannot know which other files the program reads. */
-static void digest_program(const struct program *p, char text[DIGEST_TEXT_SIZE])
+static void digest_program(const struct program *p, const struct lab *lab,
+                           char text[DIGEST_TEXT_SIZE])
 {
     struct digest digest;
     digest_begin(&digest);
     digest_add(&digest, p->first_line.at, p->first_line.length);
+    if (lab->digest != NULL)
+        digest_add(&digest, lab->digest, strlen(lab->digest));
     if (p->server != NULL) {
         digest_file(&digest, p->server->members.path);
         if (p->server->services.path != NULL)
@@ -138,9 +143,10 @@ static void explain(const struct program *p, const struct child *c, const struct
     fprintf(out, "`%s` did not introduce itself: the program %s\n", p->command,
             failure_text(cause));
     quote_child(out, c, (struct json_span){0});
-    fputs(
-        "  A program begins with one line of JSON on file descriptor 3; conclave.run() writes it.",
-        out);
+    fputs(p->lab != NULL ? "  See program-labs.md for what a lab must keep of the course's code."
+                         : "  A program begins with one line of JSON on file descriptor 3; "
+                           "conclave.run() writes it.",
+          out);
     if (has_printed_first_line(c))
         fputs("\n  It seems to answer on standard output. If so, end the command with `>&3`.", out);
     if (program_find_library(&arena, "python") == NULL)
@@ -154,7 +160,7 @@ static void explain(const struct program *p, const struct child *c, const struct
 static bool meet(struct program *p, struct failure *failure)
 {
     struct failure cause = {0};
-    struct child *c = child_start(p->command, failure);
+    struct child *c = child_start(p->lab != NULL ? p->lab : p->command, failure);
     if (c == NULL)
         return false;
     if (!child_ask(c, "", 0, p->start_timeout, &cause)
@@ -184,6 +190,25 @@ static bool read_server(struct program *p, struct failure *failure)
     return server_read(p->server, p->command, &p->hello, failure);
 }
 
+static bool build_lab(struct program *p, struct lab *lab, struct failure *failure)
+{
+    const char *module = program_find_library(&lab_texts, "go");
+    if (module == NULL)
+        return failure_set(failure, "%s", where_libraries_are_missing(&lab_texts));
+    const bool good = lab_build(lab, &lab_texts, p->command, module, failure);
+    p->lab = lab->command;
+    return good;
+}
+
+static const char *check_lab(const void *config, unsigned nodes, const char **option)
+{
+    (void) nodes;
+    *option = "fresh_process";
+    return ((const struct program_config *) config)->fresh_process
+               ? "the nodes of a lab share one process, as under the course's tester"
+               : NULL;
+}
+
 static bool runs_java(const struct server_part *part)
 {
     const char *slash = strrchr(part->path, '/');
@@ -201,16 +226,22 @@ bool program_load(const char *command, double timeout, struct failure *failure)
     p->start_timeout = timeout > PROGRAM_TIMEOUT_DEFAULT ? timeout : PROGRAM_TIMEOUT_DEFAULT;
     p->next = programs;
     programs = p;
+    struct lab lab = {0};
+    if (lab_is_named_by(command) && !build_lab(p, &lab, failure))
+        return false;
     if (!(server_is_named_by(command) ? read_server(p, failure) : meet(p, failure)))
         return false;
     adapter_complete(&p->hello);
+    if (p->lab != NULL)
+        p->hello.algorithm.check = check_lab;
     struct plugin_origin origin
         = {.algorithm = p->hello.algorithm, .file = command, .program = p, .host = hosting_run};
+    origin.is_lab = p->lab != NULL;
     origin.is_server = p->server != NULL;
     for (uint32_t i = 0; origin.is_server && i < p->server->patterns.count; i++)
         origin.logs_quorum |= line_pattern_at(&p->server->patterns, i).kind == LINE_LOST_QUORUM;
     origin.starts_slowly = origin.is_server && runs_java(&p->server->members);
-    digest_program(p, origin.digest);
+    digest_program(p, &lab, origin.digest);
     return plugin_add(&origin, failure);
 }
 

@@ -7,9 +7,9 @@
 
 #define PROGRAM_TIMEOUT_DEFAULT 10.0
 
-/* Starts the shell command or reads the server file, and adds its algorithm to the catalog. An
- * answer may take `timeout` seconds. `command` must stay valid. Call it only before the first
- * scenario is read. */
+/* Starts the shell command, reads the server file or builds the lab, and adds its algorithm to the
+ * catalog. An answer may take `timeout` seconds. `command` must stay valid. Call it only before the
+ * first scenario is read. */
 bool program_load(const char *command, double timeout, struct failure *failure);
 
 /* Prints the folder of the Go module. False: *failure says where Conclave has looked. */

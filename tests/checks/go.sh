@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # go [--all]: check the Go module with `go vet`, its tests, and a short test with hashicorp/raft and with client-go
 # It downloads these libraries, and a supported release of Go if another one is installed. With --all, it also tests
-# every supported release, repeats 200 seeds on a busy machine, compares the libraries with our models, and measures the speed.
+# every supported release and all layouts of labs, repeats 200 seeds on a busy machine, compares the libraries with our models, and measures the speed.
 source tests/checks/library
 source tests/go/library
 
@@ -29,13 +29,14 @@ test_runtime() {
 use_any_go
 test_runtime
 bash tests/go/mistakes.sh "$conclave"
+bash tests/go/labs.sh "$conclave" "$@"
 build_go "$programs/hashicorp_raft" "$go_examples" ./hashicorp_raft
 build_go "$programs/client_go" "$go_examples" ./client_go
 build_go "$programs/snapshots" "$go_examples" "$PWD/tests/go/snapshots/main.go"
 go test -C tests/go -vet=off conclave/internal/network
 vet_go tests/go ./plain ./files ./ordinary ./server ./properties
 vet_go "$go_examples" "$PWD/tests/go/snapshots/main.go"
-vet_go "$go_examples" ./... conclave conclave/{gobuild,internal/machine,internal/network,hashicorpraft,clientgo}
+vet_go "$go_examples" ./... conclave conclave/{gobuild,lab/...,internal/harness,internal/machine,internal/network,hashicorpraft,clientgo}
 bash tests/go/libraries.sh "$conclave" "$programs"
 [ $# -gt 0 ] || exit 0
 
@@ -46,6 +47,7 @@ for release in "${go_releases[@]}"; do
     [[ $tested != "$release".* ]] || continue
     use_go "$release"
     test_runtime
+    bash tests/go/labs.sh "$conclave"
     build_go "$programs/hashicorp_raft" "$go_examples" ./hashicorp_raft
     bash tests/go/repeat.sh "$conclave" "$programs/hashicorp_raft"
 done

@@ -10,6 +10,7 @@ import (
 	"time"
 	"unsafe"
 
+	"conclave/internal/harness"
 	"conclave/internal/machine"
 )
 
@@ -34,6 +35,7 @@ type Node struct {
 	options map[string]json.RawMessage
 	now     int64
 	began   int64
+	skew    int64 // of the wall clock
 	answer  answer
 	halted  bool // by os.Exit or a failure
 
@@ -92,6 +94,7 @@ func newNode(start *event, program *Program) *Node {
 		Services: start.Services, HasTCP: start.Transport == "tcp", main: program.Main, options: start.Options, began: start.Now}
 	n.hasTerms = slices.ContainsFunc(program.Promises, func(name string) bool { return slices.Contains(promisesOfTerms, name) })
 	n.hasTerms = n.hasTerms || program.Writes || slices.Contains(program.Reports, "term")
+	n.skew = int64(harness.Skew(slices.Index(n.Nodes, n.ID), start.Seed))
 	n.hasWrites = program.Writes
 	n.hasLog = program.Writes || slices.Contains(program.Reports, "log")
 	n.MayCampaign, n.Initial = start.Campaigns != "manual", start.Initial
@@ -110,7 +113,8 @@ func newNode(start *event, program *Program) *Node {
 // step handles an event, and runs the node's goroutines until all are blocked.
 func (n *Node) step(e *event) answer {
 	n.now, n.answer = e.Now, answer{}
-	hooks.enter(n.life, e.Now, e.WallOffset)
+	running = n
+	hooks.enter(n.life, e.Now, e.WallOffset+n.skew)
 	n.machine.Enter(time.Duration(e.Now))
 	if e.Type == machine.TCP || e.Type == machine.UDP {
 		n.machine.Receive(e.From, e.Body)

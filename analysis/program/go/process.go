@@ -4,6 +4,8 @@ import (
 	"encoding/json"
 	"fmt"
 	"os"
+
+	"conclave/internal/harness"
 )
 
 // process is the node as its machine sees it.
@@ -34,6 +36,7 @@ func (p process) Sync() {
 // A server that gives up before any time has passed has a wrong command line or configuration.
 // In a later life, a crash can have torn its files, so its exit is a result of the run.
 func (p process) Exit(status int) {
+	harness.OnExit(status)
 	if isServer() && status != 0 && p.isFirstLife && p.now == p.began {
 		p.Fail(fmt.Sprintf("%s exited at its start with status %d", p.ID, status))
 	}

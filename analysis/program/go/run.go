@@ -88,6 +88,9 @@ func serve(firstLine any, usage string, programOf func(start *event) *Program) e
 	if hooks.create == nil {
 		return errors.New("this program lacks the simulated runtime; build it with gobuild, not with `go build`: see program-go.md")
 	}
+	if isClockFrozen {
+		hooks.leave()
+	}
 	runtime.GOMAXPROCS(1)
 	time.Local = time.UTC
 	if machine.Exists {

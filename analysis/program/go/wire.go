@@ -133,7 +133,11 @@ func (a *answer) appendTo(line []byte) []byte {
 		line = append(line, `,"exit":true`...)
 	}
 	if a.Error != "" {
-		line = append(append(line, `,"error":`...), encode(a.Error)...)
+		var text bytes.Buffer
+		encoder := json.NewEncoder(&text)
+		encoder.SetEscapeHTML(false) // Conclave shows escapes as they are
+		encoder.Encode(a.Error)
+		line = append(append(line, `,"error":`...), bytes.TrimSpace(text.Bytes())...)
 	}
 	separator := `,"send":[`
 	for _, m := range a.Send {

@@ -59,6 +59,8 @@ static bool replace_child(struct hosting *h, struct child **child)
     child_free(*child);
     if (part != NULL && part->is_native)
         *child = child_start_launcher(part->launcher, &h->failure);
+    else if (p->lab != NULL)
+        *child = child_start(p->lab, &h->failure);
     else
         *child = child_start(part != NULL ? part->script : p->command, &h->failure);
     h->asked = *child;
@@ -429,7 +431,7 @@ bool hosting_run(struct program *program, const struct hosted_run *run)
     const bool good
         = mishaps_end(&h) && (!h.failure.set || h.failure.user) && !h.transcript.out_of_memory;
     core_release();
-    if (h.shared != NULL && !h.failure.set)
+    if (h.shared != NULL && !h.failure.set && program->lab == NULL)
         give_idle(program, h.shared);
     else
         child_free(h.shared);

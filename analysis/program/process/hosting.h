@@ -18,6 +18,7 @@
 
 struct program {
     const char *command;
+    const char *lab; /* starts the lab that `command` names, anew for each run; or NULL */
     double timeout, start_timeout; /* seconds for an answer, and for the first line */
     struct bytes first_line;
     struct hello hello;

@@ -5,7 +5,8 @@
 // The compiler reads edited copies of a few files of Go from a temporary folder. The installation
 // of Go and the user's module stay as they are. A main package that does not import conclave becomes
 // a server, which a server file starts. With "vet" as its first argument, it runs "go vet" on the
-// packages that the build has compiled; the module must then require conclave.
+// packages that the build has compiled; the module must then require conclave. With "lab FOLDER", it
+// builds a lab for "conclave --program FOLDER".
 //
 // This command also compiles with old releases of Go, so that it can tell their users what it needs.
 package main
@@ -25,6 +26,10 @@ import (
 type installation struct{ GOVERSION, GOROOT, GOMODCACHE, GOFLAGS, GOOS, GOARCH, GOMOD string }
 
 func main() {
+	if len(os.Args) == 3 && os.Args[1] == "lab" {
+		answerForLab(os.Args[2])
+		return
+	}
 	err := build(os.Args[1:])
 	var exit *exec.ExitError
 	if errors.As(err, &exit) {

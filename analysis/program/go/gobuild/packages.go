@@ -72,6 +72,11 @@ func (j job) supplyModule() error {
 	if exec.Command("go", "list", "-mod=readonly", "-m", "conclave").Run() == nil {
 		return nil
 	}
+	return walkModule(func(name, text string) { j.files[filepath.Join(j.GOROOT, "src", "conclave", name)] = text })
+}
+
+// walkModule visits the Go files of the module conclave, with their paths inside it.
+func walkModule(visit func(name, text string)) error {
 	source, err := moduleFolder()
 	if err != nil {
 		return err
@@ -87,7 +92,7 @@ func (j job) supplyModule() error {
 			return nil
 		}
 		text, err := os.ReadFile(path)
-		j.files[filepath.Join(j.GOROOT, "src", "conclave", strings.TrimPrefix(path, source))] = string(text)
+		visit(strings.TrimPrefix(path, source), string(text))
 		return err
 	})
 }

@@ -1,0 +1,69 @@
+#include "analysis/program/lab/build.h"
+
+#include <errno.h>
+#include <string.h>
+#include <sys/stat.h>
+
+#include "analysis/base/interrupt.h"
+#include "analysis/base/shell.h"
+
+#define INSTALL_GO "install Go 1.26 or 1.27 from https://go.dev/dl, and put it first on the PATH"
+#define DIGEST_LENGTH 64
+
+/* $1 is the lab, and $2 the module. Neither the go.mod of the present folder nor the settings that
+ * old labs need may apply to gobuild. */
+static const char script[]
+    = "command -v go >/dev/null || { printf 'error there is no command `go`; " INSTALL_GO
+      "'; exit; }\n"
+      "lab=$(CDPATH= cd -P -- \"$1\" && pwd) || { printf 'error cannot enter it'; exit; }\n"
+      "cd / && GO111MODULE=on GOWORK=off GOFLAGS=-trimpath=false GOOS= GOARCH= "
+      "go run \"$2\"/gobuild/*.go lab \"$lab\" </dev/null";
+
+bool lab_is_named_by(const char *command)
+{
+    struct stat facts;
+    return stat(command, &facts) == 0 && S_ISDIR(facts.st_mode);
+}
+
+static bool read_answer(struct lab *lab, struct arena *arena, const char *folder,
+                        const char *answer, struct failure *failure)
+{
+    static const char built[] = "built ", error[] = "error ";
+    if (strncmp(answer, error, strlen(error)) == 0)
+        return failure_set_user(failure, "cannot build the lab `%s`: %s", folder,
+                                answer + strlen(error));
+    if (strncmp(answer, built, strlen(built)) != 0
+        || strlen(answer) <= sizeof built + DIGEST_LENGTH)
+        return failure_set_user(
+            failure, "cannot build the lab `%s`: `go run` failed; if your Go is old, " INSTALL_GO,
+            folder);
+    struct builder b;
+    FILE *out = builder_open(&b, arena);
+    shell_put_word(out, answer + sizeof built + DIGEST_LENGTH);
+    lab->command = builder_close(&b);
+    lab->digest = builder_format(arena, "%.*s", DIGEST_LENGTH, answer + strlen(built));
+    return arena_check(arena, failure);
+}
+
+bool lab_build(struct lab *lab, struct arena *arena, const char *folder, const char *module,
+               struct failure *failure)
+{
+    char answer[8192];
+    struct builder b;
+    FILE *out = builder_open(&b, arena);
+    fputs("set --", out);
+    shell_put_word(out, folder);
+    shell_put_word(out, module);
+    fprintf(out, "\n%s", script);
+    const char *command = builder_close(&b);
+    if (!arena_check(arena, failure))
+        return false;
+    FILE *in = popen(command, "r"); /* NOLINT(cert-env33-c): both words are quoted */
+    if (in == NULL)
+        return failure_set(failure, "cannot start Go: %s", strerror(errno));
+    answer[fread(answer, 1, sizeof answer - 1, in)] = '\0';
+    (void) pclose(in);
+    if (interrupt_came())
+        return failure_set(failure, "the build of the lab was interrupted");
+    return read_answer(lab, arena, folder, answer, failure);
+}

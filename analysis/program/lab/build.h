@@ -1,0 +1,20 @@
+/* Builds a Raft lab of MIT's course 6.824 or 6.5840: --program FOLDER. The work and the cache are
+ * in analysis/program/go/gobuild/lab.go. */
+#ifndef CONCLAVE_PROGRAM_LAB_BUILD_H
+#define CONCLAVE_PROGRAM_LAB_BUILD_H
+
+#include "analysis/base/builder.h"
+
+struct lab {
+    const char *command; /* for the shell */
+    const char *digest;  /* of its sources, of our Go module, and of the release of Go */
+};
+
+bool lab_is_named_by(const char *command);
+
+/* `module` is the folder of the Go module. The texts of *lab are in the arena. The compiler's
+ * messages go to standard error. */
+bool lab_build(struct lab *lab, struct arena *arena, const char *folder, const char *module,
+               struct failure *failure);
+
+#endif
