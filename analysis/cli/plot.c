@@ -8,7 +8,10 @@
 #include "scenarios/language/diagnostic.h"
 
 static const struct cli_option option_kind
-    = {"--kind", VALUE_TEXT, FILE_NONE, "KIND", "kind of plot; see `conclave list plots`"};
+    = {"--kind", VALUE_TEXT, FILE_NONE, "KIND", "default: overview; see `conclave list plots`"};
+static const struct cli_option option_style
+    = {"--style", VALUE_TEXT, FILE_NONE, "STYLE",
+       "of a distribution: box (default), histogram, cdf or tail"};
 static const struct cli_option option_csv
     = {"--csv", VALUE_TEXT, FILE_WRITTEN, "FILE",
        "write the data of the plot as CSV, in seconds and fractions of 1"};
@@ -49,8 +52,6 @@ static enum exit_status unknown_kind(const char *name)
         names[count] = plot_kinds[count]->name;
         count++;
     }
-    if (name == NULL)
-        return cli_fail(EXIT_USAGE, "missing --kind; `conclave list plots` shows all kinds");
     const char *near = nearest_name(name, strlen(name), names, count);
     return cli_fail(EXIT_USAGE, "unknown plot kind `%s`%s `conclave list plots`", name,
                     phrase_see(near).text);
@@ -85,6 +86,18 @@ static enum exit_status choose_format(const struct cli *cli, const char **pictur
                     named != NULL ? named : path);
 }
 
+static enum exit_status read_style(const char *name, enum plot_style *style)
+{
+    static const char *const names[] = {[STYLE_BOX] = "box",
+                                        [STYLE_HISTOGRAM] = "histogram",
+                                        [STYLE_CDF] = "cdf",
+                                        [STYLE_TAIL] = "tail"};
+    for (*style = STYLE_BOX; *style <= STYLE_TAIL; ++*style)
+        if (name == NULL || strcmp(name, names[*style]) == 0)
+            return EXIT_WELL;
+    return cli_fail(EXIT_USAGE, "--style takes box, histogram, cdf or tail, not `%s`", name);
+}
+
 static enum exit_status read_looks(const struct cli *cli, struct plot_request *request,
                                    struct plot_outputs *to)
 {
@@ -111,7 +124,7 @@ static enum exit_status read_looks(const struct cli *cli, struct plot_request *r
         return cli_fail(EXIT_USAGE, "--size needs an image file; add -o FILE.svg (or .png, .pdf)");
     if (size != NULL && !canvas_size_read(size, &to->format.size, &failure))
         return cli_fail_with(&failure);
-    return EXIT_WELL;
+    return read_style(cli_text(cli, &option_style), &request->style);
 }
 
 /* Rejects options that the kind of plot does not use. Users would think that they had an effect. */
@@ -154,6 +167,8 @@ static enum exit_status refuse_looks(const struct cli *cli, const struct plot_ki
                  {&option_seed, kind->over_time},
                  {&option_y_range, kind->has_scales},
                  {&option_overlay, kind->has_scales},
+                 {&option_style, kind->takes_style},
+                 {&option_run, !kind->needs_all_runs},
                  {&option_label, kind->names_variants}};
     for (size_t i = 0; i < sizeof looks / sizeof *looks; i++)
         if (cli_given(cli, looks[i].option) && !looks[i].taken)
@@ -180,7 +195,9 @@ static enum exit_status draw(const struct cli *cli, const struct plot_kind *kind
 static enum exit_status run(struct cli *cli)
 {
     const char *name = cli_text(cli, &option_kind);
-    const struct plot_kind *kind = name == NULL ? NULL : plot_find(name);
+    if (name == NULL)
+        name = cli_given(cli, &option_run) ? "leadership" : "overview";
+    const struct plot_kind *kind = plot_find(name);
     struct plot_outputs to
         = {.csv = cli_text(cli, &option_csv), .terminal = cli_given(cli, &option_terminal)};
     if (kind == NULL)
@@ -221,7 +238,7 @@ const struct command plot_command = {
       "or by a part of these names: --variant raft.\n"
       "A plot fits one column of a paper, 8.5 cm. An axis is logarithmic if its values are\n"
       "positive and span more than a factor of 30. In a heatmap, --log y sets the colour scale.\n"
-      "With several --metric, `sensitivity`, `messages` and `heatmap` draw a panel for each.\n"
+      "`overview`, `sensitivity`, `messages` and `heatmap` draw a panel for each --metric.\n"
       "`messages` and `election-time` exclude the first election if a run has a re-election. "
       "Their\n"
       "CSV includes it, and has the plotted values in its last columns, `drawn_*`.\n"
@@ -231,13 +248,13 @@ const struct command plot_command = {
       "optionally label, and metric if there are several panels. Times and percentages need their\n"
       "units there and in ranges: 150ms, 5%.\n"
       "This command needs gnuplot (package gnuplot-nox).",
-    .example = "conclave plot results.db --kind downtime -o downtime.svg --csv downtime.csv",
+    .example = "conclave plot results.db -o overview.svg --csv overview.csv",
     .options = OPTIONS(
         TAKES(option_variant), TAKES(option_output), TAKES(option_kind), TAKES(option_csv),
         TAKES(option_terminal), TAKES(option_metric), TAKES(option_x_axis), TAKES(option_y_axis),
         TAKES(option_title), TAKES(option_x_label), TAKES(option_y_label), TAKES(option_x_range),
         TAKES(option_y_range), TAKES(option_label), TAKES(option_overlay), TAKES(option_log),
-        TAKES(option_size), TAKES(option_no_notes),
+        TAKES(option_style), TAKES(option_size), TAKES(option_no_notes),
         TAKES_AS(option_seed, "N", "seed for a plot over time; default: that of the first run"),
         TAKES_AS(option_run, "ID", "draw only this run of the database; short form: DB ID"),
         TAKES_AS(option_format, "FORMAT", "svg, png or pdf; default: by the extension of -o"),

@@ -4,30 +4,46 @@
 #include <string.h>
 
 #include "analysis/plot/scale.h"
+#include "scenarios/language/diagnostic.h"
 
-static void collect(struct axis *axis, const struct plot_runs *runs)
+static const char *text_of(const struct axis *axis, const struct plot_run *run)
 {
-    for (unsigned i = 0; i < runs->count; i++) {
-        const char *text = runs_parameter(&runs->runs[i], axis->key);
-        if (text == NULL || axis_find(axis, &runs->runs[i]) < axis->count)
-            continue;
-        if (axis->count == AXIS_VALUES_MAX)
-            axis->overflow = true;
-        else
-            axis->texts[axis->count++] = text;
-    }
+    return axis->of_sizes ? run->size : runs_parameter(run, axis->key);
 }
 
 void axis_read(struct axis *axis, const struct plot_runs *runs, const char *key)
 {
-    *axis = (struct axis){.key = key};
-    collect(axis, runs);
+    const struct plot_run *firsts[AXIS_VALUES_MAX] = {0};
+    *axis = (struct axis){.key = key != NULL ? key : "cluster.nodes", .of_sizes = key == NULL};
+    for (const struct plot_run *run = NULL; (run = runs_next(runs, run)) != NULL;) {
+        if (text_of(axis, run) == NULL || axis_find(axis, run) < axis->count)
+            continue;
+        axis->overflow = axis->count == AXIS_VALUES_MAX;
+        if (axis->overflow)
+            break;
+        firsts[axis->count] = run;
+        axis->texts[axis->count++] = text_of(axis, run);
+    }
     axis->kind = setting_values_sort(axis->texts, axis->at, axis->count);
+    for (unsigned i = 0; i < axis->count; i++)
+        axis->place[axis->kind == VALUES_NAMES ? axis_find(axis, firsts[i]) : i] = i + 1;
+}
+
+bool axis_read_varied(struct axis *axis, const struct plot_runs *runs, const char *key,
+                      struct failure *failure)
+{
+    axis_read(axis, runs, key);
+    if (axis->overflow)
+        return failure_set_user(failure, "%s has more than %u values, too many for one axis",
+                                axis->key, AXIS_VALUES_MAX);
+    return axis->count > 1
+           || failure_set_user(failure, "%s has the same value in all runs: %s", axis->key,
+                               axis->texts[0]);
 }
 
 unsigned axis_find(const struct axis *axis, const struct plot_run *run)
 {
-    const char *text = runs_parameter(run, axis->key);
+    const char *text = text_of(axis, run);
     unsigned i = 0;
     if (text == NULL)
         return axis->count;
@@ -54,7 +70,8 @@ static void add_marks(const struct axis *axis, struct chart *chart, struct chart
         /* A rate is a multiple of 2^-32, so its later digits are not the user's. */
         const struct phrase number
             = phrase_format("%.*g", axis->kind == VALUES_RATES ? 4 : 9, axis->at[i] * unit.factor);
-        chart_mark(chart, into, into->kind == MARKS_NAMES ? i + 1 : axis->at[i] * unit.factor,
+        chart_mark(chart, into,
+                   into->kind == MARKS_NAMES ? axis->place[i] : axis->at[i] * unit.factor,
                    axis->kind >= VALUES_RANGES ? axis->texts[i] : number.text);
     }
 }
@@ -90,4 +107,39 @@ struct chart_axis axis_to_scale(const struct axis *axis, struct chart *chart, en
         chart_note(chart, "%s: the logarithmic axis leaves out 0.",
                    caption_key(&chart->arena, axis->key));
     return made;
+}
+
+static const char *no_such_key(const struct plot_runs *runs, const char *wanted,
+                               struct failure *failure)
+{
+    const char *names[64];
+    unsigned count = 0;
+    for (unsigned i = 0; i < runs->key_count && count < 64; i++)
+        names[count++] = runs->keys[i].key;
+    const char *near = nearest_name(wanted, strlen(wanted), names, count);
+    failure_set_user(failure, "no run of this database sets `%s`%s%s%s", wanted,
+                     near == NULL ? "" : "; did you mean `", near == NULL ? "" : near,
+                     near == NULL ? "" : "`?");
+    return NULL;
+}
+
+const char *varied_key(const struct plot_runs *runs, const char *wanted, unsigned index,
+                       const char *option, struct failure *failure)
+{
+    const char *keys[16];
+    unsigned count = runs_varied(runs, keys, 16);
+    for (unsigned i = 0; wanted != NULL && i < runs->key_count; i++)
+        if (strcmp(runs->keys[i].key, wanted) == 0)
+            return runs->keys[i].key;
+    if (wanted != NULL)
+        return no_such_key(runs, wanted, failure);
+    if (index < count)
+        return keys[index];
+    failure_set_user(
+        failure,
+        "%s needs %s with different values, but this database has %s; vary one with `conclave "
+        "sweep … --vary KEY=V1,V2,…`",
+        option, index == 0 ? "a parameter" : "two parameters", count == 0 ? "none" : "only one");
+
+    return NULL;
 }

@@ -1,14 +1,25 @@
 #include "analysis/plot/caveats.h"
 
-#include <ctype.h>
 #include <string.h>
 
-static void add(struct caveats *caveats, const struct plot_run *run)
+#include "analysis/base/array.h"
+#include "analysis/base/labels.h"
+
+void caveats_add(struct caveats *caveats, const struct plot_run *run)
 {
     caveats->runs++;
     caveats->untested += run->untested;
     caveats->never_led += run->never_led;
     caveats->ended_early += run->ended_early;
+    caveats->storms += run->storms;
+    caveats->two_writers |= run->two_writers;
+    caveats->simulated += run->ended_early ? 0 : run->duration;
+    caveats->run = run;
+}
+
+bool caveats_never_led(struct caveats caveats)
+{
+    return caveats.runs > 0 && caveats.never_led == caveats.runs;
 }
 
 const struct plot_run *caveats_complete_run(const struct plot_runs *runs, int64_t id)
@@ -17,8 +28,10 @@ const struct plot_run *caveats_complete_run(const struct plot_runs *runs, int64_
     return run == NULL || run->ended_early ? NULL : run;
 }
 
-const char *caveats_absence(struct caveats caveats, const char *usual)
+const char *caveats_absence(struct chart *chart, struct caveats caveats, const char *usual)
 {
+    if (caveats_never_led(caveats))
+        return chart_words(chart, "no leader");
     return caveats.runs > 0 && caveats.ended_early == caveats.runs ? "ended early" : usual;
 }
 
@@ -29,55 +42,73 @@ struct phrase caveats_early_end(const struct plot_run *run)
     return phrase_format("ended early, at %s", phrase_seconds(run->duration).text);
 }
 
-struct caveats *caveats_count(struct chart *chart, const struct plot_runs *runs, uint32_t count,
-                              table_placer *place, const void *context)
-{
-    struct caveats *all = arena_array(&chart->arena, count, sizeof *all);
-    for (unsigned i = 0; all != NULL && i < runs->count; i++) {
-        const uint32_t at = place(context, runs->runs[i].id);
-        if (at < count)
-            add(&all[at], &runs->runs[i]);
-    }
-    return all;
-}
-
 struct caveats caveats_of_series(const struct plot_runs *runs, unsigned series)
 {
     struct caveats caveats = {0};
     for (unsigned i = 0; i < runs->count; i++)
         if (runs->runs[i].series == series)
-            add(&caveats, &runs->runs[i]);
+            caveats_add(&caveats, &runs->runs[i]);
     return caveats;
 }
 
-struct phrase caveats_mark(struct chart *chart, const struct plot_runs *runs,
-                           struct caveats caveats)
+enum { SIGN_NO_LEADER, SIGN_STORMS, SIGN_SPLIT_BRAIN, SIGN_UNTESTED, SIGNS };
+
+/* From the largest shape to the smallest, so that all stay visible on one point. */
+static const struct {
+    const char *words, *colour;
+    int shape; /* gnuplot's filled one; its outline has the number before */
+    double size;
+} signs[SIGNS] = {
+    [SIGN_NO_LEADER] = {"runs without a leader", "outage", 5, 2.2},
+    [SIGN_STORMS] = {LABEL_STORMS, "storm", 13, 3},
+    [SIGN_SPLIT_BRAIN] = {LABEL_SPLIT_BRAIN, "split", 7, 2.1},
+    [SIGN_UNTESTED] = {"not fully tested", "follower", 5, 1.5},
+};
+
+static bool has_sign(struct caveats c, unsigned sign)
 {
-    if (caveats.untested == 0)
-        return (struct phrase){""};
-    chart_note(chart, "†N:\u00a0N runs did not test the whole scenario. %s.",
-               caveats_reasons(chart, &runs->untested));
-    return phrase_format("†%u", caveats.untested);
+    const bool has[SIGNS]
+        = {c.never_led > 0, c.storms > 0, c.two_writers, c.untested > c.never_led};
+    return has[sign];
+}
+
+const char *caveats_words(struct chart *chart, struct caveats caveats)
+{
+    const char *words = "";
+    for (unsigned i = 0; i < SIGNS && !caveats_never_led(caveats); i++)
+        if (has_sign(caveats, i))
+            words = chart_words(chart, "%s%s%s", words, *words != '\0' ? ", " : "", signs[i].words);
+    return caveats_never_led(caveats) ? chart_words(chart, "no leader") : words;
+}
+
+void caveats_ring(struct chart *chart, struct chart_panel *panel, struct caveats caveats, double x,
+                  double y, const char *outline)
+{
+    for (unsigned i = 0; i < SIGNS; i++) {
+        if (!has_sign(caveats, i))
+            continue;
+        const char *fill = builder_format(
+            &chart->arena, "linecolor rgb 0x50000000 + %s_rgb pointtype %d pointsize dot",
+            signs[i].colour, signs[i].shape);
+        struct chart_dot dot
+            = {x, y, chart_words(chart, "%s * %g", fill, signs[i].size), .behind = true};
+        (void) ARRAY_APPEND(&chart->arena, panel->dots, panel->dot_count, dot);
+        if (outline != NULL) {
+            dot.style = chart_words(chart, "%s pointtype %d pointsize dot * %g", outline,
+                                    signs[i].shape - 1, signs[i].size);
+            (void) ARRAY_APPEND(&chart->arena, panel->dots, panel->dot_count, dot);
+        }
+        chart_entry(chart, (struct chart_entry){signs[i].words,
+                                                .point = chart_words(chart, "%s * 1.6", fill)});
+    }
 }
 
 const char *caveats_bound(struct chart *chart, bool at_least)
 {
     if (at_least)
-        chart_note(chart, "≥:\u00a0a lower bound, because a run ended first.");
+        chart_entry(chart,
+                    (struct chart_entry){.text = "≥: a lower bound, because a run ended first"});
     return at_least ? "≥" : "";
-}
-
-/* A line of the notes must not end inside a number such as 1 500. */
-static void put_unbroken(FILE *out, const char *begin, const char *end)
-{
-    for (const char *c = begin; c < end; c++) {
-        const bool in_number = *c == ' ' && c > begin && isdigit((unsigned char) c[-1])
-                               && isdigit((unsigned char) c[1]);
-        if (in_number)
-            fputs("\u00a0", out);
-        else
-            fputc(*c, out);
-    }
 }
 
 const char *caveats_reasons(struct chart *chart, const struct untested *untested)
@@ -88,8 +119,7 @@ const char *caveats_reasons(struct chart *chart, const struct untested *untested
     for (const char *before = ""; *lines != '\0'; before = ". ") {
         const char *end = lines + strcspn(lines, "\n"), *advice = strstr(lines, ". ");
         const char *stop = advice != NULL && advice < end ? advice : end - 1;
-        fputs(before, out);
-        put_unbroken(out, lines, stop);
+        fprintf(out, "%s%.*s", before, (int) (stop - lines), lines);
         lines = end + (*end == '\n');
     }
     return builder_close(&b);

@@ -7,27 +7,34 @@
 #include "analysis/plot/chart.h"
 #include "analysis/plot/runs.h"
 
-struct caveats { /* of a point, a cell or a series; all count runs */
-    unsigned runs, untested, never_led, ended_early;
+struct caveats {                                             /* of a point, a cell or a series */
+    unsigned runs, untested, never_led, ended_early, storms; /* numbers of runs */
+    bool two_writers;
+    double simulated;           /* seconds of the complete runs */
+    const struct plot_run *run; /* one of them */
 };
+
+void caveats_add(struct caveats *caveats, const struct plot_run *run);
+bool caveats_never_led(struct caveats caveats);
 
 /* Like runs_find(), but NULL for a run that ended early. Such a run gives no values: it had no time
  * for an outage, and would look best. */
 const struct plot_run *caveats_complete_run(const struct plot_runs *runs, int64_t id);
-/* Why a place has no value: "ended early" if all of its runs did, else `usual`. */
-const char *caveats_absence(struct caveats caveats, const char *usual);
+/* Why a place has no value: "ended early" or "no leader" if that holds for all of its runs,
+ * else `usual`. */
+const char *caveats_absence(struct chart *chart, struct caveats caveats, const char *usual);
 /* For the plot of a single run: "ended early, at 3 s", or "". */
 struct phrase caveats_early_end(const struct plot_run *run);
 
-/* Returns the caveats of each of `count` places, in the chart's arena; NULL if memory is out. */
-struct caveats *caveats_count(struct chart *chart, const struct plot_runs *runs, uint32_t count,
-                              table_placer *place, const void *context);
 struct caveats caveats_of_series(const struct plot_runs *runs, unsigned series);
 
-/* Returns "†9" for nine untested runs, or "". Explains the mark in the notes. */
-struct phrase caveats_mark(struct chart *chart, const struct plot_runs *runs,
-                           struct caveats caveats);
-/* Returns "≥" for a lower bound, or "". Explains the mark in the notes. */
+/* "split brain, storms", or "". */
+const char *caveats_words(struct chart *chart, struct caveats caveats);
+/* Draws a shape for each caveat around a point, and explains it in the legend. `outline`, the
+ * style of its curve, tells it from a point at the same place; it can be NULL. */
+void caveats_ring(struct chart *chart, struct chart_panel *panel, struct caveats caveats, double x,
+                  double y, const char *outline);
+/* Returns "≥" for a lower bound, or "". Explains the mark in the legend. */
 const char *caveats_bound(struct chart *chart, bool at_least);
 
 /* What the runs did not test, and why, without advice and the last full stop; or "". */

@@ -101,11 +101,16 @@ struct chart_panel *chart_panel(struct chart *chart)
     return panel;
 }
 
+void chart_add_tag(struct chart *chart, struct chart_panel *panel, struct chart_tag tag)
+{
+    (void) ARRAY_APPEND(&chart->arena, panel->tags, panel->tag_count, tag);
+}
+
 void chart_tag(struct chart *chart, struct chart_panel *panel, double x, double y, const char *text)
 {
-    const struct chart_tag tag = {x, y, builder_format(&chart->arena, "%s", text)};
     if (*text != '\0' && !isnan(x) && !isnan(y))
-        (void) ARRAY_APPEND(&chart->arena, panel->tags, panel->tag_count, tag);
+        chart_add_tag(chart, panel,
+                      (struct chart_tag){x, y, .text = chart_words(chart, "%s", text)});
 }
 
 void chart_bar(struct chart *chart, struct chart_panel *panel, struct chart_bar bar)
@@ -116,7 +121,7 @@ void chart_bar(struct chart *chart, struct chart_panel *panel, struct chart_bar 
 
 void chart_mark(struct chart *chart, struct chart_axis *axis, double at, const char *text)
 {
-    const struct chart_mark mark = {at, builder_format(&chart->arena, "%s", text)};
+    const struct chart_mark mark = {at, .text = builder_format(&chart->arena, "%s", text)};
     (void) ARRAY_APPEND(&chart->arena, axis->marks, axis->mark_count, mark);
 }
 
@@ -249,16 +254,17 @@ void chart_csv_row_end(struct chart *chart)
     chart->column = 0;
 }
 
-void chart_row_end_with(struct chart *chart, bool at_least, unsigned untested)
+void chart_row_end(struct chart *chart)
 {
     fputc('\n', chart->program);
-    chart_caveat_cells(chart, at_least, untested);
     chart_csv_row_end(chart);
 }
 
-void chart_row_end(struct chart *chart)
+void chart_row(struct chart *chart, const double *cells, size_t count)
 {
-    chart_row_end_with(chart, false, 0);
+    for (size_t i = 0; i < count; i++)
+        chart_cell(chart, cells[i]);
+    chart_row_end(chart);
 }
 
 void chart_series_end(struct chart *chart)

@@ -18,11 +18,13 @@
 
 #define CHART_COLOURS 8u /* of style.gp */
 #define CHART_LOOKS 24u  /* beyond its colours, style.gp combines them with other shapes */
-#define CHART_PANELS_MAX 6u
+#define CHART_PANELS_MAX 36u
+#define CHART_BAND 0.24 /* the share of an axis that its band takes */
 
 struct chart_mark {
     double at;
     const char *text;
+    const char *remark; /* a warning below the name of a row; or NULL */
 };
 
 enum chart_marks {
@@ -42,18 +44,32 @@ struct chart_axis {
     unsigned mark_count;
     enum metric_unit unit; /* of an axis with numbers, for the user's ranges and points */
     double factor;         /* from the base unit to places on the axis */
+    const char *unit_name; /* follows each number; or NULL */
+    int band; /* 1: the top has a band for failures instead of numbers; -1: the bottom */
+    const char *band_text;
+};
+
+enum tag_place {
+    TAG_ABOVE,
+    TAG_ON,     /* x NAN: in the middle of the panel */
+    TAG_BESIDE, /* at the right if there is room */
+    TAG_LEFT,
+    TAG_MARGIN /* right of the panel, with a marker; an infinite y means the band */
 };
 
 /* A short text that belongs to a place. */
 struct chart_tag {
-    double x, y; /* y NAN: the text stands above the panel */
+    double x, y;
     const char *text;
+    enum tag_place place;
+    const char *style; /* gnuplot's words after `textcolor`; or NULL */
 };
 
 /* A point that the script does not draw. */
 struct chart_dot {
     double x, y;
     const char *style; /* in gnuplot's words */
+    bool behind, in_band;
 };
 
 /* Half of an error bar: from the estimate to one end of its interval. */
@@ -99,12 +115,12 @@ struct chart {
     struct arena arena;         /* for the texts of the chart and of its plot */
     bool in_program;            /* the open block goes to gnuplot */
     bool in_csv;                /* the open block goes to CSV */
-    bool has_caveats;           /* the CSV has the columns of chart_row_end_with() */
+    bool has_caveats;           /* the CSV has the columns of chart_caveat_cells() */
     bool has_columns;           /* the CSV has its header */
     unsigned column;            /* of the open row */
     const char *empty;          /* the reason why there is nothing to draw, or NULL */
     const char *title;          /* or NULL */
-    const char *notes;          /* sentences below the legend, or NULL */
+    const char *notes;          /* sentences, of which one line is drawn; or NULL */
     const char *legend_heading; /* what the names of the variants leave out; or NULL */
     struct chart_entry *legend;
     unsigned legend_count;
@@ -113,6 +129,7 @@ struct chart {
     /* If each panel shows another metric: that of the open panel. The CSV then has a column
      * `metric`, and the panels can stand side by side. Otherwise NULL. */
     const struct metric_info *panel_metric;
+    unsigned row_length;         /* so many panels share the names or the label of a y axis; or 0 */
     const struct strips *strips; /* of a plot over time; or NULL */
     bool wide;                   /* it is made for a screen or a whole page, not for one column */
     const char *script;          /* NULL: that of the kind of plot */
@@ -147,6 +164,7 @@ struct chart_panel *chart_panel(struct chart *chart);
 /* Adds a tag at a point, unless the text is empty or the point has no place. */
 void chart_tag(struct chart *chart, struct chart_panel *panel, double x, double y,
                const char *text);
+void chart_add_tag(struct chart *chart, struct chart_panel *panel, struct chart_tag tag);
 /* Records half of an error bar, unless it lacks a coordinate. */
 void chart_bar(struct chart *chart, struct chart_panel *panel, struct chart_bar bar);
 void chart_mark(struct chart *chart, struct chart_axis *axis, double at, const char *text);
@@ -171,8 +189,11 @@ void chart_cell(struct chart *chart, double value);
 void chart_cell_drawn(struct chart *chart, double drawn, double value);
 void chart_cell_text(struct chart *chart, const char *text);
 void chart_row_end(struct chart *chart);
-/* The same with `has_caveats`: the CSV also gets the columns `at_least` and `untested_runs`. */
-void chart_row_end_with(struct chart *chart, bool at_least, unsigned untested);
+/* Writes a whole row of numbers. */
+void chart_row(struct chart *chart, const double *cells, size_t count);
+#define CHART_ROW(chart, ...)                                                                      \
+    chart_row(chart, (const double[]){__VA_ARGS__},                                                \
+              sizeof((const double[]){__VA_ARGS__}) / sizeof(double))
 /* Ends a series. The next rows belong to the next `index` of the block. */
 void chart_series_end(struct chart *chart);
 void chart_block_end(struct chart *chart);

@@ -4,6 +4,7 @@
 
 #include "analysis/base/array.h"
 #include "analysis/base/phrase.h"
+#include "analysis/compare/captions.h"
 
 struct names {
     const char **all;
@@ -51,11 +52,15 @@ static bool has_part(const struct run_groups *groups, const struct run_group *g,
            || is_listed(part, g->texts[GROUP_SETTINGS], "\n") || is_listed(part, g->origin, ", ");
 }
 
-static bool has_parts(const struct run_groups *groups, const struct run_group *g, const char *name)
+static bool has_parts(const struct run_groups *groups, const struct run_group *g, const char *name,
+                      const char *caption)
 {
     bool has_all = *name != '\0';
-    for (; has_all && *name != '\0'; name = next_item(name, ", "))
-        has_all = has_part(groups, g, (struct part){name, item_length(name, ", ")});
+    for (; has_all && *name != '\0'; name = next_item(name, ", ")) {
+        const struct part part = {name, item_length(name, ", ")};
+        has_all = has_part(groups, g, part) || is_listed(part, caption, ", ")
+                  || is_listed(part, g->short_name, ", ");
+    }
     return has_all;
 }
 
@@ -73,7 +78,8 @@ static void add_names(const struct run_groups *groups, const char *name, struct 
     const unsigned before = names->count;
     const bool is_whole = is_whole_name(groups, name);
     for (uint32_t i = 0; !is_whole && i < groups->count; i++)
-        if (has_parts(groups, &groups->groups[i], name))
+        if (has_parts(groups, &groups->groups[i], name,
+                      caption_variant(arena, groups->groups[i].name)))
             (void) ARRAY_APPEND(arena, names->all, names->count,
                                 builder_format(arena, "%s", groups->groups[i].name));
     if (names->count == before)

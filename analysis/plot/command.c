@@ -24,10 +24,15 @@ static bool write_all(const struct plot_kind *kind, const struct chart *chart,
     return output_close(&data, good, failure) && good;
 }
 
-/* A picture of a given size shrinks its letters until all texts have room. */
-static void warn_of_small_letters(const struct chart *chart, const struct plot_format *format)
+/* A picture of a given size shrinks its letters until all texts have room. It has one line for
+ * notes. */
+static void say_what_lacks_room(const struct chart *chart, const struct plot_format *format)
 {
     const struct canvas canvas = canvas_make(chart, format->medium, format->size);
+    const char *rest
+        = chart->notes == NULL ? "" : chart->notes + frame_notes(&canvas.frame.sheet, chart).length;
+    if (*rest != '\0')
+        (void) cli_say("note: %s", rest + (*rest == ' '));
     if (canvas.shrunk < 0.85)
         (void) cli_say("warning: the font is reduced to %.0f %% of its size to fit the plot; "
                        "give a larger --size or only a width, or choose fewer variants",
@@ -44,9 +49,12 @@ static enum exit_status show(const struct plot_kind *kind, struct chart *chart,
         (void) cli_say("for your caption: %s", chart->notes);
         chart->notes = NULL;
     }
-    if (to->picture != NULL)
-        warn_of_small_letters(chart, &to->format);
-    return write_all(kind, chart, to, &failure) ? EXIT_WELL : cli_fail_with(&failure);
+    if (!write_all(kind, chart, to, &failure))
+        return cli_fail_with(&failure);
+    if (to->picture != NULL || (to->terminal && !kind->over_time))
+        say_what_lacks_room(chart,
+                            to->picture != NULL ? &to->format : plot_format_find("terminal"));
+    return EXIT_WELL;
 }
 
 enum exit_status plot_to_files(const char *db, const struct plot_kind *kind,

@@ -1,86 +1,69 @@
-/* The plots `downtime` and `election-time`: for each variant, the share of outages or elections
- * that ended within a time. The form is that of figure 16 in Ongaro's thesis. Many variants have a
- * row each instead of a curve. */
+/* The plot `distribution`: all values of a metric, for each variant. `downtime` and `election-time`
+ * are its CDFs of outages and elections, in the form of figure 16 in Ongaro's thesis. */
+#include <ctype.h>
 #include <math.h>
 #include <string.h>
 
+#include "analysis/base/labels.h"
 #include "analysis/base/phrase.h"
 #include "analysis/plot/caveats.h"
 #include "analysis/plot/legend.h"
 #include "analysis/plot/lengths.h"
 #include "analysis/plot/metric.h"
+#include "analysis/plot/names.h"
 #include "analysis/plot/plot.h"
 #include "analysis/plot/scale.h"
+#include "analysis/plot/spread.h"
 #include "analysis/plot/ticks.h"
 #include "analysis/store/read/events.h"
+#include "analysis/store/read/figures.h"
 
-#define ROWS_MAX 60u /* a picture with more rows would be higher than programs can show */
 #define POINTS_MAX 1000u
-#define STEPS 19u    /* so many percentiles tell whether two curves overlap */
-#define INSTANT 1e-6 /* s; shorter times, such as 0, do not set the range of a log axis */
+#define LETTER_SHARE 0.022 /* of the axis, in a plot of the usual size */
+
+extern const char distribution_gp[];
+
+/* What a plot shows. */
+struct subject {
+    const struct metric_info *metric; /* NULL: periods of `kind` */
+    bool of_times; /* the single times behind the metric, and not its value in each run */
+    enum period_kind kind, csv_kind; /* of the plot, and of the first columns of the CSV */
+    const char *words, *share;       /* the labels of the axes */
+    const char *nothing;             /* why there is nothing to draw */
+    enum plot_style style;
+};
 
 static bool read_samples(struct database *database, const struct plot_runs *runs,
-                         enum period_kind kind, struct lengths *samples, struct failure *failure)
+                         const struct subject *subject, struct lengths *samples,
+                         struct failure *failure)
 {
-    struct stored_period period;
-    struct selection periods = select_periods(database, ALL_RUNS, kind, &period, failure);
+    struct stored_period period = {0};
+    struct stored_value value = {0};
+    struct selection rows;
+    if (subject->metric == NULL)
+        rows = select_periods(database, ALL_RUNS, subject->kind, &period, failure);
+    else if (!subject->of_times
+             || !select_samples(database, subject->metric->name, &value, &rows, failure))
+        rows = select_values(database, subject->metric->name, &value, failure);
     bool good = true;
-    while (good && selection_next(&periods)) {
+    while (good && selection_next(&rows)) {
+        if (subject->metric != NULL)
+            period = (struct stored_period){value.run, 0, value.value, value.open};
         const struct plot_run *run = caveats_complete_run(runs, period.run);
-        good = run == NULL || lengths_add(&samples[run->series], &period);
+        good = run == NULL || isnan(period.length) || lengths_add(&samples[run->series], &period);
     }
-    if (!selection_close(&periods))
+    if (!selection_close(&rows))
         return false;
     for (unsigned i = 0; good && i < runs->series_count; i++)
         good = lengths_rank(&samples[i]);
     return good || failure_set(failure, "out of memory");
 }
 
-static double percentile(const struct lengths *s, double share)
-{
-    return lengths_at(s, share).value;
-}
-
-/* "p50 183 ms, p90 250 ms, p99 ≥ 40 s (n = 120; 3 did not end)", or "none in 60 h" */
-static const char *remark(struct arena *arena, const struct lengths *s, struct caveats caveats)
-{
-    if (s->count == 0)
-        return caveats_absence(
-            caveats, builder_format(arena, "none in %s", phrase_seconds(s->simulated).text));
-    return builder_format(arena, "p50 %s, p90 %s, p99 %s (n = %zu%s)", lengths_text(s, 0.5).text,
-                          lengths_text(s, 0.9).text, lengths_text(s, 0.99).text, s->count,
-                          s->open > 0 ? phrase_format("; %zu did not end", s->open).text : "");
-}
-
-struct length_axis {
-    struct scale scale;
-    double instant; /* s; where times below INSTANT are drawn, if the axis is logarithmic */
-};
-
-static double drawn_time(const struct length_axis *x, double time)
-{
-    const bool is_moved = x->scale.axis.logarithmic && time < INSTANT;
-    return (is_moved ? x->instant : time) * x->scale.unit.factor;
-}
-
-static void write_row(struct chart *chart, const struct length_axis *x, unsigned series,
-                      double time, double share)
-{
-    chart_cell(chart, series);
-    chart_cell(chart, drawn_time(x, time));
-    chart_cell(chart, share);
-}
-
-/* The share that ended, in percent. */
-static double ended_share(const struct lengths *s)
-{
-    return 100.0 * (double) (s->count - s->open) / (double) s->count;
-}
-
 /* Walks along a curve: from the share 0 through all its steps, or about POINTS_MAX of them. An open
  * time makes no step, so the curve stays level up to that time. */
 struct walk {
     const struct lengths *s;
+    bool of_tail; /* the steps are denser towards the largest value */
     size_t row, at, ended;
     double time, share; /* of the current point */
 };
@@ -91,26 +74,18 @@ static bool walk_next(struct walk *w)
     const size_t rows = s->count < POINTS_MAX ? s->count : POINTS_MAX;
     if (rows == 0 || w->row > rows)
         return false;
-    const size_t end = w->row == 0 || rows == s->count
-                           ? w->row
-                           : (size_t) ((uint64_t) (w->row - 1) * (s->count - 1) / (rows - 1)) + 1;
+    size_t end = w->row == 0 || rows == s->count
+                     ? w->row
+                     : (size_t) ((uint64_t) (w->row - 1) * (s->count - 1) / (rows - 1)) + 1;
+    if (w->of_tail && rows < s->count)
+        end = s->count + 1
+              - (size_t) round(pow((double) s->count + 1, 1 - (double) w->row / (double) rows));
     for (; w->at < end; w->at++)
         w->ended += !s->ranking.sorted[w->at].open;
     w->time = s->ranking.sorted[end > 0 ? end - 1 : 0].value;
     w->share = 100.0 * (double) w->ended / (double) s->count;
     w->row++;
     return true;
-}
-
-static void write_curve(struct chart *chart, const struct length_axis *x, unsigned series,
-                        const struct lengths *s, const char *label)
-{
-    for (struct walk w = {.s = s}; walk_next(&w);) {
-        write_row(chart, x, series, w.time, w.share);
-        chart_cell_text(chart, label);
-        chart_row_end(chart);
-    }
-    chart_series_end(chart);
 }
 
 /* With `drawn`, each row also has a point of the plotted curve. That curve has a subset of the
@@ -139,196 +114,238 @@ static void write_csv(struct chart *chart, const struct plot_runs *runs,
     chart_block_end(chart);
 }
 
-/* Says at the end of a curve that the longest time is a lower bound. */
-static void tag_open(struct chart *chart, struct chart_panel *panel, const struct length_axis *x,
-                     const struct lengths *s, double y)
+static void write_values(struct chart *chart, const struct plot_runs *runs,
+                         const struct lengths *samples)
 {
-    if (*caveats_bound(chart, s->open > 0) != '\0')
-        chart_tag(chart, panel, drawn_time(x, percentile(s, 1)), y, lengths_text(s, 1).text);
+    chart_csv_block(chart, "label,run,value,at_least", NULL);
+    for (unsigned i = 0; i < runs->series_count; i++)
+        for (size_t k = 0; k < samples[i].count; k++) {
+            const struct run_value *v = &samples[i].ranking.sorted[k];
+            chart_cell_text(chart, runs->labels[i]);
+            chart_cell(chart, (double) v->run);
+            chart_cell(chart, v->value);
+            chart_cell(chart, v->open);
+            chart_csv_row_end(chart);
+        }
+    chart_block_end(chart);
 }
 
-static const double marked[] = {0.5, 0.9, 0.99};
-#define MARKED (sizeof marked / sizeof *marked)
+struct sample_plot {
+    struct chart *chart;
+    const struct plot_runs *runs;
+    const struct lengths *samples;
+    const struct subject *subject;
+    struct scale x;
+    double least_share; /* in percent: the lower end of a tail's axis */
+};
 
-/* Writes a row for each variant, in their order. Rows leave no room for tags, so the name
- * counts the times that did not end. */
-static void write_rows(struct chart *chart, struct chart_panel *panel, const struct length_axis *x,
-                       const struct plot_runs *runs, const struct lengths *samples)
+static struct phrase text_at(const struct sample_plot *d, const struct lengths *s, double share)
 {
-    size_t least = SIZE_MAX, most = 0;
-    panel->y = chart_names(runs->series_count, true);
-    chart_block(chart, "rows", NULL);
-    for (unsigned i = 0; i < runs->series_count; i++) {
-        const struct lengths *s = &samples[i];
-        const char *name = legend_row_name(chart, runs, i);
-        if (s->count == 0)
-            name = chart_words(chart, "%s: %s", name,
-                               remark(&chart->arena, s, caveats_of_series(runs, i)));
-        else if (s->open > 0)
-            name = chart_words(chart, "%s (%zu did not end)", name, s->open);
-        if (s->open > 0)
-            chart_note(chart, "A time that did not end is drawn at its lower bound.");
-        chart_mark(chart, &panel->y, i + 1, name);
-        least = s->count > 0 && s->count < least ? s->count : least;
-        most = s->count > most ? s->count : most;
-        chart_cell(chart, i + 1);
-        chart_cell(chart, drawn_time(x, percentile(s, 0.5)));
-        chart_cell(chart, drawn_time(x, percentile(s, 0.9)));
-        chart_cell(chart, drawn_time(x, percentile(s, 0)));
-        chart_cell(chart, drawn_time(x, percentile(s, 1)));
-        chart_row_end(chart);
+    const struct quantile q = lengths_at(s, share);
+
+    return figure_text(d->x.axis.unit, q.value, q.at_least);
+}
+
+/* "p50 183 ms, p90 250 ms, p99 ≥ 40 s; 3 did not end", or "none in 60 h" */
+static const char *summary(const struct sample_plot *d, unsigned series, bool is_brief)
+{
+    const struct lengths *s = &d->samples[series];
+    const struct caveats caveats = caveats_of_series(d->runs, series);
+    if (s->count == 0)
+        return caveats_absence(
+            d->chart, caveats,
+            chart_words(d->chart, "none in %s", phrase_seconds(caveats.simulated).text));
+    const char *open
+        = s->open > 0 ? chart_words(d->chart, "; %zu\u00a0did\u00a0not\u00a0end", s->open) : "";
+    if (is_brief)
+        return chart_words(d->chart, "p50 %s%s", text_at(d, s, 0.5).text, open);
+    return chart_words(d->chart, "p50 %s, p90 %s, p99 %s%s", text_at(d, s, 0.5).text,
+                       text_at(d, s, 0.9).text, text_at(d, s, 0.99).text, open);
+}
+
+static void write_rows(const struct sample_plot *d)
+{
+    struct spread_row rows[SPREAD_ROWS_MAX];
+    for (unsigned i = 0; i < spread_row_count(d->chart, d->runs); i++) {
+        const struct lengths *s = &d->samples[i];
+        const bool fails = s->open > 0 || caveats_never_led(caveats_of_series(d->runs, i));
+        rows[i]
+            = (struct spread_row){s->ranking.sorted,        s->count,
+                                  lengths_at(s, 0.5).value, NAN,
+                                  summary(d, i, true),      fails ? &colours[COLOUR_OUTAGE] : NULL};
+    }
+    (void) spread_write(d->chart, d->runs, rows, &d->x, d->subject->style);
+}
+
+static double height_of(const struct sample_plot *d, double percent)
+{
+    return d->subject->style == STYLE_TAIL ? fmax(100 - percent, d->least_share) : percent;
+}
+
+/* Each name stands at another height, on the side of its curve that has more room. */
+static void write_name(const struct sample_plot *d, struct chart_panel *panel, unsigned series,
+                       double ended)
+{
+    const double y = ticks_value(&panel->y, 0.2 + 0.6 * (series + 0.5) / d->runs->series_count);
+    const double share = ended * height_of(d, y) / 100;
+    const double x = scale_value(&d->x, lengths_at(&d->samples[series], share).value);
+    const double own = ticks_place(&panel->x, x);
+    double left = own, right = 1 - own;
+    for (unsigned i = 0; i < d->runs->series_count; i++) {
+        const double gap
+            = ticks_place(&panel->x, scale_value(&d->x, lengths_at(&d->samples[i], share).value))
+              - own;
+        left = gap < 0 ? fmin(left, -gap) : left;
+        right = gap > 0 ? fmin(right, gap) : right;
+    }
+    const char *name = names_of_series(d->chart, d->runs, series);
+    const char *style = legend_style(d->chart, legend_look(d->runs, series));
+    if (fmax(left, right) > LETTER_SHARE * (double) strlen(name))
+        chart_add_tag(d->chart, panel,
+                      (struct chart_tag){x, height_of(d, 100 * share), name,
+                                         left > right ? TAG_LEFT : TAG_BESIDE, style});
+}
+
+/* Marks the percentiles, and says at the end of a curve that the longest time is a lower bound. */
+static void write_marks(const struct sample_plot *d, struct chart_panel *panel, unsigned series)
+{
+    static const double marked[] = {0.5, 0.9, 0.99};
+    const struct lengths *s = &d->samples[series];
+    const double ended = (double) (s->count - s->open) / (double) s->count;
+    for (size_t k = 0; k < sizeof marked / sizeof *marked; k++)
+        CHART_ROW(d->chart, series + 1, scale_value(&d->x, lengths_at(s, marked[k]).value),
+                  marked[k] <= ended ? height_of(d, 100 * marked[k]) : (double) NAN);
+    if (s->open > 0)
+        chart_tag(d->chart, panel, scale_value(&d->x, lengths_at(s, 1).value),
+                  height_of(d, 100 * ended), text_at(d, s, 1).text);
+    if (ended > 0 && legend_names_are_short(d->chart, d->runs))
+        write_name(d, panel, series, ended);
+}
+
+static void write_curves(const struct sample_plot *d)
+{
+    struct chart *chart = d->chart;
+    struct chart_panel *panel = chart_panel(chart);
+    struct legend_entry legend[CHART_COLOURS];
+    const bool is_tail = d->subject->style == STYLE_TAIL;
+    chart->script = distribution_gp;
+    panel->x = d->x.axis;
+    panel->y = (struct chart_axis){d->subject->share, is_tail ? d->least_share : 0, 100,
+                                   is_tail,           .unit = UNIT_RATIO,           .factor = 100};
+    chart_block(chart, "curves", NULL);
+    for (unsigned i = 0; i < d->runs->series_count; i++) {
+        for (struct walk w = {&d->samples[i], .of_tail = is_tail}; walk_next(&w);)
+            CHART_ROW(chart, scale_value(&d->x, w.time), height_of(d, w.share));
+        if (d->samples[i].count == 0) /* gnuplot does not count an index without rows */
+            CHART_ROW(chart, NAN, NAN);
+        chart_series_end(chart);
+        legend[i] = (struct legend_entry){d->samples[i].count > 0,
+                                          legend_text(chart, d->runs, i, summary(d, i, false))};
     }
     chart_block_end(chart);
-    chart_entry(chart, (struct chart_entry){"median", .point = "linetype 1 pointsize 0.7 * dot"});
-    chart_entry(chart, (struct chart_entry){"p90", .point = "linetype 2"});
-    chart_entry(chart, (struct chart_entry){"minimum to maximum", .line = "linetype 5"});
-    chart_note(chart, "n = %s%zu per row.",
+    legend_write(chart, d->runs, legend, true);
+    chart_block(chart, "marks", NULL);
+    for (unsigned i = 0; i < d->runs->series_count; i++)
+        if (d->samples[i].count > 0)
+            write_marks(d, panel, i);
+    chart_block_end(chart);
+    chart_note(chart, "Marks: p50, p90, p99.");
+}
+
+static void write_chart(struct sample_plot *d, enum chart_log wish)
+{
+    const struct subject *subject = d->subject;
+    struct extent extent = {.keeps_zero = true};
+    size_t least = SIZE_MAX, most = 0;
+    for (const struct lengths *s = d->samples; s < d->samples + d->runs->series_count; s++) {
+        for (size_t i = 0; i < s->count; i++)
+            extent_add(&extent, s->all[i].value, NAN, NAN);
+        least = s->count > 0 && s->count < least ? s->count : least;
+        most = s->count > most ? s->count : most;
+    }
+    if (most == 0) {
+        d->chart->empty = subject->nothing;
+        return;
+    }
+    d->x = scale_make(d->chart, &extent,
+                      subject->metric != NULL ? subject->metric->unit : UNIT_SECONDS,
+                      subject->words, wish);
+    if (subject->metric != NULL)
+        d->x.axis.label = scale_heading(&d->x, &d->x.axis);
+    d->least_share = fmin(50 / (double) most, 0.8);
+    if (subject->style < STYLE_CDF || d->runs->series_count > CHART_COLOURS)
+        write_rows(d);
+    else
+        write_curves(d);
+    chart_note(d->chart, "n = %s%zu per variant.",
                least < most ? phrase_format("%zu to ", least).text : "", most);
 }
 
-static void write_marks(struct chart *chart, struct chart_panel *panel, const struct length_axis *x,
-                        const struct plot_runs *runs, const struct lengths *samples)
-{
-    struct legend_entry legend[CHART_COLOURS];
-    double places[CHART_COLOURS * STEPS];
-    chart_block(chart, "marks", NULL);
-    for (unsigned i = 0, series = 0; i < runs->series_count; i++) {
-        const struct lengths *s = &samples[i];
-        legend[i] = (struct legend_entry){s->count > 0,
-                                          remark(&chart->arena, s, caveats_of_series(runs, i))};
-        series += s->count > 0;
-        for (unsigned k = 0; s->count > 0 && k < MARKED; k++) {
-            const struct quantile q = lengths_at(s, marked[k]);
-            const bool is_reached = 100 * marked[k] <= ended_share(s);
-            write_row(chart, x, series, q.value, is_reached ? 100 * marked[k] : (double) NAN);
-            chart_row_end(chart);
-        }
-        if (s->count > 0)
-            tag_open(chart, panel, x, s, ended_share(s));
-        for (unsigned k = 0; k < STEPS; k++)
-            places[i * STEPS + k] = ticks_place(
-                &x->scale.axis, drawn_time(x, percentile(s, (k + 1.0) / (STEPS + 1))));
-    }
-    chart_block_end(chart);
-    panel->y = (struct chart_axis){.to = 100, .unit = UNIT_RATIO, .factor = 100};
-    legend_write(chart, runs, legend, true);
-    chart_note(chart, "Marks: p50, p90, p99.");
-    legend_note_overlaps(chart, runs, places, STEPS);
-}
-
-/* What a plot shows. */
-struct subject {
-    enum period_kind kind, csv_kind; /* of the plot, and of the first columns of the CSV */
-    const char *time, *share;        /* the labels of the axes */
-    const char *things;              /* "outages" */
-    enum chart_log log;
-};
-
-/* The largest of 1, 2, 5, 10, 20 … that is at most `value`. */
-static double round_down(double value)
-{
-    const double power = pow(10, floor(log10(value))), digit = value / power;
-    return power * (digit >= 5 ? 5 : digit >= 2 ? 2 : 1);
-}
-
-/* A logarithmic axis has no 0, so such times get a place just left of all others. */
-static struct length_axis make_axis(struct chart *chart, const struct lengths *samples,
-                                    unsigned count, const struct subject *subject)
-{
-    struct extent extent = {0};
-    bool has_instants = false;
-    for (const struct lengths *s = samples; s < samples + count; s++)
-        for (size_t i = 0; i < s->count; i++) {
-            const double time = s->ranking.sorted[i].value;
-            has_instants = has_instants || time < INSTANT;
-            if (time >= INSTANT)
-                extent_add(&extent, time, NAN, NAN);
-        }
-    if (extent.count == 0)
-        extent_add(&extent, INSTANT, NAN, NAN);
-    const bool logarithmic = scale_is_logarithmic(&extent, subject->log);
-    struct length_axis x = {.instant = logarithmic ? round_down(extent.least / 2) : 0};
-    if (has_instants)
-        extent_add(&extent, x.instant, NAN, NAN);
-    x.scale
-        = scale_make(chart, &extent, UNIT_SECONDS, subject->time, logarithmic ? LOG_YES : LOG_NO);
-    if (!has_instants || !logarithmic)
-        return x;
-    /* A range or an overlay can continue the scale to the left, and then leaves no place for 0. */
-    x.scale.axis.zero = chart->axes_may_change ? 0 : x.instant * x.scale.unit.factor;
-    chart_note(chart, "Times below 1\u00a0µs are drawn at %s.",
-               chart->axes_may_change ? phrase_seconds(x.instant).text
-                                      : "0, left of the logarithmic scale");
-    return x;
-}
-
-static void write_all(struct chart *chart, const struct plot_runs *runs,
-                      const struct lengths *samples, const struct subject *subject)
-{
-    const bool in_rows = runs->series_count > CHART_COLOURS;
-    struct chart_panel *panel = chart_panel(chart);
-    chart->title = chart_words(chart, "%s", runs_title(runs));
-    chart_note(chart, "%s.", phrase_counted(runs->count - runs->untested.ended_early, "run").text);
-    const struct length_axis x = make_axis(chart, samples, runs->series_count, subject);
-    chart_number(chart, "in_rows", in_rows);
-    chart_block(chart, "curves", NULL);
-    for (unsigned i = 0, series = 0; i < runs->series_count; i++)
-        if (samples[i].count > 0)
-            write_curve(chart, &x, ++series, &samples[i], runs->labels[i]);
-    chart_block_end(chart);
-    if (in_rows)
-        write_rows(chart, panel, &x, runs, samples);
-    else
-        write_marks(chart, panel, &x, runs, samples);
-    panel->x = x.scale.axis;
-    panel->y.label = in_rows ? NULL : subject->share;
-}
-
 static bool build(struct database *database, struct plot_runs *runs, const struct subject *subject,
-                  struct chart *chart, struct failure *failure)
+                  enum chart_log wish, struct chart *chart, struct failure *failure)
 {
-    if (!runs_group(runs, NULL, 0))
+    struct lengths *samples
+        = runs_group(runs, NULL, 0)
+              ? arena_array(&chart->arena, runs->series_count, 2 * sizeof *samples)
+              : NULL;
+    if (samples == NULL)
         return failure_set(failure, "out of memory");
-    if (runs->series_count > ROWS_MAX)
-        return failure_set_user(
-            failure,
-            "one plot shows at most %u variants, but there are %u; choose some with "
-            "--variant NAME, which can be repeated",
-            ROWS_MAX, runs->series_count);
-    struct lengths samples[ROWS_MAX] = {0}, others[ROWS_MAX] = {0};
-    const bool csv_differs = subject->csv_kind != subject->kind;
-    for (unsigned i = 0; i < runs->count; i++)
-        if (!runs->runs[i].ended_early)
-            samples[runs->runs[i].series].simulated += runs->runs[i].duration;
-    bool good
-        = read_samples(database, runs, subject->kind, samples, failure)
-          && (!csv_differs || read_samples(database, runs, subject->csv_kind, others, failure));
-    size_t count = 0;
-    for (unsigned i = 0; i < runs->series_count; i++)
-        count += samples[i].count;
-    if (good && count == 0)
-        good = chart_empty(chart, "no %s ended in these runs", subject->things)
-               || failure_set(failure, "out of memory");
-    else if (good)
-        write_all(chart, runs, samples, subject);
+    struct lengths *in_csv
+        = subject->csv_kind != subject->kind ? samples + runs->series_count : samples;
+    const bool good
+        = read_samples(database, runs, subject, samples, failure)
+          && (in_csv == samples
+              || read_samples(database, runs, &(struct subject){.kind = subject->csv_kind}, in_csv,
+                              failure));
     if (good)
-        write_csv(chart, runs, csv_differs ? others : samples,
-                  subject->kind == PERIOD_OUTAGE ? NULL : samples);
-    for (unsigned i = 0; i < runs->series_count; i++) {
+        write_chart(&(struct sample_plot){chart, runs, samples, .subject = subject}, wish);
+    if (good && subject->metric != NULL)
+        write_values(chart, runs, samples);
+    else if (good)
+        write_csv(chart, runs, in_csv, subject->kind == PERIOD_OUTAGE ? NULL : samples);
+    for (unsigned i = 0; i < 2 * runs->series_count; i++)
         lengths_free(&samples[i]);
-        lengths_free(&others[i]);
-    }
     return good;
+}
+
+static bool build_any(struct database *database, struct plot_runs *runs,
+                      const struct plot_request *request, struct chart *chart,
+                      struct failure *failure)
+{
+    const char *name = request->metric_count > 0 ? request->metrics[0] : "failover_time";
+    const char *median = chart_words(chart, "%s.p50", name);
+    uint32_t metric = metric_find(median, strlen(median));
+    const bool of_times = metric != UINT32_MAX && metric_is_sampled(median);
+    if (!of_times && !metric_named(name, strlen(name), &metric, failure))
+        return false;
+    const struct metric_info *info = &metric_infos[metric];
+    struct phrase words = of_times ? label_of_family(info) : caption_metric(info);
+    words.text[0] = (char) toupper((unsigned char) words.text[0]);
+    char buffer[WORDING_TEXT_MAX];
+    const bool is_statistic = !of_times && metric_is_sampled(info->name);
+    const struct subject subject
+        = {info,
+           of_times,
+           .words = chart_words(chart, is_statistic ? "%s of each run" : "%s",
+                                wording_text(buffer, &chart->wording, words.text)),
+           .share = request->style == STYLE_TAIL ? "Share above this value (%)"
+                                                 : "Share up to this value (%)",
+           .nothing = chart_words(chart, "no run has a value of %s", name),
+           .style = request->style};
+    return build(database, runs, &subject, request->x_log, chart, failure);
 }
 
 static bool build_downtime(struct database *database, struct plot_runs *runs,
                            const struct plot_request *request, struct chart *chart,
                            struct failure *failure)
 {
-    const struct subject subject
-        = {PERIOD_OUTAGE, PERIOD_OUTAGE, "Length of the outage", "Outages that ended (%)",
-           "outages",     request->x_log};
-    return build(database, runs, &subject, chart, failure);
+    const struct subject subject = {.kind = PERIOD_OUTAGE,
+                                    PERIOD_OUTAGE,
+                                    "Length of the outage",
+                                    "Outages that ended (%)",
+                                    "no outages ended in these runs",
+                                    STYLE_CDF};
+    return build(database, runs, &subject, request->x_log, chart, failure);
 }
 
 static bool build_election_time(struct database *database, struct plot_runs *runs,
@@ -347,26 +364,38 @@ static bool build_election_time(struct database *database, struct plot_runs *run
     /* Scripts read the CSV, so the data must not choose the elections of its first columns. */
     const enum period_kind in_csv
         = name != NULL && after_start ? PERIOD_REELECTION : PERIOD_ELECTION;
-    const struct subject all
-        = {PERIOD_ELECTION, in_csv,        "Length of the election", "Elections that ended (%)",
-           "elections",     request->x_log};
-    const struct subject later = {PERIOD_REELECTION,
+    const struct subject all = {.kind = PERIOD_ELECTION,
+                                in_csv,
+                                "Length of the election",
+                                "Elections that ended (%)",
+                                "no elections ended in these runs",
+                                STYLE_CDF};
+    const struct subject later = {.kind = PERIOD_REELECTION,
                                   in_csv,
                                   "Length of the re-election",
                                   "Re-elections that ended (%)",
-                                  "re-elections",
-                                  request->x_log};
+                                  "no re-elections ended in these runs",
+                                  STYLE_CDF};
     if (!after_start)
         chart_note(chart, "The start of each run is included.");
-    return build(database, runs, after_start ? &later : &all, chart, failure);
+    return build(database, runs, after_start ? &later : &all, request->x_log, chart, failure);
 }
 
-extern const char distribution_gp[];
+const struct plot_kind distribution_plot = {
+    .name = "distribution",
+    .about = "all values of a metric (--metric) as a box plot, histogram, CDF or tail (--style)",
+    .metrics_max = 1,
+    .takes_style = true,
+    .needs_all_runs = true,
+    .logs_x = true,
+    .has_scales = true,
+    .names_variants = true,
+    .build = build_any,
+};
 
 const struct plot_kind downtime_plot = {
     .name = "downtime",
     .about = "cumulative distribution of outage lengths for each variant, with p50, p90, p99",
-    .script = distribution_gp,
     .logs_x = true,
     .has_scales = true,
     .names_variants = true,
@@ -376,7 +405,6 @@ const struct plot_kind downtime_plot = {
 const struct plot_kind election_time_plot = {
     .name = "election-time",
     .about = "cumulative distribution of re-election times for each variant, with p50, p90, p99",
-    .script = distribution_gp,
     .metrics_max = 1,
     .logs_x = true,
     .has_scales = true,

@@ -1,11 +1,13 @@
 #include "analysis/plot/frame.h"
 
 #include <math.h>
+#include <string.h>
 
 #include "sim/assert.h"
 
-#define PANEL_WIDTH 22.0 /* panels stand side by side if each gets so much */
-#define COLUMNS_MAX 8u   /* of the legend */
+#define PANEL_WIDTH 22.0  /* panels stand side by side if each gets so much */
+#define SHARED_WIDTH 10.5 /* the same for panels that share their names, without these */
+#define COLUMNS_MAX 8u    /* of the legend */
 #define COLUMN_GAP 1.2
 
 /* ---- The legend ------------------------------------------------------------------------------ */
@@ -76,6 +78,15 @@ static double write_columns(const struct sheet *s, const struct chart *chart, un
     return height;
 }
 
+struct line frame_notes(const struct sheet *s, const struct chart *chart)
+{
+    struct line line = letters_wrap(chart->notes, s->width - 2 * SHEET_EDGE, 2, s->cells).all[0];
+    while (line.length > 0
+           && !(line.text[line.length - 1] == '.' && strchr(" ", line.text[line.length]) != NULL))
+        line.length--;
+    return line;
+}
+
 /* Writes the legend with as few rows as fit, and the notes. Returns their height. */
 static double write_below(const struct sheet *s, const struct chart *chart, double top)
 {
@@ -94,7 +105,8 @@ static double write_below(const struct sheet *s, const struct chart *chart, doub
         height += write_columns(s, chart, rows, (s->width - width) / 2, top + height, &width)
                   + sheet_gap(s);
     }
-    const struct lines notes = letters_wrap(chart->notes, room, LINES_MAX, s->cells);
+    const struct line line = frame_notes(s, chart);
+    const struct lines notes = {{line}, .count = line.length > 0};
     height += sheet_put_lines(s, &notes, SHEET_EDGE, top + height, "left textcolor rgb '#444444'");
     return height + sheet_gap(s) / 2;
 }
@@ -105,41 +117,70 @@ static double write_title(const struct sheet *s, const struct chart *chart)
 {
     const struct lines title = letters_wrap(chart->title, s->width - 2 * SHEET_EDGE, 4, s->cells);
     const double height = sheet_put_lines(s, &title, s->width / 2, sheet_gap(s), "center");
-    return height + (title.count > 0 ? 1.5 : 0.5) * sheet_gap(s);
+    return height + (title.count > 0 ? 2.5 : 0.5) * sheet_gap(s);
+}
+
+/* The panels that stand in one line if there is room. */
+static unsigned row_length(const struct chart *chart)
+{
+    return chart->row_length > 0 ? chart->row_length : chart->panel_count;
 }
 
 static unsigned count_columns(const struct frame *f)
 {
-    const unsigned count = f->chart->panel_count;
-    const unsigned fit = (unsigned) fmax(f->sheet.width / PANEL_WIDTH, 1);
-    const unsigned rows = (count + fit - 1) / fit;
-    return f->chart->panel_metric == NULL ? 1 : (count + rows - 1) / rows;
+    const struct chart *chart = f->chart;
+    const bool has_names = chart->panels->y.kind == MARKS_NAMES;
+    const struct panel_box whole
+        = {.width = f->sheet.width, .name_room = f->sheet.width, .inner = 10};
+    double fit = f->sheet.width / PANEL_WIDTH;
+    if (chart->row_length > 0)
+        fit = (f->sheet.width - panel_left(&f->sheet, chart->panels, &whole))
+              / (SHARED_WIDTH + (has_names ? 0 : 4.5));
+    const double lines = ceil(row_length(chart) / fmax(floor(fit), 1));
+    return chart->panel_metric == NULL ? 1 : (unsigned) ceil(row_length(chart) / lines);
 }
 
-/* Places the panels, whose `inner` is set. Panels above each other have the same left margin.
- * Returns the height of the whole picture. */
+/* Sets the margins, and returns what they leave for each panel between its axes. Panels above each
+ * other have the same margins at the sides, and those side by side have the same at the top. */
+static double align_panels(struct frame *f, unsigned columns)
+{
+    const unsigned count = f->chart->panel_count;
+    double room = f->sheet.width;
+    for (unsigned i = 0; i < count; i++) {
+        f->boxes[i].left = panel_left(&f->sheet, &f->chart->panels[i], &f->boxes[i]);
+        panel_margins(&f->sheet, &f->chart->panels[i], &f->boxes[i]);
+    }
+    for (struct panel_box *a = f->boxes; a < f->boxes + count; a++) {
+        for (const struct panel_box *b = f->boxes; b < f->boxes + count; b++) {
+            a->left = fmax(a->left, a->column == b->column ? b->left : 0);
+            a->right = fmax(a->right, a->column == b->column ? b->right : 0);
+            a->top = fmax(a->top, a - a->column == b - b->column ? b->top : 0);
+        }
+        room -= a < f->boxes + columns ? a->left + a->right : 0;
+    }
+    for (struct panel_box *a = f->boxes; a < f->boxes + count; a++)
+        a->width = a->left + room / columns + a->right;
+    return room / columns;
+}
+
+/* Places the panels, whose `inner` is set. Returns the height of the whole picture. */
 static double place_panels(struct frame *f, unsigned columns)
 {
     const struct chart *chart = f->chart;
-    const struct sheet *s = &f->sheet;
-    double y = write_title(s, chart), bottom = y;
+    double bottom = write_title(&f->sheet, chart);
+    (void) align_panels(f, columns); /* the margins depend on the widths that this finds */
+    const double across = align_panels(f, columns);
     f->lacks_width = 0;
     for (unsigned i = 0; i < chart->panel_count; i++) {
         struct panel_box *box = &f->boxes[i];
-        box->left = 0;
-        for (unsigned k = i % columns; k < chart->panel_count; k += columns)
-            box->left = fmax(box->left, panel_left(s, &chart->panels[k], &f->boxes[k]));
-        if (i % columns == 0)
-            y = bottom;
-        box->x = i % columns * box->width;
-        box->y = y;
-        panel_margins(s, &chart->panels[i], box);
-        bottom = fmax(bottom, y + box->top + box->inner + box->bottom);
-        const double needed = box->left + panel_least_width(&chart->panels[i]) + box->right;
-        f->lacks_width = fmax(f->lacks_width, columns * (needed - box->width));
+        box->x = box->column == 0 ? 0 : box[-1].x + box[-1].width;
+        box->y = box->column == 0 ? bottom + (i > 0) * 2 * sheet_gap(&f->sheet) : box[-1].y;
+        bottom = fmax(bottom, box->y + box->top + box->inner + box->bottom);
+        f->lacks_width
+            = fmax(f->lacks_width, columns * (panel_least_width(&chart->panels[i]) - across));
     }
     f->legend_top = bottom;
-    return bottom + write_below(s, chart, bottom);
+    return bottom + write_below(&f->sheet, chart, bottom);
 }
 
 struct frame frame_make(const struct chart *chart, struct sheet sheet)
@@ -147,11 +188,19 @@ struct frame frame_make(const struct chart *chart, struct sheet sheet)
     sim_assert(chart->panel_count > 0);
     struct frame f = {.chart = chart, .sheet = sheet};
     f.sheet.out = NULL;
-    const unsigned columns = count_columns(&f), rows = (chart->panel_count + columns - 1) / columns;
+    const unsigned columns = count_columns(&f);
+    unsigned rows = 0;
     double least = 0, inner = 0;
     for (unsigned i = 0; i < chart->panel_count; i++) {
-        f.boxes[i].width = sheet.width / columns;
-        least = fmax(least, panel_least_height(&sheet, &chart->panels[i], f.boxes[i].width));
+        const unsigned column = i % row_length(chart) % columns;
+        const bool shares = chart->row_length > 0, is_last = column + 1 == columns;
+        f.boxes[i] = (struct panel_box){.width = sheet.width / columns,
+                                        .name_room = sheet.width / (shares ? 1 : columns),
+                                        .column = column,
+                                        .hides_left = shares && column > 0,
+                                        .hides_right = shares && !is_last};
+        rows += column == 0;
+        least = fmax(least, panel_least_height(&sheet, &chart->panels[i], f.boxes[i].name_room));
         inner = fmax(inner, fmax(least, chart->panels[i].height));
     }
     if (sheet.cells)

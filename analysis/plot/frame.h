@@ -17,6 +17,9 @@ struct frame {
 /* A sheet with the height 0 gets the height that suits the chart. */
 struct frame frame_make(const struct chart *chart, struct sheet sheet);
 
+/* The first sentences of the notes that fit on one line. Only these are drawn. */
+struct line frame_notes(const struct sheet *sheet, const struct chart *chart);
+
 /* Writes gnuplot's commands for the title, the legend and the notes. */
 void frame_write(const struct frame *frame);
 

@@ -5,125 +5,91 @@
 
 #include "analysis/plot/caveats.h"
 #include "analysis/plot/plot.h"
+#include "analysis/plot/points.h"
 #include "analysis/plot/scale.h"
-#include "analysis/plot/series.h"
-#include "analysis/plot/shade.h"
+
+#include "analysis/plot/metric.h"
 #include "analysis/plot/ticks.h"
-
-struct placing {
-    const struct plot_runs *runs;
-    const struct axis *x, *y;
-};
-
-/* Rows from left to right, then up. */
-static uint32_t place(const void *context, int64_t id)
-{
-    const struct placing *p = context;
-    const struct plot_run *run = runs_find(p->runs, id);
-    unsigned column = run == NULL ? p->x->count : axis_find(p->x, run);
-    unsigned row = run == NULL ? p->y->count : axis_find(p->y, run);
-    return column < p->x->count && row < p->y->count ? row * p->x->count + column : GROUP_NONE;
-}
-
-static uint32_t place_complete(const void *context, int64_t id)
-{
-    const struct placing *p = context;
-    return caveats_complete_run(p->runs, id) == NULL ? GROUP_NONE : place(context, id);
-}
 
 #define FIGURE_COLUMNS_MAX 8u /* with more columns or rows, a bar explains the colours instead */
 #define FIGURE_ROWS_MAX 40u
 
-static void write_cells(struct chart *chart, const struct axis *x, const struct axis *y,
-                        const struct table_row *cells, const struct caveats *caveats)
+static void write_csv(struct chart *chart, const struct points *p)
 {
     chart->has_caveats = true;
-    chart_block(chart, "cells", "x,y,estimate,low,high,runs,x_value,y_value");
-    for (unsigned row = 0; row < y->count; row++)
-        for (unsigned column = 0; column < x->count; column++) {
-            const struct table_row *cell = &cells[(size_t) row * x->count + column];
-            bool any = cell->count > 0;
-            chart_cell(chart, column + 1);
-            chart_cell(chart, row + 1);
-            chart_cell(chart, any ? cell->estimate : NAN);
-            chart_cell(chart, any ? cell->low : NAN);
-            chart_cell(chart, any ? cell->high : NAN);
-            chart_cell(chart, (double) cell->count);
-            chart_cell_text(chart, x->texts[column]);
-            chart_cell_text(chart, y->texts[row]);
-            chart_row_end_with(chart, cell->at_least, caveats[cell - cells].untested);
-        }
+    chart_csv_block(chart, "x,y,estimate,low,high,runs,x_value,y_value", NULL);
+    for (unsigned i = 0; i < p->table.count; i++) {
+        const unsigned column = i % p->x->count, row = i / p->x->count;
+        chart_cell(chart, column + 1);
+        chart_cell(chart, row + 1);
+        points_write_estimate(chart, &p->table.rows[i]);
+        chart_cell_text(chart, p->x->texts[column]);
+        chart_cell_text(chart, p->y->texts[row]);
+        chart_caveat_cells(chart, p->table.rows[i].at_least, p->caveats[i].untested);
+        chart_csv_row_end(chart);
+    }
     chart_block_end(chart);
 }
 
-/* Such runs have no outage, and would otherwise get the best colour. */
-static bool never_led(struct caveats caveats)
+static const char *sign_if(struct chart *chart, bool applies, const char *sign, const char *words)
 {
-    return caveats.runs > 0 && caveats.never_led == caveats.runs;
+    if (applies)
+        chart_entry(chart, (struct chart_entry){.text = chart_words(chart, "%s %s", sign, words)});
+    return applies ? sign : "";
 }
 
-static struct phrase cell_text(struct chart *chart, const struct table_row *cell,
-                               struct caveats caveats, struct caption_unit unit)
-{
-    if (never_led(caveats))
-        return phrase_format("%s", chart_words(chart, "no leader"));
-    if (cell->count == 0)
-        return phrase_format("%s", cell->runs > 0 ? "none" : caveats_absence(caveats, "no run"));
-    return phrase_format("%s%s%s", caveats_bound(chart, cell->at_least),
-                         cell->at_least ? "\u00a0" : "", caption_number(cell->estimate, unit).text);
-}
-
-/* Writes the colour and the text of each cell. A star marks two writers. Returns the width of the
- * widest text. */
-static double write_figures(struct chart *chart, const struct placing *placing,
-                            const struct table *table, const struct caveats *caveats,
+/* Writes the colour and the text of each cell. Returns the width of the widest text. */
+static double write_figures(struct chart *chart, const struct points *p,
                             const struct scale *colours, bool turned)
 {
-    bool *starred = arena_array(&chart->arena, table->count, sizeof *starred);
     double widest = 0;
-    if (starred == NULL)
-        return 0;
-    for (unsigned i = 0; i < placing->runs->count; i++) {
-        const uint32_t at = place(placing, placing->runs->runs[i].id);
-        if (at != GROUP_NONE && placing->runs->runs[i].two_writers) {
-            starred[at] = true;
-            chart_note(chart, "*\u00a0Split brain occurred.");
-        }
-    }
     chart_block(chart, "figures", NULL);
-    for (unsigned i = 0; i < table->count; i++) {
-        const struct table_row *cell = &table->rows[i];
-        const bool has_colour = cell->count > 0 && !never_led(caveats[i]);
-        const struct phrase mark = caveats_mark(chart, placing->runs, caveats[i]);
-        const bool shows_mark = *mark.text != '\0' && !never_led(caveats[i]);
-        const struct phrase text = phrase_format(
-            "%s%s%s%s", cell_text(chart, cell, caveats[i], colours->unit).text,
-            starred[i] ? "*" : "", shows_mark ? " " : "", shows_mark ? mark.text : "");
-        const unsigned column = i % placing->x->count + 1, row = i / placing->x->count + 1;
-        widest = fmax(widest, letters_width(text.text, strlen(text.text), false));
+    for (unsigned i = 0; i < p->table.count; i++) {
+        const struct table_row *cell = &p->table.rows[i];
+        const struct caveats c = p->caveats[i];
+        const bool led = !caveats_never_led(c), has_colour = cell->count > 0 && led;
+        const char *bound = caveats_bound(chart, cell->at_least && led);
+        const char *split = sign_if(chart, c.two_writers, "*", "split brain");
+        const char *storms = sign_if(chart, c.storms > 0 && led, "~", "storms");
+        const char *signs
+            = chart_words(chart, "%s%s%s", split, storms,
+                          sign_if(chart, c.untested > 0 && led, "†", "not fully tested"));
+        const struct phrase number = caption_number(cell->estimate, colours->unit);
+        const char *text = chart_words(
+            chart, "%s%s%s", bound,
+            has_colour ? number.text
+                       : caveats_absence(chart, c, cell->runs > 0 ? "none" : "no run"),
+            signs);
+        const unsigned column = p->x->place[i % p->x->count], row = p->y->place[i / p->x->count];
+        widest = fmax(widest, letters_width(text, strlen(text), false));
         chart_cell(chart, turned ? row : column);
         chart_cell(chart, turned ? column : row);
         chart_cell(chart, has_colour ? scale_value(colours, cell->estimate) : NAN);
-        chart_cell_text(chart, text.text);
-        chart_cell_text(chart, phrase_format("%s%s%s", cell->at_least ? "≥" : "",
-                                             starred[i] ? "*" : "", shows_mark ? "†" : "")
-                                   .text);
-        chart_cell(chart, never_led(caveats[i]));
-        chart_row_end(chart);
-        if (never_led(caveats[i]))
-            chart_entry(chart, (struct chart_entry){chart_words(chart, "no leader in any run"),
-                                                    .box = BOX("vermillion")});
+        chart_cell_text(chart, text);
+        chart_cell_text(chart, chart_words(chart, "%s%s", bound, signs));
+        CHART_ROW(chart, !led);
+        if (!led)
+            chart_entry(chart,
+                        (struct chart_entry){
+                            chart_words(chart, "no leader in any run"),
+                            .box = "fillcolor rgb outage_colour fillstyle solid 1 noborder"});
     }
     chart_block_end(chart);
     return widest;
 }
 
+/* Differences of a few percent must not take the whole range of shades. */
 static void write_colours(struct chart *chart, const struct extent *e, const struct scale *colours,
                           const struct metric_info *metric)
 {
     const bool logarithmic = colours->axis.logarithmic;
-    const double least = (logarithmic ? e->least_positive : e->least) * colours->unit.factor;
-    const double most = e->most * colours->unit.factor;
+    double least = (logarithmic ? e->least_positive : e->least) * colours->unit.factor;
+    double most = e->most * colours->unit.factor;
+    if (metric->less_is_better)
+        most = fmax(most, 1.5 * least);
+    else if (!logarithmic)
+        least = fmin(least, metric->unit == UNIT_RATIO ? fmax(most - fmax(100 - most, 1e-4) / 2, 0)
+                                                       : most / 1.5);
     chart_number(chart, "less_is_better", metric->less_is_better);
     chart_number(chart, "logarithmic", logarithmic);
     chart_number(chart, "least", least);
@@ -136,38 +102,34 @@ static void write_colours(struct chart *chart, const struct extent *e, const str
     fputs("set cbtics ", chart->program);
     ticks_write(chart->program, &ticks);
     fputc('\n', chart->program);
-    chart_note(chart, "Darker is worse.");
     if (logarithmic)
         chart_note(chart, "%s: the colour scale is logarithmic.", caption_metric(metric).text);
 }
 
-static bool write_chart(const struct placing *placing, const struct table *table,
-                        const struct plot_request *request, struct chart *chart)
+static bool write_chart(const struct points *p, const struct plot_request *request,
+                        struct chart *chart)
 {
     struct extent extent = {0};
-    const struct caveats *caveats
-        = caveats_count(chart, placing->runs, (uint32_t) table->count, place, placing);
-    if (caveats == NULL)
-        return false;
+    const struct table *table = &p->table;
     for (const struct table_row *cell = table->rows; cell < table->rows + table->count; cell++)
-        if (cell->count > 0 && !never_led(caveats[cell - table->rows]))
+        if (cell->count > 0 && !caveats_never_led(p->caveats[cell - table->rows]))
             extent_add(&extent, cell->estimate, NAN, NAN);
     if (extent.count == 0)
         return chart_empty(chart, "no %srun has a value of %s",
-                           placing->runs->untested.ended_early > 0 ? "complete " : "",
+                           p->runs->untested.ended_early > 0 ? "complete " : "",
                            table->metric->name);
     /* Names are long, and read better beside rows than below columns. */
-    const bool turned = request->x == NULL && request->y == NULL
-                        && placing->x->kind >= VALUES_RANGES && placing->y->kind < VALUES_RANGES;
-    const struct axis *across = turned ? placing->y : placing->x;
-    const struct axis *upright = turned ? placing->x : placing->y;
+    const bool turned = request->x == NULL && request->y == NULL && p->x->kind >= VALUES_RANGES
+                        && p->y->kind < VALUES_RANGES;
+    const struct axis *across = turned ? p->y : p->x;
+    const struct axis *upright = turned ? p->x : p->y;
     const bool written = across->count <= FIGURE_COLUMNS_MAX && upright->count <= FIGURE_ROWS_MAX;
-    chart->title = chart_words(chart, "%s", runs_title(placing->runs));
-    series_note_runs(chart, table, "cell", false);
+    chart_note(chart, "Darker is worse.");
+    points_note_runs(chart, table, "cell", false);
     struct chart_panel *panel = chart_panel(chart);
     const struct scale colours = scale_of_metric(chart, &extent, table->metric, request->y_log);
-    write_cells(chart, placing->x, placing->y, table->rows, caveats);
-    const double widest = write_figures(chart, placing, table, caveats, &colours, turned);
+    write_csv(chart, p);
+    const double widest = write_figures(chart, p, &colours, turned);
     write_colours(chart, &extent, &colours, table->metric);
     chart_number(chart, "written", written);
     panel->heading = colours.axis.label;
@@ -224,17 +186,17 @@ static bool build(struct database *database, struct plot_runs *runs,
 {
     uint32_t metric;
     struct axis x, y;
-    const char *name = request->metric_count > 0 ? request->metrics[0] : NULL;
-    if (!metric_choose(database, runs, name, &metric, failure)
-        || !read_axes(runs, request, &x, &y, failure) || !one_series(runs, &x, &y, failure))
-        return false;
-    struct placing placing = {runs, &x, &y};
-    struct table table = {0};
-    bool good = table_read_by(database, &metric_infos[metric], x.count * y.count, place_complete,
-                              &placing, &table, failure)
-                && (write_chart(&placing, &table, request, chart)
-                    || failure_set(failure, "out of memory"));
-    table_free(&table);
+    const unsigned count = request->metric_count;
+    bool good = read_axes(runs, request, &x, &y, failure) && one_series(runs, &x, &y, failure);
+    for (unsigned i = 0; good && (i == 0 || i < count); i++) {
+        struct points p = {runs, &x, .y = &y};
+        good = metric_choose(database, runs, count > 0 ? request->metrics[i] : NULL, &metric,
+                             failure)
+               && points_read(database, &p, metric, chart, failure);
+        chart->panel_metric = count > 1 ? p.table.metric : NULL;
+        good = good && (write_chart(&p, request, chart) || failure_set(failure, "out of memory"));
+        table_free(&p.table);
+    }
     return good;
 }
 
@@ -244,7 +206,7 @@ const struct plot_kind heatmap_plot = {
     .name = "heatmap",
     .about = "a metric over two varied parameters (--metric, --x, --y)",
     .script = heatmap_gp,
-    .metrics_max = CHART_PANELS_MAX,
+    .metrics_max = PLOT_METRICS_MAX,
     .in_panels = true,
     .logs_y = true,
     .takes_x = true,

@@ -18,6 +18,6 @@ ink(v) = (less_is_better ? place(v) : 1 - place(v)) > 0.62 ? 0xffffff : 0x000000
 plot $figures using 1:2:($1 - 0.485):($1 + 0.485):($2 - 0.475):($2 + 0.475):3 \
          with boxxyerror fillcolor palette, \
      $figures using ($6 > 0 ? $1 : NaN):2:($1 - 0.485):($1 + 0.485):($2 - 0.475):($2 + 0.475) \
-         with boxxyerror fillcolor rgb vermillion, \
+         with boxxyerror fillcolor rgb outage_colour, \
      $figures using 1:2:(strcol(written ? 4 : 5)):(valid(3) ? ink($3) : $6 > 0 ? 0xffffff : 0x555555) \
          with labels textcolor rgb variable

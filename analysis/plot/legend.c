@@ -1,12 +1,13 @@
 #include "analysis/plot/legend.h"
 
-#include <math.h>
 #include <string.h>
 
+#include "analysis/base/colours.h"
 #include "analysis/plot/caveats.h"
+#include "analysis/plot/letters.h"
 #include "analysis/plot/names.h"
-#include "analysis/plot/scale.h"
 
+#define SHORT_NAME 8.0 /* em */
 #define UNDRAWN_MAX 8u /* further series without a value are only counted */
 
 struct legend_entry *legend_begin(struct chart *chart, const struct plot_runs *runs)
@@ -14,32 +15,76 @@ struct legend_entry *legend_begin(struct chart *chart, const struct plot_runs *r
     return arena_array(&chart->arena, runs->series_count, sizeof(struct legend_entry));
 }
 
-static const char *marked_name(struct chart *chart, const struct plot_runs *runs, unsigned series)
-{
-    const struct phrase mark = caveats_mark(chart, runs, caveats_of_series(runs, series));
-    return builder_format(&chart->arena, "%s%s%s", names_of_series(chart, runs, series),
-                          *mark.text != '\0' ? "\u00a0" : "", mark.text);
-}
-
 const char *legend_text(struct chart *chart, const struct plot_runs *runs, unsigned series,
                         const char *remark)
 {
-    return chart_words(
-        chart, runs_have_two_writers(runs, series) ? "%s (split brain)%s%s" : "%s%s%s",
-        marked_name(chart, runs, series), remark == NULL ? "" : ": ", remark == NULL ? "" : remark);
+    const char *name = names_of_series(chart, runs, series);
+    const char *caveats = caveats_words(chart, caveats_of_series(runs, series));
+    if (*caveats != '\0' && (remark == NULL || strcmp(remark, caveats) != 0))
+        name = chart_words(chart, "%s (%s)", name, caveats);
+    return remark == NULL ? name : chart_words(chart, "%s: %s", name, remark);
 }
 
-const char *legend_row_name(struct chart *chart, const struct plot_runs *runs, unsigned series)
+bool legend_names_are_short(struct chart *chart, const struct plot_runs *runs)
 {
-    if (!runs_have_two_writers(runs, series))
-        return marked_name(chart, runs, series);
-    chart_note(chart, "*\u00a0Split brain occurred.");
-    return builder_format(&chart->arena, "*%s", marked_name(chart, runs, series));
+    bool are_short = runs->series_count <= CHART_COLOURS;
+    for (unsigned i = 0; are_short && i < runs->series_count; i++)
+        are_short = !letters_wrap(names_of_series(chart, runs, i), SHORT_NAME, 1, false).cut;
+    return are_short;
+}
+
+unsigned legend_look_of_run(const struct plot_run *run)
+{
+    const int look = colour_look_of_algorithm(run->algorithm);
+    return look < 0 ? CHART_COLOURS - 1 : (unsigned) look % CHART_LOOKS;
+}
+
+unsigned legend_look(const struct plot_runs *runs, unsigned series)
+{
+    const struct plot_runs *whole
+        = runs->whole; /* the variants of one algorithm keep their colours */
+    const struct plot_run *same = whole != NULL ? runs_find(whole, runs->firsts[series]->id) : NULL;
+    if (same != NULL && !whole->several_algorithms && whole->series_count <= CHART_COLOURS) {
+        runs = whole;
+        series = same->series;
+    }
+    if (runs->series_count > CHART_LOOKS)
+        return series % CHART_LOOKS;
+    /* If the colours do not suffice, the series of an algorithm share its colour. */
+    const unsigned count = runs->series_count > CHART_COLOURS ? CHART_LOOKS : CHART_COLOURS;
+    bool taken[CHART_LOOKS] = {false};
+    unsigned waiting = 0, look = 0;
+    for (unsigned i = 0; i < runs->series_count; i++) {
+        const unsigned own = legend_look_of_run(runs->firsts[i]);
+        unsigned at = own % count;
+        while (at < count && taken[at])
+            at += CHART_COLOURS;
+        if (at < count && i == series)
+            return count == CHART_COLOURS ? own : at;
+        if (at < count)
+            taken[at] = true;
+        waiting += at >= count && i < series;
+    }
+    for (; taken[look] || waiting > 0; look++)
+        waiting -= !taken[look];
+    return look;
+}
+
+const char *legend_style(struct chart *chart, unsigned look)
+{
+    return builder_format(&chart->arena, "linetype %u", look + 1);
+}
+
+const char *legend_objective(struct chart *chart)
+{
+    static const char line[] = "linecolor rgb objective_colour linewidth 1.2 dashtype (4,3)";
+    chart_entry(chart, (struct chart_entry){"objective", .line = line});
+    return line;
 }
 
 void legend_add(struct chart *chart, const char *text, unsigned look, bool with_line)
 {
-    const char *style = builder_format(&chart->arena, "linetype %u", look % CHART_LOOKS + 1);
+    const char *style = legend_style(chart, look);
     chart_entry(chart,
                 (struct chart_entry){text, .line = with_line ? style : NULL, .point = style});
 }
@@ -47,86 +92,18 @@ void legend_add(struct chart *chart, const char *text, unsigned look, bool with_
 void legend_write(struct chart *chart, const struct plot_runs *runs,
                   const struct legend_entry *entries, bool with_lines)
 {
-    unsigned drawn = 0, undrawn = 0;
-    bool placed = true;
+    unsigned undrawn = 0;
+    fprintf(chart->program, "series = %u\narray look[series]\n", runs->series_count);
     for (unsigned i = 0; i < runs->series_count; i++) {
-        drawn += entries[i].drawn;
-        placed = placed && (!entries[i].drawn || runs_place(runs, i) < CHART_COLOURS);
-    }
-    /* A series keeps its place among those of the whole database. Beyond the last colour, two
-     * places could look alike, so the series then take the colours in their order. */
-    fprintf(chart->program, "series = %u\narray look[%u]\n", drawn, drawn);
-    for (unsigned i = 0, at = 0; i < runs->series_count; i++) {
-        if (!entries[i].drawn)
-            continue;
-        const unsigned own = runs->series_count <= CHART_COLOURS ? i : at;
-        const unsigned look = placed ? runs_place(runs, i) : own;
-        fprintf(chart->program, "look[%u] = %u\n", ++at, look + 1);
-        legend_add(chart, legend_text(chart, runs, i, entries[i].remark), look, with_lines);
+        fprintf(chart->program, "look[%u] = %u\n", i + 1, legend_look(runs, i) + 1);
+        if (entries[i].drawn && entries[i].text != NULL)
+            legend_add(chart, entries[i].text, legend_look(runs, i), with_lines);
     }
     for (unsigned i = 0; i < runs->series_count; i++)
         if (!entries[i].drawn && ++undrawn <= UNDRAWN_MAX)
-            chart_entry(chart, (struct chart_entry){
-                                   .text = legend_text(chart, runs, i, entries[i].remark)});
+            chart_entry(chart, (struct chart_entry){.text = entries[i].text});
     if (undrawn > UNDRAWN_MAX)
         chart_entry(chart,
                     (struct chart_entry){.text = chart_words(chart, "and %u more without a value",
                                                              undrawn - UNDRAWN_MAX)});
-}
-
-enum overlap { OVERLAP_NONE, OVERLAP_PARTLY, OVERLAP_WHOLLY };
-
-/* Curves that only cross do not overlap. */
-static enum overlap overlap_of(const double *a, const double *b, unsigned points)
-{
-    unsigned common = 0, close = 0, stretches = 0;
-    bool before = false;
-    for (unsigned i = 0; i < points; i++) {
-        const bool touches = fabs(a[i] - b[i]) < SCALE_TOUCHING;
-        common += !isnan(a[i]) && !isnan(b[i]);
-        close += touches;
-        stretches += touches && before;
-        before = touches;
-    }
-    if (close > 0 && close == common)
-        return OVERLAP_WHOLLY;
-    return stretches > 0 && 8 * stretches >= points - 1 ? OVERLAP_PARTLY : OVERLAP_NONE;
-}
-
-/* A name with a comma would look like two names. */
-static const char *listed_name(struct chart *chart, const struct plot_runs *runs, unsigned series)
-{
-    const char *name = names_of_series(chart, runs, series);
-    return strchr(name, ',') == NULL ? name : builder_format(&chart->arena, "“%s”", name);
-}
-
-void legend_note_overlaps(struct chart *chart, const struct plot_runs *runs, const double *places,
-                          unsigned points)
-{
-    bool *told = arena_array(&chart->arena, runs->series_count, sizeof *told);
-    for (unsigned i = 0; told != NULL && i < runs->series_count; i++) {
-        const char *names = NULL;
-        const char *last = listed_name(chart, runs, i);
-        bool wholly = true;
-        for (unsigned k = i + 1; k < runs->series_count; k++) {
-            const enum overlap o
-                = overlap_of(places + (size_t) i * points, places + (size_t) k * points, points);
-            if (o == OVERLAP_NONE || (told[i] && told[k]))
-                continue;
-            names = names == NULL ? last : builder_format(&chart->arena, "%s, %s", names, last);
-            last = listed_name(chart, runs, k);
-            wholly = wholly && o == OVERLAP_WHOLLY;
-            told[k] = true;
-        }
-        if (names == NULL)
-            continue;
-        const char *how = wholly ? "overlap" : "partly overlap";
-        if (runs->series_count > CHART_COLOURS) /* their names would fill the picture */
-            chart_note(chart, "Some curves overlap.");
-        else if (chart->panel_metric != NULL)
-            chart_note(chart, "%s: %s and %s %s.", caption_metric(chart->panel_metric).text, names,
-                       last, how);
-        else
-            chart_note(chart, "The curves of %s and %s %s.", names, last, how);
-    }
 }

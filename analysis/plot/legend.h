@@ -8,18 +8,26 @@
 
 struct legend_entry { /* of a series */
     bool drawn;
-    const char *remark; /* follows the name; it says why a series is not drawn. NULL: none */
+    const char *text; /* NULL: the curve has a label instead */
 };
 
 /* Returns an entry for each series, in the chart's arena; or NULL if memory is out. */
 struct legend_entry *legend_begin(struct chart *chart, const struct plot_runs *runs);
 
-/* Returns the name of a series, with its untested runs, a warning if it had two writers, and
- * then the remark. */
+/* Returns the name of a series of one variant, with its caveats and the remark, which can be
+ * NULL. */
 const char *legend_text(struct chart *chart, const struct plot_runs *runs, unsigned series,
                         const char *remark);
-/* The name for a row of its own, where room is short: a star and a note replace the warning. */
-const char *legend_row_name(struct chart *chart, const struct plot_runs *runs, unsigned series);
+/* Whether the names have room beside their curves. */
+bool legend_names_are_short(struct chart *chart, const struct plot_runs *runs);
+
+/* The look of the run's algorithm. */
+unsigned legend_look_of_run(const struct plot_run *run);
+/* That look for the first series of each algorithm; the others get free ones. */
+unsigned legend_look(const struct plot_runs *runs, unsigned series);
+/* gnuplot's words for a look; and for the line of an objective, which gets an entry. */
+const char *legend_style(struct chart *chart, unsigned look);
+const char *legend_objective(struct chart *chart);
 
 /* Adds an entry with the colour and the shape of a look, which counts from 0. */
 void legend_add(struct chart *chart, const char *text, unsigned look, bool with_line);
@@ -27,10 +35,5 @@ void legend_add(struct chart *chart, const char *text, unsigned look, bool with_
 /* Adds the entries, the drawn ones first. Writes their number `series`, and look[1…series]. */
 void legend_write(struct chart *chart, const struct plot_runs *runs,
                   const struct legend_entry *entries, bool with_lines);
-
-/* Notes which curves hide each other. `places` has `points` numbers for each series: where its
- * curve is, as a share of the axis, or NAN. */
-void legend_note_overlaps(struct chart *chart, const struct plot_runs *runs, const double *places,
-                          unsigned points);
 
 #endif

@@ -1,6 +1,7 @@
 #include "analysis/plot/names.h"
 
 #include <string.h>
+#include <strings.h>
 
 #include "analysis/compare/captions.h"
 #include "analysis/compare/short_names.h"
@@ -64,6 +65,16 @@ static const char *with_own_parts(struct chart *chart, const char *name)
     return builder_close(&b);
 }
 
+/* "raft, Raft with pre-vote" needs no first part. */
+static const char *without_repetition(const char *name)
+{
+    const size_t length = strcspn(name, ",");
+    if (strncmp(name + length, ", ", 2) != 0)
+        return name;
+    const char *rest = name + length + 2;
+    return strncasecmp(name, rest, length) == 0 && strchr(" ,", rest[length]) != NULL ? rest : name;
+}
+
 const char *names_of_series(struct chart *chart, const struct plot_runs *runs, unsigned series)
 {
     const char *own = chart->own_label_count > 0 ? own_name(chart, runs, series) : NULL;
@@ -78,6 +89,7 @@ const char *names_of_series(struct chart *chart, const struct plot_runs *runs, u
         const char *label = runs->labels[i];
         names[i] = caption_variant(
             &chart->arena, chart->own_label_count > 0 ? with_own_parts(chart, label) : label);
+        names[i] = runs->several_algorithms ? without_repetition(names[i]) : names[i];
         are_long = are_long || strlen(names[i]) > SHORT_MAX;
     }
     if (are_long)

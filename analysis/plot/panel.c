@@ -7,7 +7,7 @@
 
 #define TICK_ROOM 1.1   /* from an axis to its numbers */
 #define NAME_WIDTH 24.0 /* a longer name below an axis is cut */
-#define NAME_SHARE 0.56 /* of the panel's width, for the names of rows */
+#define NAME_SHARE 0.41 /* of the panel's width, for the names of rows */
 #define SLANT_PITCH 1.7 /* slanted names need so much room each; else they stand upright */
 #define TAGS_MAX 64u    /* further ones are left out */
 #define LABEL_LINES 3u  /* of a label or a heading */
@@ -31,11 +31,22 @@ static bool is_on(const struct chart_axis *axis, double value)
     return place > -1e-9 && place < 1 + 1e-9;
 }
 
+static double clipped_place(const struct chart_axis *axis, double value)
+{
+    return fmin(fmax(ticks_place(axis, value), 0), 1);
+}
+
+/* `depth` is 0 at the band's inner edge, and 1 at the panel's edge. */
+static double band_place(const struct chart_panel *p, double depth)
+{
+    return 0.5 + p->y.band * (0.5 - CHART_BAND * (1 - depth));
+}
+
 /* ---- Names ----------------------------------------------------------------------------------- */
 
-static struct lines row_name(const struct sheet *s, const struct chart_mark *mark, double width)
+static struct lines row_name(const struct sheet *s, const char *text, double width)
 {
-    return letters_wrap(mark->text, NAME_SHARE * width, 4, s->cells);
+    return letters_wrap(text, fmin(NAME_SHARE * width, 16), 6, s->cells);
 }
 
 static struct lines column_name(const struct sheet *s, const struct chart_mark *mark)
@@ -73,10 +84,14 @@ double panel_least_width(const struct chart_panel *p)
 
 double panel_least_height(const struct sheet *s, const struct chart_panel *p, double width)
 {
-    double least = p->least_height;
+    double least = 0;
+    for (unsigned i = 0; i < p->tag_count; i++)
+        least += p->tags[i].place == TAG_MARGIN ? SHEET_LINE : 0;
+    least = fmax(least, p->y.band != 0 ? 2.2 / CHART_BAND : p->least_height);
     for (unsigned i = 0; p->y.kind == MARKS_NAMES && i < p->y.mark_count; i++) {
-        const unsigned lines = row_name(s, &p->y.marks[i], width).count;
-        const double row = lines * SHEET_LINE + (lines > 1 ? 2 * sheet_gap(s) : 0);
+        const unsigned lines = row_name(s, p->y.marks[i].text, width).count
+                               + row_name(s, p->y.marks[i].remark, width).count;
+        const double row = lines * SHEET_LINE + (lines > 1 ? sheet_gap(s) : 0);
         least = fmax(least, row * fabs(p->y.to - p->y.from));
     }
     return least;
@@ -108,29 +123,77 @@ static void write_leader_line(const struct sheet *s, double x, double from, doub
     fputs(" nohead linewidth 0.6 linecolor rgb '#999999' back\n", s->out);
 }
 
+/* The names of curves keep the order of their ends, and move apart as little as they must. Returns
+ * the width that they need. */
+static double write_margin(const struct sheet *s, const struct chart_panel *p,
+                           const struct panel_box *box)
+{
+    struct {
+        const struct chart_tag *tag;
+        double y;
+    } all[CHART_COLOURS];
+    unsigned count = 0;
+    double width = 0, limit = box->inner;
+    for (unsigned i = 0; i < p->tag_count && count < CHART_COLOURS && !box->hides_right; i++) {
+        const struct chart_tag *tag = &p->tags[i];
+        if (tag->place != TAG_MARGIN)
+            continue;
+        const double y = (1 - (isinf(tag->y) ? band_place(p, 0.3) : clipped_place(&p->y, tag->y)))
+                         * box->inner;
+        unsigned at = count++;
+        for (; at > 0 && all[at - 1].y > y; at--)
+            all[at] = all[at - 1];
+        all[at].tag = tag;
+        all[at].y = y;
+    }
+    for (unsigned i = 1; i < count; i++)
+        all[i].y = fmax(all[i].y, all[i - 1].y + SHEET_LINE);
+    while (count-- > 0) {
+        const struct chart_tag *tag = all[count].tag;
+        const double x = box->x + box->left + inner_width(box) + 0.5, y = fmin(all[count].y, limit);
+        const double end = width_of(s, tag->text) + 0.7;
+        sheet_put_line(s, (struct line){tag->text, strlen(tag->text)}, false, x,
+                       box->y + box->top + y, phrase_format("left textcolor %s", tag->style).text);
+        sheet_put_line(s, (struct line){"", 0}, false, x + end, box->y + box->top + y,
+                       phrase_format("point %s pointsize 0.7 * dot", tag->style).text);
+        width = fmax(width, end + 1);
+        limit = y - SHEET_LINE;
+    }
+    return width;
+}
+
 /* Each tag moves up until it is free. Returns the height that the tags need above the panel. */
 static double write_tags(const struct sheet *s, const struct chart_panel *p,
                          const struct panel_box *box)
 {
     struct spot taken[TAGS_MAX];
-    const double top = box->y + box->top, end = box->x + box->width - SHEET_EDGE;
+    const double top = box->y + box->top, left = box->x + box->left, end = left + inner_width(box);
     double above = 0;
     for (unsigned i = 0, count = 0; i < p->tag_count && count < TAGS_MAX; i++) {
         const struct chart_tag *tag = &p->tags[i];
-        if (!isnan(tag->y) && !(is_on(&p->x, tag->x) && is_on(&p->y, tag->y)))
+        const bool is_inside
+            = tag->place == TAG_ON || (is_on(&p->x, tag->x) && is_on(&p->y, tag->y));
+        if (tag->place == TAG_MARGIN || !is_inside)
             continue;
         const struct lines text = letters_wrap(tag->text, inner_width(box), 1, s->cells);
-        const double x = box->x + box->left + ticks_place(&p->x, tag->x) * inner_width(box);
-        const bool on_top = isnan(tag->y);
-        const double y = on_top ? top : top + (1 - ticks_place(&p->y, tag->y)) * box->inner - 0.4;
-        const double begin = on_top ? x + 0.1 : fmax(x - text.width / 2, box->x + box->left + 0.2);
-        struct spot spot = {fmin(begin, end - text.width), y - SHEET_LINE / 2, text.width};
+        const double x
+            = left + (isnan(tag->x) ? 0.5 : ticks_place(&p->x, tag->x)) * inner_width(box);
+        const double y = top + (1 - ticks_place(&p->y, tag->y)) * box->inner
+                         + (tag->place == TAG_ABOVE ? -0.4 : SHEET_LINE / 2);
+        double begin = x - text.width / 2;
+        if (tag->place == TAG_BESIDE || tag->place == TAG_LEFT)
+            begin = tag->place == TAG_BESIDE && x + 1 + text.width < end ? x + 0.8
+                                                                         : x - 0.8 - text.width;
+        struct spot spot = {fmin(fmax(begin, left + 0.2), end - text.width - 0.2),
+                            y - SHEET_LINE / 2, text.width};
         while (!is_free(taken, count, spot))
             spot.y -= SHEET_LINE;
         taken[count++] = spot;
         if (spot.y < y - SHEET_LINE)
             write_leader_line(s, x, y, spot.y + 0.5);
-        (void) sheet_put_lines(s, &text, spot.x, spot.y - SHEET_LINE / 2, "left");
+        (void) sheet_put_lines(
+            s, &text, spot.x, spot.y - SHEET_LINE / 2,
+            phrase_format("left textcolor %s", tag->style != NULL ? tag->style : "rgb black").text);
         above = fmax(above, top - spot.y + SHEET_LINE / 2);
     }
     return above;
@@ -150,11 +213,6 @@ bool panel_clips_bars(const struct chart_panel *p)
         if (is_clipped(p, &p->bars[i]))
             return true;
     return false;
-}
-
-static double clipped_place(const struct chart_axis *axis, double value)
-{
-    return fmin(fmax(ticks_place(axis, value), 0), 1);
 }
 
 /* Without an arrowhead, a clipped bar would show a narrower interval than the data support. */
@@ -186,21 +244,24 @@ static void write_arrowheads(const struct sheet *s, const struct chart_panel *p)
 static struct lines y_label(const struct sheet *s, const struct chart_panel *p,
                             const struct panel_box *box)
 {
-    return letters_wrap(p->y.label, s->cells ? box->width : box->inner + 2.5, LABEL_LINES,
-                        s->cells);
+    return letters_wrap(box->hides_left ? NULL : p->y.label, s->cells ? box->width : box->inner + 1,
+                        LABEL_LINES, s->cells);
 }
 
 static struct lines across(const struct sheet *s, const char *text, const struct panel_box *box)
 {
-    return letters_wrap(text, box->width - 2 * SHEET_EDGE, LABEL_LINES, s->cells);
+    return letters_wrap(text, box->width - (box->hides_left ? 1 : 2) * SHEET_EDGE, LABEL_LINES,
+                        s->cells);
 }
 
 double panel_left(const struct sheet *s, const struct chart_panel *p, const struct panel_box *box)
 {
     double widest = 0, overhang = 0;
     if (p->y.kind == MARKS_NAMES) {
-        for (unsigned i = 0; i < p->y.mark_count; i++)
-            widest = fmax(widest, row_name(s, &p->y.marks[i], box->width).width - 0.6);
+        for (unsigned i = 0; i < p->y.mark_count && !box->hides_left; i++)
+            widest = fmax(widest, fmax(row_name(s, p->y.marks[i].text, box->name_room).width,
+                                       row_name(s, p->y.marks[i].remark, box->name_room).width)
+                                      - 0.6);
     } else {
         struct ticks ticks;
         ticks_choose(&ticks, &p->y, box->inner, true);
@@ -226,7 +287,7 @@ static double marks_height(const struct sheet *s, const struct chart_panel *p,
 void panel_margins(const struct sheet *s, const struct chart_panel *p, struct panel_box *box)
 {
     const struct sheet measure = {NULL, s->width, s->height, s->cells};
-    box->right = SHEET_EDGE + p->right + 0.2;
+    box->right = SHEET_EDGE + p->right + 0.2 + write_margin(&measure, p, box);
     if (p->x.kind != MARKS_NAMES) {
         struct ticks ticks;
         ticks_choose(&ticks, &p->x, inner_width(box), false);
@@ -266,10 +327,13 @@ static void write_names(const struct sheet *s, const struct chart_panel *p,
                         const struct panel_box *box)
 {
     const double left = box->x + box->left, bottom = box->y + box->top + box->inner;
-    for (unsigned i = 0; p->y.kind == MARKS_NAMES && i < p->y.mark_count; i++) {
-        const struct lines name = row_name(s, &p->y.marks[i], box->width);
-        const double middle = bottom - ticks_place(&p->y, p->y.marks[i].at) * box->inner;
-        (void) sheet_put_lines(s, &name, left - 0.5, middle - name.count * SHEET_LINE / 2, "right");
+    for (unsigned i = 0; p->y.kind == MARKS_NAMES && i < p->y.mark_count && !box->hides_left; i++) {
+        const struct lines name = row_name(s, p->y.marks[i].text, box->name_room);
+        const struct lines remark = row_name(s, p->y.marks[i].remark, box->name_room);
+        double y = bottom - ticks_place(&p->y, p->y.marks[i].at) * box->inner
+                   - (name.count + remark.count) * SHEET_LINE / 2;
+        y += sheet_put_lines(s, &name, left - 0.5, y, "right");
+        (void) sheet_put_lines(s, &remark, left - 0.5, y, "right textcolor rgb '#444444'");
     }
     if (p->x.kind != MARKS_NAMES)
         return;
@@ -293,6 +357,35 @@ static void write_across(const struct sheet *s, const char *text, const struct p
     (void) sheet_put_lines(s, &lines, box->x + x, top, "center");
 }
 
+static void write_dots(const struct sheet *s, const struct chart_panel *p)
+{
+    double failed = NAN;
+    for (unsigned i = 0; i < p->dot_count; i++) {
+        const struct chart_dot *dot = &p->dots[i];
+        if (dot->in_band && is_on(&p->x, dot->x)) {
+            fprintf(s->out,
+                    "set label \"\" at %.9g, graph %.3f point %s pointsize 1.3 * dot front\n",
+                    dot->x, band_place(p, 0.28), dot->style);
+            failed = ticks_place(&p->x, dot->x);
+        } else if (is_on(&p->x, dot->x) && is_on(&p->y, dot->y)) {
+            fprintf(s->out, "set label \"\" at %.9g, %.9g point %s %s\n", dot->x, dot->y,
+                    dot->style, dot->behind && !s->cells ? "back" : "front");
+        }
+    }
+    if (isnan(failed))
+        return;
+    if (!s->cells)
+        fprintf(s->out,
+                "set object rectangle from graph 0, %.3f to graph 1, %.3f front fillcolor rgb "
+                "outage_colour fillstyle solid 0.25 noborder\n",
+                band_place(p, 0), band_place(p, 1));
+    fputs("set label ", s->out);
+    chart_quote(s->out, p->y.band_text, strlen(p->y.band_text));
+    fprintf(s->out, " at graph %.3f, %.3f %s textcolor rgb outage_colour front\n",
+            failed + (failed > 0.5 ? 0.02 : -0.02), band_place(p, 0.74),
+            failed > 0.5 ? "right" : "left");
+}
+
 void panel_write(const struct sheet *s, const struct chart_panel *p, const struct panel_box *box)
 {
     const double top = box->y + box->top, bottom = top + box->inner;
@@ -305,10 +398,8 @@ void panel_write(const struct sheet *s, const struct chart_panel *p, const struc
     write_axis(s->out, 'x', &p->x, inner_width(box));
     write_axis(s->out, 'y', &p->y, box->inner);
     write_names(s, p, box);
-    for (unsigned i = 0; i < p->dot_count; i++)
-        if (is_on(&p->x, p->dots[i].x) && is_on(&p->y, p->dots[i].y))
-            fprintf(s->out, "set label \"\" at %.9g, %.9g point %s front\n", p->dots[i].x,
-                    p->dots[i].y, p->dots[i].style);
+    write_dots(s, p);
+    (void) write_margin(s, p, box);
     write_arrowheads(s, p);
     (void) write_tags(s, p, box);
     write_across(s, p->heading, box, box->y);

@@ -10,6 +10,9 @@ struct panel_box {
     double x, y, width;              /* of the whole panel */
     double left, right, top, bottom; /* its margins */
     double inner;                    /* the height between the margins */
+    double name_room;                /* the width of which the names of rows may take a share */
+    unsigned column;
+    bool hides_left, hides_right; /* a neighbour shows the names on this side */
 };
 
 /* The left margin that the panel needs. Reads `width` and `inner`. */

@@ -20,6 +20,8 @@
 extern const char style_gp[];
 
 #define PLOTS(X)                                                                                   \
+    X(overview)                                                                                    \
+    X(distribution)                                                                                \
     X(downtime)                                                                                    \
     X(election_time)                                                                               \
     X(heatmap)                                                                                     \
@@ -44,38 +46,16 @@ const struct plot_kind *plot_find(const char *name)
     return NULL;
 }
 
-/* Builds a panel for each metric. A picture would mislead if one of them were missing. */
-static bool build_panels(const struct plot_kind *kind, struct database *database,
-                         struct plot_runs *runs, const struct plot_request *request,
-                         struct chart *chart, struct failure *failure)
-{
-    if (!kind->in_panels || request->metric_count < 2)
-        return kind->build(database, runs, request, chart, failure);
-    bool good = true;
-    for (unsigned i = 0; good && chart->empty == NULL && i < request->metric_count; i++) {
-        struct plot_request one = *request;
-        uint32_t metric;
-        one.metrics = &request->metrics[i];
-        one.metric_count = 1;
-        if (!metric_named(*one.metrics, strlen(*one.metrics), &metric, failure))
-            return false;
-        chart->panel_metric = &metric_infos[metric];
-        good = kind->build(database, runs, &one, chart, failure);
-    }
-    return good;
-}
-
 static void take_texts(struct chart *chart, const struct plot_request *request)
 {
     if (request->title != NULL)
         chart->title = request->title;
     for (unsigned i = 0; i < chart->panel_count; i++) {
         struct chart_panel *p = &chart->panels[i];
-        if (request->x_label != NULL && p->x.label != NULL)
+        if (request->x_label != NULL && (p->x.label != NULL || chart->row_length > 0))
             p->x.label = request->x_label;
         if (request->y_label_count > 0)
-            p->y.label
-                = request->y_labels[i < request->y_label_count ? i : request->y_label_count - 1];
+            p->y.label = request->y_labels[i % request->y_label_count];
     }
 }
 
@@ -87,10 +67,12 @@ static void note_clipped_bars(struct chart *chart)
 }
 
 /* Plots over time show such a run up to its end instead. */
-static void note_early_ends(const struct plot_kind *kind, struct chart *chart,
-                            const struct plot_runs *runs)
+static void note_untested(const struct plot_kind *kind, struct chart *chart,
+                          const struct plot_runs *runs)
 {
     const uint64_t early = runs->untested.ended_early;
+    if (untested_skips(&runs->untested) && !kind->over_time)
+        chart_note(chart, "%s.", caveats_reasons(chart, &runs->untested));
     if (early == 0 || kind->over_time)
         return;
     if (early == runs->count)
@@ -134,6 +116,7 @@ bool plot_build(const struct plot_kind *kind, struct database *database,
         good = groups_read(database, NULL, &all, failure)
                && runs_load(database, &all, false, &whole, failure);
         runs.whole = &whole;
+        runs_order(&runs, request->variants);
     }
     chart->left_out = request->one_run ? 0 : groups.twice;
     if (good && runs.count == 0)
@@ -147,11 +130,13 @@ bool plot_build(const struct plot_kind *kind, struct database *database,
     else if (good && database_is_observed(database))
         good = observed_build(kind, database, &runs, request, chart, failure);
     else if (good)
-        good = build_panels(kind, database, &runs, request, chart, failure);
+        good = kind->build(database, &runs, request, chart, failure);
     if (good)
-        note_early_ends(kind, chart, &runs);
+        note_untested(kind, chart, &runs);
     if (good && chart->empty != NULL && !request->one_run)
         explain_emptiness(chart, &runs);
+    if (chart->title == NULL && runs.count > 0)
+        chart->title = chart_words(chart, "%s", runs_title(&runs));
     take_texts(chart, request);
     if (good && chart->empty == NULL)
         good = names_check_labels(chart, &runs, failure) && wishes_apply(chart, request, failure);

@@ -12,7 +12,12 @@ struct plot_mark { /* an event at a node */
     unsigned node; /* from 1 */
 };
 
+#define PLOT_METRICS_MAX 6u
+
+enum plot_style { STYLE_BOX, STYLE_HISTOGRAM, STYLE_CDF, STYLE_TAIL, STYLE_DOTS };
+
 struct plot_request {
+    enum plot_style style;      /* of the plot `distribution` */
     const char *const *metrics; /* --metric, in order */
     unsigned metric_count;
     const char *x, *y;                    /* --x and --y, or NULL */
@@ -39,10 +44,11 @@ struct plot_request {
 struct plot_kind {
     const char *name;
     const char *about;
-    const char *script;   /* the text of NAME.gp */
+    const char *script;   /* the text of NAME.gp; NULL: build() chooses it */
     unsigned metrics_max; /* how often --metric can be given; 0: not at all */
-    bool takes_x, takes_y;
-    bool in_panels;      /* each --metric gets a panel, and a call of build() */
+    bool takes_x, takes_y, takes_style;
+    bool needs_all_runs; /* it takes no --run */
+    bool in_panels;      /* each --metric gets a panel */
     bool logs_x, logs_y; /* the axis can be logarithmic */
     bool has_scales;     /* it takes ranges and an overlay */
     bool names_variants; /* it takes labels */

@@ -1,6 +1,5 @@
 #include "analysis/plot/runs.h"
 
-#include <limits.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
@@ -8,6 +7,7 @@
 #include "analysis/base/array.h"
 #include "analysis/base/builder.h"
 #include "analysis/compare/contenders.h"
+#include "analysis/store/read/figures.h"
 #include "analysis/store/read/runs.h"
 #include "analysis/store/stored_untested.h"
 
@@ -27,14 +27,16 @@ static bool load_runs(struct database *database, bool all, struct plot_runs *run
     struct plot_run run = {0};
     struct selection rows = select_named_runs(database, &row, failure);
     while (!runs->arena.failed && selection_next(&rows)) {
-        run = (struct plot_run){.id = row.id,
-                                .seed = row.seed,
-                                .scenario = keep(runs, row.scenario, run.scenario),
-                                .variant = keep(runs, row.variant, run.variant),
-                                .algorithm = keep(runs, row.algorithm, run.algorithm),
-                                .group = groups_of(runs->groups, row.id),
-                                .nodes = (unsigned) row.nodes,
-                                .duration = row.duration};
+        run = (struct plot_run){
+            .id = row.id,
+            .seed = row.seed,
+            .scenario = keep(runs, row.scenario, run.scenario),
+            .variant = keep(runs, row.variant, run.variant),
+            .algorithm = keep(runs, row.algorithm, run.algorithm),
+            .group = groups_of(runs->groups, row.id),
+            .nodes = (unsigned) row.nodes,
+            .size = keep(runs, phrase_format("%u", (unsigned) row.nodes).text, run.size),
+            .duration = row.duration};
         if ((all || run.group != GROUP_NONE) && !ARRAY_APPEND(NULL, runs->runs, runs->count, run))
             runs->arena.failed = true;
     }
@@ -139,7 +141,14 @@ bool runs_find_writers(struct database *database, struct plot_runs *runs, struct
         run->two_writers
             = run->group != GROUP_NONE && harms_have(&harms[run->group], HARM_TWO_WRITERS);
     }
-    return true;
+    struct stored_value value;
+    struct selection values = select_values(database, "storms", &value, failure);
+    while (selection_next(&values)) {
+        struct plot_run *run = runs_find(runs, value.run);
+        if (run != NULL)
+            run->storms = value.value > 0;
+    }
+    return selection_close(&values);
 }
 
 bool runs_find_untested(struct database *database, struct plot_runs *runs, struct failure *failure)
@@ -307,13 +316,13 @@ static bool belong(const struct plot_runs *runs, const struct plot_run *a, const
 static bool sort_by_label(struct plot_runs *runs, const char *const *keys, unsigned key_count,
                           bool all, bool *clear)
 {
-    const struct plot_run **firsts = NULL;
+    runs->firsts = NULL;
     unsigned first_count = 0;
     runs->labels = NULL;
     runs->series_count = 0;
     *clear = true;
-    for (unsigned i = 0; !runs->arena.failed && i < runs->count; i++) {
-        struct plot_run *run = &runs->runs[i];
+    for (struct plot_run *run = NULL;
+         !runs->arena.failed && (run = runs_next(runs, run)) != NULL;) {
         struct arena scratch = {0}; /* only the first run of a series keeps its label */
         struct builder b;
         write_label(builder_open(&b, &scratch), runs, run, keys, key_count, all);
@@ -323,10 +332,10 @@ static bool sort_by_label(struct plot_runs *runs, const char *const *keys, unsig
             at++;
         run->series = at;
         if (at < first_count)
-            *clear = *clear && belong(runs, firsts[at], run, keys, key_count);
+            *clear = *clear && belong(runs, runs->firsts[at], run, keys, key_count);
         else if (ARRAY_APPEND(&runs->arena, runs->labels, runs->series_count,
                               keep(runs, label, NULL)))
-            (void) ARRAY_APPEND(&runs->arena, firsts, first_count, run);
+            (void) ARRAY_APPEND(&runs->arena, runs->firsts, first_count, run);
         runs->arena.failed |= scratch.failed;
         arena_free(&scratch);
     }
@@ -346,22 +355,26 @@ bool runs_group(struct plot_runs *runs, const char *const *keys, unsigned key_co
            && (runs->whole == NULL || divide(runs->whole, keys, key_count));
 }
 
-unsigned runs_place(const struct plot_runs *runs, unsigned series)
+void runs_order(struct plot_runs *runs, const char *const *variants)
 {
-    for (unsigned i = 0; runs->whole != NULL && i < runs->count; i++)
-        if (runs->runs[i].series == series) {
-            const struct plot_run *same = runs_find(runs->whole, runs->runs[i].id);
-            return same == NULL ? UINT_MAX : same->series;
-        }
-    return series;
+    for (unsigned i = 0; i < runs->count; i++) {
+        struct plot_run *run = &runs->runs[i];
+        const char *name = run->group == GROUP_NONE ? "" : runs->groups->groups[run->group].name;
+        for (const char *const *v = variants;
+             *v != NULL && strcmp(*v, name) != 0 && strcmp(*v, run->variant) != 0; v++)
+            run->rank++;
+        runs->last_rank = run->rank > runs->last_rank ? run->rank : runs->last_rank;
+    }
 }
 
-bool runs_have_two_writers(const struct plot_runs *runs, unsigned series)
+struct plot_run *runs_next(const struct plot_runs *runs, const struct plot_run *run)
 {
-    for (unsigned i = 0; i < runs->count; i++)
-        if (runs->runs[i].series == series && runs->runs[i].two_writers)
-            return true;
-    return false;
+    size_t i = run == NULL ? 0 : (size_t) (run - runs->runs) + 1;
+    for (unsigned rank = run == NULL ? 0 : run->rank; rank <= runs->last_rank; rank++, i = 0)
+        for (; i < runs->count; i++)
+            if (runs->runs[i].rank == rank)
+                return &runs->runs[i];
+    return NULL;
 }
 
 const char *runs_title(const struct plot_runs *runs)

@@ -20,13 +20,15 @@ struct plot_run {
     int64_t id, seed;
     const char *scenario, *variant, *algorithm;
     unsigned nodes;
-    double duration; /* in s */
+    const char *size; /* `nodes` as text */
+    unsigned rank;    /* of its variant among those of --variant */
+    double duration;  /* in s */
     struct plot_parameter *parameters;
     unsigned parameter_count;
     uint32_t group;   /* the run's group in `compare`; GROUP_NONE for a run that is stored twice */
     bool two_writers; /* in some run of its group */
     bool untested;    /* see untested_skips() */
-    bool never_led, ended_early;
+    bool never_led, ended_early, storms;
     unsigned series; /* index of the run's series; valid after runs_group() */
 };
 
@@ -43,6 +45,8 @@ struct plot_runs {
     unsigned key_count;
     const char **labels; /* the label of each series, in the order of their first runs */
     unsigned series_count;
+    const struct plot_run **firsts; /* the first run of each series */
+    unsigned last_rank;
     bool several_algorithms, several_scenarios;
     struct untested untested;        /* of all runs */
     const struct run_groups *groups; /* borrowed */
@@ -55,21 +59,21 @@ struct plot_runs {
 bool runs_load(struct database *database, const struct run_groups *groups, bool all,
                struct plot_runs *runs, struct failure *failure);
 void runs_free(struct plot_runs *runs);
-/* Sets `two_writers` of each run. False: *failure says why. */
+/* Sets `two_writers` and `storms` of each run. False: *failure says why. */
 bool runs_find_writers(struct database *database, struct plot_runs *runs, struct failure *failure);
 
 /* Sets what the runs did not test. False: *failure says why. */
 bool runs_find_untested(struct database *database, struct plot_runs *runs, struct failure *failure);
 
+/* Series and names on an axis will have the order of `variants`, which ends with NULL. */
+void runs_order(struct plot_runs *runs, const char *const *variants);
+/* The next run in that order, or NULL. NULL also stands before the first one. */
+struct plot_run *runs_next(const struct plot_runs *runs, const struct plot_run *run);
+
 /* Divides the runs into series by variant, scenario, algorithm and settings. `keys` are on an axis,
  * so they make no difference. A label leaves out what all runs have in common. False: out of
  * memory. */
 bool runs_group(struct plot_runs *runs, const char *const *keys, unsigned key_count);
-
-/* The index that a series has among those of the whole database. */
-unsigned runs_place(const struct plot_runs *runs, unsigned series);
-/* Whether a variant of the series had two leaders that could both write. */
-bool runs_have_two_writers(const struct plot_runs *runs, unsigned series);
 
 /* The run with this id, or NULL. */
 struct plot_run *runs_find(const struct plot_runs *runs, int64_t id);

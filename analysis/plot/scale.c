@@ -2,8 +2,15 @@
 
 #include <math.h>
 
+#include "analysis/plot/ticks.h"
+
+#define TINY 1e-6
+
 void extent_add(struct extent *e, double value, double low, double high)
 {
+    if (isnan(value))
+        return;
+    value = e->keeps_zero && value < TINY ? 0 : value;
     if (e->count++ == 0)
         e->least = e->most = e->low = e->high = value;
     if (value > 0 && (e->positive++ == 0 || value < e->least_positive))
@@ -18,7 +25,8 @@ bool scale_is_logarithmic(const struct extent *e, enum chart_log wish)
 {
     if (wish != LOG_AUTOMATIC)
         return wish == LOG_YES && e->positive > 0;
-    return e->least > 0 && e->most > SCALE_LOG_SPAN * e->least;
+    const double least = e->keeps_zero ? e->least_positive : e->least;
+    return least > 0 && e->most > SCALE_LOG_SPAN * least;
 }
 
 void scale_keep_apart(const struct extent *e, double a, double b, enum chart_log *wish)
@@ -29,10 +37,18 @@ void scale_keep_apart(const struct extent *e, double a, double b, enum chart_log
         *wish = LOG_YES;
 }
 
+/* The largest of 1, 2, 5, 10, 20 … that is at most `value`. */
+static double round_down(double value)
+{
+    const double power = pow(10, floor(log10(value))), digit = value / power;
+    return power * (digit >= 5 ? 5 : digit >= 2 ? 2 : 1);
+}
+
 struct scale scale_make(struct chart *chart, const struct extent *e, enum metric_unit unit,
                         const char *words, enum chart_log wish)
 {
-    struct scale s = {.unit = caption_unit(unit, e->most)};
+    struct scale s
+        = {.unit = caption_unit(unit, e->most), .words = chart_words(chart, "%s", words)};
     struct chart_axis *axis = &s.axis;
     axis->label = caption_with_unit(&chart->arena, words, s.unit);
     axis->unit = unit;
@@ -41,7 +57,10 @@ struct scale scale_make(struct chart *chart, const struct extent *e, enum metric
     /* The wide interval of a few runs must not squeeze the curves. */
     const double high = fmin(e->high, SCALE_BAR_SPAN * e->most);
     if (axis->logarithmic) {
-        const double low = fmax(e->low, e->least_positive / SCALE_BAR_SPAN);
+        const bool has_zero = e->keeps_zero && e->positive < e->count;
+        const double low = has_zero ? round_down(e->least_positive / 2)
+                                    : fmax(e->low, e->least_positive / SCALE_BAR_SPAN);
+        s.zero = has_zero ? low * s.unit.factor : 0;
         const double room = fmax(pow(high / low, 0.05), 1.05);
         axis->from = low / room;
         axis->to = high * room;
@@ -57,7 +76,12 @@ struct scale scale_make(struct chart *chart, const struct extent *e, enum metric
         axis->to = 1;
     axis->from *= s.unit.factor;
     axis->to *= s.unit.factor;
-    if (axis->logarithmic && e->positive < e->count)
+    /* A range or an overlay can continue the scale, and then leaves no place for the label 0. */
+    axis->zero = chart->axes_may_change ? 0 : s.zero;
+    if (s.zero > axis->zero)
+        chart_note(chart, "%s: 0 is drawn at %s.", words,
+                   phrase_metric(unit, s.zero / s.unit.factor).text);
+    if (axis->logarithmic && e->positive < e->count && !e->keeps_zero)
         chart_note(chart, "%s: the logarithmic axis leaves out %s of 0.", words,
                    phrase_counted(e->count - e->positive, "value").text);
     return s;
@@ -74,8 +98,25 @@ struct scale scale_of_metric(struct chart *chart, const struct extent *e,
                       wording_text(words, &chart->wording, caption_metric(metric).text), wish);
 }
 
+const char *scale_heading(const struct scale *scale, struct chart_axis *axis)
+{
+    axis->label = NULL;
+    axis->unit_name = *scale->unit.name != '\0' ? scale->unit.name : NULL;
+    return scale->words;
+}
+
+void scale_add_band(struct chart_axis *axis, bool at_top, const char *text)
+{
+    const double more = CHART_BAND / (1 - CHART_BAND);
+    *(at_top ? &axis->to : &axis->from) = ticks_value(axis, at_top ? 1 + more : -more);
+    axis->band = at_top ? 1 : -1;
+    axis->band_text = text;
+}
+
 double scale_value(const struct scale *scale, double value)
 {
+    if (scale->zero > 0 && value < TINY)
+        return scale->zero;
     return scale->axis.logarithmic && value <= 0 ? (double) NAN : value * scale->unit.factor;
 }
 
@@ -83,7 +124,7 @@ double scale_end(const struct scale *scale, double value)
 {
     if (!isfinite(value))
         return NAN;
-    const double least = scale->axis.logarithmic ? 1e-15 : 0;
+    const double least = scale->axis.logarithmic ? fmax(scale->zero, 1e-15) : 0;
     const double possible = scale->axis.unit == UNIT_RATIO ? fmin(value, 1) : value;
     return fmax(possible * scale->unit.factor, least);
 }

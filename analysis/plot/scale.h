@@ -15,9 +15,10 @@ struct extent {
     unsigned count, positive;
     double least, most, least_positive;
     double low, high; /* with the intervals */
+    bool keeps_zero;  /* a logarithmic axis gets a place for 0, and for values below 1e-6 */
 };
 
-/* The ends of the value's interval can be infinite or NAN. */
+/* Ignores a value that is NAN. The ends of the value's interval can be infinite or NAN. */
 void extent_add(struct extent *e, double value, double low, double high);
 
 /* A logarithmic axis needs a positive value, whatever the user wishes. */
@@ -30,6 +31,8 @@ void scale_keep_apart(const struct extent *e, double a, double b, enum chart_log
 struct scale {
     struct chart_axis axis; /* in `unit` */
     struct caption_unit unit;
+    const char *words; /* the label without the unit */
+    double zero;       /* where a logarithmic axis draws 0; 0: nowhere */
 };
 
 /* For values in the base unit. A linear axis begins at 0, but that of a share ends at 100 %. The
@@ -38,6 +41,12 @@ struct scale scale_make(struct chart *chart, const struct extent *e, enum metric
                         const char *words, enum chart_log wish);
 struct scale scale_of_metric(struct chart *chart, const struct extent *e,
                              const struct metric_info *metric, enum chart_log wish);
+
+/* Removes the label from a copy of the scale's axis, whose numbers get the unit. Returns the
+ * words. */
+const char *scale_heading(const struct scale *scale, struct chart_axis *axis);
+/* Extends the axis by a band for failures. */
+void scale_add_band(struct chart_axis *axis, bool at_top, const char *text);
 
 /* A value in the axis's unit; NAN if the axis has no place for it. */
 double scale_value(const struct scale *scale, double value);

@@ -1,12 +1,14 @@
 #include "analysis/plot/scatter.h"
 
 #include <math.h>
+#include <string.h>
 
 #include "analysis/base/array.h"
 #include "analysis/plot/legend.h"
 #include "analysis/plot/ticks.h"
 #include "sim/assert.h"
 
+#define NAME_BYTES 24u /* a longer name stands in the legend, and not at its point */
 #define FRONT "linecolor rgb '#aaaaaa' linewidth 3" /* as in trade-off.gp */
 
 static void write_value(struct chart *chart, const struct scale *scale, struct scatter_value v)
@@ -88,9 +90,9 @@ static void write_numbers(struct chart *chart, struct chart_panel *panel, const 
     bool tagged[SCATTER_NAMES_MAX] = {false};
     sim_assert(s->count <= SCATTER_NAMES_MAX);
     for (unsigned i = 0; i < s->count; i++) {
-        struct chart_tag tag
-            = {scale_value(&s->x, s->points[i].x.estimate),
-               scale_value(&s->y, s->points[i].y.estimate), chart_words(chart, "%u", i + 1)};
+        struct chart_tag tag = {scale_value(&s->x, s->points[i].x.estimate),
+                                scale_value(&s->y, s->points[i].y.estimate),
+                                .text = chart_words(chart, "%u", i + 1)};
         if (tagged[i] || isnan(tag.x) || isnan(tag.y))
             continue;
         for (unsigned k = i + 1; k < s->count; k++)
@@ -100,14 +102,6 @@ static void write_numbers(struct chart *chart, struct chart_panel *panel, const 
             }
         (void) ARRAY_APPEND(&chart->arena, panel->tags, panel->tag_count, tag);
     }
-}
-
-static void note_covered(struct chart *chart, const struct scatter *s)
-{
-    for (unsigned i = 0; i < s->count; i++)
-        for (unsigned k = 0; k < i; k++)
-            if (s->points[i].look != s->points[k].look && touch(s, i, k))
-                chart_note(chart, "Some markers overlap.");
 }
 
 void scatter_write(struct chart *chart, const struct scatter *s)
@@ -124,8 +118,14 @@ void scatter_write(struct chart *chart, const struct scatter *s)
         if (s->joined && i > 0 && p[-1].look == p->look)
             continue;
         fprintf(chart->program, "look[%u] = %u\n", ++series, p->look % CHART_COLOURS + 1);
-        legend_add(chart, numbered ? chart_words(chart, "%u: %s", i + 1, p->name) : p->name,
-                   p->look % CHART_COLOURS, s->joined);
+        if (!s->joined && !numbered && strlen(p->name) <= NAME_BYTES)
+            chart_add_tag(chart, panel,
+                          (struct chart_tag){scale_value(&s->x, p->x.estimate),
+                                             scale_value(&s->y, p->y.estimate), p->name, TAG_BESIDE,
+                                             legend_style(chart, p->look)});
+        else
+            legend_add(chart, numbered ? chart_words(chart, "%u: %s", i + 1, p->name) : p->name,
+                       p->look % CHART_COLOURS, s->joined);
     }
     chart_number(chart, "series", series);
     chart_block(chart, "points", NULL);
@@ -143,6 +143,4 @@ void scatter_write(struct chart *chart, const struct scatter *s)
     write_front(chart, s);
     if (numbered)
         write_numbers(chart, panel, s);
-    if (s->joined)
-        note_covered(chart, s);
 }

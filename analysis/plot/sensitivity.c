@@ -1,94 +1,150 @@
-/* The plot `sensitivity`: a metric over one varied parameter, with the figures and intervals of
- * `compare`.
- */
+/* The plots `sensitivity`, a metric over one varied parameter, and `messages`, whose parameter is
+ * the size of the cluster. */
+#include <limits.h>
 #include <string.h>
 
-#include "analysis/plot/plot.h"
+#include "analysis/plot/metric.h"
 #include "analysis/plot/series.h"
 
-static unsigned runs_on(const struct axis *axis, const struct plot_runs *runs)
+/* If `drawn` is not NULL, it has the plotted values, for the last columns. */
+static void write_csv(struct chart *chart, const struct points *p, const struct table *drawn)
 {
-    unsigned count = 0;
-    for (unsigned i = 0; i < runs->count; i++)
-        count += axis_find(axis, &runs->runs[i]) < axis->count;
-    return count;
+    chart->has_caveats = true;
+    chart_csv_block(chart, "series,x,estimate,low,high,runs,value,label",
+                    drawn != NULL ? "drawn_metric,drawn_estimate,drawn_low,drawn_high,drawn_runs"
+                                  : NULL);
+    for (size_t i = 0, number = 0, last = SIZE_MAX; i < p->table.count; i++) {
+        const size_t series = i / p->x->count, at = i % p->x->count;
+        if (p->table.rows[i].count == 0)
+            continue;
+        number += series != last;
+        last = series;
+        chart_cell(chart, (double) number);
+        chart_cell(chart, p->x->at[at]);
+        points_write_estimate(chart, &p->table.rows[i]);
+        chart_cell_text(chart, drawn != NULL ? "" : p->x->texts[at]);
+        chart_cell_text(chart, p->runs->labels[series]);
+        chart_caveat_cells(chart, p->table.rows[i].at_least, p->caveats[i].untested);
+        if (drawn != NULL) {
+            chart_cell_text(chart, drawn->metric->name);
+            points_write_estimate(chart, &drawn->rows[i]);
+        }
+        chart_csv_row_end(chart);
+    }
+    chart_block_end(chart);
 }
 
-static bool write_chart(const struct plot_runs *runs, const struct axis *axis,
-                        const struct table *table, const struct plot_request *request,
-                        struct chart *chart)
+static bool has_value(const struct table *table, bool above_zero)
 {
-    const unsigned without = runs->count - runs_on(axis, runs);
-    if (series_write(chart, runs, axis, axis_find, table, request->x_log, request->y_log) == NULL)
-        return chart_empty(chart, "no run has a value of %s", table->metric->name);
-    series_write_csv(chart, runs, axis, axis_find, table, NULL);
-    if (without > 0)
-        chart_note(chart, "Left out: %s without %s.", phrase_counted(without, "run").text,
-                   axis->key);
-    return true;
+    for (size_t i = 0; i < table->count; i++)
+        if (table->rows[i].count > 0 && (!above_zero || table->rows[i].estimate > 0))
+            return true;
+    return false;
 }
 
-/* Algorithms are better curves than places on an axis. */
-static const char *choose_key(const struct plot_runs *runs, const char *wanted,
-                              struct failure *failure)
+/* Without a name, `messages` leaves out the start if a run has a re-election. Scripts read the CSV,
+ * so the data must not choose the metric of its first columns. */
+static bool add_metric(struct database *database, struct series_plot *plot, const char *name,
+                       bool is_one_of_many, struct chart *chart, struct failure *failure)
 {
-    const char *keys[2];
-    if (wanted == NULL && runs_varied(runs, keys, 2) == 2 && strcmp(keys[0], "algorithm") == 0)
-        return keys[1];
-    return varied_key(runs, wanted, 0, "sensitivity", failure);
-}
-
-static bool read_axis(const struct plot_runs *runs, const char *key, struct axis *axis,
-                      struct failure *failure)
-{
-    axis_read(axis, runs, key);
-    if (axis->overflow)
-        return failure_set_user(failure, "%s has more than %u values, too many for one axis", key,
-                                AXIS_VALUES_MAX);
-    return axis->count > 1
-           || failure_set_user(failure, "%s has the same value in all runs: %s", key,
-                               axis->texts[0]);
-}
-
-static bool build(struct database *database, struct plot_runs *runs,
-                  const struct plot_request *request, struct chart *chart, struct failure *failure)
-{
+    struct points named = {plot->runs, .x = &plot->x}, later = named;
+    const bool chooses = plot->has_guides && name == NULL;
     uint32_t metric;
-    struct axis axis;
-    struct table table = {0};
-    const char *name = request->metric_count > 0 ? request->metrics[0] : NULL;
-    const char *key = choose_key(runs, request->x, failure);
-    if (key == NULL || !metric_choose(database, runs, name, &metric, failure)
-        || !read_axis(runs, key, &axis, failure))
-        return false;
-    if (request->x_log == LOG_YES && axis.kind >= VALUES_RANGES)
-        return failure_set_user(failure,
-                                "the values of %s are no numbers, so their axis cannot be "
-                                "logarithmic; use --log y or none",
-                                key);
-    if (!runs_group(runs, &key, 1))
-        return failure_set(failure, "out of memory");
-    if (!series_few(runs, &axis, axis_find, failure))
-        return false;
-    bool good = series_read(database, runs, &axis, axis_find, metric, &table, failure)
-                && (write_chart(runs, &axis, &table, request, chart)
-                    || failure_set(failure, "out of memory"));
-    table_free(&table);
+    bool has_later = false;
+    bool good = metric_choose(database, plot->runs, chooses ? "messages_per_election" : name,
+                              &metric, failure)
+                && points_read(database, &named, metric, chart, failure);
+    if (good && chooses)
+        good = metric_has_reelections(database, plot->runs, &has_later, failure);
+    if (good && has_later)
+        good = metric_choose(database, plot->runs, "messages_per_reelection", &metric, failure)
+               && points_read(database, &later, metric, chart, failure);
+    const struct table *drawn = has_value(&later.table, true) ? &later.table : &named.table;
+    if (chooses && drawn == &named.table)
+        chart_note(chart, "The start of each run is included.");
+    if (good) {
+        chart->panel_metric = is_one_of_many ? drawn->metric : NULL;
+        plot->metrics[plot->metric_count++] = (uint32_t) (drawn->metric - metric_infos);
+        write_csv(chart, &named, plot->has_guides ? drawn : NULL);
+    }
+    if (good && !has_value(drawn, plot->has_guides))
+        (void) chart_empty(chart,
+                           plot->has_guides ? "%s is 0 in all runs" : "no run has a value of %s",
+                           drawn->metric->name);
+    table_free(&later.table);
+    table_free(&named.table);
     return good;
 }
 
-extern const char sensitivity_gp[];
+static bool build(struct database *database, struct series_plot *plot,
+                  const struct plot_request *request, struct chart *chart, struct failure *failure)
+{
+    const unsigned count = request->metric_count;
+    bool good = series_arrange(plot, NULL, UINT_MAX, failure);
+    for (unsigned i = 0; good && (i == 0 || i < count); i++)
+        good = add_metric(database, plot, count > 0 ? request->metrics[i] : NULL, count > 1, chart,
+                          failure);
+    if (!good || chart->empty != NULL)
+        return good;
+    /* Labels and overlays refer to the curves of a single row of panels. */
+    const bool is_one_row
+        = request->label_count + request->y_label_count > 0 || request->overlay != NULL;
+    return (is_one_row || series_arrange(plot, NULL, CHART_COLOURS, failure))
+           && series_draw(database, plot, chart, failure);
+}
+
+static bool build_sensitivity(struct database *database, struct plot_runs *runs,
+                              const struct plot_request *request, struct chart *chart,
+                              struct failure *failure)
+{
+    struct series_plot plot = {runs, .x_log = request->x_log, .y_log = request->y_log};
+    const char *keys[2];
+    /* Algorithms are better curves than places on an axis. */
+    const bool skips_first = runs_varied(runs, keys, 2) == 2 && strcmp(keys[0], "algorithm") == 0;
+    const char *key = varied_key(runs, request->x, skips_first, "sensitivity", failure);
+    return key != NULL && axis_read_varied(&plot.x, runs, key, failure)
+           && build(database, &plot, request, chart, failure);
+}
+
+static bool build_messages(struct database *database, struct plot_runs *runs,
+                           const struct plot_request *request, struct chart *chart,
+                           struct failure *failure)
+{
+    struct series_plot plot
+        = {runs, .x_log = request->x_log == LOG_NO ? LOG_NO : LOG_YES,
+           .y_log = request->y_log == LOG_NO ? LOG_NO : LOG_YES, .has_guides = true};
+    axis_read(&plot.x, runs, NULL);
+    if (plot.x.count == 1)
+        return chart_empty(chart,
+                           "all clusters have %.0f nodes; simulate other sizes with `conclave "
+                           "sweep … --vary cluster.nodes=3,5,9`",
+                           plot.x.at[0])
+               || failure_set(failure, "out of memory");
+    return axis_read_varied(&plot.x, runs, NULL, failure)
+           && build(database, &plot, request, chart, failure);
+}
 
 const struct plot_kind sensitivity_plot = {
     .name = "sensitivity",
     .about = "a metric over one varied parameter (--metric, --x), with 95 % confidence intervals",
-    .script = sensitivity_gp,
-    .metrics_max = CHART_PANELS_MAX,
+    .metrics_max = PLOT_METRICS_MAX,
     .in_panels = true,
     .takes_x = true,
     .logs_x = true,
     .logs_y = true,
     .has_scales = true,
     .names_variants = true,
-    .build = build,
+    .build = build_sensitivity,
+};
+
+const struct plot_kind messages_plot = {
+    .name = "messages",
+    .about = "messages per re-election by cluster size, compared with n and n²",
+    .metrics_max = PLOT_METRICS_MAX,
+    .in_panels = true,
+    .logs_x = true,
+    .logs_y = true,
+    .has_scales = true,
+    .names_variants = true,
+    .build = build_messages,
 };

@@ -1,265 +1,283 @@
 #include "analysis/plot/series.h"
 
 #include <math.h>
-#include <stdlib.h>
 #include <string.h>
 
-#include "analysis/plot/caveats.h"
+#include "analysis/base/array.h"
 #include "analysis/plot/legend.h"
+#include "analysis/plot/names.h"
 #include "analysis/plot/scale.h"
 #include "analysis/plot/ticks.h"
-#include "scenarios/language/diagnostic.h"
 
-struct placing {
-    const struct plot_runs *runs;
-    const struct axis *axis;
-    axis_finder *find;
+#define ROWS_MAX (CHART_PANELS_MAX / PLOT_METRICS_MAX)
+#define GUIDE "linecolor rgb '#aaaaaa' linewidth 3" /* as in series.gp */
+
+extern const char series_gp[];
+
+static bool group_by(struct series_plot *plot, const char *key)
+{
+    const char *const keys[] = {plot->x.key, key};
+    plot->rows = (struct axis){.count = 1};
+    if (key != NULL)
+        axis_read(&plot->rows, plot->runs, key);
+    return runs_group(plot->runs, keys, key != NULL ? 2 : 1);
+}
+
+bool series_arrange(struct series_plot *plot, const char *key, unsigned few,
+                    struct failure *failure)
+{
+    const char *keys[16];
+    const bool chooses = group_by(plot, key) && key == NULL && plot->runs->series_count > few;
+    const unsigned before = plot->runs->series_count;
+    for (unsigned i = chooses ? runs_varied(plot->runs, keys, 16) : 0; i-- > 0;) {
+        if (strcmp(keys[i], "algorithm") == 0 || !group_by(plot, keys[i]))
+            continue;
+        const unsigned after = plot->runs->series_count;
+        if (plot->rows.count <= ROWS_MAX && after > 1 && 2 * after <= before)
+            break;
+        (void) group_by(plot, NULL);
+    }
+    if (key != NULL && (plot->rows.count > ROWS_MAX || strcmp(key, plot->x.key) == 0))
+        return failure_set_user(
+            failure,
+            "--y takes a parameter that has at most %u values and is not on the x axis, not `%s`",
+            ROWS_MAX, key);
+    return arena_check(&plot->runs->arena, failure);
+}
+
+struct curves_panel {
+    struct chart *chart;
+    const struct series_plot *plot;
+    const struct points *p;
+    unsigned row;
+    struct chart_panel *panel;
+    struct scale y;
 };
 
-static uint32_t place(const void *context, int64_t id)
+/* All rows of panels have the same scale. */
+static struct scale scale_of(const struct curves_panel *c)
 {
-    const struct placing *p = context;
-    const struct plot_run *run = runs_find(p->runs, id);
-    unsigned at = run == NULL ? p->axis->count : p->find(p->axis, run);
-    return at == p->axis->count ? GROUP_NONE : run->series * p->axis->count + at;
-}
-
-static uint32_t place_complete(const void *context, int64_t id)
-{
-    const struct placing *p = context;
-    return caveats_complete_run(p->runs, id) == NULL ? GROUP_NONE : place(context, id);
-}
-
-bool series_read(struct database *database, const struct plot_runs *runs, const struct axis *axis,
-                 axis_finder *find, uint32_t metric, struct table *table, struct failure *failure)
-{
-    struct placing placing = {runs, axis, find};
-    return table_read_by(database, &metric_infos[metric], runs->series_count * axis->count,
-                         place_complete, &placing, table, failure);
-}
-
-bool series_few(const struct plot_runs *runs, const struct axis *axis, axis_finder *find,
-                struct failure *failure)
-{
-    bool *seen = calloc(runs->series_count + 1, sizeof *seen);
-    unsigned count = 0;
-    if (seen == NULL)
-        return failure_set(failure, "out of memory");
-    for (unsigned i = 0; i < runs->count; i++) {
-        const struct plot_run *run = &runs->runs[i];
-        if (seen[run->series] || find(axis, run) == axis->count)
-            continue;
-        seen[run->series] = true;
-        count++;
+    const struct table *t = &c->p->table;
+    const size_t stride = points_index(c->p, 1, 0, 0);
+    /* A range that begins at 0 needs a linear axis. */
+    struct extent extent = {.keeps_zero = !c->chart->axes_may_change && !c->plot->has_guides};
+    enum chart_log wish = c->plot->y_log;
+    for (size_t i = 0; i < t->count; i++) {
+        if (points_have_value(c->p, i))
+            extent_add(&extent, t->rows[i].estimate, t->rows[i].low, t->rows[i].high);
+        extent_add(&extent, points_limit(c->p, i, NULL), NAN, NAN);
     }
-    free(seen);
-    return count <= SERIES_SHOWN_MAX
+    for (size_t i = 0; i < t->count; i++)
+        for (size_t k = i + stride; points_have_value(c->p, i) && k < t->count; k += stride)
+            if (points_have_value(c->p, k))
+                scale_keep_apart(&extent, t->rows[i].estimate, t->rows[k].estimate, &wish);
+    return scale_of_metric(c->chart, &extent, t->metric, wish);
+}
+
+/* Lines that grow with n and with n², from below the lowest point. */
+static void write_guides(const struct curves_panel *c)
+{
+    const struct axis *x = c->p->x;
+    double least = INFINITY;
+    for (size_t i = 0; c->plot->has_guides && i < c->p->table.count; i++)
+        if (c->p->table.rows[i].estimate > 0)
+            least = fmin(least, c->p->table.rows[i].estimate / x->at[i % x->count]);
+    const double slope = isinf(least) ? 0 : 0.8 * least * c->y.unit.factor;
+    chart_number(c->chart, "slope", slope);
+    chart_number(c->chart, "smallest", x->at[0]);
+    if (slope == 0)
+        return;
+    c->panel->x.label = "Number of nodes n";
+    c->panel->y.from = fmin(c->panel->y.from, slope * x->at[0]);
+    chart_entry(c->chart, (struct chart_entry){"growth with n", .line = GUIDE " dashtype solid"});
+    chart_entry(c->chart, (struct chart_entry){"growth with n²", .line = GUIDE " dashtype (3,2)"});
+}
+
+/* No line joins names, so their points stand beside each other. */
+static double x_of(const struct curves_panel *c, unsigned series, unsigned i)
+{
+    const struct axis *x = c->p->x;
+    if (x->kind == VALUES_NAMES)
+        return x->place[i] + 0.7 * ((series + 0.5) / c->p->runs->series_count - 0.5);
+    return c->panel->x.logarithmic && x->at[i] <= 0 ? (double) NAN : x->at[i] * c->panel->x.factor;
+}
+
+static bool is_covered(const struct curves_panel *c, size_t at, double y)
+{
+    const size_t stride = points_index(c->p, 1, 0, 0);
+    for (size_t k = at % stride; k < c->p->table.count; k += stride) {
+        const double other
+            = ticks_place(&c->panel->y, scale_value(&c->y, c->p->table.rows[k].estimate));
+        if (k != at && points_have_value(c->p, k)
+            && fabs(other - ticks_place(&c->panel->y, y)) < 2 * SCALE_TOUCHING)
+            return true;
+    }
+    return false;
+}
+
+static void write_point(const struct curves_panel *c, size_t at, double x, double y, unsigned look)
+{
+    const struct table_row *row = &c->p->table.rows[at];
+    /* A bar would make a problem that never occurred look as if it had. */
+    const bool has_bar = !c->plot->is_overview || row->above_zero > 0;
+    const double low = scale_end(&c->y, row->low),
+                 high = has_bar ? scale_end(&c->y, row->high) : (double) NAN;
+    CHART_ROW(c->chart, x, y, low, high);
+    if (isfinite(low) && isfinite(high)) {
+        chart_bar(c->chart, c->panel, (struct chart_bar){x, y, x, low});
+        chart_bar(c->chart, c->panel, (struct chart_bar){x, y, x, high});
+    }
+    chart_tag(c->chart, c->panel, x, y, caveats_bound(c->chart, row->at_least));
+    /* In an overview, the same marks in every panel would only hide the curves. */
+    const bool is_first = c->p->table.metric == &metric_infos[c->plot->metrics[0]];
+    if (!c->plot->is_overview || is_first || metric_is_flattered(c->p->table.metric))
+        caveats_ring(c->chart, c->panel, c->p->caveats[at], x, y,
+                     is_covered(c, at, y) ? legend_style(c->chart, look) : NULL);
+}
+
+/* Returns where the curve ends; NAN if it has no point. */
+static double write_curve(const struct curves_panel *c, unsigned series, unsigned look)
+{
+    struct chart_panel *panel = c->panel;
+    double end = NAN;
+    for (unsigned i = 0; i < c->p->x->count; i++) {
+        const uint32_t at = points_index(c->p, series, i, c->row);
+        const double x = x_of(c, series, i);
+        if (points_have_value(c->p, at)) {
+            const double y = scale_value(&c->y, c->p->table.rows[at].estimate);
+            write_point(c, at, x, y, look);
+            end = isnan(y) ? end : y;
+        } else if (points_lack_leader(c->p, at)) {
+            const struct chart_dot dot
+                = {x, .style = legend_style(c->chart, look), .in_band = true};
+            (void) ARRAY_APPEND(&c->chart->arena, panel->dots, panel->dot_count, dot);
+            end = panel->y.band * (double) INFINITY;
+            CHART_ROW(c->chart, x, NAN, NAN, NAN);
+        }
+    }
+    return end;
+}
+
+static void write_limits(const struct curves_panel *c)
+{
+    double last = NAN;
+    for (size_t i = 0; i < c->p->table.count; i++) {
+        const double y = scale_value(&c->y, points_limit(c->p, i, NULL));
+        if (isnan(y) || y == last || i / c->p->x->count % c->plot->rows.count != c->row)
+            continue;
+        fprintf(c->chart->program,
+                "set arrow from graph 0, first %.9g to graph 1, first %.9g nohead %s\n", y, y,
+                legend_objective(c->chart));
+        last = y;
+    }
+}
+
+static void write_panel(struct curves_panel *c)
+{
+    struct chart *chart = c->chart;
+    const struct plot_runs *runs = c->p->runs;
+    const struct metric_info *metric = c->p->table.metric;
+    const struct axis *rows = c->p->y;
+    struct chart_panel *panel = c->panel = chart_panel(chart);
+    c->y = scale_of(c);
+    panel->x = axis_to_scale(c->p->x, chart, c->plot->x_log);
+    panel->y = c->y.axis;
+    panel->metric = metric->name;
+    const char *value
+        = rows != NULL ? caption_setting(&chart->arena, rows->key, rows->texts[c->row]) : NULL;
+    panel->heading = value;
+    if (chart->wide && c->plot->metric_count > 1) {
+        panel->heading = scale_heading(&c->y, &panel->y);
+        panel->y.label = value;
+        panel->height = rows != NULL ? 9 : panel->height;
+    }
+    write_guides(c);
+    for (size_t i = 0; panel->y.band == 0 && i < c->p->table.count; i++)
+        if (points_lack_leader(c->p, i))
+            scale_add_band(&panel->y, metric->less_is_better, chart_words(chart, "no leader"));
+    write_limits(c);
+    const bool joined = c->p->x->kind != VALUES_NAMES;
+    const bool is_direct = joined && legend_names_are_short(chart, runs);
+    struct legend_entry *legend = legend_begin(chart, runs);
+    chart_block(chart, "points", NULL);
+    for (unsigned i = 0; legend != NULL && i < runs->series_count; i++) {
+        const unsigned look = legend_look(runs, i);
+        const char *name = names_of_series(chart, runs, i);
+        const struct chart_tag end = {.y = write_curve(c, i, look),
+                                      .text = name,
+                                      .place = TAG_MARGIN,
+                                      .style = legend_style(chart, look)};
+        CHART_ROW(chart, NAN, NAN, NAN, NAN); /* gnuplot does not count an index without rows */
+        chart_series_end(chart);
+        const bool is_named = is_direct || (runs->series_count == 1 && !joined);
+        legend[i] = (struct legend_entry){!isnan(end.y), is_named ? NULL : name};
+        if (isnan(end.y))
+            legend[i].text
+                = chart_words(chart, "%s: %s", name,
+                              caveats_absence(chart, caveats_of_series(runs, i),
+                                              chart_words(chart, "no value of %s", metric->name)));
+        else if (is_direct)
+            chart_add_tag(chart, panel, end);
+    }
+    chart_block_end(chart);
+    chart_number(chart, "joined", joined);
+    if (legend != NULL)
+        legend_write(chart, runs, legend, joined);
+}
+
+static bool are_few(const struct points *p, struct failure *failure)
+{
+    const size_t stride = points_index(p, 1, 0, 0);
+    unsigned count = 0;
+    for (size_t i = 0, next = 0; i < p->table.count; i++)
+        if (i >= next && p->caveats[i].runs > 0) {
+            count++;
+            next = (i / stride + 1) * stride;
+        }
+    return count <= CHART_LOOKS
            || failure_set_user(failure,
                                "one plot shows at most %u curves, but there are %u; choose "
                                "variants with --variant NAME, which can be repeated, or use a "
                                "heatmap for two varied parameters",
-                               SERIES_SHOWN_MAX, count);
+                               CHART_LOOKS, count);
 }
 
-void series_note_runs(struct chart *chart, const struct table *table, const char *point,
-                      bool with_bars)
+bool series_draw(struct database *database, const struct series_plot *plot, struct chart *chart,
+                 struct failure *failure)
 {
-    uint64_t least = UINT64_MAX, most = 0, open = 0;
-    bool some = false, all = true;
-    for (const struct table_row *row = table->rows; row < table->rows + table->count; row++) {
-        if (row->count == 0)
-            continue;
-        least = row->runs < least ? row->runs : least;
-        most = row->runs > most ? row->runs : most;
-        open += table->of_elections ? row->censored : 0;
-        some = some || (isfinite(row->low) && isfinite(row->high));
-        all = all && isfinite(row->low) && isfinite(row->high);
+    struct points all[PLOT_METRICS_MAX] = {0};
+    const struct axis *rows = plot->rows.key != NULL ? &plot->rows : NULL;
+    unsigned without = plot->runs->count;
+    if (plot->x_log == LOG_YES && plot->x.kind >= VALUES_RANGES)
+        return failure_set_user(failure,
+                                "the values of %s are no numbers, so their axis cannot be "
+                                "logarithmic; use --log y or none",
+                                plot->x.key);
+    bool good = true;
+    for (unsigned m = 0; good && m < plot->metric_count; m++) {
+        all[m] = (struct points){plot->runs, &plot->x, rows, .objectives = plot->objectives};
+        good = points_read(database, &all[m], plot->metrics[m], chart, failure)
+               && are_few(&all[m], failure);
+        if (good)
+            points_note_runs(chart, &all[m].table, "point", true);
     }
-    const struct phrase from = least < most ? phrase_format("%llu to ", (unsigned long long) least)
-                                            : (struct phrase){""};
-    chart_note(chart, "%s%s per %s.", from.text, phrase_counted(most, "run").text, point);
-    if (with_bars && some)
-        chart_note(chart, "Bars: 95\u00a0%% confidence intervals.");
-    if (with_bars && some && !all)
-        chart_note(chart, "Some points have too few values for an interval.");
-    if (open > 0)
-        chart_note(chart, "%s: %llu did not end within a run.", caption_metric(table->metric).text,
-                   (unsigned long long) open);
-}
-
-struct curve_writing {
-    struct chart *chart;
-    const struct plot_runs *runs;
-    const struct axis *axis;
-    struct chart_panel *panel;
-    struct scale y;
-    const struct caveats *caveats; /* of each point */
-    double *places;                /* see legend_note_overlaps() */
-};
-
-/* No line joins names, so their points stand beside each other. */
-static double x_of(const struct curve_writing *w, unsigned series, unsigned i)
-{
-    const double at = w->axis->at[i];
-    if (w->axis->kind == VALUES_NAMES)
-        return at + 0.7 * ((series + 0.5) / w->runs->series_count - 0.5);
-    return w->panel->x.logarithmic && at <= 0 ? (double) NAN : at * w->panel->x.factor;
-}
-
-/* Writes the points of a series, and returns their number. */
-static unsigned write_series(const struct curve_writing *w, const struct table_row *rows,
-                             unsigned series, unsigned number)
-{
-    struct chart *chart = w->chart;
-    unsigned points = 0;
-    for (unsigned i = 0; i < w->axis->count; i++) {
-        const struct table_row *row = &rows[i];
-        const double y = row->count == 0 ? (double) NAN : scale_value(&w->y, row->estimate);
-        w->places[(size_t) series * w->axis->count + i] = ticks_place(&w->y.axis, y);
-        if (row->count == 0)
-            continue;
-        points++;
-        chart_cell(chart, number);
-        const double x = x_of(w, series, i);
-        const double low = scale_end(&w->y, row->low), high = scale_end(&w->y, row->high);
-        const double cells[] = {x, y, low, high, (double) row->count};
-        for (size_t k = 0; k < sizeof cells / sizeof *cells; k++)
-            chart_cell(chart, cells[k]);
-        chart_cell_text(chart, w->axis->texts[i]);
-        chart_cell_text(chart, w->runs->labels[series]);
-        chart_row_end(chart);
-        if (isfinite(low) && isfinite(high)) {
-            chart_bar(chart, w->panel, (struct chart_bar){x, y, x, low});
-            chart_bar(chart, w->panel, (struct chart_bar){x, y, x, high});
-        }
-        const struct caveats caveats = w->caveats[(size_t) series * w->axis->count + i];
-        const char *bound = caveats_bound(chart, row->at_least);
-        chart_tag(chart, w->panel, x, y,
-                  phrase_format("%s%s", bound, caveats_mark(chart, w->runs, caveats).text).text);
+    for (size_t i = 0; good && i < all->table.count; i++)
+        without -= all->caveats[i].runs;
+    if (without > 0)
+        chart_note(chart, "Left out: %s without %s.", phrase_counted(without, "run").text,
+                   plot->x.key);
+    chart->script = series_gp;
+    chart->panel_metric = plot->metric_count * plot->rows.count > 1 ? all->table.metric : NULL;
+    chart->row_length = rows != NULL && plot->metric_count > 1 ? plot->metric_count : 0;
+    chart->wide = rows != NULL || (plot->is_overview && plot->metric_count > 1);
+    for (unsigned place = 1; good && place <= plot->rows.count; place++) {
+        unsigned row = 0;
+        while (rows != NULL && rows->place[row] != place)
+            row++;
+        for (unsigned m = 0; m < plot->metric_count; m++)
+            write_panel(&(struct curves_panel){chart, plot, &all[m], .row = row});
     }
-    if (points > 0)
-        chart_series_end(chart);
-    return points;
-}
-
-struct chart_panel *series_write(struct chart *chart, const struct plot_runs *runs,
-                                 const struct axis *axis, axis_finder *find,
-                                 const struct table *table, enum chart_log x_log,
-                                 enum chart_log y_log)
-{
-    struct legend_entry *legend = legend_begin(chart, runs);
-    double *places = arena_array(&chart->arena, table->count, sizeof *places);
-    const struct placing placing = {runs, axis, find};
-    const struct caveats *caveats
-        = caveats_count(chart, runs, (uint32_t) table->count, place, &placing);
-    struct extent extent = {0};
-    for (const struct table_row *row = table->rows; row < table->rows + table->count; row++)
-        if (row->count > 0)
-            extent_add(&extent, row->estimate, row->low, row->high);
-    if (extent.count == 0 || legend == NULL || places == NULL || caveats == NULL)
-        return NULL;
-    for (size_t i = 0; i < table->count; i++)
-        for (size_t k = i + axis->count; k < table->count; k += axis->count)
-            if (table->rows[i].count > 0 && table->rows[k].count > 0)
-                scale_keep_apart(&extent, table->rows[i].estimate, table->rows[k].estimate, &y_log);
-    chart->title = chart_words(chart, "%s", runs_title(runs));
-    series_note_runs(chart, table, "point", true);
-    struct chart_panel *panel = chart_panel(chart);
-    panel->x = axis_to_scale(axis, chart, x_log);
-    const struct curve_writing w
-        = {chart,   runs,  axis, panel, scale_of_metric(chart, &extent, table->metric, y_log),
-           caveats, places};
-    panel->y = w.y.axis;
-    panel->metric = table->metric->name;
-    const char *missing = chart_words(chart, "no value of %s", table->metric->name);
-    chart_block(chart, "points", NULL);
-    for (unsigned i = 0, shown = 0; i < runs->series_count; i++) {
-        const bool drawn
-            = write_series(&w, &table->rows[(size_t) i * axis->count], i, shown + 1) > 0;
-        shown += drawn;
-        legend[i] = (struct legend_entry){
-            drawn, drawn ? NULL : caveats_absence(caveats_of_series(runs, i), missing)};
-    }
-    chart_block_end(chart);
-    const bool joined = axis->kind != VALUES_NAMES;
-    chart_number(chart, "joined", joined);
-    legend_write(chart, runs, legend, joined);
-    if (joined)
-        legend_note_overlaps(chart, runs, places, axis->count);
-    return panel;
-}
-
-static void write_estimate(struct chart *chart, const struct table_row *row)
-{
-    chart_cell(chart, row->count > 0 ? row->estimate : (double) NAN);
-    chart_cell(chart, row->count > 0 ? row->low : (double) NAN);
-    chart_cell(chart, row->count > 0 ? row->high : (double) NAN);
-    chart_cell(chart, (double) row->count);
-}
-
-void series_write_csv(struct chart *chart, const struct plot_runs *runs, const struct axis *axis,
-                      axis_finder *find, const struct table *table, const struct table *drawn)
-{
-    const struct placing placing = {runs, axis, find};
-    const struct caveats *caveats
-        = caveats_count(chart, runs, (uint32_t) table->count, place, &placing);
-    chart->has_caveats = true;
-    chart_csv_block(chart, "series,x,estimate,low,high,runs,value,label",
-                    drawn != NULL ? "drawn_metric,drawn_estimate,drawn_low,drawn_high,drawn_runs"
-                                  : NULL);
-    size_t last = SIZE_MAX;
-    for (size_t i = 0, number = 0; caveats != NULL && i < table->count; i++) {
-        const size_t series = i / axis->count, at = i % axis->count;
-        if (table->rows[i].count == 0)
-            continue;
-        number += series != last;
-        last = series;
-        chart_cell(chart, (double) number);
-        chart_cell(chart, axis->at[at]);
-        write_estimate(chart, &table->rows[i]);
-        chart_cell_text(chart, axis->texts[at]);
-        chart_cell_text(chart, runs->labels[series]);
-        chart_caveat_cells(chart, table->rows[i].at_least, caveats[i].untested);
-        if (drawn != NULL) {
-            chart_cell_text(chart, drawn->metric->name);
-            write_estimate(chart, &drawn->rows[i]);
-        }
-        chart_csv_row_end(chart);
-    }
-    chart_block_end(chart);
-}
-
-static const char *no_such_key(const struct plot_runs *runs, const char *wanted,
-                               struct failure *failure)
-{
-    const char *names[64];
-    unsigned count = 0;
-    for (unsigned i = 0; i < runs->key_count && count < 64; i++)
-        names[count++] = runs->keys[i].key;
-    const char *near = nearest_name(wanted, strlen(wanted), names, count);
-    failure_set_user(failure, "no run of this database sets `%s`%s%s%s", wanted,
-                     near == NULL ? "" : "; did you mean `", near == NULL ? "" : near,
-                     near == NULL ? "" : "`?");
-    return NULL;
-}
-
-const char *varied_key(const struct plot_runs *runs, const char *wanted, unsigned index,
-                       const char *option, struct failure *failure)
-{
-    const char *keys[16];
-    unsigned count = runs_varied(runs, keys, 16);
-    for (unsigned i = 0; wanted != NULL && i < runs->key_count; i++)
-        if (strcmp(runs->keys[i].key, wanted) == 0)
-            return runs->keys[i].key;
-    if (wanted != NULL)
-        return no_such_key(runs, wanted, failure);
-    if (index < count)
-        return keys[index];
-    failure_set_user(
-        failure,
-        "%s needs %s with different values, but this database has %s; vary one with `conclave "
-        "sweep … --vary KEY=V1,V2,…`",
-        option, index == 0 ? "a parameter" : "two parameters", count == 0 ? "none" : "only one");
-
-    return NULL;
+    for (unsigned m = 0; m < plot->metric_count; m++)
+        table_free(&all[m].table);
+    return good;
 }

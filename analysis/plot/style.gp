@@ -4,7 +4,6 @@
 set encoding utf8
 blue = colours[1]; vermillion = colours[2]; green = colours[3]; purple = colours[4]
 black = colours[5]; olive = colours[6]; sky = colours[7]; grey = colours[8]
-orange = split_colour; dark_red = outage_colour; shade = fault_colour; storm_shade = '#EAD9EA'
 set linetype 1 linecolor rgb blue       linewidth 1.6 dashtype solid        pointtype 7 pointsize dot
 set linetype 2 linecolor rgb vermillion linewidth 1.6 dashtype (8,4)        pointtype 4 pointsize dot
 set linetype 3 linecolor rgb green      linewidth 1.6 dashtype (2,3)        pointtype 9 pointsize dot

@@ -21,6 +21,13 @@ double ticks_place(const struct chart_axis *axis, double value)
     return (value - axis->from) / (axis->to - axis->from);
 }
 
+double ticks_value(const struct chart_axis *axis, double place)
+{
+    if (axis->logarithmic)
+        return axis->from * pow(axis->to / axis->from, place);
+    return axis->from + place * (axis->to - axis->from);
+}
+
 static double width_of(const struct tick *tick)
 {
     return letters_width(tick->label.text, strlen(tick->label.text), false);
@@ -29,7 +36,15 @@ static double width_of(const struct tick *tick)
 static void add(const struct choice *c, double at, struct phrase label)
 {
     const double place = ticks_place(c->axis, at);
-    if (place > -1e-9 && place < 1 + 1e-9 && c->ticks->count < TICKS_MAX)
+    const double from = c->axis->band < 0 ? CHART_BAND : 0,
+                 to = c->axis->band > 0 ? 1 - CHART_BAND : 1;
+    if (c->axis->unit_name != NULL && *label.text != '\0' && at != c->axis->zero) {
+        const double seconds = at / c->axis->factor;
+        const bool is_brief = c->axis->logarithmic && c->axis->unit == UNIT_SECONDS && seconds < 1;
+        label = is_brief ? phrase_seconds(seconds)
+                         : phrase_format("%s %s", label.text, c->axis->unit_name);
+    }
+    if (place > from - 1e-9 && place < to + 1e-9 && c->ticks->count < TICKS_MAX)
         c->ticks->all[c->ticks->count++] = (struct tick){at, label};
 }
 
@@ -56,7 +71,7 @@ static unsigned count_labels(const struct choice *c)
     for (const struct tick *t = c->ticks->all; t < c->ticks->all + c->ticks->count; t++) {
         if (t->label.text[0] == '\0')
             continue;
-        if (last != NULL && !are_apart(c, last, t, c->upright ? 0.6 : 1.2))
+        if (last != NULL && !are_apart(c, last, t, c->upright ? 0.6 : 0.8))
             return LABELS_MAX + 1;
         last = t;
         count++;
@@ -92,7 +107,7 @@ static void try_logarithmic(const struct choice *c, int every)
         for (int k = 1; k < (every > 1 ? 2 : 10); k++) {
             const double decade = pow(10, power);
             const bool labelled
-                = every == 0 ? k == 1 || k == 2 || k == 5 : k == 1 && power % every == 0;
+                = every == 0 ? k == 1 || k == 2 || k == 5 : k == 1 && (last - power) % every == 0;
             add(c, k * decade, labelled ? number(k * decade, decade) : (struct phrase){""});
         }
 }
@@ -155,8 +170,9 @@ void ticks_choose(struct ticks *ticks, const struct chart_axis *axis, double len
 void ticks_write(FILE *out, const struct ticks *ticks)
 {
     fputc('(', out);
-    for (unsigned i = 0; i < ticks->count; i++) /* the labels are our own numbers */
-        fprintf(out, "%s\"%s\" %.12g %d", i == 0 ? "" : ", ", ticks->all[i].label.text,
-                ticks->all[i].at, ticks->all[i].label.text[0] == '\0');
+    for (unsigned i = 0; i < ticks->count; i++) /* a label is a format, and can end in %  */
+        fprintf(out, "%s\"%s%s\" %.12g %d", i == 0 ? "" : ", ", ticks->all[i].label.text,
+                strchr(ticks->all[i].label.text, '%') != NULL ? "%" : "", ticks->all[i].at,
+                ticks->all[i].label.text[0] == '\0');
     fputc(')', out);
 }

@@ -24,5 +24,6 @@ void ticks_write(FILE *out, const struct ticks *ticks);
 
 /* The place of a value: 0 at `from`, and 1 at `to`. */
 double ticks_place(const struct chart_axis *axis, double value);
+double ticks_value(const struct chart_axis *axis, double place);
 
 #endif

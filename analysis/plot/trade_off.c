@@ -6,17 +6,19 @@
 
 #include "analysis/plot/caveats.h"
 #include "analysis/plot/legend.h"
+#include "analysis/plot/metric.h"
+#include "analysis/plot/names.h"
 #include "analysis/plot/plot.h"
+#include "analysis/plot/points.h"
 #include "analysis/plot/scatter.h"
-#include "analysis/plot/series.h"
 
 #define DEFAULT_Y "needless_elections"
 #define SECOND_Y "messages_per_second" /* if no variant has needless elections */
 
 struct point {
     const struct table_row *x, *y;
-    bool competes;              /* it has both figures, and nothing flatters them */
-    unsigned untested;          /* of its runs */
+    bool competes; /* it has both figures, and nothing flatters them */
+    struct caveats caveats;
     const struct plot_run *run; /* the first one */
     bool best; /* no other variant is better in one metric and at least as good in the other */
 };
@@ -80,7 +82,7 @@ static void write_csv(const struct trade *t, const struct trade *drawn, struct c
         for (size_t k = 0; k < sizeof cells / sizeof *cells; k++)
             chart_cell(chart, cells[k]);
         chart_cell_text(chart, t->runs->labels[i]);
-        chart_caveat_cells(chart, is_bound(p), p->untested);
+        chart_caveat_cells(chart, is_bound(p), p->caveats.untested);
         chart_cell_text(chart, drawn->ys->metric->name);
         const double last[] = {q->y->estimate, q->y->low, q->y->high, q->best};
         for (size_t k = 0; k < sizeof last / sizeof *last; k++)
@@ -111,17 +113,13 @@ static void list_lines(const struct trade *t, const struct axis *axis, struct sc
                        struct chart *chart)
 {
     for (unsigned series = 0; series < t->runs->series_count; series++) {
-        const char *name = legend_text(chart, t->runs, series, NULL);
-        const unsigned place = runs_place(t->runs, series), before = s->count;
+        const char *name = names_of_series(chart, t->runs, series);
+        const unsigned before = s->count;
         for (unsigned at = 0; at < axis->count; at++)
             for (const struct point *p = t->points; p < t->points + t->count; p++)
                 if (is_drawn(p) && p->run->series == series && axis_find(axis, p->run) == at)
                     s->points[s->count++] = (struct scatter_point){
-                        value_of(p->x), value_of(p->y), name,
-                        .look
-                        = t->runs->whole == NULL || t->runs->whole->series_count > CHART_COLOURS
-                              ? series
-                              : place,
+                        value_of(p->x), value_of(p->y), name, .look = legend_look(t->runs, series),
                         .size = at / (axis->count - 1.0)};
         if (s->count == before)
             chart_entry(chart, (struct chart_entry){
@@ -134,13 +132,12 @@ static void list_lines(const struct trade *t, const struct axis *axis, struct sc
 
 static void list_points(const struct trade *t, struct scatter *s, struct chart *chart)
 {
-    const bool placed = t->runs->whole != NULL && t->runs->whole->series_count <= CHART_COLOURS;
     for (unsigned i = 0; i < t->count; i++) {
         const struct point *p = &t->points[i];
         if (is_drawn(p))
             s->points[s->count++] = (struct scatter_point){
                 value_of(p->x), value_of(p->y), legend_text(chart, t->runs, i, NULL),
-                .look = placed ? runs_place(t->runs, i) : i, .best = p->best};
+                .look = legend_look(t->runs, i), .best = p->best};
     }
 }
 
@@ -149,24 +146,21 @@ static void name_undrawn(const struct trade *t, struct chart *chart)
     for (unsigned i = 0; i < t->count; i++) {
         const struct table *lacking = t->points[i].x->count > 0 ? t->ys : t->xs;
         const char *why
-            = caveats_absence(caveats_of_series(t->runs, i),
+            = caveats_absence(chart, caveats_of_series(t->runs, i),
                               chart_words(chart, "no value of %s", lacking->metric->name));
         if (!is_drawn(&t->points[i]))
             chart_entry(chart, (struct chart_entry){.text = legend_text(chart, t->runs, i, why)});
     }
 }
 
-/* Without lines, each point has an entry in the legend, which names its untested runs. */
 static void tag_caveats(const struct trade *t, const struct scatter *s, struct chart *chart)
 {
     for (const struct point *p = t->points; p < t->points + t->count; p++) {
         if (!is_drawn(p))
             continue;
-        const char *bound = caveats_bound(chart, is_bound(p));
-        const struct phrase mark = caveats_mark(
-            chart, t->runs, (struct caveats){.untested = s->joined ? p->untested : 0});
-        chart_tag(chart, chart->panels, scale_value(&s->x, p->x->estimate),
-                  scale_value(&s->y, p->y->estimate), phrase_format("%s%s", bound, mark.text).text);
+        const double x = scale_value(&s->x, p->x->estimate), y = scale_value(&s->y, p->y->estimate);
+        chart_tag(chart, chart->panels, x, y, caveats_bound(chart, is_bound(p)));
+        caveats_ring(chart, chart->panels, p->caveats, x, y, NULL);
     }
 }
 
@@ -193,9 +187,9 @@ static bool find_points(struct trade *t, struct chart *chart, struct failure *fa
         struct point *p = &t->points[i];
         p->x = &t->xs->rows[i];
         p->y = &t->ys->rows[i];
-        p->untested = caveats_of_series(t->runs, i).untested;
+        p->caveats = caveats_of_series(t->runs, i);
         const bool may_be_worse
-            = is_bound(p) || p->untested > 0 || (flattered && p->run->two_writers);
+            = is_bound(p) || p->caveats.untested > 0 || (flattered && p->run->two_writers);
         p->competes = is_drawn(p) && !may_be_worse;
     }
     mark_front(t->points, t->count, (uint32_t) (x - metric_infos), (uint32_t) (y - metric_infos));
@@ -214,8 +208,10 @@ static bool write_chart(struct trade *t, struct chart *chart, struct failure *fa
     if (xs.count == 0)
         return chart_empty(chart, "no variant has values of both %s and %s", x->name, y->name)
                || failure_set(failure, "out of memory");
-    chart->title = chart_words(chart, "%s", runs_title(t->runs));
-    series_note_runs(chart, t->xs, "point", true);
+
+    chart_note(chart, "The %s %s is better.", y->less_is_better ? "lower" : "upper",
+               x->less_is_better ? "left" : "right");
+    points_note_runs(chart, t->xs, "point", true);
     struct axis axis;
     struct scatter s = {.points = arena_array(&chart->arena, t->count, sizeof *s.points)};
     s.x = scale_of(t->xs, &xs, t->request->x_log, chart);
@@ -232,8 +228,7 @@ static bool write_chart(struct trade *t, struct chart *chart, struct failure *fa
         list_lines(t, &axis, &s, chart);
     else
         list_points(t, &s, chart);
-    chart_note(chart, "The %s %s is better.", y->less_is_better ? "lower" : "upper",
-               x->less_is_better ? "left" : "right");
+
     scatter_write(chart, &s);
     tag_caveats(t, &s, chart);
     if (!s.joined)

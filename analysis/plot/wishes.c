@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
+#include "analysis/plot/scale.h"
 #include "scenarios/language/text/decimal.h"
 #include "scenarios/language/text/units.h"
 
@@ -139,6 +140,8 @@ static bool take_place(const struct laying *l, const struct overlay_cell *cell,
         axis->to = *place + room;
     if (lies_outside && axis->kind == MARKS_VALUES)
         axis->kind = MARKS_ROUND;
+    if (axis->band != 0)
+        scale_add_band(axis, axis->band > 0, axis->band_text);
     return true;
 }
 
@@ -200,8 +203,7 @@ bool wishes_apply(struct chart *chart, const struct plot_request *request, struc
         good = (request->x_range == NULL
                 || wishes_set_range(chart, &p->x, 'x', request->x_range, failure))
                && (count == 0
-                   || wishes_set_range(chart, &p->y, 'y',
-                                       request->y_ranges[i < count ? i : count - 1], failure));
+                   || wishes_set_range(chart, &p->y, 'y', request->y_ranges[i % count], failure));
     }
     return good;
 }

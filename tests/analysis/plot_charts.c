@@ -131,6 +131,18 @@ Test(plot_charts, a_heatmap_leaves_the_cell_without_a_run_empty)
                "1,2,,,,0,\"1\",\"2\",0,0\n2,2,4,,,1,\"2\",\"2\",0,0\n");
 }
 
+Test(plot_charts, nearly_equal_cells_of_a_heatmap_have_one_shade)
+{
+    struct database *d
+        = plot_database(RUN_ROW(1, "a=1, b=1", 3, "{\"a\":\"1\",\"b\":\"1\"}")
+                            RUN_ROW(2, "a=2, b=2", 3, "{\"a\":\"2\",\"b\":\"2\"}")
+                                METRIC(1, "lost_time", 4) METRIC(2, "lost_time", 4.001));
+    struct chart chart = plot_chart("heatmap", d, &plain);
+    expect_holds(chart.program_text, "least = 4\nmost = 6\n");
+    chart_free(&chart);
+    database_close(d);
+}
+
 Test(plot_charts, a_variant_that_another_one_beats_in_both_metrics_is_not_on_the_front)
 {
     expect_csv("trade-off",
@@ -177,14 +189,13 @@ Test(plot_charts, a_variant_keeps_its_colour_and_one_without_a_value_is_named)
     for (unsigned k = 0; k < sizeof kinds / sizeof *kinds; k++) {
         struct plot_request request = {.x = "downtime.mean"};
         struct chart chart = plot_chart(kinds[k], d, &request);
-        cr_assert_eq(chart.legend_count, 3, "%s", kinds[k]);
-        cr_expect_str_eq(chart.legend[0].point, "linetype 1", "%s", kinds[k]);
-        cr_expect_str_eq(chart.legend[1].point, "linetype 3", "%s", kinds[k]);
-        expect_holds(chart.legend[2].text, "b: no");
+        expect_holds(chart.program_text, "look[1] = 1\n");
+        expect_holds(chart.program_text, "] = 3\n");
+        expect_holds(chart.legend[chart.legend_count - 1].text, "b: no");
         chart_free(&chart);
         request.variants = (const char *const[]){"c", NULL};
         chart = plot_chart(kinds[k], d, &request);
-        cr_expect_str_eq(chart.legend[0].point, "linetype 3", "%s", kinds[k]);
+        cr_expect_str_eq(chart.panels[0].tags[0].style, "linetype 3", "%s", kinds[k]);
         expect_holds(chart.program_text, "look[1] = 3\n");
         chart_free(&chart);
     }
@@ -201,7 +212,7 @@ Test(plot_charts, a_percentile_is_that_of_the_table)
                                     ELECTION(1, 3, "crash", "open", 0, 59990000000, NULL));
     struct chart chart = plot_chart("election-time", d, &plain);
     cr_expect_str_eq(chart.legend[0].text,
-                     "v: p50 ≥ 1 s, p90 ≥ 2 s, p99 ≥ 2 s (n = 3; 1 did not end)");
+                     "v: p50 ≥ 1 s, p90 ≥ 2 s, p99 ≥ 2 s; 1\u00a0did\u00a0not\u00a0end");
     chart_free(&chart);
     chart = plot_chart("trade-off", d,
                        &(struct plot_request){.x = "election_time.p50", .y = "election_time.p50"});
@@ -243,13 +254,12 @@ Test(plot_charts, more_variants_than_colours_have_a_row_each)
                         ELECTION(9, 1, "crash", "won", 0, 1, 3000000000)
                             ELECTION(3, 1, "crash", "open", 0, 1, NULL));
     struct chart chart = plot_chart("downtime", d, &plain);
-    expect_holds(chart.program_text, "in_rows = 1\n");
+
     cr_assert_eq(chart.panels[0].y.mark_count, 9);
-    cr_expect_str_eq(chart.panels[0].y.marks[0].text, "a: none in 60 s");
-    cr_expect_str_eq(chart.panels[0].y.marks[2].text, "c (1 did not end)");
-    cr_expect_eq(chart.panels[0].tag_count, 0, "a tag would cover the row above");
-    expect_holds(chart.program_text, "\n1 NaN NaN NaN NaN\n");
-    expect_holds(chart.program_text, "\n9 3 3 3 3\n");
+    cr_expect_str_eq(chart.panels[0].tags[0].text, "none in 60 s");
+    expect_holds(chart.panels[0].tags[2].text, "p50 ≥ 60 s; 1");
+    expect_holds(chart.program_text, "\n2 NaN NaN 1.2 ");
+    expect_holds(chart.program_text, "\n2 3 3 9.2 ");
     chart_free(&chart);
     chart = plot_chart("downtime", d,
                        &(struct plot_request){.variants = (const char *const[]){"i", NULL}});
@@ -338,8 +348,8 @@ Test(plot_charts, gnuplot_draws_every_kind_the_same_again)
         RUN_ROW(1, "a=1%, b=1", 3, "{\"a\":\"1%\",\"b\":\"1\"}")
             RUN_ROW(2, "a=2%, b=2", 5, "{\"a\":\"2%\",\"b\":\"2\"}") METRIC(1, "lost_time", 3)
                 METRIC(2, "lost_time", 4) METRIC(1, "needless_elections", 3)
-                    METRIC(2, "needless_elections", 4) METRIC(1, "messages_per_election", 3)
-                        METRIC(2, "messages_per_election", 4)
+                    METRIC(2, "needless_elections", 4) METRIC(1, "messages_per_second", 1)
+                        METRIC(1, "messages_per_election", 3) METRIC(2, "messages_per_election", 4)
                             ELECTION(1, 2, "crash", "won", 1, 2, 30000000000) LED(1, "n1", 1, 0, 10)
                                 LED(1, "n2", 2, 8, 20));
     for (const struct plot_kind *const *k = plot_kinds; *k != NULL; k++) {
@@ -376,7 +386,7 @@ Test(plot_charts, times_of_0_stand_just_left_of_the_others_on_a_logarithmic_axis
     struct chart chart = plot_chart("election-time", d, &plain);
     const struct chart_axis *x = &chart.panels[0].x;
     cr_expect(x->logarithmic && x->from / x->factor > 0.003 && x->from / x->factor < 0.005);
-    expect_holds(chart.notes, "are drawn at 0, left of the logarithmic scale.");
+
     struct ticks ticks;
     ticks_choose(&ticks, x, 25, false);
     cr_expect_str_eq(ticks.all[ticks.count - 1].label.text, "0");

@@ -73,6 +73,16 @@ Test(plot_layout, a_text_breaks_at_spaces_and_never_inside_a_character)
               && lines.cut);
 }
 
+Test(plot_layout, only_the_whole_sentences_that_fit_on_one_line_are_drawn)
+{
+    const struct chart chart = {.notes = "One. At 1.5 s. Three more words."};
+    static const size_t drawn[][2] = {{4, 0}, {13, 4}, {25, 14}, {40, 32}};
+    for (size_t i = 0; i < sizeof drawn / sizeof *drawn; i++) {
+        const struct sheet sheet = {.width = (double) drawn[i][0] * LETTERS_CELL, .cells = true};
+        cr_expect_eq(frame_notes(&sheet, &chart).length, drawn[i][1]);
+    }
+}
+
 Test(plot_layout, a_size_is_in_pixels_centimetres_or_inches)
 {
     static const char *const wrong[]
@@ -97,13 +107,15 @@ Test(plot_layout, a_size_is_in_pixels_centimetres_or_inches)
     "INSERT INTO metric (run_id, name, value) VALUES (" #run ",'lost_time'," #value "),(" #run     \
     ",'elections'," #run ");"
 
-Test(plot_layout, a_note_names_the_curves_that_hide_each_other)
+Test(plot_layout, each_curve_is_named_at_its_end_even_if_another_one_hides_it)
 {
     struct database *d = plot_database(POINT(1, "a", 1, 5) POINT(2, "a", 2, 9) POINT(
         3, "b", 1, 9) POINT(4, "b", 2, 5) POINT(5, "c", 1, 5.01) POINT(6, "c", 2, 9));
     struct chart chart = plot_chart("sensitivity", d, &(struct plot_request){0});
-    cr_expect_not_null(strstr(chart.notes, "The curves of a and c overlap."), "%s", chart.notes);
-    cr_expect_null(strstr(chart.notes, " b "), "%s", chart.notes);
+    const struct chart_tag *tags = chart.panels[0].tags;
+    cr_assert_eq(chart.panels[0].tag_count, 3);
+    cr_expect(*tags[0].text == 'a' && tags[0].y == 9);
+    cr_expect(*tags[2].text == 'c' && tags[2].y == 9);
     cr_expect_str_eq(chart.panels[0].y.label, "Lost time per run (s)");
     chart_free(&chart);
     database_close(d);
@@ -119,13 +131,13 @@ Test(plot_layout, an_axis_is_logarithmic_if_only_that_keeps_two_curves_apart)
     database_close(d);
 }
 
-Test(plot_layout, several_metrics_have_a_panel_each_and_one_legend)
+Test(plot_layout, several_metrics_have_a_panel_each_and_short_names_need_no_legend)
 {
     static const char *const metrics[] = {"lost_time", "elections"};
     struct database *d = plot_database(POINT(1, "a", 1, 5) POINT(2, "a", 2, 9) POINT(3, "b", 1, 9));
     struct chart chart = plot_chart("sensitivity", d,
                                     &(struct plot_request){.metrics = metrics, .metric_count = 2});
-    cr_expect(chart.panel_count == 2 && chart.legend_count == 2);
+    cr_expect(chart.panel_count == 2 && chart.legend_count == 0);
     cr_expect_str_eq(chart.csv_text,
                      "series,x,estimate,low,high,runs,value,label,metric,at_least,untested_runs\n"
                      "1,1,5,,,1,\"1\",\"a\",lost_time,0,0\n1,2,9,,,1,\"2\",\"a\",lost_time,0,0\n"

@@ -35,7 +35,7 @@ matches '^Messages per second$' # nobody has needless elections
 draw --kind messages
 matches '^Messages per re-election$'
 draw --kind messages --metric messages_per_election
-says 'The curves of bully and viewstamped_replication partly overlap.'
+matches '^Messages per election$'
 draw --kind sensitivity --metric availability --metric downtime.mean
 matches '^Availability \(%\)$' '^100$' '^Mean outage \(s\)$' '^0.1$' '^Number of nodes$'
 omits 110

@@ -11,23 +11,23 @@ algorithm: raft
 faults: [{at: 5s, crash: leader}]
 YAML
 draws() { ends_with 0 plot "$@" -o - --format gp --no-notes; }
-dagger='\342\200\240' at_least='\342\211\245'
+at_least='\342\211\245'
 
 # The first timeout is tested, the second one elects its first leader after the crash, and the third one never does.
 ends_with 0 sweep s.yaml --vary raft.election_timeout=1s..2s,6s..9s,20s..40s --vary cluster.nodes=3,5 --seeds 1..4 --db late.db
 draws late.db --kind heatmap --csv cells.csv
 says 'The crash at 5 s had no target in 16 of 24 runs, because no leader existed yet.' 'no leader in any run'
-[ "$(grep -c '"no leader" "" 1$' out)" = 2 ] && [ "$(grep -c ' †4" "†" 0$' out)" = 2 ] || fail "the cells lack their marks"
+[ "$(grep -c '"no leader" "" 1$' out)" = 2 ] && [ "$(grep -c '†" "†" 0$' out)" = 2 ] || fail "the cells lack their marks"
 inside cells.csv matches 'at_least,untested_runs$' '"1s..2s",0,0$' '"6s..9s",0,4$'
 draws late.db --kind sensitivity --x cluster.nodes
-says "${dagger}4" "${dagger}8"
+says '"not fully tested"' '"no leader"'
 draws late.db --kind downtime
-says "${dagger}4: none in"
+says '(not fully tested): none in'
 draws late.db --kind trade-off --csv points.csv
 [ "$(sqlite3 :memory: '.import --csv points.csv p' 'SELECT sum(best) FROM p WHERE untested_runs > 0')" = 0 ] \
     || fail "a variant that tested nothing is on the front" points.csv
 draws late.db --kind downtime --variant 'raft.election_timeout=1s..2s, cluster.nodes=3'
-omits 'had no target' '†'
+omits 'had no target' 'not fully tested'
 ends_with 1 plot late.db --kind downtime --variant 'raft.election_timeout=6s..9s, cluster.nodes=3' --csv none.csv
 says 'nothing to draw' 'had no target in 4 of 4 runs'
 

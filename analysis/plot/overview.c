@@ -1,0 +1,249 @@
+/* The plot `overview`: how the variants differ, with a panel for each metric. Variants are rows, or
+ * curves if a number was varied. */
+#include <math.h>
+#include <stdlib.h>
+#include <string.h>
+
+#include "analysis/compare/flaws.h"
+#include "analysis/plot/series.h"
+#include "analysis/plot/spread.h"
+
+#define ROW_PANELS 5u /* only objectives and problems get further panels */
+#define CURVE_PANELS 4u
+
+/* In the order of their panels. */
+static const struct usual_metric {
+    const char *name;
+    const struct colour *problem; /* any value above 0 is one; or NULL */
+} usual[] = {
+    {"failover_time.p50", NULL},
+    {"downtime.total", NULL},
+    {"effective_split_brain_time", &colours[COLOUR_SPLIT_BRAIN]},
+    {"lost_writes", &colours[COLOUR_VIOLATION]},
+    {"safety_violations", &colours[COLOUR_VIOLATION]},
+    {"storms", &colours[COLOUR_STORM]},
+    {"write_outage.total", NULL},
+    {"leader_changes", NULL},
+    {"messages_per_second", NULL},
+};
+#define USUAL (sizeof usual / sizeof *usual)
+
+/* ---- Choosing the metrics -------------------------------------------------------------------- */
+
+/* A brief overlap of leaders during a handover has a time, but is no split brain. */
+static const struct colour *problem_at(const struct points *p, size_t at)
+{
+    for (const struct usual_metric *u = usual; u < usual + USUAL; u++)
+        if (strcmp(u->name, p->table.metric->name) == 0 && p->table.rows[at].estimate > 0)
+            return u->problem != &colours[COLOUR_SPLIT_BRAIN] || p->caveats[at].two_writers
+                       ? u->problem
+                       : NULL;
+    return NULL;
+}
+
+enum worth { WORTH_NOTHING, WORTH_VALUE, WORTH_DIFFERENCE, WORTH_PROBLEM };
+
+static enum worth worth_of(const struct points *p, const struct usual_metric *u)
+{
+    bool has_value = false, differs = false;
+    for (size_t i = 0; i < p->table.count; i++) {
+        if (problem_at(p, i) != NULL)
+            return WORTH_PROBLEM;
+        has_value |= p->table.rows[i].count > 0 || (u == usual && points_lack_leader(p, i));
+        differs |= !figures_alike(p->table.rows->estimate, p->table.rows[i].estimate)
+                   || points_lack_leader(p, i);
+    }
+    if (u->problem != NULL || !has_value)
+        return WORTH_NOTHING;
+    return differs ? WORTH_DIFFERENCE : WORTH_VALUE;
+}
+
+static void add_metric(struct series_plot *plot, uint32_t metric)
+{
+    for (unsigned i = 0; i < plot->metric_count; i++)
+        if (plot->metrics[i] == metric)
+            return;
+    if (plot->metric_count < PLOT_METRICS_MAX)
+        plot->metrics[plot->metric_count++] = metric;
+}
+
+static bool choose_metrics(struct database *database, struct series_plot *plot, unsigned most,
+                           struct chart *chart, struct failure *failure)
+{
+    enum worth worths[USUAL];
+    uint32_t metrics[USUAL];
+    unsigned counts[WORTH_PROBLEM + 1] = {0};
+    for (size_t i = 0; i < USUAL; i++) {
+        struct points p = {.runs = plot->runs};
+        metrics[i] = metric_find(usual[i].name, strlen(usual[i].name));
+        const bool good = points_read(database, &p, metrics[i], chart, failure);
+        counts[worths[i] = worth_of(&p, &usual[i])]++;
+        table_free(&p.table);
+        if (!good)
+            return false;
+    }
+    for (uint32_t g = 0; g < plot->runs->groups->count; g++)
+        for (size_t i = 0; i < plot->objectives[g].count; i++)
+            if (plot->metric_count + counts[WORTH_PROBLEM] < PLOT_METRICS_MAX)
+                add_metric(plot, (uint32_t) (plot->objectives[g].all[i].metric - metric_infos));
+    const enum worth wanted = counts[WORTH_DIFFERENCE] > 0 ? WORTH_DIFFERENCE : WORTH_VALUE;
+
+    for (size_t i = 0; i < USUAL; i++) {
+        const bool has_room = plot->metric_count + counts[WORTH_PROBLEM] < most;
+        if (worths[i] == WORTH_PROBLEM || (worths[i] == wanted && has_room))
+            add_metric(plot, metrics[i]);
+        counts[worths[i]]--;
+    }
+    return true;
+}
+
+/* ---- Rows ------------------------------------------------------------------------------------ */
+
+static int by_value(const void *a, const void *b)
+{
+    const struct run_value *x = a, *y = b;
+    return (x->value > y->value) - (x->value < y->value);
+}
+
+static struct spread_row row_of(struct chart *chart, const struct points *p, unsigned at)
+{
+    const struct table_row *row = &p->table.rows[at];
+    const enum metric_unit unit = p->table.metric->unit;
+    bool fails = false;
+    const double limit = points_limit(p, at, &fails);
+    if (!points_have_value(p, at))
+        return (struct spread_row){
+            .pooled = NAN,
+            .limit = limit,
+            .text = caveats_absence(chart, p->caveats[at], row->runs > 0 ? "none" : "not stored"),
+            .problem = points_lack_leader(p, at) ? &colours[COLOUR_OUTAGE] : NULL};
+    qsort(row->values, row->count, sizeof *row->values, by_value);
+    const bool is_bound = *caveats_bound(chart, row->at_least) != '\0';
+    const struct phrase value = unit == UNIT_COUNT && !is_bound
+                                    ? flaws_number(row->estimate)
+                                    : figure_text(unit, row->estimate, is_bound);
+    const struct colour *problem = is_bound ? &colours[COLOUR_OUTAGE] : problem_at(p, at);
+    return (struct spread_row){row->values,
+                               row->count,
+                               row->estimate,
+                               limit,
+                               chart_words(chart, fails ? "%s FAIL" : "%s", value.text),
+                               fails ? &colours[COLOUR_VIOLATION] : problem};
+}
+
+static void write_rows(struct chart *chart, const struct points *p, enum chart_log wish)
+{
+    struct spread_row rows[SPREAD_ROWS_MAX];
+    struct extent extent = {.keeps_zero = true};
+    for (unsigned i = 0; i < spread_row_count(chart, p->runs); i++) {
+        rows[i] = row_of(chart, p, i);
+        extent_add(&extent, rows[i].pooled, NAN, NAN);
+        extent_add(&extent, rows[i].limit, NAN, NAN);
+        for (size_t k = 0; k < rows[i].count; k++)
+            extent_add(&extent, rows[i].sorted[k].value, NAN, NAN);
+    }
+    chart_note(chart, "Dots: single runs. Numbers: all runs together.");
+    points_note_runs(chart, &p->table, "variant", false);
+    const struct scale scale = scale_of_metric(chart, &extent, p->table.metric, wish);
+    struct chart_panel *panel = spread_write(chart, p->runs, rows, &scale, STYLE_DOTS);
+    panel->heading = scale_heading(&scale, &panel->x);
+    panel->metric = p->table.metric->name;
+    panel->least_width = 8;
+}
+
+/* ---- The whole ------------------------------------------------------------------------------- */
+
+static void write_csv(struct chart *chart, const struct points *p)
+{
+    chart->has_caveats = true;
+    chart->panel_metric = p->table.metric;
+    chart_csv_block(chart, "label,estimate,low,high,runs", NULL);
+    for (unsigned i = 0; i < p->runs->series_count; i++) {
+        chart_cell_text(chart, p->runs->labels[i]);
+        points_write_estimate(chart, &p->table.rows[i]);
+        chart_caveat_cells(chart, p->table.rows[i].at_least, p->caveats[i].untested);
+        chart_csv_row_end(chart);
+    }
+    chart_block_end(chart);
+}
+
+/* The varied number with the most values, if it joins the variants into a few curves; or NULL. */
+static const char *choose_key(struct series_plot *plot, const char *row_key)
+{
+    const char *keys[16], *best = NULL;
+    const unsigned count = runs_varied(plot->runs, keys, 16);
+    for (unsigned i = 0, most = 1; i < count; i++) {
+        struct failure ignored = {0}; /* the caller checks the arena */
+        axis_read(&plot->x, plot->runs, keys[i]);
+        const bool is_number = plot->x.kind != VALUES_NAMES && !plot->x.overflow;
+        const bool is_better
+            = is_number && plot->x.count > most && series_arrange(plot, row_key, 1, &ignored);
+        failure_clear(&ignored);
+        const unsigned curves = plot->runs->series_count;
+        if (is_better && curves <= CHART_COLOURS && 2 * curves <= plot->runs->groups->count) {
+            best = keys[i];
+            most = plot->x.count;
+        }
+    }
+    return best;
+}
+
+static bool build(struct database *database, struct plot_runs *runs,
+                  const struct plot_request *request, struct chart *chart, struct failure *failure)
+{
+    struct series_plot plot
+        = {runs, .x_log = request->x_log, .y_log = request->y_log, .is_overview = true};
+    const char *const named[] = {request->x, request->y};
+    for (size_t i = 0; i < 2; i++)
+        if (named[i] != NULL && varied_key(runs, named[i], 0, "overview", failure) == NULL)
+            return false;
+    const char *key = request->x != NULL ? request->x : choose_key(&plot, request->y);
+    if (!runs_group(runs, NULL, 0))
+        return failure_set(failure, "out of memory");
+    if (key == NULL && (request->y != NULL || request->y_log == LOG_YES))
+        return failure_set_user(
+            failure,
+            "the variants are rows here, so --y and --log y do not apply; --x KEY draws curves");
+    plot.objectives = objectives_read(database, runs->groups, &chart->arena, failure);
+    bool good = plot.objectives != NULL
+                && (request->metric_count > 0
+                    || choose_metrics(database, &plot, key == NULL ? ROW_PANELS : CURVE_PANELS,
+                                      chart, failure));
+    for (unsigned i = 0; good && i < request->metric_count; i++)
+        good = metric_named(request->metrics[i], strlen(request->metrics[i]),
+                            &plot.metrics[plot.metric_count++], failure);
+    if (good && plot.metric_count == 0)
+        return chart_empty(chart, "no run has a headline metric")
+               || failure_set(failure, "out of memory");
+    for (unsigned i = 0; good && i < plot.metric_count; i++) {
+        struct points p = {runs, .objectives = plot.objectives};
+        good = points_read(database, &p, plot.metrics[i], chart, failure);
+        if (good)
+            write_csv(chart, &p);
+        if (good && key == NULL)
+            write_rows(chart, &p, request->x_log);
+        table_free(&p.table);
+    }
+    chart->row_length = plot.metric_count;
+    chart->wide = plot.metric_count > 2;
+    if (!good || key == NULL)
+        return good;
+    return axis_read_varied(&plot.x, runs, key, failure)
+           && series_arrange(&plot, request->y, 1, failure)
+           && series_draw(database, &plot, chart, failure);
+}
+
+const struct plot_kind overview_plot = {
+    .name = "overview",
+    .about = "how the variants differ, with a panel for each metric (--metric); the default",
+    .metrics_max = PLOT_METRICS_MAX,
+    .in_panels = true,
+    .takes_x = true,
+    .takes_y = true,
+    .logs_x = true,
+    .logs_y = true,
+    .has_scales = true,
+    .names_variants = true,
+    .needs_all_runs = true,
+    .build = build,
+};

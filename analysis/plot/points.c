@@ -1,0 +1,113 @@
+#include "analysis/plot/points.h"
+
+#include <math.h>
+
+#include "analysis/compare/captions.h"
+
+static unsigned count_of(const struct axis *axis)
+{
+    return axis == NULL ? 1 : axis->count;
+}
+
+uint32_t points_index(const struct points *p, unsigned series, unsigned x, unsigned y)
+{
+    return (series * count_of(p->y) + y) * count_of(p->x) + x;
+}
+
+static uint32_t place_of(const struct points *p, const struct plot_run *run)
+{
+    const unsigned x = p->x == NULL ? 0 : axis_find(p->x, run);
+    const unsigned y = p->y == NULL ? 0 : axis_find(p->y, run);
+    return x < count_of(p->x) && y < count_of(p->y) ? points_index(p, run->series, x, y)
+                                                    : GROUP_NONE;
+}
+
+static uint32_t place_complete(const void *context, int64_t id)
+{
+    const struct points *p = context;
+    const struct plot_run *run = caveats_complete_run(p->runs, id);
+    return run == NULL ? GROUP_NONE : place_of(p, run);
+}
+
+bool points_read(struct database *database, struct points *p, uint32_t metric, struct chart *chart,
+                 struct failure *failure)
+{
+    const uint32_t count = points_index(p, p->runs->series_count, 0, 0);
+    p->caveats = arena_array(&chart->arena, count, sizeof *p->caveats);
+    for (unsigned i = 0; p->caveats != NULL && i < p->runs->count; i++) {
+        const uint32_t at = place_of(p, &p->runs->runs[i]);
+        if (at < count)
+            caveats_add(&p->caveats[at], &p->runs->runs[i]);
+    }
+    return arena_check(&chart->arena, failure)
+           && table_read_by(database, &metric_infos[metric], count, place_complete, p, &p->table,
+                            failure);
+}
+
+bool points_lack_leader(const struct points *p, size_t at)
+{
+    const struct table_row *row = &p->table.rows[at];
+    return caveats_never_led(p->caveats[at])
+           && (row->count == 0 || row->estimate == 0 || metric_is_flattered(p->table.metric));
+}
+
+bool points_have_value(const struct points *p, size_t at)
+{
+    return p->table.rows[at].count > 0 && !points_lack_leader(p, at);
+}
+
+double points_limit(const struct points *p, size_t at, bool *fails)
+{
+    const struct caveats *c = &p->caveats[at];
+    const struct objective_verdict *worst = NULL;
+    if (p->objectives == NULL || c->runs == c->ended_early)
+        return NAN;
+    const struct objective_verdicts *own = &p->objectives[c->run->group];
+    for (size_t i = 0; i < own->count; i++)
+        if (own->all[i].metric == p->table.metric
+            && (worst == NULL || own->all[i].result > worst->result))
+            worst = &own->all[i];
+    if (worst == NULL)
+        return NAN;
+    if (fails != NULL)
+        *fails = worst->result == OBJECTIVE_FAIL;
+    const double seconds_per_run = c->simulated / (c->runs - c->ended_early);
+    return worst->limit * (worst->per > 0 ? seconds_per_run / worst->per : 1);
+}
+
+void points_note_runs(struct chart *chart, const struct table *table, const char *point,
+                      bool with_bars)
+{
+    uint64_t least = UINT64_MAX, most = 0, open = 0;
+    bool some = false, all = true;
+    for (const struct table_row *row = table->rows; row < table->rows + table->count; row++) {
+        if (row->runs == 0)
+            continue;
+        least = row->runs < least ? row->runs : least;
+        most = row->runs > most ? row->runs : most;
+        open += table->of_elections ? row->censored : 0;
+        if (row->count == 0)
+            continue;
+        some = some || (isfinite(row->low) && isfinite(row->high));
+        all = all && isfinite(row->low) && isfinite(row->high);
+    }
+    const struct phrase from = least < most ? phrase_format("%llu to ", (unsigned long long) least)
+                                            : (struct phrase){""};
+    if (most > 0)
+        chart_note(chart, "%s%s per %s.", from.text, phrase_counted(most, "run").text, point);
+    if (with_bars && some)
+        chart_note(chart, "Bars: 95\u00a0%% confidence intervals.");
+    if (with_bars && some && !all)
+        chart_note(chart, "Some points have too few values for an interval.");
+    if (open > 0)
+        chart_note(chart, "%s: %llu did not end within a run.", caption_metric(table->metric).text,
+                   (unsigned long long) open);
+}
+
+void points_write_estimate(struct chart *chart, const struct table_row *row)
+{
+    chart_cell(chart, row->count > 0 ? row->estimate : (double) NAN);
+    chart_cell(chart, row->count > 0 ? row->low : (double) NAN);
+    chart_cell(chart, row->count > 0 ? row->high : (double) NAN);
+    chart_cell(chart, (double) row->count);
+}

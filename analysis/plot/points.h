@@ -1,0 +1,36 @@
+/* The values of a metric at the points of a plot, as `compare` computes them. A point has the runs
+ * of one series that have the same values on up to two axes. */
+#ifndef CONCLAVE_PLOT_POINTS_H
+#define CONCLAVE_PLOT_POINTS_H
+
+#include "analysis/compare/objectives.h"
+#include "analysis/plot/axis.h"
+#include "analysis/plot/caveats.h"
+
+struct points {
+    const struct plot_runs *runs;                /* grouped without the keys of the axes */
+    const struct axis *x, *y;                    /* each can be NULL */
+    const struct objective_verdicts *objectives; /* by group; or NULL */
+    struct table table;                          /* a row for each point; see points_index() */
+    struct caveats *caveats;                     /* likewise; in the chart's arena */
+};
+
+/* Sets the last two fields. False: *failure says why. Call table_free() in any case. */
+bool points_read(struct database *database, struct points *p, uint32_t metric, struct chart *chart,
+                 struct failure *failure);
+uint32_t points_index(const struct points *p, unsigned series, unsigned x, unsigned y);
+
+/* Whether the point shows "no leader" instead of a value that is missing or would look good. */
+bool points_lack_leader(const struct points *p, size_t at);
+bool points_have_value(const struct points *p, size_t at);
+
+/* The limit that an objective sets for the point's value, or NAN. `fails` can be NULL. */
+double points_limit(const struct points *p, size_t at, bool *fails);
+
+/* Notes how many runs a point has, and what its bars mean. */
+void points_note_runs(struct chart *chart, const struct table *table, const char *point,
+                      bool with_bars);
+/* Writes the cells estimate, low, high and runs. */
+void points_write_estimate(struct chart *chart, const struct table_row *row);
+
+#endif

@@ -1,0 +1,149 @@
+#include "analysis/plot/spread.h"
+
+#include <math.h>
+#include <stdlib.h>
+
+#include "analysis/plot/caveats.h"
+#include "analysis/plot/legend.h"
+#include "analysis/plot/names.h"
+#include "analysis/plot/ticks.h"
+
+#define DOTS_MAX 600u /* of a panel */
+#define BINS 40u
+#define BELOW 0.2 /* of a row: the marks stand below its middle, and their text above */
+
+extern const char spread_gp[];
+
+enum { SHAPE_DOT, SHAPE_BOX, SHAPE_POOLED }; /* as in spread.gp */
+
+struct row_writing {
+    struct chart *chart;
+    const struct scale *scale;
+    const struct spread_row *row;
+    double y, colour;
+};
+
+unsigned spread_row_count(struct chart *chart, const struct plot_runs *runs)
+{
+    if (runs->series_count <= SPREAD_ROWS_MAX)
+        return runs->series_count;
+    chart_entry(chart, (struct chart_entry){
+                           .text = chart_words(
+                               chart, "The first %u of %u variants; choose others with --variant",
+                               SPREAD_ROWS_MAX, runs->series_count)});
+    return SPREAD_ROWS_MAX;
+}
+
+/* By nearest rank, as in the tables. */
+static double x_at(const struct row_writing *w, double share)
+{
+    const size_t rank = (size_t) fmax(ceil(share * (double) w->row->count), 1);
+    return scale_value(w->scale, w->row->sorted[rank - 1].value);
+}
+
+static void write_dots(const struct row_writing *w, size_t most)
+{
+    const size_t all = w->row->count, count = all < most ? all : most;
+    for (size_t i = 0; i < count; i++) {
+        const size_t rank = count == all ? i : (size_t) ((uint64_t) i * (all - 1) / (count - 1));
+        const double x = scale_value(w->scale, w->row->sorted[rank].value);
+        const double jitter = fmod(0.5 + 0.618034 * (double) i, 1) - 0.5;
+        CHART_ROW(w->chart, SHAPE_DOT, x, x, w->y + 0.24 * jitter, 0, 0, w->colour);
+    }
+    if (count < all)
+        chart_note(w->chart, "A row shows %zu runs, evenly by rank, with both extremes.", most);
+}
+
+static void write_box(const struct row_writing *w)
+{
+    const double least = x_at(w, 0), most = x_at(w, 1);
+    CHART_ROW(w->chart, SHAPE_BOX, least, most, w->y, 0, 0, w->colour);
+    CHART_ROW(w->chart, SHAPE_BOX, least, least, w->y, 0.08, 0.08, w->colour);
+    CHART_ROW(w->chart, SHAPE_BOX, most, most, w->y, 0.08, 0.08, w->colour);
+    CHART_ROW(w->chart, SHAPE_BOX, x_at(w, 0.25), x_at(w, 0.75), w->y, 0.16, 0.16, w->colour);
+    chart_note(w->chart, "Box: p25, median, p75. Whiskers: minimum, maximum.");
+}
+
+/* Each bin of a count holds equally many whole numbers. Others would show gaps that do not
+ * exist. */
+static void write_histogram(const struct row_writing *w)
+{
+    struct chart_axis bins = w->scale->axis;
+    double counts[BINS] = {0}, most = 0;
+    bool are_whole = bins.unit == UNIT_COUNT && !bins.logarithmic;
+    for (size_t i = 0; i < w->row->count; i++)
+        are_whole &= w->row->sorted[i].value == floor(w->row->sorted[i].value);
+    if (are_whole)
+        bins = (struct chart_axis){.from = -0.5, .to = BINS * ceil((bins.to + 0.5) / BINS) - 0.5};
+    for (size_t i = 0; i < w->row->count; i++) {
+        const double place = ticks_place(&bins, scale_value(w->scale, w->row->sorted[i].value));
+        most = fmax(most, ++counts[(size_t) fmin(fmax(place * BINS, 0), BINS - 1)]);
+    }
+    for (unsigned i = 0; i < BINS; i++)
+        if (counts[i] > 0)
+            CHART_ROW(w->chart, SHAPE_BOX, ticks_value(&bins, (double) i / BINS),
+                      ticks_value(&bins, (i + 1.0) / BINS), w->y + 0.26, 0.62 * counts[i] / most, 0,
+                      w->colour);
+    chart_note(w->chart, "Each row is scaled to its fullest bin.");
+}
+
+static void write_background(struct chart *chart, const struct spread_row *row,
+                             const struct scale *scale, unsigned y)
+{
+    const double limit = scale_value(scale, row->limit);
+    if (row->problem != NULL || y % 2 == 1)
+        fprintf(chart->program,
+                "if (GPVAL_TERM ne 'dumb') set object rectangle from graph 0, first %g to graph 1, "
+                "first %g "
+                "%s fillcolor rgb '%s' fillstyle solid %g noborder\n",
+                y - 0.49, y + 0.49, row->count == 0 ? "front" : "behind",
+                (row->problem != NULL ? row->problem : &colours[COLOUR_FAULT])->fill,
+                row->problem != NULL && row->count == 0 ? 1 : 0.3);
+    if (!isnan(limit))
+        fprintf(chart->program, "set arrow from %.9g, %g to %.9g, %g nohead %s\n", limit, y - 0.07,
+                limit, y + 0.5, legend_objective(chart));
+}
+
+struct chart_panel *spread_write(struct chart *chart, const struct plot_runs *runs,
+                                 const struct spread_row *rows, const struct scale *scale,
+                                 enum plot_style style)
+{
+    const unsigned count = spread_row_count(chart, runs);
+    const bool has_bins = style == STYLE_HISTOGRAM;
+    struct chart_panel *panel = chart_panel(chart);
+    chart->script = spread_gp;
+    panel->x = scale->axis;
+    panel->y = chart_names(count, true);
+    panel->least_height = (has_bins ? 4 : 2.5) * count;
+    panel->height = (count > CHART_COLOURS ? 1 : 1.4) * panel->least_height;
+    for (unsigned i = 0; i < count; i++)
+        write_background(chart, &rows[i], scale, i + 1);
+    chart_block(chart, "marks", NULL);
+    for (unsigned i = 0; i < count; i++) {
+        const struct spread_row *row = &rows[i];
+        const struct caveats caveats = caveats_of_series(runs, i);
+        const unsigned look = runs->series_count > CHART_COLOURS ? legend_look_of_run(caveats.run)
+                                                                 : legend_look(runs, i);
+        const struct row_writing w = {chart, scale, row, i + 1 + BELOW,
+                                      (double) strtol(colour_of_look(look) + 1, NULL, 16)};
+        const double x = scale_value(scale, row->pooled);
+        struct chart_tag tag = {x, i + (has_bins ? 0.67 : 0.76), row->text, .place = TAG_ON};
+        chart_mark(chart, &panel->y, i + 1, names_of_series(chart, runs, i));
+        const char *warning = caveats_words(chart, caveats);
+        if (*warning != '\0' && panel->y.mark_count == i + 1)
+            panel->y.marks[i].remark = chart_words(chart, "(%s)", warning);
+        if (row->count == 0)
+            tag = (struct chart_tag){NAN, i + 1, row->text, TAG_ON,
+                                     row->problem != NULL ? "rgb outage_text" : "rgb grey"};
+        else if (style == STYLE_DOTS)
+            write_dots(&w, DOTS_MAX / count);
+        else if (has_bins)
+            write_histogram(&w);
+        else
+            write_box(&w);
+        CHART_ROW(chart, SHAPE_POOLED, x, x, w.y, has_bins ? 0.38 : 0.22, 0.24, 0);
+        chart_add_tag(chart, panel, tag);
+    }
+    chart_block_end(chart);
+    return panel;
+}

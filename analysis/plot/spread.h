@@ -1,0 +1,27 @@
+/* A panel with a row for each series, which shows its values as dots, a box or a histogram. */
+#ifndef CONCLAVE_PLOT_SPREAD_H
+#define CONCLAVE_PLOT_SPREAD_H
+
+#include "analysis/base/colours.h"
+#include "analysis/compare/estimate.h"
+#include "analysis/plot/plot.h"
+#include "analysis/plot/scale.h"
+
+#define SPREAD_ROWS_MAX 60u /* a plot with more rows would be higher than programs can show */
+
+struct spread_row {
+    const struct run_value *sorted; /* ascending; borrowed */
+    size_t count;
+    double pooled, limit;         /* the marked value, and that of an objective; NAN: none */
+    const char *text;             /* of the marked value; without values, why there are none */
+    const struct colour *problem; /* tints the row; or NULL */
+};
+
+/* The number of series that get a row. Notes if there are more. */
+unsigned spread_row_count(struct chart *chart, const struct plot_runs *runs);
+
+struct chart_panel *spread_write(struct chart *chart, const struct plot_runs *runs,
+                                 const struct spread_row *rows, const struct scale *scale,
+                                 enum plot_style style);
+
+#endif
