@@ -168,6 +168,11 @@ static void find_overlaps(struct reading *r)
 static void add_problem(const struct reading *r, enum span_kind kind, const char *name,
                         struct stored_period p)
 {
+    if (kind == SPAN_STALE_WRITE) { /* the write arrives at the end of its period */
+        spans_add(r->arena, &r->history->lane,
+                  (struct span){kind, p.begin + p.length, .end = p.begin + p.length});
+        return;
+    }
     const char *length
         = builder_format(r->arena, "%s%s", p.open ? "≥ " : "", phrase_seconds(p.length).text);
     spans_add(r->arena, &r->history->lane,
@@ -224,11 +229,12 @@ bool history_read(struct database *database, int64_t run, double duration, struc
     }
     good = good && read_faults(&r);
     find_overlaps(&r);
-    spans_add(arena, &history->lane, (struct span){SPAN_LEADER, .end = duration});
+    EACH_SPAN (l, history->leaders)
+        spans_add(arena, &history->lane,
+                  (struct span){SPAN_LEADER, l->begin, .end = fmin(l->end, duration)});
     good = good && read_periods(&r, PERIOD_START, SPAN_START, "no leader")
            && read_periods(&r, PERIOD_OUTAGE, SPAN_OUTAGE, "no leader") && read_split_brain(&r)
-           && read_periods(&r, PERIOD_LATE_WRITE, SPAN_STALE_WRITE, "stale write")
-           && read_storms(&r);
+           && read_periods(&r, PERIOD_LATE_WRITE, SPAN_STALE_WRITE, NULL) && read_storms(&r);
     spans_sort(&history->lane);
     return good && arena_check(arena, failure);
 }

@@ -13,6 +13,7 @@ struct counts {
 
 struct rounds { /* of one run */
     struct counts bins[BINS_MAX], total;
+    double first[BINS_MAX]; /* the time of a bin's first round */
     unsigned count;
     double from, to, bin; /* in s */
     bool has_measured_storms;
@@ -34,12 +35,18 @@ static double edge(const struct rounds *r, unsigned bin)
     return fmin(r->from + bin * r->bin, r->to);
 }
 
+static bool is_empty(const struct rounds *r, unsigned bin)
+{
+    return r->bins[bin].won + r->bins[bin].failed == 0;
+}
+
 static void count(struct rounds *r, double time, struct counts more)
 {
     if (time < r->from || time > r->to || r->count == 0)
         return;
-    struct counts *sums[]
-        = {&r->bins[(unsigned) fmin((time - r->from) / r->bin, r->count - 1)], &r->total};
+    const unsigned bin = (unsigned) fmin((time - r->from) / r->bin, r->count - 1);
+    struct counts *sums[] = {&r->bins[bin], &r->total};
+    r->first[bin] = is_empty(r, bin) ? time : fmin(r->first[bin], time);
     for (unsigned i = 0; i < 2; i++)
         *sums[i] = (struct counts){sums[i]->won + more.won, sums[i]->by_timeout + more.by_timeout,
                                    sums[i]->failed + more.failed};
@@ -100,8 +107,10 @@ static void add_run(struct strips *s, const struct shown_run *shown, const struc
                                                        : 2.4,
                          .most = strips_round_up(most)};
     for (unsigned i = 0; i < r->count; i++) {
-        const double begin = edge(r, i), length = edge(r, i + 1) - begin,
-                     end = begin + 0.9 * length;
+        /* After a calm time, a bar begins at its first round, so that it never precedes its cause. */
+        const double begin = i > 0 && is_empty(r, i - 1) ? r->first[i] : edge(r, i);
+        const double length = edge(r, i + 1) - edge(r, i),
+                     end = fmax(begin, edge(r, i) + 0.9 * length);
         const double won = r->bins[i].won * unit / length,
                      failed = r->bins[i].failed * unit / length;
         if (won > 0)

@@ -9,8 +9,8 @@
 #include "analysis/plot/wishes.h"
 
 #define FAULT_NAMES_MAX 8u
-#define RECURRING_MAX 2u   /* names of faults that recur; each needs a row */
-#define LETTER_SHARE 0.018 /* of the time axis: what a fault's name reserves for each letter */
+#define RECURRING_MAX 3u   /* names of faults that recur; each needs a row */
+#define LETTER_SHARE 0.015 /* of the time axis: what a fault's name reserves for each letter */
 #define LABELLED_MAX 12u   /* a lane with more problems also gets their sums */
 
 /* ---- The runs and the time ------------------------------------------------------------------- */
@@ -176,7 +176,7 @@ static unsigned group_faults(const struct strips *s, struct spans faults, enum n
         spans_add(&s->chart->arena, &g->faults, *f);
         recurring += g->faults.count == 3;
     }
-    return recurring > RECURRING_MAX ? FAULT_NAMES_MAX + 1 : count;
+    return recurring > (naming == BY_TARGET ? 2 : RECURRING_MAX) ? FAULT_NAMES_MAX + 1 : count;
 }
 
 /* A line of names and a line of bars, for those groups that have room beside each other. */

@@ -13,6 +13,7 @@ struct strip_curve {
     const char *name;
     double values[STRIP_COLUMNS]; /* at the end of each column; NAN: none */
     int named_at;                 /* the column that gets the name; -1: none */
+    bool lags;                    /* it is below the others there */
 };
 
 struct strip {

@@ -30,7 +30,7 @@ static const struct {
     [SPAN_OVERLAP] = {"overlapping leaders", "?", COLOUR_CANDIDATE, 0.1, 0.9},
     [SPAN_SPLIT] = {"split brain: two leaders", "▒", COLOUR_SPLIT_BRAIN, 0.1, 0.9},
     [SPAN_OUTAGE] = {"no usable leader", "█", COLOUR_OUTAGE, 0.1, 0.9},
-    [SPAN_STALE_WRITE] = {"stale write", "w", COLOUR_OBJECTIVE, 0.82, 1},
+    [SPAN_STALE_WRITE] = {"stale write", "w", COLOUR_OBJECTIVE, 0.7, 1},
     [SPAN_VIOLATION] = {"violation", "!", COLOUR_VIOLATION, 0, 1},
     [SPAN_FAILED] = {"failed round", "x", COLOUR_FAILED, 0, 1},
     [SPAN_WON] = {"won round", "o", COLOUR_WON, 0, 1},
@@ -211,6 +211,16 @@ static bool label_inside(struct pen *p, const struct span *span, const char *tex
     return true;
 }
 
+static void label_cut(struct pen *p, const struct span *span, struct phrase *text)
+{
+    for (int length = (int) strnlen(span->text, sizeof text->text - sizeof "…"); length > 2;
+         length--) {
+        *text = phrase_format("%.*s…", length, span->text);
+        if ((span->text[length] & 0xC0) != 0x80 && label_inside(p, span, text->text))
+            return;
+    }
+}
+
 /* Close spans look like one, so the longest of them gets a label with their sum. */
 static void label_beside(struct pen *p, const struct span *span, struct phrase *text)
 {
@@ -258,6 +268,8 @@ static void put_labels(struct pen *p)
         if (!is_inside && next->kind >= SPAN_OVERLAP
             && !is_crowded(p->s, p->strip->spans, next->kind))
             label_beside(p, next, &p->sums[i]);
+        if (!is_inside && next->kind == SPAN_TEXT)
+            label_cut(p, next, &p->sums[i]);
         before = next;
     }
 }
@@ -309,7 +321,9 @@ static void write_curves(struct pen *p)
         const struct strip_curve *curve = &t->curves[c];
         const double x = (double) curve->named_at / STRIP_COLUMNS, width = 2 / p->across;
         if (curve->named_at >= 0 && claim(p, x - width, width, SPAN_TEXT))
-            put_text(p, curve->name, x, y_of(t, curve->values[curve->named_at]) - 0.55 / t->height,
+            put_text(p, curve->name, x,
+                     y_of(t, curve->values[curve->named_at])
+                         + (curve->lags ? 0.8 : -0.6) / t->height,
                      "right", colour_of_look(c));
     }
 }

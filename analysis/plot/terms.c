@@ -90,6 +90,7 @@ static void measure(const struct watch *w, struct strip *strip)
         if (outlier != NULL && farthest >= outlier->distance) {
             outlier->distance = farthest;
             outlier->curve.named_at = x;
+            outlier->curve.lags = outlier->curve.values[x] < sum / up;
         }
     }
     const double step = most - least > 10 ? 10 : 1;

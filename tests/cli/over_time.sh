@@ -20,6 +20,8 @@ has_spans three.db split_brain 'conclave_split_brain WHERE 1'
 has_spans three.db fault 'fault WHERE 1'
 is_true three.db "abs($(boxes split | awk '{ sum += 140 * ($2 - $1) } END { print sum }') - sum(value)) < 0.01
     FROM metric JOIN run ON id = run_id WHERE seed = 2 AND name = 'effective_split_brain_time'"
+ends_with 0 plot three.db --kind storm --run 1 -o drawn.gp
+is_true three.db "$(boxes election | awk 'NR == 1 { print 140e9 * $1 }') > min(begin_ns) FROM fault WHERE run_id = 1"
 ends_with 0 plot three.db --kind lanes --variant raft --terminal
 omits 'split brain'
 refuses 'no run has the seed 9' plot three.db --kind lanes --seed 9 --terminal

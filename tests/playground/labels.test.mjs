@@ -31,8 +31,9 @@ test("no labels of a picture collide, with crowded faults, late times, members a
     [`timeline '${late}'`, /magnified/],
     [`timeline '${unsafe}' --from 0s --to 1s`, /violation 3/],
     ["timeline dead-voters --from 0s --to 2m", />spare<.*>learner</s],
-    ['plot "$WORK/crowded.db" --kind leadership', /isolate n4.*partition/s],
-    ...["downtime", "heatmap", "sensitivity", "storm", "messages", "trade-off"].map((kind) =>
+    ['plot "$WORK/crowded.db" --kind leadership', /^(?=.*isolate n4).*partition/s],
+    ['plot "$WORK/crowded.db" --kind terms --size 390', /crash/],
+    ...["downtime", "heatmap", "sensitivity", "lanes", "storm", "messages", "trade-off"].map((kind) =>
       [`plot "$WORK/grid.db" --kind ${kind}`, /viewstamped_replication/]),
     ['plot "$WORK/grid.db" --kind sensitivity --metric lost_time --metric availability --size 17cmx6cm', /Availability/],
   ];

@@ -115,7 +115,8 @@ static const char outages_sql[]
 static const char start_sql[]
     = "SELECT *, end_ns >= duration_ns AS open FROM (SELECT id AS run_id, duration_ns,"
       " 0 AS begin_ns, coalesce((SELECT end_ns FROM outage WHERE run_id = id AND number = 0),"
-      " (SELECT min(begin_ns) FROM leadership WHERE run_id = id), duration_ns) AS end_ns FROM run)";
+      " (SELECT min(begin_ns) FROM leadership WHERE run_id = id AND end_ns > begin_ns),"
+      " duration_ns) AS end_ns FROM run)";
 static const char split_brain_sql[] = "SELECT * FROM conclave_split_brain WHERE kind = 'overlap'";
 static const char late_writes_sql[] = "SELECT * FROM conclave_split_brain WHERE kind <> 'overlap'";
 
