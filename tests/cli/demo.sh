@@ -8,11 +8,10 @@ ln -s "$conclave" build/conclave
 ln -s "$root/scenarios" scenarios
 
 said=$(bash "$root/cmake/commands/story" build/conclave build/demo 2>&1) || fail "the demo failed: $said"
-(($(wc -l <<<"$said") <= 20 && $(wc -L <<<"$said") <= 80)) || fail "more than one screen: $said"
-[[ $said == *"Storms: "[1-9]*" rounds"*"Storms: none."* ]] || fail "pre-vote ends no storm: $said"
-[[ $said =~ changes\ ([0-9]+)\ times.*changes\ ([0-9]+)\ times ]] || fail "no leader changes: $said"
-((BASH_REMATCH[1] > 2 * BASH_REMATCH[2])) || fail "pre-vote is no fix: $said"
-[[ $said == *Raft*"no split brain"*Bully*"split brain for"*lease* ]] || fail "no comparison: $said"
+(($(wc -l <<<"$said") <= 35 && $(LC_ALL=C.UTF-8 wc -L <<<"$said") <= 80)) || fail "more than one screen: $said"
+echo "$said" >said
+inside said matches '^Problem .* storm from 60.* [0-9]{3} rounds' '^Cause +The latency fault' '^Fix +raft\..*Storms: none\.$' \
+    '^before .*███' '^ after (─|┃)+$' '^  raft (─|┃)+$' '^ bully .*▒▒▒' '^ lease .*███'
 [[ -s build/demo/storm.svg && -s build/demo/report.html ]] || fail "a file is missing: $said"
 
 # shellcheck source=cmake/commands/library
