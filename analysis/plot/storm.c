@@ -107,7 +107,7 @@ static void add_run(struct strips *s, const struct shown_run *shown, const struc
                                                        : 2.4,
                          .most = strips_round_up(most)};
     for (unsigned i = 0; i < r->count; i++) {
-        /* After a calm time, a bar begins at its first round, so that it never precedes its cause. */
+        /* After a calm time, a bar begins at its first round, and so not before its cause. */
         const double begin = i > 0 && is_empty(r, i - 1) ? r->first[i] : edge(r, i);
         const double length = edge(r, i + 1) - edge(r, i),
                      end = fmax(begin, edge(r, i) + 0.9 * length);

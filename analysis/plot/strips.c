@@ -132,12 +132,17 @@ void strips_add_lane(struct strips *s, const struct history *history, const char
     if (count[SPAN_STORM] > 0)
         strips_add(s, (struct strip){.height = 1.2, .spans = history->storms});
     if (count[SPAN_OUTAGE] + count[SPAN_SPLIT] > LABELLED_MAX) {
-        const char *outages = chart_words(s->chart, "%s, %s in all",
-                                          phrase_counted(count[SPAN_OUTAGE], "outage").text,
-                                          phrase_seconds(time[SPAN_OUTAGE]).text);
-        const char *both = chart_words(s->chart, "%s; split brain for %s", outages,
-                                       phrase_seconds(time[SPAN_SPLIT]).text);
-        strips_add_text(s, count[SPAN_SPLIT] > 0 ? both : outages, outages);
+        const struct phrase outages
+            = count[SPAN_OUTAGE] == 0
+                  ? phrase_format("no outage")
+                  : phrase_format("%s, %s in all",
+                                  phrase_counted(count[SPAN_OUTAGE], "outage").text,
+                                  phrase_seconds(time[SPAN_OUTAGE]).text);
+        const char *split = count[SPAN_SPLIT] == 0
+                                ? ""
+                                : chart_words(s->chart, "split brain for %s; ",
+                                              phrase_seconds(time[SPAN_SPLIT]).text);
+        strips_add_text(s, chart_words(s->chart, "%s%s", split, outages.text), NULL);
     }
     strips_add(s, (struct strip){.height = s->run_count > 8 ? 0.1 : 0.3});
 }
