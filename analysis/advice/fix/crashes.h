@@ -4,8 +4,8 @@
 #ifndef CONCLAVE_ADVICE_FIX_CRASHES_H
 #define CONCLAVE_ADVICE_FIX_CRASHES_H
 
-#include "analysis/advice/fix/remedies.h"
 #include "analysis/advice/testbed/crash.h"
+#include "analysis/explain/changes/remedies.h"
 
 struct crashes {
     struct arena *arena; /* borrowed; it records a lack of memory */

@@ -3,6 +3,7 @@
 #ifndef CONCLAVE_ADVICE_FIX_EVALUATION_H
 #define CONCLAVE_ADVICE_FIX_EVALUATION_H
 
+#include "analysis/explain/changes/remedies.h"
 #include "analysis/harm/harms.h"
 
 /* X(NAME, key in JSON) */
@@ -18,10 +19,6 @@ enum fix_verdict { FIX_VERDICTS(FIX_VERDICT_ENUM) FIX_VERDICT_COUNT };
 #undef FIX_VERDICT_ENUM
 extern const char *const fix_verdict_keys[FIX_VERDICT_COUNT];
 
-#define HARM_BIT(kind) (1u << (kind))
-#define SEVERE_HARMS (HARM_BIT(HARM_OUTAGE) - 1)
-#define AVAILABILITY_HARMS                                                                         \
-    (HARM_BIT(HARM_STAYS_DOWN) | HARM_BIT(HARM_OUTAGE) | HARM_BIT(HARM_LEADER_CHANGES))
 /* Two changes are equally good if they differ by at most this share of a harm. */
 #define FIX_EQUAL 0.15
 

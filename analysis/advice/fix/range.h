@@ -3,7 +3,7 @@
 #ifndef CONCLAVE_ADVICE_FIX_RANGE_H
 #define CONCLAVE_ADVICE_FIX_RANGE_H
 
-#include "analysis/advice/fix/suspects.h"
+#include "analysis/explain/changes/suspects.h"
 
 /* A timeout is the time for which a member waits for a silent leader, whichever settings make it.
  * All numbers but the first are multiples of the default. */

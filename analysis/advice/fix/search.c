@@ -3,10 +3,10 @@
 #include <math.h>
 
 #include "analysis/advice/fix/fidelity.h"
-#include "analysis/advice/fix/layouts.h"
 #include "analysis/advice/fix/measure.h"
 #include "analysis/advice/fix/verdict.h"
 #include "analysis/base/builder.h"
+#include "analysis/explain/changes/layouts.h"
 
 #define MARGIN 1.5      /* factor on fault lengths that a timeout should also tolerate */
 #define STORM_CHANGES 4 /* in a run */

@@ -5,8 +5,8 @@
 #include <math.h>
 #include <string.h>
 
-#include "analysis/advice/fix/remedies.h"
 #include "analysis/base/builder.h"
+#include "analysis/explain/changes/remedies.h"
 #include "scenarios/language/systems/translation.h"
 
 #define SCRAPES_MIN 2u       /* one failed scrape must not fire a rule */

@@ -1,7 +1,7 @@
 #include "analysis/advice/testbed/nouns.h"
 
-#include "analysis/advice/fix/remedies.h"
 #include "analysis/base/labels.h"
+#include "analysis/explain/changes/remedies.h"
 #include "scenarios/language/text/wording.h"
 #include "sim/cluster/needs.h"
 

@@ -1,8 +1,8 @@
 /* The settings that the user has changed, which are the first suspects for any problem. */
-#ifndef CONCLAVE_ADVICE_FIX_SUSPECTS_H
-#define CONCLAVE_ADVICE_FIX_SUSPECTS_H
+#ifndef CONCLAVE_EXPLAIN_CHANGES_SUSPECTS_H
+#define CONCLAVE_EXPLAIN_CHANGES_SUSPECTS_H
 
-#include "analysis/advice/fix/remedies.h"
+#include "analysis/explain/changes/remedies.h"
 
 struct suspect {
     struct tune_setting setting;

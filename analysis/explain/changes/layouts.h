@@ -1,8 +1,8 @@
 /* Remedies that change where the members are, or how many there are. The arena owns their texts. */
-#ifndef CONCLAVE_ADVICE_FIX_LAYOUTS_H
-#define CONCLAVE_ADVICE_FIX_LAYOUTS_H
+#ifndef CONCLAVE_EXPLAIN_CHANGES_LAYOUTS_H
+#define CONCLAVE_EXPLAIN_CHANGES_LAYOUTS_H
 
-#include "analysis/advice/fix/remedies.h"
+#include "analysis/explain/changes/remedies.h"
 
 /* Adds what every cluster can try: a third site, more members, and more sentinels or servers of the
  * store. */

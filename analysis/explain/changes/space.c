@@ -1,4 +1,4 @@
-#include "analysis/advice/fix/space.h"
+#include "analysis/explain/changes/space.h"
 
 #include <math.h>
 #include <string.h>

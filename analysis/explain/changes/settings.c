@@ -3,7 +3,7 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/advice/fix/space.h"
+#include "analysis/explain/changes/space.h"
 #include "scenarios/language/read/catalog.h"
 #include "scenarios/language/read/describe.h"
 #include "scenarios/language/read/failure_timeout.h"

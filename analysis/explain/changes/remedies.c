@@ -1,18 +1,14 @@
-#include "analysis/advice/fix/remedies.h"
+#include "analysis/explain/changes/remedies.h"
 
 #include <stdlib.h>
 #include <string.h>
 
 #include "algorithms/techniques.h"
-#include "analysis/advice/fix/evaluation.h"
-#include "analysis/advice/fix/layouts.h"
 #include "analysis/base/builder.h"
+#include "analysis/explain/changes/layouts.h"
 #include "scenarios/language/read/catalog.h"
 #include "scenarios/language/systems/size.h"
 #include "scenarios/language/systems/translation.h"
-
-#define SAFETY_HARMS                                                                               \
-    (HARM_BIT(HARM_BROKEN_PROMISE) | HARM_BIT(HARM_TWO_WRITERS) | HARM_BIT(HARM_LOST_WRITES))
 
 /* The techniques that fix something. `value` turns on an option that is no switch. */
 static const struct {

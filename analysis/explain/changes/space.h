@@ -1,8 +1,8 @@
 /* The settings that `conclave tune` varies, and the candidates: combinations of their values. An
  * algorithm declares these settings (`tunable` in sim/algorithm.h), or the file of a system does
  * (scenarios/systems/README.md). */
-#ifndef CONCLAVE_ADVICE_FIX_SPACE_H
-#define CONCLAVE_ADVICE_FIX_SPACE_H
+#ifndef CONCLAVE_EXPLAIN_CHANGES_SPACE_H
+#define CONCLAVE_EXPLAIN_CHANGES_SPACE_H
 
 #include "analysis/base/failure.h"
 #include "scenarios/language/language.h"

@@ -1,11 +1,19 @@
 /* The changes that a search tries. The vendor of a system recommends some: `remedies` in its file
  * (see scenarios/systems/README.md). A plain algorithm has its techniques instead. suspects.h and
  * layouts.h add those that every cluster has. */
-#ifndef CONCLAVE_ADVICE_FIX_REMEDIES_H
-#define CONCLAVE_ADVICE_FIX_REMEDIES_H
+#ifndef CONCLAVE_EXPLAIN_CHANGES_REMEDIES_H
+#define CONCLAVE_EXPLAIN_CHANGES_REMEDIES_H
 
-#include "analysis/advice/fix/space.h"
+#include "analysis/explain/changes/space.h"
+#include "analysis/harm/harms.h"
 #include "scenarios/language/text/arena.h"
+
+#define HARM_BIT(kind) (1u << (kind))
+#define SEVERE_HARMS (HARM_BIT(HARM_OUTAGE) - 1)
+#define AVAILABILITY_HARMS                                                                         \
+    (HARM_BIT(HARM_STAYS_DOWN) | HARM_BIT(HARM_OUTAGE) | HARM_BIT(HARM_LEADER_CHANGES))
+#define SAFETY_HARMS                                                                               \
+    (HARM_BIT(HARM_BROKEN_PROMISE) | HARM_BIT(HARM_TWO_WRITERS) | HARM_BIT(HARM_LOST_WRITES))
 
 #define FIX_CHANGES_MAX 16u
 

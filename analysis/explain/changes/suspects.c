@@ -1,12 +1,12 @@
-#include "analysis/advice/fix/suspects.h"
+#include "analysis/explain/changes/suspects.h"
 
 #include <inttypes.h>
 #include <math.h>
 #include <string.h>
 
-#include "analysis/advice/fix/layouts.h"
 #include "analysis/base/array.h"
 #include "analysis/base/builder.h"
+#include "analysis/explain/changes/layouts.h"
 #include "scenarios/language/advice/advice.h"
 #include "scenarios/language/systems/translation.h"
 

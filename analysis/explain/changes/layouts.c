@@ -1,8 +1,7 @@
-#include "analysis/advice/fix/layouts.h"
+#include "analysis/explain/changes/layouts.h"
 
 #include <string.h>
 
-#include "analysis/advice/fix/evaluation.h"
 #include "analysis/base/builder.h"
 #include "analysis/runner/assumptions.h"
 #include "scenarios/language/read/catalog.h"
