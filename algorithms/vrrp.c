@@ -466,7 +466,7 @@ const struct algorithm vrrp_algorithm = {
     .origin = "keepalived; RFC 5798",
     .source = "keepalived 2.4.3: vrrp.c, vrrp_scheduler.c, vrrp.h; RFC 5798, section 6",
     .tolerates = "crashes; a partition causes two masters",
-    .tunable = "advert_int",
+    .tunable = "advert_int preempt=false",
     .options = options,
     .option_count = sizeof options / sizeof *options,
     .config_size = sizeof(struct vrrp_config),

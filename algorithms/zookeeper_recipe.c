@@ -263,7 +263,7 @@ const struct algorithm zookeeper_recipe_algorithm = {
                  "with fencing",
 
     .options = options,
-    .tunable = "session_timeout+tick_time",
+    .tunable = "session_timeout+tick_time on_disconnect=stop on_disconnect=act",
     .option_count = sizeof options / sizeof *options,
     .config_size = sizeof(struct zookeeper_config),
 

@@ -464,7 +464,8 @@ const struct algorithm bully_algorithm = {
     .tolerates = "crashes; no partitions, losses or pauses",
 
     .options = bully_options,
-    .tunable = "heartbeat_interval+message_delay heartbeat_interval",
+    .tunable
+    = "heartbeat_interval+message_delay+detection_timeout heartbeat_interval takeover=false",
     .option_count = BULLY_OPTIONS,
     .config_size = sizeof(struct bully_config),
 

@@ -282,7 +282,7 @@ const struct algorithm raft_algorithm = {
     .source = "Ongaro and Ousterhout 2014 (the Raft paper); Ongaro 2014 (the Raft thesis), "
               "chapters 3, 4, 6 and 9; for `rules: etcd`: " ETCD_VERSIONS,
     .tolerates = "crashes of a minority, loss, delay, partitions, pauses",
-    .tunable = "election_timeout+heartbeat_interval heartbeat_interval pre_vote",
+    .tunable = "election_timeout+heartbeat_interval heartbeat_interval pre_vote check_quorum=true",
     .options = options,
     .option_count = sizeof options / sizeof *options,
     .config_size = sizeof(struct raft_config),

@@ -339,7 +339,8 @@ const struct algorithm hirschberg_sinclair_algorithm = {
     .tolerates = "crashes; no partitions, losses or pauses",
 
     .options = ring_options,
-    .tunable = "heartbeat_interval+message_delay heartbeat_interval",
+    .tunable
+    = "heartbeat_interval+message_delay+detection_timeout heartbeat_interval takeover=false",
     .option_count = RING_OPTIONS,
     .config_size = sizeof(struct ring_config),
 

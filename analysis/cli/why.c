@@ -1,6 +1,5 @@
 /* conclave why: finds the root cause of a problem or of an election. */
 #include "analysis/explain/why.h"
-#include "analysis/advice/fix/of_run.h"
 #include "analysis/cli/requests.h"
 
 static const struct cli_option option_outage
@@ -24,7 +23,6 @@ static enum exit_status run(struct cli *cli)
         .outage = cli_number(cli, &option_outage),
         .violation = cli_number(cli, &option_violation),
         .json = cli_given(cli, &option_json),
-        .fix = fix_of_run,
     };
     return why_explain(&request);
 }
@@ -41,7 +39,7 @@ const struct command why_command = {
       "split brain, lost writes, election storms, downtime and leader changes. It repeats the run\n"
       "without each entry of the scenario's faults, and ranks the entries by the downtime that\n"
       "their removal saves. Then it traces one election or outage back through the messages and\n"
-      "timers that led to it. It ends with a fix, if it finds one.\n"
+      "timers that led to it. It ends with a table of the changes that help, each tried alone.\n"
       "--election N explains one election, and --violation N one violation of an invariant.\n"
       "--outage N explains a period without a usable leader or without writes, also if there was\n"
       "no election. A number that does not exist lists all outages.\n"

@@ -1,9 +1,11 @@
 /* Loads the run, chooses the problem to explain, tests its causes, and prints text or JSON. */
 #include "analysis/explain/why.h"
 
+#include "analysis/base/builder.h"
 #include "analysis/base/json.h"
 #include "analysis/base/progress.h"
 #include "analysis/base/text.h"
+#include "analysis/explain/changes/print.h"
 #include "analysis/explain/why_breakdown.h"
 #include "analysis/explain/why_election.h"
 #include "analysis/explain/why_json.h"
@@ -66,14 +68,22 @@ static bool shows_breakdown(const struct why_overview *overview, const struct br
 static bool print_fix(const struct why_request *request, const struct run_record *record,
                       struct json *j, struct prevention *prevention, struct failure *failure)
 {
-    *prevention = (struct prevention){.tested = false};
+    struct change_table table;
+    *prevention = (struct prevention){.prevented = 0};
     if (why_is_narrowed(request))
         return true;
-    if (!request->fix(record, j, text_out(), "\n", prevention, failure))
-        return false;
-    if (j == NULL)
-        prevention_print(text_out(), record, prevention);
-    return true;
+    bool good = change_table_of_run(&table, record, failure);
+    if (good && j != NULL) {
+        change_table_write_json(j, &table);
+        good = table.row_count == 0
+               || prevention_find(record, table.rows[0]->scenario, prevention, failure);
+    } else if (good) {
+        change_table_print(text_out(), "\n", &table,
+                           request->load.run == NULL ? request->load.path : NULL);
+    }
+    good = good && arena_check(&table.arena, failure);
+    change_table_close(&table);
+    return good;
 }
 
 /* A safety problem, which is explained step by step. At most one member is not NULL. */

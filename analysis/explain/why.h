@@ -13,9 +13,6 @@ struct why_request {
     const uint64_t *outage;    /* explain this outage instead; or NULL */
     const uint64_t *violation; /* or this violation, from 1; or NULL */
     bool json;
-    /* Adds a fix to the explanation of the worst problem; see fix_of_run(). */
-    bool (*fix)(const struct run_record *record, struct json *j, FILE *out, const char *before,
-                struct prevention *prevention, struct failure *failure);
 };
 
 /* Repeats the run, and prints the explanation. */

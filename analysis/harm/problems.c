@@ -82,14 +82,20 @@ static double full_length(const struct run_record *record)
     return fmax(seconds(record->result.ended_at), seconds(scenario_end(record->scenario)));
 }
 
+static double outage_limit(sim_ns timeout)
+{
+    return seconds(sim_add(sim_times(timeout, OUTAGE_TIMEOUTS_MAX), OUTAGE_MARGIN));
+}
+
 static void mark_downtime(struct problem_sums *p, const struct run_record *record,
                           const struct harms *harms, sim_ns timeout)
 {
     const struct run_result *r = &record->result;
     const struct harm *all = &harms->of[HARM_OUTAGE], *down = &harms->of[HARM_STAYS_DOWN];
-    const double limit = seconds(sim_add(sim_times(timeout, OUTAGE_TIMEOUTS_MAX), OUTAGE_MARGIN));
-    p->slow_starts
-        = incidence_of(!result_never_led(r) && p->startup_time > limit, p->startup_time, r->seed);
+    const double limit = outage_limit(timeout);
+    /* Every start takes one of the run's own timeouts. */
+    const bool starts_slowly = p->startup_time > outage_limit(times_timeout(record->scenario));
+    p->slow_starts = incidence_of(!result_never_led(r) && starts_slowly, p->startup_time, r->seed);
     const double longest = fmax(fmax(all->longest, all->remaining), down->remaining);
     /* A write outage ends only with the client's next write. */
     const double interval = seconds(record->scenario->workload.interval);

@@ -36,6 +36,13 @@ remedies:
     how: send the sequence number of the latch's znode as a fencing token with each write, and make the resource reject any token
       below the highest that it has seen
     source: Kleppmann 2016, "How to do distributed locking"
+  - set: {curator.on_disconnect: stop}
+    for: [two_writers]
+    how: use the default StandardConnectionStateErrorPolicy
+  - set: {curator.on_disconnect: act}
+    for: [outage, leader_changes]
+    cost: a partitioned leader can still act when its session has expired
+    how: build the client with connectionStateErrorPolicy(new SessionConnectionStateErrorPolicy())
 
 shortest_timeout: {value: 20000, source: Apache Storm ships it}
 tunable: [sessionTimeoutMs]

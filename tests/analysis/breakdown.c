@@ -113,8 +113,7 @@ static struct prevention prevention_of(const char *scenario, const struct overri
     struct scenario *cured = scenario_changed(f.scenario, changes, count, &(struct diagnostics){0});
     struct prevention p;
     cr_assert_not_null(cured);
-    cr_assert(prevention_find(&f.record, cured, count, &p, &(struct failure){0}));
-    cr_assert(p.tested);
+    cr_assert(prevention_find(&f.record, cured, &p, &(struct failure){0}));
     scenario_free(cured);
     finished_close(&f);
     return p;
@@ -127,31 +126,13 @@ Test(breakdown, a_technique_gets_the_credit_only_for_the_elections_that_it_preve
     const struct prevention alone = prevention_of(LOSSY, changes, 1);
     cr_expect_str_eq(alone.technique.name, "pre-vote");
     cr_expect_gt(alone.prevented, 0);
-    cr_expect_eq(alone.prevented, alone.before - alone.after);
     const struct prevention waiting = prevention_of(LOSSY, changes + 1, 1);
-    cr_expect_lt(waiting.after, waiting.before);
     cr_expect_eq(waiting.prevented, 0);
     const struct prevention both
         = prevention_of("duration: 5m\ncluster: {nodes: 3}\nalgorithm: raft\n"
                         "faults: [{every: 50s, for: 5s, pause: leader}]\n",
                         changes, 2);
-    cr_expect_eq(both.after, 0);
     cr_expect_eq(both.prevented, 0);
-}
-
-Test(breakdown, pre_vote_is_named_beside_a_longer_timeout_only_if_it_does_as_well)
-{
-#define THREE "duration: 30s\ncluster: {nodes: 3}\nalgorithm: raft\n"
-    static const char flapping[] = THREE "faults: [{every: 3s, for: 1s, isolate: follower}]\n";
-    static const char pausing[] = THREE "faults: [{every: 3s, for: 1s, pause: leader}]\n";
-    const struct override longer = {"raft.election_timeout", "1500ms..2s"};
-    const struct override pre_vote = {"raft.pre_vote", "true"};
-    const struct prevention p = prevention_of(flapping, &longer, 1);
-    cr_expect_gt(p.before, 0);
-    cr_expect_eq(p.prevented_by_pre_vote, p.before);
-    cr_expect_str_eq(p.pre_vote.key, "raft.pre_vote");
-    cr_expect_eq(prevention_of(flapping, &pre_vote, 1).prevented_by_pre_vote, 0);
-    cr_expect_eq(prevention_of(pausing, &longer, 1).prevented_by_pre_vote, 0);
 }
 
 Test(breakdown, an_upgrade_that_brings_a_technique_is_named_with_its_version)
@@ -162,10 +143,10 @@ Test(breakdown, an_upgrade_that_brings_a_technique_is_named_with_its_version)
     struct scenario *cured = scenario_changed(f.scenario, &(struct override){"system", "kafka 4.0"},
                                               1, &(struct diagnostics){0});
     struct prevention p;
-    cr_assert(prevention_find(&f.record, cured, 1, &p, &(struct failure){0}));
+    cr_assert(prevention_find(&f.record, cured, &p, &(struct failure){0}));
     cr_expect_str_eq(p.technique.name, "pre-vote");
     cr_expect_str_eq(p.technique.upgrade, "4.0");
-    cr_expect_eq(p.prevented, p.before);
+    cr_expect_eq(p.prevented, elections_counted(&f.record.result, false));
     scenario_free(cured);
     finished_close(&f);
 }

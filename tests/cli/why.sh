@@ -147,7 +147,8 @@ why s.yaml
 is storm.remaining 0
 is storm.upgrade 4.0
 ask why s.yaml
-says '11 times' 'Fix: kafka 4.0' 'would have prevented all 11 elections'
+says '11 times'
+matches '^Fix +system=kafka 4.0 '
 omits pre_vote
 
 scenario 2 1m 'system: keepalived' 'faults: [{at: 20s, for: 9s, isolate: leader}]'
@@ -218,8 +219,7 @@ is storm.key etcd.pre-vote
 is storm.value true
 holds "j ->> '\$.storm.prevented' = j ->> '\$.storm.elections'"
 ask why s.yaml
-matches '^Fix: pre-vote true'
-says 'In this run, the change would have prevented all'
+matches '^Fix +etcd.pre-vote=true +none '
 omits 'Pre-vote would'
 
 # ---- The cause that an operator would name -----------------------------------------------------------

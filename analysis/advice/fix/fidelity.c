@@ -15,33 +15,20 @@ static const struct observed *logs_of(const struct fix_search *search)
 
 static enum fidelity compare_kinds(const struct fix_search *search)
 {
-    const struct observed *logs = logs_of(search);
     const double *now = search->present->impact.of;
-    const bool stays_down = harms_have(&search->present->harms, HARM_STAYS_DOWN);
-    if (logs->failed_failover != NULL)
-        return FIDELITY_OTHER_FAILOVER;
-    if (logs->ends_without_leader && !stays_down)
-        return FIDELITY_OTHER_ENDING;
     const struct simulated_harms runs
-        = {now[HARM_LEADER_CHANGES], now[HARM_OUTAGE], now[HARM_TWO_WRITERS], stays_down};
-    return observed_harms_are_missing(logs, &runs) ? FIDELITY_OTHER_HARMS : FIDELITY_FULL;
+        = {now[HARM_LEADER_CHANGES], now[HARM_OUTAGE], now[HARM_TWO_WRITERS],
+           harms_have(&search->present->harms, HARM_STAYS_DOWN)};
+    return fidelity_of_runs(search->request.scenario, &runs);
 }
 
 bool fidelity_lacks_settings(const struct fix_search *search, const struct fix *c)
 {
-    const struct scenario *s = search->request.scenario;
-    const struct tune_setting *timeout = tune_timeout(&search->space);
-    const bool assumes_timeout = timeout != NULL && scenario_guesses(s, timeout->key);
-    const bool raises = c != NULL && c->point.stretch > 0;
     if (search->request.ride_out != 0 || search->request.subject != SUBJECT_SCENARIO)
         return false;
-    /* Without logs, the faults do not derive from the settings, so other advice still holds. */
-    if (!logs_of(search)->has_changes)
-        return assumes_timeout && raises;
-    bool is_assumed = assumes_timeout || (raises && logs_of(search)->unexplained != NULL);
-    for (unsigned i = 0; c != NULL && i < c->changes.count; i++)
-        is_assumed |= scenario_guesses(s, c->changes.list[i].key) && !fix_grows(c);
-    return is_assumed;
+    return change_rests_on_guess(search->request.scenario, &search->space,
+                                 c != NULL && !fix_grows(c) ? &c->changes : NULL,
+                                 c != NULL && c->point.stretch > 0);
 }
 
 enum fidelity fidelity_of(const struct fix_search *search)
@@ -101,11 +88,8 @@ static void write_direction(FILE *out, const struct fix_search *search)
     const char *before = " With the assumed settings and faults, this would help: ";
     for (unsigned i = 0; i < 2 && c->remedies[i] != NULL; i++)
         for (unsigned k = 0; k < c->remedies[i]->changes.count; k++, before = ", and ") {
-            const struct override *o = &c->remedies[i]->changes.list[k];
-            const char *verb = strcmp(o->value, "false") == 0 ? "disable" : "change";
-            verb = strcmp(o->value, "true") == 0 ? "enable" : verb;
-            const char *dot = strchr(o->key, '.');
-            fprintf(out, "%s%s `%s`", before, verb, dot != NULL ? dot + 1 : o->key);
+            fputs(before, out);
+            change_write_direction(out, &c->remedies[i]->changes.list[k]);
         }
     fprintf(out, "%s%s.", c->point.stretch > 0 ? before : "",
             c->point.stretch > 0 ? "raise the timeouts, unless the real fault lasted longer" : "");

@@ -6,7 +6,7 @@
  *     struct fix_search search;
  *     const struct fix_request request = {scenario, .budget = FIX_BUDGET_QUICK};
  *     if (fix_search_run(&search, &request, failure) && fix_search_best(&search) != NULL)
- *         fix_search_write_best(out, &search);      // words.h
+ *         fix_write_name(out, fix_search_best(&search));     // words.h
  *     fix_search_close(&search);
  */
 #ifndef CONCLAVE_ADVICE_FIX_SEARCH_H
@@ -21,7 +21,7 @@
 #include "analysis/advice/testbed/crash.h"
 
 /* In events. No further candidate begins when they are spent. */
-#define FIX_BUDGET_QUICK UINT64_C(3000000) /* for the one-line fix of another command */
+#define FIX_BUDGET_QUICK UINT64_C(3000000) /* for one of several searches */
 #define FIX_BUDGET_FULL UINT64_C(30000000)
 
 /* What a search runs. */

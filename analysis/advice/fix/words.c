@@ -326,32 +326,7 @@ void fix_write_cost(FILE *out, const char *before, const struct fix_search *sear
     add_costs(&(struct clauses){out, &c->scenario->wording, .total = counted.count}, search, c);
 }
 
-void fix_search_write_best(FILE *out, const struct fix_search *search)
-{
-    const struct fix *c = fix_search_best(search);
-    sim_assert(c != NULL);
-    fputs(search->verdict == FIX_CHOOSE ? "Fix: " : "Trade-off: ", out);
-    fix_write_name(out, c);
-    fputs(" (", out);
-    fix_write_effect(out, search, c);
-    fputc(')', out);
-    fix_write_cost(out, ", but ", search, c);
-    fputc('.', out);
-}
-
 /* ---- JSON ------------------------------------------------------------------------------------ */
-
-void fix_write_settings(struct json *j, const struct fix *c)
-{
-    json_begin(j, "settings", '[');
-    for (unsigned i = 0; i < c->changes.count; i++) {
-        json_begin(j, NULL, '{');
-        json_text(j, "key", c->changes.list[i].key);
-        json_text(j, "value", c->changes.list[i].value);
-        json_end(j, '}');
-    }
-    json_end(j, ']');
-}
 
 static void write_harm_keys(struct json *j, const char *key, uint32_t harms)
 {
@@ -381,7 +356,7 @@ void fix_write_json(struct json *j, struct fix_search *search, const struct fix 
 {
     struct builder b;
     json_begin(j, NULL, '{');
-    fix_write_settings(j, c);
+    fix_changes_write_json(j, &c->changes);
     write_harm_keys(j, "removes", c->evaluation.removes);
     if (c->last.result != RETEST_NOT_ASKED)
         fix_write_json_remains(j, remains_of(c), c->last.result);

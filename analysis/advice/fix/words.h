@@ -6,10 +6,6 @@
 #include "analysis/advice/fix/search.h"
 #include "analysis/base/json.h"
 
-/* For output that has already named the harm; fix_search_best() must not be NULL. One sentence:
- * "Fix: nopreempt true (1 master change instead of 8), but the address stays on the backup." A
- * trade-off begins with "Trade-off: ". */
-void fix_search_write_best(FILE *out, const struct fix_search *search);
 /* Writes the list "cures", whose entries have "settings", "removes", "cost" and "source". A lack of
  * memory shows in search->arena. */
 void fix_search_write_json(struct json *j, struct fix_search *search);
@@ -27,8 +23,6 @@ struct phrase fix_longer_wait(const struct fix_search *search, const struct fix 
 /* `before` and its drawbacks, such as "it needs version 3.0 or later"; or nothing. */
 void fix_write_cost(FILE *out, const char *before, const struct fix_search *search,
                     const struct fix *c);
-/* Writes the list "settings". */
-void fix_write_settings(struct json *j, const struct fix *c);
 /* Adds an object to an open list. */
 void fix_write_json(struct json *j, struct fix_search *search, const struct fix *c);
 

@@ -155,7 +155,7 @@ static void json_changes(struct json *j, const struct review *r)
         json_text(j, "harm", harm_keys[c->harm]);
         json_text(j, "reason", change_reason(r, c));
         json_text(j, "source", change_source(c));
-        fix_write_settings(j, c->fix);
+        fix_changes_write_json(j, &c->fix->changes);
         fix_write_json_remains(j, c->remains, c->result);
         change_steps_json(j, &c->steps);
         json_end(j, '}');

@@ -7,6 +7,7 @@
 #include "analysis/base/builder.h"
 #include "analysis/explain/changes/layouts.h"
 #include "scenarios/language/read/catalog.h"
+#include "scenarios/language/read/describe.h"
 #include "scenarios/language/systems/size.h"
 #include "scenarios/language/systems/translation.h"
 
@@ -70,6 +71,18 @@ bool fix_changes_are_equal(const struct fix_changes *a, const struct fix_changes
     return a->count == b->count;
 }
 
+void fix_changes_write_json(struct json *j, const struct fix_changes *changes)
+{
+    json_begin(j, "settings", '[');
+    for (unsigned i = 0; i < changes->count; i++) {
+        json_begin(j, NULL, '{');
+        json_text(j, "key", changes->list[i].key);
+        json_text(j, "value", changes->list[i].value);
+        json_end(j, '}');
+    }
+    json_end(j, ']');
+}
+
 struct remedy *remedies_add(struct remedies *list, const struct remedy *remedy)
 {
     struct remedy *kept = remedy->changes.count > 0 ? arena_take(list->arena, sizeof *kept) : NULL;
@@ -82,9 +95,29 @@ struct remedy *remedies_add(struct remedies *list, const struct remedy *remedy)
     return kept;
 }
 
+/* Whether the scenario has this value of an option, or this guard, already. */
+static bool is_present(const struct listing *l, const struct override *change)
+{
+    const struct scenario *s = l->scenario;
+    const char *owner = l->system != NULL ? l->system->system->name : s->algorithm->name;
+    const size_t length = strlen(owner);
+    char now[TUNE_VALUE_MAX] = "";
+    if (strcmp(change->key, "workload.guard") == 0)
+        return strcmp(operation_guard_names[s->workload.guard], change->value) == 0;
+    if (strncmp(change->key, owner, length) != 0 || change->key[length] != '.')
+        return false;
+    const char *name = change->key + length + 1;
+    const struct field *option = catalog_option(s->algorithm, name, strlen(name));
+    if (option != NULL)
+        field_write(now, sizeof now, option, s->config, s);
+    return strcmp(now, change->value) == 0;
+}
+
 /* A suspect can have the same change. It then gets the documented source and instructions. */
 static void append(struct listing *l, const struct remedy *r)
 {
+    if (r->changes.count == 1 && is_present(l, &r->changes.list[0]))
+        return;
     for (struct remedy *same = l->list->first; same != NULL && r->changes.count == 1;
          same = same->next) {
         const char *value = fix_changes_value(&same->changes, r->changes.list[0].key);
@@ -281,6 +314,23 @@ static void add_techniques(struct listing *l)
     }
 }
 
+/* The entries OPTION=VALUE of the algorithm's `tunable`. */
+static void add_declared(struct listing *l)
+{
+    const struct algorithm *a = l->scenario->algorithm;
+    for (const char *at = a->tunable; at != NULL && *at != '\0'; at += strspn(at, " ")) {
+        const int length = (int) strcspn(at, " "), name = (int) strcspn(at, "= ");
+        if (name < length) {
+            const struct override change
+                = {builder_format(l->arena, "%s.%.*s", a->name, name, at),
+                   builder_format(l->arena, "%.*s", length - name - 1, at + name + 1)};
+            append(l,
+                   &(struct remedy){{{change}, 1}, .meant_for = UINT32_MAX, .kind = REMEDY_ADDS});
+        }
+        at += length;
+    }
+}
+
 static void add_switches(struct listing *l, const struct tune_space *space)
 {
     for (const struct tune_setting *t = space->settings; t < space->settings + space->setting_count;
@@ -298,8 +348,10 @@ bool remedies_read(struct remedies *list, const struct scenario *scenario,
     for (uint32_t i = 0; entries != NULL && i < entries->count; i++)
         if (!read_remedy(&l, entries->entries[i].value))
             return false;
-    if (l.system == NULL)
+    if (l.system == NULL) {
         add_techniques(&l);
+        add_declared(&l);
+    }
     add_switches(&l, space);
     return arena_check(list->arena, failure);
 }

@@ -4,6 +4,7 @@
 #ifndef CONCLAVE_EXPLAIN_CHANGES_REMEDIES_H
 #define CONCLAVE_EXPLAIN_CHANGES_REMEDIES_H
 
+#include "analysis/base/json.h"
 #include "analysis/explain/changes/space.h"
 #include "analysis/harm/harms.h"
 #include "scenarios/language/text/arena.h"
@@ -66,6 +67,9 @@ bool fix_changes_are_equal(const struct fix_changes *a, const struct fix_changes
 
 /* Adds a change, or replaces the one with the same key. False: the list is full. */
 bool fix_changes_add(struct fix_changes *changes, struct override change);
+
+/* Writes the list "settings". */
+void fix_changes_write_json(struct json *j, const struct fix_changes *changes);
 
 /* The file of the scenario's system; NULL for a plain algorithm. */
 const struct yaml *system_file_of(const struct scenario *scenario);

@@ -50,6 +50,13 @@ static bool read_dimension(struct tune_space *space, const struct scenario *s, c
             return false;
         struct tune_setting *t = &space->settings[i];
         text += word;
+        const bool follows_others
+            = t->kind == TUNE_DURATION && t->present.min == 0 && d.settings != 0;
+        if (follows_others) {
+            space->setting_count--;
+            text += *text == '+';
+            continue;
+        }
         if (t->kind == TUNE_SWITCH && strcmp(text, turn_on) == 0) {
             t->other = strcmp(t->written, "true") != 0 ? "true" : NULL;
             text = end;
@@ -118,7 +125,8 @@ static bool read_options_of(struct tune_space *space, const struct scenario *s,
                                 s->algorithm->name);
     while (*text != '\0') {
         size_t length = strcspn(text, " ");
-        bool good = read_dimension(space, s, text, length);
+        const bool is_remedy = memchr(text, '=', length) != NULL;
+        bool good = is_remedy || read_dimension(space, s, text, length);
         sim_assert(good);
         text += length + (text[length] == ' ');
     }
@@ -351,6 +359,18 @@ bool tune_value_times(const struct tune_setting *setting, double factor, char te
 {
     return setting->kind != TUNE_SWITCH && setting->present.min > 0
            && write_value(setting, scale(setting, factor), text);
+}
+
+bool tune_value_multiple(const struct tune_setting *setting, unsigned factor,
+                         char text[TUNE_VALUE_MAX])
+{
+    const struct sim_range now = setting->present;
+    if (setting->kind == TUNE_SWITCH || now.max > INT64_MAX / 2 / factor)
+        return false;
+    if (setting->kind != TUNE_RANGE)
+        return write_value(setting, now.min * factor, text);
+    write_range(text, (struct sim_range){now.min * factor, now.max * factor});
+    return true;
 }
 
 bool tune_value(const struct tune_space *space, const struct tune_point *point, unsigned setting,

@@ -81,6 +81,9 @@ bool tune_value(const struct tune_space *space, const struct tune_point *point, 
 
 /* Writes the value of a number or a time, multiplied and rounded. False: there is none. */
 bool tune_value_times(const struct tune_setting *setting, double factor, char text[TUNE_VALUE_MAX]);
+/* The same, but not rounded. */
+bool tune_value_multiple(const struct tune_setting *setting, unsigned factor,
+                         char text[TUNE_VALUE_MAX]);
 
 /* Writes the changes from the present values into `changes`, which has room for every setting.
  * Their texts are in `values`. Returns the number of changes, or -1 if a value is outside its

@@ -2,10 +2,10 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "analysis/advice/fix/of_run.h"
 #include "analysis/base/builder.h"
 #include "analysis/base/mistake.h"
 #include "analysis/base/output.h"
+#include "analysis/explain/changes/print.h"
 #include "analysis/import/side_files.h"
 #include "analysis/import/write.h"
 #include "analysis/logs/output/words.h"
@@ -457,8 +457,20 @@ bool log_scenario_write(const struct log_timeline *t, const struct logs_request 
     return good;
 }
 
-/* The search for a fix weighs recorded stalls differently from faults. So this scenario includes
- * the recordings, and the report recommends the same fix as `tune`. */
+static bool find_fix(const struct writer *w, struct failure *failure)
+{
+    struct change_table table;
+    const bool good = change_table_of_scenario(&table, w->cluster->scenario, failure);
+    if (good && table.outcome != CHANGES_NOT_TRIED) {
+        struct builder b;
+        change_table_write_best(builder_open(&b, w->arena), &table);
+        w->fit->fix = builder_close(&b);
+    }
+    change_table_close(&table);
+    return good && arena_check(w->arena, failure);
+}
+
+/* This scenario includes the recordings, so the report has the fix that `why` finds for it. */
 bool log_scenario_find_fix(const struct log_timeline *t, const struct logs_request *request,
                            struct fit *fit, struct diagnostics *wrong)
 {
@@ -468,7 +480,7 @@ bool log_scenario_find_fix(const struct log_timeline *t, const struct logs_reque
         return true;
     bool good = make_scenario(&w);
     if (good && fit_verdict(t, fit) == FIT_SAME) {
-        good = fix_of_scenario(w.cluster->scenario, w.arena, &fit->fix, failure);
+        good = find_fix(&w, failure);
     } else if (!good && (failure->user || ignore_invalid(&w))) { /* these logs give no scenario */
         failure_clear(failure);
         *fit = (struct fit){0};

@@ -3,9 +3,9 @@
 #include <stdlib.h>
 #include <string.h>
 
-#include "analysis/advice/fix/of_run.h"
 #include "analysis/base/builder.h"
 #include "analysis/explain/breakdown.h"
+#include "analysis/explain/changes/print.h"
 #include "analysis/explain/problem_text.h"
 #include "analysis/explain/ranking_text.h"
 
@@ -165,9 +165,9 @@ bool findings_tell(FILE *out, const struct shrinker *s, const struct run_record 
               ? failure_set(failure, "out of memory")
               : run_once(scenario, scenario->seed, EVENTS_MAX_DEFAULT, NULL, &small, failure)
                     && run_find_outlook(&small, failure) && tell(out, s, &small, original, failure)
-                    && fix_of_run(original, NULL, out,
-                                  "The following was tested on the original scenario:\n", NULL,
-                                  failure);
+                    && change_print_best_of_run(
+                        out, "The following was tested on the original scenario:\n", original,
+                        failure);
     run_record_free(&small);
     scenario_free(scenario);
     document_free(document);

@@ -1,0 +1,38 @@
+#include "analysis/explain/changes/guards.h"
+
+#include <string.h>
+
+enum fidelity fidelity_of_runs(const struct scenario *scenario, const struct simulated_harms *runs)
+{
+    const struct observed *logs = &scenario_provenance(scenario)->observed;
+    if (logs->mistakes.count > 0)
+        return FIDELITY_MISCONFIGURED;
+    if (logs->failed_failover != NULL)
+        return FIDELITY_OTHER_FAILOVER;
+    if (logs->ends_without_leader && !runs->stays_down)
+        return FIDELITY_OTHER_ENDING;
+    return observed_harms_are_missing(logs, runs) ? FIDELITY_OTHER_HARMS : FIDELITY_FULL;
+}
+
+bool change_rests_on_guess(const struct scenario *scenario, const struct tune_space *space,
+                           const struct fix_changes *changed, bool raises_timeout)
+{
+    const struct observed *logs = &scenario_provenance(scenario)->observed;
+    const struct tune_setting *timeout = tune_timeout(space);
+    const bool assumes_timeout = timeout != NULL && scenario_guesses(scenario, timeout->key);
+    /* Without logs, the faults do not derive from the settings, so other advice still holds. */
+    if (!logs->has_changes)
+        return assumes_timeout && raises_timeout;
+    bool is_assumed = assumes_timeout || (raises_timeout && logs->unexplained != NULL);
+    for (unsigned i = 0; changed != NULL && i < changed->count; i++)
+        is_assumed |= scenario_guesses(scenario, changed->list[i].key);
+    return is_assumed;
+}
+
+void change_write_direction(FILE *out, const struct override *change)
+{
+    const char *verb = strcmp(change->value, "false") == 0 ? "disable" : "change";
+    const char *dot = strchr(change->key, '.');
+    fprintf(out, "%s `%s`", strcmp(change->value, "true") == 0 ? "enable" : verb,
+            dot != NULL ? dot + 1 : change->key);
+}

@@ -1,0 +1,117 @@
+/* A table of changes as JSON; see print.h. */
+#include <inttypes.h>
+#include <math.h>
+
+#include "analysis/base/builder.h"
+#include "analysis/explain/changes/columns.h"
+#include "analysis/explain/changes/judge.h"
+#include "analysis/explain/changes/print.h"
+
+static const char *const verdicts[]
+    = {[CHANGE_HELPS] = "helps", [CHANGE_TRADE_OFF] = "trade_off", [CHANGE_FIX] = "fix"};
+static const char *const outcomes[] = {[CHANGES_NOT_TRIED] = "not_tried",
+                                       [CHANGES_OTHER_INCIDENT] = "other_incident",
+                                       [CHANGES_RARE] = "rare",
+                                       [CHANGES_GUESSED] = "guessed",
+                                       [CHANGES_JUDGED] = "judged"};
+static const char *const probes[PROBE_COUNT + 1]
+    = {[PROBE_CRASH] = "crash", [PROBE_ISOLATION] = "isolation"};
+
+static void put_set(struct json *j, struct change_table *t, const struct fix_changes *set)
+{
+    for (unsigned i = 0; i < set->count; i++)
+        json_text(j, NULL,
+                  builder_format(&t->arena, "%s=%s", set->list[i].key, set->list[i].value));
+}
+
+static void put_seeds(struct json *j, const struct change_table *t, unsigned runs)
+{
+    const struct phrase seeds = phrase_format("%" PRIu64 "..%" PRIu64, t->seed, t->seed + runs - 1);
+    json_text(j, "seeds", runs > 0 ? seeds.text : NULL);
+}
+
+static void put_figures(struct json *j, const char *key, struct change_table *t,
+                        const struct change_row *row)
+{
+    const struct change_columns all = change_columns_of(t);
+    json_begin(j, key, '[');
+    for (const struct change_column *c = all.list; t->row_count > 0 && c < all.list + all.count;
+         c++) {
+        const struct change_probe *probe = c->probe < PROBE_COUNT ? &row->probes[c->probe] : NULL;
+        const double value = change_column_value(c, row);
+        json_begin(j, NULL, '{');
+        json_text(j, "metric", change_metrics[c->figure].name);
+        json_real(j, "mean", isfinite(value), value);
+        json_text(j, "probe", probes[c->probe]);
+        put_seeds(j, t, probe != NULL ? probe->sample.runs : row->sample.runs);
+        json_begin(j, "set", '[');
+        put_set(j, t, &row->remedy.changes);
+        if (probe != NULL)
+            put_set(j, t, &probe->set);
+        json_end(j, ']');
+        json_end(j, '}');
+    }
+    json_end(j, ']');
+}
+
+static bool halves(const struct change_table *t, const struct change_row *row, enum harm_kind kind)
+{
+    const struct change_sample *was = &t->written.sample, *is = &row->sample;
+    if (kind == HARM_STAYS_DOWN)
+        return t->stays_down && was->ends_down > 0 && 2 * is->ends_down <= was->ends_down;
+    const struct harm *before = &was->harms.of[kind], *after = &is->harms.of[kind];
+    if (before->seconds > 0)
+        return 2 * after->seconds <= before->seconds;
+    return before->count > 0 && 2 * after->count <= before->count;
+}
+
+static void put_cure(struct json *j, struct change_table *t, const struct change_row *row)
+{
+    struct builder b;
+    json_begin(j, NULL, '{');
+    fix_changes_write_json(j, &row->remedy.changes);
+    json_begin(j, "removes", '[');
+    for (unsigned kind = 0; kind < HARM_COUNT; kind++)
+        if (halves(t, row, kind))
+            json_text(j, NULL, harm_keys[kind]);
+    json_end(j, ']');
+    change_write_cost(builder_open(&b, &t->arena), "", t, row);
+    json_text(j, "cost", builder_close(&b));
+    json_text(j, "source", row->remedy.source);
+    json_end(j, '}');
+}
+
+static void put_tried(struct json *j, struct change_table *t)
+{
+    const struct change_problem *worst = t->problem_count > 0 ? &t->problems[0] : NULL;
+    json_begin(j, "changes_tried", '{');
+    json_text(j, "outcome", outcomes[t->outcome]);
+    json_number(j, "count", t->tried);
+    put_seeds(j, t, t->written.sample.runs);
+    json_text(j, "mark", worst != NULL && worst->is_marked ? problem_keys[worst->topic] : NULL);
+    json_text(j, "metric", worst != NULL ? change_metrics[worst->figure].name : NULL);
+    json_number(j, "problem_runs", worst != NULL ? change_runs_with_problem(t) : 0);
+    json_unsigned(j, "events", t->events);
+    put_figures(j, "as_written", t, &t->written);
+    json_end(j, '}');
+}
+
+void change_table_write_json(struct json *j, struct change_table *t)
+{
+    json_begin(j, "changes", '[');
+    for (unsigned i = 0; i < t->row_count; i++) {
+        json_begin(j, NULL, '{');
+        json_begin(j, "set", '[');
+        put_set(j, t, &t->rows[i]->remedy.changes);
+        json_end(j, ']');
+        json_text(j, "verdict", verdicts[t->rows[i]->verdict]);
+        put_figures(j, "figures", t, t->rows[i]);
+        json_end(j, '}');
+    }
+    json_end(j, ']');
+    put_tried(j, t);
+    json_begin(j, "cures", '[');
+    for (unsigned i = 0; i < t->row_count; i++)
+        put_cure(j, t, t->rows[i]);
+    json_end(j, ']');
+}

@@ -1,0 +1,266 @@
+#include "analysis/explain/changes/judge.h"
+
+#include "sim/cluster/times.h"
+
+#define MANY_CHANGES 5
+#define STALE_TIMEOUTS 10
+#define OCCURRENCES_MIN 3
+/* Ratios to the figure as written. */
+#define GONE 0.1
+#define HELPED 0.5
+#define IMPROVED 0.9
+#define WORSE 1.2
+#define SLOWER_FAILOVER 1.5
+#define LONGER_IN_ISOLATION 4
+#define MORE_RUNS 5          /* a fifth of the runs */
+#define DOWNTIME_SHARE 0.001 /* of the run; less is no rise */
+
+/* ---- Problems -------------------------------------------------------------------------------- */
+
+static enum change_figure figure_of_downtime(const struct change_sample *s)
+{
+    if (s->problems.never_led + s->problems.slow_starts.runs > 0)
+        return FIGURE_AVAILABILITY; /* the others leave the start out */
+    return HELPED * s->sums[FIGURE_WRITE_OUTAGE] > s->sums[FIGURE_DOWNTIME] ? FIGURE_WRITE_OUTAGE
+                                                                            : FIGURE_DOWNTIME;
+}
+
+/* The figure that shows why these runs have the mark. */
+static enum change_figure figure_of(const struct change_sample *s, enum problem_topic topic)
+{
+    switch (topic) {
+    case TOPIC_INVARIANTS:
+        return FIGURE_VIOLATIONS;
+    case TOPIC_SPLIT_BRAIN:
+        if (!harms_have(&s->harms, HARM_TWO_WRITERS))
+            return FIGURE_DOUBLE_GRANTS;
+        return harms_have_overlap(&s->harms) ? FIGURE_SPLIT_BRAIN : FIGURE_STALE_WRITES;
+    case TOPIC_LOST_WRITES:
+        return FIGURE_LOST_WRITES;
+    case TOPIC_STORMS:
+        return FIGURE_STORMS;
+    case TOPIC_DOWNTIME:
+        return figure_of_downtime(s);
+    case TOPIC_LEADER_CHANGES:
+        return s->problems.marked_changes.count > s->problems.spurious.count ? FIGURE_WITHOUT_CRASH
+                                                                             : FIGURE_SPURIOUS;
+    case TOPIC_COUNT:
+        break;
+    }
+    sim_unreachable();
+}
+
+static void add_if(struct change_table *t, bool applies, struct change_problem problem)
+{
+    if (applies)
+        t->problems[t->problem_count++] = problem;
+}
+
+void change_find_problems(struct change_table *t, const struct run_record *record)
+{
+    const struct change_sample *s = &t->written.sample;
+    for (unsigned topic = 0; topic < TOPIC_COUNT; topic++)
+        add_if(t, s->marks[topic] > 0, (struct change_problem){topic, figure_of(s, topic), true});
+    /* A member with a higher priority may take over once after the start. */
+    const bool is_start = record->result.fault_count == 0 && s->sums[FIGURE_LEADER_CHANGES] <= 1;
+    if (t->problem_count > 0 || is_start)
+        return;
+    const double timeout = (double) times_timeout(t->scenario) / 1e9;
+    add_if(t, s->sums[FIGURE_LEADER_CHANGES] >= MANY_CHANGES,
+           (struct change_problem){TOPIC_LEADER_CHANGES, FIGURE_LEADER_CHANGES, false});
+    add_if(t, s->sums[FIGURE_STALE_LEADER] >= STALE_TIMEOUTS * timeout,
+           (struct change_problem){TOPIC_SPLIT_BRAIN, FIGURE_STALE_LEADER, false});
+    add_if(t, s->sums[figure_of_downtime(s)] > 0,
+           (struct change_problem){TOPIC_DOWNTIME, figure_of_downtime(s), false});
+}
+
+unsigned change_runs_with_problem(const struct change_table *t)
+{
+    const struct change_problem *p = &t->problems[0];
+    return p->is_marked ? t->written.sample.marks[p->topic] : t->written.sample.nonzero[p->figure];
+}
+
+/* One incident can have many violations or lost writes, so those do not count. */
+static double count_incidents(const struct change_sample *s, const struct change_problem *p)
+{
+    const double counts[TOPIC_COUNT] = {
+        [TOPIC_INVARIANTS] = s->marks[TOPIC_INVARIANTS],
+        [TOPIC_SPLIT_BRAIN] = (double) s->harms.of[HARM_TWO_WRITERS].count,
+        [TOPIC_LOST_WRITES] = (double) s->harms.of[HARM_LOST_WRITES].count,
+        [TOPIC_STORMS] = s->sums[FIGURE_STORMS],
+        [TOPIC_DOWNTIME] = (double) s->harms.of[HARM_OUTAGE].count,
+        [TOPIC_LEADER_CHANGES] = s->sums[p->figure],
+    };
+    return counts[p->topic];
+}
+
+/* The incidents of one unlucky run among many are not independent. */
+bool change_problem_is_rare(const struct change_table *t)
+{
+    const struct change_sample *s = &t->written.sample;
+    const unsigned runs = change_runs_with_problem(t);
+    return runs < OCCURRENCES_MIN
+           && (runs < s->runs || count_incidents(s, &t->problems[0]) < OCCURRENCES_MIN);
+}
+
+/* ---- A row beside the scenario as written ---------------------------------------------------- */
+
+static bool fell_to(const struct change_table *t, const struct change_row *row,
+                    enum change_figure figure, double ratio)
+{
+    const double was = change_sample_cost(&t->written.sample, figure);
+    return was > 0 && change_sample_cost(&row->sample, figure) <= ratio * was;
+}
+
+static bool rose_to(const struct change_table *t, const struct change_row *row,
+                    enum change_figure figure, double ratio)
+{
+    const struct change_sample *written = &t->written.sample;
+    const double was = change_sample_cost(written, figure),
+                 is = change_sample_cost(&row->sample, figure);
+    double least = figure == FIGURE_AVAILABILITY ? DOWNTIME_SHARE : 0;
+    if (figure == FIGURE_DOWNTIME || figure == FIGURE_WRITE_OUTAGE)
+        least = DOWNTIME_SHARE * (double) scenario_end(t->scenario) / 1e9;
+    return is > ratio * was && is - was > least * written->runs;
+}
+
+/* Bits of the figures of downtime that rose. */
+static uint32_t more_downtime(const struct change_table *t, const struct change_row *row,
+                              double ratio)
+{
+    if (figure_of_downtime(&t->written.sample) == FIGURE_AVAILABILITY)
+        return (uint32_t) rose_to(t, row, FIGURE_AVAILABILITY, ratio) << FIGURE_AVAILABILITY;
+    if (rose_to(t, row, FIGURE_DOWNTIME, ratio))
+        return 1u << FIGURE_DOWNTIME;
+    return (uint32_t) rose_to(t, row, FIGURE_WRITE_OUTAGE, ratio) << FIGURE_WRITE_OUTAGE;
+}
+
+static bool is_more_frequent(const struct change_table *t, unsigned was, unsigned is)
+{
+    return is > was && MORE_RUNS * (is - was) >= t->written.sample.runs;
+}
+
+/* A fault without a target, or a cluster without a first leader, only looks like a fix. */
+static bool is_comparable(const struct change_table *t, const struct change_row *row)
+{
+    const struct change_sample *was = &t->written.sample, *is = &row->sample;
+    return !is->is_cut && !is_more_frequent(t, was->missed_faults, is->missed_faults)
+           && is->problems.never_led <= was->problems.never_led;
+}
+
+static void find_worse(const struct change_table *t, struct change_row *row)
+{
+    const struct change_sample *was = &t->written.sample, *is = &row->sample;
+    row->worse = more_downtime(t, row, WORSE);
+    row->is_unsafe = false;
+    for (unsigned topic = 0; topic < TOPIC_COUNT; topic++) {
+        const bool is_new_risk
+            = topic < TOPIC_STORMS && was->marks[topic] == 0 && is->marks[topic] > 0;
+        if (!is_new_risk && !is_more_frequent(t, was->marks[topic], is->marks[topic]))
+            continue;
+        const enum change_figure figure = figure_of(is, topic);
+        const bool is_only_longer = figure == FIGURE_DOWNTIME && !rose_to(t, row, figure, WORSE);
+        row->worse |= 1u << (is_only_longer ? FIGURE_LONGEST_OUTAGE : figure);
+        row->is_unsafe |= topic < TOPIC_STORMS;
+    }
+    for (unsigned i = 0; i < t->problem_count; i++)
+        if (t->problems[i].is_marked && rose_to(t, row, t->problems[i].figure, WORSE))
+            row->worse |= 1u << t->problems[i].figure;
+}
+
+void change_compare(const struct change_table *t, struct change_row *row)
+{
+    row->helped = row->gone = 0;
+    for (unsigned i = 0; i < t->problem_count && is_comparable(t, row); i++) {
+        const struct change_problem *p = &t->problems[i];
+        const bool is_halved = fell_to(t, row, p->figure, HELPED);
+        const bool is_gone
+            = p->is_marked ? row->sample.marks[p->topic] == 0 : fell_to(t, row, p->figure, GONE);
+        if (p->topic == TOPIC_DOWNTIME && !is_halved)
+            continue;
+        if (p->topic == TOPIC_STORMS && more_downtime(t, row, 1) != 0)
+            continue;
+        row->gone |= (uint32_t) is_gone << i;
+        row->helped |= (uint32_t) (is_gone || is_halved) << i;
+    }
+    find_worse(t, row);
+}
+
+void change_screen(const struct change_table *t, struct change_row *row)
+{
+    change_compare(t, row);
+    row->avoids_problem = (row->gone & 1) != 0;
+    row->is_promising = row->helped != 0;
+    for (unsigned i = 0; i < t->problem_count && is_comparable(t, row); i++)
+        row->is_promising |= fell_to(t, row, t->problems[i].figure, IMPROVED);
+}
+
+/* ---- With the probes ------------------------------------------------------------------------- */
+
+bool change_slows_failover(const struct change_table *t, const struct change_row *row)
+{
+    return change_probes_failover(row->probes)
+           > SLOWER_FAILOVER * change_probes_failover(t->written.probes);
+}
+
+/* The isolation grows with the timeout, and so does its figure. */
+static double per_timeout(const struct change_row *row, const struct scenario *s,
+                          enum problem_topic topic)
+{
+    const enum change_figure figure
+        = topic == TOPIC_SPLIT_BRAIN ? FIGURE_SPLIT_BRAIN : FIGURE_LOST_WRITES;
+    return change_sample_mean(&row->probes[PROBE_ISOLATION].sample, figure)
+           / (double) times_timeout(s);
+}
+
+static bool is_new_in_isolation(const struct change_table *t, const struct change_row *row,
+                                enum problem_topic topic)
+{
+    if (!change_probes_show(row->probes, topic))
+        return false;
+    return !change_probes_show(t->written.probes, topic)
+           || per_timeout(row, row->scenario, topic)
+                  > LONGER_IN_ISOLATION * per_timeout(&t->written, t->scenario, topic);
+}
+
+bool change_fails_isolation(const struct change_table *t, const struct change_row *row,
+                            enum problem_topic topic)
+{
+    return topic == t->problems[0].topic ? change_probes_show(row->probes, topic)
+                                         : is_new_in_isolation(t, row, topic);
+}
+
+static bool is_probed(const struct change_row *row)
+{
+    return row->probes[PROBE_CRASH].sample.runs > 0 && row->probes[PROBE_ISOLATION].sample.runs > 0;
+}
+
+enum change_verdict change_verdict_of(const struct change_table *t, const struct change_row *row)
+{
+    if (row->helped == 0)
+        return CHANGE_USELESS;
+    const bool is_risky = is_new_in_isolation(t, row, TOPIC_SPLIT_BRAIN)
+                          || is_new_in_isolation(t, row, TOPIC_LOST_WRITES);
+    if (row->worse != 0 || is_risky || change_slows_failover(t, row))
+        return CHANGE_TRADE_OFF;
+    return (row->gone & 1) != 0 && is_probed(row) && is_probed(&t->written) ? CHANGE_FIX
+                                                                            : CHANGE_HELPS;
+}
+
+unsigned change_rank(const struct change_table *t, const struct change_row *row)
+{
+    const bool flaws[] = {
+        row->is_unsafe,
+        (row->helped & 1) == 0,
+        change_fails_isolation(t, row, TOPIC_SPLIT_BRAIN),
+        row->kind == CHANGE_COSTLY,
+        row->remedy.kind == REMEDY_WEAKENS,
+        (row->gone & 1) == 0,
+        row->verdict == CHANGE_TRADE_OFF,
+        row->gone != (1u << t->problem_count) - 1,
+    };
+    unsigned rank = 0;
+    for (size_t i = 0; i < sizeof flaws / sizeof *flaws; i++)
+        rank = 2 * rank + flaws[i];
+    return rank;
+}

@@ -1,0 +1,29 @@
+/* The rules of the table of changes, which manual/why.md states.
+ * These functions run nothing, and write no text. */
+#ifndef CONCLAVE_EXPLAIN_CHANGES_JUDGE_H
+#define CONCLAVE_EXPLAIN_CHANGES_JUDGE_H
+
+#include "analysis/explain/changes/table.h"
+
+/* For these two, each sample must have only the explained run. */
+void change_find_problems(struct change_table *table, const struct run_record *record);
+void change_screen(const struct change_table *table, struct change_row *row);
+
+/* The runs as written that have the worst problem. */
+unsigned change_runs_with_problem(const struct change_table *table);
+bool change_problem_is_rare(const struct change_table *table);
+
+/* Sets `helped`, `gone`, `worse` and `is_unsafe`. Runs that the row still lacks count as flawless.
+ * So if it helps nothing, it needs no further run. */
+void change_compare(const struct change_table *table, struct change_row *row);
+/* The rest needs the probes. */
+bool change_slows_failover(const struct change_table *table, const struct change_row *row);
+/* Whether the isolation shows a problem that is new, or that the row was to remove. */
+bool change_fails_isolation(const struct change_table *table, const struct change_row *row,
+                            enum problem_topic topic);
+enum change_verdict change_verdict_of(const struct change_table *table,
+                                      const struct change_row *row);
+/* Less is better. */
+unsigned change_rank(const struct change_table *table, const struct change_row *row);
+
+#endif

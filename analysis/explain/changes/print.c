@@ -1,0 +1,277 @@
+#include "analysis/explain/changes/print.h"
+
+#include <inttypes.h>
+
+#include "analysis/base/builder.h"
+#include "analysis/base/shell.h"
+#include "analysis/base/text.h"
+#include "analysis/explain/changes/columns.h"
+#include "analysis/explain/changes/guards.h"
+#include "analysis/explain/changes/judge.h"
+#include "analysis/runner/repeat.h"
+#include "scenarios/language/text/wording.h"
+
+#define WIDTH 100
+#define VERDICT_WIDTH 11
+
+static const char *const verdicts[] = {[CHANGE_USELESS] = "",
+                                       [CHANGE_HELPS] = "Helps",
+                                       [CHANGE_TRADE_OFF] = "Trade-off",
+                                       [CHANGE_FIX] = "Fix"};
+
+/* Also an option of `run`, after two hyphens. */
+static struct phrase seeds_of(const struct change_table *t)
+{
+    const unsigned runs = t->written.sample.runs;
+    return runs == 1 ? phrase_format("seed %" PRIu64, t->seed)
+                     : phrase_format("seeds %" PRIu64 "..%" PRIu64, t->seed, t->seed + runs - 1);
+}
+
+/* ---- Sentences ------------------------------------------------------------------------------- */
+
+static void write_settings(FILE *out, const struct change_row *row)
+{
+    const struct fix_changes *set = &row->remedy.changes;
+    for (unsigned i = 0; i < set->count; i++)
+        fprintf(out, "%s%s=%s", i > 0 ? " with " : "", set->list[i].key, set->list[i].value);
+}
+
+static void write_comparison(FILE *out, const struct change_table *t, const struct change_column *c,
+                             const struct change_row *row)
+{
+    fprintf(out, "%s: %s instead of %s", change_column_label(t, c).text,
+            change_column_text(c, row).text, change_column_text(c, &t->written).text);
+}
+
+void change_write_cost(FILE *out, const char *before, const struct change_table *t,
+                       const struct change_row *row)
+{
+    const struct change_columns all = change_columns_of(t);
+    for (const struct change_column *c = all.list; c < all.list + all.count; c++)
+        if (change_column_is_worse(t, c, row)) {
+            fputs(before, out);
+            write_comparison(out, t, c, row);
+            before = "; ";
+        }
+    if (row->remedy.cost != NULL)
+        fprintf(out, "%s%s", before, row->remedy.cost);
+}
+
+static void write_row(FILE *out, const struct change_table *t, const struct change_row *row)
+{
+    const struct change_columns all = change_columns_of(t);
+    fprintf(out, "%s: ", verdicts[row->verdict]);
+    write_settings(out, row);
+    fputs(" (", out);
+    for (const struct change_column *c = all.list; c->probe == PROBE_COUNT; c++) {
+        const bool differs = row->sample.sums[c->figure] != t->written.sample.sums[c->figure];
+        if ((differs || c->figure == t->problems[0].figure) && !change_column_is_worse(t, c, row)) {
+            write_comparison(out, t, c, row);
+            fputs("; ", out);
+        }
+    }
+    fprintf(out, "%s)", seeds_of(t).text);
+    change_write_cost(out, ". Cost: ", t, row);
+    fputc('.', out);
+}
+
+static void write_rare(FILE *out, const struct change_table *t)
+{
+    unsigned count = 0;
+    bool has_timeout = false;
+    fprintf(out,
+            "No verdict: the problem occurs in %u of %s (%s), too few to tell a fix from luck.",
+            change_runs_with_problem(t), phrase_counted(t->written.sample.runs, "run").text,
+            seeds_of(t).text);
+    for (const struct change_row *row = t->candidates; row != NULL && count < CHANGE_ROWS_MAX;
+         row = row->next) {
+        const bool is_guess = change_rests_on_guess(t->scenario, &t->space, &row->remedy.changes,
+                                                    row->raises_timeout);
+        if (!row->avoids_problem || is_guess || (has_timeout && row->kind == CHANGE_TIMEOUT))
+            continue;
+        has_timeout |= row->kind == CHANGE_TIMEOUT;
+        if (count++ == 0)
+            fprintf(out, " These untested changes avoid it with seed %" PRIu64, t->seed);
+        fputs(count == 1 ? ": " : "; ", out);
+        write_settings(out, row);
+    }
+    fputs(count > 0 ? "." : "", out);
+}
+
+static void write_withheld(FILE *out, const struct change_table *t)
+{
+    fputs("The settings or faults are only assumed, so Conclave recommends no value. With the "
+          "assumed ones, this would help: ",
+          out);
+    if (t->withheld->raises_timeout)
+        fputs("raise the timeouts, unless the real fault lasted longer", out);
+    else
+        change_write_direction(out, &t->withheld->remedy.changes.list[0]);
+    fputc('.', out);
+}
+
+static void write_none(FILE *out, const struct change_table *t)
+{
+    if (t->tried == 0)
+        fputs("No verdict.", out);
+    else if (t->tried == 1)
+        fprintf(out, "The only change tried does not help (%s).", seeds_of(t).text);
+    else
+        fprintf(out, "None of %u changes helps (%s).", t->tried, seeds_of(t).text);
+    if (t->untried > 0)
+        fprintf(out, " The runs of %s did not finish.",
+                phrase_counted(t->untried, t->tried > 0 ? "other change" : "change").text);
+}
+
+void change_table_write_best(FILE *out, const struct change_table *t)
+{
+    switch (t->outcome) {
+    case CHANGES_NOT_TRIED:
+        return;
+    case CHANGES_OTHER_INCIDENT:
+        fputs("The runs lack what `observed` describes, so Conclave recommends no value.", out);
+        return;
+    case CHANGES_RARE:
+        write_rare(out, t);
+        return;
+    case CHANGES_GUESSED:
+        write_withheld(out, t);
+        return;
+    case CHANGES_JUDGED:
+        if (t->row_count > 0)
+            write_row(out, t, t->rows[0]);
+        else
+            write_none(out, t);
+        return;
+    }
+    sim_unreachable();
+}
+
+bool change_print_best_of_run(FILE *out, const char *before, const struct run_record *record,
+                              struct failure *failure)
+{
+    struct change_table table;
+    const bool good = change_table_of_run(&table, record, failure);
+    if (good && table.row_count > 0) {
+        fputs(before, out);
+        change_table_write_best(out, &table);
+        fputc('\n', out);
+    }
+    change_table_close(&table);
+    return good;
+}
+
+/* ---- The table ------------------------------------------------------------------------------- */
+
+struct layout {
+    struct change_columns columns;
+    struct phrase title, headings[FIGURE_COUNT + 3][2];
+    int widths[FIGURE_COUNT + 3];
+    int figures, left; /* the width of all columns, and of what stands before them */
+    bool has_two_lines;
+};
+
+static int wider(int width, const char *text)
+{
+    return text_width(text) > width ? text_width(text) : width;
+}
+
+static const char *setting_text(struct change_table *t, const struct change_row *row, unsigned i)
+{
+    const struct override *o = &row->remedy.changes.list[i];
+    return builder_format(&t->arena, "%s=%s", o->key, o->value);
+}
+
+static struct layout layout_of(struct change_table *t, bool has_two_lines)
+{
+    struct layout l = {change_columns_of(t), .has_two_lines = has_two_lines};
+    const struct phrase share
+        = t->untried > 0 ? phrase_format("%u of ", t->tried) : (struct phrase){""};
+    l.title = phrase_format("%s%s tried, %s", share.text,
+                            phrase_counted(t->tried + t->untried, "change").text, seeds_of(t).text);
+    for (unsigned k = 0; k < l.columns.count; k++) {
+        const struct change_column *c = &l.columns.list[k];
+        char text[WORDING_TEXT_MAX];
+        l.headings[k][1] = change_column_label(t, c);
+        for (unsigned line = 0; has_two_lines && line < 2; line++)
+            l.headings[k][line]
+                = phrase_format("%s", wording_text(text, &t->scenario->wording, c->heading[line]));
+        int width = wider(text_width(l.headings[k][0].text), l.headings[k][1].text);
+        for (unsigned i = 0; i < t->row_count; i++)
+            width = wider(width, change_column_text(c, t->rows[i]).text);
+        l.widths[k] = 2 + wider(width, change_column_text(c, &t->written).text);
+        l.figures += l.widths[k];
+    }
+    l.left = wider(VERDICT_WIDTH + (int) sizeof "as written (mean)" - 1, l.title.text);
+    for (unsigned i = 0; i < t->row_count; i++) {
+        const int width = VERDICT_WIDTH + text_width(setting_text(t, t->rows[i], 0));
+        if (width > l.left && (!has_two_lines || width + l.figures <= text_columns_up_to(WIDTH)))
+            l.left = width;
+    }
+    return l;
+}
+
+/* A text that is too long gets a line of its own. */
+static void put_left(FILE *out, const struct layout *l, const char *text)
+{
+    const int rest = l->left - text_width(text);
+    fprintf(out, "%s%s%*s", text, rest < 0 ? "\n" : "", rest < 0 ? l->left : rest, "");
+}
+
+static void put_cell(FILE *out, const struct layout *l, unsigned column, const char *text)
+{
+    fprintf(out, "%*s%s%s", l->widths[column] - text_width(text), "", text,
+            column + 1 == l->columns.count ? "\n" : "");
+}
+
+static void put_row(FILE *out, struct change_table *t, const struct layout *l,
+                    const struct change_row *row)
+{
+    const char *written = row->sample.runs > 1 ? "as written (mean)" : "as written";
+    put_left(out, l,
+             builder_format(&t->arena, "%-*s%s", VERDICT_WIDTH, verdicts[row->verdict],
+                            row == &t->written ? written : setting_text(t, row, 0)));
+    for (unsigned k = 0; k < l->columns.count; k++)
+        put_cell(out, l, k, change_column_text(&l->columns.list[k], row).text);
+    for (unsigned i = 1; i < row->remedy.changes.count; i++)
+        fprintf(out, "%*s  with %s\n", VERDICT_WIDTH, "", setting_text(t, row, i));
+    if (row->remedy.cost != NULL)
+        fprintf(out, "%*s  but %s\n", VERDICT_WIDTH, "", row->remedy.cost);
+}
+
+static void put_command(FILE *out, const struct change_table *t, const char *path)
+{
+    const struct fix_changes *set = &t->rows[0]->remedy.changes;
+    fputs("Repeat: ", out);
+    repeat_write(out, &(struct repeat){t->scenario, .path = path});
+    fprintf(out, " --%s", seeds_of(t).text);
+    for (unsigned i = 0; i < set->count; i++) {
+        fputs(" --set", out);
+        shell_put_setting(out, set->list[i].key, set->list[i].value);
+    }
+    fputc('\n', out);
+}
+
+void change_table_print(FILE *out, const char *before, struct change_table *t, const char *path)
+{
+    if (t->outcome == CHANGES_NOT_TRIED)
+        return;
+    fputs(before, out);
+    if (t->row_count == 0) {
+        change_table_write_best(out, t);
+        fputc('\n', out);
+        return;
+    }
+    struct layout l = layout_of(t, false);
+    if (l.left + l.figures > text_columns_up_to(WIDTH))
+        l = layout_of(t, true);
+    for (unsigned line = !l.has_two_lines; line < 2; line++) {
+        put_left(out, &l, line == 1 ? l.title.text : "");
+        for (unsigned k = 0; k < l.columns.count; k++)
+            put_cell(out, &l, k, l.headings[k][line].text);
+    }
+    put_row(out, t, &l, &t->written);
+    for (unsigned i = 0; i < t->row_count; i++)
+        put_row(out, t, &l, t->rows[i]);
+    put_command(out, t, path);
+}

@@ -1,0 +1,24 @@
+/* A table of changes as text and as JSON. A lack of memory shows in the table's arena. */
+#ifndef CONCLAVE_EXPLAIN_CHANGES_PRINT_H
+#define CONCLAVE_EXPLAIN_CHANGES_PRINT_H
+
+#include "analysis/explain/changes/table.h"
+
+/* Writes `before`, and the table or the reason why it has no rows; nothing for CHANGES_NOT_TRIED.
+ * `path` is what the user calls the scenario; NULL: its file. */
+void change_table_print(FILE *out, const char *before, struct change_table *table,
+                        const char *path);
+/* The best row, or that reason, as sentences without a line end. */
+void change_table_write_best(FILE *out, const struct change_table *table);
+/* Writes `before` and the row's drawbacks; or nothing. */
+void change_write_cost(FILE *out, const char *before, const struct change_table *table,
+                       const struct change_row *row);
+/* Makes the table of a run. If it has a row, writes `before` and a line with the best one. False:
+ * *failure says why. */
+bool change_print_best_of_run(FILE *out, const char *before, const struct run_record *record,
+                              struct failure *failure);
+
+/* json.c: writes the keys "changes", "changes_tried" and "cures". */
+void change_table_write_json(struct json *j, struct change_table *table);
+
+#endif

@@ -1,0 +1,98 @@
+#include "analysis/explain/changes/sample.h"
+
+#include <math.h>
+
+#include "analysis/base/builder.h"
+
+#define SETUP_EVENTS 500 /* a run takes as long to begin and to evaluate */
+#define HITS_PER_MISS 4  /* a recurring fault may sometimes come between two leaders */
+
+#define FIGURE_ROW(name, metric, unit, top, bottom) {metric, unit, {top, bottom}},
+const struct change_metric change_metrics[FIGURE_COUNT] = {FIGURES(FIGURE_ROW)};
+#undef FIGURE_ROW
+
+static unsigned count_missed_faults(const struct run_result *r)
+{
+    unsigned count = 0;
+    for (uint32_t i = 0; i < r->miss_count; i++) {
+        const struct miss_row *m = &r->misses[i];
+        const bool lacked_target = m->reason <= MISS_STARTING && m->reason != MISS_IGNORED;
+        count += lacked_target && (uint64_t) m->missed * HITS_PER_MISS > m->hit;
+    }
+    return count;
+}
+
+bool change_sample_add(struct change_sample *sample, const struct run_record *record,
+                       const struct change_bench *bench)
+{
+    /* An outlook can cost more than the whole table, so no row has one. */
+    struct run_record run = *record;
+    run.outlook = OUTLOOK_UNKNOWN;
+    struct arena arena = {0};
+    const struct harms harms = harms_of(&run, 0);
+    const struct problem_sums sums = problem_sums_with_timeout(&run, &harms, bench->timeout);
+    const struct problem_table table
+        = problem_table_of(&arena, &run.scenario->wording, &harms, &sums);
+    for (unsigned i = 0; i < table.problem_count; i++)
+        sample->marks[table.rows[i].topic]++;
+    /* A longer timeout can also join rounds to a storm, which `run` would show. */
+    sample->marks[TOPIC_STORMS] += sums.storms.runs == 0 && run.result.storm_count > 0;
+    for (unsigned i = 0; i < FIGURE_COUNT; i++) {
+        const struct metric_value *value = metric_of_run(&run.result, change_metrics[i].name);
+        sample->measured[i] += value->defined;
+        sample->nonzero[i] += value->defined && value->lo > 0;
+        sample->sums[i] += value->defined ? value->lo : 0;
+    }
+    sample->runs++;
+    sample->events += run.result.events + SETUP_EVENTS;
+    sample->missed_faults += count_missed_faults(&run.result);
+    sample->ends_down += harms_end_in_outage(&run);
+    harms_add(&sample->harms, &harms);
+    problem_sums_add(&sample->problems, &sums);
+    const bool good = arena_check(&arena, bench->failure);
+    arena_free(&arena);
+    return good;
+}
+
+struct extension {
+    struct change_sample *sample;
+    const struct change_bench *bench;
+};
+
+static bool add_run(void *context, const struct run_record *record)
+{
+    const struct extension *x = context;
+    return record->result.status == WORLD_ENDED && change_sample_add(x->sample, record, x->bench);
+}
+
+bool change_sample_extend(struct change_sample *sample, const struct scenario *scenario,
+                          unsigned runs, struct change_bench *bench)
+{
+    if (sample->is_cut || sample->runs >= runs)
+        return true;
+    struct batch batch = {scenario,
+                          {bench->seed + sample->runs, runs - sample->runs},
+                          .budget = bench->events,
+                          .budget_cuts = true,
+                          .without_hash = true,
+                          .keeps_draw = true};
+    if (bench->events > 0
+        && !batch_run(&batch, add_run, &(struct extension){sample, bench}, bench->failure))
+        return false;
+    const uint64_t spent = batch.events + batch.runs * SETUP_EVENTS;
+    bench->events -= spent < bench->events ? spent : bench->events;
+    sample->is_cut = sample->runs < runs;
+    return true;
+}
+
+double change_sample_mean(const struct change_sample *sample, enum change_figure figure)
+{
+    return sample->measured[figure] > 0 ? sample->sums[figure] / sample->measured[figure]
+                                        : (double) NAN;
+}
+
+double change_sample_cost(const struct change_sample *sample, enum change_figure figure)
+{
+    return figure == FIGURE_AVAILABILITY ? sample->runs - sample->sums[figure]
+                                         : sample->sums[figure];
+}

@@ -1,0 +1,218 @@
+#include "analysis/explain/changes/table.h"
+
+#include "analysis/base/builder.h"
+#include "analysis/base/origins.h"
+#include "analysis/explain/changes/candidates.h"
+#include "analysis/explain/changes/guards.h"
+#include "analysis/explain/changes/judge.h"
+#include "sim/cluster/times.h"
+
+#define SEEDS_MAX 40u
+/* No further seed is needed once so many runs have the problem, and all rows take these events. */
+#define ENOUGH_RUNS 5u
+#define ENOUGH_EVENTS 500000u
+#define PROBE_EVENTS (CHANGE_EVENTS / 4)
+#define FIRST_SEEDS 5u
+
+/* A program is slow, and with `draw:` another seed is another scenario. */
+static unsigned seeds_max(const struct change_table *t)
+{
+    const bool has_one
+        = plugin_is_program(t->scenario->algorithm->name) || scenario_draws(t->scenario);
+    return has_one || t->seed > UINT64_MAX - SEEDS_MAX ? 1 : SEEDS_MAX;
+}
+
+static bool try_explained_seed(struct change_table *t, struct change_bench *bench)
+{
+    for (struct change_row *row = t->candidates; row != NULL; row = row->next) {
+        /* A change that makes the run far longer must leave events for the others. */
+        const uint64_t fair = 3 * t->written.sample.events + CHANGE_EVENTS / 6;
+        const uint64_t kept = bench->events > fair ? bench->events - fair : 0;
+        bench->events -= kept;
+        if (!change_sample_extend(&row->sample, row->scenario, 1, bench))
+            return false;
+        bench->events += kept;
+        change_screen(t, row);
+    }
+    return true;
+}
+
+/* The runs as written decide how many seeds all rows get. */
+static bool choose_seeds(struct change_table *t, struct change_bench *bench)
+{
+    struct change_sample *written = &t->written.sample;
+    uint64_t per_seed = written->events;
+    for (const struct change_row *row = t->candidates; row != NULL; row = row->next)
+        per_seed += row->is_promising ? row->sample.events : 0;
+    if (per_seed == written->events)
+        return true;
+    const uint64_t affordable = 1 + bench->events / (per_seed + per_seed / 8);
+    while (written->runs < seeds_max(t) && written->runs < affordable && !written->is_cut) {
+        if (change_runs_with_problem(t) >= ENOUGH_RUNS && written->runs * per_seed >= ENOUGH_EVENTS)
+            break;
+        if (written->events >= ENOUGH_EVENTS && change_runs_with_problem(t) == written->runs
+            && !change_problem_is_rare(t))
+            break; /* long runs repeat the problem by themselves */
+        if (!change_sample_extend(written, t->scenario, written->runs + 1, bench))
+            return false;
+    }
+    return true;
+}
+
+static bool try_other_seeds(struct change_table *t, struct change_bench *bench)
+{
+    for (struct change_row *row = t->candidates; row != NULL; row = row->next) {
+        if (row->is_promising)
+            change_compare(t, row);
+        while (row->helped != 0 && row->sample.runs < t->written.sample.runs) {
+            if (!change_sample_extend(&row->sample, row->scenario, row->sample.runs + 1, bench))
+                return false;
+            change_compare(t, row);
+        }
+    }
+    return true;
+}
+
+static bool is_redundant(const struct change_table *t, const struct change_row *row)
+{
+    const bool is_shown_once = row->kind == CHANGE_TIMEOUT || row->kind == CHANGE_VERSION;
+    for (unsigned i = 0; i < t->row_count; i++)
+        if (t->rows[i] == row || (is_shown_once && t->rows[i]->kind == row->kind))
+            return true;
+    return false;
+}
+
+static struct change_row *best_of_rest(const struct change_table *t)
+{
+    struct change_row *best = NULL;
+    for (struct change_row *row = t->candidates; row != NULL; row = row->next) {
+        const bool is_worthless = row->helped == 0 || (row->is_unsafe && (row->helped & 1) == 0);
+        if (is_worthless || is_redundant(t, row))
+            continue;
+        if (best == NULL || change_rank(t, row) < change_rank(t, best))
+            best = row;
+    }
+    return best;
+}
+
+static bool probe(struct change_table *t, struct change_row *row, struct change_bench *bench)
+{
+    if (t->written.probes[0].set.count == 0
+        && !change_probes_run(t->written.probes, t->scenario, seeds_max(t), bench, &t->arena))
+        return false;
+    if (!change_probes_run(row->probes, row->scenario, seeds_max(t), bench, &t->arena))
+        return false;
+    row->verdict = change_verdict_of(t, row);
+    return true;
+}
+
+static bool rests_on_guess(const struct change_table *t, const struct change_row *row)
+{
+    const struct fix_changes *changed
+        = row->remedy.kind == REMEDY_GROWS ? NULL : &row->remedy.changes;
+    return change_rests_on_guess(t->scenario, &t->space, changed, row->raises_timeout);
+}
+
+/* Probes can only lower a row's place. So a row needs them only when it is the best of the rest. */
+static bool choose_rows(struct change_table *t, struct change_bench *bench)
+{
+    for (struct change_row *row;
+         t->row_count < CHANGE_ROWS_MAX && (row = best_of_rest(t)) != NULL;) {
+        if (row->verdict == CHANGE_USELESS) {
+            if (!probe(t, row, bench))
+                return false;
+        } else if (!rests_on_guess(t, row)) {
+            t->rows[t->row_count++] = row;
+        } else if (t->row_count > 0) {
+            row->helped = 0;
+        } else {
+            t->withheld = row;
+            t->outcome = CHANGES_GUESSED;
+            break;
+        }
+    }
+    return true;
+}
+
+static enum change_outcome outcome_of(const struct change_table *t)
+{
+    const struct change_sample *s = &t->written.sample;
+    const struct simulated_harms runs
+        = {(double) s->harms.of[HARM_LEADER_CHANGES].count / s->runs,
+           harms_time_down(&s->harms) / s->runs, s->harms.of[HARM_TWO_WRITERS].seconds / s->runs,
+           s->ends_down > 0};
+    if (fidelity_of_runs(t->scenario, &runs) != FIDELITY_FULL)
+        return CHANGES_OTHER_INCIDENT;
+    for (const struct change_row *row = t->candidates; row != NULL; row = row->next)
+        if (row->is_promising && change_problem_is_rare(t))
+            return CHANGES_RARE;
+    return CHANGES_JUDGED;
+}
+
+static bool try_candidates(struct change_table *t, struct change_bench *bench)
+{
+    const uint64_t budget = bench->events;
+    bench->events -= PROBE_EVENTS;
+    if (!try_explained_seed(t, bench) || !choose_seeds(t, bench))
+        return false;
+    t->outcome = outcome_of(t);
+    if (t->outcome == CHANGES_JUDGED && !try_other_seeds(t, bench))
+        return false;
+    bench->events += PROBE_EVENTS;
+    if (t->outcome == CHANGES_JUDGED && !choose_rows(t, bench))
+        return false;
+    for (const struct change_row *row = t->candidates; row != NULL; row = row->next)
+        ++*(row->sample.is_cut ? &t->untried : &t->tried);
+    t->events = budget - bench->events;
+    return arena_check(&t->arena, bench->failure);
+}
+
+bool change_table_of_run(struct change_table *t, const struct run_record *record,
+                         struct failure *failure)
+{
+    const struct scenario *s = record->scenario;
+    const struct harms harms = harms_of(record, 0);
+    struct change_bench bench = {times_timeout(s), record->result.seed,
+                                 CHANGE_EVENTS + CHANGE_RUNS * record->result.events, failure};
+    *t = (struct change_table){
+        .scenario = s, .seed = bench.seed, .stays_down = harms_have(&harms, HARM_STAYS_DOWN)};
+    const bool is_scripted = s->step_count > 0 || s->campaigns == CAMPAIGNS_MANUAL;
+    if (is_scripted || record->result.status != WORLD_ENDED)
+        return true;
+    if (!change_sample_add(&t->written.sample, record, &bench))
+        return false;
+    change_find_problems(t, record);
+    if (t->problem_count == 0)
+        return true;
+    if (change_candidates_list(t, failure))
+        return t->candidates == NULL || try_candidates(t, &bench);
+    if (!failure->user)
+        return false;
+    failure_clear(failure); /* a wrong remedy in a system's file is for `tune` to report */
+    return true;
+}
+
+bool change_table_of_scenario(struct change_table *t, const struct scenario *scenario,
+                              struct failure *failure)
+{
+    *t = (struct change_table){.scenario = scenario};
+    bool good = true;
+    uint64_t events = 0;
+    for (unsigned i = 0; good && i < FIRST_SEEDS && t->problem_count == 0 && events < CHANGE_EVENTS;
+         i++) {
+        struct run_record record = {0};
+        good = run_once(scenario, scenario->seed + i, CHANGE_EVENTS, NULL, &record, failure)
+               && change_table_of_run(t, &record, failure);
+        events += record.result.events;
+        run_record_free(&record);
+    }
+    return good;
+}
+
+void change_table_close(struct change_table *t)
+{
+    for (struct change_row *row = t->candidates; row != NULL; row = row->next)
+        scenario_free(row->scenario);
+    arena_free(&t->arena);
+    *t = (struct change_table){0};
+}
