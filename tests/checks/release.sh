@@ -28,6 +28,7 @@ parts=(
     "swarm: ./bootstrap swarm 20000"
     "agreement: ./bootstrap agreement"
     "textbook: ./bootstrap textbook"
+    "changes: ./bootstrap changes"
     "planted-1: ./bootstrap planted 1..120"
     "planted-2: ./bootstrap planted 121..240"
     "go: ./bootstrap go --all"

@@ -329,7 +329,8 @@ static int64_t keep_ratio(const struct tune_space *space, const struct tune_poin
     const struct tune_setting *t = &space->settings[setting], *timeout = tune_timeout(space);
     const double factor = factor_of(space, point, setting);
     const int64_t value = scale(t, factor);
-    if (timeout == NULL || timeout == t || t->kind == TUNE_UNITS || factor == 1
+    const bool is_other_time = timeout != NULL && timeout != t && t->kind != TUNE_UNITS;
+    if (!is_other_time || factor == 1
         || factor != factor_of(space, point, (unsigned) (timeout - space->settings)))
         return value;
     const double most

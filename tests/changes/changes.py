@@ -1,0 +1,155 @@
+"""Draws scenarios with a problem, and checks the table of changes of `why` against plain runs.
+
+Each figure must be the mean that `run --seeds A..B --set ...` stores, the table must keep its budget of events, and a
+"Fix" must remove the problem in 95 % of the runs with seeds that the table has not seen.
+"""
+import argparse
+import json
+import math
+import random
+import re
+import sqlite3
+import subprocess
+import sys
+import tempfile
+from collections import Counter
+from contextlib import closing
+from pathlib import Path
+from typing import Any
+
+FRESH_RUNS = 20
+EVENTS_MAX, RUNS_MAX = 6_000_000, 12
+VERDICTS = {"fix": "Fix", "trade_off": "Trade-off", "helps": "Helps"}
+UNITS = {"": 1, "ns": 1e-9, "us": 1e-6, "µs": 1e-6, "ms": 1e-3, "s": 1, "min": 60, "h": 3600, "%": 0.01}
+# Each with about its timeout, in milliseconds.
+CLUSTERS = [
+    ("algorithm: raft", 300),
+    ("algorithm: raft\nraft: {election_timeout: 150ms..160ms, heartbeat_interval: 50ms}", 160),
+    ("algorithm: raft\nfailure_timeout: 1s", 2000),
+    ("algorithm: bully", 120),
+    ("algorithm: bully\nbully: {require_majority: true, detection_timeout: 400ms}", 400),
+    ("algorithm: lease\nfailure_timeout: 5s", 5000),
+    ("system: etcd 3.4", 2000),
+    ("system: kafka 3.6", 2000),
+    ("system: mongodb", 10000),
+    ("system: keepalived", 3600),
+    ("system: kubernetes", 15000),
+    ("system: patroni", 30000),
+]
+
+
+def draw(rng: random.Random) -> str:
+    cluster, timeout = rng.choice(CLUSTERS)
+
+    def time(least: float, most: float) -> str:
+        return f"{round(timeout * rng.uniform(least, most))}ms"
+
+    faults = [
+        f"every: {time(10, 20)}, for: {time(2, 5)}, isolate: follower",
+        f"every: {time(6, 9)}, for: {time(1, 3)}, pause: {rng.choice(['leader', 'random'])}",
+        f"every: {time(10, 20)}, for: {time(2, 5)}, {rng.choice(['crash: n3', 'stop: leader'])}",
+        f"at: {time(20, 30)}, for: {time(15, 30)}, isolate: leader",
+        f"at: {time(20, 30)}, for: {time(15, 30)}, latency: {time(0.4, 0.7)}..{time(1, 2)}",
+        f"at: {time(20, 30)}, for: {time(20, 40)}, loss: {rng.randint(20, 60)}%",
+        f"at: {time(20, 30)}, for: {time(10, 20)}, crash: [n1, n2]",
+    ]
+    lines = [cluster, f"cluster: {{nodes: {rng.choice([3, 3, 4, 5])}}}", f"duration: {100 * timeout}ms"]
+    if rng.random() < 0.3:
+        lines.append(f"workload: {{interval: {timeout // 4}ms, guard: auto}}")
+    lines += [f"seed: {rng.randrange(1, 10**6)}", "faults:"]
+    return "\n".join(lines + [f"  - {{{fault}}}" for fault in rng.sample(faults, rng.choice([1, 1, 2]))]) + "\n"
+
+
+def shows(cell: str, mean: float | None) -> bool:
+    if mean is None:
+        return cell in ("-", "unfinished")
+    number, _, unit = cell.replace("none", "0").partition(" ")
+    return math.isclose(float(number) * UNITS[unit], mean, rel_tol=0.01, abs_tol=1e-4 if unit == "%" else 0)
+
+
+class Case:
+    def __init__(self, conclave: str, folder: Path, scenario: str) -> None:
+        self.conclave, self.file = conclave, folder / "s.yaml"
+        self.file.write_text(scenario)
+        self.cache: dict[tuple[str, ...], tuple[dict[str, list[float]], Any]] = {}
+
+    def ask(self, command: str, *options: str) -> str:
+        done = subprocess.run([self.conclave, command, str(self.file), *options], capture_output=True, text=True, check=False)
+        assert done.returncode in (0, 1), done.stderr
+        return done.stdout
+
+    def run(self, seeds: str, settings: list[str]) -> tuple[dict[str, list[float]], Any]:
+        """The values of each metric, and the JSON of `run`."""
+        key = (seeds, *settings)
+        if key not in self.cache:
+            database = self.file.with_name(f"{len(self.cache)}.db")
+            answer = self.ask("run", "--json", "--seeds", seeds, "--db", str(database), *(w for s in settings for w in ("--set", s)))
+            values: dict[str, list[float]] = {}
+            with closing(sqlite3.connect(database)) as db:
+                for name, value in db.execute("SELECT name, value FROM metric WHERE value IS NOT NULL"):
+                    values.setdefault(name, []).append(value)
+            self.cache[key] = values, json.loads(answer)
+        return self.cache[key]
+
+    def check_figures(self, answer: Any, counts: Counter[str]) -> None:
+        rows = [("as written", answer["changes_tried"]["as_written"])]
+        rows += [(f"{VERDICTS[row['verdict']]:11}{row['set'][0]}", row["figures"]) for row in answer["changes"]]
+        text = self.ask("why").split("\n\n")[-1].replace(" (mean)", "")
+        for start, figures in rows:
+            cells = re.split(" {2,}", text.split(start)[1].strip().splitlines()[0])
+            for cell, figure in zip(cells, figures, strict=True):
+                assert shows(cell, figure["mean"]), f"the text has {cell} for {figure}"
+                if figure["mean"] is not None:
+                    values = self.run(figure["seeds"], figure["set"])[0][figure["metric"]]
+                    mean = sum(values) / len(values)
+                    assert math.isclose(mean, figure["mean"], rel_tol=1e-6, abs_tol=1e-9), f"`run` has {mean} for {figure}"
+                    counts["figures repeated"] += 1
+
+    def runs_with_problem(self, tried: Any, settings: list[str]) -> int:
+        first = int(tried["seeds"].split("..")[1]) + 1
+        seeds = f"{first}..{first + FRESH_RUNS - 1}"
+        values, answer = self.run(seeds, settings)
+        if tried["mark"] is not None:
+            return sum(row["problem_runs"] for row in answer["scenarios"][0]["summary"] if row["topic"] == tried["mark"])
+        # A problem without a mark is gone if its mean fell to a tenth. Single runs scatter around that.
+        before = self.run(seeds, [])[0][tried["metric"]]
+        return sum(value > sum(before) / len(before) / 5 for value in values[tried["metric"]])
+
+    def check(self, counts: Counter[str]) -> None:
+        answer = json.loads(self.ask("why", "--json"))
+        tried, rows = answer["changes_tried"], answer["changes"]
+        counts[f"scenarios: {rows[0]['verdict'] if rows else tried['outcome'].replace('judged', 'nothing helps')}"] += 1
+        assert tried["events"] <= EVENTS_MAX + RUNS_MAX * json.loads(self.ask("run", "--json"))["events"], "over budget"
+        cures = [[f"{s['key']}={s['value']}" for s in cure["settings"]] for cure in answer["cures"]]
+        assert cures == [row["set"] for row in rows], "`cures` differs from `changes`"
+        if rows:
+            self.check_figures(answer, counts)
+        for row in rows:
+            if row["verdict"] == "fix":
+                left = self.runs_with_problem(tried, row["set"])
+                counts.update({"fixes": 1, "fixes that hold in all fresh runs": int(left == 0),
+                               "fresh runs": FRESH_RUNS, "fresh runs with the problem": left})
+
+
+def main() -> int:
+    parser = argparse.ArgumentParser(description=__doc__)
+    parser.add_argument("conclave")
+    parser.add_argument("seeds", help="FIRST..LAST; each draws one scenario")
+    arguments = parser.parse_args()
+    first, last = map(int, arguments.seeds.split(".."))
+    counts: Counter[str] = Counter()
+    for seed in range(first, last + 1):
+        scenario = draw(random.Random(seed))
+        with tempfile.TemporaryDirectory() as folder:
+            try:
+                Case(arguments.conclave, Path(folder), scenario).check(counts)
+            except AssertionError as error:
+                counts["failures"] += 1
+                print(f"seed {seed}: {error}\n{scenario}")
+    print(f"seeds {arguments.seeds}", *(f"{count:6}  {name}" for name, count in sorted(counts.items())), sep="\n")
+    fixes_hold = counts["fixes"] > 0 and 20 * counts["fresh runs with the problem"] <= counts["fresh runs"]
+    return 0 if fixes_hold and not counts["failures"] else 1
+
+
+if __name__ == "__main__":
+    sys.exit(main())

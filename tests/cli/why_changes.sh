@@ -1,0 +1,65 @@
+#!/usr/bin/env bash
+# why_changes.sh CONCLAVE: the table of changes that ends `why`, and a sample of `./bootstrap changes`.
+source "$(dirname "$0")/../library"
+cd "$root/tests/changes/cases"
+
+why() { ends_with 0 why "$@" --json; }
+best() { is 'changes[0].verdict' "$1" && is 'changes[0].set[0]' "$2"; }
+no_rows() { is changes_tried.outcome "$1" && is changes '[]' && is cures '[]'; }
+
+# A switch comes before a longer timeout, and the printed command repeats its row.
+ends_with 0 why raft-two-faults.yaml
+matches '^Fix +raft.pre_vote=true ' '^Trade-off +raft.election_timeout='
+downtime=$(awk '/^Fix/ { print $3, $4 }' "$work/out")
+read -ra command < <(sed -n 's/^Repeat: conclave //p' "$work/out")
+ends_with 0 "${command[@]}"
+matches "downtime +$downtime per run"
+
+# Timeouts grow from the user's values, and the slower failover is their cost.
+why raft-paused-leaders.yaml
+best trade_off raft.election_timeout=12s..24s
+holds "j ->> '\$.cures[0].cost' LIKE 'failover after a crash%'"
+omits 'raft.rules='
+why raft-busy.yaml
+best trade_off raft.election_timeout=4s..8s
+why raft-busy.yaml --set 'raft={}' --set failure_timeout=1s
+says '"failure_timeout='
+
+# Fencing is no fix for a storm.
+why bully-loss.yaml
+omits 'guard=fencing'
+says bully.detection_timeout=
+
+# The probe finds a split brain that the scenario does not exercise.
+why bully-no-quorum.yaml
+is 'changes[0].set[0]' cluster.nodes=5
+is 'changes[1].set[0]' bully.require_majority=false
+is 'changes[1].verdict' trade_off
+why curator-store.yaml
+best trade_off curator.on_disconnect=act
+why bully-takeover.yaml
+best fix bully.takeover=false
+
+# A timeout that delays the first leader until after its crash has fixed nothing.
+ends_with 0 why raft-two-faults.yaml --set 'faults=[{at: 1s, crash: leader}]'
+matches '^None of [0-9]+ changes helps'
+
+# Any change avoids a rare problem.
+rare=(raft-two-faults.yaml --set duration=5s --set 'faults=[{when: any leads, chance: 0.5%, for: 2s, isolate: n1}]')
+ends_with 0,1 run "${rare[@]}" --runs 600 --json
+seed=$(json 'scenarios[0].summary[0].worst_seed')
+why "${rare[@]}" --seed "$seed"
+no_rows rare
+ends_with 0 why "${rare[@]}" --seed "$seed"
+says 'No verdict' 'of 40 runs' 'untested' raft.pre_vote=true
+
+# The guards.
+why raft-two-faults.yaml --set 'observed={changes: 2, two_leaders: 20s}'
+no_rows other_incident
+why raft-paused-leaders.yaml --set 'assumed={raft.election_timeout: 3s..6s}'
+no_rows guessed
+why "$(find "$root/scenarios" -name quorum-count.yaml)" --variant 'count 2'
+is 'changes[0].set[0]' raft.quorum=majority
+omits 'election_timeout='
+
+if installed python3; then python3 -B ../changes.py "$conclave" 1..4; fi
