@@ -187,7 +187,7 @@ omits heartbeat
 # The cost of a cure has the system's words, too.
 scenario 2 2m 'system: keepalived' 'faults: [{at: 20s, for: 5s, isolate: leader}]'
 ask why s.yaml
-matches 'a longer fault still causes split brain'
+matches ' master .* split brain$' '^Trade-off +keepalived.advert_int=2 '
 
 # Only a cluster to which waiting does not help stays down. No open outage has a length.
 scenario 4 1m 'system: etcd' 'faults: [{at: 20s, crash: [n1, n2]}]'

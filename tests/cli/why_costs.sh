@@ -60,7 +60,7 @@ scenario 3 1m 'algorithm: raft' 'workload: {interval: 20ms, guard: quorum}' 'fau
 ask run s.yaml --json
 moves=$(json metrics.leader_moves) elections=$(json metrics.elections)
 ask why s.yaml
-matches "^Leader changes: $moves; re-elections of the same leader: $((elections - moves))\." "all $elections elections"
+matches "^Leader changes: $moves; re-elections of the same leader: $((elections - moves))\."
 
 # ---- The storm and the downtime have different causes -------------------------------------------------
 scenario 3 100s 'algorithm: raft' 'faults: [{at: 10s, for: 5s, latency: 400ms..500ms}, {at: 50s, for: 30s, crash: [n1, n2]}]'

@@ -115,9 +115,10 @@ static void write_none(FILE *out, const struct change_table *t)
     if (t->tried == 0)
         fputs("No verdict.", out);
     else if (t->tried == 1)
-        fprintf(out, "The only change tried does not help (%s).", seeds_of(t).text);
+        fprintf(out, "The only change tried does not halve the problem (%s).", seeds_of(t).text);
     else
-        fprintf(out, "None of %u changes helps (%s).", t->tried, seeds_of(t).text);
+        fprintf(out, "None of %u changes helps enough to halve the problem (%s).", t->tried,
+                seeds_of(t).text);
     if (t->untried > 0)
         fprintf(out, " The runs of %s did not finish.",
                 phrase_counted(t->untried, t->tried > 0 ? "other change" : "change").text);

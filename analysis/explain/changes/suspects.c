@@ -34,8 +34,9 @@ static const char *weakened_of(const struct listing *l, const char *name)
 static void add_suspect(const struct listing *l, const char *name)
 {
     struct suspect s = {.weakened = weakened_of(l, name)};
-const bool is_setting = strlen(name) < TUNE_NAME_MAX && !layouts_have_option(name) && tune_setting_read(&s.setting, l->scenario, name, strlen(name));
-if (!is_setting || s.setting.is_default || *s.setting.standard == '\0')
+    const bool is_setting = strlen(name) < TUNE_NAME_MAX && !layouts_have_option(name)
+                            && tune_setting_read(&s.setting, l->scenario, name, strlen(name));
+    if (!is_setting || s.setting.is_default || *s.setting.standard == '\0')
         return;
     if (l->system == NULL && strcmp(s.setting.written, "true") == 0)
         s.weakened = builder_format(l->arena, "the cluster loses the protection of `%s`", name);
