@@ -219,7 +219,7 @@ is storm.key etcd.pre-vote
 is storm.value true
 holds "j ->> '\$.storm.prevented' = j ->> '\$.storm.elections'"
 ask why s.yaml
-matches '^Fix +etcd.pre-vote=true +none '
+matches '^Fix +etcd.pre-vote=true +0 +none '
 omits 'Pre-vote would'
 
 # ---- The cause that an operator would name -----------------------------------------------------------
