@@ -28,7 +28,8 @@ static const struct {
     [SERVER_STUCK]
     = {"A server did not answer",
        "That violates no invariant, but the rest of the scenario was not tested. A loop that never "
-       "blocks stops the simulated time. If the server is only slow, raise --program-timeout."},
+       "blocks stops the simulated time: add a sleep to it. If the server is only slow, raise "
+       "--program-timeout."},
     [SERVER_UNMATCHED] = {"Conclave saw no leader",
                           "Either the pattern is wrong, or no node led. `run --trace -` shows all "
                           "lines."},

@@ -11,6 +11,7 @@
 #include "analysis/runner/run_one.h"
 #include "analysis/runner/summary/trace_text.h"
 #include "analysis/store/inputs.h"
+#include "analysis/store/stored_host_files.h"
 
 /* ---- The result as text ---------------------------------------------------------------------- */
 
@@ -92,10 +93,13 @@ static enum exit_status compare(const struct replay_request *request, const stru
     (void) snprintf(hash, sizeof hash, "%016" PRIx64, run_record_hash(again));
     struct database *d = database_open(request->db, &failure);
     bool read = d != NULL && agreement_check(&agreement, d, text_out(), &agree, &failure);
+    const bool differs = !agree || (is_of_this_build(run) && strcmp(hash, run->trace_hash) != 0);
+    if (read && differs)
+        stored_host_files_compare(d, text_out());
     database_close(d);
     if (!read)
         return cli_fail_with(&failure);
-    if (!agree || (is_of_this_build(run) && strcmp(hash, run->trace_hash) != 0)) {
+    if (differs) {
         print_inputs(run, again->scenario);
         return print_difference(request, run, hash, &again->result, agree);
     }

@@ -474,6 +474,10 @@ const struct version_change version_changes[] = {
     {"0.8.0", ELECTION_MESSAGES, NULL, STORE_ANSWERS, with_services},
     {"0.8.0", "messages_per_election", NULL, STORE_ANSWERS, with_services},
     {"0.8.0", "messages_per_reelection", NULL, STORE_ANSWERS, with_services},
+    {"0.8.0", NULL, EVERY_PROGRAM,
+     "a server's clock and addresses no longer depend on unrelated packages, so its seeds give "
+     "other runs; and also without a client, a leader that has lost quorum is no split brain",
+     NULL},
     {"0.8.0", NULL, "invitation", "a restart is a takeover, not a spurious election", NULL},
     {"0.8.0", NULL, "lease",
      "a write that is repeated after a lost answer keeps its renew time, as in client-go. Earlier "

@@ -14,6 +14,7 @@
 #include "analysis/store/numbering.h"
 #include "analysis/store/path.h"
 #include "analysis/store/query.h"
+#include "analysis/store/stored_host_files.h"
 #include "analysis/store/stored_recordings.h"
 #include "analysis/store/sweep_plan.h"
 
@@ -305,7 +306,8 @@ static bool copy_runs(struct merge *m, int64_t *runs, struct failure *failure)
     }
     missing_pass(&m->missing, INT64_MAX);
     for (unsigned i = 0; i < m->count; i++)
-        if (!stored_recordings_copy(m->sources[i].db, m->db))
+        if (!stored_recordings_copy(m->sources[i].db, m->db)
+            || !stored_host_files_copy(m->sources[i].db, m->db))
             return fail(m, failure);
     return (rows_flush(&m->rows) || fail(m, failure)) && inputs_agree(m, failure)
            && write_plan(m, failure)

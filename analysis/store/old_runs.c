@@ -254,5 +254,6 @@ bool old_runs_delete(const struct old_runs *old)
                                            condition))
            && ask(old, &left, "SELECT 1 FROM run LIMIT 1")
            && (left.found
-               || rows_execute(old->db, sqlite3_mprintf("DROP TABLE IF EXISTS recording_text")));
+               || rows_execute(old->db, sqlite3_mprintf("DROP TABLE IF EXISTS recording_text; DROP "
+                                                        "TABLE IF EXISTS conclave_host_file")));
 }

@@ -19,6 +19,7 @@
 #include "analysis/store/result_rows.h"
 #include "analysis/store/settings.h"
 #include "analysis/store/stored_advice.h"
+#include "analysis/store/stored_host_files.h"
 #include "analysis/store/stored_recordings.h"
 
 #define BUSY_TIMEOUT_MS 10000
@@ -31,7 +32,8 @@ struct store {
     char *path;
     int file; /* holds the claim; closing it before the database would end SQLite's locks */
     bool made, committed, in_transaction, ready, observed;
-    bool locked; /* the last failure: another process holds the database */
+    bool locked;         /* the last failure: another process holds the database */
+    uint32_t host_files; /* those that it has got */
     /* The origin of the last run, because the next one usually has the same. */
     const struct scenario *scenario;
     char *settings;
@@ -191,6 +193,7 @@ static bool roll_back(struct store *s)
         (void) sqlite3_exec(s->db, "ROLLBACK", NULL, NULL, NULL);
     s->in_transaction = false;
     s->scenario = NULL; /* so that the next attempt writes its recordings again */
+    s->host_files = 0;
     rows_forget(&s->rows);
     if (!s->committed) { /* the preparations of make_ready() are undone, too */
         rows_close(&s->rows);
@@ -411,7 +414,8 @@ static bool copy_runs(struct store *s, struct store *from, int64_t offset, struc
     while (good && source_next(&source, &run))
         good = source_copy(&source, &s->rows, s->path, failure);
     source_close(&source);
-    return good && stored_recordings_copy(from->db, s->db);
+    return good && stored_recordings_copy(from->db, s->db)
+           && stored_host_files_copy(from->db, s->db);
 }
 
 bool store_replace(struct store *s, const struct sweep_scope *scope, struct store *from,
@@ -471,7 +475,7 @@ static bool write_origin(struct store *s, const struct run_record *record)
     const bool known = s->settings != NULL && !s->texts.failed;
     /* A scenario that the run owns is freed with it, and the next one may get its address. */
     s->scenario = known && record->drawn == NULL ? record->scenario : NULL;
-    if (!known)
+    if (!known || !stored_host_files_write(s->db, &s->host_files))
         return false;
     struct row row = row_begin(&s->rows, TABLE_ORIGIN);
     row_fixed_text(&row, build_digest);

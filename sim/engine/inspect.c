@@ -3,6 +3,7 @@
 
 #include "sim/engine/world_state.h"
 #include "sim/observe/invariants.h"
+#include "sim/steps/cursor.h"
 #include "sim/words.h"
 
 struct node_view world_view(const struct world *w, node_id node)
@@ -145,6 +146,11 @@ sim_ns world_patience(const struct world *w)
 {
     const struct algorithm *a = w->algorithm;
     return a->patience == NULL ? SECOND : a->patience(w->scenario->config, w->node_count);
+}
+
+bool world_first_step_timed_out(const struct world *w)
+{
+    return w->steps != NULL && w->steps->rows[0].outcome == STEP_TIMED_OUT;
 }
 
 uint64_t world_message_count(const struct world *w)

@@ -11,6 +11,9 @@ const char *world_obstacle(const struct world *w, node_id node);
  * say. */
 sim_ns world_patience(const struct world *w);
 
+/* Whether the first step of the scenario has waited in vain. */
+bool world_first_step_timed_out(const struct world *w);
+
 /* The first crash of a machine since the last start of its process. A crash can also hit a machine
  * whose process has ended before. */
 struct power_loss {

@@ -52,6 +52,20 @@ ends_with 1 run "${trial[@]}" --strict --set 'expect=[safety_violations == 0]' &
 sed -i 's/^logs.*/logs: hashicorp/' trial.yaml
 refuses 'consul, ' run "${trial[@]}"
 
+# ---- A leader has the last term that it logged, and needs a majority for split brain ----
+elects() { # TERM [SED_SCRIPT]
+    runs_script "sleep \${number}; echo term $1; echo I lead; sleep 99"
+    sed -i "s/^logs: ./&stands: 'term {term}', /; s/^promises.*/invariants: [election_safety]/; ${2:-}" trial.yaml
+}
+apart=(run "${trial[@]}" --set cluster.nodes=3 --set 'faults=[{at: 0s, isolate: all}]' --set 'expect=[split_brain == 0]')
+elects '7${number}' /^needs/d && ends_with 0 "${apart[@]}" && says 'n2 leads, term 72'
+elects '7${number}' && ends_with 1 "${apart[@]}" && omits election_safety
+elects 7 /^needs/d && ends_with 1 "${apart[@]}" && says election_safety
+runs_script 'echo looking; sleep 1; echo I lead 1; sleep 99'
+sed -i "s/^logs.*/logs: [stands: looking, leads: 'I lead {term}']/; s/^promises.*/invariants: [election_safety]/" trial.yaml
+tries 0 && omits term=0
+elects 7 s/stands/steps_down/ && refuses "stands: 'candidate in term {term}'" "${apart[@]}"
+
 # ---- A server may wait for TCP's timeouts, however short its own is ----
 runs_script 'echo I lead; sleep 2; echo I resign; sleep 260; echo I lead; sleep 9999' 'options: {timeout: 200ms}' 'patience: timeout'
 sed -i 's/^logs.*/logs: [leads: I lead, steps_down: I resign]/' trial.yaml
@@ -99,6 +113,10 @@ serves 'python3 -S ${here}/reads.py 30'
 tries 0 && says 'differ 100000 in ms 4' && omits 'added time'
 serves 'python3 -S ${here}/reads.py 400'
 ends_with 0 run "${trial[@]}" && begins_with 'Conclave added time: a thread of n1 polled without waiting until 4'
+says 'in a busy loop that calls clock_gettime' && omits 'makes each run slow'
+printf 'import select\nprint("I lead")\nidle = select.poll()\nwhile True: idle.poll(0)\n' >polls.py
+serves 'python3 -S ${here}/polls.py'
+ends_with 0 run "${trial[@]}" --set duration=6s && inside err says 'has a busy loop' 'a thread calls poll again' 'Add a sleep'
 
 # ---- A tick is not the election timer ----
 cat >ticks.py <<'END'

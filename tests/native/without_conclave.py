@@ -1,7 +1,7 @@
-"""without_conclave.py [raftos|pyraft|pysyncobj|liferaft|saferedis|redlock|redis_semaphore…]:
+"""without_conclave.py [raftos|pyraft|pysyncobj|liferaft|saferedis|redlock|redis_semaphore|zookeeper…]:
 shows bugs of results/bugs.md with real processes and sockets on loopback.
 
-It needs Debian 12's PySyncObj, and what the server files of the other libraries name.
+It needs Debian 12's PySyncObj, ZooKeeper, kazoo and strace, and what the server files of the other libraries name.
 """
 
 import asyncio
@@ -31,7 +31,8 @@ async def running(commands: Iterable[list[str]]) -> AsyncIterator[list[Process]]
         yield processes
     finally:
         for process in processes:
-            process.kill()
+            with contextlib.suppress(ProcessLookupError):
+                process.kill()
             await process.wait()
 
 
@@ -144,8 +145,42 @@ async def redis_semaphore() -> None:
     await is_not_told("redis-semaphore", ["node", f"{SERVERS}/redlock_member.js", "redis_semaphore"], b"locked\n")
 
 
+def zookeeper_command(number: int) -> list[str]:
+    folder = pathlib.Path(f"zookeeper{number}").resolve()
+    folder.mkdir()
+    (folder / "myid").write_text(str(number))
+    servers = "".join(f"server.{place}={host}:2888:3888;{host}:2181\n" for place, host in enumerate(HOSTS[:3]))
+    (folder / "zoo.cfg").write_text(
+        f"tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir={folder}\nadmin.enableServer=false\n{servers}")
+    return ["java", f"-Dorg.slf4j.simpleLogger.logFile={folder}/log", "-cp",
+            "/usr/share/java/zookeeper.jar:/usr/share/java/slf4j-simple.jar",
+            "org.apache.zookeeper.server.quorum.QuorumPeerMain", f"{folder}/zoo.cfg"]
+
+
+async def zookeeper() -> None:
+    late, *others = map(zookeeper_command, range(3))
+    epoch = pathlib.Path("zookeeper0/version-2/currentEpoch.tmp").resolve()
+    writes = f"from kazoo.client import KazooClient as K; k = K('{HOSTS[1]}'); k.start(120); k.create('/key'); k.stop()"
+    async with running([late]):  # its first start writes epoch 0
+        for _ in range(600):
+            if not epoch.with_name("acceptedEpoch").exists():
+                await asyncio.sleep(0.1)
+    async with running(others):
+        async with running([[sys.executable, "-c", writes]]) as [client]:
+            assert await client.wait() == 0
+        kills = ["strace", "-Df", "-P", str(epoch), "-e", "trace=write", "-e", "inject=write:signal=KILL"]
+        async with running([kills + late]) as [joins]:
+            await asyncio.wait_for(joins.wait(), 120)
+        assert epoch.read_text() == ""
+        for _ in range(2):
+            async with running([late]) as [restarted]:
+                assert await asyncio.wait_for(restarted.wait(), 60) == 1
+            assert f"Found null in {epoch}" in pathlib.Path("zookeeper0/log").read_text()
+    print("ZooKeeper: after SIGKILL at its write of currentEpoch.tmp, a follower cannot start again")
+
+
 with tempfile.TemporaryDirectory() as work:
     os.chdir(work)
-    for check in raftos, pyraft, pysyncobj, liferaft, saferedis, redlock, redis_semaphore:
+    for check in raftos, pyraft, pysyncobj, liferaft, saferedis, redlock, redis_semaphore, zookeeper:
         if check.__name__ in sys.argv[1:] or len(sys.argv) == 1:
             asyncio.run(check())

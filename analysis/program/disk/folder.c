@@ -3,11 +3,14 @@
 #include <dirent.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <limits.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
+#include "analysis/base/host_files.h"
 #include "analysis/base/interrupt.h"
 
 bool run_folder_make(struct bytes *path, struct failure *failure)
@@ -67,4 +70,22 @@ void run_folder_remove(struct bytes *path)
         interrupt_allow();
     }
     bytes_free(path);
+}
+
+bool run_folder_note_host_files(const struct bytes *path)
+{
+    char name[PATH_MAX], *entry = NULL;
+    size_t room = 0;
+    if (path->length == 0)
+        return true;
+    (void) snprintf(name, sizeof name, "%s/" RUN_FOLDER_HOST_FILES, path->at);
+    FILE *list = fopen(name, "re");
+    if (list == NULL)
+        return errno != ENOMEM; /* the kernel of gobuild writes none */
+    while (getdelim(&entry, &room, '\0', list) > 0 && host_files_add(entry))
+        continue;
+    const bool is_complete = feof(list) != 0;
+    free(entry);
+    (void) fclose(list);
+    return is_complete;
 }

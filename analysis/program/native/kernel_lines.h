@@ -10,6 +10,8 @@
 #define KERNEL_EARLY_EXIT " exited at its start with "
 /* The middle of a refusal. It stands between what the program wanted, and the error. */
 #define KERNEL_LINE_REFUSAL " is not simulated, and fails with "
+/* In the refusal of a port that only another node has. */
+#define KERNEL_LINE_LOCALHOST " through localhost"
 
 #define KERNEL_LINE_SETUP KERNEL_LINE "setup " /* begins the next three */
 /* A line that the command has printed follows. */

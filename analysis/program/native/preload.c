@@ -2,7 +2,9 @@
 #include <pthread.h>
 
 #include "analysis/program/native/calls/exec.h"
+#include "analysis/program/native/calls/installed.h"
 #include "analysis/program/native/core/loader.h"
+#include "analysis/program/native/core/padding.h"
 #include "analysis/program/native/core/processor.h"
 #include "analysis/program/native/core/trap.h"
 #include "analysis/program/native/go/goroutines.h"
@@ -34,6 +36,8 @@ __attribute__((constructor)) static void join_machine(int count, char **words, c
     (void) count;
     long entry = 0;
     machine_map();
+    padding_fill_gap();
+    installed_note_libraries();
     self = machine->running;
     exec_finish();
     while (*environment++ != NULL)

@@ -427,6 +427,8 @@ bool hosting_run(struct program *program, const struct hosted_run *run)
     for (node_id id = 0; id < nodes; id++)
         hosting_end_life(id);
     present = NULL;
+    if (program->server != NULL && !run_folder_note_host_files(&h.folder))
+        (void) failure_set(&h.failure, "out of memory");
     repetition_check(&h);
     const bool good
         = mishaps_end(&h) && (!h.failure.set || h.failure.user) && !h.transcript.out_of_memory;
@@ -442,6 +444,7 @@ bool hosting_run(struct program *program, const struct hosted_run *run)
     run_folder_remove(&h.folder);
     bytes_free(&h.scratch);
     distinct_free(&h.texts);
+    distinct_free(&h.ports.owners);
     bytes_free(&h.event);
     failure_clear(&h.failure);
     return good;

@@ -12,7 +12,9 @@
 #include "analysis/program/process/child.h"
 #include "analysis/program/process/transcript.h"
 #include "analysis/program/protocol/hello.h"
+#include "analysis/program/server_file/addressing.h"
 #include "analysis/program/server_file/mishaps.h"
+#include "analysis/program/server_file/ports.h"
 #include "sim/engine/inspect.h"
 #include "sim/guest.h"
 
@@ -32,7 +34,7 @@ struct program {
     uint64_t excused_runs; /* in which it crashed after a broken assumption */
     unsigned told_count;   /* different reasons of failed runs */
     unsigned checked;      /* the kinds of runs of which one was repeated */
-    bool has_differed;
+    bool has_differed, has_named_busy_loop;
     const struct confirmed_run *confirmed; /* see repetition.h */
 };
 
@@ -45,6 +47,8 @@ struct life {
     sim_ns now;        /* of its last event */
     uint64_t led_term; /* of its last leadership, also in an earlier life */
     struct unsynced unsynced;
+    uint32_t ports_version;       /* that its kernel knows */
+    char hostname[HOSTNAME_SIZE]; /* of the server file; or "" */
 
     /* What the lines of a server have told. Only `transfers` ends with the life. */
     uint64_t term;
@@ -76,6 +80,7 @@ struct hosting {
     size_t model_offset;
     struct child recalled; /* holds only the answer and the output of the model's node */
     struct mishaps mishaps;
+    struct ports ports;
     struct json_span first_answer; /* if the repetition gave another one */
     bool repeats;                  /* the run is over, and new processes get its events */
     bool new_process_cures;        /* two new processes agree at that event */

@@ -150,10 +150,24 @@ static bool waits_for_command(struct hosting *h, const struct member *m, const s
 
 static bool obey(struct hosting *h, struct member *m, struct node *self, const struct bytes *answer)
 {
-    enum { POLLED, WAKE, SEND, VIEW, STORE, REQUESTS, WRITES, EXIT, ERROR, COUNT };
+    enum {
+        POLLED,
+        POLLS_WITH,
+        BOUND,
+        WAKE,
+        SEND,
+        VIEW,
+        STORE,
+        REQUESTS,
+        WRITES,
+        EXIT,
+        ERROR,
+        COUNT
+    };
     static const char *const keys[COUNT + 1]
-        = {"polled", "wake", "send", "view", "store", "requests", "writes", "exit", "error"};
-    const unsigned first = h->program->server != NULL ? POLLED : WAKE; /* only kernels know it */
+        = {"polled", "polls_with", "bound",  "wake", "send", "view",
+           "store",  "requests",   "writes", "exit", "error"};
+    const unsigned first = h->program->server != NULL ? POLLED : WAKE; /* keys of kernels */
     struct json_span all, v[COUNT] = {{0}};
     sim_ns wake;
     bool exits = false;
@@ -166,7 +180,10 @@ static bool obey(struct hosting *h, struct member *m, struct node *self, const s
     h->asked->has_crashed = !reading_error(v[ERROR], &h->failure);
     if (h->asked->has_crashed)
         return false;
-    if (!m->is_client && !(mishaps_watch(h, exits) && mishaps_note_polling(h, v[POLLED])))
+    if (!m->is_client
+        && !(mishaps_watch(h, exits) && mishaps_note_polling(h, v[POLLED], v[POLLS_WITH])))
+        return false;
+    if (!ports_note_bound(h, v[BOUND]))
         return false;
     if (json_span_is_null(v[STORE]))
         v[STORE] = (struct json_span){0};
@@ -221,6 +238,7 @@ static void end_event(struct hosting *h, struct member *m, struct node *self, bo
     char limit[LIMIT_TEXT_MAX];
     if (m->has_ended)
         return;
+    ports_tell(h, m->node, is_start);
     bytes_add_text(&h->event, "}\n");
     const struct bytes *answer = hosting_ask(
         h, is_start, node_monotonic(self), m->config->fresh_process || h->program->server != NULL);

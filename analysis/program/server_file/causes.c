@@ -13,7 +13,7 @@
 #define ROOM_FOR_COUNT 64u                /* for the line that counts the omitted refusals */
 
 static const struct hint {
-    const char *signs[5]; /* one of them is in the output, in any case */
+    const char *signs[6]; /* one of them is in the output, in any case */
     const char *advice;
 } hints[] = {
     {{"not yet valid", "NotYetValid", "is not valid until"},
@@ -24,12 +24,26 @@ static const struct hint {
     {{"read-only file system"},
      "A node can write only to ${folder}, /tmp, /run and /dev/shm. Move the server's data and logs "
      "there."},
-    {{"Name or service not known", "failure in name resolution", "no such host", "UnknownHost"},
-     "A host name does not resolve. Only localhost and the names of the nodes, such as n1, exist."},
+    {{"Name or service not known", "failure in name resolution", "no such host", "UnknownHost",
+      "getaddrinfo E", "DNS resolution failed"},
+     "A host name does not resolve. The nodes are n1, n2 and so on. For other names, add a line "
+     "such as `hostname: node${number}` to the server file."},
     {{"No module named", "command not found", ": not found", "cannot open shared object",
       "Could not find or load main class"},
      "A program or a library is missing. A server inherits no variable, so set PATH and the like "
      "under `environment`."},
+};
+
+/* A server that works prints these, too. */
+static const struct hint hints_without_leader[] = {
+    {{"assign requested address", "EADDRNOTAVAIL", "network is unreachable",
+      "no node has that address"},
+     "The program uses an address that no node has. Give it ${address} and ${peers:${address}}, or "
+     "ports of localhost."},
+    {{"can't open file", "Cannot find module", "Unable to access jarfile", "FileNotFound",
+      "no such file or directory"},
+     "A file is missing. A node starts in an empty folder. Write `${here}/NAME` for a file beside "
+     "the server file, or create it with `files: {NAME: TEXT}`."},
 };
 
 static bool begins_with(struct span line, const char *text)
@@ -108,13 +122,20 @@ static void add_hints(const struct hosting *h, struct bytes *out)
             add_hint(out, hints[i].advice);
     if (h->mishaps.has_seen_leader)
         return;
+    for (size_t i = 0; i < sizeof hints_without_leader / sizeof *hints_without_leader; i++)
+        if (applies(h, &hints_without_leader[i]))
+            add_hint(out, hints_without_leader[i].advice);
+    if (has_text(&h->mishaps.refusals, KERNEL_LINE_LOCALHOST))
+        add_hint(out, "A node has tried a port of localhost that only another node had. If it "
+                      "should reach that node, add `localhost: shared` to the server file.");
     if (has_text(&h->lives[0].tail, KERNEL_LINE_EXIT "status 0"))
         add_hint(out, "The command has exited with status 0. All processes of a node end with the "
                       "first one, so a server must stay in the foreground. Or a wrapper script has "
                       "hidden the status of a server that failed.");
     else if (!h->mishaps.has_output && !h->failure.set)
         add_hint(out, "No server has printed anything. It must log to standard output or error, "
-                      "without a buffer; Ruby needs `STDOUT.sync = true`.");
+                      "without a buffer. For C and C++, begin the command with `stdbuf -oL`; Ruby "
+                      "needs `STDOUT.sync = true`.");
     if (install != NULL) {
         bytes_add_text(out, "This server file needs: ");
         bytes_add_text(out, install);

@@ -106,6 +106,23 @@ static bool read_entry(struct line_patterns *p, struct reader *r, const struct y
     return need_scalar(r, value, "a pattern") && compile(r, value, added);
 }
 
+static bool has_term(const struct line_pattern *p)
+{
+    return p->groups[PART_TERM] > 0 || p->groups[PART_HEX_TERM] > 0;
+}
+
+bool line_patterns_need_terms(struct line_patterns *p, struct reader *r, const struct yaml *at)
+{
+    p->has_terms |= p->has_candidate_terms;
+    if (!p->has_terms)
+        complain(
+            r, at,
+            "add a pattern such as `stands: 'candidate in term {term}'`; if no line has the term, "
+            "write `invariants: []`",
+            "these invariants need terms, but no pattern `leads`, `stands` or `term` has {term}");
+    return p->has_terms;
+}
+
 bool line_patterns_read(struct line_patterns *p, struct reader *r, const struct yaml *logs)
 {
     const bool is_shipped = logs->kind == YAML_SCALAR;
@@ -121,7 +138,9 @@ bool line_patterns_read(struct line_patterns *p, struct reader *r, const struct 
     for (const struct line_pattern *one = p->list; one < p->list + p->count; one++)
         if (one->kind == LINE_LEADS) {
             finds_leaders = true;
-            p->has_terms |= one->groups[PART_TERM] > 0 || one->groups[PART_HEX_TERM] > 0;
+            p->has_terms |= has_term(one);
+        } else if (one->kind == LINE_STANDS || one->kind == LINE_TERM) {
+            p->has_candidate_terms |= has_term(one);
         }
     if (!finds_leaders)
         complain(r, logs, NULL, "no pattern `leads` tells when the server becomes leader");

@@ -7,7 +7,8 @@
 struct line_patterns {
     struct line_pattern *list;
     uint32_t count;
-    bool has_terms;     /* a leader tells its term */
+    bool has_terms; /* a leader tells its term */
+    bool has_candidate_terms;
     const char *system; /* whose patterns these are; NULL: the user has written them */
 };
 
@@ -24,7 +25,11 @@ struct line_event {
  * the reader has a diagnostic, or its arena has failed. */
 bool line_patterns_read(struct line_patterns *p, struct reader *r, const struct yaml *logs);
 
-/* The same for a list of patterns without events. NULL is an empty list. */
+/* For invariants about terms, which are declared `at`. If no pattern `leads` has a term, a leader
+ * gets the last one that it has logged. False: that may be an old one, and the reader says so. */
+bool line_patterns_need_terms(struct line_patterns *p, struct reader *r, const struct yaml *at);
+
+/* Like line_patterns_read(), for a list of patterns without events. NULL is an empty list. */
 bool line_patterns_read_plain(struct line_patterns *p, struct reader *r, const struct yaml *list);
 
 struct line_pattern_facts {

@@ -19,6 +19,7 @@
 #define QUOTED_MAX 160u                /* bytes of a line within a sentence */
 #define TAIL_SIZE ((size_t) 16 * 1024) /* of each life's output, at least so much is kept */
 #define NOTABLE_SHARE 10 /* added time is notable from this fraction of the timeout on */
+#define ENDLESS_POLLING (5 * SECOND) /* of added time */
 
 /* What one pattern has found in a run. */
 struct pattern_use {
@@ -297,8 +298,23 @@ bool mishaps_note_failed_start(struct hosting *h)
 
 /* ---- Busy loops ------------------------------------------------------------------------------ */
 
-bool mishaps_note_polling(struct hosting *h, struct json_span polled)
+/* The answer can be minutes away, so this comes at once. Workers cannot use text_err(). */
+static void warn_of_busy_loop(const struct hosting *h, const char *call)
 {
+    pthread_mutex_lock(&h->program->lock);
+    if (!h->program->has_named_busy_loop)
+        fprintf(
+            stderr,
+            "conclave: warning: `%s` has a busy loop, which makes each run slow: a thread calls %s "
+            "again and again, and never waits. Add a sleep or a timeout of 10 ms to that loop.\n",
+            h->program->command, call);
+    h->program->has_named_busy_loop = true;
+    pthread_mutex_unlock(&h->program->lock);
+}
+
+bool mishaps_note_polling(struct hosting *h, struct json_span polled, struct json_span call)
+{
+    char name[32] = "the kernel";
     sim_ns added;
     if (polled.at == NULL)
         return true;
@@ -309,11 +325,16 @@ bool mishaps_note_polling(struct hosting *h, struct json_span polled)
     if (h->mishaps.added_time == 0 && count_note(h, SERVER_POLLED) == NULL)
         return false;
     h->mishaps.added_time = added;
+    if (call.at != NULL)
+        (void) json_span_write(name, sizeof name, call);
+    if (added >= ENDLESS_POLLING)
+        warn_of_busy_loop(h, name);
     struct server_note *note = &h->mishaps.notes->of[SERVER_POLLED];
     (void) snprintf(note->text, sizeof note->text,
-                    "a thread of %s polled without waiting until %s, and that took %s longer than "
-                    "its calls really cost",
-                    present_node(h).text, phrase_time(h->turn.at).text, phrase_time(added).text);
+                    "a thread of %.20s polled without waiting until %s, in a busy loop that calls "
+                    "%s, and that took %s longer than its calls really cost",
+                    present_node(h).text, phrase_time(h->turn.at).text, name,
+                    phrase_time(added).text);
     return true;
 }
 
@@ -424,7 +445,8 @@ bool mishaps_end(struct hosting *h)
     const bool has_setup = h->program->server != NULL && h->program->server->setup.path != NULL;
     if (has_setup && !h->mishaps.setup.has_succeeded && !h->failure.set)
         note_setup(h);
-    const bool has_other_reason = h->failure.set || h->mishaps.notes != NULL || s->step_count > 0;
+    const bool wants_leader = s->step_count == 0 || world_first_step_timed_out(h->run->world);
+    const bool has_other_reason = h->failure.set || h->mishaps.notes != NULL || !wants_leader;
     const bool is_unmatched
         = h->program->server != NULL && !h->mishaps.has_seen_leader && !has_other_reason;
     if (is_unmatched)

@@ -42,8 +42,8 @@ void mishaps_explain(FILE *out, const struct hosting *h);
  * then noted, and h->failure is set. */
 bool mishaps_is_supported(struct hosting *h);
 /* Takes the value of `polled`, if the answer has one: the time that the kernel has added for a
- * thread since it last waited. False: h->failure says why. */
-bool mishaps_note_polling(struct hosting *h, struct json_span polled);
+ * thread since it last waited. `call` is that of `polls_with`. False: h->failure says why. */
+bool mishaps_note_polling(struct hosting *h, struct json_span polled, struct json_span call);
 /* Takes one of these lines, and the `count` events that the patterns found in it. False: out of
  * memory. */
 bool mishaps_watch_line(struct hosting *h, struct span line, const struct line_event *events,

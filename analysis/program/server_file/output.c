@@ -25,6 +25,9 @@ node_id output_member_called(const struct hosting *h, const struct node *self, s
         if (begins_with(text, name) || begins_with(text, address)
             || begins_with(text, h->lives[number - 1].own_id))
             return id;
+        const char *hostname = h->lives[number - 1].hostname;
+        if (strcmp(hostname, "localhost") != 0 && begins_with(text, hostname))
+            return id;
     }
     return NODE_NONE;
 }
@@ -51,6 +54,13 @@ static void become(struct shown *s, enum role role, node_id leader)
 {
     s->view.role = role;
     s->view.leader = leader;
+}
+
+/* ZooKeeper chooses its term only after the election. No invariant may depend on the guess. */
+static bool guesses_term_of_candidate(const struct program *p)
+{
+    return !p->server->patterns.has_candidate_terms
+           && (p->hello.algorithm.promises & PROMISES_OF_TERMS) == ELECTION_SAFETY;
 }
 
 /* Returns whether the event concerns the role. A leader that begins to shut down still leads. */
@@ -82,6 +92,8 @@ static bool follow(struct hosting *h, const struct node *self, const struct line
     }
     if (e->has_term)
         s->view.term = e->term;
+    else if (e->kind == LINE_STANDS && guesses_term_of_candidate(h->program))
+        s->view.term = h->highest_term + 1;
     return true;
 }
 

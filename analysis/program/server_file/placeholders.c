@@ -185,14 +185,20 @@ void placeholders_check(const struct placeholders *p, struct reader *r, const st
                  "unknown placeholder `${%.*s}`", length, wrong.name.text);
 }
 
+void placeholders_fill(const struct placeholders *p, node_id node, const struct yaml *text,
+                       struct bytes *out)
+{
+    struct placeholder wrong;
+    (void) fill(p, node, (struct span){text->text, text->length}, out, &wrong);
+}
+
 /* ---- JSON ------------------------------------------------------------------------------------ */
 
 static struct bytes filled_in(const struct placeholders *p, const struct yaml *text,
                               struct bytes *out)
 {
     struct bytes filled = {0};
-    struct placeholder wrong;
-    (void) fill(p, p->self, (struct span){text->text, text->length}, &filled, &wrong);
+    placeholders_fill(p, p->self, text, &filled);
     out->out_of_memory |= filled.out_of_memory;
     return filled;
 }
@@ -293,11 +299,39 @@ static void add_setup(const struct placeholders *p, const struct server_part *pa
     }
 }
 
+/* The lives keep the names, because a pattern's {peer} can be one. */
+static void add_hostnames(const struct placeholders *p, struct bytes *out)
+{
+    const struct hosting *h = p->hosting;
+    const struct scenario *s = world_scenario(h->run->world);
+    const char *before = "\"";
+    bytes_add_text(out, ",\"hostnames\":{");
+    for (node_id id = 0; id < p->members + p->services + scenario_has_client_host(s); id++) {
+        const node_id node = id < p->members ? hosting_number_of(h, id) - 1 : id;
+        const struct yaml *text = server_part_of(h->program->server, s, node)->hostname;
+        char *kept = h->lives[node].hostname;
+        struct bytes name = {0};
+        if (text == NULL)
+            continue;
+        placeholders_fill(p, id, text, &name);
+        out->out_of_memory |= name.out_of_memory;
+        (void) snprintf(kept, HOSTNAME_SIZE, "%s", name.length > 0 ? name.at : "");
+        bytes_free(&name);
+        hosting_add_host(h, out, before, node);
+        bytes_add_text(out, "\":");
+        bytes_add_string(out, kept, strlen(kept));
+        before = ",\"";
+    }
+    bytes_add_text(out, "}");
+}
+
 void placeholders_write(const struct placeholders *p, const struct server_part *part,
                         struct bytes *out)
 {
     bytes_add_text(out, ",\"server\":{");
     add_part(p, part, out);
     add_setup(p, part, out);
+    if (part->is_native)
+        add_hostnames(p, out);
     bytes_add_text(out, "}");
 }

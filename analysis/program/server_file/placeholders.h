@@ -22,6 +22,9 @@ struct placeholders {
 
 /* Adds a diagnostic if the scalar has a wrong placeholder. */
 void placeholders_check(const struct placeholders *p, struct reader *r, const struct yaml *text);
+/* Adds a checked text as it is for `node`. */
+void placeholders_fill(const struct placeholders *p, node_id node, const struct yaml *text,
+                       struct bytes *out);
 /* Adds the key `server` of the event `start`. The texts must have passed the check. */
 void placeholders_write(const struct placeholders *p, const struct server_part *part,
                         struct bytes *out);

@@ -14,6 +14,7 @@
 #include "analysis/base/json.h"
 #include "analysis/base/text.h"
 #include "analysis/program/native/executable.h"
+#include "analysis/program/server_file/addressing.h"
 #include "analysis/program/server_file/launcher.h"
 #include "analysis/program/server_file/placeholders.h"
 #include "analysis/program/server_file/shipped.h"
@@ -30,10 +31,11 @@ static const char *const declarations[]
     = {"name",        "options",  "patience",   "needs", "assumes",
        "drift_bound", "promises", "invariants", NULL};
 static const char *const part_keys[]
-    = {"command", "environment", "files", "first_files", "start_spread", "start_at", "user", NULL};
+    = {"command",  "environment", "files",    "first_files", "start_spread",
+       "start_at", "user",        "hostname", NULL};
 static const char *const setup_keys[] = {"command", "environment", "files", NULL};
 static const char *const file_keys[]
-    = {"logs", "expected_exits", "service", "client", "setup", "overrides", NULL};
+    = {"logs", "expected_exits", "service", "client", "setup", "overrides", "localhost", NULL};
 static const char *const service_keys[] = {"count", NULL};
 
 bool server_is_named_by(const char *command)
@@ -172,6 +174,10 @@ static bool read_declarations(struct reader *r, const struct yaml *root, struct 
         if (value != NULL && !declare(r, root, i + 1, value, hello))
             return false;
     }
+    /* A leader that has lost its majority may not know it yet, but it should commit nothing. If it
+     * does, a client finds the lost writes. So its log alone proves no second writer. */
+    if (hello->algorithm.needs == NULL)
+        hello->algorithm.natural_guard = guard_by_quorum;
     if (hello->has_store)
         complain(r, yaml_find(root, "needs", NULL), NULL, "`needs: store` requires a `service`");
     return !hello->has_store;
@@ -398,7 +404,11 @@ static bool read_part(struct server *s, struct reader *r, const struct yaml *map
     warn_of_quotes(*r, yaml_find(own != NULL ? own : map, "command", NULL));
     if (required(r, map, "command") == NULL || !read_command(s, r, hello, part))
         return false;
+    const struct yaml *count = own == NULL ? yaml_find(map, "count", NULL) : NULL;
+    const bool is_common = part == &s->members || (count != NULL && *count->text != '1');
     return read_user(r, own_or_common(own, map, "user"), part)
+           && addressing_read_hostname(r, own_or_common(own, map, "hostname"), hello, is_common,
+                                       part)
            && read_time(r, own_or_common(own, map, "start_spread"), &part->start_spread)
            && read_time(r, own_or_common(own, map, "start_at"), &part->start_at);
 }
@@ -457,10 +467,6 @@ static bool read_client(struct server *s, struct reader *r, const struct yaml *r
 {
     const struct yaml *client = yaml_find(root, "client", NULL);
     hello->algorithm.has_client = client != NULL;
-    /* A leader that has lost its majority may not know it yet, but it should commit nothing. If it
-     * does, the client finds the lost writes. So its log alone proves no second writer. */
-    if (client != NULL && hello->algorithm.needs == NULL)
-        hello->algorithm.natural_guard = guard_by_quorum;
     if (client != NULL)
         return has_only_keys(r, client, (const char *const *[]){part_keys, NULL})
                && read_part(s, r, client, NULL, hello, &s->client);
@@ -504,12 +510,11 @@ static bool read_tree(struct server *s, struct reader *r, struct hello *hello)
         return false;
     if (!line_patterns_read_plain(&s->expected_exits, r, yaml_find(root, "expected_exits", NULL)))
         return false;
-    if ((hello->algorithm.promises & PROMISES_OF_TERMS) != 0 && !s->patterns.has_terms) {
-        complain(r, yaml_find(root, promises_key(root), NULL), "without terms, declare one_leader",
-                 "these invariants need terms, but no pattern `leads` has {term}");
+    if ((hello->algorithm.promises & PROMISES_OF_TERMS) != 0
+        && !line_patterns_need_terms(&s->patterns, r, yaml_find(root, promises_key(root), NULL)))
         return false;
-    }
     if (!read_part(s, r, root, NULL, hello, &s->members)
+        || !addressing_read_localhost(r, yaml_find(root, "localhost", NULL), s)
         || (service != NULL && !read_part(s, r, service, NULL, hello, &s->services)))
         return false;
     return read_own_parts(s, r, root, hello) && read_client(s, r, root, hello)

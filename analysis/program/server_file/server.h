@@ -5,6 +5,7 @@
 
 #include "analysis/program/protocol/hello.h"
 #include "analysis/program/server_file/lines.h"
+#include "analysis/program/server_file/ports.h"
 #include "sim/scenario.h"
 
 /* What each process of a server writes first. */
@@ -16,7 +17,7 @@ struct server_part {
     char *const *launcher; /* the words that start it, if it is native */
     const char *script;    /* starts any other one in a shell */
     const char *user;      /* the pretended one; NULL: the real one */
-    const struct yaml *command, *environment, *files,
+    const struct yaml *command, *environment, *files, *hostname,
         *first_files; /* only the first is never NULL */
     bool is_native;   /* it runs under the simulated kernel of native/; else gobuild has built it */
     sim_ns start_spread; /* each start waits for a random time below this */
@@ -38,6 +39,7 @@ struct server {
     struct server_override *overrides;
     uint32_t override_count;
     struct line_patterns patterns, expected_exits;
+    enum localhost localhost;
     bool has_frozen_kernel; /* gobuild has built one of its programs */
 };
 

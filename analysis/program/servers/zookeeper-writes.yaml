@@ -20,8 +20,8 @@ files:
     server.3=n3:2888:3888
 client:
   command: /usr/bin/python3 -I -u ${here}/zookeeper_client.py ${nodes:${node}:2181}
-invariants: [writes_survive]
+invariants: [election_safety, writes_survive]
 logs:
   - stands: ' - LOOKING$'
-  - leads: 'Have quorum of supporters'
+  - leads: 'Have quorum of supporters.*zxid: 0x{hex_term}[\da-f]{8}\b'
   - steps_down: 'FOLLOWING - LEADER ELECTION TOOK'

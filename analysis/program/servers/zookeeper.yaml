@@ -23,8 +23,8 @@ files:
     server.1=n1:2888:3888
     server.2=n2:2888:3888
     server.3=n3:2888:3888
-invariants: []
+invariants: [election_safety]
 logs:
   - stands: ' - LOOKING$'
-  - leads: 'Have quorum of supporters'
+  - leads: 'Have quorum of supporters.*zxid: 0x{hex_term}[\da-f]{8}\b'
   - steps_down: 'FOLLOWING - LEADER ELECTION TOOK'

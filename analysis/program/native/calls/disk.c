@@ -9,6 +9,7 @@
 #include "analysis/program/native/calls/changes.h"
 #include "analysis/program/native/calls/clocks.h"
 #include "analysis/program/native/calls/devices.h"
+#include "analysis/program/native/calls/installed.h"
 #include "analysis/program/native/calls/snapshots.h"
 #include "analysis/program/native/calls/users.h"
 #include "analysis/program/native/core/scheduler.h"
@@ -306,6 +307,8 @@ static long sys_mmap(void *address, size_t size, int access, int flags, int fd, 
         return descriptor_file(fd) == NULL ? -EBADF : -ENODEV;
     if ((descriptor_file(fd)->flags & O_ACCMODE) == O_WRONLY)
         return -EACCES; /* the real descriptor can read */
+    if (address == NULL && access == PROT_READ)
+        address = installed_address_of(fd);
     const long result = real(mmap, address, size, access, flags, fd, offset);
     const bool is_shared = result >= 0 && (flags & MAP_SHARED) != 0 && disk_check_own(fd) == 0;
     const unsigned long inode = is_shared ? changes_inode_of(fd) : 0;

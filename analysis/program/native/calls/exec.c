@@ -7,8 +7,10 @@
 #include <sys/prctl.h>
 #include <unistd.h>
 
+#include "analysis/program/native/calls/installed.h"
 #include "analysis/program/native/calls/paths.h"
 #include "analysis/program/native/calls/processes.h"
+#include "analysis/program/native/core/padding.h"
 #include "analysis/program/native/core/processor.h"
 #include "analysis/program/native/core/trap.h"
 #include "analysis/program/native/executable.h"
@@ -18,7 +20,7 @@
 #define SCRIPT_LINE 256
 
 /* A path with a constant length keeps the addresses of the stack the same in each installation. */
-#define PRELOAD "LD_PRELOAD=/proc/self/fd/1019"
+#define PRELOAD "LD_PRELOAD=" PADDING_PRELOAD ":/proc/self/fd/1019"
 _Static_assert(REAL_LIBRARY == 1019, "PRELOAD names this descriptor");
 #define LAUNCHER "/proc/self/fd/1016"
 _Static_assert(REAL_LAUNCHER == 1016, "LAUNCHER names this descriptor");
@@ -37,6 +39,8 @@ struct program_file exec_map(const char *path)
         return (struct program_file){NULL, -EACCES};
     if (facts.st_size == 0)
         return (struct program_file){NULL, -ENOEXEC};
+    if (path_is_installed(place.real))
+        installed_note_read(place.real);
     const long fd = real(open, place.real, O_RDONLY);
     result = fd < 0 ? fd : real(mmap, NULL, facts.st_size, PROT_READ, MAP_PRIVATE, fd);
     real(close, fd);

@@ -67,7 +67,7 @@ static void put_memory(void)
 
 static void put_host_name(void)
 {
-    put("%s\n", machine->name);
+    put("%s\n", machine->host_name);
 }
 
 /* ---- A process ------------------------------------------------------------------------------- */

@@ -6,6 +6,7 @@
 #include "analysis/program/native/calls/clocks.h"
 #include "analysis/program/native/calls/disk.h"
 #include "analysis/program/native/calls/fifos.h"
+#include "analysis/program/native/calls/installed.h"
 #include "analysis/program/native/calls/paths.h"
 #include "analysis/program/native/calls/pipes.h"
 #include "analysis/program/native/calls/snapshots.h"
@@ -210,6 +211,8 @@ static long open_real(int flags, int mode)
         fd = real(open, place.real, real_flags, mode);
     if (fd < 0)
         return fd;
+    if (path_is_installed(place.real))
+        installed_note_read(place.real);
     if (found != 0)
         (void) entry_created(&place, fd);
     else if (writes && (flags & O_TRUNC) != 0)

@@ -6,6 +6,7 @@
 
 #include "analysis/program/disk/folder.h"
 #include "analysis/program/native/calls/facts.h"
+#include "analysis/program/native/calls/installed.h"
 #include "analysis/program/native/core/gaps.h"
 
 #define LINKS_MAX 40
@@ -72,6 +73,12 @@ bool place_is_own(const struct place *p)
 bool place_is_in_root(const struct place *p)
 {
     return inside(p->real, machine->root) != NULL;
+}
+
+bool path_is_installed(const char *real_path)
+{
+    return strstr(real_path, RUN_FOLDER_PREFIX) == NULL
+           && inside_any(real_path, simulated_folders, COUNT_OF(simulated_folders)) == NULL;
 }
 
 static bool is_in_window(const char *name)
@@ -259,6 +266,9 @@ long path_resolve(int folder, const char *path, int flags, struct place *p)
     const bool names_folder = length > 0 && path[length - 1] == '/';
     if (result == 0)
         result = walk(p, strcpy(rest, path), names_folder || (flags & AT_SYMLINK_NOFOLLOW) == 0);
+    const bool has_place = result == 0 || result == -ENOENT;
+    if (has_place && p->kind == PLACE_READ_ONLY && path_is_installed(p->real))
+        installed_note_lookup();
     if (result == -ENOT_SIMULATED)
         return gap_refuse(ENOENT, "the path %s%s", p->name, rest);
     if (result == 0 && names_folder && real(lstat, p->real, &facts) == 0 && !S_ISDIR(facts.st_mode))

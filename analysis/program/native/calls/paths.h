@@ -31,6 +31,8 @@ long path_resolve(int folder, const char *path, int flags, struct place *p);
 bool place_is_own(const struct place *p);
 /* Whether the real file is in the node's root: an own place, or a simulated file. */
 bool place_is_in_root(const struct place *p);
+/* Whether a real path belongs to no run and to no process: see installed.h. */
+bool path_is_installed(const char *real_path);
 /* The name under which the node sees a descriptor of the disk, or its working folder. */
 long path_of_descriptor(int fd, char name[PATH_MAX]);
 /* Keeps a real folder visible although it is in /tmp or the like. */

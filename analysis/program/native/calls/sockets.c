@@ -323,6 +323,7 @@ static long sys_connect(int fd, const struct sockaddr_in *address, socklen_t siz
     s->is_connected = !s->is_stream;
     if (!s->is_stream)
         return 0;
+    s->other_node = host_other_node(s, to);
     stream_open(s, machine_draw() % 1000000 + 1, STREAM_CONNECTING);
     return await_connection(s, -EINPROGRESS);
 }

@@ -18,7 +18,7 @@
 static long sys_uname(struct utsname *names)
 {
     *names = (struct utsname){"Linux", "", "6.1.0", "#1", "x86_64", "(none)"};
-    strcpy(names->nodename, machine->name);
+    strcpy(names->nodename, machine->host_name);
     return 0;
 }
 

@@ -7,8 +7,10 @@
 #include "analysis/program/native/calls/processes.h"
 #include "analysis/program/native/calls/signals.h"
 #include "analysis/program/native/core/scheduler.h"
+#include "analysis/program/native/core/trap.h"
 #include "analysis/program/native/kernel_lines.h"
 #include "analysis/program/native/network/host.h"
+#include "analysis/program/native/network/localhost.h"
 
 #define STOP_EVENT "stop"
 #define PIECE (64L << 10) /* a pipe holds as much */
@@ -75,7 +77,7 @@ void events_send(const struct packet *p)
     struct buffer *b = &machine->sends;
     char name[8];
     buffer_add_text(b, b->length == 0 ? "{\"send\":[{\"to\":\"" : ",{\"to\":\"");
-    buffer_add_text(b, address_name(p->to.address, name));
+    buffer_add_text(b, address_name(p->other_node != 0 ? p->other_node : p->to.address, name));
     buffer_add_text(b, p->kind >= PACKET_DATAGRAM ? "\",\"type\":\"UDP-datagram\",\"body\":"
                                                   : "\",\"type\":\"TCP-segment\",\"body\":");
     packet_write(p, b);
@@ -91,8 +93,17 @@ static void answer(long wake)
         buffer_add_number(b, ",\"wake\":", wake);
     if (machine->wants_sync)
         buffer_add_text(b, ",\"store\":\"its files\"");
-    if (machine->added_time > 0)
+    if (machine->added_time > 0) {
         buffer_add_number(b, ",\"polled\":", machine->added_time);
+        buffer_add_text(b, ",\"polls_with\":\"");
+        buffer_add_text(b, trap_call_name(machine->polling_call));
+        buffer_add_text(b, "\"");
+    }
+    if (machine->bound.length > 0) {
+        buffer_add(b, machine->bound.at, machine->bound.length);
+        buffer_add_text(b, "]");
+        buffer_free(&machine->bound);
+    }
     buffer_add_text(b, machine->has_exited ? ",\"exit\":true}\n" : "}\n");
     machine->syncs_asked += machine->wants_sync;
     machine->wants_sync = machine->has_exited = false;
@@ -152,9 +163,9 @@ long events_number(struct json_span value)
 
 void events_exchange(long wake)
 {
-    enum { EVENT, NOW, WALL_OFFSET, FROM, BODY, COUNT, PEER, PROCESS, KEY_COUNT };
+    enum { EVENT, NOW, WALL_OFFSET, FROM, BODY, COUNT, PEER, PROCESS, PORTS, KEY_COUNT };
     static const char *const keys[]
-        = {"event", "now", "wall_offset", "from", "body", "count", "peer", "process"};
+        = {"event", "now", "wall_offset", "from", "body", "count", "peer", "process", "ports"};
     struct json_span v[KEY_COUNT] = {{0}};
     answer(wake);
     const struct json_span event = events_read();
@@ -163,6 +174,7 @@ void events_exchange(long wake)
             if (key.at[1] == *keys[i] && json_span_is(key, keys[i]))
                 v[i] = value;
     clocks_set(events_number(v[NOW]), events_number(v[WALL_OFFSET]));
+    localhost_read_ports(v[PORTS]);
     if (json_span_is(v[EVENT], "message")) {
         struct packet *p = packet_read(v[BODY], address_of(v[FROM].at + 1), machine->address);
         host_receive(p);

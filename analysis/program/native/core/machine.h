@@ -100,6 +100,7 @@ struct thread {
 
     /* Since the thread last waited: see scheduler_charge(). */
     long charged_at, polls, added_time;
+    int idle_call; /* the last one; clock_gettime if there was none */
 
     bool is_monitor; /* Go's sysmon: see go/monitor.h */
     long rested_at;
@@ -118,6 +119,7 @@ struct machine {
     long uptime; /* at the time 0 */
 
     char name[8]; /* such as n2 or s1 */
+    char host_name[HOST_NAME_MAX + 1];
     uint32_t address;
     uint32_t *hosts; /* the addresses of all nodes and services */
     int host_count;
@@ -134,7 +136,8 @@ struct machine {
     bool is_starting; /* `event` is a `start` that the launcher has yet to handle */
     bool is_late;     /* Conclave's time limit is over, so the present thread must not wait */
     bool awaits_event;
-    long added_time; /* the most that a thread has got for polling, since the last answer */
+    long added_time;  /* the most that a thread has got for polling, since the last answer */
+    int polling_call; /* of that thread */
     bool wants_sync;
     long syncs_asked, syncs_done;
     struct buffer event, sends, output;
@@ -151,6 +154,8 @@ struct machine {
     struct socket *sockets;
     struct stream *streams;
     struct packet *loopback;
+    bool shares_localhost;
+    struct buffer bound, owners, senders; /* see localhost.c */
     struct epoll *epolls;
     struct pipe_end *unix_sockets; /* those that are bound */
     struct timer *timers;
@@ -160,7 +165,9 @@ struct machine {
     struct snapshot *snapshot;
     struct inode *inodes[4096];
     long last_inode;
-    long writes;   /* those that changes.c has recorded */
+    long loader_cache_size;     /* see padding.h */
+    uint64_t known_paths[4096]; /* see installed.c */
+    long writes;                /* those that changes.c has recorded */
     bool installs; /* the launcher writes the files of the server file, which no crash loses */
 };
 

@@ -19,8 +19,10 @@ extern char gate_begin[], gate_end[];
  * ones. */
 enum {
     DESCRIPTORS_MAX = 1000,
-    REAL_LIFELINE = 1015, /* see confine_lifetime() */
-    REAL_LAUNCHER,        /* see loader.h */
+    REAL_HOST_FILES = 1013, /* see installed.h */
+    REAL_PADDING,           /* see padding.h */
+    REAL_LIFELINE,          /* see confine_lifetime() */
+    REAL_LAUNCHER,          /* see loader.h */
     REAL_CHANGES,
     REAL_LOCK, /* after a crash, the next launcher waits until all processes have closed it */
     REAL_LIBRARY,

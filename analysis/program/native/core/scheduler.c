@@ -171,13 +171,20 @@ void scheduler_charge(enum work work)
 {
     if (self->charged_at != machine->now)
         self->polls = self->added_time = 0;
+    if (self->polls == 0)
+        self->idle_call = SYS_clock_gettime;
+    if (work == WORK_IDLE_CALL)
+        self->idle_call = trap_number;
     self->polls += works[work].polls;
     const long doublings = works[work].polls > 0 ? self->polls / PATIENT_POLLS : 0;
     const long cost = MIN(works[work].cost << MIN(doublings, DOUBLINGS_MAX), POLL_COST_MAX);
     machine->clock += cost;
     self->process->busy += cost;
     self->added_time += cost - works[work].cost;
-    machine->added_time = MAX(machine->added_time, self->added_time);
+    if (self->added_time > machine->added_time) {
+        machine->added_time = self->added_time;
+        machine->polling_call = self->idle_call;
+    }
     const long lead = machine->clock - machine->now;
     const long most = self->added_time > 0 ? POLLING_LEAD_MAX : LEAD_MAX;
     if (lead >= most && !machine->is_late)

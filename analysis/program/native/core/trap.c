@@ -4,6 +4,7 @@
 #include <sys/statfs.h>
 #include <time.h>
 
+#include "analysis/program/native/calls/installed.h"
 #include "analysis/program/native/calls/signals.h"
 #include "analysis/program/native/core/hang.h"
 #include "analysis/program/native/core/processor.h"
@@ -81,8 +82,10 @@ static long answer_call(int number, ucontext_t *context)
     bool restarts;
     processor_relax();
     do {
+        installed_begin_call(number, context->uc_mcontext.gregs);
         result = perform(number, context->uc_mcontext.gregs);
-        scheduler_charge(result == -EAGAIN ? WORK_IDLE_CALL : WORK_CALL);
+        if (!installed_call_was_free())
+            scheduler_charge(result == -EAGAIN ? WORK_IDLE_CALL : WORK_CALL);
         scheduler_preempt();
         restarts = signal_deliver(context, result == -EINTR || result == -ERESTART_CALL);
     } while (result == -ERESTART_CALL && restarts);

@@ -95,7 +95,7 @@ static _Noreturn void execute(struct json_span part)
     (void) clearenv();
     for (int i = 0; i < COUNT_OF(variables); i++)
         (void) setenv(variables[i][0], variables[i][1], 1);
-    (void) setenv("HOSTNAME", machine->name, 1);
+    (void) setenv("HOSTNAME", machine->host_name, 1);
     for (struct json_span name = {0}, value = {0}; json_span_next(environment, &name, &value);)
         need(setenv(text_of(name), text_of(value), 1) == 0, "the environment");
     (void) execv(program, (char **) words.at);

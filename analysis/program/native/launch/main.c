@@ -15,14 +15,17 @@
 #include <unistd.h>
 
 #include "analysis/program/disk/file_changes.h"
+#include "analysis/program/disk/folder.h"
 #include "analysis/program/native/calls/clocks.h"
 #include "analysis/program/native/calls/paths.h"
 #include "analysis/program/native/calls/processes.h"
 #include "analysis/program/native/calls/users.h"
 #include "analysis/program/native/core/events.h"
+#include "analysis/program/native/core/padding.h"
 #include "analysis/program/native/core/trap.h"
 #include "analysis/program/native/launch/command.h"
 #include "analysis/program/native/launch/confine.h"
+#include "analysis/program/native/network/localhost.h"
 
 #define FIRST_LINE "{\"protocol\":1,\"server\":true}\n"
 
@@ -46,6 +49,14 @@ static const char *arrange_descriptors(const char *library)
     return NULL;
 }
 
+/* The name of the server file's `hostname`, or else the node's own. */
+static const char *host_name_of(struct json_span start, const char *node)
+{
+    const struct json_span all = events_field(events_field(start, "server"), "hostnames");
+    const struct json_span name = events_field(all, node);
+    return name.at != NULL ? text_of(name) : node;
+}
+
 static void describe_node(struct json_span start)
 {
     const struct json_span lists[]
@@ -61,6 +72,9 @@ static void describe_node(struct json_span start)
     machine->host_count = hosts.length / sizeof(uint32_t);
     machine->address = address_of(events_field(start, "node").at + 1);
     (void) address_name(machine->address, machine->name);
+    (void) snprintf(machine->host_name, sizeof machine->host_name, "%s",
+                    host_name_of(start, machine->name));
+    localhost_read_ports(events_field(start, "ports"));
     /* Programs take their random numbers from the time and their process number. If all nodes had
      * the same ones, they would run in step. */
     uint64_t boot = ~events_number(events_field(start, "seed"));
@@ -79,19 +93,21 @@ static void empty_folder(const char *name, mode_t mode)
     need(mkdir(name, mode) == 0, name);
 }
 
-static void write_settings(void)
+static void write_settings(struct json_span start)
 {
     struct buffer hosts = {0};
-    char name[8], line[64];
+    char name[8], line[2 * HOST_NAME_MAX];
     buffer_add_text(&hosts, "127.0.0.1 localhost\n");
     for (int i = 0; i < machine->host_count; i++) {
         const uint32_t a = machine->hosts[i];
-        (void) snprintf(line, sizeof line, "10.%u.%u.%u %s\n", a >> 16 & 255, a >> 8 & 255, a & 255,
-                        address_name(a, name));
+        const char *given = host_name_of(start, address_name(a, name));
+        const bool has_two = given != name && strcmp(given, "localhost") != 0;
+        (void) snprintf(line, sizeof line, "10.%u.%u.%u %s%s%s\n", a >> 16 & 255, a >> 8 & 255,
+                        a & 255, has_two ? given : "", has_two ? " " : "", name);
         buffer_add_text(&hosts, line);
     }
     buffer_add(&hosts, "", 1);
-    (void) snprintf(line, sizeof line, "%s\n", machine->name);
+    (void) snprintf(line, sizeof line, "%s\n", machine->host_name);
     write_file((char[]){"etc/hosts"}, hosts.at);
     write_file((char[]){"etc/hostname"}, line);
     write_file((char[]){"etc/nsswitch.conf"}, "hosts: files\npasswd: files\ngroup: files\n");
@@ -113,19 +129,21 @@ static void pretend_user(const char *name)
     write_file((char[]){"etc/group"}, groups);
 }
 
-static void open_changes(void)
+static void open_lists(void)
 {
     char name[sizeof machine->name + sizeof FILE_CHANGES_ENDING];
     (void) snprintf(name, sizeof name, "%s" FILE_CHANGES_ENDING, machine->name);
     const int fd = open(name, O_WRONLY | O_CREAT | O_APPEND, 0600);
     need(dup2(fd, REAL_CHANGES) >= 0 && close(fd) == 0, "the list of the node's writes");
+    const int list = open(RUN_FOLDER_HOST_FILES, O_WRONLY | O_CREAT | O_APPEND, 0600);
+    need(dup2(list, REAL_HOST_FILES) >= 0 && close(list) == 0, "the list of the host's files");
 }
 
 static void make_folders(struct json_span start)
 {
     (void) umask(022);
     need(chdir(text_of(events_field(start, "folder"))) == 0, "the folder of the run");
-    open_changes();
+    open_lists();
     machine->is_first_life = mkdir(machine->name, 0700) == 0;
     need(chdir(machine->name) == 0 && getcwd(machine->root, sizeof machine->root) != NULL,
          "the node's folder");
@@ -134,7 +152,7 @@ static void make_folders(struct json_span start)
     need(dup2(lock, REAL_LOCK) >= 0 && close(lock) == 0 && flock(REAL_LOCK, LOCK_EX) == 0,
          "the node's lock");
     if (machine->is_first_life) {
-        write_settings();
+        write_settings(start);
         (void) mkdir("dev", 0755);
     }
     const struct json_span user = events_field(events_field(start, "server"), "user");
@@ -242,6 +260,7 @@ int main(int count, char **words)
     real(write, REAL_ANSWERS, FIRST_LINE, strlen(FIRST_LINE));
     struct json_span start = events_read();
     describe_node(start);
+    need(padding_make(), "a file in memory");
     make_folders(start);
     open_windows(events_field(start, "server"));
     for (;; start = events_await_start()) {

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "analysis/program/native/core/events.h"
+#include "analysis/program/native/network/localhost.h"
 
 /* Without it, time would stand while a program talks to itself. */
 #define LOOPBACK_DELAY (50 * MICROSECOND)
@@ -22,7 +23,7 @@ struct interface host_interface(int index)
         ADDRESS_BROADCAST};
 }
 
-bool host_owns(uint32_t address)
+static bool host_owns(uint32_t address)
 {
     return address == machine->address || address_is_loopback(address);
 }
@@ -40,6 +41,21 @@ static bool is_at(const struct socket *s, bool is_stream, struct endpoint e)
     const bool overlaps = s->local.address == e.address || s->local.address == ADDRESS_ANY
                           || e.address == ADDRESS_ANY;
     return s->is_bound && s->is_stream == is_stream && s->local.port == e.port && overlaps;
+}
+
+uint32_t host_other_node(const struct socket *s, struct endpoint to)
+{
+    if (!address_is_loopback(to.address))
+        return 0;
+    FOR_EACH (own, machine->sockets)
+        if (is_at(own, s->is_stream, to) && (own->listens || !own->is_stream))
+            return 0;
+    return localhost_node_of(to);
+}
+
+bool host_has_both_ends(const struct socket *s)
+{
+    return s->other_node == 0 && host_owns(s->remote.address);
 }
 
 static bool both_have(const struct socket *a, const struct socket *b, enum socket_option option)
@@ -97,6 +113,8 @@ long host_bind(struct socket *s, struct endpoint local)
             s->local = local;
             s->bound_address = local.address;
             s->is_bound = true;
+            if (is_chosen)
+                localhost_bound(local);
             return 0;
         }
     }
@@ -181,7 +199,7 @@ static struct socket *receiver_of(const struct packet *p)
 /* A plain acknowledgement changes nothing that a program could answer, so it needs no delay. */
 void host_emit(const struct packet *p)
 {
-    if (!host_owns(p->to.address)) {
+    if (p->other_node != 0 || !host_owns(p->to.address)) {
         events_send(p);
         return;
     }
@@ -219,7 +237,9 @@ void host_send_datagram(struct socket *s, struct packet p)
              to >> 24, to >> 16 & 255, to >> 8 & 255, to & 255);
         return;
     }
-    if (s->is_connected && host_owns(to) && receiver_of(&p) == NULL) {
+    p.other_node = host_other_node(s, p.to);
+    const bool stays = p.other_node == 0 && host_owns(to);
+    if (s->is_connected && stays && receiver_of(&p) == NULL) {
         refuse(s);
         return;
     }
@@ -267,9 +287,11 @@ static void receive_udp(const struct packet *p)
             if (hears_group(s, p))
                 take_datagram(s, p);
     } else if (receiver != NULL) {
+        localhost_received(p);
         take_datagram(receiver, p);
     } else if (p->connection != 0) {
-        host_emit(&(struct packet){.kind = PACKET_UNREACHABLE, .from = p->to, .to = p->from});
+        host_emit(&(struct packet){
+            .kind = PACKET_UNREACHABLE, .from = p->to, .to = p->from, .other_node = p->other_node});
     }
 }
 
@@ -290,6 +312,7 @@ static void take_connection(struct socket *listener, const struct packet *p)
     s->listener = listener;
     s->local = p->to;
     s->remote = p->from;
+    s->other_node = p->other_node;
     s->is_connected = true;
     memcpy(s->options, listener->options, sizeof s->options);
     memcpy(s->file.timeouts, listener->file.timeouts, sizeof s->file.timeouts);
@@ -313,14 +336,18 @@ void host_receive(const struct packet *p)
     if (listener != NULL)
         take_connection(listener, p);
     else if (p->kind != PACKET_RESET)
-        host_emit(&(struct packet){
-            .kind = PACKET_RESET, .from = p->to, .to = p->from, .connection = p->connection});
+        host_emit(&(struct packet){.kind = PACKET_RESET,
+                                   .from = p->to,
+                                   .to = p->from,
+                                   .other_node = p->other_node,
+                                   .connection = p->connection});
 }
 
 void host_disconnect(uint32_t peer)
 {
     FOR_EACH (s, machine->streams)
-        if (s->socket->remote.address == peer && s->state != STREAM_ENDED)
+        if ((s->socket->remote.address == peer || s->socket->other_node == peer)
+            && s->state != STREAM_ENDED)
             stream_receive(s, &(struct packet){.kind = PACKET_RESET});
 }
 

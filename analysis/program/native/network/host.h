@@ -34,6 +34,7 @@ struct socket {
     bool is_connected; /* connect() has reported that, or accept() has made the socket */
     bool is_bound;     /* it holds its port against bind() */
     struct endpoint local, remote;
+    uint32_t other_node;    /* of a connection: see struct packet */
     uint32_t bound_address; /* `local` has the address that connect() has chosen */
     int error;              /* for the next call */
     long options[OPTION_COUNT];
@@ -69,8 +70,10 @@ long host_route(const struct socket *s, struct endpoint *from, struct endpoint *
 /* Sends a datagram, also to a group. */
 void host_send_datagram(struct socket *s, struct packet p);
 
-/* Whether packets to the address stay in this node. */
-bool host_owns(uint32_t address);
+/* The value of `other_node` for a packet of this socket. */
+uint32_t host_other_node(const struct socket *s, struct endpoint to);
+/* Whether both ends of the connection are in this node. */
+bool host_has_both_ends(const struct socket *s);
 void host_emit(const struct packet *p);
 void host_receive(const struct packet *p);
 /* Resets all connections to the address. */

@@ -90,6 +90,10 @@ void packet_write(const struct packet *p, struct buffer *out)
     buffer_add_text(out, "\"");
     add_unless_zero(out, ",\"from_port\":", p->from.port);
     add_unless_zero(out, ",\"to_port\":", p->to.port);
+    if (p->other_node != 0) {
+        buffer_add_number(out, ",\"from_address\":", p->from.address);
+        buffer_add_number(out, ",\"to_address\":", p->to.address);
+    }
     add_unless_zero(out, ",\"group\":", p->group);
     add_unless_zero(out, ",\"connection\":", p->connection);
     add_unless_zero(out, ",\"offset\":", p->offset);
@@ -145,9 +149,14 @@ struct packet *packet_read(struct json_span body, uint32_t from, uint32_t to)
             p->ack = events_number(value);
         else if (json_span_is(key, "group"))
             p->group = events_number(value);
+        else if (json_span_is(key, "from_address"))
+            p->from.address = events_number(value);
+        else if (json_span_is(key, "to_address"))
+            p->to.address = events_number(value);
         else if (json_span_is(key, "fin"))
             p->fin = true;
         else
             p->length = read_bytes(value.at + 1, (char *) (p + 1));
+    p->other_node = p->from.address != from || p->to.address != to ? from : 0;
     return p;
 }

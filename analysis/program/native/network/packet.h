@@ -32,6 +32,7 @@ struct packet {
     struct packet *next;
     enum packet_kind kind;
     struct endpoint from, to;
+    uint32_t other_node; /* its address, if that is not in the endpoints: see localhost.h */
     uint32_t group;  /* the address of a broadcast or multicast, of which this is one copy; or 0 */
     long connection; /* tells a connection from an earlier one with the same ports; a datagram has 1
                        * if its socket is connected */

@@ -6,6 +6,7 @@ static void emit(struct stream *s, struct packet p)
 {
     p.from = s->socket->local;
     p.to = s->socket->remote;
+    p.other_node = s->socket->other_node;
     p.connection = s->connection;
     p.ack = s->received;
     s->ack_at = NEVER;
@@ -113,7 +114,7 @@ static long probe_at(const struct stream *s)
         return NEVER;
     if (s->socket->is_closed)
         return s->heard_at + ORPHAN_TIMEOUT;
-    if (options[OPTION_KEEP_ALIVE] == 0 || host_owns(s->socket->remote.address))
+    if (options[OPTION_KEEP_ALIVE] == 0 || host_has_both_ends(s->socket))
         return NEVER;
     return s->heard_at
            + (options[OPTION_KEEP_IDLE] + s->probes * options[OPTION_KEEP_INTERVAL]) * SECOND;
@@ -251,7 +252,7 @@ static void take_data(struct stream *s, const struct packet *p)
     const bool is_unusual = s->received == before || had_gap || s->got_fin;
     if (s->early != NULL)
         emit_plain(s, PACKET_GAP);
-    else if (is_unusual || p->length == PACKET_MAX || host_owns(s->socket->remote.address))
+    else if (is_unusual || p->length == PACKET_MAX || host_has_both_ends(s->socket))
         s->ack_at = machine->now;
     else
         s->ack_at = MIN(s->ack_at, machine->now + ACK_DELAY);

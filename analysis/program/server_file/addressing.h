@@ -1,0 +1,21 @@
+/* Reads the keys of a server file that tell how the nodes address each other. Both functions take
+ * NULL for a missing key. False: the reader has a diagnostic, or its arena has failed. */
+#ifndef CONCLAVE_PROGRAM_ADDRESSING_H
+#define CONCLAVE_PROGRAM_ADDRESSING_H
+
+#include <stdbool.h>
+
+#define HOSTNAME_SIZE 65u /* as in Linux */
+
+struct hello;
+struct reader;
+struct server;
+struct server_part;
+struct yaml;
+
+/* `is_common`: several nodes can have this part. */
+bool addressing_read_hostname(struct reader *r, const struct yaml *value, const struct hello *hello,
+                              bool is_common, struct server_part *part);
+bool addressing_read_localhost(struct reader *r, const struct yaml *value, struct server *s);
+
+#endif

@@ -1,0 +1,62 @@
+#include "analysis/program/server_file/ports.h"
+
+#include "analysis/program/process/hosting.h"
+#include "analysis/program/protocol/reading.h"
+#include "analysis/program/server_file/server.h"
+#include "sim/observer.h"
+
+#define SEVERAL UINT32_MAX /* any other owner is a node plus 1 */
+
+bool ports_note_bound(struct hosting *h, struct json_span bound)
+{
+    const uint32_t own = h->turn.node + 1;
+    if (!reading_list(bound, "`bound`", &h->failure))
+        return false;
+    for (struct json_span item = {0}; json_span_next(bound, NULL, &item);) {
+        struct distinct_text *port = distinct_entry(&h->ports.owners, item.at, item.length);
+        if (port == NULL)
+            return failure_set(&h->failure, "out of memory");
+        const uint32_t owner = port->value == 0 || port->value == own ? own : SEVERAL;
+        h->ports.version += owner != port->value;
+        port->value = owner;
+    }
+    return true;
+}
+
+static bool is_shared(const struct hosting *h)
+{
+    const struct distinct *owners = &h->ports.owners;
+    uint32_t first = 0;
+    if (h->program->server->localhost != LOCALHOST_AUTO)
+        return h->program->server->localhost == LOCALHOST_SHARED;
+    for (uint32_t i = 0; i < owners->count; i++) {
+        const uint32_t owner = owners->texts[i].value;
+        if (owner > world_scenario(h->run->world)->nodes)
+            continue;
+        if (first != 0 && first != owner)
+            return true;
+        first = owner;
+    }
+    return false;
+}
+
+void ports_tell(struct hosting *h, node_id node, bool is_start)
+{
+    const uint32_t known = is_start ? 0 : h->lives[node].ports_version;
+    const char *before = "\"";
+    if (known == h->ports.version || !hosting_keeps_kernel(h, node))
+        return;
+    h->lives[node].ports_version = h->ports.version;
+    bytes_add_text(&h->event, ",\"ports\":{\"owners\":{");
+    for (uint32_t i = 0; i < h->ports.owners.count; i++) {
+        const struct distinct_text *port = &h->ports.owners.texts[i];
+        if (port->value == SEVERAL || port->value == node + 1)
+            continue;
+        bytes_add_text(&h->event, before);
+        bytes_add_text(&h->event, port->text);
+        hosting_add_host(h, &h->event, "\":\"", port->value - 1);
+        bytes_add_text(&h->event, "\"");
+        before = ",\"";
+    }
+    bytes_add_text(&h->event, is_shared(h) ? "},\"shared\":true}" : "}}");
+}

@@ -1,0 +1,32 @@
+/* Many programs are written to run all nodes on one machine, each on its own port of localhost. If
+ * localhost is shared, a port that exactly one node has bound in this run leads to that node,
+ * through the simulated network. */
+#ifndef CONCLAVE_PROGRAM_PORTS_H
+#define CONCLAVE_PROGRAM_PORTS_H
+
+#include "analysis/base/distinct.h"
+#include "analysis/base/json_span.h"
+#include "sim/algorithm.h"
+
+struct hosting;
+
+enum localhost {
+    /* Shared while two members each have a port of their own. Servers with a machine each have
+     * equal ports, and a script that waits for its own server must not reach an earlier node. */
+    LOCALHOST_AUTO,
+    LOCALHOST_SHARED,
+    LOCALHOST_PRIVATE
+};
+
+/* Zeroed at the start of a run. */
+struct ports {
+    struct distinct owners; /* by the kernel's number for an address and a port */
+    uint32_t version;
+};
+
+/* Takes the value of `bound`, if the present answer has one. False: h->failure says why. */
+bool ports_note_bound(struct hosting *h, struct json_span bound);
+/* Adds the key `ports` to h->event, unless the node's kernel knows them. */
+void ports_tell(struct hosting *h, node_id node, bool is_start);
+
+#endif
