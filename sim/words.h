@@ -7,7 +7,21 @@
 
 #include <stdbool.h>
 
+struct message;
 struct node;
+
+/* What a message means to an election. Pre-votes and dry runs count as votes. */
+enum vote_mark {
+    VOTE_UNRELATED,
+    VOTE_REQUEST,
+    VOTE_GRANTED,
+    /* The others are refusals. */
+    VOTE_ALREADY_CAST,
+    VOTE_OLDER_LOG,
+    VOTE_OLDER_TERM,
+    VOTE_HAS_LEADER,
+    VOTE_REFUSED /* for another reason */
+};
 
 /* A timer that can lead to a candidacy. */
 struct timer_words {
@@ -37,6 +51,13 @@ struct algorithm_words {
      * cannot become leader, a leader cannot finish writes, and a service cannot begin a failover.
      * Only Conclave's own algorithms are asked. */
     const char *(*obstacle)(const void *state, const struct node *self);
+    /* Marks the requests for votes and their answers, so that `why` can say why rounds failed; or
+     * NULL. Only Conclave's own algorithms are asked, here and below. */
+    enum vote_mark (*vote_mark)(unsigned kind, const void *body);
+    /* The refusal for which this node will not even answer a request; else VOTE_UNRELATED. NULL: it
+     * answers all requests. */
+    enum vote_mark (*ignores_request)(const void *state, const struct node *self,
+                                      const struct message *request);
 };
 
 #endif

@@ -546,6 +546,7 @@ static const struct timer_words timer_words[] = {
 
 static const struct algorithm_words words = {
     .timers = timer_words,
+    .vote_mark = raft_vote_mark,
     .silence = "{node} heard from no leader for {heartbeat_timeout}.",
     .gave_up = "it could not contact a quorum within {leader_lease_timeout}",
 };

@@ -68,6 +68,7 @@ static void begin_round(struct kraft *k, struct node *self)
                                           .leader = NODE_NONE,
                                           .round = k->round,
                                           .granted = true,
+                                          .mark = VOTE_GRANTED,
                                           .pre_vote = k->state == KRAFT_PROSPECTIVE};
         node_send_after_sync(self, k->self, KRAFT_VOTE_RESPONSE, &own);
     }
@@ -296,6 +297,15 @@ static void vote_for(struct kraft *k, struct node *self, node_id candidate)
         kraft_set_election_timer(k, self, kraft_election_wait(k, self));
 }
 
+static enum vote_mark reason_of_refusal(const struct kraft *k, const struct kraft_vote *m)
+{
+    if (m->epoch < k->durable.epoch)
+        return VOTE_OLDER_TERM;
+    if (!m->pre_vote && k->durable.voted_for != NODE_NONE)
+        return VOTE_ALREADY_CAST;
+    return up_to_date(k, m) ? VOTE_HAS_LEADER : VOTE_OLDER_LOG;
+}
+
 void kraft_on_vote(struct kraft *k, struct node *self, node_id from, const struct kraft_vote *m)
 {
     sim_assert(from != k->self);
@@ -309,11 +319,13 @@ void kraft_on_vote(struct kraft *k, struct node *self, node_id from, const struc
         granted = grants_vote(k, from, m);
     if (granted && !m->pre_vote && k->durable.voted_for == NODE_NONE)
         vote_for(k, self, from);
-    struct kraft_vote_response answer = {.epoch = k->durable.epoch,
-                                         .leader = k->durable.leader,
-                                         .round = m->round,
-                                         .granted = granted,
-                                         .pre_vote = m->pre_vote};
+    struct kraft_vote_response answer
+        = {.epoch = k->durable.epoch,
+           .leader = k->durable.leader,
+           .round = m->round,
+           .granted = granted,
+           .pre_vote = m->pre_vote,
+           .mark = (uint8_t) (granted ? VOTE_GRANTED : reason_of_refusal(k, m))};
     node_send_after_sync(self, from, KRAFT_VOTE_RESPONSE, &answer);
 }
 

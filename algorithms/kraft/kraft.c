@@ -511,8 +511,16 @@ static const struct timer_words timer_words[] = {
     {.timer = NULL},
 };
 
+static enum vote_mark vote_mark(unsigned kind, const void *body)
+{
+    if (kind == KRAFT_VOTE_RESPONSE)
+        return (enum vote_mark)((const struct kraft_vote_response *) body)->mark;
+    return kind == KRAFT_VOTE ? VOTE_REQUEST : VOTE_UNRELATED;
+}
+
 static const struct algorithm_words words = {
     .timers = timer_words,
+    .vote_mark = vote_mark,
     .silence = "{node} could not fetch from the leader for {fetch_timeout}.",
     .gave_up = "no quorum fetched from it for 1.5 times {fetch_timeout}",
 };

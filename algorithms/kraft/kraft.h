@@ -6,6 +6,7 @@
 #include "algorithms/raft/log.h"
 #include "algorithms/shared/patience.h"
 #include "sim/algorithm.h"
+#include "sim/words.h"
 
 extern const struct algorithm kraft_algorithm;
 
@@ -58,6 +59,7 @@ struct kraft_vote_response {
     node_id leader; /* the leader of that epoch, if the voter knows it; else NODE_NONE */
     uint32_t round;
     bool granted, pre_vote;
+    uint8_t mark; /* enum vote_mark; only explanations read it */
 };
 struct kraft_epoch { /* BeginQuorumEpoch, and the answers to BeginQuorumEpoch and EndQuorumEpoch */
     uint64_t epoch;

@@ -155,7 +155,7 @@ static void begin_candidacy(struct mongodb *m, struct node *self, bool dry_run)
         m->members[id].answered = m->members[id].granted = id == m->self && m->count > 1;
     struct mongodb_request_votes request = {
         .term = m->term, .applied = mongodb_last(m), .sequence = m->sequence, .dry_run = dry_run};
-    struct mongodb_vote own = {m->term, m->sequence, dry_run, true};
+    struct mongodb_vote own = {m->term, m->sequence, dry_run, true, VOTE_GRANTED};
     for (node_id id = 0; id < m->count; id++)
         if (id != m->self)
             node_send_after_sync(self, id, MONGODB_REQUEST_VOTES, &request);
@@ -300,6 +300,21 @@ static bool sees_as_good_a_primary(const struct mongodb *m, const struct node *s
     return false;
 }
 
+static enum vote_mark decide_vote(const struct mongodb *m, const struct node *self, node_id from,
+                                  const struct mongodb_request_votes *v)
+{
+    const bool is_arbiter = mongodb_is_arbiter(m, m->self);
+    if (v->term != m->term)
+        return VOTE_OLDER_TERM;
+    if (m->stopping)
+        return VOTE_REFUSED;
+    if (is_arbiter && sees_as_good_a_primary(m, self, from))
+        return VOTE_HAS_LEADER;
+    if (!is_arbiter && mongodb_before(v->applied, mongodb_last(m)))
+        return VOTE_OLDER_LOG;
+    return v->dry_run || m->durable.vote_term < v->term ? VOTE_GRANTED : VOTE_ALREADY_CAST;
+}
+
 /* A voter that holds data may vote against a healthy primary. So the dry run stops candidates that
  * could not win, but not candidates that are not needed. */
 void mongodb_on_request_votes(struct mongodb *m, struct node *self, node_id from,
@@ -307,13 +322,8 @@ void mongodb_on_request_votes(struct mongodb *m, struct node *self, node_id from
 {
     sim_assert(from != m->self);
     mongodb_update_term(m, self, v->term);
-    bool granted = v->term == m->term && !m->stopping;
-    if (mongodb_is_arbiter(m, m->self))
-        granted = granted && !sees_as_good_a_primary(m, self, from);
-    else
-        granted = granted && !mongodb_before(v->applied, mongodb_last(m));
-    if (!v->dry_run)
-        granted = granted && m->durable.vote_term < v->term;
+    const enum vote_mark mark = decide_vote(m, self, from, v);
+    const bool granted = mark == VOTE_GRANTED;
     if (granted && !v->dry_run) {
         sim_assert(m->role != ROLE_LEADER); /* a primary has voted for itself */
         m->durable.vote_term = v->term;
@@ -321,7 +331,7 @@ void mongodb_on_request_votes(struct mongodb *m, struct node *self, node_id from
         node_persist(self, &m->durable);
         node_vote(self, v->term, from);
     }
-    struct mongodb_vote answer = {m->term, v->sequence, v->dry_run, granted};
+    struct mongodb_vote answer = {m->term, v->sequence, v->dry_run, granted, (uint8_t) mark};
     node_send_after_sync(self, from, MONGODB_VOTE, &answer);
 }
 

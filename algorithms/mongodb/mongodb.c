@@ -468,9 +468,17 @@ static const char *obstacle(const void *state, const struct node *self)
                : NULL;
 }
 
+static enum vote_mark vote_mark(unsigned kind, const void *body)
+{
+    if (kind == MONGODB_VOTE)
+        return (enum vote_mark)((const struct mongodb_vote *) body)->mark;
+    return kind == MONGODB_REQUEST_VOTES ? VOTE_REQUEST : VOTE_UNRELATED;
+}
+
 static const struct algorithm_words words = {
     .obstacle = obstacle,
     .timers = timer_words,
+    .vote_mark = vote_mark,
     .silence = "{node} heard from no leader for {election_timeout}.",
     .gave_up = "it no longer heard from a majority",
 };

@@ -5,6 +5,7 @@
 #include "algorithms/raft/log.h"
 #include "algorithms/shared/patience.h"
 #include "sim/algorithm.h"
+#include "sim/words.h"
 
 extern const struct algorithm mongodb_algorithm;
 
@@ -70,6 +71,7 @@ struct mongodb_vote {
     uint64_t term;
     uint32_t sequence;
     bool dry_run, granted;
+    uint8_t mark; /* enum vote_mark; only explanations read it */
 };
 struct mongodb_step_up {
     uint64_t term;

@@ -175,10 +175,11 @@ struct patroni_member {
     node_id candidate; /* of a switchover: who shall lead next */
     bool exits;        /* the process ends when it has given the key back */
     bool refused;      /* a member is a primary, or has more data */
-    uint32_t server;   /* the node of the store that it asks, from 0 */
-    bool unanswered;   /* by that node, */
-    sim_ns asked_at;   /* since this time */
-    bool *tagged;      /* by member: it has told of its tag `nofailover` */
+    bool sees_newer, saw_newer; /* one has more data: in this race, and in the last complete one */
+    uint32_t server;            /* the node of the store that it asks, from 0 */
+    bool unanswered;            /* by that node, */
+    sim_ns asked_at;            /* since this time */
+    bool *tagged;               /* by member: it has told of its tag `nofailover` */
     struct patroni_retry retry;
     bool watch_closed;      /* and the store has sent nothing since */
     sim_ns failsafe_until;  /* a primary without the store has called less than ttl ago */

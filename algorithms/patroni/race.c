@@ -26,7 +26,7 @@ static void ask_members(struct patroni_member *m, struct node *self, enum patron
     sim_assert(step == PATRONI_ASKING || step == PATRONI_FAILSAFE);
     m->step = step;
     m->missing = 0;
-    m->refused = false;
+    m->refused = m->sees_newer = false;
     for (node_id id = 0; id < m->count; id++) {
         const bool asks
             = id != m->self && (step == PATRONI_FAILSAFE || patroni_may_lead(m, self, id));
@@ -58,7 +58,11 @@ const char *patroni_obstacle(const struct patroni_member *m, const struct node *
         return "the tag nofailover is set";
     if (!patroni_may_lead(m, self, m->self))
         return "only the synchronous standby may take over";
-    return lags(m) ? "the lag exceeds {maximum_lag_on_failover}" : NULL;
+    if (lags(m))
+        return "the lag exceeds {maximum_lag_on_failover}";
+    return m->saw_newer && m->cluster.leader == NODE_NONE
+               ? "another member still answers, and its WAL position is ahead"
+               : NULL;
 }
 
 /* process_unhealthy_cluster(): there is no leader key. */
@@ -97,6 +101,7 @@ void patroni_end_questions(struct patroni_member *m, struct node *self)
         return;
     }
     sim_assert(step == PATRONI_ASKING);
+    m->saw_newer = m->sees_newer;
     if (m->refused || m->cluster.leader != NODE_NONE)
         patroni_end_loop(m, self);
     else
@@ -135,7 +140,10 @@ void patroni_on_status_reply(struct patroni_member *m, struct node *self, node_i
     sim_assert(from != m->self);
     if (reply->request != m->request)
         return;
-    if (reply->is_primary || (m->step == PATRONI_ASKING && goes_first(m, self, from, reply->index)))
+    if (reply->is_primary
+        || (m->step == PATRONI_ASKING && goes_first(m, self, from, reply->index))) {
         m->refused = true;
+        m->sees_newer |= reply->index > m->durable.position.index;
+    }
     patroni_count_answer(m, self, from);
 }

@@ -266,6 +266,8 @@ static const struct timer_words timer_words[] = {
 
 static const struct algorithm_words words = {
     .timers = timer_words,
+    .vote_mark = raft_vote_mark,
+    .ignores_request = raft_ignores_request,
     .silence = "{node} heard from no leader for {election_timeout}.",
 };
 

@@ -144,3 +144,20 @@ const struct message_alias raft_aliases[] = {
     {"InstallSnapshot", "InstallMembers"},
     {NULL, NULL},
 };
+
+enum vote_mark raft_vote_mark(unsigned kind, const void *body)
+{
+    static const enum vote_mark marks[] = {
+        [NOT_REFUSED] = VOTE_GRANTED,
+        [REFUSED_OLDER_TERM] = VOTE_OLDER_TERM,
+        [REFUSED_ALREADY_VOTED] = VOTE_ALREADY_CAST,
+        [REFUSED_OLDER_LOG] = VOTE_OLDER_LOG,
+        [REFUSED_IS_LEADER] = VOTE_HAS_LEADER,
+        [REFUSED_HEARD_LEADER] = VOTE_HAS_LEADER,
+        [REFUSED_HAS_LEADER] = VOTE_HAS_LEADER,
+        [REFUSED_NO_VOTER] = VOTE_REFUSED,
+    };
+    if (kind == REQUEST_VOTE_RESPONSE || kind == PRE_VOTE_RESPONSE)
+        return marks[((const struct vote_response *) body)->refusal];
+    return kind == REQUEST_VOTE || kind == PRE_VOTE ? VOTE_REQUEST : VOTE_UNRELATED;
+}

@@ -132,6 +132,17 @@ static bool ignores_older_term(const struct raft *r, const struct message *m)
     return !from_leader || (!c->check_quorum && c->pre_vote == PRE_VOTE_FALSE);
 }
 
+enum vote_mark raft_ignores_request(const void *state, const struct node *self,
+                                    const struct message *request)
+{
+    const struct raft *r = state;
+    const uint64_t term = ((const struct request_vote *) request->body)->term;
+    if (term > r->durable.term && protects_leader(r, self, request))
+        return VOTE_HAS_LEADER;
+    return term < r->durable.term && ignores_older_term(r, request) ? VOTE_OLDER_TERM
+                                                                    : VOTE_UNRELATED;
+}
+
 /* A pre-vote is about a term that nobody has begun yet. So neither the request nor a granting
  * response contains its sender's term (thesis 9.6). */
 static bool is_about_a_future_term(const struct message *m)

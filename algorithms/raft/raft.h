@@ -7,6 +7,7 @@
 #include "algorithms/shared/patience.h"
 #include "algorithms/shared/quorum.h"
 #include "sim/algorithm.h"
+#include "sim/words.h"
 
 extern const struct algorithm raft_algorithm;
 
@@ -306,5 +307,11 @@ void raft_extend_lease(struct raft *r, struct node *self);
 void raft_begin_transfer(struct raft *r, struct node *self, node_id target);
 /* Asks the target of the transfer to start an election, if it has the leader's whole log. */
 void raft_finish_transfer(struct raft *r, struct node *self);
+
+/* ---- For explanations: see sim/words.h ------------------------------------------------------- */
+
+enum vote_mark raft_vote_mark(unsigned kind, const void *body);
+enum vote_mark raft_ignores_request(const void *state, const struct node *self,
+                                    const struct message *request);
 
 #endif

@@ -329,8 +329,8 @@ static void print_outcome(FILE *out, const struct run_record *record, const stru
     case BLAME_NO_FAULTS:
         return;
     case BLAME_CONFIRMED:
-        fprintf(out, "%s: without fault %" PRIu32 ", ", counterfactual_verdict(record->scenario),
-                b->fault + 1);
+        fprintf(out, "%s: without %s, ", counterfactual_verdict(record->scenario),
+                fault_occurrence_name(record, b->fault).text);
         if (b->left > 0 && b->symptom.begin == 0 && b->symptom.kind == SYMPTOM_NO_LEADER)
             fprintf(out, "the start takes %s.", left.text);
         else if (b->left > 0)
@@ -340,18 +340,18 @@ static void print_outcome(FILE *out, const struct run_record *record, const stru
             fprintf(out, "this %s does not happen.", noun);
         return;
     case BLAME_EITHER:
-        fprintf(out,
-                "Without fault %" PRIu32
-                ", the %s still happens. It disappears if a second fault is omitted, too (",
-                b->fault + 1, noun);
+        fprintf(
+            out,
+            "Without %s, the %s still happens. It disappears if a second fault is omitted, too (",
+            fault_occurrence_name(record, b->fault).text, noun);
         fault_print(out, record, b->second);
         fputs(").", out);
         return;
     case BLAME_UNCONFIRMED:
-        fprintf(out,
-                "A counterfactual run does not confirm the cause: without fault %" PRIu32
-                ", the %s still happens.",
-                b->fault + 1, noun);
+        fprintf(
+            out,
+            "A counterfactual run does not confirm the cause: without %s, the %s still happens.",
+            fault_occurrence_name(record, b->fault).text, noun);
         return;
     case BLAME_SEVERAL:
         fprintf(out,
@@ -396,12 +396,18 @@ static void print_share(FILE *out, const struct run_record *record, const struct
               out);
 }
 
-void blame_print(FILE *out, const char *before, const struct run_record *record,
-                 const struct blame *b)
+bool blame_is_known(const struct blame *b, uint32_t known)
 {
-    if (b->outcome != BLAME_NO_FAULTS)
+    return b->outcome == BLAME_CONFIRMED && b->fault == known;
+}
+
+void blame_print(FILE *out, const char *before, const struct run_record *record,
+                 const struct blame *b, uint32_t known)
+{
+    if (b->outcome != BLAME_NO_FAULTS && !blame_is_known(b, known)) {
         fputs(before, out);
-    print_outcome(out, record, b);
+        print_outcome(out, record, b);
+    }
     if (b->share > 0)
         print_share(out, record, b);
 }

@@ -61,10 +61,13 @@ void blame_length(struct counterfactuals *x, struct blame *b);
 /* Looks for the fault without which the first leader comes at least twice as soon. */
 struct blame blame_start(struct counterfactuals *x, struct symptom symptom);
 
+/* Whether it only confirms `known`: the fault that the text has already described and tested, or
+ * NO_FAULT. */
+bool blame_is_known(const struct blame *b, uint32_t known);
 /* Writes `before` and the result of the counterfactual runs, in whole sentences; or nothing if
- * there were no faults. */
+ * there were no faults. It omits what blame_is_known(). */
 void blame_print(FILE *out, const char *before, const struct run_record *record,
-                 const struct blame *b);
+                 const struct blame *b, uint32_t known);
 /* Writes the number of a fault, from 1; null for NO_FAULT. */
 void fault_json(struct json *j, const char *key, uint32_t fault);
 /* Writes the members `experiment` and `second_fault`. */

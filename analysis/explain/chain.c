@@ -17,13 +17,19 @@ void chain_insert(struct chain *chain, struct chain_step step, bool is_first)
 
 void chain_print_steps(FILE *out, const struct chain *chain)
 {
+    int width = 0;
+    for (size_t i = 0; i < chain->count; i++) {
+        const int own = (int) strlen(phrase_instant(chain->steps[i].at).text);
+        width = own > width ? own : width;
+    }
     for (size_t i = 0, same; i < chain->count; i += same) {
         const struct chain_step *line = &chain->steps[i];
         for (same = 1; i + same < chain->count && strcmp(line[same].text, line->text) == 0;)
             same++;
-        fprintf(out, "  %14.6f s  %s\n", (double) line->at / 1e9, line->text);
-        for (size_t k = 1; k < same; k++)
-            fprintf(out, "  %14.6f s  the same\n", (double) line[k].at / 1e9);
+        fprintf(out, "  %*s  %s", width, phrase_instant(line->at).text, line->text);
+        if (same > 1)
+            fprintf(out, " (%zu times)", same);
+        fputc('\n', out);
     }
 }
 

@@ -6,6 +6,7 @@
 #include <stdio.h>
 
 #include "analysis/base/json.h"
+#include "analysis/base/phrase.h"
 #include "analysis/explain/cause.h"
 #include "analysis/runner/run_one.h"
 #include "scenarios/language/text/arena.h"
@@ -34,7 +35,7 @@ void step_down_print(FILE *out, const struct history *h, const struct run_record
 /* Writes what happened to a message that was lost or late, without a full stop. */
 void missed_message_print(FILE *out, const struct history *h, const struct run_record *record,
                           struct missed_message message);
-/* Writes the steps with their times. A step that repeats the previous one says "the same". */
+/* Writes the steps with their times. Equal steps in a row share a line. */
 void chain_print_steps(FILE *out, const struct chain *chain);
 void chain_steps_json(struct json *j, const char *key, const struct chain *chain);
 /* Writes the steps below a heading. */
@@ -43,10 +44,14 @@ void chain_print(FILE *out, const struct chain *chain);
 void chain_json(struct json *j, const struct chain *chain);
 void chain_clear(struct chain *chain);
 
-/* Writes a row of the run's faults, for example "fault 2: isolate n3 from 4 s to 6 s". */
+/* The one name of a row of the run's faults: its entry in the scenario, such as "`faults.1`". */
+struct phrase fault_name(const struct run_record *record, uint32_t row);
+/* The same with its time, if the entry recurs. */
+struct phrase fault_occurrence_name(const struct run_record *record, uint32_t row);
+/* Writes its name and what it did: "`faults.1`: isolate n3 from 4 s to 6 s". */
 void fault_print(FILE *out, const struct run_record *record, uint32_t row);
-/* The same in parentheses, after a blank; nothing for NO_FAULT. */
-void fault_print_aside(FILE *out, const struct run_record *record, uint32_t row);
+/* The same in parentheses, after a blank; nothing for NO_FAULT, and only the name for `known`. */
+void fault_print_aside(FILE *out, const struct run_record *record, uint32_t row, uint32_t known);
 /* Only the part after the colon. */
 void fault_print_itself(FILE *out, const struct run_record *record, uint32_t row);
 /* Only its time, after a blank: " from 4 s to 6 s". */

@@ -117,8 +117,7 @@ static void add_faults(struct writer *t)
         if (i != t->explained->blame.fault && !(follows && has_room(t, f->begin)))
             continue;
         FILE *out = begin_step(t);
-        fprintf(out, "Fault %" PRIu32 ": ", i + 1);
-        fault_print_itself(out, t->record, i);
+        fault_print(out, t->record, i);
         fputc('.', out);
         end_step(t, f->begin);
     }

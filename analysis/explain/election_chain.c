@@ -8,11 +8,12 @@
 #include "analysis/base/member_words.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/phrase_node.h"
-#include "analysis/runner/summary/fault_words.h"
+#include "analysis/base/untested.h"
 #include "analysis/runner/summary/own_words.h"
 #include "analysis/runner/summary/trace_text.h"
 #include "scenarios/language/text/wording.h"
 #include "sim/cluster/needs.h"
+#include "sim/observe/storms.h"
 
 /* ---- Helpers --------------------------------------------------------------------------------- */
 
@@ -30,40 +31,14 @@ static struct phrase name_of(const struct writer *t, node_id id)
     return phrase_node(t->record->scenario, id);
 }
 
-/* Messages take less than a millisecond, so these lines need more digits than phrase_instant(). */
-static struct phrase instant(sim_ns at)
+/* The step says what the fault did, and the scenario has the rest, unless `chaos` drew it. */
+static void put_fault(const struct writer *t, uint32_t row)
 {
-    return phrase_format("%.6f s", (double) at / 1e9);
-}
-
-void fault_print(FILE *out, const struct run_record *record, uint32_t row)
-{
-    const struct fault_row *f = &record->result.faults[row];
-    fprintf(out, "fault %" PRIu32 "%s: ", row + 1,
-            scenario_hiccup(record->scenario, f->spec) != NULL ? ", a recurring stall" : "");
-    fault_print_itself(out, record, row);
-}
-
-void fault_print_itself(FILE *out, const struct run_record *record, uint32_t row)
-{
-    const struct fault_row *f = &record->result.faults[row];
-    (void) fault_words_write(out, record, f);
-    fault_print_time(out, f);
-}
-
-void fault_print_time(FILE *out, const struct fault_row *f)
-{
-    fprintf(out, f->end > f->begin ? " from %.9g s to %.9g s" : " at %.9g s",
-            (double) f->begin / 1e9, (double) f->end / 1e9);
-}
-
-void fault_print_aside(FILE *out, const struct run_record *record, uint32_t row)
-{
-    if (row == NO_FAULT)
-        return;
-    fputs(" (", out);
-    fault_print(out, record, row);
-    fputc(')', out);
+    const struct run_record *record = t->record;
+    const bool is_drawn
+        = row != NO_FAULT
+          && fault_entry_of(record->scenario, record->result.faults[row].spec).list == ENTRY_CHAOS;
+    fault_print_aside(t->out, record, row, is_drawn ? NO_FAULT : row);
 }
 
 /* Writes a text that is about leaders, followers or terms. */
@@ -113,6 +88,16 @@ static unsigned put_votes(struct writer *t)
     return votes;
 }
 
+/* Then the storm's size is the one count of these rounds. */
+static bool is_part_of_storm(const struct run_result *r, const struct election_row *row)
+{
+    const sim_ns end = row->outcome == ELECTION_OPEN ? r->ended_at : row->decided;
+    for (uint32_t i = 0; i < r->storm_count && row->rounds >= STORM_ROUNDS_MIN; i++)
+        if (r->storms[i].begin <= end && row->started <= r->storms[i].end)
+            return true;
+    return false;
+}
+
 static void put_reason(struct writer *t);
 
 /* True: the winner took over without a candidacy, so this step includes the reason. */
@@ -135,9 +120,11 @@ static bool add_end(struct writer *t)
                            "came back"
                          : "the run ended before the election was decided");
     }
-    if (row->rounds > 1)
-        fprintf(out, ", after %" PRIu32 " rounds with %s", row->rounds,
-                phrase_counted(row->candidates, "candidate").text);
+    if (is_part_of_storm(&t->record->result, row))
+        fputs(", after a storm", out);
+    else if (row->rounds > 1)
+        fprintf(out, ", after %" PRIu32 " rounds%s", row->rounds,
+                row->candidates == 1 ? " with one candidate" : "");
     if (at_once)
         put_reason(t);
     end_line(t, row->outcome == ELECTION_WON      ? row->decided
@@ -216,15 +203,14 @@ static void add_event(struct writer *t, const struct record *r, const char *whos
         put_lost_reach(t, out);
     }
     uint32_t fault = fault_behind(t->history, r);
-    fault_print_aside(t->out, t->record,
-                      fault == NO_FAULT && r == t->e->lost ? t->e->fault : fault);
+    put_fault(t, fault == NO_FAULT && r == t->e->lost ? t->e->fault : fault);
     end_line(t, r->at);
 }
 
 /* ---- How it began ---------------------------------------------------------------------------- */
 
 /* A sentence about the event that set the timer: "AppendEntries from n3 had set the timer 214 ms
- * earlier, at 4.996163 s". */
+ * earlier". */
 static void put_armed(struct writer *t)
 {
     const struct record *armed = t->e->armed;
@@ -243,8 +229,7 @@ static void put_armed(struct writer *t)
     } else {
         fputs("The node had set the timer ", t->out);
     }
-    fprintf(t->out, "%s earlier, at %s", phrase_time(t->e->timer->at - armed->at).text,
-            instant(armed->at).text);
+    fprintf(t->out, "%s earlier", phrase_time(t->e->timer->at - armed->at).text);
 }
 
 /* If an algorithm describes its timers, only the listed ones can lead to a candidacy. Any other
@@ -313,19 +298,19 @@ static void put_reason(struct writer *t)
     const struct record *closed = lost_connection(t);
     if (e->asked != NULL) {
         fprintf(t->out, " because an operator had sent `%s` to %s at %s", message_name(t, e->asked),
-                name_of(t, e->asked->node).text, instant(e->asked->at).text);
+                name_of(t, e->asked->node).text, phrase_instant(e->asked->at).text);
     } else if (closed != NULL) {
         fprintf(t->out, " because %s had lost its connection to %s at %s (%s)",
                 actor(t, closed->node).text, name_of(t, closed->peer).text,
-                instant(closed->at).text, message_name(t, closed));
+                phrase_instant(closed->at).text, message_name(t, closed));
     } else if (e->timer == NULL && e->armed != NULL && e->armed->kind == RECORD_STARTED) {
         fprintf(t->out, " because %s had started at %s", actor(t, e->armed->node).text,
-                instant(e->armed->at).text);
+                phrase_instant(e->armed->at).text);
     } else if (e->timer != NULL && timer_matters(t->record->scenario, e->timer)) {
         fputs(" because ", t->out);
         put_timer(t);
         if (e->timer->at != e->first_candidacy->at)
-            fprintf(t->out, " at %s", instant(e->timer->at).text);
+            fprintf(t->out, " at %s", phrase_instant(e->timer->at).text);
         if (knows_wait(t->record->scenario, e))
             put_armed(t);
     }
@@ -397,10 +382,11 @@ static void put_loss(struct writer *t, const struct record *sent, const struct r
                                        : " was lost because the receiver was not running",
           t->out);
     if (loss.fault != NO_FAULT && t->record->result.faults[loss.fault].begin > sent->at)
-        fprintf(t->out, ", at %s", instant(end->at).text); /* the line has the time of sending */
+        fprintf(t->out, ", at %s",
+                phrase_instant(end->at).text); /* the line has the time of sending */
     if (end->kind == RECORD_RETRANSMITTED)
         fputs(", and TCP retransmitted it", t->out);
-    fault_print_aside(t->out, t->record, loss.fault);
+    put_fault(t, loss.fault);
 }
 
 void missed_message_print(FILE *out, const struct history *h, const struct run_record *record,
@@ -418,16 +404,17 @@ void missed_message_print(FILE *out, const struct history *h, const struct run_r
     if (end == NULL) {
         fputs(waited > 0 ? "" : " did not arrive within ten seconds", out);
     } else if (end->kind == RECORD_DELIVERED) {
-        fprintf(out, " arrived too late, at %s, %s after it was sent", instant(end->at).text,
-                phrase_time(end->at - sent->at).text);
+        fprintf(out, " arrived too late, after %s", phrase_time(end->at - sent->at).text);
     } else {
         put_loss(t, sent, end);
     }
 }
 
-static void add_missed(struct writer *t, struct missed_message message)
+static void add_missed(struct writer *t, struct missed_message message, uint32_t alike)
 {
     missed_message_print(begin_line(t), t->history, t->record, message);
+    if (alike > 0)
+        fprintf(t->out, ", like %" PRIu32 " more", alike);
     end_line(t, message_made_at(t->history, message.sent));
 }
 
@@ -438,6 +425,23 @@ static bool ended_before(const struct explanation *e)
            && e->leadership->end <= e->armed->at;
 }
 
+static bool had_same_fate(struct missed_message a, struct missed_message b)
+{
+    if (a.end == NULL || b.end == NULL)
+        return a.end == b.end;
+    return a.end->flags == b.end->flags && a.end->fault == b.end->fault;
+}
+
+static bool have_one_fate(const struct message_outcomes *f)
+{
+    const uint32_t counts[] = {f->lost_at_random, f->partitioned, f->late - f->repeated};
+    bool is_one = false;
+    for (size_t i = 0; i < sizeof counts / sizeof *counts; i++)
+        is_one |= counts[i] == f->sent;
+    return is_one && f->bad_count > 0 && had_same_fate(f->bad[0], f->bad[f->bad_count - 1]);
+}
+
+/* Counts the leader's messages, and shows the first of those that had the same fate. */
 static void add_outcomes(struct writer *t)
 {
     const struct explanation *e = t->e;
@@ -445,8 +449,12 @@ static void add_outcomes(struct writer *t)
     if (!knows_wait(t->record->scenario, e) || e->leader == NODE_NONE || e->armed == e->timer
         || e->leader == e->candidate || ended_before(e))
         return;
+    if (have_one_fate(f)) {
+        add_missed(t, f->bad[0], f->sent - 1);
+        return;
+    }
     FILE *out = begin_line(t);
-    put_words(t, "from here until the timer fired, the leader ");
+    fputs("until the timeout, ", out);
     fputs(name_of(t, e->leader).text, out);
     if (f->sent == 0)
         fputs(" sent no message to ", out);
@@ -454,25 +462,25 @@ static void add_outcomes(struct writer *t)
         fprintf(out, " sent %s to ", phrase_counted(f->sent, "message").text);
     fputs(name_of(t, e->candidate).text, out);
     if (f->sent > 0) {
-        fprintf(out, ": %" PRIu32 " arrived", f->arrived);
         const struct {
             uint32_t count;
             const char *what;
-        } outcomes[] = {{f->lost_at_random, "lost at random"},
+        } outcomes[] = {{f->arrived, "arrived"},
+                        {f->lost_at_random, "lost at random"},
                         {f->partitioned, "lost in a partition"},
                         {f->not_running, "lost because the receiver was not running"},
                         {f->closed, "lost because the connection had closed"},
                         {f->repeated, "delayed by TCP retransmissions"},
                         {f->late - f->repeated, "too late"}};
-        for (size_t i = 0; i < sizeof outcomes / sizeof *outcomes; i++)
+        for (size_t i = 0, shown = 0; i < sizeof outcomes / sizeof *outcomes; i++)
             if (outcomes[i].count > 0)
-                fprintf(out, ", %" PRIu32 " %s", outcomes[i].count, outcomes[i].what);
+                fprintf(out, "%s %" PRIu32 " %s", shown++ == 0 ? ":" : ",", outcomes[i].count,
+                        outcomes[i].what);
     }
-    if (f->sent > f->arrived + f->bad_count)
-        fprintf(out, "; the first %" PRIu32 " are listed above", f->bad_count);
     end_line(t, e->armed->at);
     for (uint32_t i = 0; i < f->bad_count; i++)
-        add_missed(t, f->bad[i]);
+        if (i == 0 || !had_same_fate(f->bad[i - 1], f->bad[i]))
+            add_missed(t, f->bad[i], 0);
 }
 
 /* Another node had won shortly before, and the candidate did not know that yet. */
@@ -545,10 +553,13 @@ void chain_add_election(struct chain *chain, const struct history *h,
     add_deposal(&t);
     if (!at_once)
         add_candidacy(&t);
+    const size_t before_messages = chain->count;
     if (e->cause != ROOT_STARTUP && e->asked == NULL)
         add_outcomes(&t);
-    if (e->decisive.sent != NULL)
-        add_missed(&t, e->decisive);
+    const bool has_example = chain->count > before_messages && e->outcomes.bad_count > 0
+                             && had_same_fate(e->outcomes.bad[0], e->decisive);
+    if (e->decisive.sent != NULL && !has_example)
+        add_missed(&t, e->decisive, 0);
     const struct record *event = e->candidate_event;
     if (event != NULL && (event != e->armed || fault_behind(h, event) != NO_FAULT))
         add_event(&t, event, event->node < record->scenario->nodes ? ", the candidate," : "");

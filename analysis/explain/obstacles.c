@@ -5,6 +5,7 @@
 #include "analysis/explain/replay.h"
 #include "analysis/runner/summary/own_words.h"
 #include "scenarios/language/text/wording.h"
+#include "sim/cluster/needs.h"
 #include "sim/engine/inspect.h"
 
 #define NAMED_MAX 32u /* a sentence could not name more */
@@ -30,7 +31,10 @@ static void ask(void *context, const struct world *w)
                                                                      : PART_MEMBER;
         o->reasons[id] = world_obstacle(w, id);
         o->awake[o->parts[id]]++;
-        o->hindered[o->parts[id]] += o->reasons[id] != NULL;
+        const bool lacks_store = o->parts[id] == PART_MEMBER
+                                 && needs_of(world_scenario(w)).what == NEEDS_STORE
+                                 && !world_can_lead(w, id);
+        o->hindered[o->parts[id]] += o->reasons[id] != NULL || lacks_store;
     }
 }
 

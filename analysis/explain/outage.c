@@ -17,6 +17,8 @@
 #include "scenarios/language/text/wording.h"
 #include "sim/cluster/times.h"
 
+#define LATE_MESSAGES "messages arrived late"
+
 struct search {
     const struct run_record *record;
     uint64_t events_max;
@@ -25,6 +27,7 @@ struct search {
     const struct outage *outage;         /* the one to explain */
     const struct election_row *election; /* during it, or NULL */
     bool by_random_loss;                 /* the election has no fault; see blame_election() */
+    uint32_t known;                      /* see blame_is_known() */
     struct outage_explained *into;
     struct failure *failure;
     FILE *out; /* of the summary */
@@ -61,7 +64,7 @@ static bool begin_cause(struct search *s, uint32_t traced)
     enum root_cause cause = cause_of_fault(&s->record->result, b->fault);
     put_words(s, b->fault == NO_FAULT      ? "unknown"
                  : cause == ROOT_LOSS      ? "the network lost messages"
-                 : cause == ROOT_DELAY     ? "messages arrived late"
+                 : cause == ROOT_DELAY     ? LATE_MESSAGES
                  : cause == ROOT_PARTITION ? "the network was partitioned"
                                            : root_cause_about(s->record->scenario, cause));
     return false;
@@ -69,7 +72,7 @@ static bool begin_cause(struct search *s, uint32_t traced)
 
 static void end_cause(struct search *s)
 {
-    fault_print_aside(s->out, s->record, s->into->fault);
+    fault_print_aside(s->out, s->record, s->into->fault, s->known);
     fputc('.', s->out);
 }
 
@@ -94,8 +97,10 @@ static bool explain_by_election(struct search *s, const struct outage *outage,
         (void) blame_election(&s->runs, row, &e.cause, &e.fault);
     s->election = row;
     s->by_random_loss = e.cause == ROOT_LOSS && e.fault == NO_FAULT;
-    put_exact_cause(s, e.cause, root_cause_about(s->record->scenario, e.cause), e.fault,
-                    row->vacant);
+    const bool is_known_delay = e.cause == ROOT_DELAY && e.fault != NO_FAULT && e.fault == s->known;
+    put_exact_cause(s, e.cause,
+                    is_known_delay ? LATE_MESSAGES : root_cause_about(s->record->scenario, e.cause),
+                    e.fault, row->vacant);
     headline_settings(s->out, " ", &s->history, s->record, &e);
     headline_split_brain(s->out, " ", s->record, row);
     const sim_ns before = row->started - outage->begin;
@@ -391,7 +396,7 @@ static void put_healing(struct search *s, uint32_t fault)
         fprintf(s->out, "%s returned",
                 phrase_node(s->record->scenario, result->fault_targets[f->target_begin]).text);
     } else {
-        fprintf(s->out, "fault %" PRIu32 " ended", fault + 1);
+        fprintf(s->out, "%s ended", fault_name(s->record, fault).text);
     }
     fprintf(s->out, " at %s.", phrase_instant(end).text);
 }
@@ -430,10 +435,11 @@ static bool put_end(struct search *s)
     if (blocked && !blocked_later
         && !obstacles_print(s->out, s->record, s->events_max, quorum.at, s->failure))
         return false;
-    if (won) {
-        bool ended = !outage->open && healed == NO_FAULT
-                     && outage->end - decided
-                            <= sim_add(length / 4, s->record->scenario->workload.interval);
+    const bool ended
+        = !outage->open && healed == NO_FAULT
+          && outage->end - decided <= sim_add(length / 4, s->record->scenario->workload.interval);
+    /* In the short answer, the first step of the chain says that. */
+    if (won && !(ended && s->known != NO_FAULT)) {
         fputs(ended ? " The outage ended when " : " ", s->out);
         fprintf(s->out, "%s won election %" PRIu32,
                 phrase_node(s->record->scenario, s->election->winner).text, s->election->number);
@@ -446,12 +452,12 @@ static bool put_end(struct search *s)
         return false;
     if (healed != NO_FAULT)
         put_healing(s, healed);
-    blame_print(s->out, " ", s->record, &s->into->blame);
+    blame_print(s->out, " ", s->record, &s->into->blame, s->known);
     return true;
 }
 
 bool outage_explain(const struct run_record *record, uint64_t events_max,
-                    const struct outages_found *found, uint32_t number,
+                    const struct outages_found *found, uint32_t number, uint32_t known,
                     struct outage_explained *explained, struct failure *failure)
 {
     struct builder summary;
@@ -462,6 +468,7 @@ bool outage_explain(const struct run_record *record, uint64_t events_max,
                        .events_max = events_max,
                        .runs = {.record = record},
                        .outage = outage,
+                       .known = known,
                        .into = explained,
                        .failure = failure};
     s.out = builder_open(&summary, &explained->chain.arena);

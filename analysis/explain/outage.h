@@ -56,9 +56,9 @@ struct outage_explained {
 };
 
 /* Repeats the run to explain one outage. Free the result with outage_explained_clear(), also after
- * a failure. False: *failure says why. */
+ * a failure. `known`: see blame_is_known(). False: *failure says why. */
 bool outage_explain(const struct run_record *record, uint64_t events_max,
-                    const struct outages_found *found, uint32_t number,
+                    const struct outages_found *found, uint32_t number, uint32_t known,
                     struct outage_explained *explained, struct failure *failure);
 void outage_explained_clear(struct outage_explained *explained);
 

@@ -1,10 +1,30 @@
 #include "analysis/explain/printed.h"
 
 #include <ctype.h>
+#include <string.h>
 
+#include "analysis/base/colour_code.h"
 #include "analysis/base/origins.h"
 #include "analysis/base/phrase_node.h"
 #include "analysis/explain/replay.h"
+
+static void copy_plain(struct printed_line *line, struct json_span text)
+{
+    size_t length = 0;
+    for (size_t i = 0; i < text.length && length < sizeof line->text - 1;) {
+        const size_t code = colour_code_length(text.at + i, text.length - i);
+        if (code == 0)
+            line->text[length++] = (char) (iscntrl((unsigned char) text.at[i]) ? ' ' : text.at[i]);
+        i += code > 0 ? code : 1;
+    }
+    line->text[length] = '\0';
+    if (length <= sizeof line->text - sizeof "…")
+        return;
+    length = sizeof line->text - sizeof "…";
+    while (length > 0 && (line->text[length] & 0xc0) == 0x80)
+        length--; /* keep characters whole */
+    memcpy(line->text + length, "…", sizeof "…");
+}
 
 static void on_note(void *context, const struct program_note *note)
 {
@@ -12,19 +32,9 @@ static void on_note(void *context, const struct program_note *note)
     if (note->kind != NOTE_LINE_PRINTED || note->at < p->from || note->at > p->to)
         return;
     struct printed_line *line = &p->lines[p->count++ % PRINTED_LINES_MAX];
-    size_t length = note->value.length;
-    if (length > sizeof line->text - sizeof "…") {
-        length = sizeof line->text - sizeof "…";
-        while (length > 0 && (note->value.at[length] & 0xc0) == 0x80)
-            length--; /* keep characters whole */
-    }
     line->at = note->at;
     line->node = note->node;
-    (void) snprintf(line->text, sizeof line->text, "%.*s%s", (int) length, note->value.at,
-                    length < note->value.length ? "…" : "");
-    for (char *c = line->text; *c != '\0'; c++)
-        if (iscntrl((unsigned char) *c))
-            *c = ' ';
+    copy_plain(line, note->value);
 }
 
 bool printed_find(const struct run_record *record, uint64_t events_max, sim_ns from, sim_ns to,

@@ -106,10 +106,7 @@ static void put_entry(const struct writer *t, const struct ranked_entry *e)
         return;
     }
     fault_print_time(t->out, &t->record->result.faults[e->first_fault]);
-    if (entry.list == ENTRY_CHAOS)
-        fprintf(t->out, " (fault %" PRIu32 ", from `%s`)", e->first_fault + 1, name.text);
-    else
-        fprintf(t->out, " (`%s`)", name.text);
+    fault_print_aside(t->out, t->record, e->first_fault, e->first_fault);
 }
 
 static void put_entries(const struct writer *t, uint32_t entries, const char *between)

@@ -169,8 +169,7 @@ static void add_fault_times(struct search *s, uint32_t fault, sim_ns until)
         return;
     const struct fault_row *f = &result->faults[fault];
     FILE *out = begin_step(s, 0, "");
-    fprintf(out, "Fault %" PRIu32 "%s %s: ", fault + 1,
-            scenario_hiccup(s->record->scenario, f->spec) != NULL ? ", a recurring stall," : "",
+    fprintf(out, "%s %s: ", fault_name(s->record, fault).text,
             f->end > f->begin ? "began" : "occurred");
     fault_print_itself(out, s->record, fault);
     fputc('.', out);
@@ -178,7 +177,7 @@ static void add_fault_times(struct search *s, uint32_t fault, sim_ns until)
     if (f->end == f->begin || f->end > until || f->end >= result->ended_at)
         return;
     out = begin_step(s, 0, "");
-    fprintf(out, "Fault %" PRIu32 " ended", fault + 1);
+    fprintf(out, "%s ended", fault_name(s->record, fault).text);
     if (f->target_count == 1 && fault_does(result, fault, FAULT_PAUSES))
         own_words_put(out, s->record->scenario, result->fault_targets[f->target_begin],
                       ", and {node} resumed");

@@ -6,20 +6,11 @@
 #include "analysis/base/phrase.h"
 #include "analysis/explain/replay.h"
 #include "analysis/explain/violation_program.h"
+#include "analysis/explain/violation_voter.h"
 #include "analysis/runner/summary/trace_text.h"
 
 #define RECENT_MAX ((size_t) 1000000)
 #define VOTES_MAX 10u /* further votes get no step */
-
-/* The first record of this kind at the node of `from`, between two records; or NULL. */
-static const struct record *between(enum record_kind kind, const struct record *from,
-                                    const struct record *to)
-{
-    for (const struct record *r = from + 1; r < to; r++)
-        if (r->kind == kind && r->node == from->node)
-            return r;
-    return NULL;
-}
 
 /* ---- A second vote --------------------------------------------------------------------------- */
 
@@ -58,7 +49,7 @@ static bool add_lost_vote(struct search *s, const struct record *vote, const str
                   node.text, ended);
         return true;
     }
-    for (const struct record *r = vote; (r = between(RECORD_SENT, r, crash)) != NULL;)
+    for (const struct record *r = vote; (r = steps_between(RECORD_SENT, r, crash)) != NULL;)
         if (r->cause == vote->cause && r->peer == vote->peer)
             steps_add(s, r, "%s sent %s to %s without waiting for its disk.", node.text,
                       trace_detail_text(s->record->scenario, r), steps_name(s, r->peer).text);
@@ -93,10 +84,24 @@ static void watch_vote(void *context, const struct world *w, const struct record
         m->event = r->number;
 }
 
+static void set_cause(struct search *s, const struct record *vote, const struct record *second,
+                      const struct record *cleared, const struct record *crash)
+{
+    const struct record *led = steps_last(s, RECORD_LED, vote->peer, NODE_NONE, &vote->term);
+    const struct phrase between
+        = cleared != NULL ? phrase_format("cleared its vote when it handled `%s`",
+                                          trace_detail_text(s->record->scenario, cleared))
+          : crash != NULL ? phrase_format("restarted")
+                          : steps_add_news(s, vote, second, led);
+    (void) snprintf(s->explained->cause, sizeof s->explained->cause,
+                    "%s voted twice in term %" PRIu64 ". In between, it %s.",
+                    steps_name(s, vote->node).text, vote->term, between.text);
+}
+
 static bool add_two_votes(struct search *s, const struct record *first, const struct record *second)
 {
     const struct phrase node = steps_name(s, first->node);
-    const struct record *crash = between(RECORD_CRASHED, first, second);
+    const struct record *crash = steps_between(RECORD_CRASHED, first, second);
     struct memory_of_vote m = {.vote = first, .until = second, .event = UINT64_MAX};
     const struct observer observer = {
         .context = &m, .interest = BETWEEN_CALLBACKS | INTEREST(CRASHED), .on_record = watch_vote};
@@ -107,7 +112,7 @@ static bool add_two_votes(struct search *s, const struct record *first, const st
         crash = cleared;
         cleared = NULL;
     } else if (cleared != NULL && m.moved_on) {
-        crash = between(RECORD_CRASHED, cleared, second);
+        crash = steps_between(RECORD_CRASHED, cleared, second);
         cleared = NULL;
     }
     steps_add(s, first, "%s voted for %s in term %" PRIu64 ".", node.text,
@@ -120,6 +125,7 @@ static bool add_two_votes(struct search *s, const struct record *first, const st
               second->term);
     if (cleared != NULL)
         steps_add_input(s, cleared, ", and cleared its vote");
+    set_cause(s, first, second, cleared, crash);
     steps_add_cause(s, first);
     steps_add_cause(s, second);
     return cleared != NULL || crash == NULL || add_lost_vote(s, first, crash);
@@ -155,7 +161,7 @@ static void add_arrivals(struct search *s, const struct record *candidacy, const
     const struct phrase node = steps_name(s, led->node);
     const struct record *votes[VOTES_MAX], *r = candidacy;
     for (uint32_t count = 0;
-         count < VOTES_MAX && (r = between(RECORD_DELIVERED, r, led)) != NULL;) {
+         count < VOTES_MAX && (r = steps_between(RECORD_DELIVERED, r, led)) != NULL;) {
         const struct record *vote = vote_in(&s->history, r);
         bool again = false;
         if (vote == NULL && r->number == led->cause)
@@ -211,10 +217,10 @@ static bool add_two_leaders(struct search *s, const struct violation_row *v)
         steps_add_leading(s, steps_last(s, RECORD_LED, v->node, NODE_NONE, &v->term));
         return a < b ? add_two_votes(s, a, b) : add_two_votes(s, b, a);
     }
-    if (voted) {
-        add_quorum(s, v->other_node, v->term);
-        add_quorum(s, v->node, v->term);
-    }
+    if (!voted)
+        return violation_voter_add(s, v);
+    add_quorum(s, v->other_node, v->term);
+    add_quorum(s, v->node, v->term);
     return true;
 }
 

@@ -17,7 +17,8 @@ struct violation_explained {
     const struct violation_row *row;                  /* borrowed from the run */
     struct violation_step steps[VIOLATION_STEPS_MAX]; /* earliest first */
     uint32_t step_count;
-    uint32_t fault; /* the fault that the steps point at, or NO_FAULT */
+    uint32_t fault;  /* the fault that the steps point at, or NO_FAULT */
+    char cause[512]; /* sentences about the node that voted twice; or empty */
 };
 
 /* Repeats the run to explain a violation; `number` begins at 1. False: *failure says why, also

@@ -4,6 +4,7 @@
 #include <string.h>
 
 #include "analysis/base/program_notes.h"
+#include "analysis/explain/chain.h"
 #include "analysis/runner/summary/trace_text.h"
 
 #define CHANGES_MAX 4u /* the last ones of the store */
@@ -229,7 +230,7 @@ static void add_faults(struct search *s, node_id node, const struct record **lat
             steps_add(s, r, "The clock of %s began to drift by %+g %%.", name.text,
                       (double) r->value / 1e7);
         else
-            steps_add(s, r, "Fault %" PRIu32 " %s a %s from %s to %s.", r->fault,
+            steps_add(s, r, "%s %s a %s from %s to %s.", fault_name(s->record, fault_of(r)).text,
                       r->kind == RECORD_LOST ? "lost" : "held back",
                       trace_detail_text(s->record->scenario, r), name.text,
                       steps_name(s, r->peer).text);

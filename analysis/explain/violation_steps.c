@@ -50,6 +50,15 @@ const struct record *steps_last(const struct search *s, enum record_kind kind, n
     return NULL;
 }
 
+const struct record *steps_between(enum record_kind kind, const struct record *from,
+                                   const struct record *to)
+{
+    for (const struct record *r = from + 1; r < to; r++)
+        if (r->kind == kind && r->node == from->node)
+            return r;
+    return NULL;
+}
+
 const char *steps_role(enum role role)
 {
     static const char *const roles[] = {[ROLE_FOLLOWER] = "a follower",
@@ -109,11 +118,34 @@ void steps_add_input(struct search *s, const struct record *r, const char *then)
                   trace_detail_text(scenario, question), steps_name(s, question->peer).text);
 }
 
+void steps_add_request(struct search *s, const struct record *r)
+{
+    steps_add(s, r, "%s%s received %s%s from the candidate %s, and answered.",
+              steps_name(s, r->node).text, s->is_program ? ROLE_GAP : "",
+              trace_detail_text(s->record->scenario, r), s->is_program ? FIELDS_GAP : "",
+              steps_name(s, r->peer).text);
+}
+
 void steps_add_cause(struct search *s, const struct record *r)
 {
     const struct record *cause = history_cause(&s->history, r);
     if (s->is_program && is_input(cause))
         steps_add_input(s, cause, "");
+}
+
+struct phrase steps_add_news(struct search *s, const struct record *first,
+                             const struct record *second, const struct record *led)
+{
+    if (led != NULL && led->node == first->node && led < second)
+        return phrase_format("became leader, and did not restart");
+    for (const struct record *r = first;
+         led != NULL && (r = steps_between(RECORD_DELIVERED, r, second)) != NULL;)
+        if (r->peer == led->node && r->cause > led->cause) {
+            steps_add_input(s, r, "");
+            return phrase_format("heard from the new leader %s, and did not restart",
+                                 steps_name(s, r->peer).text);
+        }
+    return phrase_format("did not restart");
 }
 
 void steps_add_leading(struct search *s, const struct record *led)

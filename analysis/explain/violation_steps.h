@@ -21,6 +21,9 @@ const char *steps_role(enum role role);
  * than NODE_NONE, only with that peer. */
 const struct record *steps_last(const struct search *s, enum record_kind kind, node_id node,
                                 node_id peer, const uint64_t *term);
+/* The first record of this kind at the node of `from`, between two records; or NULL. */
+const struct record *steps_between(enum record_kind kind, const struct record *from,
+                                   const struct record *to);
 
 /* Adds a step at the place of a record. */
 __attribute__((format(printf, 3, 4))) void steps_add(struct search *s, const struct record *r,
@@ -29,8 +32,14 @@ __attribute__((format(printf, 3, 4))) void steps_add(struct search *s, const str
  * reply to a program's node, also adds the request. Does nothing if `then` is empty and the record
  * already has a step. */
 void steps_add_input(struct search *s, const struct record *r, const char *then);
+/* Adds the arrival of a candidate's message that the node answered. */
+void steps_add_request(struct search *s, const struct record *r);
 /* Of a program, adds the message or timer at which the node made this record. */
 void steps_add_cause(struct search *s, const struct record *r);
+/* For a node that did not restart between two of its records: adds how it learned of the win `led`
+ * in that time, which can be NULL. Returns words that continue "In between, it". */
+struct phrase steps_add_news(struct search *s, const struct record *first,
+                             const struct record *second, const struct record *led);
 /* Adds the begin of a leadership, unless `led` is NULL. */
 void steps_add_leading(struct search *s, const struct record *led);
 

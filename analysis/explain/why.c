@@ -142,7 +142,7 @@ static bool election_as_text(const struct why_request *request, const struct sub
         return false;
     if (shows_breakdown(subject->overview, &found->breakdown))
         why_breakdown_print(record, &found->breakdown);
-    why_print_election(record, found);
+    why_print_election(record, found, subject->overview->known);
     return subject->twin == NULL || compare_with(request, subject, record, NULL, failure);
 }
 
@@ -173,7 +173,7 @@ static bool explain_by_default(const struct why_request *request, const struct s
         why_overview_print(record, subject->overview);
     /* A run without any election has the released exit status 2. Explain its start first. */
     if (!request->json && record->result.election_count == 0) {
-        if (!why_outage(record, subject->events_max, 0, NULL, failure))
+        if (!why_outage(record, subject->events_max, 0, NO_FAULT, NULL, failure))
             return false;
         (void) fflush(text_out());
     }
@@ -181,7 +181,8 @@ static bool explain_by_default(const struct why_request *request, const struct s
         && !why_main_outage(record, subject->overview->focus, &outage, failure))
         return false;
     return outage != NO_OUTAGE
-               ? why_outage(record, subject->events_max, outage, NULL, failure)
+               ? why_outage(record, subject->events_max, outage, subject->overview->known, NULL,
+                            failure)
                : explain_one_election(request, subject, record, (struct steps){0}, failure);
 }
 
@@ -216,7 +217,7 @@ static bool explain_part(const struct why_request *request, const struct subject
     struct json json = {.out = stdout}, *j = request->json ? &json : NULL;
     const uint64_t *outage = request->outage;
     if (outage != NULL
-            ? !why_outage(record, subject->events_max, *outage, j, failure)
+            ? !why_outage(record, subject->events_max, *outage, NO_FAULT, j, failure)
             : !explain_one_election(request, subject, record, (struct steps){0}, failure))
         return false;
     const bool is_final = outage != NULL && why_outage_is_final(record, *outage);
@@ -297,12 +298,14 @@ static bool explain_all(const struct why_request *request, const struct subject 
 }
 
 static bool find_overview(const struct why_request *request, const struct run_record *record,
-                          struct why_overview *overview, struct failure *failure)
+                          uint64_t events_max, struct why_overview *overview,
+                          struct failure *failure)
 {
     const enum why_topic topic = why_topic_of(request, record);
     const bool needs_ranking = topic == WHY_SAFETY || topic == WHY_AVAILABILITY;
     return why_overview_find(record, overview, failure)
-           && (!needs_ranking || why_overview_rank(record, topic == WHY_SAFETY, overview, failure));
+           && (!needs_ranking
+               || why_overview_rank(record, events_max, topic == WHY_SAFETY, overview, failure));
 }
 
 static enum exit_status explain(const struct why_request *request, struct subject asked)
@@ -317,7 +320,7 @@ static enum exit_status explain(const struct why_request *request, struct subjec
     bool good
         = run_once(subject->scenario, subject->seed, subject->events_max, NULL, &record, failure)
           && run_find_outlook(&record, failure)
-          && find_overview(request, &record, &overview, failure);
+          && find_overview(request, &record, subject->events_max, &overview, failure);
     const bool explains
         = good && (request->json || why_logs_print(text_out(), &record) || !is_plain);
     if (explains && !request->json)

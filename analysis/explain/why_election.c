@@ -3,7 +3,10 @@
 #include <inttypes.h>
 #include <stdlib.h>
 
+#include "analysis/base/builder.h"
+#include "analysis/base/origins.h"
 #include "analysis/base/phrase.h"
+#include "analysis/explain/obstacles.h"
 #include "analysis/explain/refusals.h"
 
 /* A preferred member may take over soon after the start. The faults matter more. */
@@ -89,18 +92,28 @@ static sim_ns outage_begin(const struct run_result *result, sim_ns vacant)
     return vacant;
 }
 
-/* Counts the nodes in the middle of an outage that took longer than a timeout. */
-static bool find_quorum_loss(const struct run_record *record, uint64_t events_max,
-                             const struct election_row *row, struct quorum_loss *quorum,
-                             struct failure *failure)
+/* Looks at the nodes in the middle of an outage that took longer than a timeout. */
+static bool find_blockage(const struct run_record *record, uint64_t events_max,
+                          struct why_election *found, struct failure *failure)
 {
+    const struct election_row *row = found->explanation.election;
     const sim_ns end = row->outcome == ELECTION_OPEN ? record->result.ended_at : row->decided;
-    *quorum = (struct quorum_loss){.nodes = NULL};
+    found->obstacles = "";
     if (row->vacant == TIME_NONE || end == TIME_NONE)
         return true;
-    const sim_ns begin = outage_begin(&record->result, row->vacant);
-    return end - begin <= blame_timeout(record->scenario)
-           || quorum_loss_find(record, events_max, begin + (end - begin) / 2, quorum, failure);
+    const sim_ns begin = outage_begin(&record->result, row->vacant),
+                 middle = begin + (end - begin) / 2;
+    if (end - begin <= blame_timeout(record->scenario))
+        return true;
+    if (!quorum_loss_find(record, events_max, middle, &found->quorum, failure))
+        return false;
+    if (found->quorum.nodes != NULL || plugin_file_of_scenario(record->scenario) != NULL)
+        return true;
+    struct builder b;
+    const bool good = obstacles_print(builder_open(&b, &found->chain.arena), record, events_max,
+                                      middle, failure);
+    found->obstacles = builder_close(&b);
+    return good && arena_check(&found->chain.arena, failure);
 }
 
 static bool find_printed(const struct run_record *record, uint64_t events_max,
@@ -137,7 +150,7 @@ bool why_election_find_details(const struct run_record *record, uint64_t events_
                                struct why_election *found, struct failure *failure)
 {
     const struct election_row *row = found->explanation.election;
-    return find_quorum_loss(record, events_max, row, &found->quorum, failure)
+    return find_blockage(record, events_max, found, failure)
            && find_printed(record, events_max, row, &found->printed, failure);
 }
 

@@ -18,6 +18,7 @@ struct why_election {
     struct chain chain;
     /* Only after why_election_find_details(). */
     struct quorum_loss quorum;
+    const char *obstacles; /* of obstacles_print(); in the arena of `chain` */
     struct printed printed;
 };
 

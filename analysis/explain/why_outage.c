@@ -64,7 +64,7 @@ static void print_json(struct json *j, const struct outage *outage,
 
 /* `is_whole`: the outage is the whole answer, and no part of a longer one. */
 static bool explain(const struct run_record *record, uint64_t events_max, uint64_t number,
-                    bool is_whole, struct json *j, struct failure *failure)
+                    uint32_t known, bool is_whole, struct json *j, struct failure *failure)
 {
     struct outages_found found;
     struct outage_explained explained = {.fault = NO_FAULT};
@@ -73,7 +73,8 @@ static bool explain(const struct run_record *record, uint64_t events_max, uint64
         good
             = list_all(&record->scenario->wording, &found, number, &explained.chain.arena, failure);
     good = good
-           && outage_explain(record, events_max, &found, (uint32_t) number, &explained, failure);
+           && outage_explain(record, events_max, &found, (uint32_t) number, known, &explained,
+                             failure);
     if (good && !is_whole && j != NULL) {
         print_json(j, &found.all[number], &explained);
     } else if (good && !is_whole) {
@@ -98,9 +99,9 @@ static bool explain(const struct run_record *record, uint64_t events_max, uint64
 }
 
 bool why_outage(const struct run_record *record, uint64_t events_max, uint64_t number,
-                struct json *j, struct failure *failure)
+                uint32_t known, struct json *j, struct failure *failure)
 {
-    return explain(record, events_max, number, true, j, failure);
+    return explain(record, events_max, number, known, true, j, failure);
 }
 
 /* The outage in which the cluster stays down; NO_OUTAGE if it does not, or in no single outage. */
@@ -169,5 +170,5 @@ bool why_main_outage(const struct run_record *record, const struct ranked_entry 
 bool why_outage_before_more(const struct run_record *record, uint64_t events_max, uint32_t number,
                             struct json *j, struct failure *failure)
 {
-    return explain(record, events_max, number, false, j, failure);
+    return explain(record, events_max, number, NO_FAULT, false, j, failure);
 }

@@ -9,9 +9,10 @@
 #define NO_OUTAGE UINT32_MAX
 
 /* Explains an outage and prints the result: as members of a JSON object if `j` is not NULL, else as
- * text. False: *failure says why. If there is no such outage, *failure lists all outages. */
+ * text. False: *failure says why. If there is no such outage, *failure lists all outages.
+ * `known`: see blame_is_known(). */
 bool why_outage(const struct run_record *record, uint64_t events_max, uint64_t number,
-                struct json *j, struct failure *failure);
+                uint32_t known, struct json *j, struct failure *failure);
 /* The same for an outage that exists, to be followed by more text or members. */
 bool why_outage_before_more(const struct run_record *record, uint64_t events_max, uint32_t number,
                             struct json *j, struct failure *failure);

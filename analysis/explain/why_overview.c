@@ -14,7 +14,7 @@ static bool is_of_safety(enum problem_topic topic)
 bool why_overview_find(const struct run_record *record, struct why_overview *o,
                        struct failure *failure)
 {
-    *o = (struct why_overview){.focus = NULL};
+    *o = (struct why_overview){.known = NO_FAULT};
     o->table = problem_table_of_run(&o->arena, record);
     return arena_check(&o->arena, failure);
 }
@@ -54,8 +54,8 @@ static enum measure measure_of(enum problem_topic topic, const struct cost *whol
     return whole->of[MEASURE_DOWNTIME] > 0 ? MEASURE_DOWNTIME : MEASURE_ELECTIONS;
 }
 
-bool why_overview_rank(const struct run_record *record, bool is_traced, struct why_overview *o,
-                       struct failure *failure)
+bool why_overview_rank(const struct run_record *record, uint64_t events_max, bool is_traced,
+                       struct why_overview *o, struct failure *failure)
 {
     const enum problem_topic topic = worst_of_availability(&o->table);
     const bool needs_condition = !is_traced && is_of_safety(problems_worst(&o->table));
@@ -69,7 +69,11 @@ bool why_overview_rank(const struct run_record *record, bool is_traced, struct w
         = MEASURE_BIT(MEASURE_CONDITION) | MEASURE_BIT(MEASURE_DOWNTIME) | MEASURE_BIT(measure);
     if (!is_traced)
         o->focus = ranking_cause(&o->ranking, needs_condition ? MEASURE_CONDITION : measure);
-    return true;
+    const bool occurs_once = o->focus != NULL && o->focus->fault_count == 1
+                             && scenario_hiccup(record->scenario, o->focus->spec) == NULL;
+    if (occurs_once)
+        o->known = o->focus->first_fault;
+    return mechanism_find(record, events_max, &o->mechanism, failure);
 }
 
 /* ---- Output ---------------------------------------------------------------------------------- */
@@ -102,6 +106,7 @@ void why_overview_print(const struct run_record *record, const struct why_overvi
         print_without_problem(record, o);
     problems_print(text_out(), &o->table, &record->result);
     ranking_print(text_out(), record, &o->ranking, o->measures, false);
+    mechanism_print(text_out(), record, &o->mechanism);
     text_line("");
 }
 
@@ -111,6 +116,7 @@ void why_overview_print_further(const struct run_record *record, const struct wh
         return;
     text_line("");
     ranking_print(text_out(), record, &o->ranking, o->measures, true);
+    mechanism_print(text_out(), record, &o->mechanism);
 }
 
 void why_overview_print_worse(const struct run_record *record, const struct why_overview *o,
@@ -130,4 +136,5 @@ void why_overview_json(struct json *j, const struct run_record *record,
     const enum problem_topic worst = problems_worst(&o->table);
     json_text(j, "problem", worst == TOPIC_COUNT ? NULL : problem_keys[worst]);
     ranking_json(j, record, &o->ranking);
+    mechanism_json(j, &o->mechanism);
 }

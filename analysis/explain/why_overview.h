@@ -3,6 +3,7 @@
 #ifndef CONCLAVE_EXPLAIN_WHY_OVERVIEW_H
 #define CONCLAVE_EXPLAIN_WHY_OVERVIEW_H
 
+#include "analysis/explain/mechanism.h"
 #include "analysis/explain/problem_text.h"
 #include "analysis/explain/ranking.h"
 
@@ -13,6 +14,8 @@ struct why_overview {
     struct ranking ranking;
     unsigned measures;                /* whose causes the text names, with MEASURE_BIT() */
     const struct ranked_entry *focus; /* the cause of the worst problem, in `ranking`; or NULL */
+    uint32_t known;                   /* its only fault, which the text describes; or NO_FAULT */
+    struct mechanism mechanism;
 };
 
 /* Finds the problems; it runs nothing. The record must have its outlook. End with
@@ -21,11 +24,11 @@ bool why_overview_find(const struct run_record *record, struct why_overview *ove
                        struct failure *failure);
 /* Makes the counterfactual runs. `is_traced`: the worst problem is one of safety, and has its own
  * explanation; then only further problems need a ranking. False: *failure says why. */
-bool why_overview_rank(const struct run_record *record, bool is_traced,
+bool why_overview_rank(const struct run_record *record, uint64_t events_max, bool is_traced,
                        struct why_overview *overview, struct failure *failure);
 void why_overview_clear(struct why_overview *overview);
 
-/* Prints the problems and their causes, and an empty line. */
+/* Prints the problems, their causes and mechanism, and an empty line. */
 void why_overview_print(const struct run_record *record, const struct why_overview *overview);
 /* Prints an empty line and the causes of the further problems, after a traced one; or nothing. */
 void why_overview_print_further(const struct run_record *record,
@@ -34,7 +37,7 @@ void why_overview_print_further(const struct run_record *record,
  * `shows_final_outage`: the text has already said that the cluster stays down. */
 void why_overview_print_worse(const struct run_record *record, const struct why_overview *overview,
                               bool shows_final_outage);
-/* Writes the member `problem`, and those of ranking_json(). */
+/* Writes the member `problem`, and those of ranking_json() and mechanism_json(). */
 void why_overview_json(struct json *j, const struct run_record *record,
                        const struct why_overview *overview);
 

@@ -17,7 +17,7 @@ static void print_text(const struct run_record *record, const struct safety_expl
     else
         text_printf("\nSteps to the %s, earliest first\n", noun);
     chain_print_steps(text_out(), &explained->chain);
-    blame_print(text_out(), "\n", record, &explained->blame);
+    blame_print(text_out(), "\n", record, &explained->blame, NO_FAULT);
     if (explained->blame.outcome != BLAME_NO_FAULTS)
         text_line("");
 }

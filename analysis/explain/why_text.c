@@ -10,25 +10,26 @@
 #include "analysis/explain/headline.h"
 
 static void print_heading(const struct run_record *record, const struct history *h,
-                          const struct explanation *e)
+                          const struct explanation *e, uint32_t known)
 {
     const struct election_row *row = e->election;
-    text_printf("Election %" PRIu32 " of %" PRIu32 " happened because ", row->number,
-                record->result.election_count);
+    text_printf("Election %" PRIu32 " happened because ", row->number);
     headline_cause(text_out(), record, e->cause, e->fault, row->vacant,
                    root_cause_about(record->scenario, e->cause));
-    fault_print_aside(text_out(), record, e->fault);
+    fault_print_aside(text_out(), record, e->fault, known);
     fputc('.', text_out());
     headline_settings(text_out(), "\n", h, record, e);
     headline_split_brain(text_out(), "\n", record, row);
 }
 
-void why_print_election(const struct run_record *record, const struct why_election *found)
+void why_print_election(const struct run_record *record, const struct why_election *found,
+                        uint32_t known)
 {
-    print_heading(record, &found->history, &found->explanation);
+    print_heading(record, &found->history, &found->explanation, known);
+    fputs(found->obstacles, text_out());
     quorum_loss_print(text_out(), "\n", &found->quorum);
     quorum_print_margin(text_out(), "\n", &found->quorum, &record->result, found->blame.fault);
-    blame_print(text_out(), "\n", record, &found->blame);
+    blame_print(text_out(), "\n", record, &found->blame, known);
     fputc('\n', text_out());
     chain_print(text_out(), &found->chain);
     if (found->explanation.incomplete)
@@ -72,12 +73,13 @@ static void print_pairs(const struct run_record *here, const struct run_record *
 void why_print_twin(const struct run_record *here, const struct election_diff *diff,
                     const struct text_list *changes)
 {
-    const uint32_t elections = diff->record.result.election_count;
+    const uint32_t elections = elections_counted(&diff->record.result, false);
     fputs("\nCounterfactual run with", text_out());
     for (unsigned i = 0; i < changes->count; i++)
         text_printf("%s %s", i == 0 ? "" : ",", changes->texts[i]);
     text_printf(": %" PRIu32 " %s instead of %" PRIu32 "\n", elections,
-                plural(elections, "election", "elections"), here->result.election_count);
+                plural(elections, "election", "elections"),
+                elections_counted(&here->result, false));
     print_pairs(here, &diff->record, diff->pairs, diff->count);
 }
 

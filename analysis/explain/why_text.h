@@ -6,8 +6,9 @@
 #include "analysis/explain/why_election.h"
 #include "analysis/runner/load.h"
 
-/* Needs why_election_find_details(). */
-void why_print_election(const struct run_record *record, const struct why_election *found);
+/* Needs why_election_find_details(). `known`: see blame_is_known(). */
+void why_print_election(const struct run_record *record, const struct why_election *found,
+                        uint32_t known);
 /* `changes` are the values of --twin. */
 void why_print_twin(const struct run_record *here, const struct election_diff *diff,
                     const struct text_list *changes);

@@ -62,6 +62,8 @@ static void print_text(FILE *out, const struct run_record *record,
         if (problems->rows[i].topic == TOPIC_SPLIT_BRAIN
             || problems->rows[i].topic == TOPIC_LOST_WRITES)
             problem_print(out, &problems->rows[i], &record->result);
+    if (explained->cause[0] != '\0')
+        fprintf(out, "Cause: %s\n", explained->cause);
     if (explained->step_count > 0)
         fputs("\nSteps, earliest first\n", out);
     for (uint32_t i = 0; i < explained->step_count; i++)
@@ -69,13 +71,13 @@ static void print_text(FILE *out, const struct run_record *record,
                 explained->steps[i].text);
     printed_print(out, record, &v->printed);
     if (v->blame.fault == NO_FAULT) {
-        blame_print(out, "\n", record, &v->blame);
+        blame_print(out, "\n", record, &v->blame, NO_FAULT);
         fputs(v->blame.outcome == BLAME_NO_FAULTS ? "" : "\n", out);
         return;
     }
     fputs("\nA fault exposed the bug (", out);
     fault_print(out, record, v->blame.fault);
-    blame_print(out, "). ", record, &v->blame);
+    blame_print(out, "). ", record, &v->blame, NO_FAULT);
     fputc('\n', out);
 }
 

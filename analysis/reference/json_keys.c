@@ -207,6 +207,8 @@ static const struct json_key {
     {NULL, "causes[].storm_rounds", "rounds in storms that its removal saves"},
     {NULL, "causes[].elections", "won elections that its removal saves"},
     {NULL, "untested_causes", "number of further entries, whose cost is unknown"},
+    {NULL, "failed_rounds[].reason", "late, lost, no_quorum, split_vote, older_log, …: see why.md"},
+    {NULL, "failed_rounds[].count", "rounds and pre-votes that failed for it; the largest first"},
     {NULL, "attributions[].of", "downtime, storms or elections; condition: a safety `problem`"},
     {NULL, "attributions[].kind", "one, together, either, several, no_fault or untested"},
     {NULL, "attributions[].causes[]", "index into `causes`, from 0"},

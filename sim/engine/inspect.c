@@ -22,6 +22,17 @@ const char *world_obstacle(const struct world *w, node_id node)
     return words->obstacle(w->states + w->state_size * node, &w->nodes[node]);
 }
 
+enum vote_mark world_ignores_request(const struct world *w, const struct record *delivery)
+{
+    const struct algorithm_words *words = w->algorithm->words;
+    const node_id node = delivery->node;
+    sim_assert(delivery->kind == RECORD_DELIVERED);
+    if (w->options.reports_broken_rules || words == NULL || words->ignores_request == NULL)
+        return VOTE_UNRELATED;
+    const struct message request = {delivery->peer, delivery->detail, delivery->body};
+    return words->ignores_request(w->states + w->state_size * node, &w->nodes[node], &request);
+}
+
 bool world_is_running(const struct world *w, node_id node)
 {
     sim_assert(node < w->total);

@@ -3,9 +3,13 @@
 #define CONCLAVE_SIM_INSPECT_H
 
 #include "sim/observer.h"
+#include "sim/words.h"
 
 /* What the algorithm's `obstacle` (sim/words.h) says about a node that runs; or NULL. */
 const char *world_obstacle(const struct world *w, node_id node);
+
+/* What the algorithm's `ignores_request` says about a message that is being delivered. */
+enum vote_mark world_ignores_request(const struct world *w, const struct record *delivery);
 
 /* The longest time that members wait for a silent leader; a second if the algorithm does not
  * say. */

@@ -25,7 +25,7 @@
     X(ANNEX, "node_annex() by an algorithm that declares no annex")                                \
     X(VOTE_NODE, "node_vote() for a node that does not exist")                                     \
     X(FOLLOW_NODE, "node_follow() of a node that does not exist")                                  \
-    X(LEAD_TERM, "node_lead() for a lower term than before")                                       \
+    X(LEAD_TERM, "a leadership in a lower term than its previous one")                             \
     X(STEP_DOWN, "node_step_down() by a node that does not lead")                                  \
     X(REASON, "node_campaign() or node_step_down() for a reason that does not exist")              \
     X(CALLBACK, "a node_*() call for a node outside of that node's callback")                      \

@@ -44,8 +44,8 @@ const struct property_info property_infos[] = {
     {LEADER_OF_TERM, "leader_of_term", "a node only follows a node that has led in the same term",
      "Garcia-Molina 1982: agreement within a group"},
     {LEGAL_CALLS, "legal_calls",
-     "the algorithm follows the rules of the node_*() calls, and its view() agrees with its "
-     "announcements",
+     "the code follows the rules of Conclave's interface, and the state that it shows agrees with "
+     "its announcements",
      "sim/engine/node_rules.h"},
     {WRITE_DURABILITY, "write_durability",
      "a write that a majority has acknowledged is in the log of every later leader",

@@ -100,7 +100,8 @@ static struct blame why_outage(const struct run_record *record, const struct out
                                uint32_t number)
 {
     struct outage_explained e;
-    cr_assert(outage_explain(record, EVENTS_MAX_DEFAULT, found, number, &e, &(struct failure){0}));
+    cr_assert(outage_explain(record, EVENTS_MAX_DEFAULT, found, number, NO_FAULT, &e,
+                             &(struct failure){0}));
     struct blame b = e.blame;
     outage_explained_clear(&e);
     return b;

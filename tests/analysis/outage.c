@@ -22,8 +22,8 @@ static void explain_outage(struct told_outage *t, const char *scenario, uint64_t
     while (number < t->found.count && t->found.all[number].kind != kind)
         number++;
     cr_assert_lt(number, t->found.count, "%s: no such outage", scenario);
-    cr_assert(outage_explain(&t->w.record, EVENTS_MAX_DEFAULT, &t->found, number, &t->explained,
-                             &failure),
+    cr_assert(outage_explain(&t->w.record, EVENTS_MAX_DEFAULT, &t->found, number, NO_FAULT,
+                             &t->explained, &failure),
               "%s", failure_text(&failure));
 }
 

@@ -400,7 +400,7 @@ Test(why, the_story_is_told_backwards_with_the_fault_in_it)
     cr_assert_gt(chain.count, 3);
     bool fault = false;
     for (size_t i = 0; i < chain.count; i++) {
-        fault |= strstr(chain.steps[i].text, "fault 1: isolate") != NULL;
+        fault |= strstr(chain.steps[i].text, "(`faults.0`)") != NULL;
         cr_expect(i == 0 || chain.steps[i].at <= chain.steps[i - 1].at, "%s", chain.steps[i].text);
     }
     cr_expect(fault);

@@ -102,7 +102,7 @@ case ${1:-} in
         logs_are_true "$PWD/analysis/program/servers/zookeeper.yaml" 10
         need "python3-redis:the client of Redis" "python3-kazoo:the client of ZooKeeper"
         bash tests/go/tutorial.sh "$conclave" analysis/manual/program-clients.md \
-            'The cluster lost' 'exit status 1' 'n1 acknowledged write' 'without fault 1, this loss does not happen'
+            'The cluster lost' 'exit status 1' 'n1 acknowledged write' 'without `faults.0`, this loss does not happen'
         results/real/make-writes --sample sentinel zookeeper
         ;;
     shipped)

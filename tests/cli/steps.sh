@@ -47,8 +47,8 @@ ends_with 0 hunt story.yaml --seeds 1..5 --for 'failed_steps > 0'
 ends_with 1 hunt story.yaml --seeds 1..5 --for 'failed_steps > 0' --set raft.pre_vote=true
 
 ends_with 0 why story.yaml
-says 'story.yaml:12' 'step 7: end: away' 'stepped down' 'The step passes without fault 2'
-omits 'passes without fault 1'
+says 'story.yaml:12' 'step 7: end: away' 'stepped down' 'The step passes without step 4'
+omits 'passes without step 3'
 
 ends_with 0 shrink story.yaml --twin raft.pre_vote=true -o small.yaml
 inside small.yaml omits 'duplicate' 'check: leaders == 1' '^duration'

@@ -19,7 +19,7 @@ ask sweep s.yaml --seeds 1..10 --jobs 1 --causes --db causes.db
 matches '^  disk_stall +10 '
 omits '^  timeout'
 COLUMNS=80 ask why s.yaml --twin etcd.pre-vote=false
-says election-timeout 'fault 1: disk_stall'
+says election-timeout 'Cause: disk_stall'
 omits '.{81}' tick
 
 # A member that was cut off before the first leader returns with a higher term.
@@ -53,18 +53,18 @@ holds "j ->> '\$.outage.second_share_ns' BETWEEN 22.3e9 AND 27.8e9 AND j ->> '\$
 # Most hiccups are harmless, and have no number.
 scenario 3 10m 'system: etcd' 'hiccups: [{pause: all, every: "exponential(10s)", for: "lognormal(500ms, 1)"}]'
 ask why s.yaml
-says 'Cause: recurring pause (`hiccups.0`)' 'a recurring stall: pause'
+says 'Cause: recurring pause (`hiccups.0`)' '`hiccups.0`: pause'
 why s.yaml
 blames pause 1 confirmed
 is storm.remaining 0
 why s.yaml --outage 3
 is outage.experiment confirmed
-says 'a recurring stall: pause'
+says '`hiccups.0`: pause'
 
 # Over TCP, a leader that hears no answers cannot send either. Its followers still run.
 scenario 3 30s 'system: etcd' 'faults: [{at: 20s, for: 9s, isolate: leader, direction: in}]'
 ask why s.yaml
-matches 'the leader n[1-3] could send but not receive' 'waited behind a lost message \(fault 1'
+matches 'the leader n[1-3] could send but not receive' 'waited behind a lost message \(`faults.0`'
 omits 'not running|too late'
 # A vote that never arrived elected nobody.
 scenario 3 1m 'system: consul' 'faults: [{at: 40s, isolate: leader, direction: out}]'
@@ -77,7 +77,7 @@ matches 'because the store crashed' '^n. stepped down because .* leader-elect-re
 ask why s.yaml --set 'faults=[{at: 40s, for: 25s, disk_stall: s1}]'
 omits 'did not arrive'
 ask why s.yaml --set 'faults=[{at: 30s, clock_drift: follower, to: 90%}, {at: 60s, for: 9s, pause: leader}]' --election 2
-matches 'the holder was paused' 'a clock whose rate had changed \(fault 1'
+matches 'the holder was paused' 'a clock whose rate had changed \(`faults.0`'
 scenario 3 4m 'system: curator' 'faults: [{at: 40s, for: 80s, pause: s1}]'
 ask why s.yaml
 omits 's1, the candidate'
@@ -95,7 +95,7 @@ why s.yaml --set 'faults=[{at: 0s, for: 20s, crash: [n1, n2]}]'
 explains 0 1 confirmed
 never=(s.yaml --set 'faults=[{at: 0s, crash: n1}, {at: 0s, isolate: n2}]')
 ends_with 2 why "${never[@]}"
-matches 'fault 1: crash' 'fault 2: isolate' 'quorum was lost: 1 of 3 members was up' 'the run has no election'
+matches '`faults.0`: crash' '`faults.1`: isolate' 'quorum was lost: 1 of 3 members was up' 'the run has no election'
 ask sweep "${never[@]}" --seeds 1..2 --jobs 1 --causes --db never.db
 matches '2 runs never had a usable leader'
 
@@ -265,7 +265,7 @@ ask describe verdict
 says 'two questions'
 
 ask why bully-partition --election 3
-matches 'of [0-9]* happened because .*(partition|isolated)'
+matches '^Election 3 happened because .*(partition|isolated)'
 omits nobody
 
 ask timeline quickstart -o -

@@ -36,7 +36,7 @@ rounds=$(json 'storms[1].rounds')
 ask why s.yaml
 begins "^Election storms: 2, the largest from 4[0-9.]* s to .*: $rounds rounds"
 matches '^Cause: latency .*`faults.1`.* a round trip takes up to 500 ms' '^Also: isolate n3 \(9 times, `faults.0`\) adds .* elections' \
-    '^Outage .*latency from 45 s'
+    '^Outage .*`faults.1`'
 ask why s.yaml --election 2
 matches '^Election storm'
 

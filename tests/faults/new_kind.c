@@ -5,6 +5,7 @@
 #include <string.h>
 #include <unistd.h>
 
+#include "analysis/base/builder.h"
 #include "analysis/explain/chain.h"
 #include "analysis/explain/explain.h"
 #include "analysis/plot/plot.h"
@@ -144,8 +145,11 @@ static void expect_blamed(const char *fault, enum root_cause cause, const char *
     chain_add_election(&chain, &h, &l.record, &e);
     bool named = false;
     for (size_t i = 0; i < chain.count; i++)
-        named |= strstr(chain.steps[i].text, words) != NULL;
-    cr_expect(named, "%s is not in the explanation", words);
+        named |= strstr(chain.steps[i].text, "(`faults.0`)") != NULL;
+    cr_expect(named, "%s is not in the chain", fault);
+    struct builder description;
+    fault_print(builder_open(&description, &chain.arena), &l.record, e.fault);
+    cr_expect_not_null(strstr(builder_close(&description), words), "%s", words);
     chain_clear(&chain);
     history_clear(&h);
     free_loaded(&l);
@@ -153,10 +157,10 @@ static void expect_blamed(const char *fault, enum root_cause cause, const char *
 
 Test(new_kind, why_names_the_fault_as_the_cause_of_an_election)
 {
-    expect_blamed("{at: 5s, for: 2s, unplug: leader}", ROOT_PARTITION, "fault 1: unplug n");
-    expect_blamed("{at: 5s, for: 2s, unplug: follower}", ROOT_PARTITION, "fault 1: unplug n");
-    expect_blamed("{at: 5s, power_loss: leader}", ROOT_CRASH, "fault 1: power_loss n");
-    expect_blamed("{at: 5s, for: 2s, hibernate: leader}", ROOT_PAUSE, "fault 1: hibernate n");
+    expect_blamed("{at: 5s, for: 2s, unplug: leader}", ROOT_PARTITION, "`faults.0`: unplug n");
+    expect_blamed("{at: 5s, for: 2s, unplug: follower}", ROOT_PARTITION, "`faults.0`: unplug n");
+    expect_blamed("{at: 5s, power_loss: leader}", ROOT_CRASH, "`faults.0`: power_loss n");
+    expect_blamed("{at: 5s, for: 2s, hibernate: leader}", ROOT_PAUSE, "`faults.0`: hibernate n");
 }
 
 Test(new_kind, shrink_keeps_the_fault_that_matters)

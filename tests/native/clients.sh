@@ -108,7 +108,7 @@ if in_ci; then
     checks 0 run --strict --set cluster.nodes=2 --set 'expect=[client_availability > 90%, lost_writes == 0]' \
         --set 'faults=[{at: 1s, for: 2s, isolate: n1}, {at: 3s, for: 3s, partition: [[n1], [n2]]}, {at: 6s, block: {from: all, to: n1}}]'
     checks 0 why --set cluster.nodes=2 --set 'faults=[{at: 2s, for: 1s, pause: n2}, {at: 5s, for: 1s, kill: n1}]'
-    says 'The client does not say which node did. At that time, n1 led.' 'Fault 2: kill n1' 'n1 won election 2' \
-        'without fault 2, this loss does not happen'
+    says 'The client does not say which node did. At that time, n1 led.' '`faults.1`: kill n1' 'n1 won election 2' \
+        'without `faults.1`, this loss does not happen'
 fi
 echo 'clients find what is lost'

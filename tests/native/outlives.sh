@@ -47,7 +47,7 @@ print("I lead"), time.sleep(99)
 END
 serves 'python3 -S ${here}/beats.py ${node}'
 ends_with 0 why one.yaml --program trial.yaml --set cluster.nodes=2 --set 'faults=[{at: 3s, pause: n1}]' --election 2
-matches 'from n1 had last arrived .* earlier, at (2\.|3\.0)' && says 'the leader n1 sent no message'
+matches 'from n1 had last arrived .* earlier' '^ +(2\.|3\.0)[0-9]* s  until the timeout, n1 sent no message'
 
 # ---- Its clock and /dev/shm last until a crash, but no process does ----
 cat >lives.py <<'END'

@@ -169,7 +169,7 @@ breaks "declares no workspace" -DWRONG="$nothing" -DSTART='*(int *) node_workspa
 breaks "declares no annex" -DWRONG="$nothing" -DSTART='*(int *) node_annex(self) = 1'
 breaks "node_vote() for a node that does not exist" -DWRONG="$nothing" -DSTART='node_vote(self, 1, 99)'
 breaks "node_step_down() by a node that does not lead" -DWRONG="$nothing" -DSTART='node_step_down(self, 1, STEP_DOWN_STOP)'
-breaks "node_lead() for a lower term than before" -DWRONG="$nothing" -DSTART='node_lead(self, 2); node_lead(self, 1)'
+breaks "a leadership in a lower term than its previous one" -DWRONG="$nothing" -DSTART='node_lead(self, 2); node_lead(self, 1)'
 breaks "disagree about whether the node leads" -DWRONG="$nothing" -DSTART='((struct state *) state)->leader = node_self(self)'
 breaks "another leader than node_follow() announced" -DWRONG="$nothing" -DSTART='node_follow(self, 1, 1)'
 "$conclave" shrink $quick --plugin wrong.so "${host[@]}" --set expect=[] -o small.yaml > said 2> "$work/err" || fail "shrink takes no broken rule"

@@ -2,6 +2,8 @@
 
 #include <ctype.h>
 
+#include "analysis/base/colour_code.h"
+
 #define BEGIN_MAX 600u
 #define LAST_LINES 40u
 #define CONTEXT 80u /* bytes before a difference */
@@ -16,6 +18,8 @@ static void write_lines(FILE *out, const char *prefix, const char *text, size_t 
     for (size_t i = 0; i < length; i++)
         if (text[i] == '\n')
             fprintf(out, "\n%s", prefix);
+        else if (colour_code_length(text + i, length - i) > 0)
+            i += colour_code_length(text + i, length - i) - 1;
         else
             fputc(iscntrl((unsigned char) text[i]) ? ' ' : text[i], out);
     fputs(ending, out);

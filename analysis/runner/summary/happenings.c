@@ -12,9 +12,11 @@
 #include "analysis/runner/summary/own_words.h"
 #include "analysis/runner/summary/steps.h"
 #include "scenarios/language/text/wording.h"
+#include "sim/cluster/times.h"
 
 #define LINES_MAX 40u
 #define BRIEF_LINES_MAX 12u
+#define QUIET_TIMEOUTS 4   /* after its end, a fault can still cause an election */
 #define GROUP_LINES_MAX 8u /* more regional leaders would hide the leaders of the cluster */
 
 enum happening_kind {
@@ -285,6 +287,40 @@ static uint32_t largest_storm(const struct run_result *r)
     return largest;
 }
 
+/* Whether the cluster was up from the begin of a fault until `until`. */
+static bool stays_up(const struct run_result *r, const struct fault_row *f, sim_ns until)
+{
+    for (uint32_t i = 0; i < r->outage_count && r->outages[i].begin <= until; i++)
+        if (r->outages[i].end >= f->begin)
+            return false;
+    for (uint32_t i = 0; i < r->write_outage_count && r->write_outages[i].begin <= until; i++)
+        if (r->write_outages[i].end >= f->begin)
+            return false;
+    return true;
+}
+
+/* Keeps faults that healed without an outage or another event out of the first `most` lines, which
+ * they would fill before the first election. Returns the new count. */
+static uint32_t skip_quiet_faults(const struct run_record *record, struct happening *all,
+                                  uint32_t count, uint32_t most)
+{
+    const struct run_result *r = &record->result;
+    const sim_ns margin = sim_times(times_timeout(record->scenario), QUIET_TIMEOUTS);
+    uint32_t kept = 0;
+    for (uint32_t i = 0, next = 0; i < count; i++) {
+        while (next < count && (next < i || all[next].kind == FAULT_BEGAN))
+            next++;
+        if (all[i].kind == FAULT_BEGAN && kept < most && next < count) {
+            const struct fault_row *f = &r->faults[all[i].index];
+            const sim_ns until = sim_add(f->end, margin);
+            if (f->lasts && all[next].at > until && stays_up(r, f, until))
+                continue;
+        }
+        all[kept++] = all[i];
+    }
+    return kept;
+}
+
 void happenings_print(struct arena *arena, const struct run_record *record,
                       const struct endings *endings, bool brief, FILE *out)
 {
@@ -293,7 +329,14 @@ void happenings_print(struct arena *arena, const struct run_record *record,
     struct happening *all = list(arena, record, endings, false, &count);
     if (all == NULL)
         return;
-    fputs("\nWhat happened\n", out);
+    const uint32_t whole = count;
+    if (count > most)
+        count = skip_quiet_faults(record, all, count, most);
+    fputs("\nWhat happened", out);
+    if (count < whole)
+        fprintf(out, " (skipping %s without an outage)",
+                phrase_counted(whole - count, "fault").text);
+    fputc('\n', out);
     for (uint32_t i = 0; i < count && i < most; i++)
         print_one(record, endings, &all[i], out);
     if (count == 0)
