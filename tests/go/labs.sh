@@ -41,6 +41,8 @@ runs 0 --trace second && omits Building
 cmp first second || fail 'the run does not repeat'
 diff -r "$original" "it's 2021" || fail 'the folder has changed'
 for variant in only-elects seeds-nanoseconds spins; do VARIANT=$variant runs 0; done
+VARIANT=times-get-state runs 0 --trace wakes
+[ "$(grep -c wake-up wakes)" -lt 4000 ] || fail 'the timers of GetState multiply'
 VARIANT=skips-entry runs 1 && says 'applied index 4 before index 3'
 VARIANT=forgets-snapshot runs 1 && says 'wrong snapshot applied'
 
@@ -60,6 +62,7 @@ passes_and_shows_bugs
 wait $! || fail 'a simultaneous build failed' beside
 VARIANT=seeds-seconds runs 0
 VARIANT=exits runs 1 && says "raft.go:$(line_of log.Fatal): exit with status 1" 'giving up'
+VARIANT=unlocks-twice runs 1 && matches 'unlock of unlocked mutex' '2023/raft/raft.go:[0-9]+'
 VARIANT=stores-nothing runs 0,1 && omits 'applied'
 runs 2 --set lab.fresh_process=true && says 'share one process'
 ends_with 0 sweep faults.yaml --program "$lab" --seeds 1..6 --jobs 3 --db runs.db

@@ -12,6 +12,7 @@ import (
 	"os"
 	"path/filepath"
 	"reflect"
+	"runtime/debug"
 	"slices"
 	"time"
 
@@ -32,13 +33,18 @@ type peer struct {
 	disk      *disk
 	history   *history
 	election  election
-	isLeader  bool
 	isWriting bool
+
+	term     int // from GetState, like isLeader
+	isLeader bool
+	askedAt  time.Time   // zero if the node has sent, received or saved something since
+	reminder *time.Timer // causes an event, so that GetState is called again
 }
 
 // Every package of the lab imports this one, so this runs before their own init functions.
 func init() {
 	harness.FreezeClock()
+	debug.SetMaxStack(64 << 20) // an endless recursion would take 1 GB in each job
 	harness.OnExit = func(status int) { failAtCaller(fmt.Sprint("exit with status ", status)) }
 	// Labs seed generators from the time, in any unit, and often at each heartbeat. Simulated nodes
 	// can read their clocks in the same nanosecond, and would then draw equal timeouts forever.
@@ -93,6 +99,7 @@ func start(node *conclave.Node, maker reflect.Value) {
 	go p.apply(applyCh)
 	me := slices.Index(node.Nodes, node.ID)
 	p.raft = maker.Call([]reflect.Value{reflect.ValueOf(ends), reflect.ValueOf(me), p.disk.persister, applyCh})[0].Interface().(raft)
+	p.reminder = time.AfterFunc(0, func() {})
 	node.OnMessage(p.receive)
 	node.WatchView(p.afterEvent)
 }
@@ -100,15 +107,30 @@ func start(node *conclave.Node, maker reflect.Value) {
 func (p *peer) afterEvent() conclave.View {
 	defer Recover()
 	if p.disk.hasChanged() {
+		p.noteActivity()
 		go p.disk.sync()
 	}
-	var term int
-	term, p.isLeader = p.raft.GetState()
+	p.askForState()
 	if p.isLeader && !p.isWriting {
 		p.isWriting = true
 		go p.write()
 	}
-	return p.election.view(p.ID, term, p.isLeader)
+	return p.election.view(p.ID, p.term, p.isLeader)
+}
+
+func (p *peer) noteActivity() { p.askedAt = time.Time{} }
+
+// askForState limits the rate of calls for an idle node. Some labs set a timer in GetState, and if
+// each timer led to another call, their number would only grow.
+func (p *peer) askForState() {
+	const gap = 20 * time.Millisecond
+	if time.Since(p.askedAt) < gap {
+		p.reminder.Reset(gap)
+		return
+	}
+	p.reminder.Stop()
+	p.askedAt = time.Now()
+	p.term, p.isLeader = p.raft.GetState()
 }
 
 // write submits commands while the node leads. They are unique, and cannot be mistaken for indexes.

@@ -88,6 +88,7 @@ func (e *ClientEnd) Call(method string, args, reply any) bool {
 	}
 	c := &call{handler: h, caller: p, args: reflect.New(h.Type.In(1)), answered: make(chan struct{})}
 	transmit(args, c.args.Interface())
+	p.noteActivity()
 	c.request = fieldsOf(c.args)
 	p.disk.sync()
 	callCount++
@@ -108,6 +109,7 @@ func (e *ClientEnd) Call(method string, args, reply any) bool {
 // receive drops duplicates, because the course's network has none.
 func (p *peer) receive(m conclave.Message) {
 	defer Recover()
+	p.noteActivity()
 	number, _ := strconv.Atoi(string(m.Body[bytes.LastIndexByte(m.Body, ':')+1 : len(m.Body)-1]))
 	switch c := calls[number]; {
 	case c == nil:
@@ -127,6 +129,7 @@ func (p *peer) serve(c *call, number int) {
 	reply := reflect.New(replyType)
 	c.handler.Func.Call([]reflect.Value{reflect.ValueOf(p.raft), c.args.Elem(), reply})
 	transmit(reply.Interface(), c.reply.Interface())
+	p.noteActivity()
 	p.election.noteHandled(c)
 	p.disk.sync()
 	shown := fieldsOf(c.reply)

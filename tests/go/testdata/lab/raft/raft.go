@@ -83,6 +83,9 @@ func (r *Raft) saveAndUnlock() {
 }
 
 func (r *Raft) GetState() (int, bool) {
+	if variant == "times-get-state" {
+		go time.Sleep(200 * time.Millisecond)
+	}
 	r.Lock()
 	defer r.Unlock()
 	return r.Term, r.leads
@@ -203,6 +206,8 @@ func (r *Raft) campaign() {
 	switch variant {
 	case "panics":
 		r.termAt(7)
+	case "unlocks-twice":
+		r.Unlock()
 	case "exits":
 		log.Fatal("giving up")
 	}
