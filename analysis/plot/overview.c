@@ -115,7 +115,8 @@ static struct spread_row row_of(struct chart *chart, const struct points *p, uns
         return (struct spread_row){
             .pooled = NAN,
             .limit = limit,
-            .text = caveats_absence(chart, p->caveats[at], row->runs > 0 ? "none" : "not stored"),
+            .text
+            = caveats_absence(chart, p->caveats[at], row->runs > 0 ? "no value" : "not stored"),
             .problem = points_lack_leader(p, at) ? &colours[COLOUR_OUTAGE] : NULL};
     qsort(row->values, row->count, sizeof *row->values, by_value);
     const bool is_bound = *caveats_bound(chart, row->at_least) != '\0';

@@ -33,6 +33,8 @@ equal CSV "$(awk -F, 'NR == 2 { printf "%.3f", 1000 * $2 }' s.csv)" "$(marks 2 2
 draws s.db --metric failover_time.p50
 equal 'the median of all 16 failovers' "$(marks 2 2)" "$(failover 7)"
 
+draws s.db --metric lost_writes
+has 2 '"no value"'
 order() { grep -o '"raft"\|"bully"' out | paste -sd ' '; }
 equal 'the order of --vary' "$(order)" '"raft" "bully"'
 draws s.db --variant bully --variant raft
