@@ -8,8 +8,9 @@
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
 
-#define PATIENCE 1.0 /* seconds until the first message */
-#define PAUSE 0.2    /* seconds between two messages */
+#define PATIENCE 1.0   /* seconds until the first message */
+#define PAUSE 0.2      /* seconds between two messages */
+#define LOG_PAUSE 10.0 /* the same for both, if standard error is no terminal */
 
 double seconds_now(void)
 {
@@ -28,7 +29,9 @@ bool progress_is_due(const struct progress *p)
     if (p == NULL || p->hidden)
         return false;
     const double now = seconds_now();
-    return now - p->begun >= PATIENCE && now - p->shown >= PAUSE;
+    if (now - p->begun < PATIENCE || now - p->shown < PAUSE)
+        return false;
+    return (now - p->begun >= LOG_PAUSE && now - p->shown >= LOG_PAUSE) || text_is_terminal(stderr);
 }
 
 void progress_say(struct progress *p, const char *format, ...)
@@ -38,8 +41,10 @@ void progress_say(struct progress *p, const char *format, ...)
     p->shown = seconds_now();
     va_list arguments;
     va_start(arguments, format);
-    fputs("\r\033[K", stderr);
+    const bool is_terminal = text_is_terminal(stderr);
+    fputs(is_terminal ? "\r\033[K" : "conclave: ", stderr);
     vfprintf(stderr, format, arguments);
+    fputs(is_terminal ? "" : "\n", stderr);
     va_end(arguments);
 }
 
@@ -72,6 +77,6 @@ void progress_show(void *progress, const struct world *world)
 
 void progress_end(const struct progress *p)
 {
-    if (p->shown > 0)
+    if (p->shown > 0 && text_is_terminal(stderr))
         fputs("\r\033[K", stderr);
 }

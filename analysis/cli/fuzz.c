@@ -1,4 +1,4 @@
-/* conclave fuzz: searches for election bugs, and writes the first one as a regression test. */
+/* conclave fuzz: searches for election bugs, and writes a regression test for each. */
 #include <string.h>
 
 #include "analysis/cli/requests.h"
@@ -35,22 +35,25 @@ const struct command fuzz_command = {
     .first_argument = FILE_SCENARIO,
     .about = "search for election bugs, and write a regression test",
     .details
-    = "Tests the code of --program or --plugin, or a model. It draws clusters of 3 to 6 nodes,\n"
-      "networks, disks and faults, all scaled to the election timeout. It uses only faults that\n"
-      "the code obeys and claims to survive. Of a SCENARIO, it keeps the algorithm, its options,\n"
-      "the cluster, the workload, and the expectations about safety.\n"
-      "At the first violation, it shrinks the run, writes a scenario on which `conclave run`\n"
-      "fails, and exits with status 1. Otherwise it lists what it tried and checked.\n"
+    = "Tests the code of --program or --plugin, or a model. A check-up of eight short tests comes\n"
+      "first. Then it draws clusters, networks, disks and faults until a run fails. It uses only\n"
+      "faults that the code obeys and claims to survive. Of a SCENARIO, it keeps the algorithm,\n"
+      "its options, the cluster, the workload, and the expectations about safety.\n"
+      "For each different failure, it writes a scenario on which `conclave run` fails, and it\n"
+      "exits with status 1. Otherwise it lists what it tried and checked.\n"
       "The number of jobs does not change the result. Ctrl-C keeps what it has found.",
     .example = "conclave fuzz --program my-server.yaml",
     .options = OPTIONS(
-        TAKES_AS(option_runs, "N",
-                 "stop after N runs; default 50000 for a model or a plug-in, 300 for a program, "
-                 "100 for a server, 12 for a server in Java"),
+        TAKES_AS(
+            option_runs, "N",
+            "stop after N random runs; default 50000 for a model or a plug-in, 300 for a program, "
+            "100 for a server, 12 for a server in Java"),
         TAKES_AS(option_seed, "N", "another seed draws other scenarios; default 1"),
         TAKES(option_set), TAKES(option_variant),
-        TAKES_AS(option_output, "FILE", "write the test to this file; default ALGORITHM-bug.yaml"),
-        TAKES_AS(option_junit, "FILE", "write JUnit XML, with one test case"), TAKES(option_jobs),
-        TAKES(option_shard), TAKES(option_json), TAKES(option_quiet), TAKES_PLUGINS),
+        TAKES_AS(option_output, "FILE",
+                 "write the first test to this file; default ALGORITHM-bug.yaml"),
+        TAKES_AS(option_junit, "FILE", "write JUnit XML, with the check-up and the search"),
+        TAKES(option_jobs), TAKES(option_shard), TAKES(option_json), TAKES(option_quiet),
+        TAKES_PLUGINS),
     .run = run,
 };

@@ -11,6 +11,22 @@
     {NULL, at "summary[].text", "the row in words"}, \
     {NULL, at "summary[].missing_expectation", "expectation that forbids it, or null"}
 
+#define BUG_KEYS(at) \
+    {NULL, at ".check", "the violated property, the failed expectation, `assertion`, " \
+                        "`unexpected_exit`, `no_leader`, `no_agreement` or `stores_nothing`"}, \
+    {NULL, at ".problem", "what happened, in one line"}, \
+    {NULL, at ".run", "number of the run that failed, from 1; 0: before the search"}, \
+    {NULL, at ".strategy", "the strategy of that run, `checkup` or `calibration`"}, \
+    {NULL, at ".test", "the test of the check-up that failed, or null"}, \
+    {NULL, at ".file", "the scenario that was written"}, \
+    {NULL, at ".seed", "its seed"}, \
+    {NULL, at ".nodes", "its number of nodes"}, \
+    {NULL, at ".faults", "the number of faults in its run; 0 if that did not finish"}, \
+    {NULL, at ".command", "command that runs it"}, \
+    {NULL, at ".regression_command", "command that runs it with a range of seeds, or null"}, \
+    {NULL, at ".seeds_tried", "number of other seeds with which that test was tried"}, \
+    {NULL, at ".seeds_failed", "those with which it failed"}
+
 #define STORM_KEYS \
     {NULL, "storms[].begin_ns", "start of the first round of an election storm"}, \
     {NULL, "storms[].end_ns", "start of its last round, or when that was won"}, \

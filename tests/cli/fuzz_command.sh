@@ -17,6 +17,11 @@ inside fuzz.xml says '<failure' 'conclave run votes-bug.yaml'
 ends_with 1 run votes-bug.yaml "${votes[@]}"
 ends_with 0 run votes-bug.yaml "${votes[@]}" --set votes.mistake=none
 
+# Its range of seeds also fails with another timing, and passes without the bug.
+read -ra range <<<"$(sed -n 's/^# Test a fix.*: conclave //p' votes-bug.yaml)"
+ends_with 1 "${range[@]}" --set votes.timeout=170ms..310ms
+ends_with 0 "${range[@]}" --set votes.mistake=none
+
 # More jobs give the same test, and the first test stays.
 ends_with 1 fuzz "${bug[@]}" --jobs 3
 says 'Found a bug' 'Wrote votes-bug-2.yaml'
@@ -50,15 +55,50 @@ says 'No bug found in 42 runs' 'vote_once' 'elected_without_quorum'
 omits 'Warning' 'stuck_without_leader' ' members '
 [ ! -e none.yaml ] || fail "there is a test without a bug"
 ends_with 0 fuzz "${votes[@]}" --runs 42 --shard 0/2 --json
+results() { query "SELECT group_concat(value ->> 'result', ' ') FROM answer, json_each(j, '\$.checkup')"; }
+checks_up() { [ "$(results)" = "$1" ] || fail "the check-up has: $(results)"; }
+checks_up 'ok ok ok note note ok ok ok'
 first=$(json runs)
 ends_with 0 fuzz "${votes[@]}" --runs 42 --shard 1/2 --json
 is runs $((42 - first))
+checks_up ''
+
+# Pre-vote and check-quorum remove both notes. Two nodes cannot lose one.
+ends_with 0 fuzz --set algorithm=raft --set raft.pre_vote=true --set raft.check_quorum=true --runs 8 --json
+checks_up 'ok ok ok ok ok ok ok ok'
+ends_with 0 fuzz --set algorithm=raft --set cluster.nodes=2 --runs 8 --json
+checks_up 'ok ok skipped skipped skipped skipped skipped ok'
+
+# The check-up goes on after a failure, and a bug that fails several tests gets one file.
+edited() { sed "$1" "$root/tests/plugin/votes.c" >edited.c && plug_in edited.c edited.so; }
+edited 's/^    if (timer == BEAT) {/if (timer != BEAT \&\& s->leader != NODE_NONE) return;\n&/'
+ends_with 1 fuzz --plugin ./edited.so --runs 8 -o waits.yaml --json --junit waits.xml
+checks_up 'ok ok fail fail ok fail fail ok'
+is bug.check no_leader && is bug.test 'crash leader' && is 'bugs[1]' ''
+inside waits.xml says 'name="restart each"' 'no usable leader'
+ends_with 1 run waits.yaml --plugin ./edited.so
+ends_with 0 run waits.yaml "${votes[@]}" --runs 20
+
+# Code that stores nothing is searched without restarts, which reveals the bug behind that one.
+edited 's/node_persist(.*;/(void) self;/'
+ends_with 1 fuzz --plugin ./edited.so --runs 100 -o memory.yaml
+says 'stores nothing' 'without restarts' 'No further bug found'
+ends_with 1 fuzz --plugin ./edited.so --set votes.mistake=counts_twice -o memory.yaml --json
+is bug.check stores_nothing && is bug.file memory.yaml
+is 'bugs[1].check' leader_has_quorum && is 'bugs[1].file' memory-2.yaml
+
+# A bug that needs no fault fails the slow start, and the finding shows the votes.
+ends_with 1 fuzz "${votes[@]}" --set votes.mistake=clears_vote --runs 1 -o clears.yaml
+says 'test `slow start`' 'Cause: ' 'voted for' 'other seeds'
 
 # It uses only faults that the code claims to survive, and warns if it can check little.
 ends_with 0 fuzz --set algorithm=bully --runs 12
 says 'Not tried: partitions'
 ends_with 0 fuzz --set algorithm=vrrp --runs 12 --quiet
 says 'Warning: no safety invariant was checked'
+ends_with 0 fuzz --set algorithm=vrrp --runs 1 --junit unchecked.xml
+says 'Only crashes were checked' && omits 'No bug found'
+inside unchecked.xml says 'only crashes were checked'
 
 # Code that promises no exclusive leader may lead without a majority, even if it declares no `needs`.
 plug_in "$root/tests/plugin/lowest.c" lowest.so

@@ -140,8 +140,22 @@ serves 'python3 -S ${here}/ticks.py ${node}'
 ends_with 0 why "${trial[@]}" --set cluster.nodes=2 --set 'faults=[{at: 3s, crash: n1}]' --election 2
 matches 'UDP-datagram from n1 had last arrived 1(\.[01][0-9]*)? s earlier' && omits 'set the timer'
 
-# ---- For `fuzz`, a server that gives up at its start because of a fault has no bug ----
+# ---- For `fuzz`, an exit is a bug, unless a fault has kept the server from starting ----
 if in_ci; then
+    panics() { runs_script "[ -e ran ] && $1; : >ran; echo I lead; sleep 9999" 'options: {timeout: 1s}' 'patience: timeout' "${@:2}"; }
+    alone=(fuzz --program trial.yaml --set cluster.nodes=1 --program-timeout 120s)
+    panics 'echo panic && exit 3'
+    ends_with 1 "${alone[@]}" --runs 1 -o scripted.yaml --junit exit.xml
+    says 'test `restart all`' 'n1 exited with status 3' '| panic' && inside exit.xml says '<failure'
+    ends_with 1 "${alone[@]}" --shard 1/2 -o drawn.yaml --json && is bug.check unexpected_exit
+    for file in scripted drawn; do ends_with 1 run $file.yaml "${trial[@]:1}"; done
+    panics 'echo panic && exit 3' 'expected_exits: [panic]'
+    ends_with 0 "${alone[@]}" --runs 2 && says 'exits on purpose'
+    panics true
+    for file in scripted drawn; do ends_with 0 run $file.yaml "${trial[@]:1}"; done
+    runs_script 'exit 3'
+    ends_with 2 "${alone[@]}"
+
     # A base backup fills the send buffers of several connections at one instant.
     cat >bulk.py <<'END'
 import socket, sys, time
@@ -168,11 +182,12 @@ else:
 time.sleep(1000)
 END
     serves 'python3 -S ${here}/joins.py ${node}' 'options: {timeout: 1s}' 'patience: timeout'
-    ends_with 0 fuzz --program trial.yaml --set cluster.nodes=3 --runs 1 -o joins.yaml --program-timeout 120s
-    says 'can only find crashes' 'a server exited by itself in 1 run' 'n2 exited' 'conclave run joins.yaml'
+    # Only the first shard has the check-up, in which nobody would replace n1. This one has a cold start.
+    ends_with 0 fuzz --program trial.yaml --set cluster.nodes=3 --runs 13 --shard 12/13 -o joins.yaml --program-timeout 120s
+    says 'can only find crashes' 'a fault kept a server from starting in 1 run' 'exited' 'conclave run joins.yaml'
     # A failover of minutes is rarely the election timeout.
     runs_script '[ ${node} = n1 ] || sleep 200; echo I lead; sleep 9999'
-    ends_with 0 fuzz --program trial.yaml --set cluster.nodes=2 --runs 1 --program-timeout 120s
+    ends_with 0 fuzz --program trial.yaml --set cluster.nodes=2 --runs 1 --shard 1/2 --program-timeout 120s
     says "as slow as TCP's own timeouts"
 fi
 echo "mishaps are told"

@@ -35,23 +35,34 @@ static sim_ns time_of_step(const struct run_result *r, uint32_t step)
     return passed ? r->steps[step].end - r->steps[step].begin : TIME_NONE;
 }
 
+static void show_progress(void *progress, const struct world *w, const struct record *r)
+{
+    (void) w;
+    if (progress_is_due(progress))
+        progress_say(progress, "a first run has simulated %s", phrase_time(r->at).text);
+}
+
 static bool probe(struct target *t, uint32_t nodes, const char *rest, uint64_t seed,
                   struct probe *p, struct failure *failure)
 {
     struct builder b;
     struct reading reading = {0};
     struct run_record record = {0};
+    const struct observer watch
+        = {t->progress, t->kind == TARGET_MODEL ? 0 : UINT64_MAX, show_progress, NULL};
     FILE *out = builder_open(&b, &t->arena);
     target_write_sections(out, t, nodes, t->base->spares, "latency: 500us..1ms");
+    draft_write_stagger(out, t);
     fputs(rest, out);
     const char *text = builder_close(&b);
-    const bool good = arena_check(&t->arena, failure) && reading_open(&reading, t, text, failure)
-                      && run_once(reading.scenario, seed, DRAFT_EVENTS_MAX, NULL, &record, failure);
-    if (!good && assertion_caught() != NULL) {
-        t->failed_probe.assertion = builder_format(&t->arena, "%s", assertion_caught());
-        t->failed_probe.text = text;
-        t->failed_probe.seed = seed;
-    }
+    const bool good
+        = arena_check(&t->arena, failure) && reading_open(&reading, t, text, failure)
+          && run_once(reading.scenario, seed, DRAFT_EVENTS_MAX, &watch, &record, failure);
+    progress_end(t->progress);
+    if (!good && assertion_caught() != NULL)
+        t->failed_probe = (struct suspect){text, seed, CHECK_ASSERTION,
+                                           builder_format(&t->arena, "%s", assertion_caught()),
+                                           .strategy = "calibration"};
     *p = (struct probe){.startup = time_of_step(&record.result, STEP_FIRST_LEADER),
                         .failover = time_of_step(&record.result, STEP_NEXT_LEADER)};
     for (uint32_t i = 0; i < record.result.leadership_count; i++)
@@ -94,11 +105,9 @@ static bool measure_failover(struct target *t, struct failure *failure)
         longest = p.failover > longest ? p.failover : longest;
     }
     t->is_measured = t->timeout == 0;
-    if (t->is_measured && longest == TIME_NONE)
-        return failure_set_user(failure,
-                                "`%s` did not replace a crashed leader within 5 min, so `fuzz` "
-                                "cannot measure its election timeout; declare it as `patience`",
-                                name);
+    t->lacks_failover = longest == TIME_NONE;
+    if (t->lacks_failover)
+        longest = t->startup;
     if (t->is_measured)
         t->timeout = rounded_up(longest > TIMEOUT_MIN ? longest : TIMEOUT_MIN);
     return true;
@@ -131,6 +140,18 @@ static bool check_bootstrap(struct target *t, struct failure *failure)
     t->bootstraps = __builtin_popcountll(p.leaders) == 1;
     if (t->bootstraps)
         t->can &= ~(uint32_t) (NEEDS_VOTES | CAN_RECOVER | CAN_SETTLE);
+    return true;
+}
+
+static bool check_alone(struct target *t, struct failure *failure)
+{
+    struct probe p;
+    const char *rest = builder_format(&t->arena, "duration: %s\n",
+                                      draft_duration(t->startup + 5 * t->timeout).text);
+    if (!probe(t, 1, rest, 1, &p, failure))
+        return false;
+    if (p.leaders != 0 && !p.has_exit)
+        t->can |= CAN_RUN_ALONE;
     return true;
 }
 
@@ -168,7 +189,11 @@ bool target_calibrate(struct target *t, struct failure *failure)
         return false;
     if (target_can(t, CAN_FILTER) && !find_messages(t, failure))
         return false;
+    if (is_server && t->lacks_failover)
+        t->size_count = 1;
     if (is_server && t->size_count > 1 && !check_sizes(t, failure))
+        return false;
+    if (is_server && t->size_count > 1 && target_can(t, NEEDS_VOTES) && !check_alone(t, failure))
         return false;
     return !is_server || !target_can(t, NEEDS_VOTES) || check_bootstrap(t, failure);
 }

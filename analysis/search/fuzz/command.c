@@ -1,6 +1,7 @@
 #include "analysis/search/fuzz/command.h"
 
 #include <string.h>
+#include <sys/stat.h>
 
 #include "analysis/base/builder.h"
 #include "analysis/base/claims.h"
@@ -54,12 +55,30 @@ static enum exit_status load_default(const struct load_request *load, struct are
     return load_open(loaded);
 }
 
-/* A test from an earlier search stays. */
-static const char *default_output(struct arena *arena, const struct scenario *s)
+/* Only the first test may replace a file, that of -o. A device or a pipe takes all tests. */
+static bool uses_output(const struct fuzz_request *request, uint32_t earlier_tests)
 {
-    const char *path = builder_format(arena, "%s-bug.yaml", s->algorithm->name);
+    struct stat status;
+    return request->output != NULL
+           && (earlier_tests == 0
+               || (stat(request->output, &status) == 0 && !S_ISREG(status.st_mode)));
+}
+
+/* The file for the next test. */
+static const char *next_output(struct arena *arena, const struct fuzz_request *request,
+                               const struct scenario *s, uint32_t earlier_tests)
+{
+    const bool may_replace = uses_output(request, earlier_tests);
+    assertion_saves_with(may_replace ? finding_save : finding_save_new);
+    if (may_replace)
+        return request->output;
+    const char *first = request->output != NULL
+                            ? request->output
+                            : builder_format(arena, "%s-bug.yaml", s->algorithm->name);
+    const char *dot = strrchr(first, '.'), *path = first;
+    const char *ending = dot != NULL && strchr(dot, '/') == NULL ? dot : first + strlen(first);
     for (unsigned i = 2; !arena->failed && (output_exists(path) || claims_include(path)); i++)
-        path = builder_format(arena, "%s-bug-%u.yaml", s->algorithm->name, i);
+        path = builder_format(arena, "%.*s-%u%s", (int) (ending - first), first, i, ending);
     return path;
 }
 
@@ -86,107 +105,143 @@ static bool write_junit(const char *path, const struct fuzz_result *result, stru
     return output_close(&out, good, failure) && good;
 }
 
+/* Prints a test that is in no file. Returns the status for that, or else `status`. */
+static enum exit_status print_unsaved(const struct fuzz_request *request, const struct finding *f,
+                                      enum exit_status status)
+{
+    if (!f->unsaved.set)
+        return status;
+    (void) cli_say("%s", failure_text(&f->unsaved));
+    fprintf(request->json ? stderr : stdout, "---\n%s", f->text);
+    return f->unsaved.user ? EXIT_USAGE : EXIT_MACHINE;
+}
+
 static enum exit_status report(const struct fuzz_request *request, const struct fuzz_result *result)
 {
-    const struct coverage_of_runs *done = &result->search->done;
+    const struct coverage_of_runs *done = &result->search.done;
     struct failure failure = {0};
     if (request->json)
         fuzz_put_json(result);
     else
         fuzz_tell(result, request->quiet);
-    const struct finding *found = result->bug != NULL ? result->bug : result->exit;
-    const bool is_unsaved = found != NULL && found->unsaved.set;
-    if (is_unsaved) {
-        (void) cli_say("%s", failure_text(&found->unsaved));
-        fprintf(request->json ? stderr : stdout, "---\n%s", found->text);
-    }
+    enum exit_status unsaved = print_unsaved(request, &result->failed_start, EXIT_WELL);
+    for (uint32_t i = 0; i < result->bug_count; i++)
+        unsaved = print_unsaved(request, &result->bugs[i], unsaved);
     if (!write_junit(request->junit, result, &failure))
         return cli_fail_with(&failure);
-    if (is_unsaved)
-        return found->unsaved.user ? EXIT_USAGE : EXIT_MACHINE;
+    if (unsaved != EXIT_WELL)
+        return unsaved;
     if (result->interrupted)
         (void) cli_say("interrupted after %s", phrase_counted(done->runs, "run").text);
-    if (result->bug != NULL)
+    if (result->bug_count > 0)
         return EXIT_FAILED;
     const bool is_void = done->runs > 0 && (done->led == 0 || done->unfinished == done->runs);
     if (is_void && !result->interrupted)
-        return cli_fail(EXIT_USAGE, "nothing was tested: no run %s",
+        return cli_fail(EXIT_USAGE, "the search tested nothing: no run %s",
                         done->led == 0 ? "had a leader" : "finished");
     return EXIT_WELL;
 }
 
-/* Other searches in the same folder, such as shards, can take the default name at any time. */
-static bool make_finding(const struct fuzz_request *request, struct target *target,
-                         const struct search *s, struct finding *f, struct arena *arena,
-                         struct failure *failure)
+struct fuzzing {
+    const struct fuzz_request *request;
+    struct arena *arena;
+    struct target target;
+    struct fuzz_result result;
+    struct failure failure;
+    bool is_verbose;
+};
+
+/* Makes a finding of the suspect, unless an earlier one has the same check. */
+static bool add_finding(struct fuzzing *z, struct suspect suspect)
 {
-    const struct sample sample = s->done.failed.exists ? s->done.failed : s->done.first_exit;
+    struct fuzz_result *r = &z->result;
+    bool is_new = suspect.text != NULL && !(suspect.is_warning && interrupt_came());
+    for (uint32_t i = 0; i < r->bug_count; i++)
+        is_new &= !suspect_is(&suspect, r->bugs[i].check);
+    if (!is_new)
+        return true;
+    struct finding *f = suspect.is_warning ? &r->failed_start : &r->bugs[r->bug_count];
     bool good;
+    /* Other searches in the same folder, such as shards, can take a name at any time. */
     do {
         failure_clear(&f->unsaved);
-        *f = (struct finding){.may_replace = request->output != NULL};
-        if (request->output == NULL)
-            target->file = default_output(arena, target->base);
-        good = target->failed_probe.assertion != NULL ? finding_of_probe(f, arena, s, failure)
-                                                      : finding_make(f, arena, s, sample, failure);
+        *f = (struct finding){suspect, .may_replace = uses_output(z->request, r->bug_count)};
+        good = finding_make(f, z->arena, &r->search, &z->failure);
+        z->target.file = next_output(z->arena, z->request, z->target.base, r->bug_count + 1);
     } while (f->is_name_taken);
+    r->bug_count += !suspect.is_warning;
+    progress_end(z->target.progress);
+    if (good && !suspect.is_warning && !z->request->json)
+        fuzz_tell_bug(f, z->request->quiet);
     return good;
 }
 
-static enum exit_status search(const struct fuzz_request *request, const struct plan *plan,
-                               struct target *target, struct arena *arena)
+static bool check_up(struct fuzzing *z)
 {
-    struct failure failure = {0};
-    struct progress progress = progress_begin(request->quiet);
-    struct search s = {.target = target,
-                       .seed = request->seed,
-                       .runs = request->runs > 0 ? request->runs : search_default_runs(target),
-                       .shard = plan->shard,
-                       .shard_count = plan->shard_count,
-                       .has_budget = request->runs == 0,
-                       .jobs = request->jobs,
-                       .progress = &progress};
-    struct finding finding = {0};
-    struct fuzz_result result = {.search = &s};
-    const bool has_failed_probe = target->failed_probe.assertion != NULL;
-    if (!has_failed_probe && !request->json && !request->quiet)
-        fuzz_tell_plan(&s);
+    struct checkup *c = &z->result.checkup;
+    for (enum checkup_test test = 0; test < TEST_COUNT && !interrupt_came(); test++) {
+        if (!checkup_run_next(c, &z->failure))
+            return false;
+        progress_end(z->target.progress);
+        if (z->is_verbose && c->row_count > test)
+            fuzz_tell_row(c);
+    }
+    checkup_conclude(c);
+    for (uint32_t i = 0; i < c->row_count; i++)
+        if (!add_finding(z, c->rows[i].failed))
+            return false;
+    return true;
+}
+
+static bool find_bugs(struct fuzzing *z)
+{
+    struct search *s = &z->result.search;
+    s->runs = s->has_budget ? search_default_runs(&z->target) : z->request->runs;
+    if (!target_calibrate(&z->target, &z->failure)) {
+        if (z->target.failed_probe.text == NULL)
+            return false;
+        failure_clear(&z->failure);
+        return arena_check(&z->target.arena, &z->failure) && add_finding(z, z->target.failed_probe);
+    }
     interrupt_catch();
-    bool good = has_failed_probe || search_run(&s, &failure);
-    if (has_failed_probe || s.done.failed.exists)
-        result.bug = &finding;
-    else if (s.done.first_exit.exists && !interrupt_came())
-        result.exit = &finding;
-    if (good && (result.bug != NULL || result.exit != NULL))
-        good = make_finding(request, target, &s, &finding, arena, &failure);
-    progress_end(&progress);
-    result.interrupted = interrupt_came();
-    result.seconds = seconds_now() - progress.begun;
-    const enum exit_status status = good ? report(request, &result) : cli_fail_with(&failure);
-    failure_clear(&finding.unsaved);
-    return status;
+    if (z->is_verbose)
+        fuzz_tell_plan(&z->target);
+    if (s->shard == 0 && !check_up(z))
+        return false;
+    if (z->is_verbose && !interrupt_came())
+        fuzz_tell_search(s);
+    return search_run(s, &z->failure) && add_finding(z, search_suspect(z->arena, s));
 }
 
 static enum exit_status fuzz_scenario(const struct fuzz_request *request, const struct plan *plan,
                                       const struct scenario *base, struct arena *arena)
 {
-    struct failure failure = {0};
-    struct target target = {0};
-    const char *file = request->output != NULL ? request->output : default_output(arena, base);
+    struct fuzzing z = {request, arena, .is_verbose = !request->json && !request->quiet};
+    struct fuzz_result *r = &z.result;
+    struct progress progress = {seconds_now(), .hidden = request->quiet}; /* also in a log file */
+    const char *file = next_output(arena, request, base, 0);
+    r->checkup = (struct checkup){&z.target, request->seed, .jobs = request->jobs};
+    r->search = (struct search){.target = &z.target,
+                                .seed = request->seed,
+                                .shard = plan->shard,
+                                .shard_count = plan->shard_count,
+                                .has_budget = request->runs == 0,
+                                .jobs = request->jobs};
     if (request->output == NULL)
         check_default_output(file);
-    assertion_saves_with(request->output != NULL ? finding_save : finding_save_new);
     assertion_start_catching();
-    const bool is_ready
-        = arena_check(arena, &failure)
-          && target_open(&target, base, file, request->plan.load.path != NULL, &failure)
-          && target_calibrate(&target, &failure);
-    const bool has_bug = target.failed_probe.assertion != NULL;
-    if (has_bug)
-        failure_clear(&failure);
-    const enum exit_status status
-        = is_ready || has_bug ? search(request, plan, &target, arena) : cli_fail_with(&failure);
-    target_close(&target);
+    bool good = arena_check(arena, &z.failure)
+                && target_open(&z.target, base, file, request->plan.load.path != NULL, &z.failure);
+    z.target.progress = &progress;
+    good = good && find_bugs(&z);
+    progress_end(&progress);
+    r->interrupted = interrupt_came();
+    r->seconds = seconds_now() - progress.begun;
+    const enum exit_status status = good ? report(request, r) : cli_fail_with(&z.failure);
+    for (uint32_t i = 0; i < r->bug_count; i++)
+        failure_clear(&r->bugs[i].unsaved);
+    failure_clear(&r->failed_start.unsaved);
+    target_close(&z.target);
     return status;
 }
 

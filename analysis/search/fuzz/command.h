@@ -1,5 +1,5 @@
-/* conclave fuzz: searches for election bugs without a scenario or a condition, and writes the first
- * one as a regression test. */
+/* conclave fuzz: searches for election bugs without a scenario or a condition, and writes a
+ * regression test for each. */
 #ifndef CONCLAVE_SEARCH_FUZZ_COMMAND_H
 #define CONCLAVE_SEARCH_FUZZ_COMMAND_H
 

@@ -16,6 +16,8 @@
 #define DELAY_MAX (10 * MILLISECOND) /* other timeouts of the code may be far shorter */
 #define DRIFT_MAX (SECOND / 5)
 #define READ_BACK_MIN (60 * SECOND)
+#define STAGGER_MAX (100 * MILLISECOND)
+#define SKEW_LENGTH (10 * TIMEOUTS) /* in a run that checks liveness */
 #define SEED_MAX 1000000u
 
 static const struct move moves[] = {
@@ -52,8 +54,8 @@ static const struct move moves[] = {
     {"disk_stall: random", 3, CAN_STALL, MOVE_LASTS},
     {"transfer: follower", 12, CAN_TRANSFER, MOVE_IS_INSTANT},
     {"campaign: follower", 5, CAN_CAMPAIGN, MOVE_IS_INSTANT},
-    {"crash: s1", 3, CAN_LOSE_STORE, MOVE_LASTS},
-    {"crash: store", 3, CAN_LOSE_STORE, MOVE_LASTS},
+    {"crash: s1", 3, CAN_CRASH_STORE, MOVE_RESTARTS_SERVICE},
+    {"crash: store", 3, CAN_CRASH_STORE, MOVE_RESTARTS_SERVICE},
     {"hold: {from: store, to: random}", 4, CAN_LOSE_STORE | CAN_CUT, MOVE_LASTS},
     {"hold: {from: leader, to: store}", 4, CAN_LOSE_STORE | CAN_CUT, MOVE_LASTS},
 };
@@ -72,7 +74,8 @@ bool draft_one_in(struct draft *d, uint32_t count)
 
 static uint32_t weight_of(const struct draft *d, const struct move *move)
 {
-    return target_can(d->target, move->needs) ? move->weight : 0;
+    const uint32_t implied = move->kind >= MOVE_RESTARTS_ONE ? CAN_RESTART : 0;
+    return target_can(d->target, move->needs | implied) ? move->weight : 0;
 }
 
 const struct move *draft_move(struct draft *d, const struct move *table, size_t count)
@@ -149,7 +152,9 @@ void draft_repeat(struct draft *d, const struct move *move, struct span gap, str
                                             [TARGET_SLOW_STARTER] = 15 * TIMEOUTS};
     const uint32_t starts
         = move->kind == MOVE_RESTARTS_MANY ? 3 : (uint32_t) (move->kind == MOVE_RESTARTS_ONE);
-    const uint32_t least = starts * restart_gaps[d->target->kind];
+    const bool is_real_service
+        = move->kind == MOVE_RESTARTS_SERVICE && d->target->kind >= TARGET_SERVER;
+    const uint32_t least = is_real_service ? 8 * TIMEOUTS : starts * restart_gaps[d->target->kind];
     if (gap.min < least)
         gap = (struct span){least, 2 * least};
     draft_add(d, phrase_format("every: %s", draft_span(d, gap).text).text, move, length);
@@ -191,8 +196,7 @@ void draft_hardships(struct draft *d)
 
 /* ---- The whole scenario ---------------------------------------------------------------------- */
 
-/* The longest time of a message or a write, without hardships. */
-static sim_ns usual_delay(const struct target *t)
+sim_ns draft_usual_delay(const struct target *t)
 {
     const struct algorithm *a = t->base->algorithm;
     const sim_ns allowed = a->delay_bound != NULL ? a->delay_bound(t->base->config) / 2 : DELAY_MAX;
@@ -205,7 +209,7 @@ static void draw_setting(struct draft *d)
     static const uint32_t sizes[] = {0, 0, 0, 0, 1, 1, 2, 2, 2, 3}; /* 3 and 5 are the usual ones */
     static const uint32_t intervals[] = {0, 250, 250, TIMEOUTS, 5 * TIMEOUTS};
     const struct target *t = d->target;
-    const sim_ns delay = usual_delay(t);
+    const sim_ns delay = draft_usual_delay(t);
     d->nodes = t->sizes[DRAFT_PICK(d, sizes) % t->size_count];
     d->spares = t->base->spares;
     d->length = t->kind == TARGET_SLOW_STARTER ? SLOW_STARTER_LENGTH : USUAL_LENGTH;
@@ -241,14 +245,46 @@ static void write_workload(FILE *out, const struct draft *d)
     fputs("}\n", out);
 }
 
+void draft_write_stagger(FILE *out, const struct target *t)
+{
+    const bool is_quick = t->timeout > 0 && t->timeout / 4 < STAGGER_MAX;
+    if (t->kind != TARGET_MODEL && !target_trusts_clocks(t))
+        fprintf(out, "clock: {offset: 0s..%s}\n",
+                draft_duration(is_quick ? t->timeout / 4 : STAGGER_MAX).text);
+}
+
+/* One clock runs at another rate, or jumps. It is right again long before liveness is judged. */
+static void skew_clock(struct draft *d)
+{
+    static const int rates[] = {-80, -50, -20, 25, 80};
+    const struct target *t = d->target;
+    const uint32_t node = 1 + draft_below(d, d->nodes);
+    const uint32_t length = d->expects_leader ? SKEW_LENGTH : d->length;
+    const struct phrase end = draft_duration(t->startup + scaled(d, length - TIMEOUTS / 10));
+    d->skews_clocks = true;
+    if (draft_one_in(d, 2)) {
+        draft_fault(d, "at: 0s, clock_drift: n%u, to: %d%%", node, DRAFT_PICK(d, rates));
+        draft_fault(d, "at: %s, clock_drift: n%u, to: 0%%", end.text, node);
+        return;
+    }
+    const bool is_back = draft_one_in(d, 2);
+    const struct phrase by = draft_scaled(d, (1 + draft_below(d, 5)) * TIMEOUTS);
+    draft_fault(d, "at: %s..%s, clock_jump: n%u, by: %s%s", draft_duration(t->startup).text,
+                end.text, node, is_back ? "-" : "", by.text);
+    draft_fault(d, "at: %s, clock_jump: n%u, by: %s%s", end.text, node, is_back ? "" : "-",
+                by.text);
+}
+
 static void write_clock(FILE *out, struct draft *d)
 {
     const struct scenario *s = d->target->base;
     const struct algorithm *a = s->algorithm;
     const int64_t bound = a->drift_bound != NULL ? a->drift_bound(s->config) : 0;
     const int64_t ppm = (bound < DRIFT_MAX ? bound : DRIFT_MAX) / 1000;
-    if (!draft_one_in(d, 2) || (ppm == 0 && !target_can(d->target, CAN_JUMP)))
+    if (!draft_one_in(d, 2) || (ppm == 0 && !target_can(d->target, CAN_JUMP))) {
+        draft_write_stagger(out, d->target);
         return;
+    }
     fprintf(out, "clock: {drift: %" PRId64 "ppm", ppm);
     if (target_can(d->target, CAN_JUMP))
         fprintf(out, ", offset: 0s..%s", draft_scaled(d, 2 * TIMEOUTS).text);
@@ -261,7 +297,8 @@ static void write_expectations(FILE *out, const struct draft *d)
     const sim_ns limit = target_outage_limit(t, d->nodes);
     const bool has_fixed_members = d->spares == 0 && member_history_is_kept(t->base);
     fputs("expect:\n  - safety_violations == 0\n", out);
-    if (has_fixed_members && target_can(t, NEEDS_VOTES))
+    /* With a wrong clock, a node may take office long after its votes. */
+    if (has_fixed_members && target_can(t, NEEDS_VOTES) && !d->skews_clocks)
         fputs("  - elected_without_quorum == 0\n", out);
     if (has_fixed_members && d->expects_leader) {
         fputs("  - stuck_without_leader == 0", out);
@@ -284,6 +321,8 @@ const char *draft_scenario(struct arena *arena, const struct target *t,
         = {t, rng_stream(seed, RNG_SWARM, UINT64_MAX, number), .faults = builder_open(&b, arena)};
     draw_setting(&d);
     strategy->draw(&d);
+    if (target_can(t, CAN_SKEW) && d.length >= SKEW_LENGTH && draft_one_in(&d, 3))
+        skew_clock(&d);
     const char *faults = builder_close(&b);
     if (scenario_has_client(t->base) && d.settle == 0) /* the client reads its writes back then */
         d.settle = sim_add(READ_BACK_MIN, scaled(&d, 10 * TIMEOUTS));

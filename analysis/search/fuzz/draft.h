@@ -8,6 +8,9 @@
 
 #define TIMEOUTS 1000                      /* as in `30 * TIMEOUTS` */
 #define DRAFT_EVENTS_MAX UINT64_C(5000000) /* of one run */
+/* A storm of messages that grows without bound fills this long before it reaches the limit of
+ * events. Other runs need a small part of it. */
+#define DRAFT_MEMORY_MAX (UINT64_C(16) << 20)
 
 struct span {
     uint32_t min, max;
@@ -22,7 +25,8 @@ struct move {
         MOVE_LASTS,
         MOVE_IS_INSTANT,
         MOVE_RESTARTS_ONE, /* it lasts, and a process starts at its end */
-        MOVE_RESTARTS_MANY
+        MOVE_RESTARTS_MANY,
+        MOVE_RESTARTS_SERVICE
     } kind;
 };
 
@@ -40,6 +44,7 @@ struct draft {
 
     sim_ns settle;
     bool heals_core;
+    bool skews_clocks;
     bool expects_leader; /* all faults that remain are among those that the code survives */
 };
 
@@ -48,6 +53,12 @@ struct strategy;
  * memory the text is empty, as in builder.h. */
 const char *draft_scenario(struct arena *arena, const struct target *target,
                            const struct strategy *strategy, uint64_t seed, uint64_t number);
+
+/* The longest time of a message or a write, without hardships. */
+sim_ns draft_usual_delay(const struct target *t);
+/* Writes `clock` for a program, so that its nodes start at different times of day. Otherwise a
+ * generator that is seeded from the time would give all nodes the same timeouts. */
+void draft_write_stagger(FILE *out, const struct target *t);
 
 /* ---- For strategies -------------------------------------------------------------------------- */
 

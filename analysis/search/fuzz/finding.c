@@ -7,9 +7,12 @@
 #include "analysis/base/interrupt.h"
 #include "analysis/base/output.h"
 #include "analysis/base/phrase_node.h"
+#include "analysis/base/server_notes.h"
+#include "analysis/explain/violation.h"
 #include "analysis/runner/repeat.h"
+#include "analysis/runner/summary/steps.h"
+#include "analysis/search/fuzz/exit_test.h"
 #include "analysis/search/shrink/shrink.h"
-#include "sim/observe/properties.h"
 
 #define LEADERS_SHOWN 5u
 
@@ -65,7 +68,7 @@ static struct goal goal_for(const struct run_record *record)
     const struct expectation *e = search_failed_expectation(record);
     if (run_record_broken(record) > 0)
         return goal_of(record);
-    if (e == NULL)
+    if (e == NULL || record->scenario->step_count > 0 || suspect_exit(record) != NULL)
         return (struct goal){.kind = GOAL_NONE};
     return (struct goal){GOAL_EXPECTATION, e->expression, e->text, .truth = TRUTH_FALSE};
 }
@@ -111,74 +114,121 @@ static void write_comment(FILE *out, const char *text)
     fputc('\n', out);
 }
 
-static void describe(struct finding *f, struct arena *arena, const struct goal *goal,
-                     const struct run_record *record, const char *scenario)
+static const char *command_for(struct arena *arena, const struct target *t, const char *command)
 {
     struct builder b;
+    repeat_write(builder_open(&b, arena),
+                 &(struct repeat){t->base, t->file, .path_has_settings = true, .command = command});
+    return builder_close(&b);
+}
+
+static void describe(struct finding *f, struct arena *arena, const struct target *t,
+                     const struct goal *goal, const struct run_record *record)
+{
+    const char *ending
+        = f->suspect.is_warning ? suspect_failed_start(record) : suspect_exit(record);
+    struct builder b;
     FILE *out = builder_open(&b, arena);
-    if (goal->kind != GOAL_NONE)
+    if (f->suspect.problem != NULL)
+        fputs(f->suspect.problem, out);
+    else if (goal->kind != GOAL_NONE)
         goal_tell(out, goal, record);
-    else if (search_exit_of(record) != NULL)
-        fputs(search_exit_of(record), out);
+    else if (ending != NULL)
+        fputs(ending, out);
     f->problem = builder_close(&b);
     f->leaders = leaders_of(arena, goal, record);
     f->nodes = record->scenario->nodes;
     f->faults = record->result.fault_count;
     f->seed = record->result.seed;
-    out = builder_open(&b, arena);
-    write_comment(out, f->problem);
-    if (goal->kind != GOAL_NONE)
-        write_comment(out, "This command ends with status 1 as long as the bug exists:");
-    write_comment(out, builder_format(arena, "    %s", f->command));
-    fputs(scenario, out);
-    f->text = builder_close(&b);
-}
-
-static void name_check(struct finding *f, struct arena *arena, const struct search *s,
-                       const struct goal *goal)
-{
-    struct repeat repeat = {s->target->base, s->target->file, .path_has_settings = true};
-    struct builder b;
-    repeat_write(builder_open(&b, arena), &repeat);
-    f->command = builder_close(&b);
-    repeat.command = "why";
-    repeat_write(builder_open(&b, arena), &repeat);
-    f->why = builder_close(&b);
-    f->check = goal->kind == GOAL_VIOLATION ? property_name(goal->property)
-               : goal->kind == GOAL_NONE    ? ""
-                                            : builder_format(arena, "%s", goal->text);
-    f->hint = "";
+    f->command
+        = builder_format(arena, "%s%s", command_for(arena, t, "run"),
+                         run_record_failed(record) || f->suspect.is_warning ? "" : " --strict");
+    if (goal->kind == GOAL_EXPECTATION)
+        f->check = builder_format(arena, "%s", goal->text);
     for (size_t i = 0; goal->expression != NULL && i < sizeof hints / sizeof *hints; i++)
         if (expression_has_metric(goal->expression, hints[i].metric))
             f->hint = hints[i].hint;
+    if (suspect_is(&f->suspect, CHECK_EXIT))
+        f->hint = "If this exit is normal, add a pattern for one of its last lines to "
+                  "`expected_exits`.";
 }
 
-/* ---- Shrinking ------------------------------------------------------------------------------- */
-
-static bool describe_best(struct finding *f, struct arena *arena, const struct target *t,
-                          const struct shrinker *s, struct failure *failure)
+/* The number that `why --violation` has for the goal. */
+static uint64_t violation_number(const struct goal *goal, const struct run_result *r)
 {
-    struct reading reading = {0};
-    struct run_record record = {0};
-    const struct target unpinned = {.file = t->file}; /* the text has the pinned values */
-    bool good = reading_open(&reading, &unpinned, s->best.text, failure)
-                && run_once(reading.scenario, reading.scenario->seed, DRAFT_EVENTS_MAX, NULL,
-                            &record, failure);
-    if (good) {
-        describe(f, arena, &s->goal, &record, s->best.text);
-    } else if (interrupt_came()) {
-        failure_clear(failure);
-        f->problem = builder_format(arena, "%s", s->best.problem);
-        f->text = builder_format(arena, "%s", s->best.text);
-        f->leaders = "";
-        f->faults = s->best.fault_count;
-        f->nodes = s->best.nodes;
-        f->seed = s->best.seed;
-        good = true;
+    uint64_t number = 0;
+    for (uint32_t i = 0; i < r->violation_count; i++) {
+        number += r->violations[i].promised;
+        if (r->violations[i].promised && r->violations[i].property == goal->property)
+            break;
     }
-    run_record_free(&record);
-    reading_close(&reading);
-    return good;
+    return number;
+}
+
+static bool find_cause(struct finding *f, struct arena *arena, const struct goal *goal,
+                       const struct run_record *record, struct failure *failure)
+{
+    struct violation_explained explained = {0};
+    struct builder b;
+    if (goal->kind == GOAL_VIOLATION
+        && !violation_explain(record, DRAFT_EVENTS_MAX, violation_number(goal, &record->result),
+                              &explained, failure))
+        return false;
+    FILE *out = builder_open(&b, arena);
+    for (uint32_t i = 0; i < explained.step_count; i++)
+        fprintf(out, "  %12.6f s  %s\n", (double) explained.steps[i].at / 1e9,
+                explained.steps[i].text);
+    if (explained.cause[0] != '\0')
+        fprintf(out, "  Cause: %s\n", explained.cause);
+    if (goal->kind == GOAL_NONE && suspect_exit(record) != NULL) {
+        const char *line = record->server_notes->of[SERVER_EXITED].lines;
+        for (const char *end; (end = strchr(line, '\n')) != NULL; line = end + 1)
+            fprintf(out, "  | %.*s\n", (int) (end - line), line);
+    } else if (goal->kind == GOAL_NONE && steps_failed(&record->result) != NULL) {
+        steps_write_nodes(out, record, "    ");
+    }
+    f->cause = builder_close(&b);
+    return true;
+}
+
+/* ---- The test -------------------------------------------------------------------------------- */
+
+static bool save_test(struct finding *f, struct arena *arena, struct failure *failure)
+{
+    const struct regression *r = &f->regression;
+    struct builder b;
+    FILE *out = builder_open(&b, arena);
+    write_comment(out, f->problem);
+    write_comment(out, builder_format(arena, "Repeat it: %s", f->command));
+    if (r->seeds > 0) {
+        f->regression_command
+            = builder_format(arena, "%s%s --seeds %" PRIu64 "..%" PRIu64, f->command,
+                             r->has_variant ? " --variant " REGRESSION_VARIANT : "", f->seed,
+                             f->seed + r->seeds - 1);
+        write_comment(out, builder_format(arena,
+                                          "Test a fix (%" PRIu64 " of %" PRIu64
+                                          " other seeds failed): %s",
+                                          r->failed, r->tried, f->regression_command));
+    }
+    fputs(r->text, out);
+    f->text = builder_close(&b);
+    return arena_check(arena, failure) && save(f, f->file);
+}
+
+/* The whole scenario, with its seed and the pinned values. */
+static const char *unshrunk(struct arena *arena, const struct scenario *scenario, uint64_t seed)
+{
+    struct sketch sketch;
+    struct builder b;
+    const char *expectations = strstr(scenario->text, "\nexpect:\n");
+    arena->failed |= !sketch_open(&sketch, scenario, seed, NULL);
+    FILE *out = builder_open(&b, arena);
+    if (!arena->failed)
+        sketch_write(out, &sketch);
+    if (expectations != NULL)
+        fputs(expectations + 1, out);
+    sketch_free(&sketch);
+    return builder_close(&b);
 }
 
 /* Each attempt of a server takes seconds, and the time after a violation shows nothing. */
@@ -192,123 +242,108 @@ static void cut_end(struct shrinker *s, const struct target *t, const struct run
         s->sketch.duration = whole;
 }
 
-static bool shrink_and_save(struct finding *f, struct arena *arena, const struct search *search,
-                            struct shrinker *s, const struct run_record *record,
-                            struct failure *failure)
+static bool shrink_test(struct finding *f, struct arena *arena, const struct target *t,
+                        const struct goal *goal, const struct run_record *record,
+                        struct failure *failure)
 {
-    const struct target *t = search->target;
-    struct builder b;
-    if (!sketch_open(&s->sketch, record->scenario, record->result.seed, goal_expectation(&s->goal)))
-        return failure_set(failure, "out of memory");
-    sketch_write(builder_open(&b, arena), &s->sketch);
-    describe(f, arena, &s->goal, record, builder_close(&b));
+    if (goal->kind == GOAL_NONE)
+        return exit_test_make(&f->regression.text, arena, t, record, shrink_runs[t->kind], failure);
+    const uint32_t fewest = f->nodes < t->sizes[0] ? f->nodes : t->sizes[0];
+    struct shrinker s = {.goal = *goal,
+                         .runs_max = shrink_runs[t->kind],
+                         .progress = t->progress,
+                         .nodes_min = t->kind == TARGET_MODEL ? 0 : fewest,
+                         .keeps_workload = t->expectation_count > 0};
+    bool good = sketch_open(&s.sketch, record->scenario, f->seed, goal_expectation(goal));
+    if (good) {
+        cut_end(&s, t, record);
+        /* An attempt can fail an assertion. That is another bug, and only ends the shrinking. */
+        good = shrink(&s) || assertion_caught() != NULL;
+    }
+    if (s.best.text != NULL) { /* after Ctrl-C, no run can describe it */
+        f->problem = builder_format(arena, "%s", s.best.problem);
+        f->regression.text = builder_format(arena, "%s", s.best.text);
+        f->leaders = "";
+        f->faults = s.best.fault_count;
+        f->nodes = s.best.nodes;
+        f->seed = s.best.seed;
+    }
+    shrink_close(&s);
+    return good || failure_set(failure, "out of memory");
+}
+
+/* `drawn`: as for regression_measure(). */
+static bool examine(struct finding *f, struct arena *arena, const struct search *s,
+                    const struct goal *goal, const struct run_record *record,
+                    const struct scenario *drawn, struct failure *failure)
+{
+    describe(f, arena, s->target, goal, record);
+    return find_cause(f, arena, goal, record, failure)
+           && (!run_record_failed(record)
+               || regression_measure(&f->regression, arena, s, drawn, failure));
+}
+
+static bool refine(struct finding *f, struct arena *arena, const struct search *s,
+                   const struct run_record *record, struct failure *failure)
+{
+    const struct goal goal = goal_for(record);
+    describe(f, arena, s->target, &goal, record);
     f->faults_before = f->faults;
-    if (!arena_check(arena, failure) || !save(f, t->file))
-        return false;
-    if (s->goal.kind == GOAL_NONE)
+    if (f->suspect.is_warning)
         return true;
-    cut_end(s, t, record);
-    /* An attempt can fail an assertion. That is another bug, and only ends the shrinking. */
-    if (!shrink(s) && !interrupt_came() && assertion_caught() == NULL)
-        return failure_set(failure, "out of memory");
-    return s->best.text == NULL
-           || (describe_best(f, arena, t, s, failure) && arena_check(arena, failure)
-               && save(f, t->file));
-}
-
-/* After Ctrl-C, no run can be repeated. So the drawn scenario gets the seed, and is saved. */
-static bool save_unshrunk(struct finding *f, struct arena *arena, const struct search *s,
-                          const struct scenario *scenario, uint64_t seed, struct failure *failure)
-{
-    struct sketch sketch;
-    struct builder b;
-    failure_clear(failure);
-    name_check(f, arena, s, &(struct goal){.kind = GOAL_NONE});
-    arena->failed |= !sketch_open(&sketch, scenario, seed, NULL);
-    FILE *out = builder_open(&b, arena);
-    if (!arena->failed)
-        sketch_write(out, &sketch);
-    fputs(strstr(scenario->text, "\nexpect:\n") + 1, out);
-    f->text = builder_close(&b);
-    f->problem = "the search was interrupted before it could shrink this run";
-    f->leaders = "";
-    f->nodes = scenario->nodes;
-    f->seed = seed;
-    sketch_free(&sketch);
-    return arena_check(arena, failure) && save(f, s->target->file);
-}
-
-/* The shrinker needs the results of its runs, and a failed assertion leaves none. */
-static bool save_assertion(struct finding *f, struct arena *arena, const struct search *s,
-                           const struct scenario *scenario, uint64_t seed, const char *assertion,
-                           struct failure *failure)
-{
-    struct sketch sketch;
-    struct builder b;
-    name_check(f, arena, s, &(struct goal){.kind = GOAL_NONE});
-    arena->failed |= !sketch_open(&sketch, scenario, seed, NULL);
-    FILE *out = builder_open(&b, arena);
-    write_comment(out, assertion);
-    write_comment(out, "This command aborts as long as the bug exists:");
-    write_comment(out, builder_format(arena, "    %s", f->command));
-    if (!arena->failed)
-        sketch_write(out, &sketch);
-    f->text = builder_close(&b);
-    f->check = "assertion";
-    f->problem = builder_format(arena, "%s", assertion);
-    f->leaders = "";
-    f->nodes = scenario->nodes;
-    f->seed = seed;
-    f->is_assertion = true;
-    sketch_free(&sketch);
-    return arena_check(arena, failure) && save(f, s->target->file);
-}
-
-bool finding_of_probe(struct finding *f, struct arena *arena, const struct search *s,
-                      struct failure *failure)
-{
-    const struct target *t = s->target;
+    if (goal.kind == GOAL_NONE && suspect_exit(record) == NULL
+        && steps_failed(&record->result) == NULL)
+        return failure_set_user(
+            failure,
+            "the run in %s failed, but passed when it was repeated: the code is not deterministic",
+            f->file);
+    /* A scripted test is short, and without one of its steps it could fail with correct code. */
+    if (f->suspect.test != NULL)
+        return examine(f, arena, s, &goal, record, NULL, failure);
     struct reading reading = {0};
-    const bool good = arena_check(&t->arena, failure)
-                      && reading_open(&reading, t, t->failed_probe.text, failure)
-                      && save_assertion(f, arena, s, reading.scenario, t->failed_probe.seed,
-                                        t->failed_probe.assertion, failure);
+    struct run_record small = {0};
+    const bool good
+        = shrink_test(f, arena, s->target, &goal, record, failure) && arena_check(arena, failure)
+          && reading_open_saved(&reading, s->target, f->regression.text, NULL, failure)
+          && run_once(reading.scenario, f->seed, DRAFT_EVENTS_MAX, NULL, &small, failure)
+          && examine(f, arena, s, &goal, &small, goal.kind != GOAL_NONE ? record->scenario : NULL,
+                     failure);
+    run_record_free(&small);
     reading_close(&reading);
     return good;
 }
 
 bool finding_make(struct finding *f, struct arena *arena, const struct search *s,
-                  struct sample sample, struct failure *failure)
+                  struct failure *failure)
 {
     const struct target *t = s->target;
+    const struct suspect *suspect = &f->suspect;
     struct reading reading = {0};
     struct run_record record = {0};
-    struct shrinker shrinker = {.runs_max = shrink_runs[t->kind],
-                                .progress = s->progress,
-                                .nodes_min = t->kind == TARGET_MODEL ? 0 : t->sizes[0],
-                                .keeps_workload = t->expectation_count > 0};
-    const char *text = search_text(arena, s, sample);
-    bool good = arena_check(arena, failure) && reading_open(&reading, t, text, failure);
-    if (good && s->done.assertion[0] != '\0') {
-        good = save_assertion(f, arena, s, reading.scenario, sample.seed, s->done.assertion,
-                              failure);
-    } else if (good
-               && run_once(reading.scenario, sample.seed, DRAFT_EVENTS_MAX, NULL, &record,
-                           failure)) {
-        shrinker.goal
-            = s->done.failed.exists ? goal_for(&record) : (struct goal){.kind = GOAL_NONE};
-        name_check(f, arena, s, &shrinker.goal);
-        good = shrinker.goal.kind == GOAL_NONE && s->done.failed.exists
-                   ? failure_set_user(failure,
-                                      "run %" PRIu64 " failed, but passed when it was repeated: "
-                                      "the code is not deterministic",
-                                      sample.run)
-                   : shrink_and_save(f, arena, s, &shrinker, &record, failure);
-    } else if (good) {
-        good = interrupt_came()
-               && save_unshrunk(f, arena, s, reading.scenario, sample.seed, failure);
+    f->file = t->file;
+    f->seed = suspect->seed;
+    f->check = suspect->check != NULL ? suspect->check : "";
+    f->problem = suspect->problem != NULL
+                     ? suspect->problem
+                     : "the search was interrupted before it could shrink this run";
+    f->hint = suspect->hint != NULL ? suspect->hint : "";
+    f->leaders = f->cause = "";
+    f->command = command_for(arena, t, "run");
+    f->why = command_for(arena, t, "why");
+    bool good = arena_check(arena, failure) && reading_open(&reading, t, suspect->text, failure);
+    if (good) {
+        f->nodes = reading.scenario->nodes;
+        f->regression.text = unshrunk(arena, reading.scenario, f->seed);
+        good = save_test(f, arena, failure);
     }
-    shrink_close(&shrinker);
+    /* All else needs the results of runs, and a failed assertion leaves none. */
+    if (good && !suspect_is(suspect, CHECK_ASSERTION)) {
+        good = run_once(reading.scenario, f->seed, DRAFT_EVENTS_MAX, NULL, &record, failure)
+               && refine(f, arena, s, &record, failure);
+        if (interrupt_came())
+            failure_clear(failure);
+        good = (good || interrupt_came()) && save_test(f, arena, failure);
+    }
     run_record_free(&record);
     reading_close(&reading);
     return good;

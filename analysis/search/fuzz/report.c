@@ -13,12 +13,17 @@
 #define FAULTS_SHOWN 8u
 #define TCP_CONNECT_TIMEOUT (127 * SECOND)
 #define FEW_INVARIANTS 2 /* or less */
-/* These hold for nearly any code, or are about liveness. */
-#define NOT_OF_SAFETY ((uint32_t) (LEGAL_CALLS | FENCING_MONOTONIC) | OF_LIVENESS)
 
 static const char *name_of(const struct target *t)
 {
     return *t->base->system != '\0' ? t->base->system : t->base->algorithm->name;
+}
+
+/* Its author can declare nothing. */
+static bool is_lab(const struct target *t)
+{
+    const struct plugin_origin *origin = plugin_origin_of(t->base);
+    return origin != NULL && origin->is_lab;
 }
 
 static int invariant_count(const struct search *s)
@@ -34,6 +39,8 @@ static void visit_checks(const struct search *s, check_visitor *visit, void *con
     for (const struct property_info *p = property_infos; p->name != NULL; p++)
         if ((s->done.properties & p->bit) != 0)
             visit(context, p->name);
+    if (is_lab(s->target) && s->done.led > 0)
+        visit(context, "applied entries");
     if (s->done.checked_quorum)
         visit(context, "elected_without_quorum");
     if (s->done.checked_stuck)
@@ -51,20 +58,12 @@ static bool has_checks(const struct target *t)
     return has_metric || has_property || t->expectation_count > 0;
 }
 
-void fuzz_tell_plan(const struct search *s)
+void fuzz_tell_plan(const struct target *t)
 {
-    const struct target *t = s->target;
-    text_printf("Fuzzing %s: up to %s", name_of(t), phrase_counted(s->runs, "run").text);
-    if (s->shard_count > 1)
-        text_printf(", of which this is shard %" PRIu64 "/%" PRIu64, s->shard, s->shard_count);
-    if (t->size_count > 1)
-        text_printf(", %u to %u nodes", t->sizes[0], t->sizes[t->size_count - 1]);
-    else
-        text_printf(", %s", phrase_counted(t->sizes[0], "node").text);
-    text_printf(", faults scaled to %s of %s.\n",
-                t->is_measured ? "the measured failover" : "the election timeout",
-                phrase_time(t->timeout).text);
-    if (t->size_count == 1 && !t->keeps_cluster && t->kind >= TARGET_SERVER)
+    const char *measured = t->lacks_failover ? "the measured start" : "the measured failover";
+    text_printf("Fuzzing %s, with faults scaled to %s of %s.\n", name_of(t),
+                t->is_measured ? measured : "the election timeout", phrase_time(t->timeout).text);
+    if (t->size_count == 1 && !t->keeps_cluster && t->kind >= TARGET_SERVER && !t->lacks_failover)
         text_line("Larger clusters are left out, because a trial with five nodes failed; the file "
                   "seems to list three members. Errors of that trial are no bugs.");
     if (t->kind >= TARGET_SERVER && t->is_measured && t->timeout >= TCP_CONNECT_TIMEOUT)
@@ -74,6 +73,37 @@ void fuzz_tell_plan(const struct search *s)
     if (t->bootstraps)
         text_line("One node leads even if it is isolated from the start, so it seems to bootstrap "
                   "the cluster. `elected_without_quorum` and `stuck_without_leader` are off.");
+    (void) fflush(stdout);
+}
+
+void fuzz_tell_row(const struct checkup *c)
+{
+    const enum checkup_test test = c->row_count - 1;
+    const struct checkup_row *row = &c->rows[test];
+    if (test == TEST_START)
+        text_printf(
+            "\n%-18s  result   longest outage\n",
+            phrase_format("Check-up, %s", phrase_counted(c->target->sizes[0], "node").text).text);
+    text_printf("  %-16s  %-7s  %8s%s%s\n", checkup_test_name(test),
+                row->result == CHECKUP_FAIL ? "FAIL" : checkup_result_names[row->result],
+                row->longest_outage != TIME_NONE ? phrase_time(row->longest_outage).text : "",
+                row->remark != NULL ? "  " : "", row->remark != NULL ? row->remark : "");
+    (void) fflush(stdout);
+}
+
+void fuzz_tell_search(const struct search *s)
+{
+    const struct target *t = s->target;
+    text_printf("\nRandom search: up to %s", phrase_counted(s->runs, "run").text);
+    if (s->shard_count > 1)
+        text_printf(", of which this is shard %" PRIu64 "/%" PRIu64, s->shard, s->shard_count);
+    if (t->size_count > 1)
+        text_printf(", %s%u to %u nodes", target_can(t, CAN_RUN_ALONE) ? "1 or " : "", t->sizes[0],
+                    t->sizes[t->size_count - 1]);
+    else
+        text_printf(", %s", phrase_counted(t->sizes[0], "node").text);
+    text_line(target_can(t, CAN_RESTART) ? "."
+                                         : ", without restarts, because the code stores nothing.");
     if (!has_checks(t)) /* before the user waits for minutes */
         text_line("Warning: the code declares no invariant and no liveness property, so this "
                   "search can only find crashes.");
@@ -97,26 +127,8 @@ static void tell_faults(const char *scenario)
         text_printf("  … and %u more\n", count - FAULTS_SHOWN);
 }
 
-static const char *strategy_of_bug(const struct search *s)
+static void tell_run(const struct finding *f)
 {
-    const struct sample *at = &s->done.failed;
-    return at->exists ? strategies[strategy_of(s->target, at->scenario)]->name : "calibration";
-}
-
-static void tell_bug(const struct search *s, const struct finding *f, bool quiet)
-{
-    const struct sample *at = &s->done.failed;
-    if (quiet) {
-        text_printf("%s\nRepeat it: %s\n", f->problem, f->command);
-        return;
-    }
-    if (at->exists)
-        text_printf("\nFound a bug in run %s (strategy `%s`):\n  %s\n", phrase_count(at->run).text,
-                    strategy_of_bug(s), f->problem);
-    else
-        text_printf("Found a bug in the runs before the search:\n  %s\n", f->problem);
-    if (*f->hint != '\0')
-        text_printf("  %s\n", f->hint);
     if (f->faults < f->faults_before)
         text_printf("\nShrunk from %s to %s, with %s%s\n",
                     phrase_counted(f->faults_before, "fault").text, phrase_count(f->faults).text,
@@ -125,19 +137,60 @@ static void tell_bug(const struct search *s, const struct finding *f, bool quiet
         text_printf("\nThe run has %s%s\n", phrase_counted(f->nodes, "node").text,
                     strstr(f->text, "\nfaults:\n") != NULL ? ":" : ".");
     tell_faults(f->text);
-    if (*f->leaders != '\0')
-        text_printf("Leaders: %s\n", f->leaders);
+}
+
+static void tell_test(const struct finding *f)
+{
+    const struct regression *r = &f->regression;
     if (f->unsaved.set)
         text_printf("\nCould not write the regression test. Save the scenario below as %s.\n",
-                    s->target->file);
+                    f->file);
     else
-        text_printf("\nWrote %s, a regression test that fails as long as the bug exists.\n",
-                    s->target->file);
+        text_printf("\nWrote %s, a regression test.\n", f->file);
     text_printf("Repeat it:  %s\n", f->command);
-    if (f->is_assertion)
+    if (suspect_is(&f->suspect, CHECK_ASSERTION))
         text_line("The run aborts at the assertion, so it is not shrunk.");
     else
         text_printf("Explain it: %s\n", f->why);
+    if (f->regression_command != NULL)
+        text_printf("Test a fix: %s\nIt failed with %" PRIu64 " of %" PRIu64 " other seeds.\n",
+                    f->regression_command, r->failed, r->tried);
+    if (r->failed < 2)
+        text_line("A change of timing alone may make it pass, so run `fuzz` again after a fix.");
+}
+
+void fuzz_tell_bug(const struct finding *f, bool quiet)
+{
+    const struct suspect *s = &f->suspect;
+    if (quiet) {
+        text_printf("%s\nRepeat it: %s\n", f->problem, f->command);
+        return;
+    }
+    if (s->run > 0)
+        text_printf("\nFound a bug in run %s (strategy `%s`):\n", phrase_count(s->run).text,
+                    s->strategy);
+    else if (s->test != NULL)
+        text_printf("\nFound a bug in the test `%s`:\n", s->test);
+    else
+        text_line("Found a bug in the runs before the search:");
+    text_printf("  %s\n%s", f->problem, f->cause);
+    if (*f->hint != '\0')
+        text_printf("  %s\n", f->hint);
+    if (s->test == NULL)
+        tell_run(f);
+    if (*f->leaders != '\0')
+        text_printf("Leaders: %s\n", f->leaders);
+    tell_test(f);
+    (void) fflush(stdout);
+}
+
+/* Whether any run of the search could have failed in another way than by a crash. */
+static bool has_checked(const struct search *s)
+{
+    const struct coverage_of_runs *c = &s->done;
+    const bool has_check = invariant_count(s) > 0 || (c->properties & OF_LIVENESS) != 0
+                           || c->checked_quorum || c->checked_stuck;
+    return has_check && c->led > 0 && c->unfinished < c->runs;
 }
 
 static void tell_check(void *count, const char *name)
@@ -145,20 +198,25 @@ static void tell_check(void *count, const char *name)
     text_printf("%s %s", ++*(unsigned *) count > 1 ? "," : "", name);
 }
 
-static void tell_coverage(const struct search *s)
+static void tell_coverage(const struct fuzz_result *r)
 {
+    const struct search *s = &r->search;
+    const char *verdict = r->bug_count > 0 ? "No further bug found" : "No bug found";
     const struct coverage_of_runs *c = &s->done;
     unsigned checks = 0;
-    text_printf("\nNo bug found in %s: %s, %s, %s of simulated time.\n",
+    text_printf("\n%s in %s: %s, %s, %s of simulated time.\n",
+                has_checked(s) ? verdict : "Only crashes were checked",
                 phrase_counted(c->runs, "run").text, phrase_counted(c->faults, "fault").text,
                 phrase_counted(c->elections, "election").text, phrase_seconds(c->seconds).text);
     for (uint32_t i = 0; i < STRATEGY_COUNT; i++)
         if (s->runs_of[i] > 0)
             text_printf("  %-10s %7s  %s\n", strategies[i]->name, phrase_count(s->runs_of[i]).text,
                         strategies[i]->about);
-    text_printf("Checked:");
-    visit_checks(s, tell_check, &checks);
-    text_line(checks == 0 ? " nothing." : ".");
+    if (has_checked(s)) {
+        text_printf("Checked:");
+        visit_checks(s, tell_check, &checks);
+        text_line(".");
+    }
     if (!target_can(s->target, CAN_CUT))
         text_line("Not tried: partitions, loss, delays and pauses, because the code assumes "
                   "synchrony.");
@@ -169,17 +227,19 @@ static void tell_coverage(const struct search *s)
 
 static void tell_warnings(const struct fuzz_result *r)
 {
-    const struct search *s = r->search;
+    const struct search *s = &r->search;
     const int invariants = invariant_count(s);
     if (s->done.unfinished > 0)
         text_printf("Warning: %s did not finish: a limit ended them, or a server needed what "
                     "Conclave cannot simulate.\n",
                     phrase_counted(s->done.unfinished, "run").text);
-    if (r->exit != NULL)
-        text_printf("Warning: a server exited by itself in %s. In the first one, %s. Repeat it: "
-                    "%s\n",
-                    phrase_counted(s->done.exits, "run").text, r->exit->problem, r->exit->command);
-    if (s->done.led == 0 || invariants > FEW_INVARIANTS)
+    if (r->failed_start.text != NULL)
+        text_printf(
+            "Warning: a fault kept a server from starting in %s. In the first one, %s. Repeat it: "
+            "%s\n",
+            phrase_counted(s->done.exits, "run").text, r->failed_start.problem,
+            r->failed_start.command);
+    if (s->done.led == 0 || invariants > FEW_INVARIANTS || is_lab(s->target))
         return;
     text_printf("Warning: %s%s checked, so many bugs would go unnoticed. %s\n",
                 invariants == 0 ? "no safety invariant" : "only ",
@@ -191,15 +251,31 @@ static void tell_warnings(const struct fuzz_result *r)
                     : "Give a SCENARIO with expectations such as `split_brain == 0`.");
 }
 
+/* The bug that only the search or the calibration has found; or NULL. */
+static const struct finding *bug_of_search(const struct fuzz_result *r)
+{
+    const struct finding *last = r->bug_count > 0 ? &r->bugs[r->bug_count - 1] : NULL;
+    return last != NULL && last->suspect.test == NULL ? last : NULL;
+}
+
 void fuzz_tell(const struct fuzz_result *r, bool quiet)
 {
-    if (r->bug != NULL) {
-        tell_bug(r->search, r->bug, quiet);
-        return;
+    const struct coverage_of_runs *done = &r->search.done;
+    const bool has_new_bug = bug_of_search(r) != NULL;
+    if (!has_new_bug && !done->failed.exists) {
+        if (!quiet && done->runs > 0)
+            tell_coverage(r);
+        tell_warnings(r);
     }
-    if (!quiet)
-        tell_coverage(r->search);
-    tell_warnings(r);
+    if (quiet || r->bug_count == (has_new_bug ? 1u : 0u))
+        return;
+    if (!has_new_bug && done->failed.exists)
+        text_printf("It ended in run %s, which failed `%s` as the check-up did.\n",
+                    phrase_count(done->failed.run).text, done->check);
+    text_printf("\nFAIL:");
+    for (uint32_t i = 0; i < r->bug_count; i++)
+        text_printf("%s %s (%s)", i > 0 ? "," : "", r->bugs[i].check, r->bugs[i].file);
+    text_line("");
 }
 
 /* ---- JSON and JUnit -------------------------------------------------------------------------- */
@@ -209,24 +285,47 @@ static void put_check(void *j, const char *name)
     json_text(j, NULL, name);
 }
 
-static void put_bug(struct json *j, const struct search *s, const struct finding *f)
+static void put_bug(struct json *j, const char *key, const struct finding *f)
 {
-    json_begin(j, "bug", '{');
+    json_begin(j, key, '{');
     json_text(j, "check", f->check);
     json_text(j, "problem", f->problem);
-    json_unsigned(j, "run", s->done.failed.run);
-    json_text(j, "strategy", strategy_of_bug(s));
-    json_text(j, "file", f->unsaved.set ? NULL : s->target->file);
+    json_unsigned(j, "run", f->suspect.run);
+    json_text(j, "strategy", f->suspect.strategy);
+    json_text(j, "test", f->suspect.test);
+    json_text(j, "file", f->unsaved.set ? NULL : f->file);
     json_unsigned(j, "seed", f->seed);
     json_unsigned(j, "nodes", f->nodes);
     json_unsigned(j, "faults", f->faults);
     json_text(j, "command", f->command);
+    json_text(j, "regression_command", f->regression_command);
+    json_unsigned(j, "seeds_tried", f->regression.tried);
+    json_unsigned(j, "seeds_failed", f->regression.failed);
     json_end(j, '}');
+}
+
+static void put_checkup(struct json *j, const struct checkup *c)
+{
+    json_begin(j, "checkup", '[');
+    for (enum checkup_test test = 0; test < c->row_count; test++) {
+        const struct checkup_row *row = &c->rows[test];
+        json_begin(j, NULL, '{');
+        json_text(j, "test", checkup_test_name(test));
+        json_text(j, "result", checkup_result_names[row->result]);
+        json_text(j, "remark", row->remark);
+        json_unsigned(j, "runs", row->runs);
+        if (row->longest_outage != TIME_NONE)
+            json_number(j, "longest_outage_ns", row->longest_outage);
+        else
+            json_text(j, "longest_outage_ns", NULL);
+        json_end(j, '}');
+    }
+    json_end(j, ']');
 }
 
 void fuzz_put_json(const struct fuzz_result *r)
 {
-    const struct search *s = r->search;
+    const struct search *s = &r->search;
     struct json j = {.out = stdout};
     json_begin(&j, NULL, '{');
     json_text(&j, "algorithm", s->target->base->algorithm->name);
@@ -248,24 +347,48 @@ void fuzz_put_json(const struct fuzz_result *r)
     visit_checks(s, put_check, &j);
     json_end(&j, ']');
     json_bool(&j, "few_invariants", invariant_count(s) <= FEW_INVARIANTS);
-    if (r->bug != NULL)
-        put_bug(&j, s, r->bug);
+    put_checkup(&j, &r->checkup);
+    if (r->bug_count > 0)
+        put_bug(&j, "bug", &r->bugs[0]);
     else
         json_text(&j, "bug", NULL);
+    json_begin(&j, "bugs", '[');
+    for (uint32_t i = 0; i < r->bug_count; i++)
+        put_bug(&j, NULL, &r->bugs[i]);
+    json_end(&j, ']');
     json_end(&j, '}');
+}
+
+static struct junit_case case_of_row(const struct fuzz_result *r, enum checkup_test test)
+{
+    const struct checkup_row *row = &r->checkup.rows[test];
+    struct junit_case c = {name_of(r->search.target), checkup_test_name(test),
+                           .failure = row->result == CHECKUP_FAIL ? row->remark : NULL,
+                           .skipped = row->result == CHECKUP_SKIPPED ? row->remark : NULL};
+    for (const struct finding *f = r->bugs; f < r->bugs + r->bug_count; f++)
+        if (suspect_is(&row->failed, f->check)) {
+            c.detail = f->text;
+            c.command = f->command;
+        }
+    return c;
 }
 
 bool fuzz_write_junit(const struct fuzz_result *r, FILE *out, struct failure *failure)
 {
     struct arena arena = {0};
     struct junit tests = {.arena = &arena};
-    struct junit_case c = {name_of(r->search->target), "fuzz finds no bug", .seconds = r->seconds};
-    if (r->bug != NULL) {
-        c.failure = r->bug->problem;
-        c.detail = r->bug->text;
-        c.command = r->bug->command;
-    } else if (r->interrupted || r->search->done.led == 0) {
+    struct junit_case c = {name_of(r->search.target), "fuzz finds no bug", .seconds = r->seconds};
+    for (enum checkup_test test = 0; test < r->checkup.row_count; test++)
+        junit_add(&tests, case_of_row(r, test));
+    if (r->bug_count > 0) {
+        const struct finding *f = bug_of_search(r) != NULL ? bug_of_search(r) : &r->bugs[0];
+        c.failure = f->problem;
+        c.detail = f->text;
+        c.command = f->command;
+    } else if (r->interrupted || r->search.done.led == 0) {
         c.skipped = r->interrupted ? "the search was interrupted" : "no run had a leader";
+    } else if (!has_checked(&r->search)) {
+        c.skipped = "only crashes were checked";
     }
     junit_add(&tests, c);
     const bool good = arena_check(&arena, failure);

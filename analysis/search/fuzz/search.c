@@ -10,9 +10,6 @@
 #define ROUND 1024u /* scenarios whose results are in memory at once */
 /* Some models need a hundred times as many events for a run as Raft does. */
 #define EVENTS_BUDGET UINT64_C(400000000)
-/* A storm of messages that grows without bound fills this long before it reaches the limit of
- * events. Other runs need a small part of it. */
-#define MEMORY_MAX (UINT64_C(16) << 20)
 
 /* Each scenario of a model gets several seeds, which share the cost of reading it and of building
  * its world. */
@@ -28,10 +25,25 @@ uint64_t search_default_runs(const struct target *t)
     return budgets[t->kind].runs;
 }
 
-const char *search_text(struct arena *arena, const struct search *s, struct sample sample)
+static const char *search_text(struct arena *arena, const struct search *s, struct sample sample)
 {
     const struct strategy *strategy = strategies[strategy_of(s->target, sample.scenario)];
     return draft_scenario(arena, s->target, strategy, s->seed, sample.scenario);
+}
+
+struct suspect search_suspect(struct arena *arena, const struct search *s)
+{
+    const struct coverage_of_runs *c = &s->done;
+    const struct sample sample = c->failed.exists ? c->failed : c->failed_start;
+    if (!sample.exists)
+        return (struct suspect){0};
+    return (struct suspect){.text = search_text(arena, s, sample),
+                            .seed = sample.seed,
+                            .check = c->check,
+                            .problem = c->assertion[0] != '\0' ? c->assertion : NULL,
+                            .strategy = strategies[strategy_of(s->target, sample.scenario)]->name,
+                            .run = sample.run,
+                            .is_warning = !c->failed.exists};
 }
 
 const struct expectation *search_failed_expectation(const struct run_record *record)
@@ -43,20 +55,6 @@ const struct expectation *search_failed_expectation(const struct run_record *rec
 }
 
 /* ---- One scenario ---------------------------------------------------------------------------- */
-
-static bool has_note(const struct run_record *record, enum server_note_kind kind)
-{
-    return record->server_notes != NULL && record->server_notes->of[kind].count > 0;
-}
-
-/* The server file has passed the calibration. So a failed start comes from a fault, such as a
- * partition while the server joins, and counts like any other exit. */
-const char *search_exit_of(const struct run_record *record)
-{
-    const enum server_note_kind kind
-        = has_note(record, SERVER_NOT_STARTED) ? SERVER_NOT_STARTED : SERVER_EXITED;
-    return has_note(record, kind) ? record->server_notes->of[kind].text : NULL;
-}
 
 static uint32_t checked_properties(const struct target *t, const struct run_record *record)
 {
@@ -84,9 +82,8 @@ static void count_run(struct coverage_of_runs *c, const struct target *t,
                       const struct run_record *record, struct sample sample)
 {
     const struct run_result *r = &record->result;
-    /* What a server does without a system call that it needs is no evidence against it. */
-    const bool is_faithful
-        = !has_note(record, SERVER_UNSUPPORTED) && !has_note(record, SERVER_STUCK);
+    const bool is_faithful = suspect_obstacle(record) == NULL;
+    const bool has_started = suspect_failed_start(record) == NULL;
     const bool is_complete = run_record_is_complete(record) && is_faithful;
     c->runs++;
     c->events += r->events;
@@ -94,13 +91,19 @@ static void count_run(struct coverage_of_runs *c, const struct target *t,
     c->elections += r->election_count;
     c->seconds += (double) r->ended_at / 1e9;
     c->led += r->leadership_count > 0;
-    c->unfinished += !is_complete && !has_note(record, SERVER_NOT_STARTED);
+    c->unfinished += !is_complete && has_started;
     if (is_complete && r->leadership_count > 0)
         c->properties |= checked_properties(t, record);
-    if (search_exit_of(record) != NULL && c->exits++ == 0)
-        c->first_exit = sample;
-    if (is_faithful && search_failed_expectation(record) != NULL)
+    c->exits += !has_started || suspect_exit(record) != NULL;
+    /* The server file has passed the calibration. So a failed start comes from a fault, such as a
+     * partition while the server joins. */
+    if (!has_started && !c->failed_start.exists)
+        c->failed_start = sample;
+    if (is_faithful
+        && (search_failed_expectation(record) != NULL || suspect_exit(record) != NULL)) {
         c->failed = sample;
+        c->check = suspect_check(record);
+    }
 }
 
 struct round {
@@ -119,7 +122,7 @@ static bool run_seeds(const struct search *s, const struct scenario *scenario, u
                       struct coverage_of_runs *c, struct failure *failure)
 {
     const uint64_t seeds = budgets[s->target->kind].seeds;
-    const struct worker_options options = {MEMORY_MAX, .without_hash = true};
+    const struct worker_options options = {DRAFT_MEMORY_MAX, .without_hash = true};
     struct worker *worker = worker_create_with(scenario, &options);
     bool good = worker != NULL;
     if (good)
@@ -134,6 +137,7 @@ static bool run_seeds(const struct search *s, const struct scenario *scenario, u
         } else if (assertion_caught() != NULL) {
             (void) snprintf(c->assertion, sizeof c->assertion, "%s", assertion_caught());
             c->failed = sample;
+            c->check = CHECK_ASSERTION;
             c->runs++;
             good = true;
         }
@@ -189,11 +193,12 @@ static bool count_scenario(void *context, size_t task)
     sum->checked_quorum |= c->checked_quorum && c->runs > 0;
     sum->checked_stuck |= c->checked_stuck && c->runs > 0;
     sum->failed = c->failed;
+    sum->check = c->check;
     memcpy(sum->assertion, c->assertion, sizeof sum->assertion);
-    if (!sum->first_exit.exists)
-        sum->first_exit = c->first_exit;
-    if (progress_is_due(s->progress))
-        progress_say(s->progress, "%s of %s, no bug so far", phrase_count(sum->runs).text,
+    if (!sum->failed_start.exists)
+        sum->failed_start = c->failed_start;
+    if (progress_is_due(s->target->progress))
+        progress_say(s->target->progress, "searching: %s of %s", phrase_count(sum->runs).text,
                      phrase_counted(s->runs / s->shard_count, "run").text);
     return !is_over(s);
 }

@@ -3,9 +3,7 @@
 #ifndef CONCLAVE_SEARCH_FUZZ_SEARCH_H
 #define CONCLAVE_SEARCH_FUZZ_SEARCH_H
 
-#include "analysis/base/progress.h"
 #include "analysis/base/run_record.h"
-#include "analysis/base/server_notes.h"
 #include "analysis/runner/assertion.h"
 #include "analysis/search/fuzz/strategy.h"
 
@@ -26,7 +24,8 @@ struct coverage_of_runs {
     double seconds;      /* simulated */
     uint32_t properties; /* set of enum property: promised and checked in some run */
     bool checked_quorum, checked_stuck;
-    struct sample failed, first_exit;
+    struct sample failed, failed_start;
+    const char *check;                   /* of `failed`, as in struct suspect */
     char assertion[ASSERTION_TEXT_SIZE]; /* that ended the run `failed`; or "" */
 };
 
@@ -35,7 +34,6 @@ struct search {
     uint64_t seed, runs, shard, shard_count;
     bool has_budget; /* it also ends after a number of events, because the user gave no --runs */
     unsigned jobs;
-    struct progress *progress;
 
     struct coverage_of_runs done;
     uint64_t runs_of[STRATEGY_COUNT];
@@ -46,10 +44,8 @@ uint64_t search_default_runs(const struct target *t);
 /* False: *failure says why. After Ctrl-C, it is true, and `done` has the finished runs. */
 bool search_run(struct search *s, struct failure *failure);
 
-/* The scenario of a sample, as in builder.h. */
-const char *search_text(struct arena *arena, const struct search *s, struct sample sample);
-/* Why a server has ended by itself in this run, as a clause; or NULL. */
-const char *search_exit_of(const struct run_record *record);
+/* The run that failed, or else the first one in which a server did not start. */
+struct suspect search_suspect(struct arena *arena, const struct search *s);
 /* The first expectation that the run shows to be false, or NULL. */
 const struct expectation *search_failed_expectation(const struct run_record *record);
 

@@ -13,7 +13,8 @@ struct strategy {
 
 /* The first scenarios take them in this order. */
 #define STRATEGIES(X)                                                                              \
-    X(cold) X(rhythm) X(reactions) X(permanent) X(contested) X(stale) X(recovery) X(members)
+    X(cold)                                                                                        \
+    X(rhythm) X(reactions) X(permanent) X(contested) X(stale) X(recovery) X(members) X(single)
 
 #define STRATEGY_DECLARE(name) extern const struct strategy name##_strategy;
 STRATEGIES(STRATEGY_DECLARE)

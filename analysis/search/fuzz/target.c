@@ -176,6 +176,13 @@ static bool needs_votes(const struct target *t)
     return minority_wins_apply(t->base) && (a->needs != NULL || is_implied);
 }
 
+bool target_trusts_clocks(const struct target *t)
+{
+    return (t->promises & (LEASE_EXCLUSIVE | ONE_LEADER)) != 0 || t->expectation_count > 0
+           || t->base->services > 0
+           || (t->base->algorithm->assumptions & ASSUMES_BOUNDED_DRIFT) != 0;
+}
+
 static uint32_t provided(bool condition, enum ability ability)
 {
     return condition ? (uint32_t) ability : 0;
@@ -194,21 +201,26 @@ static uint32_t abilities_of(const struct target *t)
     /* Few programs promise liveness. But one that needs a quorum is made to fail over. */
     const bool is_live
         = (t->promises & EVENTUAL_LEADER) != 0 || (!is_model && needs_of(s).what != NEEDS_NOBODY);
-    return provided(is_asynchronous, CAN_CUT)
-           | provided(is_asynchronous && (a->assumptions & ASSUMES_NO_PAUSE) == 0, CAN_PAUSE)
-           | provided(is_asynchronous && (has_disk || is_server), CAN_STALL)
+    const bool can_skew = is_server && is_asynchronous && !target_trusts_clocks(t);
+    const bool can_pause = is_asynchronous && (a->assumptions & ASSUMES_NO_PAUSE) == 0;
+    /* A sync blocks a server's thread, and its store may keep leases only in memory. */
+    const bool can_stall = is_server ? can_pause : is_asynchronous && has_disk;
+    const bool can_crash_store = s->services > 0 && !(is_server && has_lease);
+    return CAN_RESTART | provided(can_skew, CAN_SKEW) | provided(is_asynchronous, CAN_CUT)
+           | provided(can_pause, CAN_PAUSE) | provided(can_stall, CAN_STALL)
+           | provided(can_crash_store, CAN_CRASH_STORE)
            | provided(has_tcp || a->machine_keeps_office, CAN_KILL)
            | provided((a->assumptions & ASSUMES_DURABLE_STORAGE) == 0, CAN_WIPE)
            | provided(is_model, CAN_JUMP) | provided((a->obeys & OBEYS_TRANSFER) != 0, CAN_TRANSFER)
            | provided((a->obeys & OBEYS_CAMPAIGN) != 0 && !has_lease, CAN_CAMPAIGN)
            | provided(is_asynchronous && !has_tcp && a->message_count > 0, CAN_FILTER)
            | provided(can_change_members(t), CAN_CHANGE_MEMBERS)
-           | provided(s->services > 0 && !is_server, CAN_LOSE_STORE)
+           | provided(s->services > 0, CAN_LOSE_STORE)
            | provided(t->kind != TARGET_SLOW_STARTER, CAN_RESTART_OFTEN)
            | provided(is_live || (t->promises & OF_LIVENESS) != 0, CAN_SETTLE)
            | provided(is_live, CAN_RECOVER) | provided(has_check_quorum(s), CAN_CHECK_QUORUM)
            | provided((a->view_lacks & VIEW_VOTE) == 0, SHOWS_VOTES)
-           | provided(has_disk && !is_server, SHOWS_SYNCS)
+           | provided(has_disk || is_server, SHOWS_SYNCS)
            | provided(has_election_messages(a), SHOWS_ELECTION_MESSAGES)
            | provided(needs_votes(t), NEEDS_VOTES);
 }
@@ -299,14 +311,14 @@ void target_write_sections(FILE *out, const struct target *t, uint32_t nodes, ui
     fputs("}\n", out);
 }
 
-bool reading_open(struct reading *r, const struct target *t, const char *text,
-                  struct failure *failure)
+static bool read_text(struct reading *r, const struct target *t, const char *text,
+                      const char *variant, unsigned pin_count, struct failure *failure)
 {
     struct diagnostics wrong = {0};
     r->document = document_open(&(struct source){t->file, text, strlen(text)}, &wrong);
     r->scenario = r->document == NULL
                       ? NULL
-                      : document_scenario(r->document, NULL, t->pins, t->pin_count, NULL, &wrong);
+                      : document_scenario(r->document, variant, t->pins, pin_count, NULL, &wrong);
     if (r->scenario == NULL && (wrong.count == 0 || wrong.out_of_memory))
         (void) failure_set(failure, "out of memory");
     else if (r->scenario == NULL)
@@ -314,6 +326,18 @@ bool reading_open(struct reading *r, const struct target *t, const char *text,
                                 wrong.items[0].message);
     diagnostics_clear(&wrong);
     return r->scenario != NULL;
+}
+
+bool reading_open(struct reading *r, const struct target *t, const char *text,
+                  struct failure *failure)
+{
+    return read_text(r, t, text, NULL, t->pin_count, failure);
+}
+
+bool reading_open_saved(struct reading *r, const struct target *t, const char *text,
+                        const char *variant, struct failure *failure)
+{
+    return read_text(r, t, text, variant, 0, failure);
 }
 
 void reading_close(struct reading *r)

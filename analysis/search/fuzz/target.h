@@ -4,12 +4,16 @@
 #define CONCLAVE_SEARCH_FUZZ_TARGET_H
 
 #include "analysis/base/failure.h"
+#include "analysis/base/progress.h"
+#include "analysis/search/fuzz/suspect.h"
 #include "scenarios/language/language.h"
 #include "scenarios/language/text/arena.h"
 
 #define TARGET_NODES_MIN 3u
 #define TARGET_NODES_MAX 6u
 #define OF_LIVENESS ((uint32_t) (EVENTUAL_LEADER | EVENTUAL_AGREEMENT | HIGHEST_LEADS))
+/* These hold for nearly any code, or are about liveness. */
+#define NOT_OF_SAFETY ((uint32_t) (LEGAL_CALLS | FENCING_MONOTONIC) | OF_LIVENESS)
 
 enum ability {
     CAN_CUT = 1 << 0, /* it assumes no synchrony: partitions, loss, late messages, slow disks */
@@ -22,15 +26,19 @@ enum ability {
     CAN_CAMPAIGN = 1 << 7, /* on command */
     CAN_FILTER = 1 << 8,   /* faults can have `only` */
     CAN_CHANGE_MEMBERS = 1 << 9,
-    CAN_LOSE_STORE = 1 << 10,    /* the services are Conclave's own, so faults may hit them */
+    CAN_LOSE_STORE = 1 << 10,    /* it has services */
     CAN_RESTART_OFTEN = 1 << 11, /* it is no slow starter */
     CAN_RECOVER = 1 << 12,       /* it claims to elect a leader whenever a quorum is healthy */
     CAN_CHECK_QUORUM = 1 << 13,  /* also while a leader can send, but not receive */
     SHOWS_VOTES = 1 << 14,
     SHOWS_SYNCS = 1 << 15,
     SHOWS_ELECTION_MESSAGES = 1 << 16,
-    NEEDS_VOTES = 1 << 17, /* no node may lead without a majority */
-    CAN_SETTLE = 1 << 18   /* CAN_RECOVER, or it declares another liveness property */
+    NEEDS_VOTES = 1 << 17,   /* no node may lead without a majority */
+    CAN_SETTLE = 1 << 18,    /* CAN_RECOVER, or it declares another liveness property */
+    CAN_RESTART = 1 << 19,   /* unless the check-up has shown that it stores nothing */
+    CAN_RUN_ALONE = 1 << 20, /* a cluster of one elects its node */
+    CAN_CRASH_STORE = 1 << 21,
+    CAN_SKEW = 1 << 22 /* a server whose safety does not depend on clocks */
 };
 
 /* What a run costs, from the cheapest to the dearest. */
@@ -40,6 +48,7 @@ struct target {
     struct arena arena;
     const struct scenario *base; /* borrowed */
     const char *file;            /* the name of all drawn scenarios; borrowed */
+    struct progress *progress;   /* borrowed; the caller sets it */
     enum target_kind kind;
     uint32_t can;      /* set of enum ability */
     uint32_t promises; /* set of enum property, for the size of `base` */
@@ -56,15 +65,12 @@ struct target {
 
     sim_ns timeout; /* 0: not known until target_calibrate() */
     bool is_measured;
+    bool lacks_failover;   /* then a measured `timeout` is the longest start */
     const char **messages; /* with CAN_FILTER: the kinds that the code sends with its options */
     uint32_t message_count;
-    sim_ns startup;  /* of a server: until the first leader, without faults */
-    bool bootstraps; /* one server leads by its configuration, without votes */
-    /* If an assertion failed in target_calibrate(): */
-    struct {
-        const char *assertion, *text; /* NULL: none did */
-        uint64_t seed;
-    } failed_probe;
+    sim_ns startup;              /* of a server: until the first leader, without faults */
+    bool bootstraps;             /* one server leads by its configuration, without votes */
+    struct suspect failed_probe; /* an assertion that failed in target_calibrate() */
 };
 
 /* `keeps_cluster`: the user has described the cluster. False: *failure says why. Call
@@ -81,6 +87,8 @@ static inline bool target_can(const struct target *t, uint32_t abilities)
     return (t->can & abilities) == abilities;
 }
 
+/* Whether its safety may depend on clocks, as that of a lease does. */
+bool target_trusts_clocks(const struct target *t);
 /* An outage with a healthy quorum is a bug if it lasts so long. */
 sim_ns target_outage_limit(const struct target *t, uint32_t nodes);
 
@@ -92,6 +100,9 @@ struct reading {
 /* The text must outlive the reading. False: *failure says why. Call reading_close() in any case. */
 bool reading_open(struct reading *r, const struct target *t, const char *text,
                   struct failure *failure);
+/* The same for a regression test, which has the pinned values. `variant` can be NULL. */
+bool reading_open_saved(struct reading *r, const struct target *t, const char *text,
+                        const char *variant, struct failure *failure);
 void reading_close(struct reading *r);
 
 /* Writes the sections that all scenarios of the target have. `conditions`: the drawn keys of

@@ -37,7 +37,9 @@ static void add_reaction(struct draft *d)
     static const unsigned chances[] = {10, 30, 70};
     const struct move *action = DRAFT_MOVE(d, actions);
     const struct move *answer = DRAFT_MOVE(d, answers);
-    const unsigned chance = DRAFT_PICK(d, chances);
+    /* A server syncs many times before it has even started. */
+    const bool is_frequent = action->needs == SHOWS_SYNCS && d->target->kind >= TARGET_SERVER;
+    const unsigned chance = DRAFT_PICK(d, chances) / (is_frequent ? 10 : 1);
     const bool is_quick = answer->kind == MOVE_RESTARTS_ONE && !draft_one_in(d, 3);
     const struct span length = is_quick ? SPAN_INSTANT : draft_any_length(d);
     draft_add(d, phrase_format("when: %s, chance: %u%%", action->text, chance).text, answer,
@@ -51,6 +53,10 @@ static void draw(struct draft *d)
     draft_rhythms(d, draft_below(d, 3));
     for (uint32_t left = 1 + draft_below(d, 2); left > 0; left--)
         add_reaction(d);
+    /* The table has no crash for a slow starter, but it can afford a rare one. */
+    if (d->target->kind == TARGET_SLOW_STARTER && target_can(d->target, CAN_RESTART))
+        draft_fault(d, "when: any syncs, chance: 1%%, for: %s, crash: it",
+                    draft_span(d, (struct span){5 * TIMEOUTS, 15 * TIMEOUTS}).text);
 }
 
 const struct strategy reactions_strategy

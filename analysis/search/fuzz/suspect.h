@@ -1,0 +1,35 @@
+/* A failed run of the calibration, the check-up or the search, before it becomes a finding. */
+#ifndef CONCLAVE_SEARCH_FUZZ_SUSPECT_H
+#define CONCLAVE_SEARCH_FUZZ_SUSPECT_H
+
+#include "analysis/base/run_record.h"
+
+#define CHECK_ASSERTION "assertion"
+#define CHECK_EXIT "unexpected_exit"
+
+/* All texts are borrowed. */
+struct suspect {
+    const char *text; /* the scenario; NULL: no run has failed */
+    uint64_t seed;
+    const char *check;   /* failures with equal checks count as one; NULL: an expectation */
+    const char *problem; /* one line; NULL: the run tells it */
+    const char *hint;    /* or NULL */
+    const char *strategy;
+    const char *test; /* of the check-up; or NULL */
+    uint64_t run;     /* of the search, from 1; or 0 */
+    bool is_warning;  /* a server did not start because of a fault, which is no bug */
+};
+
+bool suspect_is(const struct suspect *s, const char *check);
+
+/* Why Conclave could not simulate a server of this run, as a clause; or NULL. Such a run is no
+ * evidence against the server. */
+const char *suspect_obstacle(const struct run_record *record);
+/* Which server has failed at its first start, as a clause; or NULL. */
+const char *suspect_failed_start(const struct run_record *record);
+/* Which server has exited later, although its file does not expect that; or NULL. */
+const char *suspect_exit(const struct run_record *record);
+/* The first violated property, or else CHECK_EXIT, or else NULL. The text is constant. */
+const char *suspect_check(const struct run_record *record);
+
+#endif
