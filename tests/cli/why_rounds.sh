@@ -70,3 +70,13 @@ done
 scenario 'system: mongodb' 'cluster: {nodes: 3}' 'duration: 30m' 'faults: [{every: 1m, for: 1s, isolate: follower}, {at: 1500s, crash: leader}]'
 ends_with 0 run s.yaml
 matches '^What happened \(skipping 2. faults without an outage\)' 'fault: crash' 'is the primary, term 2'
+
+# ---- A plug-in that reports no votes: its double voter is found, and no voter is blamed for a miscount ----
+sed '/node_vote(/d; s/\.promises = .*/.promises = ELECTION_SAFETY,/' "$root/tests/plugin/votes.c" >silent.c
+cc -std=c17 -shared -fPIC -I"$root" -I"$(dirname "$conclave")/generated/headers" silent.c -o silent.so
+cp "$root/scenarios/contested-elections.yaml" s.yaml
+silent=(--plugin ./silent.so --set algorithm=votes --violation 1)
+ask "${silent[@]}" --set votes.mistake=never_writes --set cluster.nodes=3 --set duration=10s --seed 20
+matches '^Cause: n. .* both candidates won term 2\. In between, it restarted'
+ask "${silent[@]}" --set votes.mistake=counts_twice --seed 13
+omits 'voted twice'
