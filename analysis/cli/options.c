@@ -72,7 +72,6 @@ static const struct {
     const char *command; /* NULL: any */
     const char *advice;
 } substitutes[] = {
-    {&option_seed, "plot", "select a stored run with --run ID; " STORE_A_RUN},
     {&option_seed, "replay", "name a stored run by its id; " STORE_A_RUN},
     {&option_seed, "compare", "remove it: the command compares all stored runs"},
     {&option_seed, "report", "remove it: the report covers all stored runs"},

@@ -223,10 +223,8 @@ bool history_read(struct database *database, int64_t run, double duration, struc
     struct reading r = {database, run, arena, history, .failure = failure};
     *history = (struct history){0};
     bool good = read_leaders(&r);
-    if (database_is_observed(database)) {
-        history->lane = history->leaders;
+    if (database_is_observed(database))
         return good && arena_check(arena, failure);
-    }
     good = good && read_faults(&r);
     find_overlaps(&r);
     EACH_SPAN (l, history->leaders)

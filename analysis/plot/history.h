@@ -44,7 +44,7 @@ struct spans {
 /* Each list is sorted by begin. */
 struct history {
     /* The state of the cluster: SPAN_LEADER, with the start, outages and split brain over it. Logs
-     * give only SPAN_LEADER. */
+     * do not tell it. */
     struct spans lane;
     struct spans leaders; /* leaderships, cut into SPAN_LEADER, SPAN_PAUSED and SPAN_OVERLAP */
     struct spans faults;  /* `text` is "crash n2" or "crash leader", and `brief` is the kind */

@@ -5,16 +5,17 @@
 
 static void write_csv(const struct strips *s, const struct shown_run *shown, struct spans spans)
 {
-    static const char *const names[SPAN_KINDS] = {[SPAN_FAULT] = "fault",
-                                                  [SPAN_STORM] = "storm",
-                                                  [SPAN_START] = "start",
-                                                  [SPAN_OVERLAP] = "overlap",
-                                                  [SPAN_SPLIT] = "split_brain",
-                                                  [SPAN_OUTAGE] = "outage",
-                                                  [SPAN_STALE_WRITE] = "stale_write",
-                                                  [SPAN_LEADER] = "leader"};
+    static const char *const names[SPAN_KINDS] = {
+        [SPAN_FAULT] = "fault",
+        [SPAN_STORM] = "storm",
+        [SPAN_START] = "start",
+        [SPAN_OVERLAP] = "overlap",
+        [SPAN_SPLIT] = "split_brain",
+        [SPAN_OUTAGE] = "outage",
+        [SPAN_STALE_WRITE] = "stale_write",
+    };
     EACH_SPAN (span, spans) {
-        if (!strips_show(s, span) || (span->kind == SPAN_LEADER && !s->is_observed))
+        if (!strips_show(s, span) || span->kind == SPAN_LEADER)
             continue;
         chart_cell(s->chart, (double) shown->run->id);
         chart_cell_text(s->chart, shown->name);

@@ -7,7 +7,7 @@ bool observed_build(const struct plot_kind *kind, struct database *database, str
     const struct plot_run *run = request->one_run ? runs_find(runs, request->run) : runs->runs;
     if (kind == plot_find("election-time"))
         return kind->build(database, runs, request, chart, failure);
-    if (!kind->over_time || kind == plot_find("terms"))
+    if (kind != plot_find("leadership") && kind != plot_find("storm"))
         return failure_set_user(
             failure,
             "logs lack the metrics that the plot `%s` needs; for observed runs, "

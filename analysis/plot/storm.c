@@ -102,17 +102,17 @@ static void add_run(struct strips *s, const struct shown_run *shown, const struc
                     double unit, double most)
 {
     struct chart *chart = s->chart;
+    const bool has_faults = shown->history.faults.count > 0;
     struct strip bars = {.height = s->run_count == 1   ? 8
                                    : s->run_count <= 4 ? 4.5
                                                        : 2.4,
                          .most = strips_round_up(most)};
     for (unsigned i = 0; i < r->count; i++) {
         /* After a calm time, a bar begins at its first round, and so not before its cause. */
-        const double begin = i > 0 && is_empty(r, i - 1) ? r->first[i] : edge(r, i);
-        const double length = edge(r, i + 1) - edge(r, i),
-                     end = fmax(begin, edge(r, i) + 0.9 * length);
-        const double won = r->bins[i].won * unit / length,
-                     failed = r->bins[i].failed * unit / length;
+        const double begin = has_faults && i > 0 && is_empty(r, i - 1) ? r->first[i] : edge(r, i);
+        const double end = fmax(begin, edge(r, i) + 0.9 * r->bin);
+        const double won = r->bins[i].won * unit / r->bin,
+                     failed = r->bins[i].failed * unit / r->bin;
         if (won > 0)
             spans_add(&chart->arena, &bars.spans, (struct span){SPAN_WON, begin, end, .high = won});
         if (failed > 0)
@@ -122,12 +122,13 @@ static void add_run(struct strips *s, const struct shown_run *shown, const struc
     strips_add_faults(s, shown->history.faults);
     if (!s->is_observed)
         strips_add_text(s,
-                        chart_words(chart, "%s: %s failed, %.0f won", shown->name,
-                                    phrase_counted((uint64_t) r->total.failed, "round").text,
-                                    r->total.won),
+                        chart_words(chart, "%s: %s, %s", shown->name,
+                                    phrase_counted((uint64_t) r->total.failed, "failed round").text,
+                                    phrase_counted((uint64_t) r->total.won, "re-election").text),
                         shown->name);
     strips_add(s, bars);
-    strips_add_lane(s, &shown->history, NULL);
+    if (!s->is_observed)
+        strips_add_lane(s, &shown->history, NULL);
     if (!r->has_measured_storms && !s->is_observed)
         chart_note(chart, "Runs stored before 0.7.0 have no measured storms; their failed rounds "
                           "are spread evenly over each election.");
@@ -155,7 +156,7 @@ static bool build(struct database *database, struct plot_runs *runs,
         if (!read_rounds(database, run->id, r, failure))
             return false;
         for (unsigned k = 0; k < r->count; k++)
-            most = fmax(most, (r->bins[k].won + r->bins[k].failed) / (edge(r, k + 1) - edge(r, k)));
+            most = fmax(most, (r->bins[k].won + r->bins[k].failed) / bin);
         write_csv(s, i, r, runs->labels[run->series]);
     }
     const double unit = most >= 0.5 || bin < 5 ? 1 : most * 60 >= 0.5 || bin < 300 ? 60 : 3600;

@@ -23,7 +23,7 @@ first=$(sed -n '/^Common commands/,/^$/s/^  conclave \([a-z]*\) .*/\1/p' out | x
 [ "$first" = 'init run why sweep compare plot fuzz review' ] || fail "the common commands are: $first"
 ends_with 0 help run && cp out help.txt
 ends_with 0 run -h && cmp out help.txt
-refuses 'select a stored run with --run ID' plot a.db --seed 7
+refuses 'name a stored run by its id' replay a.db --seed 7
 refuses 'no option --jobs; remove it' shrink scenario.yaml --jobs 2
 
 # ---- A suggestion resembles the word, and ends its sentence ----

@@ -224,6 +224,7 @@ inside report.html says '19 leader changes in 11 min'
 "$conclave" plot odd.db --kind leadership -o leaders.svg # Kubernetes has no terms
 inside leaders.svg says '>c2<'
 refuses 'logs lack the metrics' plot real.db --kind downtime -o downtime.svg
+refuses 'logs lack the metrics' plot real.db --kind lanes --terminal
 
 # ---- The scenario -----------------------------------------------------------------------------------
 facts "$logs/zookeeper.log.gz" -o night.yaml
