@@ -1,6 +1,4 @@
 /* The plot `leadership`: the leaders of one run, with a row for each node, above the run's lane. */
-#include "analysis/plot/leadership.h"
-
 #include <math.h>
 #include <string.h>
 
@@ -16,19 +14,6 @@ struct rows {
     struct strip *all;
     unsigned count;
 };
-
-bool leadership_each_overlap(struct database *database, int64_t run, overlap_visitor *visitor,
-                             void *context, struct failure *failure)
-{
-    struct arena arena = {0};
-    struct history history;
-    const bool good = history_read(database, run, 0, &arena, &history, failure);
-    EACH_SPAN (part, history.leaders)
-        if (part->kind == SPAN_OVERLAP)
-            visitor(context, part->begin, part->end);
-    arena_free(&arena);
-    return good;
-}
 
 /* Makes the node's row if it has none. Returns `count` if memory is out. */
 static unsigned row_of(struct rows *rows, const char *node)

@@ -227,10 +227,9 @@ bool report_alerts(struct report *r)
 {
     struct grid g = {.arena = &r->arena, .alignment = "lll", .heading_count = 1};
     GRID_ROW(&g, "alert", "state", "variants that raise it");
+    report_section(r, "Common alert rules that would have fired", false);
     wording_put(
         r->out, &r->groups.wording,
-        "<details class=\"folded\"><summary>Common alert rules that would have fired</summary>\n"
-        "<section>\n<h2>Alerts</h2>\n"
         "<p>These thresholds ignore the cluster's timeouts, so an ordinary failover can exceed "
         "them.</p>\n");
     for (size_t i = 0; i < sizeof alerts / sizeof *alerts; i++)
@@ -242,7 +241,7 @@ bool report_alerts(struct report *r)
     write_version_note(r);
     fputs("<p class=\"note\">Each injected crash, kill, stop or transfer explains one election. Of "
           "the other elections, one an hour is allowed, or one in a shorter run. The metric "
-          "“elections per hour” counts all elections.</p>\n</section>\n</details>\n",
+          "“elections per hour” counts all elections.</p>\n</details>\n",
           r->out);
     return true;
 }

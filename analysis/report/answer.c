@@ -1,4 +1,4 @@
-/* The report's beginning: which variant to choose, and what the scenario is about. */
+/* The report's beginning: the title, the answer, the lanes and the table. */
 #include <inttypes.h>
 #include <string.h>
 
@@ -25,39 +25,33 @@ static const char *write_paragraph(FILE *out, const char *text)
     return text + strspn(text, "\n");
 }
 
-/* Writes the scenario's `about:`. Its first paragraph is always open. */
+/* Writes the scenario's `about:`. */
 static bool write_about(struct report *r)
 {
     struct loaded_run stored = {0};
     enum exit_status loaded = load_stored(r->path, r->groups.runs[0].id, &stored);
     const char *text = loaded == EXIT_WELL ? stored.scenario->about : "";
     text += strspn(text, "\n");
-    if (*text != '\0')
+    while (*text != '\0')
         text = write_paragraph(r->out, text);
-    if (*text != '\0') {
-        fputs("<details><summary>More about this scenario</summary>\n", r->out);
-        while (*text != '\0')
-            text = write_paragraph(r->out, text);
-        fputs("</details>\n", r->out);
-    }
     load_stored_free(&stored);
     return loaded != EXIT_MACHINE
            || failure_set(r->failure, "%s: the first run could not be read", r->path);
 }
 
-#define TITLES_MAX 20u
+#define TITLES_MAX 3u
 
-static void write_titles(struct report *r)
+static void write_title(struct report *r)
 {
     const struct distinct *titles = &r->groups.titles;
+    fputs("<header>\n<h1>", r->out);
     for (uint32_t i = 0; i < titles->count && i < TITLES_MAX; i++) {
-        fputs("<p class=\"scenario\">", r->out);
+        fputs(i > 0 ? "; " : "", r->out);
         xml_escape(r->out, titles->texts[i].text);
-        fputs("</p>\n", r->out);
     }
     if (titles->count > TITLES_MAX)
-        fprintf(r->out, "<p class=\"scenario\">and %" PRIu32 " others</p>\n",
-                titles->count - TITLES_MAX);
+        fprintf(r->out, "; and %" PRIu32 " more", titles->count - TITLES_MAX);
+    fputs("</h1>\n", r->out);
 }
 
 static void write_size(struct report *r)
@@ -74,8 +68,6 @@ static void write_size(struct report *r)
     fputs(".</p>\n", r->out);
 }
 
-#define HEADLINE_MAX 90u /* bytes */
-
 static void write_prose(FILE *out, const char *before, const char *text, const char *after)
 {
     fputs(before, out);
@@ -85,22 +77,28 @@ static void write_prose(FILE *out, const char *before, const char *text, const c
 
 static void write_sentence(struct report *r, const struct verdict *v)
 {
-    const bool is_long = strlen(v->answer.headline) > HEADLINE_MAX && v->ruling == VERDICT_CHOOSE;
-    write_prose(r->out, "<header>\n<h1>", is_long ? "Choose these settings" : v->answer.headline,
-                "");
+    write_prose(r->out, "<p class=\"lead\">", v->answer.headline, "");
     if (v->untested != NULL)
         fputs(", but the runs did not test everything", r->out);
     else if (v->answer.caveats[CAVEAT_UNFAIR] != NULL)
         fputs(", but the comparison may be unfair", r->out);
-    if (v->is_advice || is_long) {
-        fputs(".</h1>\n", r->out);
-        for (const char *rest = v->sentence; *rest != '\0';)
-            rest = write_paragraph(r->out, rest);
-    } else if (v->answer.reason != NULL) {
-        write_prose(r->out, ".</h1>\n<p>In detail: ", v->answer.reason, ".</p>\n");
-    } else {
-        fputs(".</h1>\n", r->out);
-    }
+    fputs(".</p>\n", r->out);
+}
+
+/* Advice has settings that the table lacks, so it is open. */
+static void write_reason(struct report *r, const struct verdict *v)
+{
+    const bool has_choice = v->ruling == VERDICT_CHOOSE && v->curves.count == 0;
+    if (!v->is_advice && v->answer.reason == NULL && !has_choice)
+        return;
+    report_section(r, "The answer in detail", v->is_advice);
+    for (const char *rest = v->sentence; v->is_advice && *rest != '\0';)
+        rest = write_paragraph(r->out, rest);
+    if (!v->is_advice && v->answer.reason != NULL)
+        write_prose(r->out, "<p>Reason: ", v->answer.reason, ".</p>\n");
+    if (has_choice)
+        report_choice(r, v->choice);
+    fputs("</details>\n", r->out);
 }
 
 /* Of too many variants, keeps the first one, the one with the worst run, and the best ones. Those
@@ -177,29 +175,31 @@ static bool write_verdict(struct report *r)
     if (!election_causes_read(r->database, &v->ends.complete, &r->arena, &r->causes, r->failure)
         || !choose_variants(r, v))
         return false;
+    write_title(r);
     write_sentence(r, v);
-    if (!write_table(r, v))
+    if (!report_lanes(r, v->ruling == VERDICT_CHOOSE ? v->choice : 0) || !write_table(r, v))
         return false;
-    if (v->curves.count == 0)
-        return v->ruling != VERDICT_CHOOSE || report_choice(r, v->choice);
-    fputs("<div class=\"curves\">\n", r->out);
-    const bool drawn = report_curve_picture(r);
-    fputs("</div>\n", r->out);
-    return drawn;
+    if (r->groups.count == 1)
+        report_summaries(r);
+    const bool good = v->curves.count == 0 || report_curve_picture(r);
+    fputs("</header>\n", r->out);
+    write_reason(r, v);
+    return good;
 }
 
 bool report_answer(struct report *r)
 {
     if (!write_verdict(r))
         return false;
-    report_summaries(r);
+    if (r->groups.count > 1)
+        report_summaries(r);
     const char *text = r->groups.groups[0].texts[GROUP_SCENARIO_TEXT];
     bool several = false;
     for (uint32_t i = 0; i < r->groups.count; i++)
         several = several || r->groups.groups[i].texts[GROUP_SCENARIO_TEXT] != text;
-    write_titles(r);
+    report_section(r, "About this scenario", false);
     bool good = several || write_about(r);
     write_size(r);
-    fputs("</header>\n", r->out);
+    fputs("</details>\n", r->out);
     return good;
 }

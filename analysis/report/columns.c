@@ -11,24 +11,24 @@
 #define UNTESTED_SLACK 0.05 /* a variant with a few more untested runs is still comparable */
 
 const struct column columns[COLUMN_COUNT] = {
-    {"safety_violations", PART_PROBLEMS, WEIGHT_MAJOR, true},
-    {"effective_split_brain_time", PART_PROBLEMS, WEIGHT_MAJOR, true},
-    {"lost_writes", PART_PROBLEMS, WEIGHT_MAJOR, true},
-    {"stale_writes", PART_PROBLEMS, WEIGHT_MINOR, true},
-    {"lost_time", PART_DOWNTIME, WEIGHT_MAJOR, true},
-    {"availability", PART_DOWNTIME, WEIGHT_MINOR, false},
-    {"downtime.p99", PART_DOWNTIME, WEIGHT_MAJOR, false},
-    {"downtime.mean", PART_DOWNTIME, WEIGHT_NONE, false},
-    {"startup_time", PART_DOWNTIME, WEIGHT_NONE, false},
-    {"elections_per_hour", PART_ELECTIONS, WEIGHT_MAJOR, false},
-    {"leader_moves", PART_ELECTIONS, WEIGHT_MINOR, true},
-    {"needless_elections", PART_ELECTIONS, WEIGHT_MINOR, true},
-    {"split_votes", PART_ELECTIONS, WEIGHT_MINOR, true},
-    {"reelection_time.p99", PART_ELECTIONS, WEIGHT_MINOR, false},
-    {"election_time.p99", PART_ELECTIONS, WEIGHT_MINOR, false},
-    {"split_brain_time", PART_PROBLEMS, WEIGHT_MINOR, true},
-    {"messages_per_second", PART_PROBLEMS, WEIGHT_MAJOR, false},
-    {"messages_per_reelection", PART_PROBLEMS, WEIGHT_MINOR, false},
+    {"safety_violations", PART_PROBLEMS, true},
+    {"effective_split_brain_time", PART_PROBLEMS, true},
+    {"lost_writes", PART_PROBLEMS, true},
+    {"stale_writes", PART_PROBLEMS, true},
+    {"lost_time", PART_DOWNTIME, true},
+    {"availability", PART_DOWNTIME, true},
+    {"downtime.p99", PART_DOWNTIME, true},
+    {"downtime.mean", PART_DOWNTIME, false},
+    {"startup_time", PART_DOWNTIME, false},
+    {"elections_per_hour", PART_ELECTIONS, true},
+    {"leader_moves", PART_ELECTIONS, true},
+    {"needless_elections", PART_ELECTIONS, true},
+    {"split_votes", PART_ELECTIONS, true},
+    {"reelection_time.p99", PART_ELECTIONS, true},
+    {"election_time.p99", PART_ELECTIONS, true},
+    {"split_brain_time", PART_PROBLEMS, true},
+    {"messages_per_second", PART_PROBLEMS, true},
+    {"messages_per_reelection", PART_PROBLEMS, true},
 };
 
 /* Replaces the metric by the harm, so that the table agrees with the sentences. */
@@ -159,6 +159,5 @@ static bool may_be_one_run(const struct table *t, size_t a, size_t b)
 bool columns_better(const struct column_tables *tables, size_t figure, size_t a, size_t b)
 {
     const struct table *t = &tables->of[figure];
-    return columns[figure].weight != WEIGHT_NONE && table_row_is_better(t, a, b)
-           && !may_be_one_run(t, a, b);
+    return columns[figure].is_ranked && table_row_is_better(t, a, b) && !may_be_one_run(t, a, b);
 }

@@ -7,17 +7,10 @@
 
 enum column_part { PART_DOWNTIME, PART_ELECTIONS, PART_PROBLEMS }; /* a table each */
 
-enum column_weight {
-    WEIGHT_NONE,  /* it can fall when the trouble grows, so it is neither best nor worst */
-    WEIGHT_MINOR, /* no reason for a choice, but its cost is named */
-    WEIGHT_MAJOR
-};
-
 struct column {
     const char *metric;
     enum column_part part;
-    enum column_weight weight;
-    bool is_per_run; /* an amount that grows with the length of a run */
+    bool is_ranked; /* false: it can fall when the problem grows, so it is neither best nor worst */
 };
 
 #define COLUMN_COUNT 18u

@@ -79,6 +79,7 @@ static void write_figure(struct report *r, struct timeline *t, const struct run_
         timeline_write_svg(builder_open(&b, &r->arena), t, run);
         const char *svg = builder_close(&b);
         fprintf(r->out, "%s\"data:image/svg+xml;base64,", forms[i].before);
+        r->picture_bytes += b.size;
         report_base64(r->out, (const unsigned char *) svg, b.size);
         fprintf(r->out, "\"%s", forms[i].after);
     }

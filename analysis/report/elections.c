@@ -1,4 +1,4 @@
-/* The report's first picture: when elections happened, with a row for each variant. A bar counts
+/* When elections happened, with a row for each variant. A bar counts
  * the elections of all runs of the variant. */
 #include <inttypes.h>
 #include <math.h>
@@ -190,7 +190,7 @@ static void write_all(struct report *r, const struct histories *h)
         for (unsigned k = 0; k < BINS; k++)
             most = h->all[i].bins[k] > most ? h->all[i].bins[k] : most;
     }
-    fputs("<section>\n<h2>Elections over time</h2>\n", r->out);
+    report_section(r, "Elections over time", false);
     lanes_legend(r->out, &r->groups.wording, legend);
     lanes_begin(r->out);
     for (uint32_t i = 0; i < r->groups.count; i++)
@@ -200,7 +200,7 @@ static void write_all(struct report *r, const struct histories *h)
     fprintf(r->out,
             "<p class=\"note\">Each row sums the won elections of all runs of a variant. The "
             "highest bar stands for "
-            "%s. The start of each run is left out.</p>\n</section>\n",
+            "%s. The start of each run is left out.</p>\n</details>\n",
             phrase_counted(most, "election").text);
 }
 

@@ -166,10 +166,13 @@ bool report_expectations(struct report *r)
     mark_sometimes(&e);
     struct grid g = {.arena = &r->arena, .alignment = "lll", .heading_count = 1};
     GRID_ROW(&g, "expectation", "verdict", "runs, and variants that did not pass");
-    for (unsigned i = 0; i < e.count; i++)
+    bool all_hold = true;
+    for (unsigned i = 0; i < e.count; i++) {
         add_row(r, &g, &e.all[i]);
-    fputs("<section>\n<h2>Expectations</h2>\n", r->out);
+        all_hold = all_hold && holds(r, &e.all[i]);
+    }
+    report_section(r, "Expectations", !all_hold);
     grid_write_html(r->out, &g, "Expectations", "plain");
-    fputs("</section>\n", r->out);
+    fputs("</details>\n", r->out);
     return true;
 }

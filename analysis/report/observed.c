@@ -10,13 +10,10 @@ static bool write_story(struct report *r, int64_t id, const char *story, const c
     const size_t length = strcspn(story, "\n");
     fprintf(r->out, "<section>\n<%s>", heading);
     xml_escape(r->out, builder_format(&r->arena, "%.*s", (int) length, story));
-    fprintf(r->out,
-            "</%s>\n<p>This run was reconstructed from real logs.</p>\n"
-            "<div class=\"pictures\">\n",
-            heading);
+    fprintf(r->out, "</%s>\n<p>This run was reconstructed from real logs.</p>\n", heading);
     const bool good = report_plot(r, "leadership", "The leaders over time", id)
                       && report_plot(r, "storm", "The elections over time", id);
-    fputs("</div>\n<pre class=\"table\" tabindex=\"0\">", r->out);
+    fputs("<pre class=\"table\" tabindex=\"0\">", r->out);
     xml_escape(r->out, story + length + strspn(story + length, "\n"));
     fputs("</pre>\n</section>\n", r->out);
     return good;

@@ -90,7 +90,7 @@ static void write_how(struct report *r)
 bool report_origin(struct report *r)
 {
     FILE *out = r->out;
-    fputs("<section>\n<h2>How to reproduce these runs</h2>\n", out);
+    report_section(r, "How to reproduce these runs", false);
     write_how(r);
     if (!write_variants(r) || !write_scenarios(r))
         return false;
@@ -101,6 +101,6 @@ bool report_origin(struct report *r)
         fprintf(out, "%" PRId64 " %" PRId64 " %s\n", run.id, run.seed, run.trace_hash);
     if (r->groups.run_count > HASHES_MAX)
         fputs("… The database has those of all runs: SELECT id, seed, trace_hash FROM run", out);
-    fputs("</pre></details>\n</section>\n", out);
+    fputs("</pre></details>\n</details>\n", out);
     return selection_close(&runs);
 }

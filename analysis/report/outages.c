@@ -155,15 +155,16 @@ static bool write_picture(struct report *r, enum period_kind kind, const struct 
 bool report_outages(struct report *r)
 {
     static const struct subject subject = {
-        .opening = "<section>\n<h2>Outage durations</h2>\n<p>An outage is a period without a "
+        .opening = "<p>An outage is a period without a "
                    "usable leader.</p>\n",
         .axis = "outage duration",
         .singular = "outage",
         .remark = "The start of each run is left out.",
         .flattered = true,
     };
+    report_section(r, "Outage durations", false);
     bool good = write_picture(r, PERIOD_OUTAGE, &subject);
-    fputs("</section>\n", r->out);
+    fputs("</details>\n", r->out);
     return good;
 }
 

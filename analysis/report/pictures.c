@@ -3,8 +3,9 @@
 
 #include "analysis/base/json.h"
 #include "analysis/plot/plot.h"
-#include "analysis/plot/stale_writes.h"
 #include "analysis/report/report.h"
+
+#define TIME_WIDTH 1000 /* pixels: a plot over time has a row of the page to itself */
 
 /* Writes the picture as base64. */
 static bool write_picture(struct report *r, const struct plot_kind *kind, const struct chart *chart,
@@ -13,6 +14,7 @@ static bool write_picture(struct report *r, const struct plot_kind *kind, const 
     struct builder b;
     const bool good = plot_draw(kind, chart, format, builder_open(&b, &r->arena), r->failure);
     const char *svg = builder_close(&b);
+    r->picture_bytes += b.size;
     report_base64(r->out, (const unsigned char *) svg, b.size);
     return good;
 }
@@ -20,6 +22,8 @@ static bool write_picture(struct report *r, const struct plot_kind *kind, const 
 static bool write_figure(struct report *r, const struct plot_kind *kind, const struct chart *chart,
                          const char *caption)
 {
+    struct plot_format wide = plot_page_formats[PLOT_WIDE];
+    wide.size.width = kind->over_time ? TIME_WIDTH : wide.size.width;
     fputs("<figure><picture><source media=\"(max-width: 40rem)\" "
           "srcset=\"data:image/svg+xml;base64,",
           r->out);
@@ -27,31 +31,21 @@ static bool write_figure(struct report *r, const struct plot_kind *kind, const s
     fputs("\"><img alt=\"", r->out);
     xml_escape(r->out, caption);
     fputs("\" src=\"data:image/svg+xml;base64,", r->out);
-    good = good && write_picture(r, kind, chart, &plot_page_formats[PLOT_WIDE]);
+    good = good && write_picture(r, kind, chart, &wide);
     fputs("\"></picture><figcaption>", r->out);
     xml_escape(r->out, caption);
     fputs("</figcaption></figure>\n", r->out);
     return good;
 }
 
-/* `x` is the parameter on the x axis, and `metric` is that of the y axis. NULL: the default. */
-static bool write_plot(struct report *r, const char *kind_name, const char *caption, int64_t run,
-                       const char *x, const char *metric)
+static bool write_plot(struct report *r, const char *kind_name, const char *caption,
+                       struct plot_request request)
 {
     const struct plot_kind *kind = plot_find(kind_name);
-    struct plot_request request = {.one_run = run > 0,
-                                   .run = run,
-                                   .x = x,
-                                   .title = "",
-                                   .metrics = &metric,
-                                   .metric_count = metric != NULL};
     struct chart chart = {0};
     struct failure none = {0};
-    struct stale_writes stale = {0};
-    if (run > 0 && !stale_writes_read(r->path, r->database, run, &stale, r->failure))
-        return false;
-    request.stale_writes = stale.marks;
-    request.stale_write_count = stale.count;
+    request.title = "";
+    request.path = r->path;
     bool built = plot_build(kind, r->database, &request, &chart, &none);
     /* Leave out a picture that this database has no data for, for example without a varied
      * parameter. */
@@ -64,20 +58,46 @@ static bool write_plot(struct report *r, const char *kind_name, const char *capt
     if (!built && !left_out)
         failure_set(r->failure, "%s", failure_text(&none));
     failure_clear(&none);
-    stale_writes_free(&stale);
     chart_free(&chart);
     return good;
 }
 
 bool report_plot(struct report *r, const char *kind, const char *caption, int64_t run)
 {
-    return write_plot(r, kind, caption, run, NULL, NULL);
+    return write_plot(r, kind, caption, (struct plot_request){.one_run = run > 0, .run = run});
 }
 
 bool report_curve_picture(struct report *r)
 {
-    return write_plot(r, "sensitivity", "Availability of each algorithm; higher is better.", 0,
-                      r->curves.key, "availability");
+    static const char *const metric = "availability";
+    return write_plot(
+        r, "sensitivity", "Availability of each algorithm; higher is better.",
+        (struct plot_request){.x = r->curves.key, .metrics = &metric, .metric_count = 1});
+}
+
+#define LANES_MAX 9u /* more would push the table off the first screen */
+
+bool report_lanes(struct report *r, uint32_t choice)
+{
+    const char *names[LANES_MAX + 3] = {0}; /* with the choice, the worst one, and NULL */
+    const uint32_t step = (r->groups.count + LANES_MAX - 1) / LANES_MAX,
+                   worst = report_worst_variant(r);
+    uint32_t count = 0;
+    for (uint32_t i = 0; step > 1 && i < r->groups.count; i++)
+        if (i % step == 0 || i == choice || i == worst)
+            names[count++] = r->groups.groups[i].name;
+    const struct phrase part
+        = phrase_format(" A sample of %" PRIu32 " of %" PRIu32 " variants, with the worst one.",
+                        count, r->groups.count);
+    const char *caption
+        = builder_format(&r->arena, "%s%s",
+                         r->overview.seeds > 1 ? "What happened with the seed of the worst run."
+                                               : "What happened, and when.",
+                         count > 0 ? part.text : "");
+    return write_plot(r, "lanes", caption,
+                      (struct plot_request){.variants = count > 0 ? names : NULL,
+                                            .has_seed = true,
+                                            .seed = report_worst_seed(r)});
 }
 
 bool report_pictures(struct report *r)
@@ -101,12 +121,12 @@ bool report_pictures(struct report *r)
              : "Messages per election, by cluster size.",
          r->overview.cluster_sizes > 1},
     };
-    fputs("<section>\n<h2>More plots</h2>\n", r->out);
+    report_section(r, "More plots", false);
     bool good = report_election_times(r);
     fputs("<div class=\"pictures\">\n", r->out);
     for (size_t i = 0; good && i < sizeof all / sizeof *all; i++)
         if (all[i].wanted)
             good = report_plot(r, all[i].kind, all[i].caption, 0);
-    fputs("</div>\n</section>\n", r->out);
+    fputs("</div>\n</details>\n", r->out);
     return good;
 }

@@ -64,6 +64,12 @@ void report_prose(FILE *out, const char *line, size_t length)
     xml_escape_part(out, line, length);
 }
 
+void report_section(struct report *r, const char *title, bool is_open)
+{
+    fprintf(r->out, "<details class=\"folded\"%s><summary><h2>%s</h2></summary>\n",
+            is_open ? " open" : "", title);
+}
+
 void report_table(FILE *out, const struct noted_grid *table, const char *kind)
 {
     grid_write_html(out, &table->grid, table->title, kind);
@@ -191,18 +197,11 @@ bool report_write(struct report *r)
 {
     static const struct {
         bool (*write)(struct report *);
-        bool of_all;        /* says something about all variants, however many there are */
-        const char *folded; /* after curves, the section is folded away under this name */
+        bool of_all; /* says something about all variants, however many there are */
     } sections[] = {
-        {report_elections, false, "Elections over time"},
-        {report_outages, false, "Outage durations"},
-        {report_variants, false, "Metrics by variant"},
-        {report_expectations, true, NULL},
-        {report_alerts, true, NULL}, /* always folded */
-        {report_pictures, false, "More plots"},
-        {report_worst_run, false, "The worst run"},
-        {report_origin, false, "How to reproduce these runs"},
-        {report_player, false, NULL},
+        {report_expectations, true}, {report_worst_run, false}, {report_elections, false},
+        {report_outages, false},     {report_variants, false},  {report_pictures, false},
+        {report_alerts, true},       {report_origin, false},    {report_player, false},
     };
     struct few few = {0};
     const bool observed = database_is_observed(r->database);
@@ -210,16 +209,8 @@ bool report_write(struct report *r)
         = write_head(r)
           && (observed ? report_observed(r)
                        : report_read_writer_times(r) && report_answer(r) && read_few(r, &few));
-    for (size_t i = 0; good && !observed && i < sizeof sections / sizeof *sections; i++) {
-        const bool folded = r->curves.count > 0 && sections[i].folded != NULL;
-        if (folded) {
-            fputs("<details class=\"folded\"><summary>", r->out);
-            wording_put(r->out, &r->groups.wording, sections[i].folded);
-            fputs("</summary>\n", r->out);
-        }
+    for (size_t i = 0; good && !observed && i < sizeof sections / sizeof *sections; i++)
         good = write_section(r, sections[i].write, sections[i].of_all ? NULL : &few);
-        fputs(folded ? "</details>\n" : "", r->out);
-    }
     groups_free(&few.groups);
     good = arena_check(&r->arena, r->failure) && good;
     arena_free(&r->arena);

@@ -1,6 +1,6 @@
-/* One HTML page about a database. The page begins with the answer: which variant to choose. The
- * reasons follow: pictures, figures, expectations and alerts. The page needs no network and no
- * other file. */
+/* One HTML page about a database. The page begins with the scenario's title, the answer in one
+ * sentence, the lanes and the table. The rest is folded. The page needs no network and no other
+ * file. */
 #ifndef CONCLAVE_REPORT_H
 #define CONCLAVE_REPORT_H
 
@@ -37,6 +37,7 @@ struct report {
     enum objective_result objectives;       /* the worst of all variants; report_answer() sets it */
     const struct writer_time *writer_times; /* of all runs, by id; see report_writer_time() */
     size_t writer_time_count;
+    size_t picture_bytes;            /* of the pictures so far */
     struct stored_overview overview; /* report_write() reads it */
     struct arena arena;              /* of report_write(), which reports its failure and frees it */
 };
@@ -50,10 +51,12 @@ bool report_write(struct report *report);
 
 /* ---- Sections of the page, in order. False: report->failure or report->arena has failed. ----- */
 
-/* A part of the answer: the settings of the chosen group, and what they gain and cost. */
-bool report_choice(struct report *r, uint32_t choice);
+/* A part of the answer: the settings of the chosen group. */
+void report_choice(struct report *r, uint32_t choice);
 /* Another part: the summary of the only variant, or of each variant for readers to open. */
 void report_summaries(struct report *r);
+/* Another part: the lanes of the worst seed. Of many variants, a sample with this one. */
+bool report_lanes(struct report *r, uint32_t choice);
 /* Another part, for curves: their plot. */
 bool report_curve_picture(struct report *r);
 bool report_answer(struct report *report);       /* which variant to choose; what was simulated */
@@ -66,6 +69,7 @@ bool report_pictures(struct report *report);
 bool report_worst_run(struct report *report); /* the same seed for each variant */
 /* The variant with the worst problem, for the other sections. */
 uint32_t report_worst_variant(const struct report *report);
+int64_t report_worst_seed(const struct report *report);
 bool report_origin(struct report *report); /* scenario, parameters, version, trace hashes */
 
 /* Writes the playground, for the buttons of the runs. Does nothing without a playground. */
@@ -76,6 +80,8 @@ bool report_election_times(struct report *report);
 
 /* ---- Shared by the sections ------------------------------------------------------------------ */
 
+/* Begins a section that readers unfold. It ends with `</details>`. */
+void report_section(struct report *report, const char *title, bool is_open);
 /* Writes a picture by gnuplot, or nothing if there is no data for it. `run` 0: all runs. */
 bool report_plot(struct report *report, const char *kind, const char *caption, int64_t run);
 /* Writes a harm of a variant as a sentence, after the name of the variant if there are several. */

@@ -15,7 +15,7 @@ static void write_row(FILE *out, const struct problem_row *row)
     for (const char *line = row->text + length; *line == '\n'; line += strcspn(line, "\n")) {
         line++;
         fputs("<small>", out);
-        xml_escape_part(out, line, strcspn(line, "\n"));
+        report_prose(out, line, strcspn(line, "\n"));
         fputs("</small>", out);
     }
     if (row->missing_expectation != NULL) {
@@ -48,9 +48,8 @@ void report_summaries(struct report *r)
         write_summary(r, 0);
         return;
     }
-    fputs("<details class=\"summaries\"><summary>Summary of each variant, with the worst seeds"
-          "</summary>\n<div>\n",
-          r->out);
+    report_section(r, "Summary of each variant, with the worst seeds", false);
+    fputs("<div class=\"summaries\">\n", r->out);
     for (uint32_t i = 0; i < r->groups.count; i++)
         if (r->shown == NULL || r->shown[i])
             write_summary(r, i);

@@ -76,6 +76,15 @@ static const char *note_of(struct arena *arena, const struct column_tables *tabl
         two ? " (with split brain)" : "");
 }
 
+/* All shares of a column have the same number of digits. */
+static struct phrase value_of(const struct table *t, double value)
+{
+    for (size_t i = 0; t->metric->unit == UNIT_RATIO && i < t->count; i++)
+        if (t->rows[i].estimate > 0.999 && t->rows[i].estimate < 1)
+            return phrase_format("%.4f %%", 100 * value);
+    return phrase_metric(t->metric->unit, value);
+}
+
 static void add_figure(struct grid *g, const struct column_tables *tables, size_t figure,
                        size_t index)
 {
@@ -94,7 +103,7 @@ static void add_figure(struct grid *g, const struct column_tables *tables, size_
     }
     GRID_CELL(g,
               .text = builder_format(g->arena, "%s%s", row->at_least ? "≥ " : "",
-                                     phrase_metric(t->metric->unit, row->estimate).text),
+                                     value_of(t, row->estimate).text),
               .order = builder_format(g->arena, "%.12g", row->estimate), .bold = true,
               .mark = mark_of(tables, figure, index),
               .note = note_of(g->arena, tables, figure, index));
@@ -150,7 +159,7 @@ bool report_variants(struct report *r)
     struct column_tables tables;
     const bool read = columns_read(r, &tables);
     if (read) {
-        fputs("<section>\n<h2>Metrics by variant</h2>\n", r->out);
+        report_section(r, "Metrics by variant", false);
         write_table(r, &tables, "Downtime of each variant", PART_DOWNTIME);
         fputs("<h3>Elections</h3>\n", r->out);
         write_table(r, &tables, "Elections of each variant", PART_ELECTIONS);
@@ -172,7 +181,7 @@ bool report_variants(struct report *r)
               "<p class=\"note\">Click a heading to sort the table. The small numbers are 95 % "
               "confidence intervals: from order statistics for p99, and otherwise of the mean over "
               "all runs (Student’s t). "
-              "≥ marks a lower bound: a run ended first.</p>\n</section>\n",
+              "≥ marks a lower bound: a run ended first.</p>\n</details>\n",
               r->out);
     }
     columns_free(&tables);

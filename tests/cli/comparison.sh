@@ -84,7 +84,7 @@ inside page.html omits "\b$won (leader )?changes"
 # ---- The report shows a storm without winners ----
 ends_with 0 run latency-only.yaml --seed 5 --db storm.db --quiet
 ends_with 0 report storm.db -o page.html
-inside page.html matches '<h1>The cluster had an election storm' '<path class="storm" d="M'
+inside page.html matches '<p class="lead">The cluster had an election storm' '<path class="storm" d="M'
 ends_with 0 report size.db -o page.html
 inside page.html omits '<path class="storm" d="M'
 

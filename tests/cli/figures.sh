@@ -160,7 +160,7 @@ END
 ends_with 0 sweep homework.yaml --seeds 1..5
 inside out says 'The comparison may be unfair to' 'is shorter than the latency' '(and 1 more warning)'
 ends_with 0 report homework.db -o page.html
-inside page.html says 'but the comparison may be unfair.</h1>' '<dt>Set</dt><dd><code>algorithm=raft' 'data-topic="split_brain" class="problem"' 'without a leader or writes, plus the assumed cost of'
+inside page.html says 'but the comparison may be unfair.</p>' '<dt>Set</dt><dd><code>algorithm=raft' 'data-topic="split_brain" class="problem"' 'without a leader or writes, plus the assumed cost of'
 inside page.html omits Unset 'data-label="availability"[^/]*/b> <i>best'
 ends_with 0 compare homework.db --format latex
 says '{[}1] \textbackslash{}input\{x\} 5\% \& \$\_\#\textasciicircum{}\textasciitilde{} \textbackslash{}end\{tabular\} & $'

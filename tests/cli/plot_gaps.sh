@@ -43,7 +43,7 @@ needs gnuplot
 ends_with 0 report down.db -o down.html
 inside down.html says 'median ≥ 7 s, longest ≥ 7 s'
 ends_with 0 report late.db -o late.html
-grep -A1 '<h1>\|<ul class="note">' late.html >first
+grep -A1 '<p class="lead">\|<ul class="note">' late.html >first
 inside first says 'did not test everything' 'The crash at 5 s had no target'
 [ "$(grep -ci 'The crash at 5 s had no target' late.html)" = 1 ] || fail "the report repeats itself"
 inside late.html says '4 not fully tested'

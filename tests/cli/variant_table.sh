@@ -24,7 +24,7 @@ ends_with 1 compare s.db --json --metric failover_time.p50 && is '[0].variants[0
 is '[0].variants[0].objectives[0].estimate' "$(json '[0].variants[0].estimate')"
 ends_with 0 compare s.db --variant raft.election_timeout=300ms..400ms --strict
 ends_with 1 report s.db -o page.html
-inside page.html matches '<h1>2 of 4 variants meet all objectives' '>700ms..1s</th>.* ms FAIL</mark>'
+inside page.html matches '<p class="lead">2 of 4 variants meet all objectives' '>700ms..1s</th>.* ms FAIL</mark>'
 
 # ---- Merged shards get the same answer ----
 for shard in 0 1; do ends_with 1 sweep "${four[@]}" "${median[@]}" --shard $shard/2 --quiet; done
@@ -74,7 +74,7 @@ ends_with 0 compare cut.db --strict --metric downtime.total && omits 'includes t
 sqlite3 cut.db 'UPDATE sweep SET variants = 5'
 ends_with 0 compare cut.db && says 'The sweep is incomplete' 'lacks 20 of 100' && omits faster
 ends_with 1 compare cut.db --strict --format csv && says 'The sweep is incomplete'
-ends_with 1 report cut.db --strict -o page.html && inside page.html says '<h1>The sweep is incomplete'
+ends_with 1 report cut.db --strict -o page.html && inside page.html says '<p class="lead">The sweep is incomplete'
 
 # ---- Any number of metrics fits ----
 ends_with 0 compare slow.db --metric={failover_time,downtime,election_time}.{mean,p50,p99} --metric leader_changes

@@ -329,6 +329,7 @@ test("a report opens its worst run in the playground", async () => {
   const file = `${process.env.WORK}/report.html`;
   shell(`conclave sweep quickstart --seeds 1..5 --quiet --db "$WORK/runs.db"; conclave report "$WORK/runs.db" --playground -o "${file}"`);
   const report = await openReport(file);
+  await report.getByRole("heading", { name: "The worst run" }).click();
   const [page] = await Promise.all([report.waitForEvent("popup"), report.getByRole("button", { name: "Play this run" }).first().click()]);
   await page.locator("body[data-trace-hash]").waitFor();
   const seed = await page.locator("#seed").inputValue();

@@ -16,20 +16,22 @@ if grep -qE "<script>alert|<img src=x|https?://[^w]" "$work/page.html"; then fai
 "$conclave" report "$work/it's.db" > "$work/again.html"
 cmp "$work/page.html" "$work/again.html"
 
-# The page begins with the answer, which is the first clause of `compare`; then come its reasons.
+# The page begins with the title, the first clause of `compare`, the lanes and the table. The rest is folded.
 sentence=$("$conclave" compare "$work/it's.db" | sed '/^$/,$d' | tr '\n' ' ' | sed "s/ $//; s/ (20 runs each)//; s/[.:] .*/./; s/&/\&amp;/g; s/</\&lt;/g; s/>/\&gt;/g; s/'/\&#39;/g")
-[ "$(sed -n '/<main>/,$p' "$work/page.html" | sed -n 3p)" = "<h1>$sentence</h1>" ] || fail "the page does not begin with: $sentence"
-[ "$(grep -o "<h2>[^<]*" "$work/page.html" | tr -d '\n')" = "<h2>Elections over time<h2>Outage durations<h2>Metrics by variant<h2>Expectations<h2>Alerts<h2>More plots<h2>The worst run<h2>How to reproduce these runs" ]
+[ "$(sed -n '/<main>/,$p' "$work/page.html" | sed -n 4p)" = "<p class=\"lead\">$sentence</p>" ] || fail "the page does not begin with: $sentence"
+[ "$(sed -n '/<header>/,/<\/header>/p' "$work/page.html" | grep -oE '<(h1|figure|table|details)' | tr -d '\n')" = '<h1<figure<table' ]
+if grep '<h2>' "$work/page.html" | grep -v '<details class="folded"><summary>'; then fail "a section is not folded"; fi
+[[ $(grep -o "<h2>[^<]*" "$work/page.html" | tr -d '\n') == *"<h2>Expectations<h2>The worst run<h2>Elections over time<h2>Outage durations<h2>Metrics by variant<h2>More plots<h2>Common alert"*"<h2>How to reproduce these runs" ]]
 grep -q "<p>This is a first scenario to run" "$work/page.html" || fail "the page does not say what the scenario is about"
 
-# Below the headline stand the settings to change, and what they gain and cost. A name may contain a colon.
+# The answer in detail has the settings to change. A name may contain a colon.
 "$conclave" sweep - --seeds 1..10 --quiet --db "$work/choice.db" <<'END'
 {duration: 20s, cluster: {nodes: 3}, algorithm: raft, leader_change_cost: 1s, faults: [{every: 1s, for: 100ms, pause: leader}, {at: 18.5s, crash: leader}], variants: [
   {name: hasty, set: {raft.election_timeout: 40ms..80ms, raft.heartbeat_interval: 20ms, raft.pre_vote: true}},
   {name: "b: calm", set: {raft.election_timeout: 500ms..600ms, raft.pre_vote: true}}]}
 END
-top=$("$conclave" report "$work/choice.db" | sed -n '/<header>/,/<\/dl>\|<\/header>/p')
-[[ $top == *"<h1>Choose b: calm.</h1>"*Set*=500ms..600ms*Unset*heartbeat_interval*Gain*"lost time"*Cost*"outage p99"* && $top != *pre_vote* ]] \
+top=$("$conclave" report "$work/choice.db" | sed -n '/<header>/,/<\/dl>/p')
+[[ $top == *">Choose b: calm.</p>"*Set*=500ms..600ms*Unset*heartbeat_interval* && $top != *pre_vote* ]] \
     || fail "the page begins with: $top"
 
 # The commands that repeat a run have a line each.
@@ -37,6 +39,7 @@ grep -q "<code>stale_writes == 0</code></td><td><strong>PASS" "$work/page.html"
 if grep -E "conclave replay .*conclave timeline|conclave timeline .*conclave replay" "$work/page.html"; then fail "two commands on one line"; fi
 "$conclave" sweep scenarios/quickstart.yaml --seeds 1..3 --set algorithm=bully --quiet --db "$work/bully.db" > "$work/log" 2>&1 || true
 "$conclave" report "$work/bully.db" -o "$work/bully.html"
+grep -q ' open><summary><h2>Expectations' "$work/bully.html" || fail "a failed expectation is folded"
 grep -q "FAIL in 3 of 3 runs, first seed 1: <code>conclave why .* --run 1</code>" "$work/bully.html"
 
 # Every variant is in every picture, even if it has nothing to show there.
@@ -45,7 +48,7 @@ grep -q "FAIL in 3 of 3 runs, first seed 1: <code>conclave why .* --run 1</code>
 [ "$(grep -c '<b>faults=\[\]</b> <span>none in 175 s</span>' "$work/calm.html")" = 3 ] || fail "a variant without elections and outages is left out"
 "$conclave" sweep scenarios/quickstart.yaml --seeds 1..2 --vary network.loss=0%,1%,2%,3%,4%,5%,6%,7%,8%,9%,10%,11% --quiet --db "$work/many.db" > "$work/log" 2>&1 || true
 "$conclave" report "$work/many.db" -o "$work/many.html"
-[ "$(grep -c '<div class="lane"><p>' "$work/many.html")" = 48 ] || fail "not each of 12 variants is in each of 4 pictures"
+[ "$(grep -c '<div class="lane"><p>' "$work/many.html")" = 36 ] || fail "not each of 12 variants is in each of 3 pictures"
 
 # Only a difference that the runs show is marked.
 marks() { # LATENCIES
@@ -59,7 +62,7 @@ marks() { # LATENCIES
 [ "$("$conclave" report "$work/share.db" | grep -o 'data-label="availability"[^/]*/b> <i>[a-z]*' | sed 's/.*>//' | paste -sd ' ')" = "best worst" ] \
     || fail "twice as much time without a leader counts as the same availability"
 
-# A second writer earns no "best", and the cost of the choice is what the table shows.
+# A second writer earns no "best".
 "$conclave" sweep - --seeds 1..5 --quiet --db "$work/writers.db" <<'END'
 {duration: 60s, cluster: {nodes: 5}, algorithm: raft, faults: [{at: 10s, for: 30s, isolate: leader}], variants: [
   {name: raft}, {name: bully, set: {algorithm: bully}}]}
@@ -67,7 +70,6 @@ END
 "$conclave" report "$work/writers.db" -o "$work/writers.html"
 flattered=$(grep -m1 '>bully</th>.*data-label="lost time".*data-label="availability"' "$work/writers.html")
 [[ $flattered == *"split brain"* && $flattered != *best* ]] || fail "two writers look good: $flattered"
-[[ $(sed -n '/<header>/,/<\/header>/p' "$work/writers.html") == *Cost*'data-metric="availability"'* ]] || fail "the cost leaves out the availability"
 # The page begins with the worst problem, shows its run, and has one figure for it.
 said=$(grep -m1 '>bully</th>' "$work/writers.html" | sed -n 's/.*data-label="split brain"[^>]*><mark>5.5<.mark><small>\([0-9.]* s\).*/\1/p')
 grep -q "data-label=\"split-brain time without handovers\"[^/]*<b>${said:-nothing}</b>" "$work/writers.html" || fail "the table does not have the ${said:-figure} of the first harm"
@@ -83,8 +85,16 @@ if grep -E '(longest|median|worst value|up to|all runs:) 37 s' "$work/down.html"
 
 # The worst run is that with the longest outage. Each variant is shown with its seed.
 worst=$(sqlite3 "$work/many.db" "SELECT seed FROM run JOIN metric ON run.id = run_id WHERE name = 'downtime.max' ORDER BY value DESC LIMIT 1")
-shown=$(sed -n '/<h2>The worst run/,/<h2>How to/p' "$work/many.html" | sed -n 's/.*conclave replay [^ ]* \([0-9]*\)<.*/\1/p' | paste -sd ,)
+shown=$(sed -n '/<h2>The worst run/,/<h2>Elections over/p' "$work/many.html" | sed -n 's/.*conclave replay [^ ]* \([0-9]*\)<.*/\1/p' | paste -sd ,)
 [ "$(sqlite3 "$work/many.db" "SELECT count(*), min(seed), max(seed) FROM run WHERE id IN ($shown)")" = "12|$worst|$worst" ] || fail "the runs $shown do not have the seed $worst"
+
+lanes=$(grep -m1 '<figure>' "$work/many.html")
+[[ $lanes == *" of 12 variants"* && $(sed 's/.*base64,\([^"]*\)".*/\1/' <<< "$lanes" | base64 -d) == *"Seed $worst."* ]] || fail "the lanes are not those of seed $worst"
+
+"$conclave" sweep - --seeds 1 --vary cluster.nodes=5,9 --quiet --db "$work/storm.db" > "$work/log" 2>&1 \
+    <<< '{duration: 130s, cluster: {nodes: 5}, algorithm: raft, raft: {election_timeout: 150ms..160ms}, faults: [{at: 5s, for: 120s, latency: 200ms..250ms}]}'
+"$conclave" report "$work/storm.db" -o "$work/storm.html"
+[ "$(stat -c %s "$work/storm.html")" -lt 2000000 ] || fail "the report of a storm has over 2 MB"
 
 # Databases of version 0.1.0 give the same page.
 for old in runs sweep; do
@@ -155,6 +165,7 @@ cat > "$work/frame.html" << 'END'
 <!doctype html><title>frame</title><iframe id="f" src="driven.html" style="width:390px;height:800px;border:0"></iframe>
 <iframe id="g" src="page.html" style="width:1200px;height:800px;border:0"></iframe>
 <script>document.getElementById("f").onload = () => setTimeout(() => {
+  for (const one of document.getElementById("g").contentDocument.querySelectorAll("details")) one.open = true;
   const wide = [...document.getElementById("g").contentDocument.querySelectorAll(".wide")];
   const whole = wide.length > 3 && wide.every((one) => one.querySelector(".sortable") === null || one.scrollWidth <= one.clientWidth);
   document.title = document.getElementById("f").contentDocument.title + (whole ? " whole=yes" : " whole=NO");

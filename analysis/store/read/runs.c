@@ -100,11 +100,3 @@ bool select_overview(struct database *d, struct stored_overview *row, struct fai
                                 INTO(&row->simulated, "total(duration_ns) / 1e9")};
     return selection_first(selection_open(d, columns, ALL_RUNS, failure, "run"));
 }
-
-bool select_longest_duration(struct database *d, int64_t seed, double *duration,
-                             struct failure *failure)
-{
-    selected_columns columns = {INTO(duration, "max(duration_ns) / 1e9")};
-    return selection_first(
-        selection_open(d, columns, ALL_RUNS, failure, "run WHERE seed = %lld", (long long) seed));
-}

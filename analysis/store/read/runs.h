@@ -72,8 +72,4 @@ struct stored_overview {
 };
 bool select_overview(struct database *d, struct stored_overview *row, struct failure *failure);
 
-/* NAN: no run has this seed. */
-bool select_longest_duration(struct database *d, int64_t seed, double *duration,
-                             struct failure *failure);
-
 #endif
