@@ -134,8 +134,7 @@ static struct overview_cell metric_cell(const struct overview *o, const struct t
         return no_value;
     const bool is_count = is_brief && unit == UNIT_COUNT && !row->at_least;
     struct overview_cell cell
-        = {kept(o, is_count ? flaws_number(row->estimate)
-                            : figure_text(unit, row->estimate, row->at_least)),
+        = {kept(o, is_count ? flaws_number(row->estimate) : table_figure_text(t, row)),
            .order = row->estimate, .remarks = overview_remarks(o, group, t->metric, row->at_least)};
     if (t->of_elections && row->sample_count < P99_SAMPLES
         && strstr(t->metric->name, ".p99") != NULL)

@@ -90,6 +90,14 @@ struct phrase figure_text(enum metric_unit unit, double value, bool at_least)
     return phrase_format("%s%s", at_least ? "≥ " : "", phrase_metric(unit, value).text);
 }
 
+struct phrase table_figure_text(const struct table *t, const struct table_row *row)
+{
+    for (size_t i = 0; t->metric->unit == UNIT_RATIO && i < t->count; i++)
+        if (t->rows[i].estimate > 0.999 && t->rows[i].estimate < 1)
+            return phrase_format("%s%.4f %%", row->at_least ? "≥ " : "", 100 * row->estimate);
+    return figure_text(t->metric->unit, row->estimate, row->at_least);
+}
+
 struct phrase figure_interval(enum metric_unit unit, double low, double high)
 {
     const bool has_low = isfinite(low) && low > 0, has_high = isfinite(high) && high > 0;

@@ -88,6 +88,8 @@ bool table_is_stored(const struct table *table);
 
 /* "183 ms", or "≥ 40 s". */
 struct phrase figure_text(enum metric_unit unit, double value, bool at_least);
+/* The same for a row's estimate. All shares of a table have the same number of decimals. */
+struct phrase table_figure_text(const struct table *table, const struct table_row *row);
 /* "170 ms .. 201 ms", "170 ms or more", "up to 201 ms"; or "" if the interval says nothing. */
 struct phrase figure_interval(enum metric_unit unit, double low, double high);
 /* "183 ms (170 ms .. 201 ms)" */

@@ -251,7 +251,7 @@ static void draw_mark(const struct drawing *d, const struct record *r)
     if (r->kind == RECORD_VOTED)
         events_put_vote(d, drawing_x(d, r->at), drawing_y(d, r->node));
     else
-        events_put_timer(d, drawing_x(d, r->at), drawing_y(d, r->node) + 6);
+        events_put_timer(d, drawing_x(d, r->at), drawing_y(d, r->node) + 10);
     drawing_end_group(d);
 }
 

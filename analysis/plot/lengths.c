@@ -4,7 +4,6 @@
 #include <stdlib.h>
 
 #include "analysis/base/array.h"
-#include "analysis/compare/table.h"
 
 bool lengths_add(struct lengths *l, const struct stored_period *period)
 {
@@ -34,10 +33,4 @@ struct quantile lengths_at(const struct lengths *l, double share)
     if (share >= 1)
         return (struct quantile){l->ranking.sorted[l->count - 1].value, .at_least = l->open > 0};
     return estimate_quantile(&l->ranking, share);
-}
-
-struct phrase lengths_text(const struct lengths *l, double share)
-{
-    const struct quantile q = lengths_at(l, share);
-    return figure_text(UNIT_SECONDS, q.value, q.at_least);
 }

@@ -3,7 +3,6 @@
 #ifndef CONCLAVE_PLOT_LENGTHS_H
 #define CONCLAVE_PLOT_LENGTHS_H
 
-#include "analysis/base/phrase.h"
 #include "analysis/compare/estimate.h"
 #include "analysis/store/read/events.h"
 
@@ -12,7 +11,6 @@ struct lengths {
     struct run_value *all;  /* in s; owned */
     size_t count, open;     /* `count` includes the open ones */
     struct ranking ranking; /* after lengths_rank() */
-    double simulated;       /* seconds of all runs; the caller adds them up */
 };
 
 /* Both return false if memory is out. */
@@ -22,7 +20,5 @@ void lengths_free(struct lengths *l);
 
 /* The share 0 is the shortest, and 1 the longest. The value is NAN if there is none. */
 struct quantile lengths_at(const struct lengths *l, double share);
-/* "183 ms" or "≥ 40 s" */
-struct phrase lengths_text(const struct lengths *l, double share);
 
 #endif

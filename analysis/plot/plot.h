@@ -20,14 +20,12 @@ struct plot_request {
     enum plot_style style;      /* of the plot `distribution` */
     const char *const *metrics; /* --metric, in order */
     unsigned metric_count;
-    const char *x, *y;                    /* --x and --y, or NULL */
-    const char *const *variants;          /* --variant, ended by NULL; NULL: all */
-    bool one_run;                         /* --run is given */
-    int64_t run;                          /* the id after --run */
-    const struct plot_mark *stale_writes; /* of that run, for the plot `leadership`; borrowed */
-    unsigned stale_write_count;
-    const char *path; /* of the database, for plots that repeat a run; or NULL */
-    bool has_seed;    /* --seed is given */
+    const char *x, *y;           /* --x and --y, or NULL */
+    const char *const *variants; /* --variant, ended by NULL; NULL: all */
+    bool one_run;                /* --run is given */
+    int64_t run;                 /* the id after --run */
+    const char *path;            /* of the database, for plots that repeat a run; or NULL */
+    bool has_seed;               /* --seed is given */
     int64_t seed;
     const char *title, *x_label; /* NULL: the usual one; "": none */
     const char *const *y_labels; /* one for each panel; the last one also for further panels */

@@ -183,7 +183,7 @@ static void write_all(struct report *r, const struct histories *h)
                                          "storm",    "election storm; full height: in every run",
                                          "fault",    "most runs have a fault at this time",
                                          NULL};
-    const struct lane_axis first = {0, h->all[0].longest, false}, *axis = &first;
+    const struct lane_axis first = {0, h->all[0].longest}, *axis = &first;
     uint64_t most = 1;
     for (uint32_t i = 0; i < r->groups.count; i++) {
         axis = h->all[i].longest == first.to ? axis : NULL;

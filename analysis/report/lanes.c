@@ -11,23 +11,11 @@
 #define HEIGHT 100.0
 #define TICKS_MAX 6 /* so many numbers fit on a phone */
 
-struct lane_axis lane_axis_for(double shortest, double longest)
-{
-    sim_assert(shortest <= longest);
-    longest = longest > 0 ? longest : 1;
-    if (shortest * 50 >= longest || shortest <= 0)
-        return (struct lane_axis){0, longest * 1.05, false};
-    double least = fmax(shortest, longest / 1e6);
-    return (struct lane_axis){least / 1.2, longest * 1.2, true};
-}
-
-double lane_place(const struct lane_axis *axis, double seconds)
+/* The place of a time on the strip: 0 is its left end, and 1 its right end. */
+static double lane_place(const struct lane_axis *axis, double seconds)
 {
     sim_assert(axis->from < axis->to);
-    double place = axis->logarithmic
-                       ? log(fmax(seconds, axis->from) / axis->from) / log(axis->to / axis->from)
-                       : (seconds - axis->from) / (axis->to - axis->from);
-    return fmin(fmax(place, 0), 1);
+    return (seconds - axis->from) / (axis->to - axis->from);
 }
 
 /* The next round time after `seconds`: 1, 2 or 5 times a power of ten, or a round part of an hour
@@ -55,15 +43,6 @@ static unsigned ticks_of(const struct lane_axis *axis, double ticks[TICKS_MAX + 
 {
     unsigned count = 0;
     double step = 1e-9;
-    if (axis->logarithmic) {
-        double factor = pow(10, ceil(log10(axis->to / axis->from) / TICKS_MAX));
-        double at = pow(10, ceil(log10(axis->from)));
-        while (at <= axis->to && count <= TICKS_MAX) {
-            ticks[count++] = at;
-            at *= factor;
-        }
-        return count;
-    }
     while ((axis->to - axis->from) / step > TICKS_MAX)
         step = next_step(step);
     double first = ceil(axis->from / step);

@@ -11,15 +11,8 @@
 
 /* The time axis that all strips of a picture share. */
 struct lane_axis {
-    double from, to;  /* in s; from < to, and above 0 if the axis is logarithmic */
-    bool logarithmic; /* each step is ten times the previous one */
+    double from, to; /* in s; from < to */
 };
-
-/* The axis for lengths of time between `shortest` and `longest`, in s. It begins at 0 if the values
- * can be told apart there. */
-struct lane_axis lane_axis_for(double shortest, double longest);
-/* The place of a time on the strip: 0 is its left end, and 1 its right end. */
-double lane_place(const struct lane_axis *axis, double seconds);
 
 void lanes_begin(FILE *out);
 /* Begins a row. `words` say in text what the strip shows. `axis` NULL: the rows have no common

@@ -5,7 +5,7 @@
 #include "analysis/plot/plot.h"
 #include "analysis/report/report.h"
 
-#define TIME_WIDTH 1000 /* pixels: a plot over time has a row of the page to itself */
+#define FULL_WIDTH 1000 /* pixels of a plot that has a row of the page to itself */
 
 /* Writes the picture as base64. */
 static bool write_picture(struct report *r, const struct plot_kind *kind, const struct chart *chart,
@@ -23,7 +23,7 @@ static bool write_figure(struct report *r, const struct plot_kind *kind, const s
                          const char *caption)
 {
     struct plot_format wide = plot_page_formats[PLOT_WIDE];
-    wide.size.width = kind->over_time ? TIME_WIDTH : wide.size.width;
+    wide.size.width = kind->over_time || chart->wide ? FULL_WIDTH : wide.size.width;
     fputs("<figure><picture><source media=\"(max-width: 40rem)\" "
           "srcset=\"data:image/svg+xml;base64,",
           r->out);
@@ -122,8 +122,19 @@ bool report_pictures(struct report *r)
          r->overview.cluster_sizes > 1},
     };
     report_section(r, "More plots", false);
-    bool good = report_election_times(r);
+    const char *names[REPORT_VARIANTS_MAX + 1] = {0};
+    for (uint32_t i = 0; i < variants && i < REPORT_VARIANTS_MAX; i++)
+        names[i] = r->groups.groups[i].name;
+    const struct plot_request shown = {.variants = r->shown != NULL ? names : NULL};
+    const bool has_overview = variants > 1 && variants <= LANES_MAX; /* it grows to a megabyte */
+    bool good
+        = !has_overview || write_plot(r, "overview", "The main metrics of each variant.", shown);
     fputs("<div class=\"pictures\">\n", r->out);
+    good = good
+           && write_plot(r, "downtime", "Outage durations: the periods without a usable leader.",
+                         shown)
+           && write_plot(r, "election-time", "Election durations, from the first candidacy on.",
+                         shown);
     for (size_t i = 0; good && i < sizeof all / sizeof *all; i++)
         if (all[i].wanted)
             good = report_plot(r, all[i].kind, all[i].caption, 0);

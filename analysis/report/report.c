@@ -200,8 +200,8 @@ bool report_write(struct report *r)
         bool of_all; /* says something about all variants, however many there are */
     } sections[] = {
         {report_expectations, true}, {report_worst_run, false}, {report_elections, false},
-        {report_outages, false},     {report_variants, false},  {report_pictures, false},
-        {report_alerts, true},       {report_origin, false},    {report_player, false},
+        {report_variants, false},    {report_pictures, false},  {report_alerts, true},
+        {report_origin, false},      {report_player, false},
     };
     struct few few = {0};
     const bool observed = database_is_observed(r->database);

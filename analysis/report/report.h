@@ -61,7 +61,6 @@ bool report_lanes(struct report *r, uint32_t choice);
 bool report_curve_picture(struct report *r);
 bool report_answer(struct report *report);       /* which variant to choose; what was simulated */
 bool report_elections(struct report *report);    /* over time, a row for each variant */
-bool report_outages(struct report *report);      /* by length, a row for each variant */
 bool report_variants(struct report *report);     /* compares the figures; marks best and worst */
 bool report_expectations(struct report *report); /* which expectations pass, by variant */
 bool report_alerts(struct report *report);       /* limits of the leader-election pattern */
@@ -74,9 +73,6 @@ bool report_origin(struct report *report); /* scenario, parameters, version, tra
 
 /* Writes the playground, for the buttons of the runs. Does nothing without a playground. */
 bool report_player(struct report *report);
-
-/* Writes a part of the section of pictures: the lengths of the elections. */
-bool report_election_times(struct report *report);
 
 /* ---- Shared by the sections ------------------------------------------------------------------ */
 

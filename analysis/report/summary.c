@@ -15,7 +15,7 @@ static void write_row(FILE *out, const struct problem_row *row)
     for (const char *line = row->text + length; *line == '\n'; line += strcspn(line, "\n")) {
         line++;
         fputs("<small>", out);
-        report_prose(out, line, strcspn(line, "\n"));
+        xml_escape_part(out, line, strcspn(line, "\n"));
         fputs("</small>", out);
     }
     if (row->missing_expectation != NULL) {

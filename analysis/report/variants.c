@@ -76,15 +76,6 @@ static const char *note_of(struct arena *arena, const struct column_tables *tabl
         two ? " (with split brain)" : "");
 }
 
-/* All shares of a column have the same number of digits. */
-static struct phrase value_of(const struct table *t, double value)
-{
-    for (size_t i = 0; t->metric->unit == UNIT_RATIO && i < t->count; i++)
-        if (t->rows[i].estimate > 0.999 && t->rows[i].estimate < 1)
-            return phrase_format("%.4f %%", 100 * value);
-    return phrase_metric(t->metric->unit, value);
-}
-
 static void add_figure(struct grid *g, const struct column_tables *tables, size_t figure,
                        size_t index)
 {
@@ -95,15 +86,14 @@ static void add_figure(struct grid *g, const struct column_tables *tables, size_
         const bool of_outages
             = t->of_elections && row->runs > 0 && columns[figure].part == PART_DOWNTIME;
         GRID_CELL(g, .order = "",
-                  .text = !of_outages         ? "–"
-                          : row->censored > 0 ? "did not end"
-                                              : "no outage",
+                  .text = !of_outages                            ? "–"
+                          : row->censored > 0                    ? "did not end"
+                          : tables->untested[index] >= row->runs ? "not tested"
+                                                                 : "no outage",
                   .note = flattery == FLATTERY_TWO_WRITERS ? "(with split brain)" : NULL);
         return;
     }
-    GRID_CELL(g,
-              .text = builder_format(g->arena, "%s%s", row->at_least ? "≥ " : "",
-                                     value_of(t, row->estimate).text),
+    GRID_CELL(g, .text = builder_format(g->arena, "%s", table_figure_text(t, row).text),
               .order = builder_format(g->arena, "%.12g", row->estimate), .bold = true,
               .mark = mark_of(tables, figure, index),
               .note = note_of(g->arena, tables, figure, index));

@@ -41,7 +41,8 @@ inside longest.csv matches '^1,2,7,.*,1,0$' '^1,3,.*,0,0$'
 
 needs gnuplot
 ends_with 0 report down.db -o down.html
-inside down.html says 'median ≥ 7 s, longest ≥ 7 s'
+sed -n 's/.*alt="Outage durations[^>]*base64,\([^"]*\)".*/\1/p' down.html | base64 -d >outages.svg
+inside outages.svg says 'p50 ≥ 7 s'
 ends_with 0 report late.db -o late.html
 grep -A1 '<p class="lead">\|<ul class="note">' late.html >first
 inside first says 'did not test everything' 'The crash at 5 s had no target'

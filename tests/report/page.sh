@@ -21,7 +21,7 @@ sentence=$("$conclave" compare "$work/it's.db" | sed '/^$/,$d' | tr '\n' ' ' | s
 [ "$(sed -n '/<main>/,$p' "$work/page.html" | sed -n 4p)" = "<p class=\"lead\">$sentence</p>" ] || fail "the page does not begin with: $sentence"
 [ "$(sed -n '/<header>/,/<\/header>/p' "$work/page.html" | grep -oE '<(h1|figure|table|details)' | tr -d '\n')" = '<h1<figure<table' ]
 if grep '<h2>' "$work/page.html" | grep -v '<details class="folded"><summary>'; then fail "a section is not folded"; fi
-[[ $(grep -o "<h2>[^<]*" "$work/page.html" | tr -d '\n') == *"<h2>Expectations<h2>The worst run<h2>Elections over time<h2>Outage durations<h2>Metrics by variant<h2>More plots<h2>Common alert"*"<h2>How to reproduce these runs" ]]
+[[ $(grep -o "<h2>[^<]*" "$work/page.html" | tr -d '\n') == *"<h2>Expectations<h2>The worst run<h2>Elections over time<h2>Metrics by variant<h2>More plots<h2>Common alert"*"<h2>How to reproduce these runs" ]]
 grep -q "<p>This is a first scenario to run" "$work/page.html" || fail "the page does not say what the scenario is about"
 
 # The answer in detail has the settings to change. A name may contain a colon.
@@ -42,13 +42,13 @@ if grep -E "conclave replay .*conclave timeline|conclave timeline .*conclave rep
 grep -q ' open><summary><h2>Expectations' "$work/bully.html" || fail "a failed expectation is folded"
 grep -q "FAIL in 3 of 3 runs, first seed 1: <code>conclave why .* --run 1</code>" "$work/bully.html"
 
-# Every variant is in every picture, even if it has nothing to show there.
+# Every variant has a row of elections, even if it has nothing to show there.
 "$conclave" sweep scenarios/quickstart.yaml --seeds 1..5 --set 'expect=[]' --vary 'faults=[],[{at: 5s, crash: leader}]' --quiet --db "$work/calm.db" 2> "$work/log"
 "$conclave" report "$work/calm.db" -o "$work/calm.html"
-[ "$(grep -c '<b>faults=\[\]</b> <span>none in 175 s</span>' "$work/calm.html")" = 3 ] || fail "a variant without elections and outages is left out"
+[ "$(grep -c '<b>faults=\[\]</b> <span>none in 175 s</span>' "$work/calm.html")" = 1 ] || fail "a variant without elections is left out"
 "$conclave" sweep scenarios/quickstart.yaml --seeds 1..2 --vary network.loss=0%,1%,2%,3%,4%,5%,6%,7%,8%,9%,10%,11% --quiet --db "$work/many.db" > "$work/log" 2>&1 || true
 "$conclave" report "$work/many.db" -o "$work/many.html"
-[ "$(grep -c '<div class="lane"><p>' "$work/many.html")" = 36 ] || fail "not each of 12 variants is in each of 3 pictures"
+[ "$(grep -c '<div class="lane"><p>' "$work/many.html")" = 12 ] || fail "not each of 12 variants has a row"
 
 # Only a difference that the runs show is marked.
 marks() { # LATENCIES
@@ -61,6 +61,9 @@ marks() { # LATENCIES
 "$conclave" sweep scenarios/quickstart.yaml --seeds 1..5 --vary raft.election_timeout=150ms..200ms,400ms..450ms --quiet --db "$work/share.db"
 [ "$("$conclave" report "$work/share.db" | grep -o 'data-label="availability"[^/]*/b> <i>[a-z]*' | sed 's/.*>//' | paste -sd ' ')" = "best worst" ] \
     || fail "twice as much time without a leader counts as the same availability"
+
+"$conclave" sweep - --seeds 1 --vary algorithm=raft,lease --quiet --db "$work/digits.db" <<< '{duration: 10m, cluster: {nodes: 3}, algorithm: raft, faults: [{at: 9s, crash: leader}]}'
+[ "$("$conclave" report "$work/digits.db" | grep -cE 'data-label="availability"[^/]*>9[0-9]\.[0-9]{4} %')" = 4 ] || fail "the shares of a column differ in their decimals"
 
 # A second writer earns no "best".
 "$conclave" sweep - --seeds 1..5 --quiet --db "$work/writers.db" <<'END'
@@ -99,7 +102,7 @@ lanes=$(grep -m1 '<figure>' "$work/many.html")
 # Databases of version 0.1.0 give the same page.
 for old in runs sweep; do
     "$conclave" report "tests/released/0.1.0/$old.db" -o "$work/old.html" 2> "$work/log"
-    grep -q '<h2>Outage durations' "$work/old.html"
+    grep -q '<figcaption>Outage durations' "$work/old.html"
     if grep -q 'data-label="runs" data-value="0"' "$work/old.html"; then fail "$old.db: a variant without runs"; fi
 done
 
