@@ -32,7 +32,8 @@ quiet 0 survive tests/transcripts/scenarios/keepalived-preempt.yaml
 quiet 0 review --system keepalived --nodes 2 -o "$work/review.md"
 quiet 0 probe --duration 1s --dir "$work" -o "$work/stalls.csv"
 quiet 0 fuzz $quick --runs 2 -o "$work/bug.yaml"
-quiet 0 shrink $quick --for 'elections > 1'
+quiet 0 shrink $quick --for 'elections > 1' --quiet
+quiet 0 shrink $quick --for 'elections > 1' -o "$work/small.yaml"
 quiet 0 replay "$work/runs.db" 1
 quiet 0 merge "$work/all.db" "$work/four.db"
 quiet 0 compare "$work/runs.db"
