@@ -64,14 +64,18 @@
 #define START_LIMITED                                                                              \
     "the start ends at the latest 10 timeouts after the first win, and a series of elections "     \
     "shares a trigger for no longer; heavy loss could hide all elections"
+#define START_RIVALS "nodes that win at the start without reaching each other have had no failover"
 #define STORE_ANSWERS                                                                              \
     "messages from services to members count, too, and so does the read before a lease is taken"
-#define TIMES_CHANGED(version, name, what)                                                         \
-    {version, name ".mean", NULL, what, NULL}, {version, name ".p50", NULL, what, NULL},           \
-        {version, name ".p90", NULL, what, NULL}, {version, name ".p99", NULL, what, NULL},        \
+#define TIMES_CHANGED_IN(version, name, what, algorithms)                                          \
+    {version, name ".mean", NULL, what, algorithms},                                               \
+        {version, name ".p50", NULL, what, algorithms},                                            \
+        {version, name ".p90", NULL, what, algorithms},                                            \
+        {version, name ".p99", NULL, what, algorithms},                                            \
     {                                                                                              \
-        version, name ".max", NULL, what, NULL                                                     \
+        version, name ".max", NULL, what, algorithms                                               \
     }
+#define TIMES_CHANGED(version, name, what) TIMES_CHANGED_IN(version, name, what, NULL)
 
 const struct advice_change advice_changes[] = {
     {"0.3.0", "tune",
@@ -466,11 +470,10 @@ const struct version_change version_changes[] = {
     {"0.8.0", "lost_time", NULL, START_LIMITED, without_votes},
     {"0.8.0", "missed_faults", NULL, START_LIMITED, without_votes},
     {"0.8.0", "messages_per_reelection", NULL, START_LIMITED, without_votes},
-    {"0.8.0", "reelection_time.mean", NULL, START_LIMITED, without_votes},
-    {"0.8.0", "reelection_time.p50", NULL, START_LIMITED, without_votes},
-    {"0.8.0", "reelection_time.p90", NULL, START_LIMITED, without_votes},
-    {"0.8.0", "reelection_time.p99", NULL, START_LIMITED, without_votes},
-    {"0.8.0", "reelection_time.max", NULL, START_LIMITED, without_votes},
+    TIMES_CHANGED_IN("0.8.0", "reelection_time", START_LIMITED, without_votes),
+    TIMES_CHANGED_IN("0.8.0", "detection_time", START_RIVALS, without_votes),
+    TIMES_CHANGED_IN("0.8.0", "failover_time", START_RIVALS, without_votes),
+    {"0.8.0", "agreement_time", NULL, START_RIVALS, without_votes},
     {"0.8.0", ELECTION_MESSAGES, NULL, STORE_ANSWERS, with_services},
     {"0.8.0", "messages_per_election", NULL, STORE_ANSWERS, with_services},
     {"0.8.0", "messages_per_reelection", NULL, STORE_ANSWERS, with_services},

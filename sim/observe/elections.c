@@ -36,12 +36,22 @@ static void charge_election(struct elections *e)
     rounds_note_disturbance(e);
 }
 
+/* A winner of the start that could never reach the others has not been lost. Its rivals would count
+ * as failovers of no length. */
+static bool follows_unheard_winner(const struct elections *e, const struct election_row *row)
+{
+    return row->trigger == TRIGGER_STARTUP && row->vacant != TIME_NONE
+           && row->vacant == election_rows_at(&e->rows, e->leader.election)->decided;
+}
+
 static void open_election(struct elections *e, struct candidacy *opener)
 {
     const struct newest_leader *l = &e->leader;
     bool vacant = l->lost && l->node != NODE_NONE;
     election_rows_begin(&e->rows, opener, triggers_of_election(e, opener), l->node,
                         vacant ? l->lost_at : TIME_NONE);
+    if (e->rows.open && follows_unheard_winner(e, election_rows_last(&e->rows)))
+        election_rows_last(&e->rows)->vacant = TIME_NONE;
     if (e->rows.open && l->deposed)
         charge_election(e);
 }

@@ -175,3 +175,8 @@ ends_with 0 sweep homework.yaml --set network.loss=15% --set duration=60s --seed
     --set 'faults=[{at: 10s, partition: [[n1, n2], [n3, n4, n5]], for: 20s}, {at: 40s, crash: leader, for: 10s}]'
 matches ' 20/20 +20/20'
 omits 'stays down'
+
+# ---- Nodes that all win at the start, because their messages are slow, have had no failover ----
+printf '%s\n' 'algorithm: bully' 'cluster: {nodes: 5}' 'duration: 5s' 'network: {latency: 200ms}' \
+    'faults: [{at: 2s, crash: leader}]' 'expect: [failover_time.p50 == downtime.max]' >slow-start.yaml
+ends_with 0 run slow-start.yaml
