@@ -59,4 +59,6 @@ is_refused 'hostname: n${numbr}' 'did you mean `number`'
 is_refused 'localhost: share' 'did you mean `shared`'
 serves 'python3 -I -S asks.py'
 tries 1 && says 'Write `${here}/NAME`'
+serves "[python3, -ISuc, 'import socket, time; socket.socket().connect_ex((\"10.0.1.9\", 7)); print(\"\\033[31mred\"); time.sleep(99)']"
+tries 0 "${two[@]}" && says 'No node has sent a packet' '- the address 10.0.1.9 is not simulated' '| red'
 echo 'peers are reached'

@@ -46,6 +46,6 @@ echo 2 >delay
 replays 1 && says "has changed: $PWD/delay" && omits libc
 rm delay
 replays 1 && says "is missing: $PWD/delay"
-echo 1 | tee delay >more
+echo 1 | tee delay >./more
 replays 1 && says "now also reads: $PWD/more"
 echo 'installed files are harmless, or named'

@@ -110,6 +110,7 @@ static bool send_message(struct hosting *h, struct node *self, struct json_span 
         || !hosting_keep_message(h, v[BODY], &message))
         return false;
     message.stored = stored;
+    h->mishaps.has_traffic = true;
     if (after_sync)
         node_send_after_sync(self, to, hello->first_own_message + kind, &message);
     else

@@ -134,8 +134,15 @@ static void add_hints(const struct hosting *h, struct bytes *out)
                       "hidden the status of a server that failed.");
     else if (!h->mishaps.has_output && !h->failure.set)
         add_hint(out, "No server has printed anything. It must log to standard output or error, "
-                      "without a buffer. For C and C++, begin the command with `stdbuf -oL`; Ruby "
-                      "needs `STDOUT.sync = true`.");
+                      "without a buffer; Ruby needs `STDOUT.sync = true`. For a log file, write "
+                      "`command: [sh, -c, 'ln -sf /dev/stdout FILE; exec COMMAND']`.");
+    /* Many programs hide the errors of their connections. */
+    const bool are_apart = !h->mishaps.has_traffic && world_scenario(h->run->world)->nodes > 1;
+    if (are_apart && out->length == 0 && h->mishaps.notes != NULL
+        && h->mishaps.notes->of[SERVER_UNMATCHED].count > 0)
+        add_hint(out, "No node has sent a packet to another one. For fixed host names, add a line "
+                      "such as `hostname: node${number}`. Fixed addresses must be 10.0.0.1, "
+                      "10.0.0.2 and so on, or localhost.");
     if (install != NULL) {
         bytes_add_text(out, "This server file needs: ");
         bytes_add_text(out, install);

@@ -4,6 +4,7 @@
 #include <stdlib.h>
 #include <string.h>
 
+#include "analysis/base/colour_code.h"
 #include "analysis/base/phrase_node.h"
 #include "analysis/base/status.h"
 #include "analysis/program/native/kernel_lines.h"
@@ -87,8 +88,13 @@ static char *put_cut(char *at, struct span line, size_t most)
     size_t length = line.length < most ? line.length : most;
     while (length > 0 && length < line.length && (line.text[length] & 0xc0) == 0x80)
         length--; /* keep characters whole */
-    for (size_t i = 0; i < length; i++)
-        *at++ = iscntrl((unsigned char) line.text[i]) ? ' ' : line.text[i];
+    for (size_t i = 0; i < length; i++) {
+        const size_t colour = colour_code_length(line.text + i, line.length - i);
+        if (colour > 0)
+            i += colour - 1;
+        else
+            *at++ = iscntrl((unsigned char) line.text[i]) ? ' ' : line.text[i];
+    }
     return stpcpy(at, length < line.length ? "…" : "");
 }
 

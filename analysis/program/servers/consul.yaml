@@ -17,5 +17,5 @@ files:
     }
 client:
   command: /usr/bin/python3 -I -u ${here}/consul_client.py ${nodes}
-invariants: []
+invariants: [writes_survive]
 logs: consul

@@ -6,6 +6,7 @@
 #include <string.h>
 
 #include "analysis/program/native/core/events.h"
+#include "analysis/program/native/core/gaps.h"
 #include "analysis/program/native/network/localhost.h"
 
 /* Without it, time would stand while a program talks to itself. */
@@ -132,7 +133,11 @@ long host_route(const struct socket *s, struct endpoint *from, struct endpoint *
     }
     /* To learn their own address, programs connect a socket for UDP to any other one. */
     const bool has_route = exists(to->address) || !s->is_stream;
-    if (!host_owns(to->address) && (address_is_loopback(from->address) || !has_route))
+    const uint32_t a = to->address;
+    if (!host_owns(a) && !has_route)
+        return gap_refuse(ENETUNREACH, "the address %u.%u.%u.%u", a >> 24, a >> 16 & 255,
+                          a >> 8 & 255, a & 255);
+    if (!host_owns(a) && address_is_loopback(from->address))
         return -ENETUNREACH;
     if (from->address == ADDRESS_ANY || address_is_group(from->address))
         from->address = address_is_loopback(to->address) ? ADDRESS_LOOPBACK : machine->address;
