@@ -96,8 +96,7 @@ static void cut_leaders(const struct reading *r, struct spans periods, enum span
 static bool read_leaders(const struct reading *r)
 {
     struct stored_leadership l;
-    struct selection rows
-        = select_leaderships(r->database, r->run, BY_BEGIN_AND_NODE, &l, r->failure);
+    struct selection rows = select_leaderships(r->database, r->run, &l, r->failure);
     while (selection_next(&rows))
         spans_add(r->arena, &r->history->leaders,
                   (struct span){SPAN_LEADER, l.begin, l.end, .node = keep(r, l.node),

@@ -3,10 +3,12 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
-#include "analysis/plot/stale_writes.h"
+#include "analysis/plot/rerun.h"
 #include "analysis/plot/strips.h"
 #include "analysis/store/read/events.h"
+#include "analysis/store/read/figures.h"
 
+#define STALE_WRITES_MAX 20000u
 #define ROWS_MAX 40u /* in a larger cluster, only nodes that led have a row */
 
 struct rows {
@@ -99,16 +101,40 @@ static void add_leaders(const struct strips *s, struct rows *rows)
     chart_block_end(chart);
 }
 
-static bool add_stale_writes(const char *path, struct database *database, int64_t run,
+struct stale_writes {
+    const struct strips *s;
+    struct spans found;
+};
+
+static void on_operation(void *context, const struct world *w, const struct record *r)
+{
+    struct stale_writes *stale = context;
+    struct span write = {SPAN_STALE_WRITE, (double) r->at / 1e9, .end = (double) r->at / 1e9};
+    (void) w;
+    if (r->detail != OPERATION_ACCEPTED || r->flags == 0 || !strips_show(stale->s, &write))
+        return;
+    if (stale->found.count == STALE_WRITES_MAX)
+        return;
+    write.node = chart_words(stale->s->chart, "n%u", r->node + 1u);
+    spans_add(&stale->s->chart->arena, &stale->found, write);
+}
+
+/* The database has only their number. */
+static bool add_stale_writes(const char *path, struct database *database, const struct strips *s,
                              struct rows *rows, struct failure *failure)
 {
-    struct stale_writes stale;
-    const bool good = stale_writes_read(path, database, run, &stale, failure);
-    for (unsigned i = 0; i < stale.count; i++)
-        add(rows, phrase_format("n%u", stale.marks[i].node).text,
-            (struct span){SPAN_STALE_WRITE, stale.marks[i].at, .end = stale.marks[i].at});
-    stale_writes_free(&stale);
-    return good;
+    struct stale_writes stale = {.s = s};
+    const struct observer observer = {&stale, INTEREST(OPERATION), on_operation, NULL};
+    double count = 0;
+    bool is_same = true;
+    if (!select_stale_writes(database, s->runs->run->id, &count, failure)
+        || (count > 0 && !plot_repeat_run(path, s->runs->run->id, observer, &is_same, failure)))
+        return false;
+    for (unsigned i = 0; is_same && i < stale.found.count; i++)
+        add(rows, stale.found.all[i].node, stale.found.all[i]);
+    if (!is_same || stale.found.count == STALE_WRITES_MAX)
+        chart_note(s->chart, "Not all stale writes are drawn; the run has %.0f.", count);
+    return true;
 }
 
 static bool add_others(struct database *database, int64_t run, struct rows *rows,
@@ -151,7 +177,7 @@ static bool build(struct database *database, struct plot_runs *runs,
         return chart_empty(chart, "the logs name no leader")
                || failure_set(failure, "out of memory");
     if (!s->is_observed
-        && !(add_stale_writes(request->path, database, run->id, &rows, failure)
+        && !(add_stale_writes(request->path, database, s, &rows, failure)
              && add_others(database, run->id, &rows, failure)))
         return false;
     strips_add_faults(s, s->runs->history.faults);

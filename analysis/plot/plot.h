@@ -7,11 +7,6 @@
 #include "analysis/plot/overlay.h"
 #include "analysis/plot/runs.h"
 
-struct plot_mark { /* an event at a node */
-    double at;     /* s */
-    unsigned node; /* from 1 */
-};
-
 #define PLOT_METRICS_MAX 6u
 
 enum plot_style { STYLE_BOX, STYLE_HISTOGRAM, STYLE_CDF, STYLE_TAIL, STYLE_DOTS };

@@ -3,7 +3,7 @@
 #include <math.h>
 
 #include "analysis/base/colours.h"
-#include "analysis/plot/stale_writes.h"
+#include "analysis/plot/rerun.h"
 #include "analysis/plot/strips.h"
 
 struct node_terms {

@@ -59,3 +59,7 @@ ends_with 0 run latency-storm --set duration=20m --set cluster.nodes=3 --set 'fa
 ends_with 0 plot many.db --kind lanes -o drawn.gp --terminal
 says ' outages, ' 'too short to draw to scale'
 is_true many.db "count(*) > 600 AND $(boxes outage | wc -l) <= 600 FROM outage"
+
+ends_with 0 run quickstart --set algorithm=bully --set workload.guard=none --set 'expect=[]' --db stale.db
+ends_with 0 plot stale.db --kind leadership --terminal
+matches '^ +n5 .*www'

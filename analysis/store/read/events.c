@@ -22,15 +22,14 @@ struct selection select_faults(struct database *d, int64_t run, struct stored_fa
                           of_run(run));
 }
 
-struct selection select_leaderships(struct database *d, int64_t run, enum leadership_order order,
-                                    struct stored_leadership *row, struct failure *failure)
+struct selection select_leaderships(struct database *d, int64_t run, struct stored_leadership *row,
+                                    struct failure *failure)
 {
     selected_columns columns
         = {INTO(&row->node, "node"), INTO(&row->term, "term"), INTO(&row->begin, "begin_ns / 1e9"),
            INTO(&row->end, "end_ns / 1e9")};
     return selection_open(d, columns, run, failure,
-                          "leadership WHERE run_id = ?1 ORDER BY begin_ns, %s",
-                          order == BY_BEGIN_AND_NODE ? "node" : "end_ns");
+                          "leadership WHERE run_id = ?1 ORDER BY begin_ns, node");
 }
 
 struct selection select_violations(struct database *d, int64_t run, struct stored_violation *row,

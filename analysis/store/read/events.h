@@ -13,14 +13,14 @@ struct stored_fault {
 struct selection select_faults(struct database *d, int64_t run, struct stored_fault *row,
                                struct failure *failure);
 
-enum leadership_order { BY_BEGIN_AND_NODE, BY_BEGIN_AND_END };
 struct stored_leadership {
     const char *node;
     int64_t term;
     double begin, end;
 };
-struct selection select_leaderships(struct database *d, int64_t run, enum leadership_order order,
-                                    struct stored_leadership *row, struct failure *failure);
+/* By begin and node. */
+struct selection select_leaderships(struct database *d, int64_t run, struct stored_leadership *row,
+                                    struct failure *failure);
 
 struct stored_violation {
     const char *node;
