@@ -147,6 +147,8 @@ static void explain(const struct program *p, const struct child *c, const struct
                          : "  A program begins with one line of JSON on file descriptor 3; "
                            "conclave.run() writes it.",
           out);
+    if (p->lab == NULL && lab_is_meant_by(p->command))
+        fputs("\n  For a lab of 6.824 or 6.5840, name the folder that has its raft.go.", out);
     if (has_printed_first_line(c))
         fputs("\n  It seems to answer on standard output. If so, end the command with `>&3`.", out);
     if (program_find_library(&arena, "python") == NULL)

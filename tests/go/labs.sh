@@ -43,6 +43,7 @@ diff -r "$original" "it's 2021" || fail 'the folder has changed'
 for variant in only-elects seeds-nanoseconds spins; do VARIANT=$variant runs 0; done
 VARIANT=times-get-state runs 0 --trace wakes
 [ "$(grep -c wake-up wakes)" -lt 4000 ] || fail 'the timers of GetState multiply'
+VARIANT=locks-twice runs 1 && says 'deadlock: GetState()'
 VARIANT=skips-entry runs 1 && says 'applied index 4 before index 3'
 VARIANT=forgets-snapshot runs 1 && says 'wrong snapshot applied'
 
@@ -50,6 +51,7 @@ VARIANT=forgets-snapshot runs 1 && says 'wrong snapshot applied'
 echo 'func f() { for { missing() } }' >>"$lab/../timing/timing.go"
 runs 2 && says "2021/timing/timing.go:$(wc -l <"$lab/../timing/timing.go"):18: undefined: missing"
 refuses "did you mean $(realpath "$lab")?" fuzz --program "it's 2021"
+refuses 'name the folder that has its raft.go' fuzz --program src/raft/raft.go
 PATH=/nowhere runs 2
 says 'there is no command' 'install Go'
 echo "a lab runs"
@@ -61,6 +63,7 @@ copy 2023 6.5840/
 passes_and_shows_bugs
 wait $! || fail 'a simultaneous build failed' beside
 VARIANT=seeds-seconds runs 0
+VARIANT=calls-under-lock runs 0,1 --set 'faults=[{at: 0s, isolate: n1}]' && omits deadlock
 VARIANT=exits runs 1 && says "raft.go:$(line_of log.Fatal): exit with status 1" 'giving up'
 VARIANT=unlocks-twice runs 1 && matches 'unlock of unlocked mutex' '2023/raft/raft.go:[0-9]+'
 VARIANT=stores-nothing runs 0,1 && omits 'applied'

@@ -25,6 +25,12 @@ bool lab_is_named_by(const char *command)
     return stat(command, &facts) == 0 && S_ISDIR(facts.st_mode);
 }
 
+bool lab_is_meant_by(const char *command)
+{
+    return strchr(command, ' ') == NULL
+           && (strstr(command, "src/raft") != NULL || strstr(command, "raft.go") != NULL);
+}
+
 static bool read_answer(struct lab *lab, struct arena *arena, const char *folder,
                         const char *answer, struct failure *failure)
 {

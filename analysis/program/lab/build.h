@@ -11,6 +11,8 @@ struct lab {
 };
 
 bool lab_is_named_by(const char *command);
+/* Whether a command that has failed looks like the wrong path of a lab. */
+bool lab_is_meant_by(const char *command);
 
 /* `module` is the folder of the Go module. The texts of *lab are in the arena. The compiler's
  * messages go to standard error. */

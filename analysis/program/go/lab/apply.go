@@ -94,7 +94,9 @@ func (p *peer) apply(applyCh reflect.Value) {
 	takesSnapshots := hasSnapshots && canApplySnapshot && every > 0
 	for message := range applyCh.Seq() {
 		if len(p.Peers) == 0 {
+			p.watchdog.beginWait()
 			p.disk.sync() // no message has waited for the entry
+			p.watchdog.endWait()
 		}
 		switch index := commandIndex(message); {
 		case p.history.isVoid:
@@ -104,7 +106,9 @@ func (p *peer) apply(applyCh reflect.Value) {
 			p.history.addCommand(p.ID, index, member[any](message, "Command"))
 			isDue := takesSnapshots && index > highest && index%every == 0
 			if r, ok := p.raft.(interface{ Snapshot(int, []byte) }); ok && isDue {
+				p.watchdog.isTrimming = true
 				r.Snapshot(index, p.history.snapshot(index))
+				p.watchdog.isTrimming = false
 			}
 			highest = max(highest, index)
 		}

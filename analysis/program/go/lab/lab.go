@@ -33,6 +33,7 @@ type peer struct {
 	disk      *disk
 	history   *history
 	election  election
+	watchdog  watchdog
 	isWriting bool
 
 	term     int // from GetState, like isLeader
@@ -130,7 +131,7 @@ func (p *peer) askForState() {
 	}
 	p.reminder.Stop()
 	p.askedAt = time.Now()
-	p.term, p.isLeader = p.raft.GetState()
+	p.term, p.isLeader = p.watchdog.getState(p.ID, p.raft)
 }
 
 // write submits commands while the node leads. They are unique, and cannot be mistaken for indexes.

@@ -89,6 +89,8 @@ func (e *ClientEnd) Call(method string, args, reply any) bool {
 	c := &call{handler: h, caller: p, args: reflect.New(h.Type.In(1)), answered: make(chan struct{})}
 	transmit(args, c.args.Interface())
 	p.noteActivity()
+	p.watchdog.beginWait()
+	defer p.watchdog.endWait()
 	c.request = fieldsOf(c.args)
 	p.disk.sync()
 	callCount++

@@ -208,6 +208,12 @@ func (r *Raft) campaign() {
 		r.termAt(7)
 	case "unlocks-twice":
 		r.Unlock()
+	case "locks-twice":
+		r.Lock()
+	case "calls-under-lock":
+		for r.me == 0 {
+			r.peers[r.me].Call("Raft.RequestVote", &Args{}, &Reply{})
+		}
 	case "exits":
 		log.Fatal("giving up")
 	}
