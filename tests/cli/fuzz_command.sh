@@ -68,6 +68,8 @@ ends_with 0 fuzz --set algorithm=raft --set raft.pre_vote=true --set raft.check_
 checks_up 'ok ok ok ok ok ok ok ok'
 ends_with 0 fuzz --set algorithm=raft --set cluster.nodes=2 --runs 8 --json
 checks_up 'ok ok skipped skipped skipped skipped skipped ok'
+# A leader may resume the term that it has stored.
+ends_with 0 fuzz --set algorithm=ballot_leader_election --set ballot_leader_election.takeover=alone --runs 8
 
 # The check-up goes on after a failure, and a bug that fails several tests gets one file.
 edited() { sed "$1" "$root/tests/plugin/votes.c" >edited.c && plug_in edited.c edited.so; }

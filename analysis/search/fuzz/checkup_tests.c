@@ -27,6 +27,14 @@ static bool needs_majority(const struct target *t)
     return needs_of(t->base).what == NEEDS_MAJORITY;
 }
 
+static bool can_lose_one(const struct target *t)
+{
+    const struct leader_needs needs = needs_of(t->base);
+    if (needs.what == NEEDS_COUNT)
+        return t->sizes[0] > needs.count;
+    return t->sizes[0] > (needs.what == NEEDS_STORE || needs.what == NEEDS_NOBODY ? 1u : 2u);
+}
+
 /* The nodes that a test takes in turn. */
 static uint32_t turns_of(const struct target *t)
 {
@@ -198,9 +206,14 @@ static void restart_all(struct writer *w)
     step(w, DEMAND_NOTHING, "crash: all, as: victims");
     sleep_for(w, 1);
     act(w, "end: victims", "the restart of all nodes");
-    await_leader(w);
-    if (stores_terms)
+    if (stores_terms && can_lose_one(t)) {
+        /* The former leader may resume its own term, so it starts last. */
+        act(w, "crash: former, as: late", "the restart of all followers");
+        await_leader(w);
         step(w, DEMAND_HIGHER_TERM, "check: leader.term > former.term_before");
+        act(w, "end: late", "the restart of all nodes");
+    }
+    await_leader(w);
     await_agreement(w);
 }
 
@@ -234,14 +247,6 @@ bool checkup_test_restarts(enum checkup_test test)
 bool checkup_test_cuts(enum checkup_test test)
 {
     return (tests[test].traits & CUTS) != 0;
-}
-
-static bool can_lose_one(const struct target *t)
-{
-    const struct leader_needs needs = needs_of(t->base);
-    if (needs.what == NEEDS_COUNT)
-        return t->sizes[0] > needs.count;
-    return t->sizes[0] > (needs.what == NEEDS_STORE || needs.what == NEEDS_NOBODY ? 1u : 2u);
 }
 
 const char *checkup_test_excuse(enum checkup_test test, const struct target *t)
