@@ -167,6 +167,7 @@ const struct advice_change advice_changes[] = {
     {"0.7.0", "run, sweep, hunt",
      "a server that fails at its start no longer violates legal_calls. Its run has the outcome "
      "not_started, and still fails"},
+    {"0.8.0", "fuzz", "an unexpected exit of a server is a bug, and so is a missing failover"},
     {"0.8.0", "compare",
      "--against now compares the percentiles of all samples, by their 95 % intervals. It took the "
      "mean of the runs' percentiles, and could miss a longer tail"},

@@ -37,9 +37,10 @@ static sim_ns time_of_step(const struct run_result *r, uint32_t step)
 
 static void show_progress(void *progress, const struct world *w, const struct record *r)
 {
-    (void) w;
     if (progress_is_due(progress))
-        progress_say(progress, "a first run has simulated %s", phrase_time(r->at).text);
+        progress_say(progress, "calibrating with %s: %s simulated",
+                     phrase_counted(world_scenario(w)->nodes, "node").text,
+                     phrase_time(r->at).text);
 }
 
 static bool probe(struct target *t, uint32_t nodes, const char *rest, uint64_t seed,
