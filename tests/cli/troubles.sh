@@ -50,7 +50,7 @@ begins 'verdicts[0].headline' 'n3 is down. Apart from that, the network loses 40
 
 # Of two problems, that of the scenario comes first, and each has its own answer.
 ask review keepalived-firewall.yaml
-begins 'verdicts[0].headline' 'messages from n1 do not reach n2, so split brain can occur. No setting fixes%Choose vrrp_script.weight 0'
+begins 'verdicts[0].headline' 'messages from n1 do not reach n2, so split brain can occur. No fix was found for that%Choose vrrp_script.weight 0'
 
 # So does split brain after a single fault that names no machine.
 scenario '{duration: 1m, system: keepalived, cluster: {nodes: 2}, faults: [{at: 10s, for: 30s, block: {from: leader, to: follower}}]}'
@@ -79,7 +79,7 @@ begins 'verdicts[0].headline' 'all members pause, so outages are too long.'
 scenario '{duration: 20m, system: kubernetes, cluster: {nodes: 3}, workload: {interval: 2s, guard: fencing},' \
     'hiccups: [{pause: all, every: 160s..280s, for: 10s..15s}]}'
 ask review "$work/a.yaml"
-begins 'verdicts[0].headline' 'all members pause, so outages are too long. No setting fixes that'
+begins 'verdicts[0].headline' 'all members pause, so outages are too long. None of % changes helps'
 scenario '{duration: 3m, system: nomad, cluster: {nodes: 3}, workload: {interval: 300ms}, hiccups: [{pause: all, every: 24s..42s, for: 4500ms..6750ms}]}'
 ask review "$work/a.yaml"
 omits 'raft_multiplier 10'

@@ -286,7 +286,7 @@ while IFS='`' read -r _ mistake _ promise _ words _; do
     run=("${mine[@]}" --set "votes.mistake=$mistake" --seed "$seed")
     ask why "${run[@]}"
     matches "^Violation 1 of .* $promise " "$words"
-    [ "$(cat out err | wc -l)" -le 14 ] || fail "the explanation is too long"
+    [ "$(cat err out | sed '/^--violation N/q' | wc -l)" -le 14 ] || fail "the explanation is too long"
     found=$((found + 1))
 done < <(grep -E '^\| `[a-z_]+`.*\| `(vote_once|leader_has_quorum)` \|' "$root/algorithms/README.md")
 [ "$found" = 5 ] || fail "algorithms/README.md lists $found mistakes"

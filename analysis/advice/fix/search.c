@@ -28,6 +28,14 @@ static bool is_complete(const struct fix *c, enum rating rating)
     return c != NULL && c->evaluation.rating >= rating && c->evaluation.is_whole;
 }
 
+static bool allows_split_brain(const struct fix *c)
+{
+    for (unsigned i = 0; i < 2 && c->remedies[i] != NULL; i++)
+        if (remedy_allows_split_brain(c->remedies[i]))
+            return true;
+    return false;
+}
+
 /* One candidate whose runs are too long must not end the search. */
 static bool examine(struct state *s, struct fix *c)
 {
@@ -48,6 +56,8 @@ static bool examine(struct state *s, struct fix *c)
         c->evaluation = (struct evaluation){RATING_NOTHING, .left = 1};
     else if ((only_mitigates || costs_safety) && c->evaluation.rating > RATING_NOTHING)
         c->evaluation.rating = RATING_NOTHING;
+    else if (c->evaluation.rating == RATING_FIX && allows_split_brain(c))
+        c->evaluation.rating = RATING_TRADE_OFF;
     return true;
 }
 

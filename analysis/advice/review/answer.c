@@ -2,6 +2,7 @@
 
 #include <string.h>
 
+#include "analysis/advice/tune/marks.h"
 #include "analysis/base/builder.h"
 #include "analysis/base/shell.h"
 
@@ -51,6 +52,8 @@ const char *review_findings(const struct review *r, bool normal)
             fprintf(out, " %s", r->tune_answer.decision);
         fputc('\n', out);
     }
+    if (!normal && r->is_tuned)
+        tune_write_storm(&r->tune, out, "", "\n");
     return builder_close(&b);
 }
 

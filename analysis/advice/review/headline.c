@@ -2,6 +2,7 @@
 #include <string.h>
 
 #include "analysis/advice/review/answer.h"
+#include "analysis/advice/tune/marks.h"
 #include "analysis/base/builder.h"
 #include "analysis/base/observed.h"
 #include "scenarios/language/text/wording.h"
@@ -83,7 +84,8 @@ static const char *lack_of_fix(const struct review *r, const struct finding *one
     if (!finding_is_settled(one))
         return "No fix was found so far";
     if (finding_blames_faults(one))
-        return "No setting fixes that";
+        return r->is_tuned && one == r->tune.finding ? tune_lack_of_fix(&r->tune)
+                                                     : "No fix was found for that";
     return findings_first_repair(&r->survey->findings) != NULL ? "Review again after the repair"
                                                                : "There is no known fix";
 }

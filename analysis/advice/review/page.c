@@ -135,7 +135,7 @@ static const char *fix_of_line(const struct review *r, size_t index)
         return "";
     const struct fix *fix = one->fix != NULL ? one->fix : one->search->note;
     if (fix == NULL)
-        return one->search->uncertainty == UNCERTAINTY_NONE ? "no setting helps" : "not known";
+        return one->search->uncertainty == UNCERTAINTY_NONE ? "none found" : "not known";
     const char *name = change_name(r, &(struct change){.fix = fix});
     const struct change *listed = changes_find_fix(&r->changes, fix);
     if (listed == NULL)

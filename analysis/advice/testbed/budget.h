@@ -25,7 +25,7 @@
     X(CHECKLIST, "checklist", "the checklist")                                                     \
     X(DEFAULTS, "defaults", "whether the defaults do better")                                      \
     X(FIXES, "cures", "all fixes")                                                                 \
-    X(TIMEOUTS, "timeouts", "other timeouts")                                                      \
+    X(TIMEOUTS, "timeouts", "all timeouts")                                                        \
     X(RETEST, "retest", "all fixes with new seeds")
 
 #define PART_ENUM(name, key, words) PART_##name,

@@ -358,7 +358,7 @@ static const char *headline_of(const struct tune *t)
     static const char *const headlines[] = {[FIX_KEEP] = "Keep the settings",
                                             [FIX_CHOOSE] = "Choose ",
                                             [FIX_TRADE_OFF] = "Trade-off: ",
-                                            [FIX_NO_FIX] = "No setting helps",
+
                                             [FIX_CANNOT_TELL] = "The scenario cannot show a fix"};
     const struct tune_candidate *named = t->verdict == FIX_CHOOSE      ? t->best
                                          : t->verdict == FIX_TRADE_OFF ? t->other
@@ -369,7 +369,8 @@ static const char *headline_of(const struct tune *t)
         return builder_format(t->request.arena, "The scenario has a problem with %s",
                               t->marks.rows[0].label);
     const char *condition = tune_fault_condition(t);
-    return builder_format(t->request.arena, "%s%s%s%s", headlines[t->verdict],
+    return builder_format(t->request.arena, "%s%s%s%s",
+                          t->verdict == FIX_NO_FIX ? tune_lack_of_fix(t) : headlines[t->verdict],
                           named != NULL ? tune_name(t, named) : "",
                           condition != NULL ? ", if " : "", condition != NULL ? condition : "");
 }
@@ -426,7 +427,7 @@ static void write_ceiling(const struct tune *t, FILE *out)
     const double factor = fmax(point->stretch, 1) * tune_factor(tune_steps(space, point, i));
     const bool beyond = factor > 1.01 * fmax(ceiling, 1);
     const bool limits = t->verdict == FIX_NO_FIX && t->search->verdict == FIX_NO_FIX
-                        && t->request.limit_count == 0;
+                        && t->request.limit_count == 0 && t->table.outcome == CHANGES_NOT_TRIED;
     if (!beyond && !limits)
         return;
     (void) tune_value(space, &(struct tune_point){.stretch = ceiling}, i, value);

@@ -1,5 +1,7 @@
 /* The answer of a search as JSON; analysis/reference/json_keys.c explains the keys. */
 #include "analysis/base/json.h"
+#include "analysis/advice/tune/marks.h"
+#include "analysis/explain/changes/print.h"
 
 #include <math.h>
 
@@ -118,6 +120,18 @@ static void write_harms(struct json *j, const struct fix *now)
     json_end(j, ']');
 }
 
+static void write_row_of_table(struct json *j, struct tune *t, const struct change_row *row)
+{
+    uint32_t remains
+        = row->sample.ends_down > 0 && t->table.stays_down ? HARM_BIT(HARM_STAYS_DOWN) : 0;
+    for (unsigned kind = 0; kind < HARM_COUNT; kind++)
+        remains |= harms_have(&row->sample.harms, kind) ? HARM_BIT(kind) : 0;
+    json_begin(j, NULL, '{');
+    change_write_cure(j, &t->table, row, t->request.arena);
+    fix_write_json_remains(j, remains, RETEST_NOT_ASKED);
+    json_end(j, '}');
+}
+
 /* What the user's options have chosen comes first. */
 static void write_fixes(struct json *j, struct tune *t)
 {
@@ -127,7 +141,9 @@ static void write_fixes(struct json *j, struct tune *t)
     const bool is_of_finding = named != NULL && has_fix_of_finding && t->reason != REASON_OPTIONS;
     const struct fix *chosen = t->verdict == FIX_CHOOSE || is_of_finding ? named->fix : NULL;
     json_begin(j, "cures", '[');
-    if (is_of_finding)
+    if (tune_row_for_finding(t) != NULL)
+        write_row_of_table(j, t, tune_row_for_finding(t));
+    else if (is_of_finding)
         fix_write_json(j, t->finding->search, t->finding->fix);
     else if (chosen != NULL)
         fix_write_json(j, t->search, chosen);
@@ -162,7 +178,8 @@ void tune_print_json(struct tune *t, const struct tune_answer *answer, FILE *out
     json_bool(&j, "found", t->best != NULL);
     json_bool(&j, "kills_leaders", tune_adds_kills(t));
     json_unsigned(&j, "runs", runs);
-    json_text(&j, "ruling", fix_verdict_keys[t->verdict]);
+    json_text(&j, "ruling",
+              fix_verdict_keys[tune_row_for_finding(t) != NULL ? FIX_TRADE_OFF : t->verdict]);
     mistakes_json(&j, &scenario_provenance(t->request.scenario)->observed.mistakes);
     json_begin(&j, "findings", '[');
     findings_write_json(&j, t->request.findings, NULL);

@@ -4,17 +4,17 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
+#include "analysis/explain/changes/judge.h"
+#include "analysis/explain/changes/print.h"
 #include "analysis/runner/run_one.h"
 
 #define RUNS_MAX 5u
-#define EVENTS_ENOUGH 200000u /* no further run begins after these */
+#define EVENTS_ENOUGH 200000u     /* no further run begins after these */
+#define TABLE_RUN_EVENTS 1000000u /* a longer run gets no table */
 
-bool tune_find_marks(struct tune *t, struct failure *failure)
+static bool find_marks(const struct tune *t, const struct scenario *s, struct problem_table *marks,
+                       struct failure *failure)
 {
-    if (t->verdict != FIX_KEEP)
-        return true;
-    const struct findings *f = t->request.findings;
-    const struct scenario *s = f->real != NULL ? f->real : t->request.scenario;
     struct harms harms = {0};
     struct problem_sums sums = {0};
     for (uint64_t events = 0; harms.runs < RUNS_MAX && events < EVENTS_ENOUGH;) {
@@ -28,13 +28,78 @@ bool tune_find_marks(struct tune *t, struct failure *failure)
         events += record.result.events;
         run_record_free(&record);
     }
-    t->marks = problem_table_of(t->request.arena, &s->wording, &harms, &sums);
+    *marks = problem_table_of(t->request.arena, &s->wording, &harms, &sums);
     return true;
 }
 
-static void write_row(FILE *out, const struct problem_row *row)
+static bool lacks_fix_for_runs(const struct tune *t)
 {
-    fprintf(out, "The scenario has a problem with %s: ", row->label);
+    const bool is_of_runs
+        = t->finding != NULL && t->finding->search == &t->request.findings->written;
+    return is_of_runs && t->verdict == FIX_NO_FIX && t->finding->goal.kind == GOAL_NONE;
+}
+
+/* A worse harm of one fault can hide the storm that another causes. */
+static bool find_storm(struct tune *t, const struct scenario *s, struct failure *failure)
+{
+    struct problem_table marks;
+    if (!find_marks(t, s, &marks, failure))
+        return false;
+    for (unsigned i = 0; i < marks.problem_count; i++)
+        if (marks.rows[i].topic == TOPIC_STORMS)
+            t->storm = marks.rows[i];
+    return true;
+}
+
+bool tune_find_marks(struct tune *t, struct failure *failure)
+{
+    const struct findings *f = t->request.findings;
+    const struct scenario *s = f->real != NULL ? f->real : t->request.scenario;
+    if (t->best == NULL || tune_is_other_incident(t))
+        return true;
+    if (t->verdict == FIX_KEEP || t->rule == TUNE_RULE_OBJECTIVE_IS_OPEN) {
+        if (!find_marks(t, s, &t->marks, failure))
+            return false;
+    } else if (s->fault_count > 1 && !t->is_over_budget) {
+        s = t->best != t->now ? t->best->fix->scenario : s;
+        if (!find_storm(t, s, failure))
+            return false;
+    }
+    const bool needs_fix = t->marks.problem_count > 0 || t->storm.runs > 0 || lacks_fix_for_runs(t);
+    return !needs_fix || t->request.limit_count > 0
+           || change_table_of_scenario(&t->table, s, TABLE_RUN_EVENTS, failure);
+}
+
+const struct change_row *tune_row_for_finding(const struct tune *t)
+{
+    if (!lacks_fix_for_runs(t) || t->finding->harm == HARM_COUNT)
+        return NULL;
+    for (unsigned i = 0; i < t->table.row_count; i++)
+        if (change_halves(&t->table, t->table.rows[i], t->finding->harm))
+            return t->table.rows[i];
+    return NULL;
+}
+
+const char *tune_lack_of_fix(const struct tune *t)
+{
+    const struct change_table *table = &t->table;
+    const bool agrees
+        = table->outcome == CHANGES_JUDGED && table->row_count == 0 && table->tried > 1;
+    if (lacks_fix_for_runs(t) && agrees)
+        return builder_format(t->request.arena, "None of %u changes helps", table->tried);
+    return tune_row_for_finding(t) != NULL ? "There is no simple fix" : "No fix was found for that";
+}
+
+static void write_best_change(const struct tune *t, FILE *out)
+{
+    change_table_write_best(out, &t->table);
+    fprintf(out, "%s`conclave why` looks for the cause.",
+            t->table.outcome != CHANGES_NOT_TRIED ? " " : "");
+}
+
+static void write_row(FILE *out, const char *opening, const struct problem_row *row)
+{
+    fprintf(out, "%s a problem with %s: ", opening, row->label);
     for (const char *line = row->text; *line != '\0';) {
         const int length = (int) strcspn(line, "\n");
         fprintf(out, "%s%.*s", line == row->text ? "" : "; ", length, line);
@@ -50,8 +115,21 @@ const char *tune_with_marks(const struct tune *t, const char *decision)
     struct builder b;
     FILE *out = builder_open(&b, t->request.arena);
     for (unsigned i = 0; i < t->marks.problem_count; i++)
-        write_row(out, &t->marks.rows[i]);
-    fprintf(out, "`conclave why` looks for the cause. Apart from that, %c%s",
-            tolower((unsigned char) decision[0]), decision + 1);
+        write_row(out, "The scenario has", &t->marks.rows[i]);
+    write_best_change(t, out);
+    fprintf(out, " Apart from that, %c%s", tolower((unsigned char) decision[0]), decision + 1);
     return builder_close(&b);
+}
+
+void tune_write_storm(const struct tune *t, FILE *out, const char *before, const char *after)
+{
+    if (t->storm.runs == 0)
+        return;
+    fputs(before, out);
+    write_row(out,
+              t->best != t->now ? "With the recommended settings, the scenario still has"
+                                : "The scenario also has",
+              &t->storm);
+    write_best_change(t, out);
+    fputs(after, out);
 }

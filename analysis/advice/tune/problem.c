@@ -2,6 +2,8 @@
 
 #include "analysis/advice/tune/answer.h"
 #include "analysis/advice/tune/candidate.h"
+#include "analysis/advice/tune/marks.h"
+#include "analysis/explain/changes/print.h"
 #include "analysis/harm/words.h"
 
 /* How to remove the root cause. The first row that fits counts. */
@@ -46,6 +48,7 @@ void tune_write_problem(const struct tune *t, FILE *out)
 void tune_write_other_problems(const struct tune *t, FILE *out)
 {
     write_findings(t, true, out);
+    tune_write_storm(t, out, " ", "");
 }
 
 static bool is_about_faults(const struct tune *t)
@@ -115,10 +118,17 @@ void tune_write_trade_off(const struct tune *t, FILE *out)
 
 void tune_write_no_fix(const struct tune *t, FILE *out)
 {
-    fputs(t->request.limit_count > 0 ? "No value within --vary helps" : "No setting helps", out);
+    fputs(t->request.limit_count > 0 ? "No value within --vary helps" : tune_lack_of_fix(t), out);
     if (repair_of(t) != NULL)
         fprintf(out, ": %s", repair_of(t));
     fputc('.', out);
+    const struct change_row *row = tune_row_for_finding(t);
+    if (row == NULL && t->storm.runs == 0)
+        row = t->table.rows[0];
+    if (row != NULL) {
+        fputs(" `conclave why` has this for the scenario as written. ", out);
+        change_write_row(out, &t->table, row);
+    }
 }
 
 void tune_write_inconclusive(const struct tune *t, FILE *out)
@@ -129,6 +139,8 @@ void tune_write_inconclusive(const struct tune *t, FILE *out)
                 "Cannot tell whether the settings are good. %s When that is explained, delete "
                 "`observed.unexplained`, and rerun this command.",
                 scenario_provenance(t->request.scenario)->observed.unexplained);
+    else if (t->rule == TUNE_RULE_OBJECTIVE_IS_OPEN)
+        fputs("Cannot tell whether the settings are good.", out);
     else if (search != NULL && search->uncertainty == UNCERTAINTY_OBSERVED)
         fputs("The settings of the scenario meet your options.", out);
     else if (search == NULL || search->uncertainty == UNCERTAINTY_RARE)

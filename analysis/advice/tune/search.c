@@ -545,5 +545,6 @@ void tune_close(struct tune *t)
         scenario_free(c->stored);
     }
 
+    change_table_close(&t->table);
     fix_search_close(&t->examples);
 }

@@ -13,7 +13,7 @@
 #include "analysis/advice/tune/verdict.h"
 #include "analysis/advice/tune/year.h"
 #include "analysis/compare/objective_runs.h"
-#include "analysis/harm/problem_table.h"
+#include "analysis/explain/changes/table.h"
 #include "analysis/runner/assumptions.h"
 
 #define TUNE_ROWS_MAX 5u
@@ -111,7 +111,11 @@ struct tune {
     struct advice_set advice; /* `best`, and the fixes of the other problems */
     struct rollout rollout;   /* of `best` */
     struct other_faults other_faults;
-    struct problem_table marks; /* see marks.h */
+
+    /* See marks.h. */
+    struct problem_table marks; /* of settings that the answer keeps */
+    struct problem_row storm;   /* that remains with `best`, beside another problem */
+    struct change_table table;  /* of the scenario with `best` */
 };
 
 /* Whether `tune` can answer for this scenario. False: *failure says why. */

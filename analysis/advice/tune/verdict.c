@@ -110,6 +110,11 @@ static bool logs_are_unexplained(const struct tune *t)
     return scenario_provenance(t->request.scenario)->observed.unexplained != NULL;
 }
 
+static bool objective_is_open(const struct tune *t)
+{
+    return t->now->objectives.count > 0 && objectives_worst(&t->now->objectives) != OBJECTIVE_PASS;
+}
+
 static bool always(const struct tune *t)
 {
     (void) t;

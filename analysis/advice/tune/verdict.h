@@ -28,6 +28,7 @@ struct tune_request;
     X(DEPOSES_LEADERS, deposes_leaders, FIX_CANNOT_TELL)                                           \
     X(TRIALS_LEFT_OUT, trials_were_left_out, FIX_CANNOT_TELL)                                      \
     X(LOGS_UNEXPLAINED, logs_are_unexplained, FIX_CANNOT_TELL)                                     \
+    X(OBJECTIVE_IS_OPEN, objective_is_open, FIX_CANNOT_TELL)                                       \
     X(NO_OBJECTION, always, FIX_KEEP)
 
 #define TUNE_RULE_ENUM(name, condition, verdict) TUNE_RULE_##name,

@@ -54,31 +54,19 @@ static void put_figures(struct json *j, const char *key, struct change_table *t,
     json_end(j, ']');
 }
 
-static bool halves(const struct change_table *t, const struct change_row *row, enum harm_kind kind)
-{
-    const struct change_sample *was = &t->written.sample, *is = &row->sample;
-    if (kind == HARM_STAYS_DOWN)
-        return t->stays_down && was->ends_down > 0 && 2 * is->ends_down <= was->ends_down;
-    const struct harm *before = &was->harms.of[kind], *after = &is->harms.of[kind];
-    if (before->seconds > 0)
-        return 2 * after->seconds <= before->seconds;
-    return before->count > 0 && 2 * after->count <= before->count;
-}
-
-static void put_cure(struct json *j, struct change_table *t, const struct change_row *row)
+void change_write_cure(struct json *j, const struct change_table *t, const struct change_row *row,
+                       struct arena *arena)
 {
     struct builder b;
-    json_begin(j, NULL, '{');
     fix_changes_write_json(j, &row->remedy.changes);
     json_begin(j, "removes", '[');
     for (unsigned kind = 0; kind < HARM_COUNT; kind++)
-        if (halves(t, row, kind))
+        if (change_halves(t, row, kind))
             json_text(j, NULL, harm_keys[kind]);
     json_end(j, ']');
-    change_write_cost(builder_open(&b, &t->arena), "", t, row);
+    change_write_cost(builder_open(&b, arena), "", t, row);
     json_text(j, "cost", builder_close(&b));
     json_text(j, "source", row->remedy.source);
-    json_end(j, '}');
 }
 
 static void put_tried(struct json *j, struct change_table *t)
@@ -111,7 +99,10 @@ void change_table_write_json(struct json *j, struct change_table *t)
     json_end(j, ']');
     put_tried(j, t);
     json_begin(j, "cures", '[');
-    for (unsigned i = 0; i < t->row_count; i++)
-        put_cure(j, t, t->rows[i]);
+    for (unsigned i = 0; i < t->row_count; i++) {
+        json_begin(j, NULL, '{');
+        change_write_cure(j, t, t->rows[i], &t->arena);
+        json_end(j, '}');
+    }
     json_end(j, ']');
 }

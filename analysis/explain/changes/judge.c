@@ -186,6 +186,17 @@ void change_compare(const struct change_table *t, struct change_row *row)
     find_worse(t, row);
 }
 
+bool change_halves(const struct change_table *t, const struct change_row *row, enum harm_kind kind)
+{
+    const struct change_sample *was = &t->written.sample, *is = &row->sample;
+    if (kind == HARM_STAYS_DOWN)
+        return t->stays_down && was->ends_down > 0 && 2 * is->ends_down <= was->ends_down;
+    const struct harm *before = &was->harms.of[kind], *after = &is->harms.of[kind];
+    if (before->seconds > 0)
+        return 2 * after->seconds <= before->seconds;
+    return before->count > 0 && 2 * after->count <= before->count;
+}
+
 void change_screen(const struct change_table *t, struct change_row *row)
 {
     change_compare(t, row);

@@ -16,6 +16,9 @@ bool change_problem_is_rare(const struct change_table *table);
 /* Sets `helped`, `gone`, `worse` and `is_unsafe`. Runs that the row still lacks count as flawless.
  * So if it helps nothing, it needs no further run. */
 void change_compare(const struct change_table *table, struct change_row *row);
+bool change_halves(const struct change_table *table, const struct change_row *row,
+                   enum harm_kind kind);
+
 /* The rest needs the probes. */
 bool change_slows_failover(const struct change_table *table, const struct change_row *row);
 /* Whether the isolation shows a problem that is new, or that the row was to remove. */

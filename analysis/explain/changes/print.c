@@ -57,7 +57,7 @@ void change_write_cost(FILE *out, const char *before, const struct change_table 
         fprintf(out, "%s%s", before, row->remedy.cost);
 }
 
-static void write_row(FILE *out, const struct change_table *t, const struct change_row *row)
+void change_write_row(FILE *out, const struct change_table *t, const struct change_row *row)
 {
     const struct change_columns all = change_columns_of(t);
     fprintf(out, "%s: ", verdicts[row->verdict]);
@@ -140,7 +140,7 @@ void change_table_write_best(FILE *out, const struct change_table *t)
         return;
     case CHANGES_JUDGED:
         if (t->row_count > 0)
-            write_row(out, t, t->rows[0]);
+            change_write_row(out, t, t->rows[0]);
         else
             write_none(out, t);
         return;

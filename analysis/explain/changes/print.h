@@ -10,6 +10,7 @@ void change_table_print(FILE *out, const char *before, struct change_table *tabl
                         const char *path);
 /* The best row, or that reason, as sentences without a line end. */
 void change_table_write_best(FILE *out, const struct change_table *table);
+void change_write_row(FILE *out, const struct change_table *table, const struct change_row *row);
 /* Writes `before` and the row's drawbacks; or nothing. */
 void change_write_cost(FILE *out, const char *before, const struct change_table *table,
                        const struct change_row *row);
@@ -20,5 +21,8 @@ bool change_print_best_of_run(FILE *out, const char *before, const struct run_re
 
 /* json.c: writes the keys "changes", "changes_tried" and "cures". */
 void change_table_write_json(struct json *j, struct change_table *table);
+/* The keys of one entry of "cures". */
+void change_write_cure(struct json *j, const struct change_table *table,
+                       const struct change_row *row, struct arena *arena);
 
 #endif

@@ -95,6 +95,12 @@ struct remedy *remedies_add(struct remedies *list, const struct remedy *remedy)
     return kept;
 }
 
+bool remedy_allows_split_brain(const struct remedy *remedy)
+{
+    const struct override *change = &remedy->changes.list[0];
+    return strstr(change->key, ".on_disconnect") != NULL && strcmp(change->value, "act") == 0;
+}
+
 /* Whether the scenario has this value of an option, or this guard, already. */
 static bool is_present(const struct listing *l, const struct override *change)
 {
@@ -324,8 +330,9 @@ static void add_declared(struct listing *l)
             const struct override change
                 = {builder_format(l->arena, "%s.%.*s", a->name, name, at),
                    builder_format(l->arena, "%.*s", length - name - 1, at + name + 1)};
-            append(l,
-                   &(struct remedy){{{change}, 1}, .meant_for = UINT32_MAX, .kind = REMEDY_ADDS});
+            struct remedy r = {{{change}, 1}, .meant_for = UINT32_MAX, .kind = REMEDY_ADDS};
+            r.cost = remedy_allows_split_brain(&r) ? "a partition can cause split brain" : NULL;
+            append(l, &r);
         }
         at += length;
     }

@@ -58,6 +58,8 @@ struct remedy *remedies_add(struct remedies *list, const struct remedy *remedy);
  * `space`. False: *failure says why. */
 bool remedies_read(struct remedies *list, const struct scenario *scenario,
                    const struct tune_space *space, struct failure *failure);
+/* Whether it does so by design, even if the scenario has no fault that shows it. */
+bool remedy_allows_split_brain(const struct remedy *remedy);
 
 /* NULL if the key is not among the changes. */
 const char *fix_changes_value(const struct fix_changes *changes, const char *key);

@@ -193,16 +193,16 @@ bool change_table_of_run(struct change_table *t, const struct run_record *record
 }
 
 bool change_table_of_scenario(struct change_table *t, const struct scenario *scenario,
-                              struct failure *failure)
+                              uint64_t events_max, struct failure *failure)
 {
     *t = (struct change_table){.scenario = scenario};
     bool good = true;
     uint64_t events = 0;
-    for (unsigned i = 0; good && i < FIRST_SEEDS && t->problem_count == 0 && events < CHANGE_EVENTS;
+    for (unsigned i = 0; good && i < FIRST_SEEDS && t->problem_count == 0 && events < events_max;
          i++) {
         struct run_record record = {0};
-        good = run_once(scenario, scenario->seed + i, CHANGE_EVENTS, NULL, &record, failure)
-               && change_table_of_run(t, &record, failure);
+        good = run_once(scenario, scenario->seed + i, events_max, NULL, &record, failure)
+               && run_find_outlook(&record, failure) && change_table_of_run(t, &record, failure);
         events += record.result.events;
         run_record_free(&record);
     }

@@ -77,9 +77,9 @@ struct change_table {
 /* The scenario must outlive the table. False: *failure says why. Close the table in any case. */
 bool change_table_of_run(struct change_table *table, const struct run_record *record,
                          struct failure *failure);
-/* The same for the first of a few seeds that has a problem. */
+/* The same for the first of a few seeds that has a problem within `events_max` events. */
 bool change_table_of_scenario(struct change_table *table, const struct scenario *scenario,
-                              struct failure *failure);
+                              uint64_t events_max, struct failure *failure);
 void change_table_close(struct change_table *table);
 
 #endif
