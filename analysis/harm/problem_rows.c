@@ -54,6 +54,13 @@ static struct phrase per_run(const struct row_writer *w, uint64_t count)
     return phrase_format(mean < 100 ? "%.3g per run" : "%.0f per run", mean);
 }
 
+/* The mean, unless the number of runs implies it. */
+static void say_mean(const struct row_writer *w, const struct incidence *incidence)
+{
+    if (!is_single(w) && incidence->count > incidence->runs)
+        SAY(w, "; %s", per_run(w, incidence->count).text);
+}
+
 static struct phrase time_per_run(const struct row_writer *w, double seconds)
 {
     return phrase_format("%s%s", phrase_seconds(seconds / (double) w->harms->runs).text,
@@ -269,6 +276,7 @@ static void write_storms(struct row_writer *w)
         say_runs(w, storms->runs);
         SAY(w, "; largest %s%s", phrase_counted(largest->rounds, "round").text,
             seed_of(w, storms->seed).text);
+        say_mean(w, storms);
         return;
     }
     if (storms->count > 1)
@@ -396,6 +404,7 @@ static void say_elections(const struct row_writer *w, const char *what,
     SAY(w, " ");
     say_runs(w, elections->runs);
     SAY(w, "; up to %.0f%s", elections->worst, seed_of(w, elections->seed).text);
+    say_mean(w, elections);
 }
 
 static void write_leader_changes(struct row_writer *w)

@@ -14,6 +14,8 @@ downtime=$(awk '/^Fix/ { print $3, $4 }' "$work/out")
 read -ra command < <(sed -n 's/^Repeat: conclave //p' "$work/out")
 ends_with 0 "${command[@]}"
 matches "downtime +$downtime per run"
+ends_with 0 run "$root/scenarios/latency-storm.yaml" --seeds 1..5
+matches 'election storms .*; 1.2 per run$'
 
 # Timeouts grow from the user's values, and the slower failover is their cost.
 why raft-paused-leaders.yaml

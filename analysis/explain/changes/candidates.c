@@ -38,6 +38,10 @@ static bool is_relevant(const struct change_table *t, const struct remedy *r)
     const uint32_t size = next_odd_size(t->scenario);
     if (members != NULL && (size > MEMBERS_MAX || strtoul(members, NULL, 10) != size))
         return false;
+    const struct plugin_origin *origin = plugin_origin_of(t->scenario);
+    if (origin != NULL && origin->is_server
+        && fix_changes_value(&r->changes, "workload.guard") != NULL)
+        return false; /* no workload reaches a real server */
     uint32_t harms = 0;
     for (unsigned i = 0; i < t->problem_count; i++) {
         const bool is_unsafe = t->problems[i].is_marked && t->problems[i].topic < TOPIC_STORMS;
