@@ -43,3 +43,8 @@ groups_are 'n? | n? n? n? n?' '[[leader], [all]]'
 omits warning
 groups_are '*|*' '[[leader, n1, n2], [n3, n4, n5]]'
 says 'no node can swap places with `leader`'
+
+# ---- A clock cannot stand still or run twice as fast ----
+for drift in 100% -100%; do
+    refuses 'between -90% and 90%' run quickstart --set "faults=[{at: 1s, clock_drift: n1, to: $drift}]"
+done

@@ -4,6 +4,7 @@
 #include "scenarios/language/read/condition.h"
 #include "scenarios/language/text/units.h"
 #include "scenarios/language/text/words.h"
+#include "sim/machine/clock.h"
 
 bool find_fault_kind(const char *name, uint32_t *index)
 {
@@ -216,6 +217,15 @@ static void check_links(struct reader *r, const struct yaml *entry, const struct
                  "`%s` needs `from` and `to` together", kind->name);
 }
 
+static void check_drift(struct reader *r, const struct yaml *entry, const struct fault_spec *spec)
+{
+    const int64_t ppb = spec->arguments.drift;
+    const int percent = CLOCK_DRIFT_MAX_PPB / 10000000;
+    if (ppb < -CLOCK_DRIFT_MAX_PPB || ppb > CLOCK_DRIFT_MAX_PPB)
+        complain(r, yaml_find(entry, "to", NULL), NULL, "a drift must be between -%d%% and %d%%",
+                 percent, percent);
+}
+
 static void check_times(struct reader *r, const struct yaml *entry, const struct fault_kind *kind,
                         const struct fault_spec *spec)
 {
@@ -311,6 +321,7 @@ void read_fault(struct reader *r, const struct yaml *entry, struct fault_spec *i
     read_arguments(r, entry, named, kind, &into->arguments);
     r->has_actor = false;
     check_links(r, entry, kind);
+    check_drift(r, entry, into);
     need_obedience(r, named->key, kind->needs & OBEYS_CAMPAIGN);
     if (times_read)
         check_times(r, entry, kind, into);
