@@ -121,6 +121,16 @@ static bool protects_leader(const struct raft *r, const struct node *self, const
     return has_follower_lease(r->config) && !request->transfer && raft_hears_leader(r, self);
 }
 
+/* A late response can raise the term of a follower while its last leader still has the lease.
+ * A vote in that term must wait, too. */
+static bool protects_lease(const struct raft *r, const struct node *self, const struct message *m)
+{
+    const bool is_own_term = ((const struct request_vote *) m->body)->term == r->durable.term;
+    const bool is_undecided = r->leader == NODE_NONE && r->durable.voted_for == NODE_NONE;
+    const bool could_vote = m->kind == REQUEST_VOTE && is_own_term && is_undecided;
+    return r->config->leader_lease && could_vote && protects_leader(r, self, m);
+}
+
 /* In etcd, a candidate of an older term gets no answer. An old leader gets one only if the servers
  * use check-quorum or pre-vote: otherwise the next request for votes tells it the new term. */
 static bool ignores_older_term(const struct raft *r, const struct message *m)
@@ -137,7 +147,8 @@ enum vote_mark raft_ignores_request(const void *state, const struct node *self,
 {
     const struct raft *r = state;
     const uint64_t term = ((const struct request_vote *) request->body)->term;
-    if (term > r->durable.term && protects_leader(r, self, request))
+    if (term > r->durable.term ? protects_leader(r, self, request)
+                               : protects_lease(r, self, request))
         return VOTE_HAS_LEADER;
     return term < r->durable.term && ignores_older_term(r, request) ? VOTE_OLDER_TERM
                                                                     : VOTE_UNRELATED;
@@ -174,7 +185,8 @@ static APART void on_message(struct raft *r, struct node *self, const struct mes
 {
     switch ((enum raft_message) m->kind) {
     case REQUEST_VOTE:
-        raft_on_request_vote(r, self, m->from, m->body);
+        if (!protects_lease(r, self, m))
+            raft_on_request_vote(r, self, m->from, m->body);
         return;
     case REQUEST_VOTE_RESPONSE:
         raft_on_request_vote_response(r, self, m->from, m->body);

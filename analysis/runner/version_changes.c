@@ -482,6 +482,10 @@ const struct version_change version_changes[] = {
      "a server's clock and addresses no longer depend on unrelated packages, so its seeds give "
      "other runs; and also without a client, a leader that has lost quorum is no split brain",
      NULL},
+    {"0.8.0", NULL, "raft",
+     "with `leader_lease`, a follower no longer votes during the lease after a late response has "
+     "raised its term",
+     NULL},
     {"0.8.0", NULL, "invitation", "a restart is a takeover, not a spurious election", NULL},
     {"0.8.0", NULL, "lease",
      "a write that is repeated after a lost answer keeps its renew time, as in client-go. Earlier "

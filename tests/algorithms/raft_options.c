@@ -153,6 +153,20 @@ Test(raft_options, a_leader_lease_runs_from_the_sending_of_the_round_that_was_ac
     bench_destroy(b);
 }
 
+Test(raft_options, a_follower_protects_the_lease_after_a_late_response_has_raised_its_term)
+{
+    struct bench *b = started(3, "leader_lease", "true");
+    bench_fire(b, 0, TIMER_ELECTION);
+    bench_settle(b);
+    bench_receive(b, 1, 2, REQUEST_VOTE_RESPONSE, struct vote_response, .term = 2);
+    bench_receive(b, 1, 2, REQUEST_VOTE, struct request_vote, .term = 2, .last_log_term = 2);
+    expect_not_sent(b, 1, 2, REQUEST_VOTE_RESPONSE);
+    bench_advance(b, 150 * MS);
+    bench_receive(b, 1, 2, REQUEST_VOTE, struct request_vote, .term = 2, .last_log_term = 2);
+    cr_expect_eq(bench_sent_count(b, 1, 2, REQUEST_VOTE_RESPONSE), 1);
+    bench_destroy(b);
+}
+
 Test(raft_options, a_leader_that_is_stopped_hands_over_first)
 {
     struct bench *b = started(3, "stop_transfers", "true");
