@@ -12,7 +12,7 @@ const struct colour colours[COLOUR_COUNT] = {
     [COLOUR_STALE_LEADER] = {"stale", "#A39470", "#000000", "#6E6243", "#FFFFFF", 's'},
     [COLOUR_STORM] = {"storm", "#964B96", "#FFFFFF", "#B064B0", "#000000", '~'},
     [COLOUR_FAULT] = {"fault", "#EDEDED", "#000000", "#2B3036", "#FFFFFF", '-'},
-    [COLOUR_WON] = {"election", "#0067A3", "#FFFFFF", "#6FC3F2", "#000000", '*'},
+    [COLOUR_WON] = {"election", "#003655", "#FFFFFF", "#6FC3F2", "#000000", '*'},
     [COLOUR_FAILED] = {"failed", "#D55E00", "#000000", "#D55E00", "#000000", 'x'},
     [COLOUR_SPURIOUS] = {"needless", "#D98CB8", "#000000", "#D281AE", "#000000", '+'},
     [COLOUR_LEADER] = {"leader", "#0067A3", "#FFFFFF", "#3F9FD8", "#000000", 'L'},
@@ -20,6 +20,7 @@ const struct colour colours[COLOUR_COUNT] = {
     [COLOUR_PRE_CANDIDATE] = {"precandidate", "#FBF5B9", "#000000", "#7D7730", "#FFFFFF", 'p'},
     [COLOUR_FOLLOWER] = {"follower", "#BEC8CF", "#000000", "#44525C", "#FFFFFF", '.'},
     [COLOUR_MANY_STATES] = {"many", "#8F8A3D", "#000000", "#8F8A3D", "#000000", '%'},
+    [COLOUR_TARGET] = {"target", "#808080", "#000000", "#999999", "#000000", 'z'},
     [COLOUR_EXPIRED] = {"expired", "#333333", "#FFFFFF", "#D0D0D0", "#000000", '_'},
     [COLOUR_OBJECTIVE] = {"objective", "#222222", "#FFFFFF", "#E6E9EC", "#000000", '|'},
     [COLOUR_VIOLATION] = {"violation", "#C00000", "#FFFFFF", "#FF6B6B", "#000000", '!'},
@@ -32,6 +33,14 @@ const char *colour_of_look(unsigned look)
     static const char *const series[COLOUR_SERIES]
         = {"#0072B2", "#D55E00", "#009E73", "#CC79A7", "#000000", "#999933", "#56B4E9", "#777777"};
     return series[look % COLOUR_SERIES];
+}
+
+/* Black is left to timers and votes, and the leader's blue comes last. */
+const char *colour_of_message(unsigned kind)
+{
+    static const char *const messages[]
+        = {"#882255", "#009E73", "#CC79A7", "#332288", "#888888", "#AAAAAA", "#56B4E9", "#0072B2"};
+    return messages[kind % (sizeof messages / sizeof *messages)];
 }
 
 /* Those that are compared most often differ in colour. The others follow by name. */

@@ -23,7 +23,8 @@ enum colour_meaning {
     COLOUR_PRE_CANDIDATE,
     COLOUR_FOLLOWER,
     COLOUR_MANY_STATES, /* too short to draw each */
-    COLOUR_EXPIRED,     /* the lease in a store */
+    COLOUR_TARGET, /* a node with a fault */
+    COLOUR_EXPIRED, /* the lease in a store */
     /* lines */
     COLOUR_OBJECTIVE,
     COLOUR_VIOLATION,
@@ -42,6 +43,8 @@ extern const struct colour colours[COLOUR_COUNT];
  * COLOUR_SERIES looks, and its dashes and points tell it from the others in grey. */
 #define COLOUR_SERIES 8u
 const char *colour_of_look(unsigned look);
+/* Of a kind of message, in a timeline. */
+const char *colour_of_message(unsigned kind);
 /* The look that a built-in algorithm has in every plot. -1: it is not built in. */
 int colour_look_of_algorithm(const char *name);
 

@@ -165,7 +165,7 @@ static enum exit_status refuse_looks(const struct cli *cli, const struct plot_ki
         bool taken;
     } looks[] = {{&option_x_range, kind->has_scales || kind->over_time},
                  {&option_seed, kind->over_time},
-                 {&option_y_range, kind->has_scales},
+                 {&option_y_range, kind->has_scales || kind == plot_find("storm")},
                  {&option_overlay, kind->has_scales},
                  {&option_style, kind->takes_style},
                  {&option_run, !kind->needs_all_runs},

@@ -8,8 +8,6 @@
 #include "analysis/base/phrase.h"
 #include "analysis/plot/drawing.h"
 #include "analysis/plot/events.h"
-#include "analysis/plot/round_rows.h"
-#include "analysis/plot/step_rows.h"
 #include "analysis/plot/timeline.h"
 #include "analysis/runner/summary/fault_words.h"
 #include "analysis/runner/summary/own_words.h"
@@ -141,7 +139,8 @@ static void draw_lease(const struct drawing *d, const struct timeline_lease *l,
     write_node_of(holder, l->holder, d->run->scenario);
     const struct phrase name = phrase_format("%s's %.31s", holder, title != NULL ? title : "lease");
     const struct phrase words
-        = expires ? phrase_format("%s, until %s", name.text, phrase_instant(l->expires).text)
+        = expires ? phrase_format("%s, %suntil %s", name.text, l->is_renewed ? "renewed " : "",
+                                  phrase_instant(l->expires).text)
                   : name;
     if (l->begin < l->expires
         && drawing_next_span(d, l->begin, expires ? l->expires : l->end, span)) {
@@ -223,9 +222,12 @@ static void name_fault(const struct drawing *d, const struct fault_row *f,
         const size_t used = strlen(target);
         (void) snprintf(target + used, sizeof target - used, "%s%s", i == 0 ? "" : " ", name);
     }
+    const struct phrase value
+        = fault_words_value(d->run->scenario, fault_kinds[f->kind]->name, f->spec);
     fault_words_short(text, FAULT_NAME_MAX, fault_kinds[f->kind]->name, target);
-    (void) snprintf(text + strlen(text), FAULT_NAME_MAX - strlen(text), "%s",
-                    fault_words_direction(fault_direction_of(d->run, f)));
+    (void) snprintf(text + strlen(text), FAULT_NAME_MAX - strlen(text), "%s%s",
+                    fault_words_direction(fault_direction_of(d->run, f)),
+                    strlen(text) + strlen(value.text) < FAULT_NAME_MAX - 1 ? value.text : "");
     if (strlen(text) == FAULT_NAME_MAX - 1)
         memcpy(text + FAULT_NAME_MAX - sizeof "...", "...", sizeof "...");
 }
@@ -314,26 +316,16 @@ enum symbol { SYMBOL_BAND, SYMBOL_VOTE, SYMBOL_TIMER, SYMBOL_CROSS, SYMBOL_LINE,
 static void put_symbol(const struct drawing *d, int64_t x, int y, enum symbol symbol,
                        uint32_t which)
 {
-    switch (symbol) {
-    case SYMBOL_BAND:
+    if (symbol == SYMBOL_BAND)
         drawing_put_box(d, x, y - 4, 180, 9, (struct ink){.fill = colours[which].fill});
-        return;
-    case SYMBOL_VOTE:
+    else if (symbol == SYMBOL_VOTE)
         events_put_vote(d, x + 90, y);
-        return;
-    case SYMBOL_TIMER:
+    else if (symbol == SYMBOL_TIMER)
         events_put_timer(d, x + 90, y);
-        return;
-    case SYMBOL_CROSS:
+    else if (symbol == SYMBOL_CROSS)
         events_put_cross(d, x + 90, y, (struct ink){.stroke = TEXT_COLOUR});
-        return;
-    case SYMBOL_LINE:
+    else if (symbol == SYMBOL_LINE)
         events_put_message(d, x + 90, y, which);
-        return;
-    case SYMBOL_NONE:
-        return;
-    }
-    sim_unreachable();
 }
 
 /* Writes an item of the legend at (*x, *y), and moves this position behind the item. An item that
@@ -429,8 +421,8 @@ static void draw_title(const struct drawing *d)
     const struct scenario *s = d->run->scenario;
     char title[1024]; /* more than the picture has room for */
     (void) snprintf(title, sizeof title, "%.600s%s%.300s, %.60s, seed %" PRIu64, s->title,
-                    *s->variant != '\0' ? ", " : "", s->variant, s->algorithm->name,
-                    d->run->result.seed);
+                    *s->variant != '\0' ? ", " : "", s->variant,
+                    *s->system != '\0' ? s->system : s->algorithm->name, d->run->result.seed);
     drawing_put_text(d, (int64_t) 10 * LEFT, 20, title, (struct lettering){.size = 15});
 }
 
@@ -445,7 +437,6 @@ void timeline_paint(FILE *out, const struct painter *painter, const struct timel
            .run = run,
            .lanes = t->shows_few ? TIMELINE_LANES_FEW : scenario_node_total(run->scenario),
            .width = t->width > 0 ? t->width : WIDTH,
-
            .measures = true};
     if (events_choose(&d))
         focused.focus = d.part;

@@ -125,13 +125,8 @@ void drawing_end_group(const struct drawing *d)
 static sim_ns tick_of(sim_ns span, int marks)
 {
     sim_ns tick = 1;
-    while (span / tick > marks) {
-        static const int factors[] = {2, 5, 10};
-        sim_ns next = tick;
-        for (int i = 0; i < 3 && span / next > marks; i++)
-            next = tick * factors[i];
-        tick = next;
-    }
+    for (int i = 0; span / tick > marks; i++) /* 1, 2, 5, 10, … */
+        tick = i % 3 == 1 ? tick / 2 * 5 : tick * 2;
     return tick;
 }
 
@@ -189,11 +184,8 @@ void drawing_put_axis(const struct drawing *d)
     const int64_t x = drawing_x(d, t->focus.min);
     drawing_put_box(d, x, TOP, drawing_x(d, t->focus.max) - x, (int) d->lanes * LANE,
                     (struct ink){.stroke = TEXT_COLOUR, .dashed = true});
-    const struct phrase words
-        = phrase_format(d->width < 600    ? "× %" PRId64
-                        : d->part.max > 0 ? "magnified %" PRId64 " times"
-                                          : "the election, magnified %" PRId64 " times",
-                        d->zoom);
+    const struct phrase words = phrase_format(d->width < 600 ? "%s" : "these %s are magnified",
+                                              phrase_time(t->focus.max - t->focus.min).text);
     drawing_put_text(d, x + 70, TOP + 16, words.text, (struct lettering){0});
     draw_ticks(d, t->from, t->focus.min, HALF_LABEL, &line);
     draw_ticks(d, t->focus.min, t->focus.max, HALF_LABEL, &line);

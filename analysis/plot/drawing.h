@@ -68,4 +68,17 @@ void drawing_end_group(const struct drawing *d);
 /* Writes the marks of the times, and the frame of the focus. */
 void drawing_put_axis(const struct drawing *d);
 
+/* ---- The rows below the axis: round_rows.c, step_rows.c -------------------------------------- */
+
+/* Whether the window has a failed round. */
+bool round_rows_have_failures(const struct drawing *d);
+bool round_rows_have_split_brain(const struct drawing *d);
+/* In pixels; 0: the window has neither a storm nor a failed round. */
+int round_rows_height(const struct drawing *d);
+void round_rows_draw(const struct drawing *d, int top);
+/* The height of these rows in pixels; 0 if no step lies in the window. */
+int step_rows_height(const struct drawing *d);
+/* Draws them from `top` down. A step that failed also gets a line through all lanes. */
+void step_rows_draw(const struct drawing *d, int top);
+
 #endif

@@ -13,16 +13,6 @@
 #include "scenarios/language/read/describe.h"
 #include "scenarios/language/text/wording.h"
 
-/* Okabe and Ito's colours, which colour-blind readers can distinguish, too. */
-static const char *const message_colours[]
-    = {"#D55E00", "#009E73", "#CC79A7", "#882255", "#888888", "#AAAAAA", "#56B4E9", "#0072B2"};
-#define COLOURS (sizeof message_colours / sizeof *message_colours)
-
-static const char *events_colour(uint32_t kind)
-{
-    return message_colours[kind % COLOURS];
-}
-
 /* A request and its response mostly follow each other: they get one shape, filled and hollow. */
 static void put_head(const struct drawing *d, int64_t x, int y, uint32_t kind)
 {
@@ -38,7 +28,7 @@ static void put_head(const struct drawing *d, int64_t x, int y, uint32_t kind)
     };
     const size_t shape = kind / 2 % (sizeof shapes / sizeof *shapes);
     const struct ink ink
-        = {kind % 2 == 0 ? events_colour(kind) : "#FFFFFF", .stroke = events_colour(kind)};
+        = {kind % 2 == 0 ? colour_of_message(kind) : "#FFFFFF", .stroke = colour_of_message(kind)};
     struct pixel corners[4];
     for (unsigned i = 0; i < 4; i++)
         corners[i] = (struct pixel){(double) x / 10 + shapes[shape][i].x, y + shapes[shape][i].y};
@@ -51,7 +41,7 @@ static void put_head(const struct drawing *d, int64_t x, int y, uint32_t kind)
 void events_put_message(const struct drawing *d, int64_t x, int y, uint32_t kind)
 {
     drawing_put_line(d, x - 90, y, x + 60, y,
-                     (struct ink){.stroke = events_colour(kind), .width = 1.8});
+                     (struct ink){.stroke = colour_of_message(kind), .width = 1.8});
     put_head(d, x + 60, y, kind);
 }
 
@@ -198,7 +188,7 @@ static void draw_message(const struct drawing *d, struct notes *notes, const str
         return;
     const struct message_note note
         = message_note(d->run->scenario, kind, timeline_body(d->t, sent));
-    const struct ink ink = {.stroke = events_colour(end->detail),
+    const struct ink ink = {.stroke = colour_of_message(end->detail),
                             .width = kind->for_election ? 1.8 : 0,
                             .dashed = note.refuses};
     if (drawing_begin_group(d))

@@ -7,9 +7,12 @@
 #include "analysis/base/array.h"
 #include "analysis/base/builder.h"
 #include "analysis/base/phrase.h"
+#include "analysis/runner/load_stored.h"
 #include "analysis/runner/summary/fault_words.h"
 #include "analysis/store/read/events.h"
 #include "analysis/store/stored_overlap.h"
+#include "scenarios/language/read/catalog.h"
+#include "sim/cluster/times.h"
 
 struct reading {
     struct database *database;
@@ -18,7 +21,18 @@ struct reading {
     struct history *history;
     struct failure *failure;
     struct spans overlaps;
+    const char *path; /* NULL: the scenario is loaded, or cannot be */
+    struct loaded_run stored;
 };
+
+/* Few runs need their scenario. NULL: this program cannot read it. */
+static const struct scenario *scenario_of(struct reading *r)
+{
+    if (r->path != NULL && load_stored(r->path, r->run, &r->stored) == EXIT_MACHINE)
+        r->arena->failed = true;
+    r->path = NULL;
+    return r->stored.scenario;
+}
 
 void spans_add(struct arena *arena, struct spans *spans, struct span span)
 {
@@ -50,16 +64,16 @@ static const char *keep(const struct reading *r, const char *text)
 
 /* ---- Leaders and faults ---------------------------------------------------------------------- */
 
-/* `targets` is "n1 n2 | n3", or NULL for all nodes. */
-static bool is_target(const char *targets, const char *node)
+/* The targets are "n1 n2 | n3", or NULL for all nodes. */
+bool span_hits(const struct span *fault, const char *node)
 {
-    for (const char *at = targets; at != NULL && *(at += strspn(at, " |")) != '\0';) {
+    for (const char *at = fault->node; at != NULL && *(at += strspn(at, " |")) != '\0';) {
         const size_t length = strcspn(at, " |");
         if (length == strlen(node) && strncmp(at, node, length) == 0)
             return true;
         at += length;
     }
-    return targets == NULL;
+    return fault->node == NULL;
 }
 
 static void add_part(const struct reading *r, struct span part, enum span_kind kind, double begin,
@@ -82,7 +96,7 @@ static void cut_leaders(const struct reading *r, struct spans periods, enum span
         EACH_SPAN (period, periods) {
             if (leader->kind != SPAN_LEADER || period->begin >= leader->end)
                 break;
-            if (period->end <= at || !is_target(period->node, leader->node))
+            if (period->end <= at || !span_hits(period, leader->node))
                 continue;
             add_part(r, *leader, SPAN_LEADER, at, period->begin);
             add_part(r, *leader, kind, fmax(at, period->begin), fmin(period->end, leader->end));
@@ -123,7 +137,7 @@ static void name_by_role(const struct reading *r, const char *kind)
             fault->text = builder_format(r->arena, "%s leader", kind);
 }
 
-static bool read_faults(const struct reading *r)
+static bool read_faults(struct reading *r)
 {
     struct spans pauses = {0};
     struct stored_fault f;
@@ -131,6 +145,10 @@ static bool read_faults(const struct reading *r)
     while (selection_next(&rows)) {
         struct phrase name;
         fault_words_short(name.text, sizeof name.text, f.kind, f.target);
+        if (fault_named_has_value(f.kind))
+            name = phrase_format("%s%s%s", f.kind,
+                                 fault_words_value(scenario_of(r), f.kind, f.entry).text,
+                                 name.text + strnlen(name.text, strlen(f.kind)));
         const struct span fault = {SPAN_FAULT,         f.begin,         f.end,
                                    keep(r, name.text), keep(r, f.kind), .node = keep(r, f.target)};
         spans_add(r->arena, &r->history->faults, fault);
@@ -189,20 +207,28 @@ static bool read_periods(const struct reading *r, enum period_kind period, enum 
     return selection_close(&rows);
 }
 
-/* Before 0.8.0, a run has only the total time in which two leaders could commit. */
-static bool read_split_brain(const struct reading *r)
+/* Before 0.8.0, a run has only the total time in which two leaders could commit. As in the summary,
+ * a handover is no split brain. */
+static bool read_split_brain(struct reading *r)
 {
     struct stored_overlap overlap;
-    const unsigned before = r->history->lane.count;
-    if (!read_periods(r, PERIOD_SPLIT_BRAIN, SPAN_SPLIT, "split brain")
-        || !stored_overlap_read(r->database, r->run, &overlap, r->failure))
+    if (!stored_overlap_read(r->database, r->run, &overlap, r->failure))
         return false;
-    if (r->history->lane.count > before || overlap.writers == WRITERS_ONE)
-        return true;
-    const bool is_known = overlap.writers == WRITERS_TWO;
-    EACH_SPAN (o, r->overlaps)
-        add_problem(r, is_known ? SPAN_SPLIT : SPAN_OVERLAP, is_known ? "split brain" : "overlap",
-                    (struct stored_period){.begin = o->begin, .length = o->end - o->begin});
+    r->history->has_stale_leaders = overlap.writers != WRITERS_TWO;
+    if (overlap.has_periods || overlap.writers == WRITERS_ONE)
+        return read_periods(r, PERIOD_SPLIT_BRAIN, SPAN_SPLIT, "split brain");
+    const struct scenario *scenario = scenario_of(r);
+    const double handover = scenario != NULL ? (double) times_handover(scenario) / 1e9 : 0;
+    const bool is_known = overlap.writers == WRITERS_TWO && scenario != NULL;
+    EACH_SPAN (o, r->overlaps) {
+        struct stored_period p = {.begin = o->begin};
+        while (o + 1 < r->overlaps.all + r->overlaps.count && o[1].begin == o->end)
+            o++;
+        p.length = o->end - p.begin;
+        if (p.length > handover)
+            add_problem(r, is_known ? SPAN_SPLIT : SPAN_OVERLAP,
+                        is_known ? "split brain" : "overlap", p);
+    }
     return true;
 }
 
@@ -212,14 +238,19 @@ static bool read_storms(const struct reading *r)
     struct selection rows = select_storms(r->database, r->run, &s, r->failure);
     while (selection_next(&rows))
         spans_add(r->arena, &r->history->storms,
-                  (struct span){SPAN_STORM, s.begin, s.end, "election storm", .brief = "storm"});
+                  (struct span){SPAN_STORM, s.begin, s.end,
+                                builder_format(r->arena, "election storm: %lld disruptive rounds",
+                                               (long long) s.rounds),
+                                .brief = "election storm"});
     return selection_close(&rows);
 }
 
-bool history_read(struct database *database, int64_t run, double duration, struct arena *arena,
-                  struct history *history, struct failure *failure)
+bool history_read(struct database *database, const char *path, const struct plot_run *run,
+                  struct arena *arena, struct history *history, struct failure *failure)
 {
-    struct reading r = {database, run, arena, history, .failure = failure};
+    struct reading r
+        = {database, run->id, arena,
+           history,  failure, .path = catalog_find(run->algorithm) != NULL ? path : NULL};
     *history = (struct history){0};
     bool good = read_leaders(&r);
     if (database_is_observed(database))
@@ -228,10 +259,11 @@ bool history_read(struct database *database, int64_t run, double duration, struc
     find_overlaps(&r);
     EACH_SPAN (l, history->leaders)
         spans_add(arena, &history->lane,
-                  (struct span){SPAN_LEADER, l->begin, .end = fmin(l->end, duration)});
+                  (struct span){SPAN_LEADER, l->begin, .end = fmin(l->end, run->duration)});
     good = good && read_periods(&r, PERIOD_START, SPAN_START, "no leader")
            && read_periods(&r, PERIOD_OUTAGE, SPAN_OUTAGE, "no leader") && read_split_brain(&r)
            && read_periods(&r, PERIOD_LATE_WRITE, SPAN_STALE_WRITE, NULL) && read_storms(&r);
     spans_sort(&history->lane);
+    load_stored_free(&r.stored);
     return good && arena_check(arena, failure);
 }

@@ -2,14 +2,14 @@
 #ifndef CONCLAVE_PLOT_HISTORY_H
 #define CONCLAVE_PLOT_HISTORY_H
 
-#include "analysis/store/query.h"
-#include "scenarios/language/text/arena.h"
+#include "analysis/plot/runs.h"
 
 /* A later kind is drawn over an earlier one. */
 enum span_kind {
     SPAN_TEXT, /* only its text is drawn */
     SPAN_FAULT,
     SPAN_STORM,
+    SPAN_TARGET, /* a fault, in the row of a node that it hit */
     SPAN_NONVOTER,
     SPAN_REGIONAL,
     SPAN_LEADER,
@@ -49,12 +49,14 @@ struct history {
     struct spans leaders; /* leaderships, cut into SPAN_LEADER, SPAN_PAUSED and SPAN_OVERLAP */
     struct spans faults;  /* `text` is "crash n2" or "crash leader", and `brief` is the kind */
     struct spans storms;
+    bool has_stale_leaders; /* else each overlap is split brain or a handover */
 };
 
 /* Everything lives in the arena. False: *failure says why. */
-bool history_read(struct database *database, int64_t run, double duration, struct arena *arena,
-                  struct history *history, struct failure *failure);
+bool history_read(struct database *database, const char *path, const struct plot_run *run,
+                  struct arena *arena, struct history *history, struct failure *failure);
 
+bool span_hits(const struct span *fault, const char *node);
 /* If memory is out, the arena says so. */
 void spans_add(struct arena *arena, struct spans *spans, struct span span);
 /* By begin, node, kind and end. */

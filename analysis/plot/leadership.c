@@ -3,7 +3,6 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
-#include "analysis/plot/rerun.h"
 #include "analysis/plot/strips.h"
 #include "analysis/store/read/events.h"
 #include "analysis/store/read/figures.h"
@@ -50,11 +49,11 @@ static bool has_successor(struct spans leaders, const struct span *own)
     return false;
 }
 
-/* An overlap is split brain where the lane says so. Elsewhere, the older leader is stale. */
+/* An overlap is split brain where the lane says so. Elsewhere, the older leader may be stale. */
 static void add_overlap(struct rows *rows, const struct history *h, const struct span *part)
 {
     struct span rest = *part;
-    rest.kind = has_successor(h->leaders, part) ? SPAN_STALE : SPAN_LEADER;
+    rest.kind = h->has_stale_leaders && has_successor(h->leaders, part) ? SPAN_STALE : SPAN_LEADER;
     EACH_SPAN (state, h->lane) {
         struct span both = {state->kind, fmax(state->begin, part->begin),
                             fmin(state->end, part->end), .text = NULL};
@@ -99,6 +98,23 @@ static void add_leaders(const struct strips *s, struct rows *rows)
         chart_csv_row_end(chart);
     }
     chart_block_end(chart);
+}
+
+/* Adds the node's faults. Of the parts of a leadership, only the longest keeps its label. */
+static void finish_row(const struct strips *s, struct strip *row)
+{
+    struct span *longest = NULL;
+    EACH_SPAN (f, s->runs->history.faults)
+        if (strchr(f->node, '|') == NULL && span_hits(f, row->name))
+            spans_add(&s->chart->arena, &row->spans,
+                      (struct span){SPAN_TARGET, f->begin, .end = f->end});
+    spans_sort(&row->spans);
+    EACH_SPAN (part, row->spans) {
+        if (part->text != NULL && longest != NULL && longest->elected == part->elected
+            && part->term > 0)
+            (part->end - part->begin > longest->end - longest->begin ? longest : part)->text = NULL;
+        longest = part->text != NULL && part->term > 0 ? part : longest;
+    }
 }
 
 struct stale_writes {
@@ -184,7 +200,7 @@ static bool build(struct database *database, struct plot_runs *runs,
     if (rows.count > ROWS_MAX + 1)
         rows.all[ROWS_MAX].name = "others";
     for (unsigned i = 0; i < rows.count && i <= ROWS_MAX; i++) {
-        spans_sort(&rows.all[i].spans);
+        finish_row(s, &rows.all[i]);
         strips_add(s, rows.all[i]);
     }
     if (!s->is_observed)

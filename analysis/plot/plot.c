@@ -139,7 +139,8 @@ bool plot_build(const struct plot_kind *kind, struct database *database,
         chart->title = chart_words(chart, "%s", runs_title(&runs));
     take_texts(chart, request);
     if (good && chart->empty == NULL)
-        good = names_check_labels(chart, &runs, failure) && wishes_apply(chart, request, failure);
+        good = names_check_labels(chart, &runs, failure)
+               && (kind->over_time || wishes_apply(chart, request, failure));
     note_clipped_bars(chart);
     runs_free(&runs);
     runs_free(&whole);

@@ -1,4 +1,4 @@
-#include "analysis/plot/rerun.h"
+#include "analysis/plot/strips.h"
 
 #include "analysis/runner/load_stored.h"
 #include "analysis/runner/run_one.h"

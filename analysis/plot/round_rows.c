@@ -1,6 +1,7 @@
-#include "analysis/plot/round_rows.h"
-
+/* The rows below the axis of a space-time diagram: split brain, failed rounds and storms. */
 #include "analysis/base/failed_rounds.h"
+#include "analysis/plot/drawing.h"
+#include "sim/observe/split_brain.h"
 
 #define ROW 20
 #define BAR 16
@@ -32,7 +33,8 @@ bool round_rows_have_split_brain(const struct drawing *d)
 {
     const struct run_result *r = &d->run->result;
     for (uint32_t i = 0; i < r->overlap_count; i++)
-        if (is_in_window(d, r->overlaps[i].begin, r->overlaps[i].end))
+        if (is_in_window(d, r->overlaps[i].begin, r->overlaps[i].end)
+            && split_brain_is_overlap(d->run->scenario, &r->overlaps[i]))
             return true;
     return false;
 }
@@ -72,9 +74,10 @@ void round_rows_draw(const struct drawing *d, int top)
     struct row row = {top, COLOUR_SPLIT_BRAIN, "split brain", {0}};
     for (uint32_t i = 0; i < r->overlap_count; i++) {
         const struct overlap_row *o = &r->overlaps[i];
-        if (draw_bar(d, &row, o->begin, o->end,
-                     phrase_format("split brain for %s%s", o->open ? "at least " : "",
-                                   phrase_time(o->end - o->begin).text)))
+        if (split_brain_is_overlap(d->run->scenario, o)
+            && draw_bar(d, &row, o->begin, o->end,
+                        phrase_format("split brain for %s%s", o->open ? "at least " : "",
+                                      phrase_time(o->end - o->begin).text)))
             drawing_put_box(d, row.span.x, TOP, row.span.end - row.span.x - GAP,
                             (int) d->lanes * LANE,
                             (struct ink){colours[row.meaning].fill, .transparency = 0.7});

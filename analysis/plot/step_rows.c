@@ -1,5 +1,5 @@
-#include "analysis/plot/step_rows.h"
-
+/* The steps of a scenario in a space-time diagram: a row for each, below the axis. */
+#include "analysis/plot/drawing.h"
 #include <inttypes.h>
 #include <string.h>
 
@@ -72,14 +72,14 @@ static void draw_step(const struct drawing *d, uint32_t index, int y)
     const int64_t end = drawing_x(d, until > d->t->to ? d->t->to : until);
     const bool is_short = end - x < 30;
     const struct ink red = {.stroke = colours[COLOUR_VIOLATION].fill, .width = 2};
-    const char *fill = is_short ? "#0072B2" : "#BFDFF2";
+    const char *fill = colours[is_short ? COLOUR_LEADER : COLOUR_AVAILABLE].fill;
     if (drawing_begin_group(d)) {
         xml_escape(d->out, d->run->scenario->steps[index].text);
         fprintf(d->out, ": %s at %s", steps_outcome_word(row->outcome), phrase_instant(until).text);
         drawing_end_tooltip(d);
     }
     drawing_put_box(d, is_short ? x - 15 : x, y, is_short ? 30 : end - x, 14,
-                    (struct ink){.fill = failed ? "#F2C4C4" : fill});
+                    (struct ink){failed ? red.stroke : fill, .transparency = failed ? 0.77 : 0});
     put_label(d, label_of(d, index).text, x, end, y, failed ? red.stroke : TEXT_COLOUR);
     if (failed && until <= d->t->to) {
         drawing_put_line(d, end, TOP, end, TOP + (int) d->lanes * LANE, red);

@@ -1,7 +1,8 @@
-/* The plot `storm`: the rate of won and failed election rounds, above the lane of each variant. */
+/* The plot `storm`: won and failed election rounds, above the lane of each variant. */
 #include <math.h>
 
 #include "analysis/plot/strips.h"
+#include "analysis/plot/wishes.h"
 #include "analysis/store/read/events.h"
 
 #define RUNS_MAX 60u
@@ -53,7 +54,7 @@ static void count(struct rounds *r, double time, struct counts more)
 }
 
 /* A won round counts when it is decided. Failed rounds without a time of their own are spread
- * evenly over their election. Logs tell no failed rounds. */
+ * evenly over their election. Logs have no failed rounds. */
 static bool read_rounds(struct database *database, int64_t run, struct rounds *r,
                         struct failure *failure)
 {
@@ -97,22 +98,21 @@ static void write_csv(const struct strips *s, unsigned index, const struct round
     chart_block_end(chart);
 }
 
-/* `most` is the highest rate of all runs, in rounds per `unit` seconds. */
+/* `most` is the top of the scale. Bars are counts: as a rate, one round could exceed a storm. */
 static void add_run(struct strips *s, const struct shown_run *shown, const struct rounds *r,
-                    double unit, double most)
+                    double most)
 {
     struct chart *chart = s->chart;
     const bool has_faults = shown->history.faults.count > 0;
     struct strip bars = {.height = s->run_count == 1   ? 8
                                    : s->run_count <= 4 ? 4.5
                                                        : 2.4,
-                         .most = strips_round_up(most)};
+                         .most = most};
     for (unsigned i = 0; i < r->count; i++) {
-        /* After a calm time, a bar begins at its first round, and so not before its cause. */
+        /* After an empty bin, a bar begins at its first round, and so not before its cause. */
         const double begin = has_faults && i > 0 && is_empty(r, i - 1) ? r->first[i] : edge(r, i);
         const double end = fmax(begin, edge(r, i) + 0.9 * r->bin);
-        const double won = r->bins[i].won * unit / r->bin,
-                     failed = r->bins[i].failed * unit / r->bin;
+        const double won = fmin(r->bins[i].won, most), failed = fmin(r->bins[i].failed, most - won);
         if (won > 0)
             spans_add(&chart->arena, &bars.spans, (struct span){SPAN_WON, begin, end, .high = won});
         if (failed > 0)
@@ -122,9 +122,9 @@ static void add_run(struct strips *s, const struct shown_run *shown, const struc
     strips_add_faults(s, shown->history.faults);
     if (!s->is_observed)
         strips_add_text(s,
-                        chart_words(chart, "%s: %s, %s", shown->name,
+                        chart_words(chart, "%s: %s, %.0f won after the start", shown->name,
                                     phrase_counted((uint64_t) r->total.failed, "failed round").text,
-                                    phrase_counted((uint64_t) r->total.won, "re-election").text),
+                                    r->total.won),
                         shown->name);
     strips_add(s, bars);
     if (!s->is_observed)
@@ -156,24 +156,27 @@ static bool build(struct database *database, struct plot_runs *runs,
         if (!read_rounds(database, run->id, r, failure))
             return false;
         for (unsigned k = 0; k < r->count; k++)
-            most = fmax(most, (r->bins[k].won + r->bins[k].failed) / bin);
+            most = fmax(most, r->bins[k].won + r->bins[k].failed);
         write_csv(s, i, r, runs->labels[run->series]);
     }
-    const double unit = most >= 0.5 || bin < 5 ? 1 : most * 60 >= 0.5 || bin < 300 ? 60 : 3600;
-    chart_note(chart, "A bar is %s.%s", phrase_seconds(bin).text,
-               s->is_observed ? "" : " The first win is not counted.");
+    struct chart_axis y = {.to = strips_round_up(most), .unit = UNIT_COUNT, .factor = 1};
+    if (request->y_range_count > 0
+        && !wishes_set_range(chart, &y, 'y', *request->y_ranges, failure))
+        return false;
+    if (y.from != 0)
+        return failure_set_user(failure, "--y-range `%s`: bars begin at 0", *request->y_ranges);
+    if (most > y.to)
+        chart_note(chart, "Bars are cut; the highest is %.0f.", most);
     for (unsigned i = 0; i < s->run_count; i++)
-        add_run(s, &s->runs[i], &all[i], unit, most * unit);
+        add_run(s, &s->runs[i], &all[i], y.to);
     strips_end(s, chart_words(chart, "%s per %s", s->is_observed ? "Elections" : "Election rounds",
-                              unit > 60  ? "hour"
-                              : unit > 1 ? "minute"
-                                         : "second"));
+                              phrase_seconds(bin).text));
     return true;
 }
 
 const struct plot_kind storm_plot = {
     .name = "storm",
-    .about = "won and failed election rounds per second, above the lane of each variant",
+    .about = "won and failed election rounds over time, above the lane of each variant",
     .script = strips_gp,
     .names_variants = true,
     .over_time = true,

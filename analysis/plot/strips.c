@@ -10,8 +10,8 @@
 
 #define FAULT_NAMES_MAX 8u
 #define RECURRING_MAX 3u   /* names of faults that recur; each needs a row */
-#define LETTER_SHARE 0.015 /* of the time axis: what a fault's name reserves for each letter */
-#define LABELLED_MAX 12u   /* a lane with more problems also gets their sums */
+#define LETTER_SHARE 0.014 /* of the time axis: what a fault's name reserves for each letter */
+#define LABELLED_MAX 4u    /* a lane with more problems also gets their sums */
 
 /* ---- The runs and the time ------------------------------------------------------------------- */
 
@@ -23,8 +23,8 @@ static bool choose_runs(struct strips *s, struct plot_runs *runs,
         const struct plot_run *run = NULL;
         for (const struct plot_run *r = runs->runs; r < runs->runs + runs->count; r++) {
             const bool is_asked = request->one_run ? r->id == request->run : r->seed == seed;
-            const bool stands_in = run == NULL && !request->one_run && !request->has_seed;
-            if (r->series == series && (is_asked || stands_in))
+            const bool is_fallback = run == NULL && !request->one_run && !request->has_seed;
+            if (r->series == series && (is_asked || is_fallback))
                 run = r;
         }
         if (run == NULL)
@@ -70,8 +70,7 @@ struct strips *strips_begin(struct database *database, struct plot_runs *runs,
         || !choose_time(s, request->x_range, failure))
         return NULL;
     for (struct shown_run *r = shown; r < shown + s->run_count; r++)
-        if (!history_read(database, r->run->id, r->run->duration, &chart->arena, &r->history,
-                          failure))
+        if (!history_read(database, request->path, r->run, &chart->arena, &r->history, failure))
             return NULL;
     chart->title
         = chart_words(chart, "%s", s->run_count > 1 ? runs_title(runs) : shown->run->scenario);
@@ -131,18 +130,18 @@ void strips_add_lane(struct strips *s, const struct history *history, const char
     strips_add(s, (struct strip){name, s->run_count > 8 ? 1.5 : 2.4, .spans = history->lane});
     if (count[SPAN_STORM] > 0)
         strips_add(s, (struct strip){.height = 1.2, .spans = history->storms});
-    if (count[SPAN_OUTAGE] + count[SPAN_SPLIT] > LABELLED_MAX) {
+    if (count[SPAN_OUTAGE] > LABELLED_MAX || count[SPAN_SPLIT] > LABELLED_MAX) {
         const struct phrase outages
-            = count[SPAN_OUTAGE] == 0
-                  ? phrase_format("no outage")
-                  : phrase_format("%s, %s in all",
-                                  phrase_counted(count[SPAN_OUTAGE], "outage").text,
-                                  phrase_seconds(time[SPAN_OUTAGE]).text);
+            = phrase_format("%s, total %s", phrase_counted(count[SPAN_OUTAGE], "outage").text,
+                            phrase_seconds(time[SPAN_OUTAGE]).text);
         const char *split = count[SPAN_SPLIT] == 0
                                 ? ""
                                 : chart_words(s->chart, "split brain for %s; ",
                                               phrase_seconds(time[SPAN_SPLIT]).text);
-        strips_add_text(s, chart_words(s->chart, "%s%s", split, outages.text), NULL);
+        strips_add_text(s,
+                        chart_words(s->chart, "%s%s", split,
+                                    count[SPAN_OUTAGE] > 0 ? outages.text : "no outage"),
+                        NULL);
     }
     strips_add(s, (struct strip){.height = s->run_count > 8 ? 0.1 : 0.3});
 }

@@ -1,11 +1,12 @@
 # A plot over time. Places are shares of the panel, from its top left corner.
 #   $boxes   left, right, top, bottom, colour; later ones cover earlier ones
-#   $curves  x, y; an index for each of `curves`
+#   $curves  x, y; an index for each of `curves`. The last one covers those that are equal.
 set style fill solid 1 noborder
 set border 1
 unset grid
 set x2range [0:1]
 set y2range [1:0]
 boxes = "$boxes using 1:3:1:2:3:4:5 axes x2y2 with boxxyerror linecolor rgb variable, NaN"
-lines = ", for [i = 1:curves] $curves index i - 1 using 1:2 axes x2y2 with lines linetype i dashtype solid"
+lines = ", for [i = 1:curves - 1] $curves index i - 1 using 1:2 axes x2y2 with lines linetype i dashtype solid"
+lines = lines . ", $curves index curves - 1 using 1:2 axes x2y2 with lines linecolor rgb target_colour linewidth 5 dashtype solid"
 evaluate "plot " . boxes . (curves > 0 ? lines : "")

@@ -5,6 +5,7 @@
 
 #include "analysis/plot/history.h"
 #include "analysis/plot/plot.h"
+#include "sim/observer.h"
 
 /* The budget of marks: a strip has at most so many of a kind. Closer ones are merged. */
 #define STRIP_COLUMNS 600u
@@ -17,12 +18,12 @@ struct strip_curve {
 };
 
 struct strip {
-    const char *name;   /* at its left, or NULL */
-    double height;      /* in lines of text */
-    struct spans spans; /* each kind is sorted by begin */
-    struct spans shade; /* faults behind them */
-    double least, most; /* its scale, for bars and curves; both 0: none */
-    const struct strip_curve *curves;
+    const char *name;                 /* at its left, or NULL */
+    double height;                    /* in lines of text */
+    struct spans spans;               /* each kind is sorted by begin */
+    struct spans shade;               /* faults behind them */
+    double least, most;               /* its scale, for bars and curves; both 0: none */
+    const struct strip_curve *curves; /* the last one is what several of the others share */
     unsigned curve_count;
 };
 
@@ -63,6 +64,11 @@ void strips_end(struct strips *s, const char *y_label);
 bool strips_show(const struct strips *s, const struct span *span);
 /* A round number of at least `value`, whose half is round, too. */
 double strips_round_up(double value);
+
+/* Repeats a stored run for an observer (rerun.c). *is_same is false if this program cannot, or gets
+ * other numbers of events or messages. False: *failure says why. */
+bool plot_repeat_run(const char *path, int64_t id, struct observer observer, bool *is_same,
+                     struct failure *failure);
 
 /* ---- strips_draw.c --------------------------------------------------------------------------- */
 

@@ -7,7 +7,7 @@
 #include "analysis/plot/strips.h"
 #include "analysis/plot/ticks.h"
 
-#define HAIR 0.2       /* the least width of a box, in em */
+#define WIDTH_MIN 0.2  /* the least width of a box, in em */
 #define LABEL_GAP 0.25 /* in em */
 #define LABELS_MAX 40u /* of a strip; the longest spans get them */
 #define CELLS_MAX 100
@@ -21,10 +21,11 @@ static const struct {
     [SPAN_TEXT] = {NULL, NULL, COLOUR_FAULT, 0, 1},
     [SPAN_FAULT] = {NULL, "▔", COLOUR_OBJECTIVE, 0.2, 1},
     [SPAN_STORM] = {"election storm", "~", COLOUR_STORM, 0, 1},
+    [SPAN_TARGET] = {"fault on this node", "▔", COLOUR_TARGET, 0, 1},
     [SPAN_NONVOTER] = {"non-voter", ":", COLOUR_PRE_CANDIDATE, 0.1, 0.9},
     [SPAN_REGIONAL] = {"regional leader", "r", COLOUR_SPURIOUS, 0.7, 1},
     [SPAN_LEADER] = {"leader", "─", COLOUR_AVAILABLE, 0.1, 0.9},
-    [SPAN_PAUSED] = {"paused leader", "p", COLOUR_LEADER, 0.42, 0.58},
+    [SPAN_PAUSED] = {"paused leader", "p", COLOUR_EXPIRED, 0.35, 0.65},
     [SPAN_STALE] = {"stale leader: cannot commit", "s", COLOUR_STALE_LEADER, 0.1, 0.9},
     [SPAN_START] = {"start", ".", COLOUR_FOLLOWER, 0.1, 0.9},
     [SPAN_OVERLAP] = {"overlapping leaders", "?", COLOUR_CANDIDATE, 0.1, 0.9},
@@ -82,9 +83,9 @@ struct box {
 
 static void put_box(struct pen *p, struct box b, enum colour_meaning colour, const char *glyph)
 {
-    const double hair = HAIR / p->across, left = fmin(b.left, 1 - hair);
+    const double least = WIDTH_MIN / p->across, left = fmin(b.left, 1 - least);
     if (p->columns == 0) {
-        fprintf(p->out, "%.5f %.5f %.5f %.5f 0x%s\n", left, fmax(b.right, left + hair),
+        fprintf(p->out, "%.5f %.5f %.5f %.5f 0x%s\n", left, fmax(b.right, left + least),
                 panel_y(p, b.top), panel_y(p, b.bottom), colours[colour].fill + 1);
         return;
     }
@@ -116,7 +117,7 @@ static void put_boxes(struct pen *p, struct spans spans, enum span_kind kind, bo
         *(kind == SPAN_OUTAGE ? &b.top : &b.bottom) = kind == SPAN_OUTAGE ? 0.65 : 0.35;
     EACH_SPAN (span, spans) {
         const double left = x_of(p->s, span->begin), right = x_of(p->s, span->end);
-        if (!is_drawn(p->s, span, kind) || are_short != ((right - left) * p->across < HAIR))
+        if (!is_drawn(p->s, span, kind) || are_short != ((right - left) * p->across < WIDTH_MIN))
             continue;
         if (span->high > 0 || p->columns > 0 || left > b.right + 1.0 / STRIP_COLUMNS) {
             if (b.left >= 0)
@@ -172,14 +173,14 @@ static void take(struct pen *p, double left, double right, unsigned char kind)
         p->taken[i] = kind > p->taken[i] ? kind : p->taken[i];
 }
 
-/* Takes the room, unless it has something that is drawn over `ground`. */
-static bool claim(struct pen *p, double left, double width, enum span_kind ground)
+/* Takes the room, unless it has something that is drawn over `background`. */
+static bool claim(struct pen *p, double left, double width, enum span_kind background)
 {
     const double gap = (p->columns > 0 ? LETTERS_CELL : LABEL_GAP) / p->across;
     if (left < 0 || left + width > 1 + 1e-9)
         return false;
     for (int i = cell_at(left, STRIP_COLUMNS); i <= cell_at(left + width, STRIP_COLUMNS); i++)
-        if (p->taken[i] > ground)
+        if (p->taken[i] > background)
             return false;
     take(p, left - gap, left + width + gap, SPAN_KINDS);
     return true;
@@ -221,14 +222,15 @@ static void label_cut(struct pen *p, const struct span *span, struct phrase *tex
     }
 }
 
-/* Close spans look like one, so the longest of them gets a label with their sum. */
-static void label_beside(struct pen *p, const struct span *span, struct phrase *text)
+/* Close spans look like one, so the longest of them gets a label with their sum. False: that
+ * label has no room. */
+static bool label_beside(struct pen *p, const struct span *span, struct phrase *text)
 {
     const double near = LETTERS_CELL / p->across * (p->s->to - p->s->from);
     const struct span *longest = NULL;
     double begin = 0, end = -INFINITY, sum = 0;
     EACH_SPAN (other, p->strip->spans) {
-        const bool is_apart = other->begin > end + near;
+        const bool is_apart = other->begin > end + (p->columns > 0 ? 2 : 1) * near;
         if (other->kind != span->kind || !strips_show(p->s, other) || (is_apart && other > span))
             continue;
         begin = is_apart ? other->begin : begin;
@@ -236,16 +238,18 @@ static void label_beside(struct pen *p, const struct span *span, struct phrase *
         longest = is_apart || longest == NULL || is_longer(other, longest) ? other : longest;
         end = other->end;
     }
-    *text = begin == span->begin && end == span->end
-                ? phrase_format("%s", span->brief)
-                : phrase_format("%s%s", phrase_seconds(sum).text,
-                                end - begin > near ? " in all" : "");
-    const double width = width_of(p, text->text);
-    const double at = p->columns > 0 ? fmin(x_of(p->s, begin), 1 - width)
-                                     : x_of(p->s, end) + (HAIR + LABEL_GAP) / p->across;
-    if (longest == span && claim(p, at, width, p->columns > 0 ? SPAN_KINDS - 1 : SPAN_LEADER))
-        put_text(p, text->text, at, 0.5, "left",
-                 span->kind == SPAN_OUTAGE ? colours[COLOUR_OUTAGE].fill : "#000000");
+    *text
+        = begin == span->begin && end == span->end
+              ? phrase_format("%s", span->brief)
+              : phrase_format("%s%s", phrase_seconds(sum).text, end - begin > near ? " total" : "");
+    const double width = width_of(p, text->text), gap = (WIDTH_MIN + LABEL_GAP) / p->across;
+    double at = p->columns > 0 ? fmin(x_of(p->s, begin), 1 - width) : x_of(p->s, end) + gap;
+    at = at > 1 - width ? x_of(p->s, begin) - gap - width : at;
+    if (longest != span || !claim(p, at, width, p->columns > 0 ? SPAN_KINDS - 1 : SPAN_LEADER))
+        return longest != span;
+    put_text(p, text->text, at, 0.5, "left",
+             span->kind == SPAN_OUTAGE ? colours[COLOUR_OUTAGE].fill : "#000000");
+    return true;
 }
 
 static void put_labels(struct pen *p)
@@ -254,20 +258,22 @@ static void put_labels(struct pen *p)
         if (strips_show(p->s, span) && span->kind < SPAN_STALE_WRITE)
             take(p, x_of(p->s, span->begin), x_of(p->s, span->end), (unsigned char) span->kind);
     const struct span *before = NULL;
+    bool lacks_label[SPAN_KINDS] = {0}; /* a shorter span's label would then pass for the worst */
     for (unsigned i = 0; i < LABELS_MAX; i++) {
         const struct span *next = NULL;
         EACH_SPAN (span, p->strip->spans) {
-            const bool waits = span->text != NULL && (before == NULL || is_longer(before, span));
-            if (waits && strips_show(p->s, span) && (next == NULL || is_longer(span, next)))
+            const bool is_pending
+                = span->text != NULL && (before == NULL || is_longer(before, span));
+            if (is_pending && strips_show(p->s, span) && (next == NULL || is_longer(span, next)))
                 next = span;
         }
         if (next == NULL)
             return;
         const bool is_inside = label_inside(p, next, next->text)
                                || (next->brief != NULL && label_inside(p, next, next->brief));
-        if (!is_inside && next->kind >= SPAN_OVERLAP
+        if (!is_inside && next->kind >= SPAN_OVERLAP && !lacks_label[next->kind]
             && !is_crowded(p->s, p->strip->spans, next->kind))
-            label_beside(p, next, &p->sums[i]);
+            lacks_label[next->kind] = !label_beside(p, next, &p->sums[i]);
         if (!is_inside && next->kind == SPAN_TEXT)
             label_cut(p, next, &p->sums[i]);
         before = next;
@@ -289,23 +295,21 @@ void strips_explain(const struct strips *s)
                 if (is_drawn(s, span, kind))
                     chart_entry(chart, entry);
             if (is_crowded(s, s->all[i].spans, kind))
-                chart_note(chart, "Small marks are too short to draw to scale; see --x-range.");
+                chart_note(chart, "Small marks are too short to draw to scale.");
         }
     }
 }
 
 /* ---- For gnuplot ----------------------------------------------------------------------------- */
 
-/* Equal curves lie side by side, so that none hides another. */
 static void write_curves(struct pen *p)
 {
     const struct strip *t = p->strip;
     fprintf(p->out, "curves = %u\n$curves << END_OF_DATA\n", t->curve_count);
     for (unsigned c = 0; c < t->curve_count; c++) {
         const double *v = t->curves[c].values;
-        const double shift = (c - (t->curve_count - 1) / 2.0) * 0.09 / t->height;
         for (unsigned i = 0, end = 0; i < STRIP_COLUMNS; i = end) {
-            const double y = panel_y(p, y_of(t, v[i]) + shift);
+            const double y = panel_y(p, y_of(t, v[i]));
             for (end++; end < STRIP_COLUMNS && v[end] == v[i];)
                 end++;
             if (!isnan(y))
@@ -319,7 +323,7 @@ static void write_curves(struct pen *p)
     fputs("END_OF_DATA\n", p->out);
     for (unsigned c = 0; c < t->curve_count; c++) {
         const struct strip_curve *curve = &t->curves[c];
-        const double x = (double) curve->named_at / STRIP_COLUMNS, width = 2 / p->across;
+        const double x = (double) curve->named_at / STRIP_COLUMNS, width = width_of(p, curve->name);
         if (curve->named_at >= 0 && claim(p, x - width, width, SPAN_TEXT))
             put_text(p, curve->name, x,
                      y_of(t, curve->values[curve->named_at])
@@ -386,7 +390,7 @@ static void print_strip(struct pen p, int margin)
     p.lines = t->most > 0 ? LINES_OF_SCALE : 1;
     put_spans(&p);
     put_labels(&p);
-    for (unsigned c = 0; c < t->curve_count; c++)
+    for (unsigned c = 0; c + 1 < t->curve_count; c++)
         for (int x = 0; x < p.columns; x++) {
             const double v = t->curves[c].values[cell_at((x + 1.0) / p.columns, STRIP_COLUMNS)];
             const char **cell = &p.cells[cell_at(y_of(t, v), p.lines)][x];

@@ -3,14 +3,13 @@
 #include <math.h>
 
 #include "analysis/base/colours.h"
-#include "analysis/plot/rerun.h"
 #include "analysis/plot/strips.h"
 
 struct node_terms {
     struct strip_curve curve;
     double term; /* NAN while the node is down */
     unsigned filled;
-    double distance; /* the largest one from the mean of all nodes */
+    double distance; /* the largest one from the common term */
 };
 
 struct watch {
@@ -69,28 +68,35 @@ static void on_record(void *context, const struct world *world, const struct rec
         w->last = NODE_NONE;
 }
 
-/* Sets the scale, and names each curve where it is farthest from the others. */
-static void measure(const struct watch *w, struct strip *strip)
+/* The term that most nodes have in a column; NAN if no two have the same. */
+static double common_term(const struct watch *w, int x)
+{
+    double common = NAN;
+    for (unsigned i = 0, most = 1; i + most < w->count && 2 * most <= w->count; i++) {
+        unsigned same = 0;
+        for (unsigned k = i; k < w->count; k++)
+            same += w->nodes[k].curve.values[x] == w->nodes[i].curve.values[x];
+        common = same > most ? w->nodes[i].curve.values[x] : common;
+        most = same > most ? same : most;
+    }
+    return common;
+}
+
+/* Sets the scale and the common term, and names each curve where it is farthest from that. */
+static void measure(const struct watch *w, struct strip *strip, double *common)
 {
     double least = NAN, most = 0;
     for (int x = 0; x < (int) STRIP_COLUMNS; x++) {
-        double sum = 0, up = 0, farthest = 0;
-        struct node_terms *outlier = NULL;
-        for (const struct node_terms *n = w->nodes; n < w->nodes + w->count; n++) {
-            sum += fmax(n->curve.values[x], 0);
-            up += !isnan(n->curve.values[x]);
-            least = fmin(least, n->curve.values[x]);
-            most = fmax(most, n->curve.values[x]);
-        }
-        for (struct node_terms *n = w->nodes; up > 0 && n < w->nodes + w->count; n++)
-            if (fabs(n->curve.values[x] - sum / up) > farthest) {
-                farthest = fabs(n->curve.values[x] - sum / up);
-                outlier = n;
+        common[x] = common_term(w, x);
+        for (struct node_terms *n = w->nodes; n < w->nodes + w->count; n++) {
+            const double term = n->curve.values[x];
+            least = fmin(least, term);
+            most = fmax(most, term);
+            if (fabs(term - common[x]) >= n->distance) {
+                n->distance = fabs(term - common[x]);
+                n->curve.named_at = x;
+                n->curve.lags = term < common[x];
             }
-        if (outlier != NULL && farthest >= outlier->distance) {
-            outlier->distance = farthest;
-            outlier->curve.named_at = x;
-            outlier->curve.lags = outlier->curve.values[x] < sum / up;
         }
     }
     const double step = most - least > 10 ? 10 : 1;
@@ -107,14 +113,15 @@ static void add_curves(struct strips *s, const struct watch *w, struct strip_cur
         w->nodes[i].term = NAN;
         fill_until(s, &w->nodes[i], INFINITY);
     }
-    measure(w, &strip);
+    struct strip_curve common = {"nodes with the same term", .named_at = -1};
+    measure(w, &strip, common.values);
     for (struct node_terms *n = w->nodes; n < w->nodes + w->count; n++) {
         unsigned rank = 0;
         for (const struct node_terms *o = w->nodes; o < w->nodes + w->count; o++)
             rank += o->distance != n->distance ? o->distance > n->distance : o < n;
         if (rank >= COLOUR_SERIES)
             continue;
-        if (n->distance < (strip.most - strip.least) / 60)
+        if (n->distance < (strip.most - strip.least) / 10)
             n->curve.named_at = -1;
         curves[strip.curve_count++] = n->curve;
         chart_entry(s->chart,
@@ -125,6 +132,10 @@ static void add_curves(struct strips *s, const struct watch *w, struct strip_cur
     }
     if (strip.curve_count < w->count)
         chart_note(s->chart, "The %u of %u nodes that differ most.", strip.curve_count, w->count);
+    curves[strip.curve_count++] = common;
+    chart_entry(s->chart,
+                (struct chart_entry){common.name, .letter = "*",
+                                     .line = "linecolor rgb target_colour linewidth 5"});
     strips_add(s, (struct strip){.height = 0.8});
     strips_add(s, strip);
     strips_add(s, (struct strip){.height = 0.4});
@@ -139,7 +150,7 @@ static bool build(struct database *database, struct plot_runs *runs,
     const struct plot_run *run = s->runs->run;
     struct watch w = {s, arena_array(&chart->arena, run->nodes, sizeof *w.nodes), run->nodes,
                       .last = NODE_NONE};
-    struct strip_curve *curves = arena_array(&chart->arena, COLOUR_SERIES, sizeof *curves);
+    struct strip_curve *curves = arena_array(&chart->arena, COLOUR_SERIES + 1, sizeof *curves);
     if (w.nodes == NULL || curves == NULL)
         return failure_set(failure, "out of memory");
     for (unsigned i = 0; i < w.count; i++)

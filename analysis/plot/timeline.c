@@ -8,6 +8,7 @@
 #include "analysis/base/failed_rounds.h"
 #include "analysis/base/message_fields.h"
 #include "analysis/base/phrase.h"
+#include "analysis/explain/explain.h"
 #include "analysis/runner/summary/steps.h"
 #include "analysis/runner/summary/trace_text.h"
 
@@ -118,8 +119,12 @@ static void keep_lease(struct timeline *t, const struct world *w)
         return;
     const struct node_view v = world_view(w, store);
     const struct timeline_lease now
-        = {store, world_is_running(w, store) ? v.leader : NODE_NONE, t->last.at, SIM_FOREVER,
-           v.lease_until == 0 ? SIM_FOREVER : world_true_time(w, store, v.lease_until)};
+        = {store,
+           world_is_running(w, store) ? v.leader : NODE_NONE,
+           t->last.at,
+           SIM_FOREVER,
+           v.lease_until == 0 ? SIM_FOREVER : world_true_time(w, store, v.lease_until),
+           false};
     size_t i = t->lease_count;
     while (i > 0 && t->leases[i - 1].store != store)
         i--;
@@ -127,6 +132,7 @@ static void keep_lease(struct timeline *t, const struct world *w)
     if (old != NULL && old->end == SIM_FOREVER) {
         const bool is_revived = old->expires < now.begin && now.expires > now.begin;
         if (old->holder == now.holder && !is_revived) {
+            old->is_renewed |= now.expires > old->expires;
             old->expires = now.expires > now.begin ? now.expires : old->expires;
             return;
         }
@@ -216,16 +222,15 @@ const struct election_row *timeline_election(const struct run_result *r, uint64_
 {
     if (number > 0 && number <= r->election_count)
         return &r->elections[number - 1];
-    if (number > 0 || r->election_count == 0) {
-        if (r->election_count == 0)
-            failure_set_user(failure, "this run has no election; choose a time window with --from "
-                                      "and --to");
-        else
-            failure_set_user(failure, "this run has %s",
-                             phrase_counted(r->election_count, "election").text);
-        return NULL;
-    }
-    return &r->elections[elections_of_start(r) % r->election_count];
+    if (r->election_count == 0)
+        failure_set_user(failure,
+                         "this run has no election; choose a time window with --from and --to");
+    else if (number > 0)
+        failure_set_user(failure, "this run has %s",
+                         phrase_counted(r->election_count, "election").text);
+    else
+        return &r->elections[elections_of_start(r) % r->election_count];
+    return NULL;
 }
 
 static sim_ns earlier(sim_ns at, const struct record *r)
@@ -263,6 +268,33 @@ void timeline_around_election(const struct run_result *result, const struct elec
     sim_ns margin = (end - begin) / (begin < lost ? 12 : 3) + 20 * MILLISECOND;
     *from = begin > margin ? begin - margin : 0;
     *to = end + margin < result->ended_at ? end + margin : result->ended_at;
+}
+
+/* The time in which the nodes vote. Followers that poll learn the result too late to be in it. */
+static struct sim_range focus_of(const struct election_row *row, const struct explanation *e)
+{
+    sim_ns begin = row->started,
+           end = row->recognized > row->decided ? row->recognized : row->decided;
+    if (row->decided > begin && (end - begin) / 10 > row->decided - begin)
+        end = row->decided + (row->decided - begin);
+    if (e->timer != NULL && e->timer->at < begin && begin - e->timer->at < 3 * (end - begin))
+        begin = e->timer->at; /* with the pre-vote */
+    return (struct sim_range){begin - (end - begin) / 6, end + (end - begin) / 3};
+}
+
+bool timeline_choose_election(struct timeline *t, const struct run_record *run, uint64_t events_max,
+                              uint64_t number, struct failure *failure)
+{
+    struct history h = {0};
+    struct explanation e;
+    const struct election_row *row = timeline_election(&run->result, number, failure);
+    const bool known = row != NULL && explain_again(run, events_max, row, &h, &e, failure);
+    if (known)
+        timeline_around_election(&run->result, row, &e, &t->from, &t->to);
+    if (known && row->decided != TIME_NONE)
+        t->focus = focus_of(row, &e);
+    history_clear(&h);
+    return known;
 }
 
 static void begin_mark(FILE *out, sim_ns at)
@@ -333,15 +365,4 @@ void timeline_write_text(FILE *out, const struct timeline *t, const struct run_r
     trace_text_mark(out, t->scenario, rows, count, &next, t->to);
     mark_steps(out, t, run, &next_step, t->to);
     mark_rounds(out, t, &run->result, &rounds, t->to);
-}
-
-struct sim_range timeline_focus(const struct election_row *row, const struct explanation *e)
-{
-    if (row->decided == TIME_NONE)
-        return (struct sim_range){0, 0};
-    sim_ns begin = row->started;
-    const sim_ns end = row->recognized > row->decided ? row->recognized : row->decided;
-    if (e->timer != NULL && e->timer->at < begin && begin - e->timer->at < 3 * (end - begin))
-        begin = e->timer->at; /* with the pre-vote */
-    return (struct sim_range){begin - (end - begin) / 6, end + (end - begin) / 3};
 }

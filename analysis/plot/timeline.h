@@ -55,6 +55,7 @@ struct timeline_state {
 struct timeline_lease {
     node_id store, holder;
     sim_ns begin, end, expires; /* SIM_FOREVER: not known */
+    bool is_renewed;
 };
 
 /* Call this after setting the window, and before gathering. Of a large cluster, it chooses the
@@ -82,8 +83,9 @@ const struct election_row *timeline_election(const struct run_result *result, ui
 /* The window around an election, with what led to it as *e explains it (or NULL). */
 void timeline_around_election(const struct run_result *result, const struct election_row *row,
                               const struct explanation *e, sim_ns *from, sim_ns *to);
-/* The part of that window in which the nodes vote. Zeros: the election is not decided. */
-struct sim_range timeline_focus(const struct election_row *row, const struct explanation *e);
+/* Sets that window, and the focus, for election `number` of the run. False: *failure says why. */
+bool timeline_choose_election(struct timeline *t, const struct run_record *run, uint64_t events_max,
+                              uint64_t number, struct failure *failure);
 
 /* Writes the diagram: a lane for each node, messages as slanted lines, and losses as crosses. */
 void timeline_paint(FILE *out, const struct painter *painter, const struct timeline *t,

@@ -5,7 +5,6 @@
 #include "analysis/base/builder.h"
 #include "analysis/base/output.h"
 #include "analysis/base/phrase.h"
-#include "analysis/explain/explain.h"
 #include "analysis/explain/violation.h"
 #include "analysis/plot/gnuplot.h"
 #include "analysis/plot/timeline.h"
@@ -23,22 +22,6 @@ static bool read_instant(const char *option, const char *text, sim_ns *at, struc
     if (text == NULL || read_duration(text, strlen(text), at, &why))
         return true;
     return failure_set_user(failure, "%s %s: %s", option, text, why);
-}
-
-/* The time window around the election, from the election's cause on. */
-static bool around_election(const struct timeline_request *request, const struct run_record *record,
-                            uint64_t events_max, struct timeline *t, struct failure *failure)
-{
-    struct history h = {0};
-    struct explanation e;
-    const struct election_row *row = timeline_election(&record->result, request->election, failure);
-    bool known = row != NULL && explain_again(record, events_max, row, &h, &e, failure);
-    if (known)
-        timeline_around_election(&record->result, row, &e, &t->from, &t->to);
-    if (known && request->from == NULL && request->to == NULL)
-        t->focus = timeline_focus(row, &e);
-    history_clear(&h);
-    return known;
 }
 
 /* The time window from the first step of a violation's story to the violation. */
@@ -82,9 +65,12 @@ static bool choose_window(const struct timeline_request *request, const struct r
     else if (result->election_count == 0 && request->election == 0 && !broken)
         *to = result->ended_at;
     else if (!whole
-             && !(broken ? around_violation : around_election)(request, record, events_max, t,
-                                                               failure))
+             && !(broken ? around_violation(request, record, events_max, t, failure)
+                         : timeline_choose_election(t, record, events_max, request->election,
+                                                    failure)))
         return false;
+    if (request->from != NULL || request->to != NULL)
+        t->focus = (struct sim_range){0, 0};
     if (!read_instant("--from", request->from, from, failure)
         || !read_instant("--to", request->to, to, failure))
         return false;

@@ -5,7 +5,6 @@
 #include <string.h>
 
 #include "analysis/base/phrase.h"
-#include "analysis/report/lanes.h"
 #include "analysis/report/report.h"
 #include "analysis/runner/summary/fault_words.h"
 #include "analysis/store/read/events.h"

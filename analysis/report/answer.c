@@ -5,7 +5,6 @@
 #include "analysis/base/json.h"
 #include "analysis/base/phrase.h"
 #include "analysis/compare/verdict.h"
-#include "analysis/report/lanes.h"
 #include "analysis/report/report.h"
 #include "analysis/runner/load_stored.h"
 
@@ -57,7 +56,7 @@ static void write_title(struct report *r)
 static void write_size(struct report *r)
 {
     const struct stored_overview *o = &r->overview;
-    fprintf(r->out, "<p class=\"note\">%s, %s in all: %s, ",
+    fprintf(r->out, "<p class=\"note\">%s, %s in total: %s, ",
             phrase_counted(r->groups.run_count, "simulated run").text,
             phrase_seconds(o->simulated).text, phrase_counted(r->groups.count, "variant").text);
     if (o->seeds == 1)
@@ -79,7 +78,7 @@ static void write_sentence(struct report *r, const struct verdict *v)
 {
     write_prose(r->out, "<p class=\"lead\">", v->answer.headline, "");
     if (v->untested != NULL)
-        fputs(", but the runs did not test everything", r->out);
+        fputs("; the runs did not test everything", r->out);
     else if (v->answer.caveats[CAVEAT_UNFAIR] != NULL)
         fputs(", but the comparison may be unfair", r->out);
     fputs(".</p>\n", r->out);
@@ -177,7 +176,7 @@ static bool write_verdict(struct report *r)
         return false;
     write_title(r);
     write_sentence(r, v);
-    if (!report_lanes(r, v->ruling == VERDICT_CHOOSE ? v->choice : 0) || !write_table(r, v))
+    if (!report_lanes(r, v) || !write_table(r, v))
         return false;
     if (r->groups.count == 1)
         report_summaries(r);

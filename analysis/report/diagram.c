@@ -1,19 +1,12 @@
-/* The space-time diagram of a run's worst election, message by message. */
-#include "analysis/report/diagram.h"
+/* The space-time diagram of a run's longest split brain or worst election, message by message. */
+#include "analysis/report/report.h"
 
 #include <inttypes.h>
+#include <math.h>
 
-#include "analysis/explain/explain.h"
 #include "analysis/plot/timeline.h"
 #include "analysis/runner/load_stored.h"
 #include "analysis/runner/run_one.h"
-
-static bool simulate(const struct loaded_run *stored, const struct observer *observer,
-                     struct run_record *record, struct failure *failure)
-{
-    return run_once(stored->scenario, stored->run.seed, load_stored_events_max(stored), observer,
-                    record, failure);
-}
 
 /* The election after the longest time without a leader. 0: no leader was lost. */
 static uint64_t worst_election(const struct run_result *result)
@@ -31,63 +24,51 @@ static uint64_t worst_election(const struct run_result *result)
     return worst;
 }
 
-/* False: there is no election to show, or *failure is set. */
-static bool choose_window(const struct loaded_run *stored, const struct run_record *first,
-                          struct timeline *t, uint64_t *number, struct failure *failure)
+/* Returns what the window shows. NULL: there is nothing to show, or r->failure is set. */
+static const char *choose_window(struct report *r, const struct run_record *run,
+                                 uint64_t events_max, struct timeline *t)
 {
-    struct failure none = {0};
-    struct history h = {0};
-    struct explanation e;
-    const struct election_row *row
-        = timeline_election(&first->result, worst_election(&first->result), &none);
-    bool known
-        = row != NULL && explain_again(first, load_stored_events_max(stored), row, &h, &e, failure);
-    if (known) {
-        timeline_around_election(&first->result, row, &e, &t->from, &t->to);
-        t->focus = timeline_focus(row, &e);
-        timeline_for_picture(t, &first->result);
-        *number = row->number;
+    const struct harms harms = harms_of(run, 0);
+    const struct harm *split = &harms.of[HARM_TWO_WRITERS];
+    if (split->runs > 0) {
+        const sim_ns length = (sim_ns) (1e9 * fmax(split->longest, split->remaining));
+        const sim_ns margin = length / 4 + 20 * MILLISECOND, end = split->at + length + margin;
+        t->from = split->at > margin ? split->at - margin : 0;
+        t->to = end < run->result.ended_at ? end : run->result.ended_at;
+        return "The worst split brain";
     }
-    history_clear(&h);
-    failure_clear(&none);
-    return known;
+    const uint64_t worst = worst_election(&run->result);
+    if (run->result.election_count == 0
+        || !timeline_choose_election(t, run, events_max, worst, r->failure))
+        return NULL;
+    return builder_format(&r->arena, "Election %" PRIu64,
+                          (uint64_t) timeline_election(&run->result, worst, r->failure)->number);
 }
 
-/* Pictures for a wide and for a narrow screen. */
-static const struct {
-    int width;          /* in pixels */
-    const char *before; /* HTML before the picture's data */
-    const char *after;
-} forms[] = {
-    {820,
-     "<object class=\"on-wide\" type=\"image/svg+xml\" aria-label=\"Space-time diagram of the "
-     "election: a lane for each node, messages as slanted lines, losses as crosses\" data=",
-     "></object>"},
-    {350,
-     "<img class=\"on-narrow\" alt=\"Space-time diagram of the election: a lane for each node, "
-     "messages as slanted lines, losses as crosses\" src=",
-     ">"},
-};
-
 static void write_figure(struct report *r, struct timeline *t, const struct run_record *run,
-                         uint64_t election)
+                         const char *subject)
 {
     fputs("<figure>", r->out);
-    for (size_t i = 0; i < sizeof forms / sizeof *forms; i++) {
+    for (int is_narrow = 0; is_narrow <= 1; is_narrow++) {
         struct builder b;
-        t->width = forms[i].width;
+        t->width = is_narrow ? 350 : 820;
         timeline_write_svg(builder_open(&b, &r->arena), t, run);
         const char *svg = builder_close(&b);
-        fprintf(r->out, "%s\"data:image/svg+xml;base64,", forms[i].before);
+        fprintf(r->out,
+                "<%s=\"Space-time diagram: a lane for each node, messages as slanted lines, losses "
+                "as crosses\" %s=\"data:image/svg+xml;base64,",
+                is_narrow ? "img class=\"on-narrow\" alt"
+                          : "object class=\"on-wide\" type=\"image/svg+xml\" aria-label",
+                is_narrow ? "src" : "data");
         r->picture_bytes += b.size;
         report_base64(r->out, (const unsigned char *) svg, b.size);
-        fprintf(r->out, "\"%s", forms[i].after);
+        fputs(is_narrow ? "\">" : "\"></object>", r->out);
     }
     fprintf(r->out,
-            "<figcaption>Election %" PRIu64 ", message by message. The diagram begins at %s, and "
+            "<figcaption>%s, message by message. The diagram begins at %s, and "
             "shows %s.<span class=\"on-wide\"> Point at a message or a band to see its "
             "fields.</span></figcaption></figure>\n",
-            election, phrase_instant(t->from).text, phrase_time(t->to - t->from).text);
+            subject, phrase_instant(t->from).text, phrase_time(t->to - t->from).text);
 }
 
 static bool write_diagram(struct report *r, const struct loaded_run *stored)
@@ -95,13 +76,14 @@ static bool write_diagram(struct report *r, const struct loaded_run *stored)
     struct run_record first = {0}, second = {0};
     struct timeline t = {.scenario = stored->scenario};
     struct observer observer = timeline_observer(&t);
-    uint64_t number = 0;
-    bool good = simulate(stored, NULL, &first, r->failure);
-    if (good && choose_window(stored, &first, &t, &number, r->failure)) {
-        good
-            = simulate(stored, &observer, &second, r->failure) && timeline_gathered(&t, r->failure);
-        if (good)
-            write_figure(r, &t, &second, number);
+    const uint64_t seed = stored->run.seed, events_max = load_stored_events_max(stored);
+    bool good = run_once(t.scenario, seed, events_max, NULL, &first, r->failure);
+    const char *subject = good ? choose_window(r, &first, events_max, &t) : NULL;
+    if (subject != NULL) {
+        timeline_for_picture(&t, &first.result);
+        if (run_once(t.scenario, seed, events_max, &observer, &second, r->failure)
+            && timeline_gathered(&t, r->failure))
+            write_figure(r, &t, &second, subject);
     }
     good = good && !r->failure->set;
     timeline_clear(&t);

@@ -1,5 +1,6 @@
 /* The report's section of pictures. gnuplot draws them, and the page contains them. */
 #include <inttypes.h>
+#include <string.h>
 
 #include "analysis/base/json.h"
 #include "analysis/plot/plot.h"
@@ -77,27 +78,53 @@ bool report_curve_picture(struct report *r)
 
 #define LANES_MAX 9u /* more would push the table off the first screen */
 
-bool report_lanes(struct report *r, uint32_t choice)
+/* Each algorithm has its worst variant, its best one, and others at even steps between them. */
+static bool is_in_sample(const struct report *r, const struct verdict *v, uint32_t i)
 {
-    const char *names[LANES_MAX + 3] = {0}; /* with the choice, the worst one, and NULL */
-    const uint32_t step = (r->groups.count + LANES_MAX - 1) / LANES_MAX,
-                   worst = report_worst_variant(r);
-    uint32_t count = 0;
-    for (uint32_t i = 0; step > 1 && i < r->groups.count; i++)
-        if (i % step == 0 || i == choice || i == worst)
-            names[count++] = r->groups.groups[i].name;
-    const struct phrase part
-        = phrase_format(" A sample of %" PRIu32 " of %" PRIu32 " variants, with the worst one.",
-                        count, r->groups.count);
+    const struct run_group *g = r->groups.groups;
+    const enum check_result *results = v->checks.results;
+    int64_t worse = 0, others = 0;
+    for (uint32_t k = 0; k < r->groups.count; k++)
+        if (k != i && strcmp(g[k].texts[GROUP_ALGORITHM], g[i].texts[GROUP_ALGORITHM]) == 0) {
+            others++;
+            worse += results[k] != results[i] ? results[k] > results[i]
+                                              : v->facts[k].rank > v->facts[i].rank;
+        }
+    const int64_t steps = LANES_MAX / r->overview.algorithms - 1;
+    return worse == 0 || (steps > 0 && worse * steps / others > (worse - 1) * steps / others);
+}
+
+static bool write_over_time(struct report *r, const char *kind, const char *subject)
+{
+    const struct phrase part = phrase_format(" A sample of the %" PRIu32
+                                             " variants, with the worst one of each algorithm.",
+                                             r->groups.count);
     const char *caption
-        = builder_format(&r->arena, "%s%s",
-                         r->overview.seeds > 1 ? "What happened with the seed of the worst run."
-                                               : "What happened, and when.",
-                         count > 0 ? part.text : "");
-    return write_plot(r, "lanes", caption,
-                      (struct plot_request){.variants = count > 0 ? names : NULL,
-                                            .has_seed = true,
-                                            .seed = report_worst_seed(r)});
+        = builder_format(&r->arena, "%s%s.%s", subject,
+                         r->overview.seeds > 1 ? " with the seed of the worst run" : ", and when",
+                         r->sample != NULL ? part.text : "");
+    return write_plot(r, kind, caption,
+                      (struct plot_request){
+                          .variants = r->sample, .has_seed = true, .seed = report_worst_seed(r)});
+}
+
+bool report_lanes(struct report *r, const struct verdict *v)
+{
+    const uint32_t worst = report_worst_variant(r);
+    if (r->groups.count > LANES_MAX)
+        r->sample = (const char **) arena_array(&r->arena, r->groups.count + 1, sizeof *r->sample);
+    for (uint32_t i = 0, count = 0; r->sample != NULL && i < r->groups.count; i++)
+        if (i == worst || (v->ruling == VERDICT_CHOOSE && i == v->choice) || is_in_sample(r, v, i))
+            r->sample[count++] = r->groups.groups[i].name;
+    return write_over_time(r, "lanes", "What happened");
+}
+
+bool report_elections(struct report *r)
+{
+    report_section(r, "Elections over time", false);
+    const bool good = write_over_time(r, "storm", "Which election rounds failed or were won");
+    fputs("</details>\n", r->out);
+    return good;
 }
 
 bool report_pictures(struct report *r)

@@ -4,7 +4,6 @@
 
 #include "analysis/base/json.h"
 #include "analysis/playground/web_page.h"
-#include "analysis/report/diagram.h"
 #include "analysis/report/report.h"
 #include "analysis/runner/load_stored.h"
 

@@ -9,7 +9,6 @@
 #include "analysis/base/shell.h"
 #include "analysis/compare/contenders.h"
 #include "analysis/compare/verdict.h"
-#include "analysis/report/observed.h"
 #include "analysis/store/read/events.h"
 #include "sim/assert.h"
 
@@ -133,15 +132,12 @@ static bool write_head(struct report *r)
           "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n"
           "<meta name=\"color-scheme\" content=\"light dark\">\n<title>",
           r->out);
-    struct named_run run;
-    struct selection runs = select_named_runs(r->database, &run, r->failure);
-    if (selection_next(&runs))
-        xml_escape(r->out, run.scenario);
+    xml_escape(r->out, r->groups.titles.count > 0 ? r->groups.titles.texts[0].text : "");
     fputs(r->overview.scenarios > 1 ? " and others" : "", r->out);
     fputs(" — Conclave</title>\n<style>\n", r->out);
     colours_write_css(r->out);
     fprintf(r->out, "%s</style>\n</head>\n<body>\n<main>\n", page_css);
-    return selection_close(&runs);
+    return true;
 }
 
 /* ---- Many variants --------------------------------------------------------------------------- */
@@ -199,7 +195,7 @@ bool report_write(struct report *r)
         bool (*write)(struct report *);
         bool of_all; /* says something about all variants, however many there are */
     } sections[] = {
-        {report_expectations, true}, {report_worst_run, false}, {report_elections, false},
+        {report_expectations, true}, {report_worst_run, false}, {report_elections, true},
         {report_variants, false},    {report_pictures, false},  {report_alerts, true},
         {report_origin, false},      {report_player, false},
     };

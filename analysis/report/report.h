@@ -33,6 +33,7 @@ struct report {
     /* report_answer() chooses the variants that the page shows: `shown` has a place for each group,
      * or is NULL for all of them. `causes` has a row for each chosen one. */
     const bool *shown;
+    const char **sample; /* the names of those with a lane, up to NULL; NULL: all */
     struct election_causes causes;
     enum objective_result objectives;       /* the worst of all variants; report_answer() sets it */
     const struct writer_time *writer_times; /* of all runs, by id; see report_writer_time() */
@@ -55,12 +56,12 @@ bool report_write(struct report *report);
 void report_choice(struct report *r, uint32_t choice);
 /* Another part: the summary of the only variant, or of each variant for readers to open. */
 void report_summaries(struct report *r);
-/* Another part: the lanes of the worst seed. Of many variants, a sample with this one. */
-bool report_lanes(struct report *r, uint32_t choice);
+/* Another part: the lanes of the worst seed. Of many variants, it chooses a sample. */
+bool report_lanes(struct report *r, const struct verdict *v);
 /* Another part, for curves: their plot. */
 bool report_curve_picture(struct report *r);
 bool report_answer(struct report *report);       /* which variant to choose; what was simulated */
-bool report_elections(struct report *report);    /* over time, a row for each variant */
+bool report_elections(struct report *report);    /* over time, for the runs of the lanes */
 bool report_variants(struct report *report);     /* compares the figures; marks best and worst */
 bool report_expectations(struct report *report); /* which expectations pass, by variant */
 bool report_alerts(struct report *report);       /* limits of the leader-election pattern */
@@ -71,6 +72,12 @@ uint32_t report_worst_variant(const struct report *report);
 int64_t report_worst_seed(const struct report *report);
 bool report_origin(struct report *report); /* scenario, parameters, version, trace hashes */
 
+bool report_observed(struct report *report); /* the only section about runs from logs */
+/* Repeats the run, and draws its worst split brain, or else the election of its longest outage. */
+bool report_diagram(struct report *report, int64_t run);
+/* Writes a button that opens the run in the playground, if the report has one. */
+struct loaded_run;
+bool report_play(struct report *report, const struct loaded_run *stored);
 /* Writes the playground, for the buttons of the runs. Does nothing without a playground. */
 bool report_player(struct report *report);
 

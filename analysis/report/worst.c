@@ -3,18 +3,11 @@
 #include <inttypes.h>
 #include <string.h>
 
-#include "analysis/report/diagram.h"
 #include "analysis/report/report.h"
 
 /* More pictures of single runs would make the page slow. The worst variant always has them. */
 #define DETAILED_MAX 6u
 #define DETAILED_BYTES_MAX 400000u
-
-struct worst {
-    uint32_t group;
-    enum harm_kind kind; /* HARM_COUNT: nothing went wrong */
-    int64_t seed;
-};
 
 static const struct grouped_run *run_of(const struct report *r, uint32_t group, int64_t seed)
 {
@@ -53,13 +46,13 @@ static bool write_details(struct report *r, uint32_t group, int64_t run, bool op
     return good;
 }
 
-static bool write_all_details(struct report *r, const struct worst *w)
+static bool write_all_details(struct report *r, uint32_t worst, int64_t seed)
 {
     bool good = true, are_all_drawn = true;
     const size_t before = r->picture_bytes;
     for (uint32_t i = 0; good && i < r->groups.count; i++) {
-        const uint32_t group = i == 0 ? w->group : i - (i <= w->group); /* the worst one first */
-        const struct grouped_run *run = run_of(r, group, w->seed);
+        const uint32_t group = i == 0 ? worst : i - (i <= worst); /* the worst one first */
+        const struct grouped_run *run = run_of(r, group, seed);
         if (run == NULL)
             continue;
         are_all_drawn = i < DETAILED_MAX && r->picture_bytes - before < DETAILED_BYTES_MAX;
@@ -74,31 +67,25 @@ static bool write_all_details(struct report *r, const struct worst *w)
 
 /* ---- The section ----------------------------------------------------------------------------- */
 
-static struct worst find_worst(const struct report *r)
-{
-    struct worst w = {.group = report_worst_variant(r)};
-    const struct harms *harms = &r->harms[w.group];
-    w.kind = harms_worst(harms);
-    w.seed = (int64_t) (w.kind == HARM_COUNT ? r->groups.runs[0].seed : harms->of[w.kind].seed);
-    return w;
-}
-
 int64_t report_worst_seed(const struct report *r)
 {
-    return find_worst(r).seed;
+    const struct harms *harms = &r->harms[report_worst_variant(r)];
+    const enum harm_kind kind = harms_worst(harms);
+    return (int64_t) (kind == HARM_COUNT ? r->groups.runs[0].seed : harms->of[kind].seed);
 }
 
 bool report_worst_run(struct report *r)
 {
-    const struct worst w = find_worst(r);
+    const uint32_t worst = report_worst_variant(r);
+    const enum harm_kind kind = harms_worst(&r->harms[worst]);
     report_section(r, "The worst run", false);
-    fprintf(r->out, "<p>Seed %" PRId64 ". ", w.seed);
-    if (w.kind == HARM_COUNT)
+    fprintf(r->out, "<p>Seed %" PRId64 ". ", report_worst_seed(r));
+    if (kind == HARM_COUNT)
         wording_put(r->out, &r->groups.wording, "No run had an outage or a leader change.");
     else
-        report_harm(r, w.group, w.kind);
+        report_harm(r, worst, kind);
     fputs("</p>\n", r->out);
-    const bool good = write_all_details(r, &w);
+    const bool good = write_all_details(r, worst, report_worst_seed(r));
     fputs("</details>\n", r->out);
     return good;
 }

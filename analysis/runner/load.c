@@ -187,7 +187,9 @@ static enum exit_status no_scenario(const char *path)
     return cli_fail(
         EXIT_USAGE,
         "%s: this is a database, not a scenario. `conclave replay DB N` repeats run N of "
-        "the database; `conclave why` and `conclave timeline` show it with --run N",
+        "the database; `conclave why` and `conclave timeline` show it with --run N. To list the "
+        "runs: "
+        "sqlite3 DB 'SELECT id, variant, seed FROM run'",
         path);
 }
 

@@ -11,6 +11,7 @@ static bool take_times(void *context, const struct database_row *row)
 {
     struct stored_overlap *overlap = context;
     const char *version = row_text(row, 0);
+    overlap->has_periods = !row_is_null(row, 3);
     if (version == NULL || row_is_null(row, 2))
         return true;
     overlap->writing = row_real(row, 2);
@@ -29,7 +30,8 @@ bool stored_overlap_read(struct database *database, int64_t run, struct stored_o
     static const char sql[]
         = "SELECT version,"
           " (SELECT value FROM metric WHERE run_id = ?9 AND name = 'split_brain_time'),"
-          " (SELECT value FROM metric WHERE run_id = ?9 AND name = 'effective_split_brain_time')"
+          " (SELECT value FROM metric WHERE run_id = ?9 AND name = 'effective_split_brain_time'),"
+          " (SELECT value FROM metric WHERE run_id = ?9 AND name = 'split_brain')"
           " FROM run WHERE id = ?9";
     *overlap = (struct stored_overlap){.writers = WRITERS_UNKNOWN};
     return database_each(database, sql, NULL, run, take_times, overlap, failure);

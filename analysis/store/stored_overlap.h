@@ -14,7 +14,8 @@ enum overlap_writers {
 
 struct stored_overlap {
     enum overlap_writers writers;
-    double writing; /* time with two writers, in s */
+    double writing;   /* time with two writers, in s */
+    bool has_periods; /* conclave_split_brain has all split brain of the run: since 0.8.0 */
 };
 
 /* False: *failure says why. */

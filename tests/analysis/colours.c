@@ -45,6 +45,11 @@ Test(colours, meanings_that_appear_side_by_side_differ_in_grey)
             }
 }
 
+Test(colours, won_and_failed_bars_differ_strongly_in_grey)
+{
+    cr_expect_geq(contrast(colours[COLOUR_WON].fill, colours[COLOUR_FAILED].fill), 3);
+}
+
 Test(colours, a_label_is_legible_on_its_fill)
 {
     for (const struct colour *c = colours; c < colours + COLOUR_COUNT; c++) {

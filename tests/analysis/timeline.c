@@ -187,7 +187,7 @@ Test(timeline, a_store_shows_the_holder_of_the_lease_and_its_expiry)
     /* It lasts 15 s, and was renewed every 2 s. */
     cr_expect(leases[0].expires > 24 * SECOND && leases[0].expires <= 26 * SECOND);
     cr_expect_gt(leases[1].begin, leases[0].expires);
-    cr_expect_not_null(strstr(d.text, "s lease, until 2"));
+    cr_expect_not_null(strstr(d.text, "s lease, renewed until 2"));
     cr_expect_null(strstr(d.text, "split brain"));
     release(&d);
 }
@@ -210,7 +210,7 @@ Test(timeline, a_long_storm_is_summarised_and_its_begin_is_magnified)
     cr_expect(d.timeline.too_many);
     cr_expect_lt(strlen(d.text), 300000);
     cr_expect_not_null(strstr(d.text, ">events only 5."));
-    cr_expect_not_null(strstr(d.text, ">magnified "));
+    cr_expect_not_null(strstr(d.text, "s are magnified<"));
     cr_expect_gt(occurrences(d.text, "<title>RequestVote n"), 20);
     release(&d);
 }

@@ -38,4 +38,4 @@ call report raft.db -o -; matches 'can commit</td><td><strong>OK'; matches '<str
 scenario 'algorithm: bully' "$cut"
 call run cluster.yaml --db bully.db; matches '! split brain +two leaders could commit'; omits 'a stale leader'
 call plot bully.db --kind leadership --format svg -o -; matches 'split brain: two leaders'; omits 'cannot commit'
-call report bully.db -o -; matches 'can commit</td><td><strong>ALERT'; omits '<strong>NOTE'; matches 'split brain for'
+call report bully.db -o -; matches 'can commit</td><td><strong>ALERT'; omits '<strong>NOTE'; matches 'two leaders could commit.* [0-9.]+ s'

@@ -78,15 +78,21 @@ ends_with 0 report same.db -o page.html
 moves=$(sqlite3 same.db "SELECT CAST(value AS INT) FROM metric WHERE name = 'leader_moves'")
 won=$(sqlite3 same.db "SELECT CAST(value AS INT) FROM metric WHERE name = 'elections'")
 [ "$moves" -lt "$won" ] || fail "the same leader never won again"
-inside page.html says "leader changes</th><td>$moves;" "the assumed cost of $moves leader change" "and $((won - moves)) re-election" "<span>$won elections in"
+inside page.html says "leader changes</th><td>$moves;" "the assumed cost of $moves leader change" "and $((won - moves)) re-election"
+elections() { sed -n '/<h2>Elections over time/{n;s/.*base64,\([^"]*\)".*/\1/p}' page.html | base64 -d >elections.svg; }
+elections
+inside elections.svg says " $won won after the start"
 inside page.html omits "\b$won (leader )?changes"
 
 # ---- The report shows a storm without winners ----
 ends_with 0 run latency-only.yaml --seed 5 --db storm.db --quiet
 ends_with 0 report storm.db -o page.html
-inside page.html matches '<p class="lead">The cluster had an election storm' '<path class="storm" d="M'
+inside page.html matches '<p class="lead">The cluster had an election storm'
+elections
+inside elections.svg says 'election storm'
 ends_with 0 report size.db -o page.html
-inside page.html omits '<path class="storm" d="M'
+elections
+inside elections.svg omits 'election storm'
 
 # ---- Earlier releases did not measure everything ----
 ends_with 0 compare "$root/tests/released/0.5.0/sweep.db"

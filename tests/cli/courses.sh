@@ -46,7 +46,7 @@ refuses 'paper.csv:2:22: expected a time' "${times[@]}" --overlay paper.csv
 refuses 'logarithmic' "${plot[@]}" --y-range 0..9
 refuses 'the lower one' "${plot[@]}" --x-range 9..3
 refuses 'names no variant' "${plot[@]}" --label bully=B
-refuses 'takes no --y-range' plot ring.db --kind storm --y-range 1..2 --csv storm.csv
+refuses 'takes no --y-range' plot ring.db --kind lanes --y-range 1..2 --csv storm.csv
 while IFS='|' read -r text message; do
     printf '%b' "$text" >bad.csv
     refuses "$message" "${plot[@]}" --overlay bad.csv

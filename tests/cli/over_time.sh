@@ -33,8 +33,42 @@ for kind in lanes storm leadership terms; do
 done
 refuses 'the run ends at 140 s' plot three.db --kind lanes --x-range 3m..4m --terminal
 
+# Labels: adjacent marks share their sum, a leadership has one, and a node's row has its faults.
+ends_with 0 plot three.db --kind lanes --variant raft --x-range 0s..1h --terminal
+says " $(sqlite3 three.db 'SELECT CAST(round(sum(end_ns - begin_ns) / 1e6) AS INT) FROM outage WHERE run_id = 1 AND number > 0') ms total"
+ends_with 0 plot three.db --kind leadership --variant lease -o drawn.gp
+[ "$(grep -cE "^set label .(term )?4. " drawn.gp)" = 1 ] || fail 'term 4 has not one label' drawn.gp
+inside drawn.gp says 'fault on this node'
+ends_with 0 timeline three-algorithms --variant lease --format svg
+matches 'these [0-9.]+ ms are magnified'
+
+# A bar is a count, however short it is.
+ends_with 0 plot three.db --kind storm --run 1 --x-range 19s..22s --terminal
+matches 'rounds per 100 ms' '^ +2 *$'
+ends_with 0 plot three.db --kind storm --y-range 0..40 --terminal
+matches '^ +40 *$'
+refuses 'bars begin at 0' plot three.db --kind storm --y-range 1..4 --terminal
+
+# A handover is no split brain, in runs of any release.
+as_before="DELETE FROM conclave_split_brain; DELETE FROM metric WHERE name = 'split_brain'"
+ends_with 0 run three-algorithms --variant bully --set 'faults=[{at: 5s, for: 5s, crash: leader}]' --db handover.db
+is_true handover.db "value > 0 FROM metric WHERE name = 'effective_split_brain_time'"
+for change in 'SELECT 1' "$as_before"; do
+    sqlite3 handover.db "$change" >/dev/null
+    ends_with 0 plot handover.db --kind leadership --terminal
+    omits 'split brain' overlap 'cannot commit'
+done
+ends_with 0 timeline handover.db --run 1 --from 9s --to 12s --format svg
+omits 'split brain'
+
+# If the longest outage has no room for its label, no shorter one gets one.
+sqlite3 handover.db 'UPDATE outage SET begin_ns = 10e9, end_ns = 10.9e9 WHERE number = 1; DELETE FROM outage WHERE number > 1;
+    INSERT INTO outage (run_id, number, begin_ns, end_ns) VALUES (1, 2, 15e9, 15.011e9)'
+ends_with 0 plot handover.db --kind lanes -o drawn.gp
+inside drawn.gp omits '11 ms'
+
 # Earlier releases stored no periods of split brain, and their runs may not repeat.
-sqlite3 three.db 'DELETE FROM conclave_split_brain; UPDATE run SET events = events + 1'
+sqlite3 three.db "$as_before; UPDATE run SET events = events + 1"
 ends_with 0 plot three.db --kind lanes --csv drawn.csv
 is_true three.db "group_concat(DISTINCT label) = 'bully,lease' FROM drawn WHERE kind IN ('split_brain', 'overlap')"
 ends_with 1 plot three.db --kind terms --terminal
@@ -49,6 +83,10 @@ ends_with 0 plot storm.db --kind storm --x-range 70s..90s --csv drawn.csv
 is_true storm.db 'sum(failed_rounds) = (SELECT count(*) FROM conclave_round WHERE started_ns BETWEEN 70e9 AND 90e9) FROM drawn'
 ends_with 0 plot storm.db --kind leadership -o drawn.gp
 is_true storm.db "count(*) = $(boxes storm | wc -l) FROM conclave_storm"
+inside drawn.gp says 'latency 100..250 ms'
+ends_with 0 plot storm.db --kind terms --x-range 50s..130s -o drawn.gp
+inside drawn.gp says "$(sqlite3 storm.db 'SELECT rounds FROM conclave_storm') disruptive rounds"
+[ "$(awk 'NF == 2 && $1 == "1.00000"' drawn.gp | sort -u | wc -l)" = 1 ] || fail 'equal terms are drawn apart'
 
 ends_with 0 run latency-storm --set duration=5s --set 'faults=[]' --set network.loss=100% --db none.db
 ends_with 0 plot none.db --kind lanes --terminal

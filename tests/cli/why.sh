@@ -269,7 +269,7 @@ matches '^Election 3 happened because .*(partition|isolated)'
 omits nobody
 
 ask timeline quickstart -o -
-matches 'the election, magnified [0-9]+ times'
+matches 'these [0-9.]+ ms are magnified'
 
 # ---- Violations: the two commands of algorithms/README.md find and explain each bug ------------------
 ends_with 2 why quickstart --violation 1

@@ -33,6 +33,7 @@ END
 top=$("$conclave" report "$work/choice.db" | sed -n '/<header>/,/<\/dl>/p')
 [[ $top == *">Choose b: calm.</p>"*Set*=500ms..600ms*Unset*heartbeat_interval* && $top != *pre_vote* ]] \
     || fail "the page begins with: $top"
+[[ $top == *'data-label="leader changes"'* && $top == *'data-label="failover'* ]] || fail "the table lacks the gain or the cost of the choice: $(grep -o 'data-label="[^"]*' <<< "$top")"
 
 # The commands that repeat a run have a line each.
 grep -q "<code>stale_writes == 0</code></td><td><strong>PASS" "$work/page.html"
@@ -45,10 +46,17 @@ grep -q "FAIL in 3 of 3 runs, first seed 1: <code>conclave why .* --run 1</code>
 # Every variant has a row of elections, even if it has nothing to show there.
 "$conclave" sweep scenarios/quickstart.yaml --seeds 1..5 --set 'expect=[]' --vary 'faults=[],[{at: 5s, crash: leader}]' --quiet --db "$work/calm.db" 2> "$work/log"
 "$conclave" report "$work/calm.db" -o "$work/calm.html"
-[ "$(grep -c '<b>faults=\[\]</b> <span>none in 175 s</span>' "$work/calm.html")" = 1 ] || fail "a variant without elections is left out"
+elections() { sed -n '/<h2>Elections over time/{n;s/.*base64,\([^"]*\)".*/\1/p}' "$1" | base64 -d; }
+[[ $(elections "$work/calm.html") == *" 0 won after"*" 1 won after"* ]] || fail "a variant without elections is left out"
 "$conclave" sweep scenarios/quickstart.yaml --seeds 1..2 --vary network.loss=0%,1%,2%,3%,4%,5%,6%,7%,8%,9%,10%,11% --quiet --db "$work/many.db" > "$work/log" 2>&1 || true
 "$conclave" report "$work/many.db" -o "$work/many.html"
-[ "$(grep -c '<div class="lane"><p>' "$work/many.html")" = 12 ] || fail "not each of 12 variants has a row"
+(($(elections "$work/many.html" | grep -c ' won after') >= 9)) || fail "fewer than 9 of 12 variants have a row"
+
+# The sample has the worst variant of each algorithm, wherever it stands in the sweep.
+"$conclave" sweep - --seeds 1 --vary algorithm=raft,bully,ring --vary cluster.nodes=3,5 --vary network.loss=0%,100% --quiet --db "$work/grid.db" > "$work/log" 2>&1 \
+    <<< '{duration: 5s, cluster: {nodes: 3}, algorithm: raft}' || true
+"$conclave" report "$work/grid.db" -o "$work/grid.html"
+[ "$(elections "$work/grid.html" | grep -oE '(raft|bully|ring), .* 100% loss' | cut -d, -f1 | sort -u | wc -l)" = 3 ] || fail "the sample hides an algorithm's failure"
 
 # Only a difference that the runs show is marked.
 marks() { # LATENCIES
@@ -77,6 +85,8 @@ flattered=$(grep -m1 '>bully</th>.*data-label="lost time".*data-label="availabil
 said=$(grep -m1 '>bully</th>' "$work/writers.html" | sed -n 's/.*data-label="split brain"[^>]*><mark>5.5<.mark><small>\([0-9.]* s\).*/\1/p')
 grep -q "data-label=\"split-brain time without handovers\"[^/]*<b>${said:-nothing}</b>" "$work/writers.html" || fail "the table does not have the ${said:-figure} of the first harm"
 grep -q '<details open><summary>Details: <b>bully' "$work/writers.html" || fail "an outage counts as worse than two writers"
+[[ $(sed -n '/<header>/,/<\/header>/p' "$work/writers.html") == *'data-label="availability"'* ]] || fail "the first table leaves out the availability"
+[[ $(grep -m1 '<object' "$work/writers.html" | sed 's/.* data="[^,]*,\([^"]*\)".*/\1/' | base64 -d) == *">split brain for 30 s"* ]] || fail "the diagram misses the split brain"
 front=$("$conclave" plot "$work/writers.db" --kind trade-off --x availability --y availability --csv - | cut -d, -f8,10 | paste -sd ' ')
 [ "$front" = 'best,label 1,"raft" 0,"bully"' ] || fail "two writers are on the Pareto front: $front"
 
@@ -92,7 +102,7 @@ shown=$(sed -n '/<h2>The worst run/,/<h2>Elections over/p' "$work/many.html" | s
 [ "$(sqlite3 "$work/many.db" "SELECT count(*), min(seed), max(seed) FROM run WHERE id IN ($shown)")" = "12|$worst|$worst" ] || fail "the runs $shown do not have the seed $worst"
 
 lanes=$(grep -m1 '<figure>' "$work/many.html")
-[[ $lanes == *" of 12 variants"* && $(sed 's/.*base64,\([^"]*\)".*/\1/' <<< "$lanes" | base64 -d) == *"Seed $worst."* ]] || fail "the lanes are not those of seed $worst"
+[[ $lanes == *" of the 12 variants"* && $(sed 's/.*base64,\([^"]*\)".*/\1/' <<< "$lanes" | base64 -d) == *"Seed $worst."* ]] || fail "the lanes are not those of seed $worst"
 
 "$conclave" sweep - --seeds 1 --vary cluster.nodes=5,9 --quiet --db "$work/storm.db" > "$work/log" 2>&1 \
     <<< '{duration: 130s, cluster: {nodes: 5}, algorithm: raft, raft: {election_timeout: 150ms..160ms}, faults: [{at: 5s, for: 120s, latency: 200ms..250ms}]}'

@@ -93,6 +93,28 @@ const char *fault_words_direction(enum fault_direction direction)
 
 /* ---- What only the scenario knows ------------------------------------------------------------ */
 
+bool fault_named_has_value(const char *name)
+{
+    const struct fault_kind *kind = kind_named(name);
+    if (kind == NULL || kind->value_is_map || kind->field_count == 0)
+        return false;
+    return kind->fields->type == FIELD_DISTRIBUTION || kind->fields->type == FIELD_RATE;
+}
+
+struct phrase fault_words_value(const struct scenario *scenario, const char *kind, int64_t entry)
+{
+    char text[64], low[16], high[16], low_unit[4], unit[4];
+    const bool is_listed = scenario != NULL && entry >= 0 && entry < scenario->fault_count;
+    if (!is_listed || !fault_named_has_value(kind))
+        return (struct phrase){0};
+    field_write(text, sizeof text, kind_named(kind)->fields, &scenario->faults[entry].arguments,
+                scenario);
+    if (sscanf(text, "uniform(%15[0-9.]%3[a-z], %15[0-9.]%3[a-z])", low, low_unit, high, unit) != 4)
+        return phrase_format(" %s", text);
+    return strcmp(low_unit, unit) == 0 ? phrase_format(" %s..%s %s", low, high, unit)
+                                       : phrase_format(" %s %s..%s %s", low, low_unit, high, unit);
+}
+
 /* Room for a fault of `chaos:`, which each seed draws anew. */
 struct drawn_fault {
     struct fault_spec spec;

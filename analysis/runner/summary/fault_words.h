@@ -6,6 +6,7 @@
 #include <stdbool.h>
 #include <stdio.h>
 
+#include "analysis/base/phrase.h"
 #include "analysis/runner/run_one.h"
 #include "sim/faults/fault.h"
 
@@ -19,6 +20,11 @@ void fault_words_short(char *text, size_t size, const char *kind, const char *ta
  * was no leader)". A cut in one direction says so: "isolate n3 (cannot receive)". False: the fault
  * needs a node, but hit none. */
 bool fault_words_write(FILE *out, const struct run_record *record, const struct fault_row *fault);
+/* Whether the value of this kind is a quantity, as that of `loss` or `latency`. */
+bool fault_named_has_value(const char *name);
+/* That value of an entry of `faults:`, as in " 100..250 ms". Empty if there is no such entry, or
+ * the scenario is NULL. */
+struct phrase fault_words_value(const struct scenario *scenario, const char *kind, int64_t entry);
 /* What follows the nodes of a cut: " (cannot receive)", " (cannot send)" or "". */
 const char *fault_words_direction(enum fault_direction direction);
 /* The value of the fault's `direction`; DIRECTION_BOTH if it has none. */

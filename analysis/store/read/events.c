@@ -15,9 +15,13 @@ static const char *of_run(int64_t run)
 struct selection select_faults(struct database *d, int64_t run, struct stored_fault *row,
                                struct failure *failure)
 {
-    selected_columns columns
-        = {INTO(&row->run, "run_id"), INTO(&row->kind, "kind"), INTO(&row->target, "target"),
-           INTO(&row->begin, "begin_ns / 1e9"), INTO(&row->end, "end_ns / 1e9")};
+    selected_columns columns = {
+        INTO(&row->run, "run_id"),
+        INTO(&row->kind, "kind"),
+        INTO(&row->target, "target"),
+        INTO(&row->entry, "CASE WHEN entry LIKE 'faults.%' THEN 0 + substr(entry, 8) ELSE -1 END"),
+        INTO(&row->begin, "begin_ns / 1e9"),
+        INTO(&row->end, "end_ns / 1e9")};
     return selection_open(d, columns, run, failure, "fault WHERE %s ORDER BY run_id, begin_ns",
                           of_run(run));
 }
@@ -72,8 +76,8 @@ struct selection select_failed_rounds(struct database *d, int64_t run, struct fa
 struct selection select_storms(struct database *d, int64_t run, struct stored_storm *row,
                                struct failure *failure)
 {
-    selected_columns columns
-        = {INTO(&row->begin, "begin_ns / 1e9"), INTO(&row->end, "end_ns / 1e9")};
+    selected_columns columns = {INTO(&row->begin, "begin_ns / 1e9"),
+                                INTO(&row->end, "end_ns / 1e9"), INTO(&row->rounds, "rounds")};
     return selection_open(d, columns, run, failure,
                           "conclave_storm WHERE run_id = ?1 ORDER BY number");
 }

@@ -7,6 +7,7 @@
 struct stored_fault {
     int64_t run;
     const char *kind, *target;
+    int64_t entry; /* its index in `faults:`; -1: none, or not stored */
     double begin, end;
 };
 /* By run and begin. `run` may be ALL_RUNS. */
@@ -48,6 +49,7 @@ struct selection select_failed_rounds(struct database *d, int64_t run, struct fa
                                       struct failure *failure);
 
 struct stored_storm {
+    int64_t rounds;
     double begin, end;
 };
 struct selection select_storms(struct database *d, int64_t run, struct stored_storm *row,
