@@ -32,11 +32,19 @@ static bool find_marks(const struct tune *t, const struct scenario *s, struct pr
     return true;
 }
 
+/* The finding then says how to restart the members, which is cheaper than any row of the table. */
+static bool restarts_overlap(const struct tune *t)
+{
+    const struct fix_search *written = &t->request.findings->written;
+    return t->finding != NULL && t->finding->search == written && written->overlap.at > 0;
+}
+
 static bool lacks_fix_for_runs(const struct tune *t)
 {
     const bool is_of_runs
         = t->finding != NULL && t->finding->search == &t->request.findings->written;
-    return is_of_runs && t->verdict == FIX_NO_FIX && t->finding->goal.kind == GOAL_NONE;
+    return is_of_runs && t->verdict == FIX_NO_FIX && t->finding->goal.kind == GOAL_NONE
+           && !restarts_overlap(t);
 }
 
 /* A worse harm of one fault can hide the storm that another causes. */
@@ -85,6 +93,8 @@ const char *tune_lack_of_fix(const struct tune *t)
     const struct change_table *table = &t->table;
     const bool agrees
         = table->outcome == CHANGES_JUDGED && table->row_count == 0 && table->tried > 1;
+    if (restarts_overlap(t))
+        return "Correct the restarts before you change a setting";
     if (lacks_fix_for_runs(t) && agrees)
         return builder_format(t->request.arena, "None of %u changes helps", table->tried);
     return tune_row_for_finding(t) != NULL ? "There is no simple fix" : "No fix was found for that";
