@@ -186,6 +186,14 @@ bool fix_grows(const struct fix *fix)
     return fix->remedies[0] != NULL && fix->remedies[0]->kind == REMEDY_GROWS;
 }
 
+bool fix_allows_split_brain(const struct fix *c)
+{
+    for (unsigned i = 0; i < 2 && c->remedies[i] != NULL; i++)
+        if (remedy_allows_split_brain(c->remedies[i]))
+            return true;
+    return false;
+}
+
 bool fix_weakens(const struct fix *fix)
 {
     return fix->remedies[0] != NULL && fix->remedies[0]->kind == REMEDY_WEAKENS;

@@ -101,7 +101,9 @@ bool range_find(struct timeout_range *range, const struct scenario *scenario,
     const double stalls = STALLS * longest_stall(scenario);
     /* A user who has left the range already wants to outlast the stalls. */
     const double scale = range->present > ROUNDING * range->longest ? range->present : 1;
-    if (stalls <= STALLS_GROWTH_MAX * range->longest * range->standard * scale)
+    const double most = STALLS_GROWTH_MAX * range->longest * range->standard;
+    range->follows_user = stalls > most && stalls <= most * scale;
+    if (stalls <= most * scale)
         grow(range, stalls, "the scenario's stalls need no more");
     grow(range, ROUND_TRIPS * (double) times_round_trip(scenario), "the network needs no more");
     grow(range, SYNCS * (double) times_sync(scenario), "the disks need no more");

@@ -13,6 +13,7 @@ struct timeout_range {
     double shortest, longest;
     double tolerated;   /* at least `longest`: accepted for very long stalls, never recommended */
     const char *reason; /* for `longest`, as a clause */
+    bool follows_user;  /* `longest` is so long only because the present timeout is */
 };
 
 enum range_place { RANGE_INSIDE, RANGE_BELOW, RANGE_ABOVE };

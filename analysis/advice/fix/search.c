@@ -28,14 +28,6 @@ static bool is_complete(const struct fix *c, enum rating rating)
     return c != NULL && c->evaluation.rating >= rating && c->evaluation.is_whole;
 }
 
-static bool allows_split_brain(const struct fix *c)
-{
-    for (unsigned i = 0; i < 2 && c->remedies[i] != NULL; i++)
-        if (remedy_allows_split_brain(c->remedies[i]))
-            return true;
-    return false;
-}
-
 /* One candidate whose runs are too long must not end the search. */
 static bool examine(struct state *s, struct fix *c)
 {
@@ -56,7 +48,7 @@ static bool examine(struct state *s, struct fix *c)
         c->evaluation = (struct evaluation){RATING_NOTHING, .left = 1};
     else if ((only_mitigates || costs_safety) && c->evaluation.rating > RATING_NOTHING)
         c->evaluation.rating = RATING_NOTHING;
-    else if (c->evaluation.rating == RATING_FIX && allows_split_brain(c))
+    else if (c->evaluation.rating == RATING_FIX && fix_allows_split_brain(c))
         c->evaluation.rating = RATING_TRADE_OFF;
     return true;
 }
@@ -129,6 +121,9 @@ static bool narrow_suspects(struct state *s)
 static bool try_steps(struct state *s, const struct fix *base)
 {
     struct fix *c = NULL;
+    const bool has_remedy = s->best != NULL && s->best->evaluation.rating == RATING_FIX;
+    if (has_remedy && s->search->range.follows_user && s->search->request.limit_count == 0)
+        return true; /* a timeout that is long already grows only if nothing else helps */
     for (unsigned i = 0; i < s->step_count && !is_complete(s->best, RATING_FIX)
                          && !is_complete(c, RATING_TRADE_OFF);
          i++)

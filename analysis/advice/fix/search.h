@@ -194,6 +194,7 @@ bool fix_search_has_storm(const struct fix_search *search);
 bool fix_grows(const struct fix *fix);
 /* Whether it weakens a setting that provides safety or leader placement. */
 bool fix_weakens(const struct fix *fix);
+bool fix_allows_split_brain(const struct fix *c);
 /* The user's values that the fix identifies as the cause; NULL if there are none. */
 const struct fix_changes *fix_causes(const struct fix *fix);
 
