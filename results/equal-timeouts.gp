@@ -1,11 +1,12 @@
 # The picture of make-equal-timeouts, from points.csv: a row for each metric, and a column for each series.
-set terminal svg size 830,720 font 'sans-serif,13' background 'white'
+set terminal svg size 830,770 font 'sans-serif,13' background 'white'
 set datafile separator comma
 array series = ['nodes', 'datagram', 'tcp']
 array titles = ['No loss', 'Five nodes, datagrams', 'Five nodes, TCP']
 array metrics = ['downtime.total', 'effective_split_brain_time', 'leader_moves', 'messages_per_second']
 array labels = ['downtime (s)', 'split brain (s)', 'leader changes', 'messages per second']
-set multiplot layout 4,3 margins 0.09,0.98,0.1,0.94 spacing 0.06,0.03
+set multiplot layout 4,3 margins 0.09,0.98,0.09,0.88 spacing 0.06,0.03 \
+    title "Raft, Bully and the lease at equal timeouts of 5 s\nIn ten minutes, the leader is down for 40 s, and later isolated for 50 s"
 do for [row = 1:4] {
     set autoscale
     unset logscale

@@ -11,7 +11,7 @@ static const struct cli_option option_kind
     = {"--kind", VALUE_TEXT, FILE_NONE, "KIND", "default: overview; see `conclave list plots`"};
 static const struct cli_option option_style
     = {"--style", VALUE_TEXT, FILE_NONE, "STYLE",
-       "of a distribution: box (default), histogram, cdf or tail"};
+       "of a distribution: box (default), histogram, cdf, tail (up to 8 curves)"};
 static const struct cli_option option_csv
     = {"--csv", VALUE_TEXT, FILE_WRITTEN, "FILE",
        "write the data of the plot as CSV, in seconds and fractions of 1"};
@@ -44,8 +44,19 @@ static const struct cli_option option_no_notes
     = {"--no-notes", VALUE_FLAG, FILE_NONE, NULL,
        "print the notes for a caption, and do not draw them"};
 
+static const char *const styles[] = {[STYLE_BOX] = "box",
+                                     [STYLE_HISTOGRAM] = "histogram",
+                                     [STYLE_CDF] = "cdf",
+                                     [STYLE_TAIL] = "tail"};
+
 static enum exit_status unknown_kind(const char *name)
 {
+    for (size_t i = 0; i < sizeof styles / sizeof *styles; i++)
+        if (strcmp(name, styles[i]) == 0)
+            return cli_fail(EXIT_USAGE,
+                            "unknown plot kind `%s`; use --kind distribution --style %s, or see "
+                            "`conclave list plots`",
+                            name, name);
     const char *names[32];
     unsigned count = 0;
     while (count < 32 && plot_kinds[count] != NULL) {
@@ -76,6 +87,9 @@ static enum exit_status choose_format(const struct cli *cli, const char **pictur
         return cli_fail_with(&failure);
     const struct plot_format *found = plot_format_find(named != NULL ? named : path);
     if (found != NULL && found->medium != MEDIUM_TERMINAL) {
+        const struct plot_format *by_name = plot_format_find(path);
+        if (by_name != NULL && by_name != found)
+            (void) cli_say("warning: --format writes %s into `%s`", found->name, path);
         *format = *found;
         return EXIT_WELL;
     }
@@ -88,12 +102,8 @@ static enum exit_status choose_format(const struct cli *cli, const char **pictur
 
 static enum exit_status read_style(const char *name, enum plot_style *style)
 {
-    static const char *const names[] = {[STYLE_BOX] = "box",
-                                        [STYLE_HISTOGRAM] = "histogram",
-                                        [STYLE_CDF] = "cdf",
-                                        [STYLE_TAIL] = "tail"};
     for (*style = STYLE_BOX; *style <= STYLE_TAIL; ++*style)
-        if (name == NULL || strcmp(name, names[*style]) == 0)
+        if (name == NULL || strcmp(name, styles[*style]) == 0)
             return EXIT_WELL;
     return cli_fail(EXIT_USAGE, "--style takes box, histogram, cdf or tail, not `%s`", name);
 }
@@ -172,8 +182,9 @@ static enum exit_status refuse_looks(const struct cli *cli, const struct plot_ki
                  {&option_label, kind->names_variants}};
     for (size_t i = 0; i < sizeof looks / sizeof *looks; i++)
         if (cli_given(cli, looks[i].option) && !looks[i].taken)
-            return cli_fail(EXIT_USAGE, "plot kind `%s` takes no %s", kind->name,
-                            looks[i].option->spelling);
+            return cli_fail(EXIT_USAGE, "plot kind `%s` takes no %s%s", kind->name,
+                            looks[i].option->spelling,
+                            looks[i].option == &option_style ? "; use --kind distribution" : "");
     return EXIT_WELL;
 }
 

@@ -142,7 +142,7 @@ static void say_flaw(FILE *out, const struct contenders *all, const struct conte
         say_down(out, all, c);
     else if (flaw == HARM_TWO_WRITERS)
         SAY("had split brain %s (%s per run)", how_often(c, SCORE_TWO_WRITERS).text,
-            phrase_seconds(contender_mean(c, SCORE_TWO_WRITERS)).text);
+            phrase_seconds(contender_mean(c, SCORE_OVERLAP)).text);
     else if (flaw == HARM_LOST_WRITES)
         SAY("lost up to %s of acknowledged writes %s",
             phrase_seconds(c->harms.of[HARM_LOST_WRITES].longest).text,

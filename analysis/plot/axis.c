@@ -29,13 +29,19 @@ void axis_read(struct axis *axis, const struct plot_runs *runs, const char *key)
         axis->place[axis->kind == VALUES_NAMES ? axis_find(axis, firsts[i]) : i] = i + 1;
 }
 
+bool axis_fits(const struct axis *axis, struct failure *failure)
+{
+    return !axis->overflow
+           || failure_set_user(failure, "%s has more than %u values, too many for one axis",
+                               axis->key, AXIS_VALUES_MAX);
+}
+
 bool axis_read_varied(struct axis *axis, const struct plot_runs *runs, const char *key,
                       struct failure *failure)
 {
     axis_read(axis, runs, key);
-    if (axis->overflow)
-        return failure_set_user(failure, "%s has more than %u values, too many for one axis",
-                                axis->key, AXIS_VALUES_MAX);
+    if (!axis_fits(axis, failure))
+        return false;
     return axis->count > 1
            || failure_set_user(failure, "%s has the same value in all runs: %s", axis->key,
                                axis->texts[0]);

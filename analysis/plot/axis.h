@@ -22,6 +22,7 @@ struct axis {
 /* Collects the values of `key`. Runs that do not set `key` have no position. `key` NULL: the
  * sizes of the clusters, however they were set. */
 void axis_read(struct axis *axis, const struct plot_runs *runs, const char *key);
+bool axis_fits(const struct axis *axis, struct failure *failure); /* false if it overflows */
 
 /* The same for the x axis of curves. False: it has too many values or only one. */
 bool axis_read_varied(struct axis *axis, const struct plot_runs *runs, const char *key,

@@ -4,6 +4,9 @@
 
 #include "analysis/base/array.h"
 #include "analysis/base/labels.h"
+#include "analysis/plot/names.h"
+
+#define NAMED_MAX 3u /* series in the legend's entry of a sign */
 
 void caveats_add(struct caveats *caveats, const struct plot_run *run)
 {
@@ -82,7 +85,7 @@ const char *caveats_words(struct chart *chart, struct caveats caveats)
 }
 
 void caveats_ring(struct chart *chart, struct chart_panel *panel, struct caveats caveats, double x,
-                  double y, const char *outline)
+                  double y)
 {
     for (unsigned i = 0; i < SIGNS; i++) {
         if (!has_sign(caveats, i))
@@ -93,21 +96,30 @@ void caveats_ring(struct chart *chart, struct chart_panel *panel, struct caveats
         struct chart_dot dot
             = {x, y, chart_words(chart, "%s * %g", fill, signs[i].size), .behind = true};
         (void) ARRAY_APPEND(&chart->arena, panel->dots, panel->dot_count, dot);
-        if (outline != NULL) {
-            dot.style = chart_words(chart, "%s pointtype %d pointsize dot * %g", outline,
-                                    signs[i].shape - 1, signs[i].size);
-            (void) ARRAY_APPEND(&chart->arena, panel->dots, panel->dot_count, dot);
-        }
         chart_entry(chart, (struct chart_entry){signs[i].words,
                                                 .point = chart_words(chart, "%s * 1.6", fill)});
+    }
+}
+
+void caveats_name_series(struct chart *chart, const struct plot_runs *runs)
+{
+    for (unsigned sign = 0; sign < SIGNS && runs->series_count > 1; sign++) {
+        const char *text = signs[sign].words;
+        unsigned count = 0;
+        for (unsigned i = 0; i < runs->series_count; i++)
+            if (has_sign(caveats_of_series(runs, i), sign) && ++count <= NAMED_MAX)
+                text = chart_words(chart, "%s%s %s", text, count > 1 ? ";" : ":",
+                                   names_of_series(chart, runs, i));
+        for (unsigned i = 0; i < chart->legend_count && count <= NAMED_MAX; i++)
+            if (chart->legend[i].text == signs[sign].words && count < runs->series_count)
+                chart->legend[i].text = text;
     }
 }
 
 const char *caveats_bound(struct chart *chart, bool at_least)
 {
     if (at_least)
-        chart_entry(chart,
-                    (struct chart_entry){.text = "≥: a lower bound, because a run ended first"});
+        chart_remark(chart, "≥: a lower bound, because a run ended first");
     return at_least ? "≥" : "";
 }
 

@@ -30,10 +30,11 @@ struct caveats caveats_of_series(const struct plot_runs *runs, unsigned series);
 
 /* "split brain, storms", or "". */
 const char *caveats_words(struct chart *chart, struct caveats caveats);
-/* Draws a shape for each caveat around a point, and explains it in the legend. `outline`, the
- * style of its curve, tells it from a point at the same place; it can be NULL. */
+/* Draws a shape for each caveat around a point, and explains it in the legend. */
 void caveats_ring(struct chart *chart, struct chart_panel *panel, struct caveats caveats, double x,
-                  double y, const char *outline);
+                  double y);
+/* After the last shape: says in the legend whose they are, if only a few series have them. */
+void caveats_name_series(struct chart *chart, const struct plot_runs *runs);
 /* Returns "≥" for a lower bound, or "". Explains the mark in the legend. */
 const char *caveats_bound(struct chart *chart, bool at_least);
 

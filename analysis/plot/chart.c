@@ -36,9 +36,8 @@ void chart_free(struct chart *chart)
     *chart = (struct chart){0};
 }
 
-static const char *words_of(struct chart *chart, const char *format, va_list arguments)
-    __attribute__((format(printf, 2, 0)));
-static const char *words_of(struct chart *chart, const char *format, va_list arguments)
+__attribute__((format(printf, 2, 0))) static const char *
+words_of(struct chart *chart, const char *format, va_list arguments)
 {
     char buffer[WORDING_TEXT_MAX];
     return builder_format_list(&chart->arena, wording_text(buffer, &chart->wording, format),
@@ -51,7 +50,7 @@ bool chart_empty(struct chart *chart, const char *format, ...)
     va_start(arguments, format);
     chart->empty = words_of(chart, format, arguments);
     va_end(arguments);
-    return !chart->arena.failed;
+    return true;
 }
 
 const char *chart_words(struct chart *chart, const char *format, ...)
@@ -87,6 +86,11 @@ void chart_entry(struct chart *chart, struct chart_entry entry)
             && is_same(chart->legend[i].point, entry.point))
             return;
     (void) ARRAY_APPEND(&chart->arena, chart->legend, chart->legend_count, entry);
+}
+
+void chart_remark(struct chart *chart, const char *text)
+{
+    chart_entry(chart, (struct chart_entry){.text = text});
 }
 
 struct chart_panel *chart_panel(struct chart *chart)
@@ -176,9 +180,7 @@ void chart_number(struct chart *chart, const char *name, double value)
 
 void chart_csv_block(struct chart *chart, const char *columns, const char *last_columns)
 {
-    chart->in_program = false;
     chart->in_csv = true;
-    chart->column = 0;
     if (!chart->has_columns)
         fprintf(chart->csv, "%s%s%s%s%s\n", columns, chart->panel_metric != NULL ? ",metric" : "",
                 chart->has_caveats ? ",at_least,untested_runs" : "",
@@ -186,49 +188,35 @@ void chart_csv_block(struct chart *chart, const char *columns, const char *last_
     chart->has_columns = true;
 }
 
-void chart_block(struct chart *chart, const char *name, const char *columns)
+void chart_block(struct chart *chart, const char *name)
 {
-    if (columns != NULL)
-        chart_csv_block(chart, columns, NULL);
     fprintf(chart->program, "$%s << END_OF_DATA\n", name);
-    chart->in_program = true;
-    chart->in_csv = columns != NULL;
-    chart->column = 0;
 }
 
 static void separate(struct chart *chart)
 {
-    if (chart->column++ == 0)
-        return;
-    if (chart->in_program)
-        fputc(' ', chart->program);
-    if (chart->in_csv)
-        fputc(',', chart->csv);
+    if (chart->column++ > 0)
+        fputc(chart->in_csv ? ',' : ' ', chart->in_csv ? chart->csv : chart->program);
 }
 
 void chart_cell(struct chart *chart, double value)
 {
-    chart_cell_drawn(chart, value, value);
-}
-
-void chart_cell_drawn(struct chart *chart, double drawn, double value)
-{
     separate(chart);
-    if (chart->in_program && isfinite(drawn))
-        fprintf(chart->program, "%.9g", drawn);
-    else if (chart->in_program)
-        fputs("NaN", chart->program);
     if (chart->in_csv)
         csv_number(chart->csv, true, 9, value);
+    else if (isfinite(value))
+        fprintf(chart->program, "%.9g", value);
+    else
+        fputs("NaN", chart->program);
 }
 
 void chart_cell_text(struct chart *chart, const char *text)
 {
     separate(chart);
-    if (chart->in_csv)
+    if (chart->in_csv) {
         csv_text(chart->csv, text);
-    if (!chart->in_program)
         return;
+    }
     fputc('"', chart->program);
     for (const char *c = text; *c != '\0'; c++) /* data blocks have no escape sequences */
         fputc(*c == '"'                  ? '\''
@@ -241,30 +229,24 @@ void chart_cell_text(struct chart *chart, const char *text)
 
 void chart_caveat_cells(struct chart *chart, bool at_least, unsigned untested)
 {
-    if (chart->in_csv && chart->panel_metric != NULL)
+    if (chart->panel_metric != NULL)
         fprintf(chart->csv, ",%s", chart->panel_metric->name);
-    if (chart->in_csv && chart->has_caveats)
+    if (chart->has_caveats)
         fprintf(chart->csv, ",%d,%u", at_least, untested);
 }
 
 void chart_csv_row_end(struct chart *chart)
 {
-    if (chart->in_csv)
-        fputc('\n', chart->csv);
+    fputc('\n', chart->csv);
     chart->column = 0;
-}
-
-void chart_row_end(struct chart *chart)
-{
-    fputc('\n', chart->program);
-    chart_csv_row_end(chart);
 }
 
 void chart_row(struct chart *chart, const double *cells, size_t count)
 {
     for (size_t i = 0; i < count; i++)
         chart_cell(chart, cells[i]);
-    chart_row_end(chart);
+    fputc('\n', chart->in_csv ? chart->csv : chart->program);
+    chart->column = 0;
 }
 
 void chart_series_end(struct chart *chart)
@@ -274,7 +256,7 @@ void chart_series_end(struct chart *chart)
 
 void chart_block_end(struct chart *chart)
 {
-    if (chart->in_program)
+    if (!chart->in_csv)
         fputs("END_OF_DATA\n", chart->program);
-    chart->in_program = chart->in_csv = false;
+    chart->in_csv = false;
 }

@@ -113,12 +113,12 @@ struct chart {
     size_t program_size, csv_size;
     FILE *program, *csv;        /* NULL after chart_finish() */
     struct arena arena;         /* for the texts of the chart and of its plot */
-    bool in_program;            /* the open block goes to gnuplot */
-    bool in_csv;                /* the open block goes to CSV */
+    bool in_csv;                /* the open block goes to CSV, and not to gnuplot */
     bool has_caveats;           /* the CSV has the columns of chart_caveat_cells() */
     bool has_columns;           /* the CSV has its header */
     unsigned column;            /* of the open row */
     const char *empty;          /* the reason why there is nothing to draw, or NULL */
+    const char *warning;        /* how the plot differs from the request, or NULL */
     const char *title;          /* or NULL */
     const char *notes;          /* sentences, of which one line is drawn; or NULL */
     const char *legend_heading; /* what the names of the variants leave out; or NULL */
@@ -146,7 +146,7 @@ bool chart_finish(struct chart *chart);
 void chart_free(struct chart *chart);
 
 /* Notes that there is nothing to draw. The reason is a sentence without a full stop, in printf's
- * format. False: out of memory. */
+ * format. Returns true, because that is no failure. */
 bool chart_empty(struct chart *chart, const char *format, ...)
     __attribute__((format(printf, 2, 3)));
 
@@ -158,6 +158,7 @@ void chart_note(struct chart *chart, const char *format, ...) __attribute__((for
 /* Adds an entry to the legend, unless it has an equal one. The texts must live as long as the
  * chart. */
 void chart_entry(struct chart *chart, struct chart_entry entry);
+void chart_remark(struct chart *chart, const char *text); /* an entry without a sample */
 
 /* Begins a panel of the usual height, before its numbers and blocks are written. */
 struct chart_panel *chart_panel(struct chart *chart);
@@ -174,9 +175,8 @@ struct chart_axis chart_names(unsigned count, bool downwards);
 /* Sets a variable of the gnuplot program. */
 void chart_number(struct chart *chart, const char *name, double value);
 
-/* Begins the data block $NAME. `columns` is the header of the CSV, such as "series,time_s". At most
- * one block of a panel has it; for other blocks it is NULL, and they do not go to the CSV. */
-void chart_block(struct chart *chart, const char *name, const char *columns);
+/* Begins gnuplot's data block $NAME. */
+void chart_block(struct chart *chart, const char *name);
 /* Begins a block that goes only to the CSV. `last_columns`, which can be NULL, follow those of
  * chart_caveat_cells(). Each row calls that function, and ends with chart_csv_row_end(). */
 void chart_csv_block(struct chart *chart, const char *columns, const char *last_columns);
@@ -185,11 +185,8 @@ void chart_caveat_cells(struct chart *chart, bool at_least, unsigned untested);
 void chart_csv_row_end(struct chart *chart);
 /* A value that is not finite means a missing one. */
 void chart_cell(struct chart *chart, double value);
-/* `drawn` goes to the picture, and `value`, in base units (s, or shares of 1), goes to the CSV. */
-void chart_cell_drawn(struct chart *chart, double drawn, double value);
 void chart_cell_text(struct chart *chart, const char *text);
-void chart_row_end(struct chart *chart);
-/* Writes a whole row of numbers. */
+/* Writes numbers, and ends the row. */
 void chart_row(struct chart *chart, const double *cells, size_t count);
 #define CHART_ROW(chart, ...)                                                                      \
     chart_row(chart, (const double[]){__VA_ARGS__},                                                \

@@ -2,23 +2,26 @@
  * are its CDFs of outages and elections, in the form of figure 16 in Ongaro's thesis. */
 #include <ctype.h>
 #include <math.h>
+#include <stdlib.h>
 #include <string.h>
 
+#include "analysis/base/array.h"
 #include "analysis/base/labels.h"
 #include "analysis/base/phrase.h"
 #include "analysis/plot/caveats.h"
 #include "analysis/plot/legend.h"
-#include "analysis/plot/lengths.h"
 #include "analysis/plot/metric.h"
 #include "analysis/plot/names.h"
 #include "analysis/plot/plot.h"
 #include "analysis/plot/scale.h"
 #include "analysis/plot/spread.h"
 #include "analysis/plot/ticks.h"
+#include "analysis/plot/wishes.h"
 #include "analysis/store/read/events.h"
 #include "analysis/store/read/figures.h"
 
-#define POINTS_MAX 1000u
+#define POINTS_MAX 1000u   /* of a curve in the CSV */
+#define DRAWN_MAX 1200u    /* of all curves in the picture */
 #define LETTER_SHARE 0.022 /* of the axis, in a plot of the usual size */
 
 extern const char distribution_gp[];
@@ -29,9 +32,25 @@ struct subject {
     bool of_times; /* the single times behind the metric, and not its value in each run */
     enum period_kind kind, csv_kind; /* of the plot, and of the first columns of the CSV */
     const char *words, *share;       /* the labels of the axes */
-    const char *nothing;             /* why there is nothing to draw */
+    const char *noun;                /* of one value */
     enum plot_style style;
 };
+
+/* Of a variant. A time that had not ended with its run is a lower bound, as in the tables. */
+struct lengths {
+    struct run_value *all;
+    size_t count, open; /* `count` includes the open ones */
+    struct ranking ranking;
+};
+
+static struct quantile lengths_at(const struct lengths *l, double share)
+{
+    if (l->count == 0)
+        return (struct quantile){.value = NAN};
+    if (share >= 1)
+        return (struct quantile){l->ranking.sorted[l->count - 1].value, .at_least = l->open > 0};
+    return estimate_quantile(&l->ranking, share);
+}
 
 static bool read_samples(struct database *database, const struct plot_runs *runs,
                          const struct subject *subject, struct lengths *samples,
@@ -47,31 +66,35 @@ static bool read_samples(struct database *database, const struct plot_runs *runs
         rows = select_values(database, subject->metric->name, &value, failure);
     bool good = true;
     while (good && selection_next(&rows)) {
+        struct run_value v = {period.length, .run = period.run, .open = period.open};
         if (subject->metric != NULL)
-            period = (struct stored_period){value.run, 0, value.value, value.open};
-        const struct plot_run *run = caveats_complete_run(runs, period.run);
-        good = run == NULL || isnan(period.length) || lengths_add(&samples[run->series], &period);
+            v = (struct run_value){value.value, .run = value.run, .open = value.open};
+        const struct plot_run *run = caveats_complete_run(runs, v.run);
+        if (run == NULL || isnan(v.value))
+            continue;
+        samples[run->series].open += v.open;
+        good = ARRAY_APPEND(NULL, samples[run->series].all, samples[run->series].count, v);
     }
     if (!selection_close(&rows))
         return false;
-    for (unsigned i = 0; good && i < runs->series_count; i++)
-        good = lengths_rank(&samples[i]);
+    for (struct lengths *s = samples; good && s < samples + runs->series_count; s++)
+        good = s->count == 0 || ranking_make(&s->ranking, s->all, s->count);
     return good || failure_set(failure, "out of memory");
 }
 
-/* Walks along a curve: from the share 0 through all its steps, or about POINTS_MAX of them. An open
+/* Walks along a curve: from the share 0 through all its steps, or about `most` of them. An open
  * time makes no step, so the curve stays level up to that time. */
 struct walk {
     const struct lengths *s;
     bool of_tail; /* the steps are denser towards the largest value */
-    size_t row, at, ended;
+    size_t most, row, at, ended;
     double time, share; /* of the current point */
 };
 
 static bool walk_next(struct walk *w)
 {
     const struct lengths *s = w->s;
-    const size_t rows = s->count < POINTS_MAX ? s->count : POINTS_MAX;
+    const size_t rows = s->count < w->most ? s->count : w->most;
     if (rows == 0 || w->row > rows)
         return false;
     size_t end = w->row == 0 || rows == s->count
@@ -96,9 +119,9 @@ static void write_csv(struct chart *chart, const struct plot_runs *runs,
     chart_csv_block(chart, "series,time_s,share_percent,label",
                     drawn != NULL ? "drawn_time_s,drawn_share_percent" : NULL);
     for (unsigned i = 0, series = 0; i < runs->series_count; i++) {
-        struct walk other = {.s = drawn != NULL ? &drawn[i] : NULL};
+        struct walk other = {.s = drawn != NULL ? &drawn[i] : NULL, .most = POINTS_MAX};
         series += samples[i].count > 0;
-        for (struct walk w = {.s = &samples[i]}; walk_next(&w);) {
+        for (struct walk w = {.s = &samples[i], .most = POINTS_MAX}; walk_next(&w);) {
             chart_cell(chart, series);
             chart_cell(chart, w.time);
             chart_cell(chart, w.share);
@@ -122,10 +145,7 @@ static void write_values(struct chart *chart, const struct plot_runs *runs,
         for (size_t k = 0; k < samples[i].count; k++) {
             const struct run_value *v = &samples[i].ranking.sorted[k];
             chart_cell_text(chart, runs->labels[i]);
-            chart_cell(chart, (double) v->run);
-            chart_cell(chart, v->value);
-            chart_cell(chart, v->open);
-            chart_csv_row_end(chart);
+            CHART_ROW(chart, (double) v->run, v->value, v->open);
         }
     chart_block_end(chart);
 }
@@ -142,7 +162,6 @@ struct sample_plot {
 static struct phrase text_at(const struct sample_plot *d, const struct lengths *s, double share)
 {
     const struct quantile q = lengths_at(s, share);
-
     return figure_text(d->x.axis.unit, q.value, q.at_least);
 }
 
@@ -168,11 +187,16 @@ static void write_rows(const struct sample_plot *d)
     struct spread_row rows[SPREAD_ROWS_MAX];
     for (unsigned i = 0; i < spread_row_count(d->chart, d->runs); i++) {
         const struct lengths *s = &d->samples[i];
-        const bool fails = s->open > 0 || caveats_never_led(caveats_of_series(d->runs, i));
-        rows[i]
-            = (struct spread_row){s->ranking.sorted,        s->count,
-                                  lengths_at(s, 0.5).value, NAN,
-                                  summary(d, i, true),      fails ? &colours[COLOUR_OUTAGE] : NULL};
+        const struct caveats caveats = caveats_of_series(d->runs, i);
+        rows[i] = (struct spread_row){s->ranking.sorted,
+                                      s->count,
+                                      lengths_at(s, 0.5).value,
+                                      {.value = NAN},
+                                      .text = summary(d, i, true)};
+        if (s->open > 0 || caveats_never_led(caveats))
+            rows[i].problem = &colours[COLOUR_OUTAGE];
+        else if (caveats.two_writers)
+            rows[i].problem = &colours[COLOUR_SPLIT_BRAIN];
     }
     (void) spread_write(d->chart, d->runs, rows, &d->x, d->subject->style);
 }
@@ -232,19 +256,23 @@ static void write_curves(const struct sample_plot *d)
     panel->x = d->x.axis;
     panel->y = (struct chart_axis){d->subject->share, is_tail ? d->least_share : 0, 100,
                                    is_tail,           .unit = UNIT_RATIO,           .factor = 100};
-    chart_block(chart, "curves", NULL);
+    chart_block(chart, "curves");
     for (unsigned i = 0; i < d->runs->series_count; i++) {
-        for (struct walk w = {&d->samples[i], .of_tail = is_tail}; walk_next(&w);)
+        struct walk w = {&d->samples[i], is_tail, .most = DRAWN_MAX / d->runs->series_count};
+        if (w.s->count > 0 && (is_tail || w.s->open == w.s->count))
+            CHART_ROW(chart, panel->x.from, height_of(d, 0));
+        while (walk_next(&w))
             CHART_ROW(chart, scale_value(&d->x, w.time), height_of(d, w.share));
         if (d->samples[i].count == 0) /* gnuplot does not count an index without rows */
             CHART_ROW(chart, NAN, NAN);
         chart_series_end(chart);
         legend[i] = (struct legend_entry){d->samples[i].count > 0,
-                                          legend_text(chart, d->runs, i, summary(d, i, false))};
+                                          legend_text(chart, d->runs, i, summary(d, i, false)),
+                                          legend_look(d->runs, i)};
     }
     chart_block_end(chart);
     legend_write(chart, d->runs, legend, true);
-    chart_block(chart, "marks", NULL);
+    chart_block(chart, "marks");
     for (unsigned i = 0; i < d->runs->series_count; i++)
         if (d->samples[i].count > 0)
             write_marks(d, panel, i);
@@ -252,7 +280,13 @@ static void write_curves(const struct sample_plot *d)
     chart_note(chart, "Marks: p50, p90, p99.");
 }
 
-static void write_chart(struct sample_plot *d, enum chart_log wish)
+static const char *metric_name(const struct plot_request *request)
+{
+    return request->metric_count > 0 ? request->metrics[0] : "failover_time";
+}
+
+static bool write_chart(struct sample_plot *d, const struct plot_request *request,
+                        struct failure *failure)
 {
     const struct subject *subject = d->subject;
     struct extent extent = {.keeps_zero = true};
@@ -263,13 +297,21 @@ static void write_chart(struct sample_plot *d, enum chart_log wish)
         least = s->count > 0 && s->count < least ? s->count : least;
         most = s->count > most ? s->count : most;
     }
-    if (most == 0) {
-        d->chart->empty = subject->nothing;
-        return;
-    }
+    if (most == 0 && subject->metric != NULL)
+        return chart_empty(d->chart, "no run has a value of %s", metric_name(request));
+    if (most == 0)
+        return chart_empty(d->chart, "no %ss ended in these runs", subject->noun);
     d->x = scale_make(d->chart, &extent,
                       subject->metric != NULL ? subject->metric->unit : UNIT_SECONDS,
-                      subject->words, wish);
+                      subject->words, request->x_log);
+    /* The bins of a histogram divide the range that is shown. */
+    if (request->x_range != NULL
+        && !wishes_set_range(d->chart, &d->x.axis, 'x', request->x_range, failure))
+        return false;
+    if (request->style >= STYLE_CDF && d->runs->series_count > CHART_COLOURS)
+        d->chart->warning
+            = chart_words(d->chart, "more than %u curves become boxes; choose fewer with --variant",
+                          CHART_COLOURS);
     if (subject->metric != NULL)
         d->x.axis.label = scale_heading(&d->x, &d->x.axis);
     d->least_share = fmin(50 / (double) most, 0.8);
@@ -277,12 +319,14 @@ static void write_chart(struct sample_plot *d, enum chart_log wish)
         write_rows(d);
     else
         write_curves(d);
-    chart_note(d->chart, "n = %s%zu per variant.",
-               least < most ? phrase_format("%zu to ", least).text : "", most);
+    chart_note(d->chart, "%s%s per variant.",
+               least < most ? phrase_format("%zu to ", least).text : "",
+               phrase_counted(most, subject->noun).text);
+    return true;
 }
 
 static bool build(struct database *database, struct plot_runs *runs, const struct subject *subject,
-                  enum chart_log wish, struct chart *chart, struct failure *failure)
+                  const struct plot_request *request, struct chart *chart, struct failure *failure)
 {
     struct lengths *samples
         = runs_group(runs, NULL, 0)
@@ -296,15 +340,17 @@ static bool build(struct database *database, struct plot_runs *runs, const struc
         = read_samples(database, runs, subject, samples, failure)
           && (in_csv == samples
               || read_samples(database, runs, &(struct subject){.kind = subject->csv_kind}, in_csv,
-                              failure));
-    if (good)
-        write_chart(&(struct sample_plot){chart, runs, samples, .subject = subject}, wish);
+                              failure))
+          && write_chart(&(struct sample_plot){chart, runs, samples, .subject = subject}, request,
+                         failure);
     if (good && subject->metric != NULL)
         write_values(chart, runs, samples);
     else if (good)
         write_csv(chart, runs, in_csv, subject->kind == PERIOD_OUTAGE ? NULL : samples);
-    for (unsigned i = 0; i < 2 * runs->series_count; i++)
-        lengths_free(&samples[i]);
+    for (unsigned i = 0; i < 2 * runs->series_count; i++) {
+        free(samples[i].all);
+        free(samples[i].ranking.sorted);
+    }
     return good;
 }
 
@@ -312,7 +358,7 @@ static bool build_any(struct database *database, struct plot_runs *runs,
                       const struct plot_request *request, struct chart *chart,
                       struct failure *failure)
 {
-    const char *name = request->metric_count > 0 ? request->metrics[0] : "failover_time";
+    const char *name = metric_name(request);
     const char *median = chart_words(chart, "%s.p50", name);
     uint32_t metric = metric_find(median, strlen(median));
     const bool of_times = metric != UINT32_MAX && metric_is_sampled(median);
@@ -330,9 +376,9 @@ static bool build_any(struct database *database, struct plot_runs *runs,
                                 wording_text(buffer, &chart->wording, words.text)),
            .share = request->style == STYLE_TAIL ? "Share above this value (%)"
                                                  : "Share up to this value (%)",
-           .nothing = chart_words(chart, "no run has a value of %s", name),
+           .noun = of_times ? "sample" : "run",
            .style = request->style};
-    return build(database, runs, &subject, request->x_log, chart, failure);
+    return build(database, runs, &subject, request, chart, failure);
 }
 
 static bool build_downtime(struct database *database, struct plot_runs *runs,
@@ -343,9 +389,9 @@ static bool build_downtime(struct database *database, struct plot_runs *runs,
                                     PERIOD_OUTAGE,
                                     "Length of the outage",
                                     "Outages that ended (%)",
-                                    "no outages ended in these runs",
-                                    STYLE_CDF};
-    return build(database, runs, &subject, request->x_log, chart, failure);
+                                    "outage",
+                                    .style = STYLE_CDF};
+    return build(database, runs, &subject, request, chart, failure);
 }
 
 static bool build_election_time(struct database *database, struct plot_runs *runs,
@@ -368,17 +414,17 @@ static bool build_election_time(struct database *database, struct plot_runs *run
                                 in_csv,
                                 "Length of the election",
                                 "Elections that ended (%)",
-                                "no elections ended in these runs",
-                                STYLE_CDF};
+                                "election",
+                                .style = STYLE_CDF};
     const struct subject later = {.kind = PERIOD_REELECTION,
                                   in_csv,
                                   "Length of the re-election",
                                   "Re-elections that ended (%)",
-                                  "no re-elections ended in these runs",
-                                  STYLE_CDF};
+                                  "re-election",
+                                  .style = STYLE_CDF};
     if (!after_start)
         chart_note(chart, "The start of each run is included.");
-    return build(database, runs, after_start ? &later : &all, request->x_log, chart, failure);
+    return build(database, runs, after_start ? &later : &all, request, chart, failure);
 }
 
 const struct plot_kind distribution_plot = {

@@ -41,6 +41,8 @@ static void write_sample(const struct sheet *s, const struct chart_entry *entry,
         fputs(" to ", s->out);
         sheet_put_place(s, x + width, y);
         fprintf(s->out, " nohead %s\n", entry->line);
+        /* In an SVG, gnuplot joins successive lines of one colour, and loses their dashes. */
+        fputs("set arrow from screen 0, 0 to screen 0.001, 0 nohead linecolor 'white'\n", s->out);
     }
     if (entry->point != NULL) {
         fputs("set label \"\" at ", s->out);

@@ -34,7 +34,7 @@ static void write_csv(struct chart *chart, const struct points *p)
 static const char *sign_if(struct chart *chart, bool applies, const char *sign, const char *words)
 {
     if (applies)
-        chart_entry(chart, (struct chart_entry){.text = chart_words(chart, "%s %s", sign, words)});
+        chart_remark(chart, chart_words(chart, "%s %s", sign, words));
     return applies ? sign : "";
 }
 
@@ -43,7 +43,7 @@ static double write_figures(struct chart *chart, const struct points *p,
                             const struct scale *colours, bool turned)
 {
     double widest = 0;
-    chart_block(chart, "figures", NULL);
+    chart_block(chart, "figures");
     for (unsigned i = 0; i < p->table.count; i++) {
         const struct table_row *cell = &p->table.rows[i];
         const struct caveats c = p->caveats[i];
@@ -160,10 +160,7 @@ static bool read_axes(const struct plot_runs *runs, const struct plot_request *r
                                 first);
     axis_read(x, runs, first);
     axis_read(y, runs, second);
-    const struct axis *over = x->overflow ? x : y;
-    return !over->overflow
-           || failure_set_user(failure, "%s has more than %u values, too many for one axis",
-                               over->key, AXIS_VALUES_MAX);
+    return axis_fits(x, failure) && axis_fits(y, failure);
 }
 
 /* Rejects runs with another difference: a mean over them would hide it. */
@@ -194,7 +191,7 @@ static bool build(struct database *database, struct plot_runs *runs,
                              failure)
                && points_read(database, &p, metric, chart, failure);
         chart->panel_metric = count > 1 ? p.table.metric : NULL;
-        good = good && (write_chart(&p, request, chart) || failure_set(failure, "out of memory"));
+        good = good && write_chart(&p, request, chart);
         table_free(&p.table);
     }
     return good;

@@ -2,18 +2,12 @@
 
 #include <string.h>
 
-#include "analysis/base/colours.h"
 #include "analysis/plot/caveats.h"
 #include "analysis/plot/letters.h"
 #include "analysis/plot/names.h"
 
 #define SHORT_NAME 8.0 /* em */
 #define UNDRAWN_MAX 8u /* further series without a value are only counted */
-
-struct legend_entry *legend_begin(struct chart *chart, const struct plot_runs *runs)
-{
-    return arena_array(&chart->arena, runs->series_count, sizeof(struct legend_entry));
-}
 
 const char *legend_text(struct chart *chart, const struct plot_runs *runs, unsigned series,
                         const char *remark)
@@ -33,10 +27,10 @@ bool legend_names_are_short(struct chart *chart, const struct plot_runs *runs)
     return are_short;
 }
 
-unsigned legend_look_of_run(const struct plot_run *run)
+unsigned legend_look_of_run(const struct plot_runs *runs, const struct plot_run *run)
 {
-    const int look = colour_look_of_algorithm(run->algorithm);
-    return look < 0 ? CHART_COLOURS - 1 : (unsigned) look % CHART_LOOKS;
+    const struct plot_run *same = runs->whole != NULL ? runs_find(runs->whole, run->id) : NULL;
+    return (same != NULL ? same : run)->colour;
 }
 
 unsigned legend_look(const struct plot_runs *runs, unsigned series)
@@ -50,17 +44,18 @@ unsigned legend_look(const struct plot_runs *runs, unsigned series)
     }
     if (runs->series_count > CHART_LOOKS)
         return series % CHART_LOOKS;
-    /* If the colours do not suffice, the series of an algorithm share its colour. */
-    const unsigned count = runs->series_count > CHART_COLOURS ? CHART_LOOKS : CHART_COLOURS;
+    /* The series of an algorithm share its colour, unless all are its own and they are few. */
+    unsigned count = runs->series_count > CHART_COLOURS ? CHART_LOOKS : CHART_COLOURS;
+    for (unsigned i = 0; i < runs->series_count; i++)
+        count = runs->firsts[i]->colour != runs->firsts[0]->colour ? CHART_LOOKS : count;
     bool taken[CHART_LOOKS] = {false};
     unsigned waiting = 0, look = 0;
     for (unsigned i = 0; i < runs->series_count; i++) {
-        const unsigned own = legend_look_of_run(runs->firsts[i]);
-        unsigned at = own % count;
+        unsigned at = legend_look_of_run(runs, runs->firsts[i]);
         while (at < count && taken[at])
             at += CHART_COLOURS;
         if (at < count && i == series)
-            return count == CHART_COLOURS ? own : at;
+            return at;
         if (at < count)
             taken[at] = true;
         waiting += at >= count && i < series;
@@ -75,10 +70,11 @@ const char *legend_style(struct chart *chart, unsigned look)
     return builder_format(&chart->arena, "linetype %u", look + 1);
 }
 
-const char *legend_objective(struct chart *chart)
+const char *legend_objective(struct chart *chart, const char *text)
 {
     static const char line[] = "linecolor rgb objective_colour linewidth 1.2 dashtype (4,3)";
-    chart_entry(chart, (struct chart_entry){"objective", .line = line});
+    chart_entry(chart,
+                (struct chart_entry){chart_words(chart, "objective: %s", text), .line = line});
     return line;
 }
 
@@ -95,15 +91,14 @@ void legend_write(struct chart *chart, const struct plot_runs *runs,
     unsigned undrawn = 0;
     fprintf(chart->program, "series = %u\narray look[series]\n", runs->series_count);
     for (unsigned i = 0; i < runs->series_count; i++) {
-        fprintf(chart->program, "look[%u] = %u\n", i + 1, legend_look(runs, i) + 1);
+        fprintf(chart->program, "look[%u] = %u\n", i + 1, entries[i].look + 1);
         if (entries[i].drawn && entries[i].text != NULL)
-            legend_add(chart, entries[i].text, legend_look(runs, i), with_lines);
+            legend_add(chart, entries[i].text, entries[i].look, with_lines);
     }
     for (unsigned i = 0; i < runs->series_count; i++)
         if (!entries[i].drawn && ++undrawn <= UNDRAWN_MAX)
-            chart_entry(chart, (struct chart_entry){.text = entries[i].text});
+            chart_remark(chart, entries[i].text);
     if (undrawn > UNDRAWN_MAX)
-        chart_entry(chart,
-                    (struct chart_entry){.text = chart_words(chart, "and %u more without a value",
-                                                             undrawn - UNDRAWN_MAX)});
+        chart_remark(chart,
+                     chart_words(chart, "and %u more without a value", undrawn - UNDRAWN_MAX));
 }

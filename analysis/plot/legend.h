@@ -9,10 +9,8 @@
 struct legend_entry { /* of a series */
     bool drawn;
     const char *text; /* NULL: the curve has a label instead */
+    unsigned look;
 };
-
-/* Returns an entry for each series, in the chart's arena; or NULL if memory is out. */
-struct legend_entry *legend_begin(struct chart *chart, const struct plot_runs *runs);
 
 /* Returns the name of a series of one variant, with its caveats and the remark, which can be
  * NULL. */
@@ -22,12 +20,12 @@ const char *legend_text(struct chart *chart, const struct plot_runs *runs, unsig
 bool legend_names_are_short(struct chart *chart, const struct plot_runs *runs);
 
 /* The look of the run's algorithm. */
-unsigned legend_look_of_run(const struct plot_run *run);
-/* That look for the first series of each algorithm; the others get free ones. */
+unsigned legend_look_of_run(const struct plot_runs *runs, const struct plot_run *run);
+/* That look for the first series of each algorithm; the others get other shapes or colours. */
 unsigned legend_look(const struct plot_runs *runs, unsigned series);
 /* gnuplot's words for a look; and for the line of an objective, which gets an entry. */
 const char *legend_style(struct chart *chart, unsigned look);
-const char *legend_objective(struct chart *chart);
+const char *legend_objective(struct chart *chart, const char *text);
 
 /* Adds an entry with the colour and the shape of a look, which counts from 0. */
 void legend_add(struct chart *chart, const char *text, unsigned look, bool with_line);

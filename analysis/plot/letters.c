@@ -5,6 +5,8 @@
 
 #include "sim/assert.h"
 
+#define ITEM_BYTES 14u
+
 static bool continues_character(char byte)
 {
     return ((unsigned char) byte & 0xc0) == 0x80;
@@ -44,7 +46,11 @@ static size_t line_length(const char *text, double width, bool cells)
 {
     size_t length = 0, at_space = 0, at_sign = 0;
     for (; text[length] != '\0'; length++) {
-        if (text[length] == ' ')
+        /* A short item of a list, such as "p99 5 ms", stays on one line. */
+        const bool is_in_item = at_space > ITEM_BYTES && text[at_space - 1] == ','
+                                && strchr(",;.", text[length - 1]) == NULL
+                                && length < at_space + ITEM_BYTES;
+        if (text[length] == ' ' && !is_in_item)
             at_space = length;
         width -= width_of(text[length], cells);
         if (width < 0 && length > 0 && !continues_character(text[length]))

@@ -75,6 +75,19 @@ static const char *without_repetition(const char *name)
     return strncasecmp(name, rest, length) == 0 && strchr(" ,", rest[length]) != NULL ? rest : name;
 }
 
+/* A series without a name has that of its algorithm in the CSV. A reader knows its system. */
+static const char *label_of(const struct plot_runs *runs, unsigned series)
+{
+    const struct plot_run *run = runs->firsts[series];
+    const bool is_unnamed = strcmp(runs->labels[series], run->algorithm) == 0
+                            && strstr(run->variant, run->algorithm) == NULL;
+    bool has_system = is_unnamed && *run->system != '\0';
+    for (unsigned i = 0; has_system && i < runs->count; i++)
+        has_system
+            = runs->runs[i].series != series || strcmp(runs->runs[i].system, run->system) == 0;
+    return has_system ? run->system : runs->labels[series];
+}
+
 const char *names_of_series(struct chart *chart, const struct plot_runs *runs, unsigned series)
 {
     const char *own = chart->own_label_count > 0 ? own_name(chart, runs, series) : NULL;
@@ -86,7 +99,7 @@ const char *names_of_series(struct chart *chart, const struct plot_runs *runs, u
     if (names == NULL)
         return "";
     for (unsigned i = 0; i < runs->series_count; i++) {
-        const char *label = runs->labels[i];
+        const char *label = label_of(runs, i);
         names[i] = caption_variant(
             &chart->arena, chart->own_label_count > 0 ? with_own_parts(chart, label) : label);
         names[i] = runs->several_algorithms ? without_repetition(names[i]) : names[i];

@@ -33,6 +33,8 @@ static const struct usual_metric {
 /* A brief overlap of leaders during a handover has a time, but is no split brain. */
 static const struct colour *problem_at(const struct points *p, size_t at)
 {
+    if (strcmp(p->table.metric->name, "downtime.total") == 0 && p->caveats[at].run->stays_down)
+        return &colours[COLOUR_OUTAGE];
     for (const struct usual_metric *u = usual; u < usual + USUAL; u++)
         if (strcmp(u->name, p->table.metric->name) == 0 && p->table.rows[at].estimate > 0)
             return u->problem != &colours[COLOUR_SPLIT_BRAIN] || p->caveats[at].two_writers
@@ -41,21 +43,21 @@ static const struct colour *problem_at(const struct points *p, size_t at)
     return NULL;
 }
 
-enum worth { WORTH_NOTHING, WORTH_VALUE, WORTH_DIFFERENCE, WORTH_PROBLEM };
+enum rank { RANK_NONE, RANK_VALUE, RANK_DIFFERENCE, RANK_PROBLEM };
 
-static enum worth worth_of(const struct points *p, const struct usual_metric *u)
+static enum rank rank_of(const struct points *p, const struct usual_metric *u)
 {
     bool has_value = false, differs = false;
     for (size_t i = 0; i < p->table.count; i++) {
-        if (problem_at(p, i) != NULL)
-            return WORTH_PROBLEM;
+        if (problem_at(p, i) != NULL || (p->table.rows[i].at_least && u->problem == NULL))
+            return RANK_PROBLEM;
         has_value |= p->table.rows[i].count > 0 || (u == usual && points_lack_leader(p, i));
         differs |= !figures_alike(p->table.rows->estimate, p->table.rows[i].estimate)
                    || points_lack_leader(p, i);
     }
     if (u->problem != NULL || !has_value)
-        return WORTH_NOTHING;
-    return differs ? WORTH_DIFFERENCE : WORTH_VALUE;
+        return RANK_NONE;
+    return differs ? RANK_DIFFERENCE : RANK_VALUE;
 }
 
 static void add_metric(struct series_plot *plot, uint32_t metric)
@@ -70,29 +72,29 @@ static void add_metric(struct series_plot *plot, uint32_t metric)
 static bool choose_metrics(struct database *database, struct series_plot *plot, unsigned most,
                            struct chart *chart, struct failure *failure)
 {
-    enum worth worths[USUAL];
+    enum rank ranks[USUAL];
     uint32_t metrics[USUAL];
-    unsigned counts[WORTH_PROBLEM + 1] = {0};
+    unsigned counts[RANK_PROBLEM + 1] = {0};
     for (size_t i = 0; i < USUAL; i++) {
         struct points p = {.runs = plot->runs};
         metrics[i] = metric_find(usual[i].name, strlen(usual[i].name));
         const bool good = points_read(database, &p, metrics[i], chart, failure);
-        counts[worths[i] = worth_of(&p, &usual[i])]++;
+        counts[ranks[i] = rank_of(&p, &usual[i])]++;
         table_free(&p.table);
         if (!good)
             return false;
     }
     for (uint32_t g = 0; g < plot->runs->groups->count; g++)
         for (size_t i = 0; i < plot->objectives[g].count; i++)
-            if (plot->metric_count + counts[WORTH_PROBLEM] < PLOT_METRICS_MAX)
+            if (plot->metric_count + counts[RANK_PROBLEM] < PLOT_METRICS_MAX)
                 add_metric(plot, (uint32_t) (plot->objectives[g].all[i].metric - metric_infos));
-    const enum worth wanted = counts[WORTH_DIFFERENCE] > 0 ? WORTH_DIFFERENCE : WORTH_VALUE;
+    const enum rank wanted = counts[RANK_DIFFERENCE] > 0 ? RANK_DIFFERENCE : RANK_VALUE;
 
     for (size_t i = 0; i < USUAL; i++) {
-        const bool has_room = plot->metric_count + counts[WORTH_PROBLEM] < most;
-        if (worths[i] == WORTH_PROBLEM || (worths[i] == wanted && has_room))
+        const bool has_room = plot->metric_count + counts[RANK_PROBLEM] < most;
+        if (ranks[i] == RANK_PROBLEM || (ranks[i] == wanted && has_room))
             add_metric(plot, metrics[i]);
-        counts[worths[i]]--;
+        counts[ranks[i]]--;
     }
     return true;
 }
@@ -109,8 +111,8 @@ static struct spread_row row_of(struct chart *chart, const struct points *p, uns
 {
     const struct table_row *row = &p->table.rows[at];
     const enum metric_unit unit = p->table.metric->unit;
-    bool fails = false;
-    const double limit = points_limit(p, at, &fails);
+    const struct limit limit = points_limit(p, at);
+    const bool fails = limit.result == OBJECTIVE_FAIL;
     if (!points_have_value(p, at))
         return (struct spread_row){
             .pooled = NAN,
@@ -120,9 +122,12 @@ static struct spread_row row_of(struct chart *chart, const struct points *p, uns
             .problem = points_lack_leader(p, at) ? &colours[COLOUR_OUTAGE] : NULL};
     qsort(row->values, row->count, sizeof *row->values, by_value);
     const bool is_bound = *caveats_bound(chart, row->at_least) != '\0';
-    const struct phrase value = unit == UNIT_COUNT && !is_bound
-                                    ? flaws_number(row->estimate)
-                                    : figure_text(unit, row->estimate, is_bound);
+    const bool is_rate = unit == UNIT_PER_SECOND || unit == UNIT_PER_HOUR;
+    const double rounded = strtod(phrase_format("%.3g", row->estimate).text, NULL);
+    const struct phrase value
+        = unit == UNIT_COUNT && !is_bound
+              ? flaws_number(row->estimate)
+              : figure_text(unit, is_rate ? rounded : row->estimate, is_bound);
     const struct colour *problem = is_bound ? &colours[COLOUR_OUTAGE] : problem_at(p, at);
     return (struct spread_row){row->values,
                                row->count,
@@ -139,15 +144,16 @@ static void write_rows(struct chart *chart, const struct points *p, enum chart_l
     for (unsigned i = 0; i < spread_row_count(chart, p->runs); i++) {
         rows[i] = row_of(chart, p, i);
         extent_add(&extent, rows[i].pooled, NAN, NAN);
-        extent_add(&extent, rows[i].limit, NAN, NAN);
+        extent_add(&extent, rows[i].limit.value, NAN, NAN);
         for (size_t k = 0; k < rows[i].count; k++)
             extent_add(&extent, rows[i].sorted[k].value, NAN, NAN);
     }
-    chart_note(chart, "Dots: single runs. Numbers: all runs together.");
+    chart_note(chart, "Dots: runs. Numbers: means, or pooled percentiles.");
     points_note_runs(chart, &p->table, "variant", false);
     const struct scale scale = scale_of_metric(chart, &extent, p->table.metric, wish);
     struct chart_panel *panel = spread_write(chart, p->runs, rows, &scale, STYLE_DOTS);
     panel->heading = scale_heading(&scale, &panel->x);
+    panel->x.label = panel->x.logarithmic ? "log scale" : NULL;
     panel->metric = p->table.metric->name;
     panel->least_width = 8;
 }
@@ -198,6 +204,9 @@ static bool build(struct database *database, struct plot_runs *runs,
     for (size_t i = 0; i < 2; i++)
         if (named[i] != NULL && varied_key(runs, named[i], 0, "overview", failure) == NULL)
             return false;
+    plot.x.key = ""; /* none yet */
+    if (request->y != NULL && !series_arrange(&plot, request->y, 1, failure))
+        return false;
     const char *key = request->x != NULL ? request->x : choose_key(&plot, request->y);
     if (!runs_group(runs, NULL, 0))
         return failure_set(failure, "out of memory");
@@ -214,8 +223,7 @@ static bool build(struct database *database, struct plot_runs *runs,
         good = metric_named(request->metrics[i], strlen(request->metrics[i]),
                             &plot.metrics[plot.metric_count++], failure);
     if (good && plot.metric_count == 0)
-        return chart_empty(chart, "no run has a headline metric")
-               || failure_set(failure, "out of memory");
+        return chart_empty(chart, "no run has a headline metric");
     for (unsigned i = 0; good && i < plot.metric_count; i++) {
         struct points p = {runs, .objectives = plot.objectives};
         good = points_read(database, &p, plot.metrics[i], chart, failure);

@@ -24,16 +24,16 @@ static double width_of(const struct sheet *s, const char *text)
     return letters_width(text, strlen(text), s->cells);
 }
 
+static double clipped_place(const struct chart_axis *axis, double value)
+{
+    return fmin(fmax(ticks_place(axis, value), (axis->band < 0) * CHART_BAND),
+                1 - (axis->band > 0) * CHART_BAND);
+}
+
 /* The user's ranges can leave a place out. */
 static bool is_on(const struct chart_axis *axis, double value)
 {
-    const double place = ticks_place(axis, value);
-    return place > -1e-9 && place < 1 + 1e-9;
-}
-
-static double clipped_place(const struct chart_axis *axis, double value)
-{
-    return fmin(fmax(ticks_place(axis, value), 0), 1);
+    return fabs(ticks_place(axis, value) - clipped_place(axis, value)) < 1e-9;
 }
 
 /* `depth` is 0 at the band's inner edge, and 1 at the panel's edge. */
@@ -333,7 +333,7 @@ static void write_names(const struct sheet *s, const struct chart_panel *p,
         double y = bottom - ticks_place(&p->y, p->y.marks[i].at) * box->inner
                    - (name.count + remark.count) * SHEET_LINE / 2;
         y += sheet_put_lines(s, &name, left - 0.5, y, "right");
-        (void) sheet_put_lines(s, &remark, left - 0.5, y, "right textcolor rgb '#444444'");
+        (void) sheet_put_lines(s, &remark, left - 0.5, y, "right textcolor rgb violation_colour");
     }
     if (p->x.kind != MARKS_NAMES)
         return;

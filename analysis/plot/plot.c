@@ -10,7 +10,6 @@
 #include "analysis/plot/caveats.h"
 #include "analysis/plot/gnuplot.h"
 #include "analysis/plot/names.h"
-#include "analysis/plot/observed.h"
 #include "analysis/plot/panel.h"
 #include "analysis/plot/strips.h"
 #include "analysis/plot/wishes.h"
@@ -106,11 +105,14 @@ bool plot_build(const struct plot_kind *kind, struct database *database,
 {
     struct plot_runs runs = {0}, whole = {0};
     struct run_groups groups = {0}, all = {0};
+    const bool is_observed = database_is_observed(database);
+    const bool fits_logs
+        = kind == &leadership_plot || kind == &storm_plot || kind == &election_time_plot;
     bool good = begin_chart(database, request, chart, failure);
     good = good && groups_read(database, request->variants, &groups, failure)
            && runs_load(database, &groups, request->one_run, &runs, failure)
            && (request->one_run || runs_find_writers(database, &runs, failure));
-    if (good && !database_is_observed(database))
+    if (good && !is_observed)
         good = runs_find_untested(database, &runs, failure);
     if (good && request->variants != NULL) { /* the chosen variants keep their colours */
         good = groups_read(database, NULL, &all, failure)
@@ -119,16 +121,22 @@ bool plot_build(const struct plot_kind *kind, struct database *database,
         runs_order(&runs, request->variants);
     }
     chart->left_out = request->one_run ? 0 : groups.twice;
+    const struct plot_run *first = request->one_run ? runs_find(&runs, request->run) : runs.runs;
     if (good && runs.count == 0)
-        good = chart_empty(chart, "the database has no runs")
-               || failure_set(failure, "out of memory");
-    else if (good && request->one_run && runs_find(&runs, request->run) == NULL)
+        good = chart_empty(chart, "the database has no runs");
+    else if (good && first == NULL)
         good = failure_set_user(failure,
                                 "the database has no run %lld; it has %u runs, from %lld to %lld",
                                 (long long) request->run, runs.count, (long long) runs.runs[0].id,
                                 (long long) runs.runs[runs.count - 1].id);
-    else if (good && database_is_observed(database))
-        good = observed_build(kind, database, &runs, request, chart, failure);
+    else if (good && is_observed && !fits_logs)
+        good
+            = failure_set_user(failure,
+                               "logs lack the metrics that the plot `%s` needs; for observed runs, "
+                               "give --kind leadership, storm or election-time",
+                               kind->name);
+    else if (good && is_observed && kind->over_time && !(first->duration > 0))
+        good = chart_empty(chart, "the logs cover only one instant");
     else if (good)
         good = kind->build(database, &runs, request, chart, failure);
     if (good)

@@ -56,23 +56,22 @@ bool points_have_value(const struct points *p, size_t at)
     return p->table.rows[at].count > 0 && !points_lack_leader(p, at);
 }
 
-double points_limit(const struct points *p, size_t at, bool *fails)
+struct limit points_limit(const struct points *p, size_t at)
 {
     const struct caveats *c = &p->caveats[at];
     const struct objective_verdict *worst = NULL;
     if (p->objectives == NULL || c->runs == c->ended_early)
-        return NAN;
+        return (struct limit){.value = NAN};
     const struct objective_verdicts *own = &p->objectives[c->run->group];
     for (size_t i = 0; i < own->count; i++)
         if (own->all[i].metric == p->table.metric
             && (worst == NULL || own->all[i].result > worst->result))
             worst = &own->all[i];
     if (worst == NULL)
-        return NAN;
-    if (fails != NULL)
-        *fails = worst->result == OBJECTIVE_FAIL;
+        return (struct limit){.value = NAN};
     const double seconds_per_run = c->simulated / (c->runs - c->ended_early);
-    return worst->limit * (worst->per > 0 ? seconds_per_run / worst->per : 1);
+    const double scale = worst->per > 0 ? seconds_per_run / worst->per : 1;
+    return (struct limit){worst->limit * scale, worst->text, worst->result};
 }
 
 void points_note_runs(struct chart *chart, const struct table *table, const char *point,
@@ -97,8 +96,8 @@ void points_note_runs(struct chart *chart, const struct table *table, const char
         chart_note(chart, "%s%s per %s.", from.text, phrase_counted(most, "run").text, point);
     if (with_bars && some)
         chart_note(chart, "Bars: 95\u00a0%% confidence intervals.");
-    if (with_bars && some && !all)
-        chart_note(chart, "Some points have too few values for an interval.");
+    if (with_bars && !all)
+        chart_note(chart, "Points without a bar have too few values.");
     if (open > 0)
         chart_note(chart, "%s: %llu did not end within a run.", caption_metric(table->metric).text,
                    (unsigned long long) open);

@@ -24,8 +24,12 @@ uint32_t points_index(const struct points *p, unsigned series, unsigned x, unsig
 bool points_lack_leader(const struct points *p, size_t at);
 bool points_have_value(const struct points *p, size_t at);
 
-/* The limit that an objective sets for the point's value, or NAN. `fails` can be NULL. */
-double points_limit(const struct points *p, size_t at, bool *fails);
+struct limit {    /* of the worst objective for a point's metric */
+    double value; /* NAN: there is none */
+    const char *text;
+    enum objective_result result;
+};
+struct limit points_limit(const struct points *p, size_t at);
 
 /* Notes how many runs a point has, and what its bars mean. */
 void points_note_runs(struct chart *chart, const struct table *table, const char *point,

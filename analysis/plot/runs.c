@@ -6,6 +6,7 @@
 
 #include "analysis/base/array.h"
 #include "analysis/base/builder.h"
+#include "analysis/base/colours.h"
 #include "analysis/compare/contenders.h"
 #include "analysis/store/read/figures.h"
 #include "analysis/store/read/runs.h"
@@ -33,6 +34,7 @@ static bool load_runs(struct database *database, bool all, struct plot_runs *run
             .scenario = keep(runs, row.scenario, run.scenario),
             .variant = keep(runs, row.variant, run.variant),
             .algorithm = keep(runs, row.algorithm, run.algorithm),
+            .system = keep(runs, row.system, run.system),
             .group = groups_of(runs->groups, row.id),
             .nodes = (unsigned) row.nodes,
             .size = keep(runs, phrase_format("%u", (unsigned) row.nodes).text, run.size),
@@ -73,25 +75,11 @@ static struct plot_key *find_key(const struct plot_runs *runs, const char *key)
     return NULL;
 }
 
-static bool set_everywhere(const struct plot_runs *runs, const char *key)
+/* A run without the key differs from one that has it. */
+static bool differ_in(const char *key, const struct plot_run *a, const struct plot_run *b)
 {
-    for (unsigned i = 0; i < runs->count; i++)
-        if (runs_parameter(&runs->runs[i], key) == NULL)
-            return false;
-    return true;
-}
-
-/* Whether the key has different values. A run without the key also counts as different. */
-static bool differs(const struct plot_runs *runs, const char *key)
-{
-    const char *first = runs_parameter(&runs->runs[0], key);
-    for (unsigned i = 1; i < runs->count; i++) {
-        const char *other = runs_parameter(&runs->runs[i], key);
-        if ((first == NULL) != (other == NULL)
-            || (first != NULL && other != NULL && strcmp(first, other) != 0))
-            return true;
-    }
-    return false;
+    const char *left = runs_parameter(a, key), *right = runs_parameter(b, key);
+    return left == NULL || right == NULL ? left != right : strcmp(left, right) != 0;
 }
 
 static void collect_keys(struct plot_runs *runs)
@@ -105,13 +93,32 @@ static void collect_keys(struct plot_runs *runs)
                 known->swept |= swept;
                 continue;
             }
-            const struct plot_key new = {.key = key,
-                                         .differs = differs(runs, key),
-                                         .swept = swept,
-                                         .everywhere = set_everywhere(runs, key)};
+            struct plot_key new = {key, .swept = swept, .everywhere = true};
+            for (unsigned k = 0; k < runs->count; k++) {
+                new.differs |= differ_in(key, runs->runs, &runs->runs[k]);
+                new.everywhere &= runs_parameter(&runs->runs[k], key) != NULL;
+            }
             if (!ARRAY_APPEND(&runs->arena, runs->keys, runs->key_count, new))
                 return;
         }
+}
+
+/* There are more algorithms than colours. One without a colour of its own takes a free one. */
+static void assign_colours(struct plot_runs *runs)
+{
+    const char *owners[COLOUR_SERIES] = {0};
+    for (unsigned i = 0; i < 2 * runs->count; i++) {
+        struct plot_run *run = &runs->runs[i % runs->count];
+        const unsigned look = (unsigned) colour_look_of_algorithm(run->algorithm);
+        const bool must_wait = look >= COLOUR_SERIES && i < runs->count;
+        for (unsigned k = 0; k <= COLOUR_SERIES && !must_wait; k++) {
+            run->colour = (look % COLOUR_SERIES + k) % COLOUR_SERIES;
+            if (owners[run->colour] == NULL)
+                owners[run->colour] = run->algorithm;
+            if (strcmp(owners[run->colour], run->algorithm) == 0)
+                break;
+        }
+    }
 }
 
 bool runs_load(struct database *database, const struct run_groups *groups, bool all,
@@ -126,6 +133,7 @@ bool runs_load(struct database *database, const struct run_groups *groups, bool 
         runs->several_scenarios |= strcmp(a->scenario, b->scenario) != 0;
     }
     collect_keys(runs);
+    assign_colours(runs);
     return arena_check(&runs->arena, failure);
 }
 
@@ -140,6 +148,8 @@ bool runs_find_writers(struct database *database, struct plot_runs *runs, struct
         struct plot_run *run = &runs->runs[i];
         run->two_writers
             = run->group != GROUP_NONE && harms_have(&harms[run->group], HARM_TWO_WRITERS);
+        run->stays_down
+            = run->group != GROUP_NONE && harms_have(&harms[run->group], HARM_STAYS_DOWN);
     }
     struct stored_value value;
     struct selection values = select_values(database, "storms", &value, failure);
@@ -172,19 +182,16 @@ void runs_free(struct plot_runs *runs)
     *runs = (struct plot_runs){0};
 }
 
+static int by_id(const void *id, const void *run)
+{
+    const int64_t a = *(const int64_t *) id, b = ((const struct plot_run *) run)->id;
+    return (a > b) - (a < b);
+}
+
 struct plot_run *runs_find(const struct plot_runs *runs, int64_t id)
 {
-    unsigned low = 0, high = runs->count;
-    while (low < high) {
-        unsigned middle = low + (high - low) / 2;
-        if (runs->runs[middle].id == id)
-            return &runs->runs[middle];
-        if (runs->runs[middle].id < id)
-            low = middle + 1;
-        else
-            high = middle;
-    }
-    return NULL;
+    return runs->count == 0 ? NULL
+                            : bsearch(&id, runs->runs, runs->count, sizeof *runs->runs, by_id);
 }
 
 const char *runs_parameter(const struct plot_run *run, const char *key)
@@ -300,14 +307,9 @@ static bool belong(const struct plot_runs *runs, const struct plot_run *a, const
         || x->texts[GROUP_VERSION] != y->texts[GROUP_VERSION]
         || (strcmp(a->algorithm, b->algorithm) != 0 && !left_out("algorithm", keys, key_count)))
         return false;
-    for (unsigned k = 0; k < runs->key_count; k++) {
-        const char *key = runs->keys[k].key;
-        const char *left = runs_parameter(a, key), *right = runs_parameter(b, key);
-        if (!left_out(key, keys, key_count)
-            && ((left == NULL) != (right == NULL)
-                || (left != NULL && right != NULL && strcmp(left, right) != 0)))
+    for (unsigned k = 0; k < runs->key_count; k++)
+        if (!left_out(runs->keys[k].key, keys, key_count) && differ_in(runs->keys[k].key, a, b))
             return false;
-    }
     return true;
 }
 

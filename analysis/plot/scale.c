@@ -2,8 +2,6 @@
 
 #include <math.h>
 
-#include "analysis/plot/ticks.h"
-
 #define TINY 1e-6
 
 void extent_add(struct extent *e, double value, double low, double high)
@@ -103,14 +101,6 @@ const char *scale_heading(const struct scale *scale, struct chart_axis *axis)
     axis->label = NULL;
     axis->unit_name = *scale->unit.name != '\0' ? scale->unit.name : NULL;
     return scale->words;
-}
-
-void scale_add_band(struct chart_axis *axis, bool at_top, const char *text)
-{
-    const double more = CHART_BAND / (1 - CHART_BAND);
-    *(at_top ? &axis->to : &axis->from) = ticks_value(axis, at_top ? 1 + more : -more);
-    axis->band = at_top ? 1 : -1;
-    axis->band_text = text;
 }
 
 double scale_value(const struct scale *scale, double value)

@@ -45,8 +45,6 @@ struct scale scale_of_metric(struct chart *chart, const struct extent *e,
 /* Removes the label from a copy of the scale's axis, whose numbers get the unit. Returns the
  * words. */
 const char *scale_heading(const struct scale *scale, struct chart_axis *axis);
-/* Extends the axis by a band for failures. */
-void scale_add_band(struct chart_axis *axis, bool at_top, const char *text);
 
 /* A value in the axis's unit; NAN if the axis has no place for it. */
 double scale_value(const struct scale *scale, double value);

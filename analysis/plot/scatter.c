@@ -3,7 +3,6 @@
 #include <math.h>
 #include <string.h>
 
-#include "analysis/base/array.h"
 #include "analysis/plot/legend.h"
 #include "analysis/plot/ticks.h"
 #include "sim/assert.h"
@@ -11,26 +10,13 @@
 #define NAME_BYTES 24u /* a longer name stands in the legend, and not at its point */
 #define FRONT "linecolor rgb '#aaaaaa' linewidth 3" /* as in trade-off.gp */
 
-static void write_value(struct chart *chart, const struct scale *scale, struct scatter_value v)
+/* On the axis. Without a whole interval, both ends lie at the estimate. */
+static struct scatter_value placed(const struct scale *scale, struct scatter_value v)
 {
     const double value = scale_value(scale, v.estimate);
-    chart_cell(chart, value);
-    chart_cell(chart, isfinite(v.low) && isfinite(v.high) ? scale_end(scale, v.low) : value);
-    chart_cell(chart, isfinite(v.low) && isfinite(v.high) ? scale_end(scale, v.high) : value);
-}
-
-static void add_bars(struct chart *chart, struct chart_panel *panel, const struct scatter *s,
-                     const struct scatter_point *p)
-{
-    const double x = scale_value(&s->x, p->x.estimate), y = scale_value(&s->y, p->y.estimate);
-    if (isfinite(p->x.low) && isfinite(p->x.high)) {
-        chart_bar(chart, panel, (struct chart_bar){x, y, scale_end(&s->x, p->x.low), y});
-        chart_bar(chart, panel, (struct chart_bar){x, y, scale_end(&s->x, p->x.high), y});
-    }
-    if (isfinite(p->y.low) && isfinite(p->y.high)) {
-        chart_bar(chart, panel, (struct chart_bar){x, y, x, scale_end(&s->y, p->y.low)});
-        chart_bar(chart, panel, (struct chart_bar){x, y, x, scale_end(&s->y, p->y.high)});
-    }
+    if (!isfinite(v.low) || !isfinite(v.high))
+        return (struct scatter_value){value, value, value};
+    return (struct scatter_value){value, scale_end(scale, v.low), scale_end(scale, v.high)};
 }
 
 /* The next of the best points, to the right of `after`. */
@@ -48,11 +34,9 @@ static const struct scatter_point *next_best(const struct scatter *s,
 static void write_front(struct chart *chart, const struct scatter *s)
 {
     unsigned count = 0;
-    chart_block(chart, "front", NULL);
+    chart_block(chart, "front");
     for (const struct scatter_point *p = next_best(s, NULL); p != NULL; p = next_best(s, p)) {
-        chart_cell(chart, scale_value(&s->x, p->x.estimate));
-        chart_cell(chart, scale_value(&s->y, p->y.estimate));
-        chart_row_end(chart);
+        CHART_ROW(chart, scale_value(&s->x, p->x.estimate), scale_value(&s->y, p->y.estimate));
         count++;
     }
     if (count == 0)
@@ -78,10 +62,9 @@ static bool needs_numbers(const struct scatter *s)
 {
     for (unsigned i = 0; i < s->count; i++)
         for (unsigned k = 0; k < i; k++)
-            if (touch(s, i, k)
-                || s->points[i].look % CHART_COLOURS == s->points[k].look % CHART_COLOURS)
+            if (touch(s, i, k) || s->points[i].look == s->points[k].look)
                 return true;
-    return false;
+    return s->count > CHART_COLOURS;
 }
 
 /* Points that touch share a tag. */
@@ -100,7 +83,7 @@ static void write_numbers(struct chart *chart, struct chart_panel *panel, const 
                 tagged[k] = true;
                 tag.text = chart_words(chart, "%s, %u", tag.text, k + 1);
             }
-        (void) ARRAY_APPEND(&chart->arena, panel->tags, panel->tag_count, tag);
+        chart_add_tag(chart, panel, tag);
     }
 }
 
@@ -117,7 +100,7 @@ void scatter_write(struct chart *chart, const struct scatter *s)
         const struct scatter_point *p = &s->points[i];
         if (s->joined && i > 0 && p[-1].look == p->look)
             continue;
-        fprintf(chart->program, "look[%u] = %u\n", ++series, p->look % CHART_COLOURS + 1);
+        fprintf(chart->program, "look[%u] = %u\n", ++series, p->look + 1);
         if (!s->joined && !numbered && strlen(p->name) <= NAME_BYTES)
             chart_add_tag(chart, panel,
                           (struct chart_tag){scale_value(&s->x, p->x.estimate),
@@ -125,17 +108,19 @@ void scatter_write(struct chart *chart, const struct scatter *s)
                                              legend_style(chart, p->look)});
         else
             legend_add(chart, numbered ? chart_words(chart, "%u: %s", i + 1, p->name) : p->name,
-                       p->look % CHART_COLOURS, s->joined);
+                       p->look, s->joined);
     }
     chart_number(chart, "series", series);
-    chart_block(chart, "points", NULL);
+    chart_block(chart, "points");
     for (unsigned i = 0; i < s->count; i++) {
         const struct scatter_point *p = &s->points[i];
-        write_value(chart, &s->x, p->x);
-        write_value(chart, &s->y, p->y);
-        add_bars(chart, panel, s, p);
-        chart_cell(chart, s->joined ? 0.55 + 0.75 * p->size : 1.15);
-        chart_row_end(chart);
+        const struct scatter_value x = placed(&s->x, p->x), y = placed(&s->y, p->y);
+        chart_bar(chart, panel, (struct chart_bar){x.estimate, y.estimate, x.low, y.estimate});
+        chart_bar(chart, panel, (struct chart_bar){x.estimate, y.estimate, x.high, y.estimate});
+        chart_bar(chart, panel, (struct chart_bar){x.estimate, y.estimate, x.estimate, y.low});
+        chart_bar(chart, panel, (struct chart_bar){x.estimate, y.estimate, x.estimate, y.high});
+        CHART_ROW(chart, x.estimate, x.low, x.high, y.estimate, y.low, y.high,
+                  s->joined ? 0.55 + 0.75 * p->size : 1.15);
         if (!s->joined || i + 1 == s->count || p[1].look != p->look)
             chart_series_end(chart);
     }

@@ -86,6 +86,11 @@ static bool build(struct database *database, struct series_plot *plot,
                           failure);
     if (!good || chart->empty != NULL)
         return good;
+    if (!request->one_run) {
+        plot->objectives = objectives_read(database, plot->runs->groups, &chart->arena, failure);
+        if (plot->objectives == NULL)
+            return false;
+    }
     /* Labels and overlays refer to the curves of a single row of panels. */
     const bool is_one_row
         = request->label_count + request->y_label_count > 0 || request->overlay != NULL;
@@ -118,8 +123,7 @@ static bool build_messages(struct database *database, struct plot_runs *runs,
         return chart_empty(chart,
                            "all clusters have %.0f nodes; simulate other sizes with `conclave "
                            "sweep … --vary cluster.nodes=3,5,9`",
-                           plot.x.at[0])
-               || failure_set(failure, "out of memory");
+                           plot.x.at[0]);
     return axis_read_varied(&plot.x, runs, NULL, failure)
            && build(database, &plot, request, chart, failure);
 }

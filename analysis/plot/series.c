@@ -65,7 +65,7 @@ static struct scale scale_of(const struct curves_panel *c)
     for (size_t i = 0; i < t->count; i++) {
         if (points_have_value(c->p, i))
             extent_add(&extent, t->rows[i].estimate, t->rows[i].low, t->rows[i].high);
-        extent_add(&extent, points_limit(c->p, i, NULL), NAN, NAN);
+        extent_add(&extent, points_limit(c->p, i).value, NAN, NAN);
     }
     for (size_t i = 0; i < t->count; i++)
         for (size_t k = i + stride; points_have_value(c->p, i) && k < t->count; k += stride)
@@ -102,20 +102,24 @@ static double x_of(const struct curves_panel *c, unsigned series, unsigned i)
     return c->panel->x.logarithmic && x->at[i] <= 0 ? (double) NAN : x->at[i] * c->panel->x.factor;
 }
 
+/* Whether the marks of a point also lie behind a point that has other caveats. */
 static bool is_covered(const struct curves_panel *c, size_t at, double y)
 {
     const size_t stride = points_index(c->p, 1, 0, 0);
-    for (size_t k = at % stride; k < c->p->table.count; k += stride) {
+    const char *own = caveats_words(c->chart, c->p->caveats[at]);
+    for (size_t k = at % stride; *own != '\0' && k < c->p->table.count; k += stride) {
         const double other
             = ticks_place(&c->panel->y, scale_value(&c->y, c->p->table.rows[k].estimate));
-        if (k != at && points_have_value(c->p, k)
+        if (points_have_value(c->p, k)
+            && strstr(caveats_words(c->chart, c->p->caveats[k]), own) == NULL
             && fabs(other - ticks_place(&c->panel->y, y)) < 2 * SCALE_TOUCHING)
             return true;
     }
     return false;
 }
 
-static void write_point(const struct curves_panel *c, size_t at, double x, double y, unsigned look)
+static void write_point(const struct curves_panel *c, size_t at, double x, double y,
+                        struct chart_tag name)
 {
     const struct table_row *row = &c->p->table.rows[at];
     /* A bar would make a problem that never occurred look as if it had. */
@@ -130,13 +134,18 @@ static void write_point(const struct curves_panel *c, size_t at, double x, doubl
     chart_tag(c->chart, c->panel, x, y, caveats_bound(c->chart, row->at_least));
     /* In an overview, the same marks in every panel would only hide the curves. */
     const bool is_first = c->p->table.metric == &metric_infos[c->plot->metrics[0]];
-    if (!c->plot->is_overview || is_first || metric_is_flattered(c->p->table.metric))
-        caveats_ring(c->chart, c->panel, c->p->caveats[at], x, y,
-                     is_covered(c, at, y) ? legend_style(c->chart, look) : NULL);
+    const bool has_marks
+        = !c->plot->is_overview || is_first || metric_is_flattered(c->p->table.metric);
+    if (has_marks)
+        caveats_ring(c->chart, c->panel, c->p->caveats[at], x, y);
+    if (points_limit(c->p, at).result == OBJECTIVE_FAIL)
+        chart_add_tag(c->chart, c->panel, (struct chart_tag){x, y, "FAIL", .style = name.style});
+    else if (has_marks && is_covered(c, at, y))
+        chart_add_tag(c->chart, c->panel, (struct chart_tag){x, y, name.text, .style = name.style});
 }
 
 /* Returns where the curve ends; NAN if it has no point. */
-static double write_curve(const struct curves_panel *c, unsigned series, unsigned look)
+static double write_curve(const struct curves_panel *c, unsigned series, struct chart_tag name)
 {
     struct chart_panel *panel = c->panel;
     double end = NAN;
@@ -145,11 +154,10 @@ static double write_curve(const struct curves_panel *c, unsigned series, unsigne
         const double x = x_of(c, series, i);
         if (points_have_value(c->p, at)) {
             const double y = scale_value(&c->y, c->p->table.rows[at].estimate);
-            write_point(c, at, x, y, look);
+            write_point(c, at, x, y, name);
             end = isnan(y) ? end : y;
         } else if (points_lack_leader(c->p, at)) {
-            const struct chart_dot dot
-                = {x, .style = legend_style(c->chart, look), .in_band = true};
+            const struct chart_dot dot = {x, .style = name.style, .in_band = true};
             (void) ARRAY_APPEND(&c->chart->arena, panel->dots, panel->dot_count, dot);
             end = panel->y.band * (double) INFINITY;
             CHART_ROW(c->chart, x, NAN, NAN, NAN);
@@ -161,15 +169,22 @@ static double write_curve(const struct curves_panel *c, unsigned series, unsigne
 static void write_limits(const struct curves_panel *c)
 {
     double last = NAN;
+    unsigned undecided = 0;
     for (size_t i = 0; i < c->p->table.count; i++) {
-        const double y = scale_value(&c->y, points_limit(c->p, i, NULL));
+        const struct limit limit = points_limit(c->p, i);
+        const double y = scale_value(&c->y, limit.value);
+        undecided += limit.result == OBJECTIVE_TOO_FEW_RUNS;
         if (isnan(y) || y == last || i / c->p->x->count % c->plot->rows.count != c->row)
             continue;
         fprintf(c->chart->program,
                 "set arrow from graph 0, first %.9g to graph 1, first %.9g nohead %s\n", y, y,
-                legend_objective(c->chart));
+                legend_objective(c->chart, limit.text));
         last = y;
     }
+    if (undecided > 0)
+        chart_remark(c->chart, chart_words(c->chart, "too few runs to judge %s at %s",
+                                           c->p->table.metric->name,
+                                           phrase_counted(undecided, "point").text));
 }
 
 static void write_panel(struct curves_panel *c)
@@ -187,36 +202,40 @@ static void write_panel(struct curves_panel *c)
         = rows != NULL ? caption_setting(&chart->arena, rows->key, rows->texts[c->row]) : NULL;
     panel->heading = value;
     if (chart->wide && c->plot->metric_count > 1) {
-        panel->heading = scale_heading(&c->y, &panel->y);
+        panel->heading = chart_words(chart, panel->y.logarithmic ? "%s (log\u00a0scale)" : "%s",
+                                     scale_heading(&c->y, &panel->y));
         panel->y.label = value;
         panel->height = rows != NULL ? 9 : panel->height;
     }
     write_guides(c);
     for (size_t i = 0; panel->y.band == 0 && i < c->p->table.count; i++)
         if (points_lack_leader(c->p, i))
-            scale_add_band(&panel->y, metric->less_is_better, chart_words(chart, "no leader"));
+            panel->y.band = metric->less_is_better ? 1 : -1;
+    panel->y.band_text = chart_words(chart, "no leader");
     write_limits(c);
     const bool joined = c->p->x->kind != VALUES_NAMES;
     const bool is_direct = joined && legend_names_are_short(chart, runs);
-    struct legend_entry *legend = legend_begin(chart, runs);
-    chart_block(chart, "points", NULL);
+    struct legend_entry *legend = arena_array(&chart->arena, runs->series_count, sizeof *legend);
+    const struct plot_run *only = NULL; /* a run of the panel, if that has one algorithm's curve */
+    if (rows != NULL && runs->series_count == 1 && strcmp(rows->key, "algorithm") == 0)
+        for (unsigned i = 0; only == NULL && i < c->p->x->count; i++)
+            only = c->p->caveats[points_index(c->p, 0, i, c->row)].run;
+    chart_block(chart, "points");
     for (unsigned i = 0; legend != NULL && i < runs->series_count; i++) {
-        const unsigned look = legend_look(runs, i);
-        const char *name = names_of_series(chart, runs, i);
-        const struct chart_tag end = {.y = write_curve(c, i, look),
-                                      .text = name,
-                                      .place = TAG_MARGIN,
-                                      .style = legend_style(chart, look)};
+        const char *name = only != NULL ? only->algorithm : names_of_series(chart, runs, i);
+        const unsigned look = only != NULL ? legend_look_of_run(runs, only) : legend_look(runs, i);
+        struct chart_tag end = {.text = name, TAG_MARGIN, legend_style(chart, look)};
+        end.y = write_curve(c, i, end);
         CHART_ROW(chart, NAN, NAN, NAN, NAN); /* gnuplot does not count an index without rows */
         chart_series_end(chart);
         const bool is_named = is_direct || (runs->series_count == 1 && !joined);
-        legend[i] = (struct legend_entry){!isnan(end.y), is_named ? NULL : name};
+        legend[i] = (struct legend_entry){!isnan(end.y), is_named ? NULL : name, look};
         if (isnan(end.y))
             legend[i].text
                 = chart_words(chart, "%s: %s", name,
                               caveats_absence(chart, caveats_of_series(runs, i),
                                               chart_words(chart, "no value of %s", metric->name)));
-        else if (is_direct)
+        else if (is_direct && only == NULL)
             chart_add_tag(chart, panel, end);
     }
     chart_block_end(chart);
@@ -277,6 +296,7 @@ bool series_draw(struct database *database, const struct series_plot *plot, stru
         for (unsigned m = 0; m < plot->metric_count; m++)
             write_panel(&(struct curves_panel){chart, plot, &all[m], .row = row});
     }
+    caveats_name_series(chart, plot->runs);
     for (unsigned m = 0; m < plot->metric_count; m++)
         table_free(&all[m].table);
     return good;

@@ -27,10 +27,9 @@ unsigned spread_row_count(struct chart *chart, const struct plot_runs *runs)
 {
     if (runs->series_count <= SPREAD_ROWS_MAX)
         return runs->series_count;
-    chart_entry(chart, (struct chart_entry){
-                           .text = chart_words(
-                               chart, "The first %u of %u variants; choose others with --variant",
-                               SPREAD_ROWS_MAX, runs->series_count)});
+    chart_remark(chart,
+                 chart_words(chart, "The first %u of %u variants; choose others with --variant",
+                             SPREAD_ROWS_MAX, runs->series_count));
     return SPREAD_ROWS_MAX;
 }
 
@@ -73,24 +72,27 @@ static void write_histogram(const struct row_writing *w)
     bool are_whole = bins.unit == UNIT_COUNT && !bins.logarithmic;
     for (size_t i = 0; i < w->row->count; i++)
         are_whole &= w->row->sorted[i].value == floor(w->row->sorted[i].value);
-    if (are_whole)
-        bins = (struct chart_axis){.from = -0.5, .to = BINS * ceil((bins.to + 0.5) / BINS) - 0.5};
+    if (are_whole) {
+        bins.from = ceil(fmax(bins.from, 0)) - 0.5;
+        bins.to = bins.from + BINS * ceil((bins.to - bins.from) / BINS);
+    }
     for (size_t i = 0; i < w->row->count; i++) {
         const double place = ticks_place(&bins, scale_value(w->scale, w->row->sorted[i].value));
-        most = fmax(most, ++counts[(size_t) fmin(fmax(place * BINS, 0), BINS - 1)]);
+        if (place > -1e-9 && place < 1 + 1e-9)
+            most = fmax(most, ++counts[(size_t) fmin(fmax(place * BINS, 0), BINS - 1)]);
     }
     for (unsigned i = 0; i < BINS; i++)
         if (counts[i] > 0)
             CHART_ROW(w->chart, SHAPE_BOX, ticks_value(&bins, (double) i / BINS),
                       ticks_value(&bins, (i + 1.0) / BINS), w->y + 0.26, 0.62 * counts[i] / most, 0,
                       w->colour);
-    chart_note(w->chart, "Each row is scaled to its fullest bin.");
+    chart_note(w->chart, "Each row is scaled to its highest bar.");
 }
 
 static void write_background(struct chart *chart, const struct spread_row *row,
                              const struct scale *scale, unsigned y)
 {
-    const double limit = scale_value(scale, row->limit);
+    const double limit = scale_value(scale, row->limit.value);
     if (row->problem != NULL || y % 2 == 1)
         fprintf(chart->program,
                 "if (GPVAL_TERM ne 'dumb') set object rectangle from graph 0, first %g to graph 1, "
@@ -101,7 +103,7 @@ static void write_background(struct chart *chart, const struct spread_row *row,
                 row->problem != NULL && row->count == 0 ? 1 : 0.3);
     if (!isnan(limit))
         fprintf(chart->program, "set arrow from %.9g, %g to %.9g, %g nohead %s\n", limit, y - 0.07,
-                limit, y + 0.5, legend_objective(chart));
+                limit, y + 0.5, legend_objective(chart, row->limit.text));
 }
 
 struct chart_panel *spread_write(struct chart *chart, const struct plot_runs *runs,
@@ -109,6 +111,7 @@ struct chart_panel *spread_write(struct chart *chart, const struct plot_runs *ru
                                  enum plot_style style)
 {
     const unsigned count = spread_row_count(chart, runs);
+    const bool by_algorithm = runs->several_algorithms || runs->series_count > CHART_COLOURS;
     const bool has_bins = style == STYLE_HISTOGRAM;
     struct chart_panel *panel = chart_panel(chart);
     chart->script = spread_gp;
@@ -118,12 +121,12 @@ struct chart_panel *spread_write(struct chart *chart, const struct plot_runs *ru
     panel->height = (count > CHART_COLOURS ? 1 : 1.4) * panel->least_height;
     for (unsigned i = 0; i < count; i++)
         write_background(chart, &rows[i], scale, i + 1);
-    chart_block(chart, "marks", NULL);
+    chart_block(chart, "marks");
     for (unsigned i = 0; i < count; i++) {
         const struct spread_row *row = &rows[i];
         const struct caveats caveats = caveats_of_series(runs, i);
-        const unsigned look = runs->series_count > CHART_COLOURS ? legend_look_of_run(caveats.run)
-                                                                 : legend_look(runs, i);
+        const unsigned look
+            = by_algorithm ? legend_look_of_run(runs, caveats.run) : legend_look(runs, i);
         const struct row_writing w = {chart, scale, row, i + 1 + BELOW,
                                       (double) strtol(colour_of_look(look) + 1, NULL, 16)};
         const double x = scale_value(scale, row->pooled);

@@ -3,8 +3,8 @@
 #define CONCLAVE_PLOT_SPREAD_H
 
 #include "analysis/base/colours.h"
-#include "analysis/compare/estimate.h"
 #include "analysis/plot/plot.h"
+#include "analysis/plot/points.h"
 #include "analysis/plot/scale.h"
 
 #define SPREAD_ROWS_MAX 60u /* a plot with more rows would be higher than programs can show */
@@ -12,7 +12,8 @@
 struct spread_row {
     const struct run_value *sorted; /* ascending; borrowed */
     size_t count;
-    double pooled, limit;         /* the marked value, and that of an objective; NAN: none */
+    double pooled; /* the marked value; NAN: none */
+    struct limit limit;
     const char *text;             /* of the marked value; without values, why there are none */
     const struct colour *problem; /* tints the row; or NULL */
 };

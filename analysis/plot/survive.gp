@@ -1,10 +1,10 @@
 # survive: the worst outcome for each kind of failure and each variant.
-#   $cells   column, row, fate (0 unaffected, 1 recovers, 2 two leaders or unsafe, 3 down, 4 no such case), text, remark
-array fill[5] = [0xe3f1fa, 0xa9d7f3, 0x5c1f47, 0xb84f00, 0xf4f4f4]
-ink(fate) = fate == 2 || fate == 3 ? 0xffffff : 0x000000
+#   $cells   column, row, text, remark, outcome (0 unaffected, 1 recovers, 2 two leaders or unsafe, 3 down, 4 no such case)
+array fill[5] = [0x90000000 + available_rgb, available_rgb, split_rgb, outage_rgb, fault_rgb]
+ink(outcome) = outcome == 3 ? outage_text_rgb : available_text_rgb
 unset grid
 unset border
 set style fill solid 1 noborder
-plot $cells using 1:2:(0.48):(0.46):(fill[int($3) + 1]) with boxxyerror fillcolor rgb variable, \
-     $cells using 1:2:4:(ink($3)) with labels font ",9" textcolor rgb variable, \
-     $cells using 1:($2 + 0.28):5 with labels font ",8"
+plot $cells using 1:2:(0.48):(0.46):(fill[int($5) + 1]) with boxxyerror fillcolor rgb variable, \
+     $cells using 1:2:3:(ink($5)) with labels font ",9" textcolor rgb variable, \
+     $cells using 1:($2 + 0.28):4:(ink($5)) with labels font ",8" textcolor rgb variable

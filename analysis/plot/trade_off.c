@@ -19,7 +19,6 @@ struct point {
     const struct table_row *x, *y;
     bool competes; /* it has both figures, and nothing flatters them */
     struct caveats caveats;
-    const struct plot_run *run; /* the first one */
     bool best; /* no other variant is better in one metric and at least as good in the other */
 };
 
@@ -84,10 +83,7 @@ static void write_csv(const struct trade *t, const struct trade *drawn, struct c
         chart_cell_text(chart, t->runs->labels[i]);
         chart_caveat_cells(chart, is_bound(p), p->caveats.untested);
         chart_cell_text(chart, drawn->ys->metric->name);
-        const double last[] = {q->y->estimate, q->y->low, q->y->high, q->best};
-        for (size_t k = 0; k < sizeof last / sizeof *last; k++)
-            chart_cell(chart, last[k]);
-        chart_csv_row_end(chart);
+        CHART_ROW(chart, q->y->estimate, q->y->low, q->y->high, q->best);
     }
     chart_block_end(chart);
 }
@@ -101,7 +97,8 @@ static bool find_lines(struct trade *t, struct axis *axis)
     for (unsigned i = count; i-- > 0;) {
         axis_read(axis, t->runs, keys[i]);
         if (axis->kind != VALUES_NAMES && !axis->overflow && runs_group(t->runs, &keys[i], 1)
-            && t->runs->series_count <= CHART_COLOURS)
+            && t->runs->series_count
+                   <= (t->count > SCATTER_NAMES_MAX ? CHART_LOOKS : CHART_COLOURS))
             return true;
     }
     if (count > 0)
@@ -117,17 +114,17 @@ static void list_lines(const struct trade *t, const struct axis *axis, struct sc
         const unsigned before = s->count;
         for (unsigned at = 0; at < axis->count; at++)
             for (const struct point *p = t->points; p < t->points + t->count; p++)
-                if (is_drawn(p) && p->run->series == series && axis_find(axis, p->run) == at)
+                if (is_drawn(p) && p->caveats.run->series == series
+                    && axis_find(axis, p->caveats.run) == at)
                     s->points[s->count++] = (struct scatter_point){
                         value_of(p->x), value_of(p->y), name, .look = legend_look(t->runs, series),
                         .size = at / (axis->count - 1.0)};
         if (s->count == before)
-            chart_entry(chart, (struct chart_entry){
-                                   .text = legend_text(chart, t->runs, series, "no value")});
+            chart_remark(chart, legend_text(chart, t->runs, series, "no value"));
     }
     const char *ends = chart_words(chart, "%s to %s", axis->texts[0], axis->texts[axis->count - 1]);
-    chart_note(chart, "Along each line, the markers grow from %s.",
-               caption_setting(&chart->arena, axis->key, ends));
+    const char *range = caption_setting(&chart->arena, axis->key, ends);
+    chart_remark(chart, chart_words(chart, "Small to large markers: %s", range));
 }
 
 static void list_points(const struct trade *t, struct scatter *s, struct chart *chart)
@@ -149,7 +146,7 @@ static void name_undrawn(const struct trade *t, struct chart *chart)
             = caveats_absence(chart, caveats_of_series(t->runs, i),
                               chart_words(chart, "no value of %s", lacking->metric->name));
         if (!is_drawn(&t->points[i]))
-            chart_entry(chart, (struct chart_entry){.text = legend_text(chart, t->runs, i, why)});
+            chart_remark(chart, legend_text(chart, t->runs, i, why));
     }
 }
 
@@ -160,8 +157,10 @@ static void tag_caveats(const struct trade *t, const struct scatter *s, struct c
             continue;
         const double x = scale_value(&s->x, p->x->estimate), y = scale_value(&s->y, p->y->estimate);
         chart_tag(chart, chart->panels, x, y, caveats_bound(chart, is_bound(p)));
-        caveats_ring(chart, chart->panels, p->caveats, x, y, NULL);
+        caveats_ring(chart, chart->panels, p->caveats, x, y);
     }
+    if (s->joined)
+        caveats_name_series(chart, t->runs);
 }
 
 static struct scale scale_of(const struct table *t, const struct extent *e, enum chart_log wish,
@@ -181,15 +180,13 @@ static bool find_points(struct trade *t, struct chart *chart, struct failure *fa
     t->points = arena_array(&chart->arena, t->count, sizeof *t->points);
     if (!arena_check(&chart->arena, failure))
         return false;
-    for (unsigned i = t->runs->count; i-- > 0;)
-        t->points[t->runs->runs[i].series].run = &t->runs->runs[i];
     for (unsigned i = 0; i < t->count; i++) {
         struct point *p = &t->points[i];
         p->x = &t->xs->rows[i];
         p->y = &t->ys->rows[i];
         p->caveats = caveats_of_series(t->runs, i);
         const bool may_be_worse
-            = is_bound(p) || p->caveats.untested > 0 || (flattered && p->run->two_writers);
+            = is_bound(p) || p->caveats.untested > 0 || (flattered && p->caveats.two_writers);
         p->competes = is_drawn(p) && !may_be_worse;
     }
     mark_front(t->points, t->count, (uint32_t) (x - metric_infos), (uint32_t) (y - metric_infos));
@@ -206,8 +203,7 @@ static bool write_chart(struct trade *t, struct chart *chart, struct failure *fa
             extent_add(&ys, p->y->estimate, p->y->low, p->y->high);
         }
     if (xs.count == 0)
-        return chart_empty(chart, "no variant has values of both %s and %s", x->name, y->name)
-               || failure_set(failure, "out of memory");
+        return chart_empty(chart, "no variant has values of both %s and %s", x->name, y->name);
 
     chart_note(chart, "The %s %s is better.", y->less_is_better ? "lower" : "upper",
                x->less_is_better ? "left" : "right");
@@ -248,34 +244,12 @@ static bool choose_metrics(struct database *database, const struct plot_runs *ru
            && metric_named(second, strlen(second), y, failure);
 }
 
-static uint32_t place(const void *context, int64_t id)
+/* Whether each variant with a complete run has a value, and none is above `most`. */
+static bool has_values(const struct points *p, double most)
 {
-    const struct plot_run *run = caveats_complete_run(context, id);
-    return run == NULL ? GROUP_NONE : run->series;
-}
-
-static bool is_left_out(const struct trade *t, size_t series)
-{
-    const struct caveats caveats = caveats_of_series(t->runs, (unsigned) series);
-    return caveats.ended_early == caveats.runs;
-}
-
-/* Needless elections that no variant has would put all points on one line. */
-static bool shows_nothing(const struct trade *t)
-{
-    const struct plot_request *r = t->request;
-    bool nothing
-        = r->y == NULL && r->metric_count < 2 && strcmp(t->xs->metric->name, SECOND_Y) != 0;
-    for (size_t i = 0; i < t->ys->count; i++)
-        nothing = nothing
-                  && (t->ys->rows[i].count > 0 ? t->ys->rows[i].estimate == 0 : is_left_out(t, i));
-    return nothing;
-}
-
-static bool has_all_values(const struct trade *t, const struct table *table)
-{
-    for (size_t i = 0; i < table->count; i++)
-        if (table->rows[i].count == 0 && !is_left_out(t, i))
+    for (size_t i = 0; i < p->table.count; i++)
+        if (p->table.rows[i].count > 0 ? p->table.rows[i].estimate > most
+                                       : p->caveats[i].ended_early < p->caveats[i].runs)
             return false;
     return true;
 }
@@ -288,22 +262,24 @@ static bool build(struct database *database, struct plot_runs *runs,
         return false;
     if (!runs_group(runs, NULL, 0))
         return failure_set(failure, "out of memory");
-    struct table xs = {0}, ys = {0}, second = {0};
-    struct trade t = {runs, request, &xs, &ys, .count = runs->series_count}, drawn = t;
-    bool good = table_read_by(database, &metric_infos[x], t.count, place, runs, &xs, failure)
-                && table_read_by(database, &metric_infos[y], t.count, place, runs, &ys, failure);
-    if (good && shows_nothing(&t)) {
+    struct points xs = {.runs = runs}, ys = xs, second = xs;
+    struct trade t = {runs, request, &xs.table, &ys.table, .count = runs->series_count}, drawn = t;
+    bool good = points_read(database, &xs, x, chart, failure)
+                && points_read(database, &ys, y, chart, failure);
+    /* Spurious elections that no variant has would put all points on one line. */
+    const bool chooses_y = request->y == NULL && request->metric_count < 2;
+    if (good && chooses_y && strcmp(t.xs->metric->name, SECOND_Y) != 0 && has_values(&ys, 0)) {
         y = metric_find(SECOND_Y, strlen(SECOND_Y));
-        good = table_read_by(database, &metric_infos[y], t.count, place, runs, &second, failure);
-        drawn.ys = good && has_all_values(&t, &second) ? &second : &ys;
+        good = points_read(database, &second, y, chart, failure);
+        drawn.ys = good && has_values(&second, INFINITY) ? &second.table : t.ys;
     }
     good = good && find_points(&t, chart, failure) && find_points(&drawn, chart, failure);
     if (good)
         write_csv(&t, &drawn, chart);
     good = good && write_chart(&drawn, chart, failure);
-    table_free(&xs);
-    table_free(&ys);
-    table_free(&second);
+    table_free(&xs.table);
+    table_free(&ys.table);
+    table_free(&second.table);
     return good;
 }
 

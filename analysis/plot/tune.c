@@ -71,9 +71,9 @@ bool tune_draw(const struct tune *t, const char *path, FILE *file, struct failur
     chart.wording = t->request.scenario->wording;
     if (good)
         write_chart(t, points, count, &chart);
-    good = chart_finish(&chart) && good;
-    good = good ? plot_draw(plot_find("trade-off"), &chart, plot_format_find(path), file, failure)
-                : failure_set(failure, "out of memory");
+    good = chart_finish(&chart) && good
+               ? plot_draw(plot_find("trade-off"), &chart, plot_format_find(path), file, failure)
+               : failure_set(failure, "out of memory");
     chart_free(&chart);
     return good;
 }

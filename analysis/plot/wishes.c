@@ -4,7 +4,7 @@
 #include <string.h>
 
 #include "analysis/base/array.h"
-#include "analysis/plot/scale.h"
+#include "analysis/plot/ticks.h"
 #include "scenarios/language/text/decimal.h"
 #include "scenarios/language/text/units.h"
 
@@ -129,7 +129,7 @@ static bool take_place(const struct laying *l, const struct overlay_cell *cell,
     if (!read_place(axis, cell->text, place))
         return fail_at(l, cell, expected_of(axis));
     if (axis->logarithmic && *place == 0)
-        return fail_at(l, cell, "a value above 0, or a linear axis (--log)");
+        return fail_at(l, cell, "a value above 0, or a linear axis (--log none)");
     if (axis->kind == MARKS_NAMES)
         return true;
     const double room = axis->logarithmic ? 0.15 * *place : 0.04 * fmax(axis->to, *place);
@@ -140,8 +140,6 @@ static bool take_place(const struct laying *l, const struct overlay_cell *cell,
         axis->to = *place + room;
     if (lies_outside && axis->kind == MARKS_VALUES)
         axis->kind = MARKS_ROUND;
-    if (axis->band != 0)
-        scale_add_band(axis, axis->band > 0, axis->band_text);
     return true;
 }
 
@@ -186,7 +184,7 @@ bool wishes_set_range(struct chart *chart, struct chart_axis *axis, char name, c
     if (axis->logarithmic && from == 0)
         return failure_set_user(failure,
                                 "--%c-range `%s`: this axis is logarithmic; begin above "
-                                "0, or make it linear with --log",
+                                "0, or make it linear with --log none",
                                 name, text);
     axis->from = from;
     axis->to = to;
@@ -194,8 +192,23 @@ bool wishes_set_range(struct chart *chart, struct chart_axis *axis, char name, c
     return true;
 }
 
+static bool read_alike(const struct chart_axis *a, const struct chart_axis *b)
+{
+    return strcmp(expected_of(a), expected_of(b)) == 0;
+}
+
 bool wishes_apply(struct chart *chart, const struct plot_request *request, struct failure *failure)
 {
+    for (const struct chart_panel *p = chart->panels + 1; p < chart->panels + chart->panel_count;
+         p++) {
+        const bool mixes_x = request->x_range != NULL && !read_alike(&p[-1].x, &p->x);
+        const bool mixes_y = request->y_range_count == 1 && !read_alike(&p[-1].y, &p->y);
+        if ((mixes_x || mixes_y) && p->metric != NULL)
+            return failure_set_user(failure,
+                                    "--%c-range: the panels of %s and %s have different units; "
+                                    "choose panels with --metric",
+                                    mixes_x ? 'x' : 'y', p[-1].metric, p->metric);
+    }
     bool good = request->overlay == NULL || lay_over(chart, request->overlay, failure);
     for (unsigned i = 0; good && i < chart->panel_count; i++) {
         struct chart_panel *p = &chart->panels[i];
@@ -204,6 +217,10 @@ bool wishes_apply(struct chart *chart, const struct plot_request *request, struc
                 || wishes_set_range(chart, &p->x, 'x', request->x_range, failure))
                && (count == 0
                    || wishes_set_range(chart, &p->y, 'y', request->y_ranges[i % count], failure));
+        if (p->y.band > 0)
+            p->y.to = ticks_value(&p->y, 1 / (1 - CHART_BAND));
+        else if (p->y.band < 0)
+            p->y.from = ticks_value(&p->y, 1 - 1 / (1 - CHART_BAND));
     }
     return good;
 }

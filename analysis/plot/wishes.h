@@ -1,5 +1,5 @@
 /* Changes a finished chart as the user wishes: the points of an overlay, and the ranges of the
- * axes. */
+ * axes. Then extends each axis by its band, which must hold no values. */
 #ifndef CONCLAVE_PLOT_WISHES_H
 #define CONCLAVE_PLOT_WISHES_H
 

@@ -190,7 +190,7 @@ Test(plot_charts, a_variant_keeps_its_colour_and_one_without_a_value_is_named)
         struct plot_request request = {.x = "downtime.mean"};
         struct chart chart = plot_chart(kinds[k], d, &request);
         expect_holds(chart.program_text, "look[1] = 1\n");
-        expect_holds(chart.program_text, "] = 3\n");
+        expect_holds(chart.program_text, k < 2 ? "look[3] = 3\n" : "look[2] = 3\n");
         expect_holds(chart.legend[chart.legend_count - 1].text, "b: no");
         chart_free(&chart);
         request.variants = (const char *const[]){"c", NULL};
@@ -254,7 +254,6 @@ Test(plot_charts, more_variants_than_colours_have_a_row_each)
                         ELECTION(9, 1, "crash", "won", 0, 1, 3000000000)
                             ELECTION(3, 1, "crash", "open", 0, 1, NULL));
     struct chart chart = plot_chart("downtime", d, &plain);
-
     cr_assert_eq(chart.panels[0].y.mark_count, 9);
     cr_expect_str_eq(chart.panels[0].tags[0].text, "none in 60 s");
     expect_holds(chart.panels[0].tags[2].text, "p50 ≥ 60 s; 1");
@@ -275,8 +274,8 @@ Test(plot_charts, an_empty_result_says_so_for_every_kind)
                                            RUN_ROW(2, "a=2, b=2", 3, "{\"a\":\"2\",\"b\":\"2\"}"));
     for (const struct plot_kind *const *k = plot_kinds; *k != NULL; k++) {
         struct chart chart = plot_chart((*k)->name, d, &(struct plot_request){.x = NULL});
-        cr_expect(chart.empty != NULL
-                      || strcmp(chart.legend[chart.legend_count - 1].text, "no usable leader") == 0,
+        const char *last = chart.legend_count > 0 ? chart.legend[chart.legend_count - 1].text : "";
+        cr_expect(chart.empty != NULL || ((*k)->over_time && strcmp(last, "no usable leader") == 0),
                   "%s drew nothing and said nothing", (*k)->name);
         chart_free(&chart);
     }
@@ -386,12 +385,14 @@ Test(plot_charts, times_of_0_stand_just_left_of_the_others_on_a_logarithmic_axis
     struct chart chart = plot_chart("election-time", d, &plain);
     const struct chart_axis *x = &chart.panels[0].x;
     cr_expect(x->logarithmic && x->from / x->factor > 0.003 && x->from / x->factor < 0.005);
-
     struct ticks ticks;
     ticks_choose(&ticks, x, 25, false);
     cr_expect_str_eq(ticks.all[ticks.count - 1].label.text, "0");
     cr_expect_float_eq(ticks.all[ticks.count - 1].at / x->factor, 0.005, 1e-9);
     cr_expect_geq(ticks.all[0].at / x->factor, 0.0099);
+    chart_free(&chart);
+    chart = plot_chart("election-time", d, &(struct plot_request){.x_range = "1ms..3s"});
+    expect_holds(chart.notes, "0 is drawn at 5 ms.");
     chart_free(&chart);
     database_close(d);
 }

@@ -35,7 +35,10 @@ matches '^Messages per second$' # nobody has needless elections
 draw --kind messages
 matches '^Messages per re-election$'
 draw --kind messages --metric messages_per_election
-matches '^Messages per election$'
+matches '^Messages per election$' '^bully$' '^viewstamped_replication$'
+# These two curves overlap, so each needs its own colour, dashes and shape.
+ends_with 0 plot paper.db --kind messages --metric messages_per_election -o - --format gp
+[ "$(awk '/^look/ { print $3 % 8 }' out | sort -u | wc -l)" = 5 ] || fail "two algorithms have one look"
 draw --kind sensitivity --metric availability --metric downtime.mean
 matches '^Availability \(%\)$' '^100$' '^Mean outage \(s\)$' '^0.1$' '^Number of nodes$'
 omits 110

@@ -20,9 +20,10 @@ says 'The crash at 5 s had no target in 16 of 24 runs, because no leader existed
 [ "$(grep -c '"no leader" "" 1$' out)" = 2 ] && [ "$(grep -c '†" "†" 0$' out)" = 2 ] || fail "the cells lack their marks"
 inside cells.csv matches 'at_least,untested_runs$' '"1s..2s",0,0$' '"6s..9s",0,4$'
 draws late.db --kind sensitivity --x cluster.nodes
-says '"not fully tested"' '"no leader"'
+says '"not fully tested: ' '"no leader"' 'no target in 16 of 24 runs'
+[ "$(grep -c ' at [35], .*follower_rgb' out)" = 2 ] && [ "$(grep -c ' at [35], graph .* linetype 3 ' out)" = 2 ] || fail "the points lack their marks"
 draws late.db --kind downtime
-says '(not fully tested): none in'
+says '(not fully tested): none in' 'no target in 16 of 24 runs'
 draws late.db --kind trade-off --csv points.csv
 [ "$(sqlite3 :memory: '.import --csv points.csv p' 'SELECT sum(best) FROM p WHERE untested_runs > 0')" = 0 ] \
     || fail "a variant that tested nothing is on the front" points.csv

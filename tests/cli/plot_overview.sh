@@ -46,6 +46,32 @@ ends_with 1 sweep s.yaml --vary algorithm=raft,bully --seeds 1..8 --set 'objecti
 draws goal.db
 has 2 '^set arrow from 250, .*objective'
 has 1 ' FAIL"'
+draws goal.db --kind sensitivity --metric downtime.total
+has 1 '"FAIL" .* linetype 1 '
+says '"objective: downtime.total < 250ms"'
+ends_with 0 sweep s.yaml --vary cluster.nodes=3,5 --seeds 1..2 --set 'objectives=["failover_time.p90 < 9s"]' --db few.db
+draws few.db --metric failover_time.p90
+says '"too few runs to judge' 'without a bar have too few values'
+refuses 'have different units; choose panels with --metric' plot s.db --x-range 10ms..1s --terminal
+refuses 'have different units; choose panels with --metric' plot s.db --x-range 1..60 --terminal
+
+# The sentence of `compare` has the figure of the plot, which includes handovers.
+ends_with 0 sweep s.yaml --vary algorithm=raft,bully --set network.latency=20ms --seeds 1..8 --db slow.db
+figure=$(paste -sd ' ' out | sed -n 's/.*split brain[^(]*(\([^)]*\) per run).*/\1/p')
+draws slow.db --metric effective_split_brain_time
+says "\"${figure:?}\""
+
+# All variants stay down, and so do not differ.
+ends_with 0 sweep s.yaml --set 'faults=[{at: 2s, crash: all}]' --vary raft.pre_vote=true,false --seed 1 --db down.db
+draws down.db
+says '"Downtime per run"' 'a lower bound'
+draws down.db --kind distribution --style tail
+has 2 '^0 100$'
+
+printf '%s\n' 'system: etcd' 'duration: 5s' 'cluster: {nodes: 3}' >etcd.yaml
+ends_with 0 run etcd.yaml --db etcd.db
+draws etcd.db
+says '"etcd"'
 
 # ---- Distributions ----
 draws s.db --kind distribution --csv all.csv
@@ -54,6 +80,15 @@ equal p75 "$(marks 1 3 | tail -1)" "$(failover 11)"
 equal 'rows of the CSV' "$(grep -c raft all.csv)" 16
 draws s.db --kind distribution --metric leader_changes --style histogram
 equal 'the only bin' "$(marks 1 2) $(marks 1 3)" '1.500 2.500'
+has 1 "rectangle .*'#E69F00'"
+draws s.db --kind distribution --style histogram --log none --x-range 0s..200ms
+equal 'the width of a bin in a range' "$(paste <(marks 1 2) <(marks 1 3) | awk '{ print $2 - $1 }' | sort -u)" 5
+draws s.db --kind distribution --style histogram --log none --x-range 0s..10ms
+equal 'the bins of values beyond the range' "$(marks 1 2 | wc -l)" 0
+refuses '--kind distribution --style cdf' plot s.db --kind cdf --terminal
+ends_with 0 plot s.db --kind downtime --format gp -o wrong.svg
+says 'writes gp into `wrong.svg`'
+inside wrong.svg says '16 outages per variant'
 for style in cdf:25 tail:75; do
     draws s.db --kind distribution --style "${style%:*}" --variant raft
     equal "$style" "$(awk -v share="${style#*:}" 'NF == 2 && $2 == share { printf "%.3f", $1 }' out)" "$(failover 3)"
@@ -71,6 +106,25 @@ has 2 'at 400, graph .* linetype 1 '
 says '"3 nodes"' '"5 nodes"'
 inside out omits 'had no target'
 inside err says 'had no target'
+says '"split brain: bully"'
+one=(grid.db --kind sensitivity --x network.latency --metric failover_time.p50 --variant '3 nodes' --log none)
+draws "${one[@]}"
+range=$(grep yrange out)
+printf '%s\n' x,y 9ms,100ms 9ms,110ms >points.csv
+draws "${one[@]}" --overlay points.csv
+equal 'the axis with an overlay' "$(grep yrange out)" "$range"
+draws "${one[@]}" --y-range 0s..760ms
+matches 'yrange \[0:1(000)?\]' # the band lies above the range
+looks() { awk '/^look/ { print $3 }' out | paste -sd ' '; }
+draws grid.db --kind downtime --variant '1ms latency'
+equal 'two shapes in the colour of each algorithm' "$(looks)" '1 9 2 10'
+draws grid.db --variant '3 nodes' --y algorithm --metric availability
+equal 'the colours of panels' "$(looks)" '1 2'
+omits '"all"'
+draws grid.db --kind distribution --style tail
+inside err says 'curves become boxes'
+ends_with 0 plot grid.db --kind messages --variant '1ms latency' -o guides.svg
+equal 'the dashed guide and its key' "$(grep -c "170)' stroke-dasharray" guides.svg)" 2
 draws grid.db --variant 'bully, 5 nodes'
 says 'look[1] = 2'
 draws grid.db --variant 'raft, 400ms latency, 3 nodes'
@@ -79,10 +133,18 @@ ends_with 0 plot grid.db --metric availability --metric storms -o grid.svg
 inside grid.svg says '100 %'
 
 # ---- Many runs and variants ----
-ends_with 0 sweep s.yaml --set duration=1s --set 'faults=[]' --seeds 1..700 --db many.db
+ends_with 0 sweep s.yaml --set duration=1s --set 'faults=[]' --seeds 1..1300 --db many.db
 draws many.db --metric startup_time
 equal 'the budget of dots' "$(marks 0 2 | wc -l)" 600
 says 'A row shows 600 runs'
 ends_with 0 sweep s.yaml --vary "network.latency=$(seq -f %gms -s, 61)" --seed 1 --db rows.db
 draws rows.db --kind distribution
 says 'The first 60 of 61 variants'
+refuses 'at most 6 values' plot rows.db --y network.latency --terminal
+draws many.db --kind distribution --metric startup_time --style cdf
+has 1201 '^[0-9.]\+ [0-9.]\+$'
+ends_with 0 sweep s.yaml --vary algorithm=raft,bully,viewstamped_replication --vary cluster.nodes=3,4,5 --vary network.loss=0%,1%,2%,3%,4% --seed 1 --db lines.db
+draws lines.db --kind trade-off
+says 'series = 9' '"Small to large markers: 0% to 4% loss"'
+draws lines.db --kind distribution
+equal 'the colours of three algorithms' "$(awk 'NF == 7 && $1 == 1 { print $7 }' out | sort -u | wc -l)" 3

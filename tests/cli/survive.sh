@@ -82,6 +82,7 @@ survive 0 "$bully, variants: [{name: '<b>|'}, {name: one, set: {cluster.nodes: 1
 grep -q '^| machine lost | .* ms | down |$' out || fail "the variants are not side by side"
 ! grep -q '[^\]<b>' out a.svg || fail "a name became markup"
 grep -q '>down<' a.svg || fail "the picture lacks an outcome"
+inside a.svg omits 'Nodes per region'
 
 survive 2 "$bully" -o a.txt
 survive 2 "$bully" --require 'downtime.mx < 1s'

@@ -20,6 +20,7 @@ struct selection select_named_runs(struct database *d, struct named_run *row,
            INTO(&row->scenario, "scenario"),
            INTO(&row->variant, "variant"),
            INTO(&row->algorithm, "algorithm"),
+           INTO(&row->system, "system"),
            INTO(&row->parameters, "parameters"),
            INTO(&row->limited,
                 "outcome IN ('event_limit', 'program_timeout', 'unsupported', 'not_started')")};

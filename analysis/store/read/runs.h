@@ -16,7 +16,7 @@ struct selection select_runs(struct database *d, struct listed_run *row, struct 
 struct named_run {
     int64_t id, seed, nodes;
     double duration;
-    const char *scenario, *variant, *algorithm;
+    const char *scenario, *variant, *algorithm, *system;
     const char *parameters; /* JSON */
     bool limited;           /* the limit of events ended the run */
 };
