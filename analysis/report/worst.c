@@ -7,7 +7,7 @@
 
 /* More pictures of single runs would make the page slow. The worst variant always has them. */
 #define DETAILED_MAX 6u
-#define DETAILED_BYTES_MAX 400000u
+#define DETAILED_BYTES_MAX 200000u
 
 static const struct grouped_run *run_of(const struct report *r, uint32_t group, int64_t seed)
 {

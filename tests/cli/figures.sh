@@ -129,7 +129,7 @@ says ' in lost_time '
 ends_with 0 report loss.db -o page.html
 sed '/<\/header>/q' page.html >top.html
 inside top.html matches '<figure>' 'data-label="best"' '>raft, 5% loss</th>'
-[ "$(sed '/<details class="folded">/q' page.html | grep -c 'class="lane"')" = 0 ] || fail "a variant's strip is not folded away"
+[ "$(sed '/<details class="folded">/q' page.html | grep -c 'Which election rounds')" = 0 ] || fail "a variant's strip is not folded away"
 
 # ---- The CSV of `sensitivity` has a series for each algorithm; `--x algorithm` gives the form of 0.4.0 ----
 ends_with 0 plot paper.db --kind sensitivity --csv -

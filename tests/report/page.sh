@@ -104,8 +104,8 @@ shown=$(sed -n '/<h2>The worst run/,/<h2>Elections over/p' "$work/many.html" | s
 lanes=$(grep -m1 '<figure>' "$work/many.html")
 [[ $lanes == *" of the 12 variants"* && $(sed 's/.*base64,\([^"]*\)".*/\1/' <<< "$lanes" | base64 -d) == *"Seed $worst."* ]] || fail "the lanes are not those of seed $worst"
 
-"$conclave" sweep - --seeds 1 --vary cluster.nodes=5,9 --quiet --db "$work/storm.db" > "$work/log" 2>&1 \
-    <<< '{duration: 130s, cluster: {nodes: 5}, algorithm: raft, raft: {election_timeout: 150ms..160ms}, faults: [{at: 5s, for: 120s, latency: 200ms..250ms}]}'
+"$conclave" sweep latency-storm --runs 60 --set duration=130s --vary raft.election_timeout=150ms..300ms,200ms..400ms --vary cluster.nodes=3,5,7,9 \
+    --quiet --db "$work/storm.db" > "$work/log" 2>&1
 "$conclave" report "$work/storm.db" -o "$work/storm.html"
 [ "$(stat -c %s "$work/storm.html")" -lt 2000000 ] || fail "the report of a storm has over 2 MB"
 
