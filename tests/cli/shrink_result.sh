@@ -33,6 +33,17 @@ ends_with 1 run small.yaml --set mongodb.electionTimeoutMillis=10000
 shrinks 'spurious_elections > 0' 12 60
 inside small.yaml omits every
 
+# ---- A guessed setting stays a guess ----
+echo 'assumed: {mongodb.electionTimeoutMillis: 2000}' >>s.yaml
+shrinks 'spurious_elections > 0' 13 60
+inside small.yaml says 'assumed: {mongodb.electionTimeoutMillis: 2000}'
+
+# ---- A regression test keeps enough nodes for a fix that needs a majority ----
+printf '%s\n' 'algorithm: bully' 'cluster: {nodes: 5}' 'duration: 20s' 'faults: [{at: 5s, for: 10s, isolate: leader}]' >s.yaml
+ends_with 0 shrink s.yaml --for 'effective_split_brain_time > 1s' --as-test -o small.yaml --quiet
+ends_with 1 run small.yaml
+ends_with 0 run small.yaml --set bully.require_majority=true
+
 # ---- The idle time before and between faults goes ----
 cat >s.yaml <<END
 algorithm: lease

@@ -165,6 +165,9 @@ static enum exit_status shrink_goal(const struct shrink_request *request, const 
             " shows the problem with the change of --twin, too, or its cluster then does not work",
             r->seed);
     s->likeness = likeness;
+    /* A fix that needs a majority must be able to pass the test. */
+    if (request->as_test && r->scenario->nodes >= NODES_FOR_FAILOVER)
+        s->nodes_min = NODES_FOR_FAILOVER;
     struct arena arena = {0};
     const char *expectation
         = request->as_test ? goal_as_test(&arena, &s->goal) : goal_expectation(&s->goal);

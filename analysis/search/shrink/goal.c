@@ -101,8 +101,7 @@ bool goal_is_empty(const struct goal *goal, const struct run_record *record, uin
 {
     static const char two_leaders[] = "split_brain_events";
     uint32_t metric = metric_find(two_leaders, strlen(two_leaders));
-    uint32_t enough = goal_is_lasting(goal) ? 3 : 2;
-    return goal->kind != GOAL_VIOLATION && record->scenario->nodes < enough
+    return goal->kind != GOAL_VIOLATION && record->scenario->nodes < NODES_FOR_FAILOVER
            && record->scenario->nodes < before && record->result.metrics[metric].lo < 1;
 }
 

@@ -8,6 +8,8 @@
 #include "analysis/search/shrink/failed_step.h"
 #include "scenarios/language/text/arena.h"
 
+#define NODES_FOR_FAILOVER 3u /* with fewer, one lost node leaves no majority */
+
 enum goal_kind {
     GOAL_EXPRESSION,  /* an expression holds */
     GOAL_VIOLATION,   /* an invariant or a liveness property is violated */

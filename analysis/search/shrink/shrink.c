@@ -165,7 +165,8 @@ static void shrink_faults(struct shrinker *s)
 /* The title, the algorithm or system, its options and the network's latency always stay. */
 static bool is_subject(const struct sketch *t, const struct setting *setting)
 {
-    static const char *const sections[] = {"scenario", "algorithm", "system", FAILURE_TIMEOUT_KEY};
+    static const char *const sections[]
+        = {"scenario", "algorithm", "system", "assumed", FAILURE_TIMEOUT_KEY};
     for (size_t i = 0; i < sizeof sections / sizeof *sections; i++)
         if (strcmp(setting->section, sections[i]) == 0)
             return true;

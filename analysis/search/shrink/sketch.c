@@ -3,6 +3,7 @@
 #include <string.h>
 
 #include "analysis/base/builder.h"
+#include "scenarios/language/read/assumed.h"
 #include "scenarios/language/read/catalog.h"
 #include "scenarios/language/systems/system.h"
 #include "scenarios/language/text/units.h"
@@ -135,6 +136,22 @@ static size_t count_values(const struct yaml *value)
     return count;
 }
 
+/* Options always stay, so those that were guessed are still guesses. */
+static bool add_guesses(struct sketch *s)
+{
+    const struct provenance *provenance = scenario_provenance(s->scenario);
+    for (uint32_t i = 0; i < provenance->guess_count; i++) {
+        const struct guess *guess = &provenance->guesses[i];
+        const char *section = arena_text(&s->arena, guess->key, strcspn(guess->key, "."));
+        if (section == NULL || !sketch_configures(s, section))
+            continue;
+        struct builder b;
+        yaml_write(builder_open(&b, &s->arena), guess->value);
+        (void) sketch_set(s, "assumed", guess->key, builder_close(&b));
+    }
+    return !s->arena.failed;
+}
+
 bool sketch_open(struct sketch *s, const struct scenario *scenario, uint64_t seed,
                  const char *expectation)
 {
@@ -153,7 +170,7 @@ bool sketch_open(struct sketch *s, const struct scenario *scenario, uint64_t see
         if (!is_of_another(s, section) && !has_its_own(scenario, section))
             good = add_section(s, section, tree->entries[i].value);
     }
-    return good && !s->arena.failed;
+    return good && add_guesses(s);
 }
 
 void sketch_free(struct sketch *s)
