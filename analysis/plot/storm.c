@@ -7,6 +7,7 @@
 
 #define RUNS_MAX 60u
 #define BINS_MAX 100u
+#define RATE_BIN_MAX 15 /* seconds */
 
 struct counts {
     double won, by_timeout, failed; /* `by_timeout` is a part of `won` */
@@ -98,7 +99,19 @@ static void write_csv(const struct strips *s, unsigned index, const struct round
     chart_block_end(chart);
 }
 
-/* `most` is the top of the scale. Bars are counts: as a rate, one round could exceed a storm. */
+/* A bar shows the rounds per so many seconds. Per second, one round would exceed a storm in a very
+ * short bin, and vanish in a long one. */
+static double period_of(double bin)
+{
+    return bin >= 1 && bin <= RATE_BIN_MAX ? 1 : bin;
+}
+
+static double height_of(double rounds, double bin)
+{
+    return rounds * (period_of(bin) / bin);
+}
+
+/* `most` is the top of the scale. */
 static void add_run(struct strips *s, const struct shown_run *shown, const struct rounds *r,
                     double most)
 {
@@ -112,7 +125,8 @@ static void add_run(struct strips *s, const struct shown_run *shown, const struc
         /* After an empty bin, a bar begins at its first round, and so not before its cause. */
         const double begin = has_faults && i > 0 && is_empty(r, i - 1) ? r->first[i] : edge(r, i);
         const double end = fmax(begin, edge(r, i) + 0.9 * r->bin);
-        const double won = fmin(r->bins[i].won, most), failed = fmin(r->bins[i].failed, most - won);
+        const double won = fmin(height_of(r->bins[i].won, r->bin), most);
+        const double failed = fmin(height_of(r->bins[i].failed, r->bin), most - won);
         if (won > 0)
             spans_add(&chart->arena, &bars.spans, (struct span){SPAN_WON, begin, end, .high = won});
         if (failed > 0)
@@ -156,7 +170,7 @@ static bool build(struct database *database, struct plot_runs *runs,
         if (!read_rounds(database, run->id, r, failure))
             return false;
         for (unsigned k = 0; k < r->count; k++)
-            most = fmax(most, r->bins[k].won + r->bins[k].failed);
+            most = fmax(most, height_of(r->bins[k].won + r->bins[k].failed, bin));
         write_csv(s, i, r, runs->labels[run->series]);
     }
     struct chart_axis y = {.to = strips_round_up(most), .unit = UNIT_COUNT, .factor = 1};
@@ -166,11 +180,11 @@ static bool build(struct database *database, struct plot_runs *runs,
     if (y.from != 0)
         return failure_set_user(failure, "--y-range `%s`: bars begin at 0", *request->y_ranges);
     if (most > y.to)
-        chart_note(chart, "Bars are cut; the highest is %.0f.", most);
+        chart_note(chart, "Bars are cut; the highest is %.3g.", most);
     for (unsigned i = 0; i < s->run_count; i++)
         add_run(s, &s->runs[i], &all[i], y.to);
     strips_end(s, chart_words(chart, "%s per %s", s->is_observed ? "Elections" : "Election rounds",
-                              phrase_seconds(bin).text));
+                              period_of(bin) == 1 ? "second" : phrase_seconds(bin).text));
     return true;
 }
 

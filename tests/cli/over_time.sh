@@ -42,7 +42,10 @@ inside drawn.gp says 'fault on this node'
 ends_with 0 timeline three-algorithms --variant lease --format svg
 matches 'these [0-9.]+ ms are magnified'
 
-# A bar is a count, however short it is.
+# A bar is a rate. One that is shorter than a second is a count.
+ends_with 0 run latency-storm --db rate.db
+ends_with 0 plot rate.db --kind storm --terminal
+matches 'rounds per second' '^ +8( |$)'
 ends_with 0 plot three.db --kind storm --run 1 --x-range 19s..22s --terminal
 matches 'rounds per 100 ms' '^ +2 *$'
 ends_with 0 plot three.db --kind storm --y-range 0..40 --terminal
