@@ -259,7 +259,7 @@ void kraft_begin_epoch(struct kraft *k, struct node *self)
     w->accumulated = w->window = w->no_op = 0;
     w->purgatory_until = 0;
     w->first_own = raft_log_last(&k->durable.log) + 1;
-    (void) append(k, self, 1); /* if the log has no room, the node leads but commits nothing */
+    (void) append(k, self, 1); /* if the log is full, it follows later: see make_room() */
     restart_check(k, self);
     if (k->count > 1)
         kraft_send_begin_epoch(k, self);
@@ -276,6 +276,27 @@ void kraft_end_epoch(struct kraft *k, struct node *self)
     }
     w->purgatory_until = 0;
     node_log_lost(self, k->durable.log.commit);
+}
+
+/* Writes a record now, or with the next batch. False: the log has no room. */
+static bool write_record(struct kraft *k, struct node *self)
+{
+    struct kraft_workspace *w = kraft_work(self);
+    if (!w->flushing)
+        return append(k, self, 1);
+    w->accumulated++;
+    return true;
+}
+
+/* Without a record of the own epoch, no majority can commit anything. But a record that every node
+ * stores is committed, too (Raft, section 5.4.2). */
+static void make_room(struct kraft *k, struct node *self, uint32_t offset)
+{
+    if (offset <= k->durable.log.commit || holders(k, kraft_work(self), offset) < k->count)
+        return;
+    raft_log_commit(&k->durable.log, self, offset);
+    node_log_committed(self, offset);
+    (void) write_record(k, self);
 }
 
 /* A repeated fetch is answered again, unless the first one still waits. */
@@ -309,6 +330,8 @@ static void serve(struct kraft *k, struct node *self, node_id from, const struct
     }
     w->peers[from].match = offset;
     note_fetch(k, self, from);
+    if (raft_log_is_full(log, k->durable.epoch))
+        make_room(k, self, offset);
     advance_high_watermark(k, self, offset);
     bool lacks_news = k->config->early_high_watermark && m->high_watermark < log->commit;
     if (offset < raft_log_last(log) || lacks_news)
@@ -342,16 +365,6 @@ void kraft_on_fetch(struct kraft *k, struct node *self, node_id from, const stru
     } else if (!is_answered(&kraft_work(self)->peers[from], m)) {
         serve(k, self, from, m);
     }
-}
-
-/* Writes a record now, or with the next batch. False: the log has no room. */
-static bool write_record(struct kraft *k, struct node *self)
-{
-    struct kraft_workspace *w = kraft_work(self);
-    if (!w->flushing)
-        return append(k, self, 1);
-    w->accumulated++;
-    return true;
 }
 
 /* The offset that the next record will have. */

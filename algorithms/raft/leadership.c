@@ -55,7 +55,7 @@ void raft_become_leader(struct raft *r, struct node *self)
         raft_begin_paths(r, self);
     node_lead(self, r->durable.term);
     /* Only an entry of the new term can commit the entries of earlier leaders (paper, section 8).
-     * If the log has no room for that entry, the server leads but commits nothing. */
+     * If the log has no room for that entry, it follows later: see make_room(). */
     if (r->config->replication)
         (void) raft_append_own(r, self);
     broadcast(r, self, raft_send_append);

@@ -44,6 +44,12 @@ static inline uint32_t raft_log_last_term(const struct raft_log *l)
     return l->last_term;
 }
 
+/* Whether the log has no room for an entry of `term`. */
+static inline bool raft_log_is_full(const struct raft_log *l, uint64_t term)
+{
+    return l->older_count + 1 == RAFT_RUNS_MAX && l->last_term != term;
+}
+
 /* Appends the entries that the option gives to `node`, in term 1. False: it gives none. */
 bool raft_log_begin(struct raft_log *l, const struct counts_option *o, node_id node);
 /* The term of the entry at `index`, which lies between the commit index and the last index. */

@@ -333,11 +333,27 @@ static void on_mismatch(struct raft *r, struct node *self, node_id from,
     raft_send_append(r, self, from);
 }
 
+/* A leader whose log is full (see RAFT_RUNS_MAX) has no entry of its term, so no majority can
+ * commit anything. But an entry that every server stores is committed, too (5.4.2). */
+static APART void make_room(struct raft *r, struct node *self)
+{
+    struct raft_log *log = &r->durable.log;
+    uint32_t everywhere = raft_log_last(log);
+    for (node_id id = 0; id < r->count; id++)
+        if (id != r->self)
+            everywhere = smaller(everywhere, raft_work(r)->peers[id].match_index);
+    raft_log_commit(log, self, everywhere);
+    node_log_committed(self, log->commit);
+    (void) raft_append_own(r, self);
+}
+
 /* The follower has entries that it has not acknowledged before. */
 static void on_copied(struct raft *r, struct node *self, node_id from, uint32_t index)
 {
     struct raft_peer *p = &raft_work(r)->peers[from];
     raise_match_index(r, self, from, index);
+    if (raft_log_is_full(&r->durable.log, r->durable.term))
+        make_room(r, self);
     bool committed = advance_commit_index(r, self);
     if (r->etcd)
         raft_progress_acknowledged(r, self, from, committed);

@@ -65,6 +65,7 @@
     "the start ends at the latest 10 timeouts after the first win, and a series of elections "     \
     "shares a trigger for no longer; heavy loss could hide all elections"
 #define START_RIVALS "nodes that win at the start without reaching each other have had no failover"
+#define FULL_LOG "writes resume after 24 leaders in a row have committed nothing"
 #define STORE_ANSWERS                                                                              \
     "messages from services to members count, too, and so does the read before a lease is taken"
 #define TIMES_CHANGED_IN(version, name, what, algorithms)                                          \
@@ -486,6 +487,8 @@ const struct version_change version_changes[] = {
      "with `leader_lease`, a follower no longer votes during the lease after a late response has "
      "raised its term",
      NULL},
+    {"0.8.0", NULL, EVERY_ALGORITHM, FULL_LOG, raft_replicators},
+    {"0.8.0", NULL, "kraft", FULL_LOG, NULL},
     {"0.8.0", NULL, "invitation", "a restart is a takeover, not a spurious election", NULL},
     {"0.8.0", NULL, "lease",
      "a write that is repeated after a lost answer keeps its renew time, as in client-go. Earlier "

@@ -51,3 +51,17 @@ ends_with 0 hunt storm.yaml --runs 3 --for 'storms > 0' && says '3 of 3 runs'
 ends_with 1 hunt storm.yaml --runs 3 --for 'elections > 20' && says "--for 'storms > 0'"
 ends_with 1 hunt quickstart --runs 3 --for 'elections > 20' && omits storm
 ends_with 0 describe storm && says 'ten or more election rounds'
+
+# ---- Writes resume after a storm in which more leaders committed nothing than a log has room for ----
+cat >long-storm.yaml <<END
+system: consul
+consul: {raft_multiplier: 1}
+cluster: {nodes: 3}
+duration: 4m
+workload: {interval: 1s, guard: auto}
+faults: [{at: 10s, for: 3m, latency: 300ms..600ms}]
+expect: [elections > 30, write_outage.max < 200s, lost_writes == 0]
+END
+ends_with 0 run long-storm.yaml --runs 5
+sed -i '/^consul/d; s/consul/kafka/; s/^faults.*/faults: [{when: any leads, for: 500ms, crash: it}]/' long-storm.yaml
+ends_with 0 run long-storm.yaml --runs 5 --set duration=3m --set settle=1m
