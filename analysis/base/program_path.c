@@ -21,22 +21,21 @@ static bool is_program(const char *path)
     return stat(path, &status) == 0 && S_ISREG(status.st_mode) && access(path, X_OK) == 0;
 }
 
-/* Looks for the name as a shell does: in the folders of PATH, unless it has a slash. */
-static char *find_called(void)
+char *program_on_path(const char *name)
 {
     const char *folders = getenv("PATH");
-    if (called == NULL || *called == '\0')
+    if (name == NULL || *name == '\0')
         return NULL;
-    if (strchr(called, '/') != NULL)
-        return realpath(called, NULL);
+    if (strchr(name, '/') != NULL)
+        return realpath(name, NULL);
     while (folders != NULL) {
         int length = (int) strcspn(folders, ":");
-        size_t size = (size_t) length + strlen(called) + 3;
+        size_t size = (size_t) length + strlen(name) + 3;
         char *path = malloc(size);
         if (path == NULL)
             return NULL;
         (void) snprintf(path, size, "%.*s/%s", length == 0 ? 1 : length,
-                        length == 0 ? "." : folders, called);
+                        length == 0 ? "." : folders, name);
         char *found = is_program(path) ? realpath(path, NULL) : NULL;
         free(path);
         if (found != NULL)
@@ -50,7 +49,7 @@ char *program_folder(void)
 {
     char *path = realpath("/proc/self/exe", NULL); /* only Linux has this link */
     if (path == NULL)
-        path = find_called();
+        path = program_on_path(called);
     char *slash = path == NULL ? NULL : strrchr(path, '/');
     if (slash != NULL)
         slash[slash == path] = '\0';

@@ -9,4 +9,8 @@ void program_called(const char *name);
  * out. */
 char *program_folder(void);
 
+/* Looks for the name as a shell does: in the folders of PATH, unless it has a slash. The caller
+ * owns the text. NULL: not found, or memory is out. */
+char *program_on_path(const char *name);
+
 #endif

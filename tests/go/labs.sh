@@ -43,25 +43,39 @@ diff -r "$original" "it's 2021" || fail 'the folder has changed'
 for variant in only-elects seeds-nanoseconds spins; do VARIANT=$variant runs 0; done
 VARIANT=times-get-state runs 0 --trace wakes
 [ "$(grep -c wake-up wakes)" -lt 4000 ] || fail 'the timers of GetState multiply'
-VARIANT=locks-twice runs 1 && says 'deadlock: GetState()'
+VARIANT=locks-twice runs 1 && says 'deadlock: GetState()' "raft.go:$(line_of '// again'): 1 waiting in raft.(*Raft).campaign"
+VARIANT=decodes-snapshot runs 0 --trace snapshots
+inside snapshots matches 'snapshot 9 begins with 10[0-9]{2}' # a command
 VARIANT=skips-entry runs 1 && says 'applied index 4 before index 3'
 VARIANT=forgets-snapshot runs 1 && says 'wrong snapshot applied'
 
 # An edit of another package leads to a new build, whose error has the user's line and column.
 echo 'func f() { for { missing() } }' >>"$lab/../timing/timing.go"
-runs 2 && says "2021/timing/timing.go:$(wc -l <"$lab/../timing/timing.go"):18: undefined: missing"
+runs 2 && says "2021/timing/timing.go:$(wc -l <"$lab/../timing/timing.go"):18: undefined: missing" 'replaces labrpc'
 refuses "did you mean $(realpath "$lab")?" fuzz --program "it's 2021"
 refuses 'name the folder that has its raft.go' fuzz --program src/raft/raft.go
 PATH=/nowhere runs 2
 says 'there is no command' 'install Go'
+cp -r "$original" $'two\nlines'
+refuses 'has a line break' fuzz --program $'two\nlines/raft'
+
+# A command wins over a folder of the same name.
+mkdir mine
+printf '#!/bin/sh\necho the command ran\n' >bin/mine
+chmod +x bin/mine
+refuses 'the command ran' fuzz --program mine
+refuses 'has no Go files' fuzz --program ./mine
 echo "a lab runs"
 [ "${2:-}" = --all ] || exit 0
 
 # Several commands build one lab at the same time.
 copy 2023 6.5840/
+echo 'func (c *config) ingestSnap() {}' >>"$lab/config.go"
 "$conclave" run faults.yaml --program "$lab" >beside 2>&1 &
 passes_and_shows_bugs
 wait $! || fail 'a simultaneous build failed' beside
+VARIANT=decodes-snapshot runs 0 --trace snapshots
+inside snapshots says 'snapshot 9 begins with 9'
 VARIANT=seeds-seconds runs 0
 VARIANT=calls-under-lock runs 0,1 --set 'faults=[{at: 0s, isolate: n1}]' && omits deadlock
 VARIANT=exits runs 1 && says "raft.go:$(line_of log.Fatal): exit with status 1" 'giving up'
@@ -86,6 +100,7 @@ GO111MODULE=off passes_and_shows_bugs
 
 copy 2020 ../
 rm 2020/go.mod
+sed -i 's/ApplyMsg) \*Raft/ApplyMsg, group ...int) *Raft/' "$lab/raft.go"
 passes_and_shows_bugs
 rm -r 2020/timing
 runs 2 && says "raft.go:$(line_of ../timing):2: cannot find the package \"../timing\""
@@ -100,6 +115,16 @@ func (r *Raft) CondInstallSnapshot(int, int, []byte) bool { println("confirmed",
 END
 passes_and_shows_bugs --trace confirmations
 inside confirmations says confirmed
+
+# An edit of a module that go.mod replaces with a folder leads to a new build.
+mkdir 'my uuid'
+echo 'module github.com/google/uuid' >'my uuid/go.mod'
+echo 'replace github.com/google/uuid => "../my uuid"' >>2022/go.mod
+for version in one two; do
+    echo "package uuid; func NewString() string { return \"$version\" }" >'my uuid/uuid.go'
+    runs 0 --trace confirmations
+    inside confirmations says "confirmed $version"
+done
 
 copy 2025 6.5840/
 mv 2025/raft 2025/raft1

@@ -1,10 +1,12 @@
 #include "analysis/program/lab/build.h"
 
 #include <errno.h>
+#include <stdlib.h>
 #include <string.h>
 #include <sys/stat.h>
 
 #include "analysis/base/interrupt.h"
+#include "analysis/base/program_path.h"
 #include "analysis/base/shell.h"
 
 #define INSTALL_GO "install Go 1.26 or 1.27 from https://go.dev/dl, and put it first on the PATH"
@@ -22,7 +24,12 @@ static const char script[]
 bool lab_is_named_by(const char *command)
 {
     struct stat facts;
-    return stat(command, &facts) == 0 && S_ISDIR(facts.st_mode);
+    if (stat(command, &facts) != 0 || !S_ISDIR(facts.st_mode))
+        return false;
+    char *program = strchr(command, '/') == NULL ? program_on_path(command) : NULL;
+    const bool is_command = program != NULL;
+    free(program);
+    return !is_command;
 }
 
 bool lab_is_meant_by(const char *command)

@@ -10,6 +10,7 @@ struct lab {
     const char *digest;  /* of its sources, of our Go module, and of the release of Go */
 };
 
+/* Whether it is a folder, and not also a command on the PATH. */
 bool lab_is_named_by(const char *command);
 /* Whether a command that has failed looks like the wrong path of a lab. */
 bool lab_is_meant_by(const char *command);

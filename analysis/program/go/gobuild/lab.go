@@ -30,7 +30,7 @@ func answerForLab(folder string) {
 	digest, program, err := buildLab(folder)
 	var exit *exec.ExitError
 	if errors.As(err, &exit) {
-		fmt.Print("error Go's messages are above")
+		fmt.Print("error Go's messages are above. If `go build` accepts the lab, note that Conclave replaces labrpc and the tester; see program-labs.md")
 	} else if err != nil {
 		fmt.Print("error ", err)
 	} else {
@@ -61,10 +61,14 @@ func buildLab(folder string) (digest, program string, err error) {
 		os.Chtimes(entry, time.Now(), time.Now())
 		return digest, program, nil
 	}
+	notice := "Building the lab."
+	if !exists(cache) {
+		notice += " The first build can take a minute."
+	}
 	if err := os.MkdirAll(entry, 0o755); err != nil {
 		return "", "", fmt.Errorf("%w; set XDG_CACHE_HOME to a folder that you can write to", err)
 	}
-	fmt.Fprintln(os.Stderr, "Building the lab. The first build on a machine can take a minute.")
+	fmt.Fprintln(os.Stderr, notice)
 	err = c.compile(program)
 	removeUnused(cache)
 	return digest, program, err
@@ -76,9 +80,26 @@ func (c *labCopy) digest() (string, error) {
 	for name, file := range c.files {
 		parts = append(parts, name+"\x00"+file.text)
 	}
+	for _, folder := range c.replacements {
+		parts = append(parts, moduleSources(folder)...)
+	}
 	err := walkModule(func(name, text string) { parts = append(parts, name+"\x00"+text) })
 	sort.Strings(parts)
 	return fmt.Sprintf("%x", sha256.Sum256([]byte(strings.Join(parts, "\x00")))), err
+}
+
+// moduleSources returns the name and text of each source file. It leaves errors to the compiler,
+// because the lab may not need this module.
+func moduleSources(folder string) (parts []string) {
+	filepath.Walk(folder+"/", func(path string, _ os.FileInfo, _ error) error { // the slash follows a link
+		switch filepath.Ext(path) {
+		case ".go", ".mod", ".s", ".c", ".h":
+			text, _ := os.ReadFile(path)
+			parts = append(parts, path+"\x00"+string(text))
+		}
+		return nil
+	})
+	return parts
 }
 
 // compile works in a folder of its own and renames the result, so several builds can run at once.

@@ -14,11 +14,12 @@ import (
 // A labCopy is the module "lab": a lab's package and the local packages that it imports, whatever
 // their layout was.
 type labCopy struct {
-	folder     string
-	files      map[string]labFile // by their paths in the module
-	packages   map[string]string  // the new import paths, by the original folders
-	prefixes   []string           // of import paths that mean local packages
-	hasModules bool               // it imports a third party's package
+	folder       string
+	files        map[string]labFile // by their paths in the module
+	packages     map[string]string  // the new import paths, by the original folders
+	prefixes     []string           // of import paths that mean local packages
+	hasModules   bool               // it imports a third party's package
+	replacements []string           // the folders that go.mod names in place of modules
 }
 
 type labFile struct{ origin, text string } // a generated file has no origin
@@ -35,7 +36,7 @@ var conclaveRecover = conclaveLab.Recover
 var (
 	moduleLine = regexp.MustCompile(`(?m)^module\s+"?([^\s"]+).*`)
 	goLine     = regexp.MustCompile(`(?m)^go\s+1\.(\d+).*`)
-	localPath  = regexp.MustCompile(`=>\s*\.\S*`)
+	localPath  = regexp.MustCompile(`=>\s*("[./][^"\n]*"|[./]\S*)`)
 	hostName   = regexp.MustCompile(`^[a-z0-9.-]+\.[a-z]+/`)
 )
 
@@ -93,7 +94,12 @@ func (c *labCopy) addGoMod(root, original string) {
 	if c.hasModules && root != "" {
 		rest := goLine.ReplaceAllString(moduleLine.ReplaceAllString(original, ""), "")
 		text += localPath.ReplaceAllStringFunc(rest, func(arrow string) string {
-			return "=> " + strconv.Quote(filepath.Join(root, strings.TrimSpace(arrow[2:])))
+			folder := strings.Trim(strings.TrimSpace(arrow[2:]), `"`)
+			if !filepath.IsAbs(folder) {
+				folder = filepath.Join(root, folder)
+			}
+			c.replacements = append(c.replacements, folder)
+			return "=> " + strconv.Quote(folder)
 		})
 		sums, _ := os.ReadFile(filepath.Join(root, "go.sum"))
 		c.files["go.sum"] = labFile{text: string(sums)}
@@ -124,6 +130,9 @@ func (c *labCopy) addPackage(folder string, sources []*source) (string, error) {
 	if folder == c.folder {
 		if !declares(sources, "Persister") {
 			more += "import conclaveTester \"conclave/lab/tester\"\ntype Persister = conclaveTester.Persister\n"
+		}
+		if hasTesterOf2021(sources) {
+			more += "func init() { conclaveLab.SnapshotIsCommand = true }\n"
 		}
 		more += "func ConclaveRun() { conclaveLab.Run(Make, (*Raft)(nil)) }\n"
 	}

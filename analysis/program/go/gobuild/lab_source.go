@@ -51,6 +51,9 @@ func goFiles(folder string) (paths []string) {
 
 func readSources(paths ...string) (sources []*source, err error) {
 	for _, path := range paths {
+		if strings.ContainsAny(path, "\r\n") { // it would end the //line comment of the copy
+			return nil, fmt.Errorf("the path %q has a line break; rename it", path)
+		}
 		data, err := os.ReadFile(path)
 		if err != nil {
 			return nil, err

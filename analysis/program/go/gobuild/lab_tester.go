@@ -5,6 +5,7 @@ import (
 	"go/token"
 	"path"
 	"regexp"
+	"strings"
 )
 
 var (
@@ -13,6 +14,19 @@ var (
 	// versionSuffix is the part of math/rand/v2, yaml.v3 and tester1 that the name of the package lacks.
 	versionSuffix = regexp.MustCompile(`([/.]v\d+|1)$`)
 )
+
+// hasTesterOf2021 looks for a tester that takes snapshots, but lacks the method that reads their later format.
+func hasTesterOf2021(sources []*source) bool {
+	has := func(method string) bool {
+		for _, s := range sources {
+			if strings.Contains(s.text, "*config) "+method+"(") {
+				return true
+			}
+		}
+		return false
+	}
+	return has("applierSnap") && !has("ingestSnap")
+}
 
 // removeTester removes the course's tester, which shares the lab's package. Labs borrow constants and
 // helpers from its files, so the declarations that the lab uses stay.

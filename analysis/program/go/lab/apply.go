@@ -51,19 +51,28 @@ func (h *history) addCommand(node string, index int, command any) {
 }
 
 func (h *history) addSnapshot(node string, index int, data []byte) {
-	if index >= len(h.commands) || !bytes.Equal(data, h.snapshot(index)) {
-		harness.Fail(fmt.Sprintf("wrong snapshot applied: %s applied %d bytes for index %d, which are not those that Snapshot() got for it",
-			node, len(data), index))
+	if index >= len(h.commands) {
+		harness.Fail(fmt.Sprintf("wrong snapshot applied: %s applied one for index %d, which no node has reached", node, index))
+	} else if expected := h.snapshot(index); !bytes.Equal(data, expected) {
+		harness.Fail(fmt.Sprintf("wrong snapshot applied: %s applied %d bytes for index %d, which differ from the %d bytes of that index's snapshot",
+			node, len(data), index, len(expected)))
 	}
 	h.reached[node] = max(h.reached[node], index)
 }
+
+// SnapshotIsCommand selects the format of 2021: only the last command.
+var SnapshotIsCommand bool
 
 // snapshot has the format of the course's tester, because some labs decode it.
 func (h *history) snapshot(index int) []byte {
 	var data bytes.Buffer
 	encoder := gob.NewEncoder(&data)
-	encoder.Encode(index)
-	encoder.Encode(h.commands[:index+1])
+	if SnapshotIsCommand {
+		encoder.Encode(h.commands[index])
+	} else {
+		encoder.Encode(index)
+		encoder.Encode(h.commands[:index+1])
+	}
 	return data.Bytes()
 }
 
@@ -104,7 +113,7 @@ func (p *peer) apply(applyCh reflect.Value) {
 			highest = max(highest, p.installSnapshot(message))
 		case index > 0:
 			p.history.addCommand(p.ID, index, member[any](message, "Command"))
-			isDue := takesSnapshots && index > highest && index%every == 0
+			isDue := takesSnapshots && index > highest && (index+1)%every == 0 // at the tester's indexes
 			if r, ok := p.raft.(interface{ Snapshot(int, []byte) }); ok && isDue {
 				p.watchdog.isTrimming = true
 				r.Snapshot(index, p.history.snapshot(index))

@@ -79,7 +79,8 @@ func Run(makeRaft any, sample raft) {
 }
 
 func isMake(t reflect.Type) bool {
-	if t.NumIn() != 4 || t.NumOut() != 1 {
+	takesFour := t.NumIn() == 4 || t.NumIn() == 5 && t.IsVariadic()
+	if !takesFour || t.NumOut() != 1 {
 		return false
 	}
 	hasStruct := func(t reflect.Type, kind reflect.Kind) bool {
@@ -92,6 +93,7 @@ func isMake(t reflect.Type) bool {
 func start(node *conclave.Node, maker reflect.Value) {
 	defer Recover()
 	p := &peer{Node: node, disk: openDisk(node, maker.Type().In(2)), history: joinHistory(node)}
+	p.watchdog.label(p.ID)
 	var ends []*ClientEnd
 	for _, id := range node.Nodes {
 		ends = append(ends, &ClientEnd{p, id})
@@ -107,6 +109,7 @@ func start(node *conclave.Node, maker reflect.Value) {
 
 func (p *peer) afterEvent() conclave.View {
 	defer Recover()
+	p.watchdog.label(p.ID)
 	if p.disk.hasChanged() {
 		p.noteActivity()
 		go p.disk.sync()

@@ -126,6 +126,7 @@ func (p *peer) receive(m conclave.Message) {
 }
 
 func (p *peer) serve(c *call, number int) {
+	p.watchdog.label(p.ID)
 	replyType := c.handler.Type.In(2).Elem()
 	c.reply = reflect.New(replyType)
 	reply := reflect.New(replyType)

@@ -16,3 +16,6 @@ func (c *config) begin() { c.net = labrpc.MakeNetwork() }
 
 // The lab borrows this function.
 func majority(count int) int { return count/2 + 1 }
+
+// Without ingestSnap, this is the tester of 2021.
+func (c *config) applierSnap() {}

@@ -103,6 +103,11 @@ func (r *Raft) Start(command interface{}) (int, int, bool) {
 func (r *Raft) Snapshot(index int, image []byte) {
 	r.Lock()
 	defer r.saveAndUnlock()
+	if variant == "decodes-snapshot" {
+		var first int
+		labgob.NewDecoder(bytes.NewReader(image)).Decode(&first)
+		log.Printf("snapshot %d begins with %d", index, first)
+	}
 	if index > r.Base {
 		r.Log, r.Base, r.image = r.Log[index-r.Base:], index, image
 	}
@@ -143,6 +148,9 @@ func (r *Raft) has(index, term int) bool {
 func (r *Raft) AppendEntries(args *Args, reply *Reply) {
 	r.Lock()
 	defer r.saveAndUnlock()
+	if variant == "panics-in-six" && len(r.peers) == 6 {
+		panic("too many peers")
+	}
 	if reply.Success = r.follows(args, reply) && r.has(args.Index, args.LogTerm); !reply.Success {
 		return
 	}
@@ -209,7 +217,7 @@ func (r *Raft) campaign() {
 	case "unlocks-twice":
 		r.Unlock()
 	case "locks-twice":
-		r.Lock()
+		r.Lock() // again
 	case "calls-under-lock":
 		for r.me == 0 {
 			r.peers[r.me].Call("Raft.RequestVote", &Args{}, &Reply{})
