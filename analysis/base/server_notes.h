@@ -44,6 +44,10 @@ struct server_notes {
         const char *event, *pattern;
     } unused[SERVER_UNUSED_MAX];
     uint32_t unused_count;
+    bool hides_step_downs;       /* the file has no pattern for them */
+    bool has_doubtful_step_down; /* a leader followed an unknown {peer}, which may be itself */
+    uint32_t exited_node;        /* these two are of SERVER_EXITED */
+    int64_t exited_at;
 };
 
 /* The notes of several runs. All zero: there are none. */

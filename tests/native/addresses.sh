@@ -44,11 +44,32 @@ tries 0 "${two[@]}" && says 'n1 hears n1@' 'n2 hears Connection refused and Conn
 echo 'localhost: shared' >>trial.yaml
 tries 0 "${two[@]}" && says 'n2 hears n1@127.0.0.1 and n1@'
 
+# Another port of its own, as for metrics, does not change that.
+sed 's/^name = .*/&; metrics = socket.create_server(("", 9100 + int(name[1])))/' asks.py >metrics.py
+sed -i '/^localhost/d; s/asks.py/metrics.py/' trial.yaml
+tries 0 "${two[@]}" && says 'n2 hears Connection refused and Connection refused'
+
 # ---- Fixed names ----
 serves "$asks"' :7 ${peers:raft-${index}.lab:7}'
 tries 1 "${two[@]}" --set 'steps=[{wait: leaders == 1, within: 5s}]' && says '`hostname: node${number}`'
 echo 'hostname: raft-${index}.lab' >>trial.yaml
 tries 0 "${two[@]}" && says 'raft-0.lab hears raft-1.lab@10.0.0.2 and raft-1.lab@10.0.0.2'
+
+# ---- Late copies of packets do not open a connection twice ----
+cat >once.py <<'END'
+import socket, sys, time, _thread
+def serve(peer):
+    with peer: print("got", peer.recv(9))
+def send(number):
+    with socket.create_connection(("n1", 7)) as peer: peer.send(b"%d" % number)
+listener = socket.create_server(("", 7), backlog=500)
+while sys.argv[1] == "n1": _thread.start_new_thread(serve, listener.accept()[:1])
+for number in range(300): time.sleep(0.02), _thread.start_new_thread(send, (number,))
+time.sleep(99)
+END
+serves 'python3 -I -S -u ${here}/once.py ${node}'
+tries 0 "${two[@]}" --set 'network={latency: exponential(500ms), duplicate: 50%}' && says "got b'200'"
+[ -z "$(grep -o "prints got b'[0-9]*'" out | sort | uniq -d)" ] || fail "a payload has arrived twice"
 
 # ---- Mistakes ----
 is_refused() { serves 'sleep 9' "$1" && refuses "$2" run one.yaml --program trial.yaml; }
@@ -56,6 +77,7 @@ is_refused 'hostname: node' 'trial.yaml:6:11: several nodes would have the name 
 is_refused 'hostname: a b${number}' 'expected a host name'
 is_refused 'hostname: 192.168.0.${number}' 'expected a host name'
 is_refused 'hostname: n${numbr}' 'did you mean `number`'
+is_refused 'id: 3' 'all nodes would have the id'
 is_refused 'localhost: share' 'did you mean `shared`'
 serves 'python3 -I -S asks.py'
 tries 1 && says 'Write `${here}/NAME`'

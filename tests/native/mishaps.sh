@@ -64,7 +64,7 @@ elects 7 /^needs/d && ends_with 1 "${apart[@]}" && says election_safety
 runs_script 'echo looking; sleep 1; echo I lead 1; sleep 99'
 sed -i "s/^logs.*/logs: [stands: looking, leads: 'I lead {term}']/; s/^promises.*/invariants: [election_safety]/" trial.yaml
 tries 0 && omits term=0
-elects 7 s/stands/steps_down/ && refuses "stands: 'candidate in term {term}'" "${apart[@]}"
+for event in steps_down term; do elects 7 s/stands/$event/ && refuses "stands: 'candidate in term {term}'" "${apart[@]}"; done
 
 # ---- A server may wait for TCP's timeouts, however short its own is ----
 runs_script 'echo I lead; sleep 2; echo I resign; sleep 260; echo I lead; sleep 9999' 'options: {timeout: 200ms}' 'patience: timeout'

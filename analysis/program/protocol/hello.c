@@ -320,9 +320,10 @@ static bool read_patience(struct hello *h, struct json_span name, struct failure
         }
     }
     return (json_span_is_null(name) && !promises_liveness)
-           || reading_refuse(
-               name, "`patience`",
-               "the name of the option that says how long a node waits for its leader", failure);
+           || reading_refuse(name, "`patience`",
+                             "the name of the option that says how long a node waits for its "
+                             "leader, such as `timeout` after `options: {timeout: 2s}`",
+                             failure);
 }
 
 /* `describe` writes "no pause"; a program may also write "no_pause". */

@@ -50,7 +50,7 @@ bool addressing_read_hostname(struct reader *r, const struct yaml *value, const 
     return !r->arena->failed && !diagnostics_any(r->diagnostics);
 }
 
-bool addressing_read_localhost(struct reader *r, const struct yaml *value, struct server *s)
+static bool read_localhost(struct reader *r, const struct yaml *value, struct server *s)
 {
     static const char *const choices[] = {
         [LOCALHOST_AUTO] = "auto", [LOCALHOST_SHARED] = "shared", [LOCALHOST_PRIVATE] = "private"};
@@ -69,4 +69,20 @@ bool addressing_read_localhost(struct reader *r, const struct yaml *value, struc
     complain(r, value, did_you_mean(r, value->text, value->length, &names),
              "expected auto, shared or private, but found `%.80s`", value->text);
     return false;
+}
+
+bool addressing_read(struct reader *r, const struct yaml *root, const struct hello *hello,
+                     struct server *s)
+{
+    const struct program_config config = {0};
+    const struct placeholders sample = {.hello = hello, .config = &config, .here = "/"};
+    s->id = yaml_find(root, "id", NULL);
+    if (s->id != NULL && need_scalar(r, s->id, "a text such as ${index}")) {
+        placeholders_check(&sample, r, s->id);
+        if (strstr(s->id->text, "${") == NULL)
+            complain(r, s->id, "write a line such as `id: ${index}`",
+                     "all nodes would have the id `%.80s`", s->id->text);
+    }
+    return !diagnostics_any(r->diagnostics)
+           && read_localhost(r, yaml_find(root, "localhost", NULL), s);
 }

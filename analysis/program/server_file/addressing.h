@@ -1,5 +1,5 @@
-/* Reads the keys of a server file that tell how the nodes address each other. Both functions take
- * NULL for a missing key. False: the reader has a diagnostic, or its arena has failed. */
+/* Reads the keys of a server file that tell how the nodes address each other. A missing key has
+ * the value NULL. False: the reader has a diagnostic, or its arena has failed. */
 #ifndef CONCLAVE_PROGRAM_ADDRESSING_H
 #define CONCLAVE_PROGRAM_ADDRESSING_H
 
@@ -16,6 +16,8 @@ struct yaml;
 /* `is_common`: several nodes can have this part. */
 bool addressing_read_hostname(struct reader *r, const struct yaml *value, const struct hello *hello,
                               bool is_common, struct server_part *part);
-bool addressing_read_localhost(struct reader *r, const struct yaml *value, struct server *s);
+/* The keys `localhost` and `id`. */
+bool addressing_read(struct reader *r, const struct yaml *root, const struct hello *hello,
+                     struct server *s);
 
 #endif

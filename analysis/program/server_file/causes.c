@@ -43,7 +43,8 @@ static const struct hint hints_without_leader[] = {
     {{"can't open file", "Cannot find module", "Unable to access jarfile", "FileNotFound",
       "no such file or directory"},
      "A file is missing. A node starts in an empty folder. Write `${here}/NAME` for a file beside "
-     "the server file, or create it with `files: {NAME: TEXT}`."},
+     "the server file, or create it with `files: {NAME: TEXT}`. A fixed path for data must be "
+     "changed to one in ${folder} or /tmp."},
 };
 
 static bool begins_with(struct span line, const char *text)
@@ -135,7 +136,8 @@ static void add_hints(const struct hosting *h, struct bytes *out)
     else if (!h->mishaps.has_output && !h->failure.set)
         add_hint(out, "No server has printed anything. It must log to standard output or error, "
                       "without a buffer; Ruby needs `STDOUT.sync = true`. For a log file, write "
-                      "`command: [sh, -c, 'ln -sf /dev/stdout FILE; exec COMMAND']`.");
+                      "`command: [sh, -c, 'ln -sf /dev/stdout FILE; exec COMMAND']`. Or the nodes "
+                      "wait for a missing peer; `--set cluster.nodes=N` sets their number.");
     /* Many programs hide the errors of their connections. */
     const bool are_apart = !h->mishaps.has_traffic && world_scenario(h->run->world)->nodes > 1;
     if (are_apart && out->length == 0 && h->mishaps.notes != NULL

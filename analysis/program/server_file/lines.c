@@ -113,13 +113,15 @@ static bool has_term(const struct line_pattern *p)
 
 bool line_patterns_need_terms(struct line_patterns *p, struct reader *r, const struct yaml *at)
 {
-    p->has_terms |= p->has_candidate_terms;
+    /* A pattern `term` may match only the terms that a node learns from others. */
+    for (const struct line_pattern *one = p->list; one < p->list + p->count; one++)
+        p->has_terms |= one->kind == LINE_STANDS && has_term(one);
     if (!p->has_terms)
         complain(
             r, at,
             "add a pattern such as `stands: 'candidate in term {term}'`; if no line has the term, "
             "write `invariants: []`",
-            "these invariants need terms, but no pattern `leads`, `stands` or `term` has {term}");
+            "these invariants need terms, but no pattern `leads` or `stands` has {term}");
     return p->has_terms;
 }
 
@@ -163,6 +165,18 @@ bool line_patterns_read_plain(struct line_patterns *p, struct reader *r, const s
             return false;
     }
     return true;
+}
+
+bool line_patterns_show_step_down(const struct line_patterns *p)
+{
+    for (const struct line_pattern *one = p->list; one < p->list + p->count; one++) {
+        const bool ends = (line_kinds[one->kind].traits & TRAIT_ENDS) != 0;
+        const bool is_of_process
+            = one->kind == LINE_STARTS || one->kind == LINE_STOPS || one->kind == LINE_CRASHED;
+        if (one->kind == LINE_FOLLOWS || (ends && !is_of_process && one->kind != LINE_STANDS))
+            return true;
+    }
+    return false;
 }
 
 struct line_pattern_facts line_pattern_at(const struct line_patterns *p, uint32_t index)

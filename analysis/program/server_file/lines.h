@@ -32,6 +32,9 @@ bool line_patterns_need_terms(struct line_patterns *p, struct reader *r, const s
 /* Like line_patterns_read(), for a list of patterns without events. NULL is an empty list. */
 bool line_patterns_read_plain(struct line_patterns *p, struct reader *r, const struct yaml *list);
 
+/* Whether any pattern can show that a leader has become a follower. */
+bool line_patterns_show_step_down(const struct line_patterns *p);
+
 struct line_pattern_facts {
     enum line_kind kind;
     const char *text;

@@ -19,8 +19,8 @@
 
 #define QUOTED_MAX 160u                /* bytes of a line within a sentence */
 #define TAIL_SIZE ((size_t) 16 * 1024) /* of each life's output, at least so much is kept */
-#define NOTABLE_SHARE 10 /* added time is notable from this fraction of the timeout on */
-#define ENDLESS_POLLING (5 * SECOND) /* of added time */
+#define NOTABLE_SHARE 10       /* added time is notable from this fraction of the timeout on */
+#define ENDLESS_POLLING SECOND /* of added time */
 
 /* What one pattern has found in a run. */
 struct pattern_use {
@@ -159,6 +159,8 @@ static bool note_exit(struct hosting *h, const struct bytes *tail)
                     present_node(h).text, (int) strcspn(e.status, "\n"), e.status,
                     phrase_time(h->turn.at).text);
     quote_ending(note, tail);
+    h->mishaps.notes->exited_node = h->turn.node;
+    h->mishaps.notes->exited_at = h->turn.at;
     return true;
 }
 
@@ -445,6 +447,17 @@ static void note_causes(const struct hosting *h, struct server_notes *notes)
         causes_write(h, notes->causes, sizeof notes->causes);
 }
 
+static void note_step_downs(struct hosting *h)
+{
+    const struct line_patterns *patterns = &h->program->server->patterns;
+    const bool are_hidden = !line_patterns_show_step_down(patterns);
+    const bool is_doubtful = h->mishaps.has_doubtful_step_down && patterns->system == NULL;
+    if ((are_hidden || is_doubtful) && open_notes(h) != NULL) {
+        h->mishaps.notes->hides_step_downs = are_hidden;
+        h->mishaps.notes->has_doubtful_step_down = is_doubtful;
+    }
+}
+
 bool mishaps_end(struct hosting *h)
 {
     const struct scenario *s = world_scenario(h->run->world);
@@ -461,6 +474,8 @@ bool mishaps_end(struct hosting *h)
         note_all_unused(h);
     if (*h->mishaps.garbled != '\0' && client_is_garbled(h->run->world))
         note_garbled(h);
+    if (h->program->server != NULL)
+        note_step_downs(h);
     if (h->mishaps.notes != NULL)
         note_causes(h, h->mishaps.notes);
     free(h->mishaps.uses);

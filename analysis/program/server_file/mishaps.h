@@ -21,6 +21,7 @@ struct mishaps {
     bool has_seen_leader;           /* a pattern `leads` or `serves` has matched */
     struct pattern_use *uses;       /* by pattern of the server file; NULL until the first line */
     char garbled[SERVER_LINE_SIZE]; /* the client's first `found` line of the wrong form; or "" */
+    bool has_doubtful_step_down;    /* see struct server_notes */
     bool has_output;                /* a member has printed a line */
     bool has_traffic;               /* a node has sent a packet to another one */
     struct bytes refusals;          /* see causes.h */

@@ -77,6 +77,8 @@ static bool follow(struct hosting *h, const struct node *self, const struct line
     } else if (e->kind == LINE_TRANSFER) {
         life->transfers = true;
     } else if (e->kind == LINE_FOLLOWS && peer != node_self(self)) {
+        const bool may_be_self = peer == NODE_NONE && e->peer.length > 0 && *life->own_id == '\0';
+        h->mishaps.has_doubtful_step_down |= may_be_self && s->view.role == ROLE_LEADER;
         note_reason(s, e->kind, life->transfers);
         become(s, ROLE_FOLLOWER, peer);
         life->transfers = false;

@@ -325,12 +325,29 @@ static void add_hostnames(const struct placeholders *p, struct bytes *out)
     bytes_add_text(out, "}");
 }
 
+/* False: out of memory. */
+static bool keep_ids(const struct placeholders *p)
+{
+    const struct hosting *h = p->hosting;
+    bool good = true;
+    for (node_id id = 0; h->program->server->id != NULL && id < p->members; id++) {
+        struct life *life = &h->lives[hosting_number_of(h, id) - 1];
+        struct bytes text = {0};
+        placeholders_fill(p, id, h->program->server->id, &text);
+        good &= !text.out_of_memory;
+        (void) snprintf(life->own_id, sizeof life->own_id, "%s", text.length > 0 ? text.at : "");
+        bytes_free(&text);
+    }
+    return good;
+}
+
 void placeholders_write(const struct placeholders *p, const struct server_part *part,
                         struct bytes *out)
 {
     bytes_add_text(out, ",\"server\":{");
     add_part(p, part, out);
     add_setup(p, part, out);
+    out->out_of_memory |= !keep_ids(p);
     if (part->is_native)
         add_hostnames(p, out);
     bytes_add_text(out, "}");

@@ -23,20 +23,25 @@ bool ports_note_bound(struct hosting *h, struct json_span bound)
     return true;
 }
 
-static bool is_shared(const struct hosting *h)
+static uint32_t count_owned(const struct distinct *owners, uint32_t owner, uint32_t among_first)
+{
+    uint32_t count = 0;
+    for (uint32_t i = 0; i < among_first; i++)
+        count += owners->texts[i].value == owner;
+    return count;
+}
+
+static bool is_shared(const struct hosting *h, uint32_t port)
 {
     const struct distinct *owners = &h->ports.owners;
-    uint32_t first = 0;
+    const uint32_t owner = owners->texts[port].value,
+                   members = world_scenario(h->run->world)->nodes;
     if (h->program->server->localhost != LOCALHOST_AUTO)
         return h->program->server->localhost == LOCALHOST_SHARED;
-    for (uint32_t i = 0; i < owners->count; i++) {
-        const uint32_t owner = owners->texts[i].value;
-        if (owner > world_scenario(h->run->world)->nodes)
-            continue;
-        if (first != 0 && first != owner)
+    const uint32_t earlier = count_owned(owners, owner, port);
+    for (uint32_t other = 1; owner <= members && other <= members; other++)
+        if (other != owner && count_owned(owners, other, owners->count) > earlier)
             return true;
-        first = owner;
-    }
     return false;
 }
 
@@ -47,16 +52,16 @@ void ports_tell(struct hosting *h, node_id node, bool is_start)
     if (known == h->ports.version || !hosting_keeps_kernel(h, node))
         return;
     h->lives[node].ports_version = h->ports.version;
-    bytes_add_text(&h->event, ",\"ports\":{\"owners\":{");
+    bytes_add_text(&h->event, ",\"ports\":{");
     for (uint32_t i = 0; i < h->ports.owners.count; i++) {
         const struct distinct_text *port = &h->ports.owners.texts[i];
         if (port->value == SEVERAL || port->value == node + 1)
             continue;
         bytes_add_text(&h->event, before);
         bytes_add_text(&h->event, port->text);
-        hosting_add_host(h, &h->event, "\":\"", port->value - 1);
-        bytes_add_text(&h->event, "\"");
+        hosting_add_host(h, &h->event, "\":{\"owner\":\"", port->value - 1);
+        bytes_add_text(&h->event, is_shared(h, i) ? "\",\"shared\":true}" : "\"}");
         before = ",\"";
     }
-    bytes_add_text(&h->event, is_shared(h) ? "},\"shared\":true}" : "}}");
+    bytes_add_text(&h->event, "}");
 }

@@ -11,8 +11,9 @@
 struct hosting;
 
 enum localhost {
-    /* Shared while two members each have a port of their own. Servers with a machine each have
-     * equal ports, and a script that waits for its own server must not reach an earlier node. */
+    /* The k-th port that only one member has is shared once another member has k such ports, too.
+     * Until then, it may be one that all will bind, and a script that looks for its own server must
+     * not reach an earlier node. */
     LOCALHOST_AUTO,
     LOCALHOST_SHARED,
     LOCALHOST_PRIVATE

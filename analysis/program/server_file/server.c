@@ -34,8 +34,8 @@ static const char *const part_keys[]
     = {"command",  "environment", "files",    "first_files", "start_spread",
        "start_at", "user",        "hostname", NULL};
 static const char *const setup_keys[] = {"command", "environment", "files", NULL};
-static const char *const file_keys[]
-    = {"logs", "expected_exits", "service", "client", "setup", "overrides", "localhost", NULL};
+static const char *const file_keys[] = {"logs",      "expected_exits", "service", "client", "setup",
+                                        "overrides", "localhost",      "id",      NULL};
 static const char *const service_keys[] = {"count", NULL};
 
 bool server_is_named_by(const char *command)
@@ -513,8 +513,7 @@ static bool read_tree(struct server *s, struct reader *r, struct hello *hello)
     if ((hello->algorithm.promises & PROMISES_OF_TERMS) != 0
         && !line_patterns_need_terms(&s->patterns, r, yaml_find(root, promises_key(root), NULL)))
         return false;
-    if (!read_part(s, r, root, NULL, hello, &s->members)
-        || !addressing_read_localhost(r, yaml_find(root, "localhost", NULL), s)
+    if (!read_part(s, r, root, NULL, hello, &s->members) || !addressing_read(r, root, hello, s)
         || (service != NULL && !read_part(s, r, service, NULL, hello, &s->services)))
         return false;
     return read_own_parts(s, r, root, hello) && read_client(s, r, root, hello)

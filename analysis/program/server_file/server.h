@@ -40,6 +40,7 @@ struct server {
     uint32_t override_count;
     struct line_patterns patterns, expected_exits;
     enum localhost localhost;
+    const struct yaml *id;  /* what the logs call a member; or NULL */
     bool has_frozen_kernel; /* gobuild has built one of its programs */
 };
 

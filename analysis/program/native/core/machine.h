@@ -154,7 +154,6 @@ struct machine {
     struct socket *sockets;
     struct stream *streams;
     struct packet *loopback;
-    bool shares_localhost;
     struct buffer bound, owners, senders; /* see localhost.c */
     struct epoll *epolls;
     struct pipe_end *unix_sockets; /* those that are bound */

@@ -324,6 +324,14 @@ static void take_connection(struct socket *listener, const struct packet *p)
     stream_open(s, p->connection, STREAM_ACCEPTING);
 }
 
+/* A late copy of a SYN opens a stream again, but no packet of the earlier one may establish it. */
+static bool belongs_to(const struct packet *p, const struct stream *s)
+{
+    return s->connection == p->connection && (p->isn == 0 || p->isn == s->isn)
+           && endpoints_are_equal(s->socket->local, p->to)
+           && endpoints_are_equal(s->socket->remote, p->from);
+}
+
 void host_receive(const struct packet *p)
 {
     if (p->kind >= PACKET_DATAGRAM) {
@@ -331,9 +339,7 @@ void host_receive(const struct packet *p)
         return;
     }
     FOR_EACH (s, machine->streams)
-        if (s->connection == p->connection && s->state != STREAM_ENDED
-            && endpoints_are_equal(s->socket->local, p->to)
-            && endpoints_are_equal(s->socket->remote, p->from)) {
+        if (s->state != STREAM_ENDED && belongs_to(p, s)) {
             stream_receive(s, p);
             return;
         }

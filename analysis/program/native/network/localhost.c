@@ -6,6 +6,7 @@
 struct route {
     long port; /* see number_of() */
     uint32_t node;
+    bool is_shared;
 };
 
 static long number_of(struct endpoint e)
@@ -32,12 +33,11 @@ void localhost_read_ports(struct json_span ports)
 {
     if (ports.at == NULL)
         return;
-    const struct json_span owners = events_field(ports, "owners");
-    machine->shares_localhost = json_span_begins(events_field(ports, "shared"), 't');
     buffer_free(&machine->owners);
-    for (struct json_span port = {0}, node = {0}; json_span_next(owners, &port, &node);) {
+    for (struct json_span port = {0}, facts = {0}; json_span_next(ports, &port, &facts);) {
         const struct route route = {events_number((struct json_span){port.at + 1, port.length - 2}),
-                                    address_of(node.at + 1)};
+                                    address_of(events_field(facts, "owner").at + 1),
+                                    json_span_begins(events_field(facts, "shared"), 't')};
         buffer_add(&machine->owners, &route, sizeof route);
     }
 }
@@ -47,7 +47,7 @@ void localhost_received(const struct packet *p)
     if (p->other_node == 0)
         return;
     struct route *known = find(&machine->senders, p->from);
-    const struct route route = {number_of(p->from), p->other_node};
+    const struct route route = {number_of(p->from), p->other_node, true};
     if (known != NULL)
         *known = route;
     else
@@ -62,9 +62,9 @@ uint32_t localhost_node_of(struct endpoint to)
     const struct route *owner = find(&machine->owners, to), *sender = find(&machine->senders, to);
     if (owner == NULL)
         return sender != NULL ? sender->node : 0;
-    if (machine->shares_localhost)
+    if (owner->is_shared)
         return owner->node;
-    note("the way to port %d of %s" KERNEL_LINE_LOCALHOST KERNEL_LINE_REFUSAL "ECONNREFUSED",
+    note("access to port %d of %s" KERNEL_LINE_LOCALHOST KERNEL_LINE_REFUSAL "ECONNREFUSED",
          to.port, address_name(owner->node, name));
     return 0;
 }

@@ -98,6 +98,7 @@ void packet_write(const struct packet *p, struct buffer *out)
     add_unless_zero(out, ",\"connection\":", p->connection);
     add_unless_zero(out, ",\"offset\":", p->offset);
     add_unless_zero(out, ",\"ack\":", p->ack);
+    add_unless_zero(out, ",\"isn\":", p->isn);
     if (p->fin)
         buffer_add_text(out, ",\"fin\":true");
     if (p->length > 0) {
@@ -147,6 +148,8 @@ struct packet *packet_read(struct json_span body, uint32_t from, uint32_t to)
             p->offset = events_number(value);
         else if (json_span_is(key, "ack"))
             p->ack = events_number(value);
+        else if (json_span_is(key, "isn"))
+            p->isn = events_number(value);
         else if (json_span_is(key, "group"))
             p->group = events_number(value);
         else if (json_span_is(key, "from_address"))

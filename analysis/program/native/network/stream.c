@@ -2,12 +2,15 @@
 
 #include "analysis/program/native/network/host.h"
 
+#define ISN_MAX 99991
+
 static void emit(struct stream *s, struct packet p)
 {
     p.from = s->socket->local;
     p.to = s->socket->remote;
     p.other_node = s->socket->other_node;
     p.connection = s->connection;
+    p.isn = s->is_passive ? 0 : s->isn;
     p.ack = s->received;
     s->ack_at = NEVER;
     host_emit(&p);
@@ -20,7 +23,8 @@ static void emit_plain(struct stream *s, enum packet_kind kind)
 
 static void greet(struct stream *s)
 {
-    emit_plain(s, s->state == STREAM_CONNECTING ? PACKET_SYN : PACKET_SYN_ACK);
+    emit(s, (struct packet){.kind = s->state == STREAM_CONNECTING ? PACKET_SYN : PACKET_SYN_ACK,
+                            .offset = s->isn});
 }
 
 static void end(struct stream *s, int error)
@@ -267,6 +271,8 @@ void stream_receive(struct stream *s, const struct packet *p)
     } else if (p->kind == PACKET_SYN) {
         greet(s);
     } else if (p->kind == PACKET_SYN_ACK || p->kind == PACKET_KEEP_ALIVE) {
+        if (s->state == STREAM_CONNECTING)
+            s->isn = p->offset;
         establish(s);
         s->ack_at = machine->now;
     } else {
@@ -284,6 +290,7 @@ void stream_open(struct socket *socket, long connection, enum stream_state state
     struct stream *s = socket->stream = memory_take(sizeof *s);
     *s = (struct stream){.socket = socket,
                          .connection = connection,
+                         .isn = state == STREAM_ACCEPTING ? 1 + machine->now % ISN_MAX : 0,
                          .state = state,
                          .is_passive = state == STREAM_ACCEPTING,
                          .waiting_since = machine->now};

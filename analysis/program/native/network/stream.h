@@ -16,7 +16,7 @@ struct flight {
 struct stream {
     struct stream *next;
     struct socket *socket; /* its own from the first packet on, also before accept() */
-    long connection;
+    long connection, isn;  /* see struct packet */
     enum stream_state state;
     bool reads_no_more, writes_no_more;
     bool is_passive;   /* the peer has opened it */
