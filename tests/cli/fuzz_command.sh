@@ -81,6 +81,11 @@ inside waits.xml says 'name="restart each"' 'no usable leader'
 ends_with 1 run waits.yaml --plugin ./edited.so
 ends_with 0 run waits.yaml "${votes[@]}" --runs 20
 
+# A pinned key excuses only the outages that it causes, and then the result is no pass.
+ends_with 1 fuzz --plugin ./edited.so --runs 1 -o waits.yaml --set disk.sync=1ms
+ends_with 0,2 fuzz --set algorithm=raft --runs 1 --set network.loss=100% --quiet
+says 'the test `start` is inconclusive' 'only with --set'
+
 # Code that stores nothing is searched without restarts, which reveals the bug behind that one.
 edited 's/node_persist(.*;/(void) self;/'
 ends_with 1 fuzz --plugin ./edited.so --runs 100 -o memory.yaml

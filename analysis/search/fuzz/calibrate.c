@@ -1,5 +1,8 @@
 /* The few runs before the search: they measure the failover of code that declares no timeout, find
  * out which clusters a server file describes, and which messages the code sends. */
+#include <stdlib.h>
+#include <string.h>
+
 #include "analysis/base/builder.h"
 #include "analysis/base/server_notes.h"
 #include "analysis/runner/assertion.h"
@@ -9,6 +12,9 @@
 
 #define PROBE_SEEDS 3u
 #define TIMEOUT_MIN (10 * MILLISECOND)
+#define BURSTS_MIN 4u
+#define BURSTS_MAX 16u
+#define BURST_LENGTH (5 * MILLISECOND)
 #define PROBE_LIMIT "5m"
 
 enum { STEP_FIRST_LEADER = 0, STEP_NEXT_LEADER = 4 }; /* in FAILOVER */
@@ -26,7 +32,13 @@ struct probe {
     sim_ns startup, failover; /* TIME_NONE: no leader came */
     uint64_t leaders;         /* the first 64 nodes that have led */
     uint64_t sent;            /* bit i: a message of the kind i, or of i + 64 and so on */
-    bool has_exit;            /* a server ended by itself */
+    struct progress *progress;
+    struct bursts {
+        sim_ns at[BURSTS_MAX];
+        uint32_t count;
+    } bursts[TARGET_NODES_MIN]; /* when the first nodes have campaigned, or sent in vain */
+    bool has_failed_start;
+    bool has_exit; /* a server ended by itself */
 };
 
 static sim_ns time_of_step(const struct run_result *r, uint32_t step)
@@ -35,10 +47,22 @@ static sim_ns time_of_step(const struct run_result *r, uint32_t step)
     return passed ? r->steps[step].end - r->steps[step].begin : TIME_NONE;
 }
 
-static void show_progress(void *progress, const struct world *w, const struct record *r)
+static void add_burst(struct bursts *b, sim_ns at)
 {
-    if (progress_is_due(progress))
-        progress_say(progress, "calibrating with %s: %s simulated",
+    const bool is_new = b->count == 0 || at > b->at[b->count - 1] + BURST_LENGTH;
+    if (is_new && b->count < BURSTS_MAX)
+        b->at[b->count++] = at;
+}
+
+static void watch_probe(void *context, const struct world *w, const struct record *r)
+{
+    struct probe *p = context;
+    if (r->kind == RECORD_LED)
+        p->leaders |= UINT64_C(1) << r->node % 64;
+    if ((r->kind == RECORD_LOST || r->kind == RECORD_CAMPAIGNED) && r->node < TARGET_NODES_MIN)
+        add_burst(&p->bursts[r->node], r->at);
+    if (progress_is_due(p->progress))
+        progress_say(p->progress, "calibrating with %s: %s simulated",
                      phrase_counted(world_scenario(w)->nodes, "node").text,
                      phrase_time(r->at).text);
 }
@@ -49,8 +73,8 @@ static bool probe(struct target *t, uint32_t nodes, const char *rest, uint64_t s
     struct builder b;
     struct reading reading = {0};
     struct run_record record = {0};
-    const struct observer watch
-        = {t->progress, t->kind == TARGET_MODEL ? 0 : UINT64_MAX, show_progress, NULL};
+    const struct observer watch = {p, t->kind == TARGET_MODEL ? 0 : UINT64_MAX, watch_probe, NULL};
+    *p = (struct probe){.progress = t->progress};
     FILE *out = builder_open(&b, &t->arena);
     target_write_sections(out, t, nodes, t->base->spares, "latency: 500us..1ms");
     draft_write_stagger(out, t);
@@ -64,10 +88,17 @@ static bool probe(struct target *t, uint32_t nodes, const char *rest, uint64_t s
         t->failed_probe = (struct suspect){text, seed, CHECK_ASSERTION,
                                            builder_format(&t->arena, "%s", assertion_caught()),
                                            .strategy = "calibration"};
-    *p = (struct probe){.startup = time_of_step(&record.result, STEP_FIRST_LEADER),
-                        .failover = time_of_step(&record.result, STEP_NEXT_LEADER)};
-    for (uint32_t i = 0; i < record.result.leadership_count; i++)
-        p->leaders |= UINT64_C(1) << record.result.leaderships[i].node % 64;
+    const struct violation_row *v = good ? suspect_violation(&record) : NULL;
+    if (v != NULL && v->property == LEGAL_CALLS && t->kind < TARGET_SERVER)
+        t->illegal_probe = (struct suspect){text,
+                                            seed,
+                                            suspect_check(&record),
+                                            .remark = builder_format(&t->arena, "%s", v->detail),
+                                            .signature = suspect_signature(&record),
+                                            .strategy = "calibration"};
+    p->startup = time_of_step(&record.result, STEP_FIRST_LEADER);
+    p->failover = time_of_step(&record.result, STEP_NEXT_LEADER);
+    p->has_failed_start = suspect_failed_start(&record) != NULL;
     for (uint32_t i = 0; i < record.result.traffic_count; i++)
         p->sent |= (uint64_t) (record.result.traffic[i].sent > 0) << i % 64;
     p->has_exit = record.server_notes != NULL && record.server_notes->of[SERVER_EXITED].count > 0;
@@ -87,6 +118,47 @@ static sim_ns rounded_up(sim_ns time)
     return (time + unit - 1) / unit * unit;
 }
 
+static bool has_equal_timeouts(const struct probe *p)
+{
+    const struct bursts *first = p->bursts;
+    for (const struct bursts *b = first; b < first + TARGET_NODES_MIN; b++) {
+        if (b->count < BURSTS_MIN)
+            return false;
+        for (uint32_t i = 1; i < b->count && i < first->count; i++)
+            if (llabs((b->at[i] - b->at[0]) - (first->at[i] - first->at[0])) > BURST_LENGTH)
+                return false;
+    }
+    return true;
+}
+
+static bool may_spread_clocks(const struct target *t)
+{
+    for (unsigned i = 0; i < t->pin_count; i++)
+        if (strncmp(t->pins[i].key, "clock", strlen("clock")) == 0)
+            return false;
+    return t->kind == TARGET_SERVER && target_can(t, CAN_RECOVER) && !target_trusts_clocks(t);
+}
+
+/* Nodes that seed their timeouts from the time in seconds split many votes, because they start
+ * together. Other code compares timestamps, so clocks are far apart only where that helps. */
+static bool check_seeding(struct target *t, struct failure *failure)
+{
+    struct probe p;
+    const sim_ns timeout = t->timeout > 0 ? t->timeout : 3 * SECOND;
+    const char *rest
+        = builder_format(&t->arena, "duration: %s\nsettle: 0s\nfaults: [{at: 0s, isolate: all}]\n",
+                         draft_duration(2 * timeout * BURSTS_MIN).text);
+    if (!probe(t, t->sizes[0], rest, 1, &p, failure))
+        return false;
+    if (!has_equal_timeouts(&p))
+        return true;
+    t->pins[t->pin_count++] = (struct override){"clock.offset", "0s..24h"};
+    const bool good = probe(t, t->sizes[0], rest, 1, &p, failure);
+    t->spreads_clocks = !has_equal_timeouts(&p);
+    t->pin_count -= !t->spreads_clocks;
+    return good;
+}
+
 static bool measure_failover(struct target *t, struct failure *failure)
 {
     const char *name = t->base->algorithm->name;
@@ -96,6 +168,8 @@ static bool measure_failover(struct target *t, struct failure *failure)
         struct probe p;
         if (!probe(t, t->sizes[0], FAILOVER("leader"), seed, &p, failure))
             return false;
+        if (p.has_failed_start && p.startup == TIME_NONE)
+            return failure_set_user(failure, "`%s` did not start, so `fuzz` cannot test it", name);
         if (p.startup == TIME_NONE)
             return failure_set_user(failure,
                                     "`%s` had no leader within 5 min without any fault, so `fuzz` "
@@ -186,6 +260,8 @@ static bool find_messages(struct target *t, struct failure *failure)
 bool target_calibrate(struct target *t, struct failure *failure)
 {
     const bool is_server = t->kind >= TARGET_SERVER;
+    if (may_spread_clocks(t) && !check_seeding(t, failure))
+        return false;
     if ((is_server || t->timeout == 0) && !measure_failover(t, failure))
         return false;
     if (target_can(t, CAN_FILTER) && !find_messages(t, failure))

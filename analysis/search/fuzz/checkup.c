@@ -3,6 +3,7 @@
 #include "analysis/base/builder.h"
 #include "analysis/base/interrupt.h"
 #include "analysis/base/origins.h"
+#include "analysis/base/server_notes.h"
 #include "analysis/runner/assertion.h"
 #include "analysis/runner/batch.h"
 #include "analysis/search/fuzz/draft.h"
@@ -18,7 +19,7 @@ const char *const checkup_result_names[] = {"ok", "note", "skipped", "fail"};
 
 static const char *const unmet[] = {[DEMAND_LEADER] = "no usable leader",
                                     [DEMAND_ONE_LEADER] = "more than one leader",
-                                    [DEMAND_FOLLOWERS] = "a node is no follower",
+                                    [DEMAND_FOLLOWERS] = "not all nodes follow one leader",
                                     [DEMAND_NAMED_LEADER] = "a node does not know the leader"};
 
 /* One seed of a test. */
@@ -27,19 +28,20 @@ struct trial {
     struct checkup_row row;
     enum demand agreement; /* that its script demands */
     enum demand missed;    /* DEMAND_NOTHING: none */
-    bool has_exit;         /* expected or not */
+    bool omits_pins;
+    bool has_exit; /* expected or not */
 };
 
 /* ---- The verdict of one run ------------------------------------------------------------------ */
 
-/* With the user's own weights, priorities or network, correct code may be unable to elect. */
+/* With the user's own weights or priorities, correct code may be unable to elect. */
 static bool must_elect(const struct target *t)
 {
     const bool is_voting_plugin
         = plugin_file_of_scenario(t->base) != NULL && target_can(t, NEEDS_VOTES);
     const bool claims_it
         = t->kind != TARGET_MODEL || target_can(t, CAN_RECOVER) || is_voting_plugin;
-    return claims_it && *t->cluster == '\0' && t->pin_count == 0;
+    return claims_it && *t->cluster == '\0';
 }
 
 /* Few programs declare agreement. But only code that needs nobody, such as the textbook's Bully,
@@ -59,6 +61,7 @@ static void decide(struct trial *trial, enum checkup_result result, const char *
     trial->row.result = result;
     trial->row.remark = builder_format(&trial->arena, "%s", remark);
     trial->row.failed.check = check;
+    trial->row.is_open = result == CHECKUP_SKIPPED;
 }
 
 /* The start counts only in the tests that are about it. */
@@ -73,7 +76,7 @@ static sim_ns longest_outage(enum checkup_test test, const struct run_result *r)
 }
 
 /* Legal behaviour that costs availability; or NULL. */
-static const char *weakness_of(enum checkup_test test, const struct run_record *record)
+static const char *availability_note(enum checkup_test test, const struct run_record *record)
 {
     const struct run_result *r = &record->result;
     if (needs_of(record->scenario).what == NEEDS_NOBODY || r->fault_count == 0)
@@ -90,18 +93,46 @@ static const char *weakness_of(enum checkup_test test, const struct run_record *
     return NULL;
 }
 
-static void judge_step(struct trial *trial, const struct checkup *c, struct checkup_step step)
+/* Whether a majority runs at the end, without the node that the test isolates. */
+static bool keeps_majority(enum checkup_test test, const struct run_record *record)
+{
+    const struct run_result *r = &record->result;
+    const uint32_t members = scenario_first_members(record->scenario);
+    const bool isolates
+        = (test == TEST_ISOLATE_LEADER || test == TEST_ISOLATE_FOLLOWER) && r->fault_count > 0;
+    const node_id isolated = isolates ? r->fault_targets[r->faults[0].target_begin] : NODE_NONE;
+    uint32_t healthy = 0;
+    for (node_id id = 0; id < members && id < r->step_node_count; id++)
+        healthy += r->step_nodes[id].runs && id != isolated;
+    return needs_of(record->scenario).what == NEEDS_MAJORITY && healthy > members / 2;
+}
+
+static void judge_step(struct trial *trial, const struct checkup *c, struct checkup_step step,
+                       const struct run_record *record)
 {
     const struct target *t = c->target;
     if (step.demand == DEMAND_NOTHING) {
         decide(trial, CHECKUP_SKIPPED, NULL, "a fault had no target");
         return;
     }
-    if (trial->has_exit) {
+    const bool is_of_leader = step.demand == DEMAND_LEADER;
+    if (trial->has_exit && !(is_of_leader && keeps_majority(c->row_count, record))) {
         decide(trial, CHECKUP_NOTE, NULL, "a node exits on purpose, and nothing restarts it");
         return;
     }
-    const bool is_of_leader = step.demand == DEMAND_LEADER;
+    if (record->server_notes != NULL && record->server_notes->has_doubtful_step_down
+        && step.demand != DEMAND_NAMED_LEADER) {
+        decide(trial, CHECKUP_NOTE, NULL,
+               "a leader follows an unknown {peer}; add a line such as `id: ${index}`");
+        trial->row.is_open = true;
+        return;
+    }
+    if (c->row_count > TEST_START && record->result.fault_count == 0
+        && c->rows[TEST_START].result == CHECKUP_FAIL) {
+        decide(trial, CHECKUP_SKIPPED, NULL, "it fails before its fault, as `start` does");
+        trial->row.is_open = false;
+        return;
+    }
     const bool is_required = is_of_leader ? must_elect(t) : must_agree(c);
     trial->missed = step.demand;
     decide(trial, is_required ? CHECKUP_FAIL : CHECKUP_NOTE,
@@ -109,6 +140,7 @@ static void judge_step(struct trial *trial, const struct checkup *c, struct chec
            builder_format(&trial->arena, "%s %s after %s", unmet[step.demand],
                           phrase_time(checkup_limit(t)).text, step.after));
     trial->row.failed.problem = trial->row.remark;
+    trial->row.is_open = is_of_leader && !is_required && t->kind != TARGET_MODEL;
     if (t->kind >= TARGET_SERVER && !is_of_leader)
         trial->row.failed.hint = "Conclave knows a role only from the log. If the node has changed "
                                  "its role, add a pattern for that line to `logs`.";
@@ -122,9 +154,12 @@ static void judge(struct trial *trial, const struct checkup *c, const struct che
     const struct checkup_step *step
         = failed != NULL ? &script->steps[failed - record->result.steps] : NULL;
     const char *check = suspect_check(record);
+    const struct violation_row *v = suspect_violation(record);
+    const bool hides_step_downs
+        = record->server_notes != NULL && record->server_notes->hides_step_downs;
     trial->row.longest_outage = longest_outage(test, &record->result);
-    if (suspect_obstacle(record) != NULL) {
-        decide(trial, CHECKUP_SKIPPED, NULL, suspect_obstacle(record));
+    if (suspect_unsupported(record) != NULL) {
+        decide(trial, CHECKUP_SKIPPED, NULL, suspect_unsupported(record));
     } else if (suspect_failed_start(record) != NULL) {
         decide(trial, CHECKUP_SKIPPED, NULL, suspect_failed_start(record));
     } else if (step != NULL && step->demand == DEMAND_HIGHER_TERM) {
@@ -133,17 +168,29 @@ static void judge(struct trial *trial, const struct checkup *c, const struct che
         trial->row.failed.problem = trial->row.remark;
         trial->row.failed.hint = "A node must write and sync its term and its vote before it sends "
                                  "them, and read them at its start.";
-    } else if (run_record_broken(record) > 0) {
-        decide(trial, CHECKUP_FAIL, check, phrase_format("%s is violated", check).text);
+    } else if (v != NULL) {
+        decide(trial, CHECKUP_FAIL, check,
+               v->property == LEGAL_CALLS ? v->detail
+                                          : phrase_format("%s is violated", check).text);
+        trial->row.failed.signature = suspect_signature(record);
+        trial->row.follows_restart = checkup_test_restarts(test) && record->result.fault_count > 0
+                                     && v->at > record->result.faults[0].end;
     } else if (check != NULL) {
         decide(trial, CHECKUP_FAIL, check, suspect_exit(record));
+        trial->row.failed.signature = suspect_signature(record);
     } else if (!run_record_is_complete(record)) {
         decide(trial, CHECKUP_SKIPPED, NULL, "a limit of events or memory ended a run");
+    } else if (test == TEST_START && hides_step_downs
+               && (step == NULL || step->demand > DEMAND_LEADER)) {
+        decide(trial, CHECKUP_NOTE, NULL,
+               "without a pattern `steps_down`, no test checks agreement");
     } else if (step != NULL) {
-        judge_step(trial, c, *step);
-    } else if (weakness_of(test, record) != NULL) {
-        decide(trial, CHECKUP_NOTE, NULL, weakness_of(test, record));
+        judge_step(trial, c, *step, record);
+    } else if (!hides_step_downs && availability_note(test, record) != NULL) {
+        decide(trial, CHECKUP_NOTE, NULL, availability_note(test, record));
     }
+    if (hides_step_downs)
+        trial->agreement = DEMAND_LEADER;
 }
 
 /* ---- Runs ------------------------------------------------------------------------------------ */
@@ -170,19 +217,41 @@ static bool run_script(struct trial *trial, const struct checkup *c, uint64_t se
     trial->missed = DEMAND_NOTHING;
     trial->has_exit = false;
     bool good = arena_check(&trial->arena, failure)
-                && reading_open(&reading, c->target, script.text, failure);
+                && (trial->omits_pins
+                        ? reading_open_saved(&reading, c->target, script.text, NULL, failure)
+                        : reading_open(&reading, c->target, script.text, failure));
     struct worker *worker = good ? worker_create_with(reading.scenario, &options) : NULL;
     if (worker != NULL && worker_run(worker, seed, DRAFT_EVENTS_MAX, &record)) {
         judge(trial, c, &script, &record);
     } else if (worker != NULL && assertion_caught() != NULL) {
         decide(trial, CHECKUP_FAIL, CHECK_ASSERTION, "an assertion fails");
         trial->row.failed.problem = builder_format(&trial->arena, "%s", assertion_caught());
+        trial->row.failed.signature = suspect_hash_message(assertion_caught());
     } else {
         good = good && run_failed(failure);
     }
     run_record_free(&record);
     worker_free(worker);
     reading_close(&reading);
+    return good && arena_check(&trial->arena, failure);
+}
+
+/* The user's network or disk may be too slow for correct code. So a missed demand is a bug only if
+ * the code also misses one without them. */
+static bool confirm_without_pins(struct trial *trial, const struct checkup *c, uint64_t seed,
+                                 struct failure *failure)
+{
+    const bool has_own_pins = c->target->pin_count > (c->target->spreads_clocks ? 1u : 0u);
+    if (!has_own_pins || trial->missed == DEMAND_NOTHING || trial->row.result != CHECKUP_FAIL)
+        return true;
+    struct trial plain = {.agreement = trial->missed, .omits_pins = true};
+    const bool good = run_script(&plain, c, seed, failure);
+    if (plain.row.result != CHECKUP_FAIL) {
+        decide(trial, CHECKUP_NOTE, NULL,
+               builder_format(&trial->arena, "%s, but only with --set", trial->row.remark));
+        trial->row.is_open = true;
+    }
+    arena_free(&plain.arena);
     return good && arena_check(&trial->arena, failure);
 }
 
@@ -202,22 +271,30 @@ static bool run_trial(void *context, size_t number, struct failure *failure)
     if (!run_script(trial, c, seed, failure))
         return false;
     /* What the nodes do not show even without faults, no test can demand. */
-    const bool is_unshown
+    const bool is_unreported
         = trial->missed == DEMAND_FOLLOWERS || trial->missed == DEMAND_NAMED_LEADER;
-    if (c->row_count == TEST_START && is_unshown) {
+    if (c->row_count == TEST_START && is_unreported) {
         trial->agreement = trial->missed - 1;
         trial->row.result = trial->missed == DEMAND_FOLLOWERS ? CHECKUP_NOTE : CHECKUP_OK;
         return true;
     }
+    const bool has_stopped_short = trial->missed != DEMAND_NOTHING || trial->row.is_open;
+    if (c->row_count == TEST_START && has_stopped_short && trial->agreement > DEMAND_ONE_LEADER) {
+        trial->agreement = DEMAND_ONE_LEADER;
+        if (!run_script(trial, c, seed, failure))
+            return false;
+    }
     /* A demand that gives only a note must neither end the test, nor be in a regression test. */
     const bool ended_early = trial->missed != DEMAND_NOTHING || trial->row.result == CHECKUP_FAIL;
     if (must_agree(c) || !ended_early)
-        return true;
+        return confirm_without_pins(trial, c, seed, failure);
     const struct checkup_row first = trial->row;
+    const enum demand agreement = trial->agreement;
     trial->agreement = DEMAND_LEADER;
-    const bool good = run_script(trial, c, seed, failure);
-    trial->agreement = runs->agreement;
-    if (trial->row.result < first.result)
+    const bool good
+        = run_script(trial, c, seed, failure) && confirm_without_pins(trial, c, seed, failure);
+    trial->agreement = agreement;
+    if (trial->row.result < first.result && !trial->row.is_open)
         trial->row = first;
     return good;
 }
@@ -238,14 +315,17 @@ static bool count_trial(void *context, size_t number)
         c->agreement = trial->agreement;
     if (trial->row.longest_outage > row->longest_outage)
         row->longest_outage = trial->row.longest_outage;
-    if (trial->row.result > row->result) {
+    if (trial->row.result > row->result || trial->row.is_open) {
+        row->is_open = trial->row.is_open;
         row->result = trial->row.result;
         row->remark = kept(c, trial->row.remark);
     }
     if (row->result == CHECKUP_FAIL) {
         row->failed = trial->row.failed;
+        row->follows_restart = trial->row.follows_restart;
         row->failed.text = kept(c, row->failed.text);
         row->failed.problem = kept(c, row->failed.problem);
+        row->failed.remark = row->remark;
         row->failed.strategy = "checkup";
         row->failed.test = checkup_test_name(c->row_count);
     }
@@ -257,15 +337,15 @@ static bool count_trial(void *context, size_t number)
 bool checkup_run_next(struct checkup *c, struct failure *failure)
 {
     const enum checkup_test test = c->row_count;
-    const char *excuse = checkup_test_excuse(test, c->target);
+    const char *skip_reason = checkup_test_skip_reason(test, c->target);
     if (test == TEST_START)
         c->agreement = DEMAND_NAMED_LEADER;
     struct test_runs runs = {.checkup = c, .agreement = c->agreement};
     const struct batch_tasks tasks
         = {run_trial, &runs, checkup_test_runs(test, c->target), c->jobs, .finish = count_trial};
-    c->rows[test] = (struct checkup_row){excuse != NULL ? CHECKUP_SKIPPED : CHECKUP_OK, excuse,
-                                         .longest_outage = TIME_NONE};
-    const bool good = excuse != NULL || batch_run_tasks(&tasks, failure);
+    c->rows[test] = (struct checkup_row){skip_reason != NULL ? CHECKUP_SKIPPED : CHECKUP_OK,
+                                         skip_reason, .longest_outage = TIME_NONE};
+    const bool good = skip_reason != NULL || batch_run_tasks(&tasks, failure);
     for (size_t i = 0; i < tasks.count; i++)
         arena_free(&runs.trials[i].arena);
     c->row_count += good;
@@ -281,10 +361,10 @@ void checkup_conclude(struct checkup *c)
         c->target->can &= ~(uint32_t) (CAN_RESTART | CAN_RUN_ALONE);
     for (enum checkup_test test = 0; test < c->row_count; test++) {
         struct suspect *s = &c->rows[test].failed;
-        const bool is_violation = s->problem == NULL && !suspect_is(s, CHECK_EXIT);
-        if (stores_nothing && is_violation && checkup_test_restarts(test))
+        if (stores_nothing && c->rows[test].follows_restart)
             s->text = NULL;
-        if (suspect_is(s, CHECK_NO_LEADER))
+        const bool has_open_outage = c->rows[test].is_open && c->rows[test].result == CHECKUP_NOTE;
+        if (suspect_is(s, CHECK_NO_LEADER) || (has_open_outage && c->target->kind >= TARGET_SERVER))
             c->target->can &= ~(uint32_t) (CAN_RECOVER | CAN_SETTLE);
     }
 }

@@ -14,6 +14,8 @@ struct checkup_row {
     uint32_t runs;
     sim_ns longest_outage; /* or TIME_NONE */
     struct suspect failed;
+    bool is_open;         /* it ran, but can neither pass nor fail */
+    bool follows_restart; /* it has a violation after a restart */
 };
 
 struct checkup {

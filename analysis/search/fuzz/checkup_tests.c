@@ -249,7 +249,7 @@ bool checkup_test_cuts(enum checkup_test test)
     return (tests[test].traits & CUTS) != 0;
 }
 
-const char *checkup_test_excuse(enum checkup_test test, const struct target *t)
+const char *checkup_test_skip_reason(enum checkup_test test, const struct target *t)
 {
     if (checkup_test_cuts(test) && !target_can(t, CAN_CUT))
         return "the code assumes synchrony";

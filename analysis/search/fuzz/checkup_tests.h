@@ -40,7 +40,7 @@ struct checkup_script {
 
 const char *checkup_test_name(enum checkup_test test);
 /* Why the test does not apply to the target, as a clause; or NULL. */
-const char *checkup_test_excuse(enum checkup_test test, const struct target *t);
+const char *checkup_test_skip_reason(enum checkup_test test, const struct target *t);
 uint32_t checkup_test_runs(enum checkup_test test, const struct target *t);
 /* Whether nodes start again with what they have stored. */
 bool checkup_test_restarts(enum checkup_test test);

@@ -139,6 +139,11 @@ static enum exit_status report(const struct fuzz_request *request, const struct 
     if (is_void && !result->interrupted)
         return cli_fail(EXIT_USAGE, "the search tested nothing: no run %s",
                         done->led == 0 ? "had a leader" : "finished");
+    const struct target *t = result->search.target;
+    if (t->lacks_failover && t->is_measured && !result->interrupted)
+        return cli_fail(EXIT_USAGE,
+                        "no node replaced a crashed leader within 5 min; if that is "
+                        "right with these settings, declare the election timeout as `patience`");
     return EXIT_WELL;
 }
 
@@ -148,16 +153,17 @@ struct fuzzing {
     struct target target;
     struct fuzz_result result;
     struct failure failure;
+    uint64_t signatures[TEST_COUNT + 2];
     bool is_verbose;
 };
 
-/* Makes a finding of the suspect, unless an earlier one has the same check. */
+/* Makes a finding of the suspect, unless an earlier one is the same failure. */
 static bool add_finding(struct fuzzing *z, struct suspect suspect)
 {
     struct fuzz_result *r = &z->result;
     bool is_new = suspect.text != NULL && !(suspect.is_warning && interrupt_came());
     for (uint32_t i = 0; i < r->bug_count; i++)
-        is_new &= !suspect_is(&suspect, r->bugs[i].check);
+        is_new &= !suspect_equals(&suspect, &r->bugs[i].suspect);
     if (!is_new)
         return true;
     struct finding *f = suspect.is_warning ? &r->failed_start : &r->bugs[r->bug_count];
@@ -169,7 +175,11 @@ static bool add_finding(struct fuzzing *z, struct suspect suspect)
         good = finding_make(f, z->arena, &r->search, &z->failure);
         z->target.file = next_output(z->arena, z->request, z->target.base, r->bug_count + 1);
     } while (f->is_name_taken);
-    r->bug_count += !suspect.is_warning;
+    if (good && !suspect.is_warning)
+        z->signatures[r->bug_count++] = suspect.signature;
+    if (!good)
+        failure_clear(&f->unsaved);
+    r->search.known_count = r->bug_count;
     progress_end(z->target.progress);
     if (good && !suspect.is_warning && !z->request->json)
         fuzz_tell_bug(f, z->request->quiet);
@@ -190,7 +200,8 @@ static bool check_up(struct fuzzing *z)
     for (uint32_t i = 0; i < c->row_count; i++)
         if (!add_finding(z, c->rows[i].failed))
             return false;
-    return true;
+    /* The calibration restarts nodes, which code that stores nothing need not survive. */
+    return !target_can(&z->target, CAN_RESTART) || add_finding(z, z->target.illegal_probe);
 }
 
 static bool find_bugs(struct fuzzing *z)
@@ -225,6 +236,7 @@ static enum exit_status fuzz_scenario(const struct fuzz_request *request, const 
                                 .seed = request->seed,
                                 .shard = plan->shard,
                                 .shard_count = plan->shard_count,
+                                .known = z.signatures,
                                 .has_budget = request->runs == 0,
                                 .jobs = request->jobs};
     if (request->output == NULL)
@@ -237,7 +249,9 @@ static enum exit_status fuzz_scenario(const struct fuzz_request *request, const 
     progress_end(&progress);
     r->interrupted = interrupt_came();
     r->seconds = seconds_now() - progress.begun;
-    const enum exit_status status = good ? report(request, r) : cli_fail_with(&z.failure);
+    enum exit_status status = good || r->bug_count > 0 ? report(request, r) : EXIT_WELL;
+    if (!good)
+        status = cli_fail_with(&z.failure);
     for (uint32_t i = 0; i < r->bug_count; i++)
         failure_clear(&r->bugs[i].unsaved);
     failure_clear(&r->failed_start.unsaved);

@@ -4,6 +4,7 @@
 
 #include "analysis/base/builder.h"
 #include "analysis/base/phrase_node.h"
+#include "analysis/base/server_notes.h"
 #include "analysis/search/fuzz/draft.h"
 #include "analysis/search/shrink/sketch.h"
 
@@ -13,25 +14,10 @@ struct exit_test {
     const struct target *target;
     const struct run_record *original;
     struct sketch sketch;
-    node_id node; /* or NODE_NONE */
+    node_id node;
     sim_ns at;
     const char *best; /* in the sketch's arena; or NULL */
 };
-
-/* Records do not tell an unexpected exit from any other, but the run's note names node and time. */
-static void find_exit(void *context, const struct world *w, const struct record *r)
-{
-    struct exit_test *e = context;
-    const char *note = suspect_exit(e->original);
-    const struct phrase who = phrase_format("%s ", phrase_node(world_scenario(w), r->node).text),
-                        when = phrase_format(" at %s", phrase_time(r->at).text);
-    const bool is_named
-        = strncmp(note, who.text, strlen(who.text)) == 0 && strstr(note, when.text) != NULL;
-    if (e->node == NODE_NONE && r->detail == CRASH_STOP && is_named) {
-        e->node = r->node;
-        e->at = r->at;
-    }
-}
 
 /* Sets `best` if the sketch shows the exit. */
 static bool attempt(struct exit_test *e, struct failure *failure)
@@ -50,7 +36,8 @@ static bool attempt(struct exit_test *e, struct failure *failure)
         = arena_check(&e->sketch.arena, failure)
           && reading_open_saved(&reading, e->target, text, NULL, failure)
           && run_once(reading.scenario, e->sketch.seed, DRAFT_EVENTS_MAX, NULL, &record, failure);
-    if (good && suspect_exit(&record) != NULL && run_record_failed(&record))
+    if (good && suspect_signature(&record) == suspect_signature(e->original)
+        && run_record_failed(&record))
         e->best = text;
     progress_say(e->target->progress, "shrinking: %u faults", sketch_kept_faults(&e->sketch));
     run_record_free(&record);
@@ -100,10 +87,10 @@ static bool remove_faults(struct exit_test *e, uint64_t runs, struct failure *fa
 bool exit_test_make(const char **text, struct arena *arena, const struct target *t,
                     const struct run_record *record, uint64_t runs, struct failure *failure)
 {
-    struct exit_test e = {t, record, .node = NODE_NONE};
-    const struct observer exits = {&e, UINT64_C(1) << RECORD_CRASHED, find_exit, NULL};
-    bool good = run_observed(record, DRAFT_EVENTS_MAX, &exits, failure);
-    if (good && e.node < record->scenario->nodes)
+    const struct server_notes *notes = record->server_notes;
+    struct exit_test e = {t, record, .node = notes->exited_node, .at = notes->exited_at};
+    bool good = true;
+    if (e.node < record->scenario->nodes)
         good = (freeze(&e) || failure_set(failure, "out of memory")) && attempt(&e, failure)
                && (e.best == NULL || remove_faults(&e, runs, failure));
     if (e.best != NULL)

@@ -150,7 +150,7 @@ static void describe(struct finding *f, struct arena *arena, const struct target
             f->hint = hints[i].hint;
     if (suspect_is(&f->suspect, CHECK_EXIT))
         f->hint = "If this exit is normal, add a pattern for one of its last lines to "
-                  "`expected_exits`.";
+                  "`expected_exits`, and delete the regression test.";
 }
 
 /* The number that `why --violation` has for the goal. */
@@ -302,12 +302,18 @@ static bool refine(struct finding *f, struct arena *arena, const struct search *
         return examine(f, arena, s, &goal, record, NULL, failure);
     struct reading reading = {0};
     struct run_record small = {0};
-    const bool good
-        = shrink_test(f, arena, s->target, &goal, record, failure) && arena_check(arena, failure)
-          && reading_open_saved(&reading, s->target, f->regression.text, NULL, failure)
-          && run_once(reading.scenario, f->seed, DRAFT_EVENTS_MAX, NULL, &small, failure)
-          && examine(f, arena, s, &goal, &small, goal.kind != GOAL_NONE ? record->scenario : NULL,
-                     failure);
+    const char *whole = f->regression.text;
+    bool good = shrink_test(f, arena, s->target, &goal, record, failure)
+                && arena_check(arena, failure)
+                && reading_open_saved(&reading, s->target, f->regression.text, NULL, failure)
+                && run_once(reading.scenario, f->seed, DRAFT_EVENTS_MAX, NULL, &small, failure);
+    if (good && goal.property == LEGAL_CALLS && search_knows(s, &small)) {
+        f->regression.text = whole; /* the shrunk run shows an earlier finding instead */
+        good = examine(f, arena, s, &goal, record, NULL, failure);
+    } else if (good) {
+        good = examine(f, arena, s, &goal, &small, goal.kind != GOAL_NONE ? record->scenario : NULL,
+                       failure);
+    }
     run_record_free(&small);
     reading_close(&reading);
     return good;
@@ -323,9 +329,7 @@ bool finding_make(struct finding *f, struct arena *arena, const struct search *s
     f->file = t->file;
     f->seed = suspect->seed;
     f->check = suspect->check != NULL ? suspect->check : "";
-    f->problem = suspect->problem != NULL
-                     ? suspect->problem
-                     : "the search was interrupted before it could shrink this run";
+    f->problem = suspect->problem != NULL ? suspect->problem : suspect->remark;
     f->hint = suspect->hint != NULL ? suspect->hint : "";
     f->leaders = f->cause = "";
     f->command = command_for(arena, t, "run");

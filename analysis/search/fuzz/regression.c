@@ -11,14 +11,13 @@
 #define FAILURES_ENOUGH 5u
 /* Of the range. At half the measured rate, all its seeds pass with a probability below 1 %. */
 #define FAILURES_EXPECTED 10u
-#define EVENTS_BUDGET UINT64_C(20000000)
 
 static const struct {
-    uint64_t few, many;
-} samples[] = {[TARGET_MODEL] = {20, 2000},
-               [TARGET_PROGRAM] = {10, 100},
-               [TARGET_SERVER] = {6, 30},
-               [TARGET_SLOW_STARTER] = {2, 3}};
+    uint64_t few, many, events;
+} samples[] = {[TARGET_MODEL] = {20, 2000, 20000000},
+               [TARGET_PROGRAM] = {10, 100, 20000000},
+               [TARGET_SERVER] = {6, 30, 300000},
+               [TARGET_SLOW_STARTER] = {2, 3, 300000}};
 
 /* One run after the other, because an assertion is caught only in the thread that failed it. */
 static bool count_failures(struct regression *r, const struct target *t,
@@ -28,7 +27,8 @@ static bool count_failures(struct regression *r, const struct target *t,
     struct worker *worker = worker_create_with(scenario, &options);
     bool good = worker != NULL;
     uint64_t events = 0;
-    while (good && r->tried < most && r->failed < FAILURES_ENOUGH && events < EVENTS_BUDGET) {
+    while (good && r->tried < most && r->failed < FAILURES_ENOUGH
+           && events < samples[t->kind].events) {
         struct run_record record = {0};
         good = worker_run(worker, scenario->seed + ++r->tried, DRAFT_EVENTS_MAX, &record);
         r->failed += good && run_record_is_complete(&record) && run_record_failed(&record);
@@ -79,12 +79,15 @@ bool regression_measure(struct regression *r, struct arena *arena, const struct 
                         const struct scenario *drawn, struct failure *failure)
 {
     const struct target *t = s->target;
-    if (!measure(r, t, drawn != NULL ? samples[t->kind].few : samples[t->kind].many, failure))
+    /* Who asks for a short search of a server does not want to wait for this, either. */
+    const bool is_brief = t->kind >= TARGET_SERVER && s->runs < samples[t->kind].many;
+    const uint64_t few = samples[t->kind].few, many = is_brief ? few : samples[t->kind].many;
+    if (!measure(r, t, drawn != NULL ? few : many, failure))
         return false;
     if (drawn == NULL || r->failed == r->tried || r->failed == FAILURES_ENOUGH || interrupt_came())
         return true;
     struct regression other = {with_variant(arena, r->text, drawn), .has_variant = true};
-    if (!arena_check(arena, failure) || !measure(&other, t, samples[t->kind].many, failure))
+    if (!arena_check(arena, failure) || !measure(&other, t, many, failure))
         return false;
     if (other.seeds > 0 && other.failed * r->tried >= r->failed * other.tried)
         *r = other;

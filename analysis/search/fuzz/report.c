@@ -39,8 +39,6 @@ static void visit_checks(const struct search *s, check_visitor *visit, void *con
     for (const struct property_info *p = property_infos; p->name != NULL; p++)
         if ((s->done.properties & p->bit) != 0)
             visit(context, p->name);
-    if (is_lab(s->target) && s->done.led > 0)
-        visit(context, "applied entries");
     if (s->done.checked_quorum)
         visit(context, "elected_without_quorum");
     if (s->done.checked_stuck)
@@ -69,7 +67,11 @@ void fuzz_tell_plan(const struct target *t)
     if (t->kind >= TARGET_SERVER && t->is_measured && t->timeout >= TCP_CONNECT_TIMEOUT)
         text_line("Warning: the failover is as slow as TCP's own timeouts, so the code may wait "
                   "for a crashed peer without a timeout. If its election timeout is shorter, "
-                  "declare that as `patience`; else the faults are too slow for it.");
+                  "add lines such as `options: {timeout: 2s}` and `patience: timeout`; else the "
+                  "faults are too slow for it.");
+    if (t->spreads_clocks)
+        text_line("Wall clocks differ by hours, because nodes that start in the same second draw "
+                  "equal timeouts. The code seems to seed its generator from the time.");
     if (t->bootstraps)
         text_line("One node leads even if it is isolated from the start, so it seems to bootstrap "
                   "the cluster. `elected_without_quorum` and `stuck_without_leader` are off.");
@@ -105,7 +107,7 @@ void fuzz_tell_search(const struct search *s)
     text_line(target_can(t, CAN_RESTART) ? "."
                                          : ", without restarts, because the code stores nothing.");
     if (!has_checks(t)) /* before the user waits for minutes */
-        text_line("Warning: the code declares no invariant and no liveness property, so this "
+        text_line("Warning: no invariant and no liveness property applies, so this "
                   "search can only find crashes.");
     (void) fflush(stdout);
 }
@@ -172,7 +174,7 @@ void fuzz_tell_bug(const struct finding *f, bool quiet)
     else if (s->test != NULL)
         text_printf("\nFound a bug in the test `%s`:\n", s->test);
     else
-        text_line("Found a bug in the runs before the search:");
+        text_line("\nFound a bug in the runs before the search:");
     text_printf("  %s\n%s", f->problem, f->cause);
     if (*f->hint != '\0')
         text_printf("  %s\n", f->hint);
@@ -198,10 +200,21 @@ static void tell_check(void *count, const char *name)
     text_printf("%s %s", ++*(unsigned *) count > 1 ? "," : "", name);
 }
 
+static bool has_open_test(const struct checkup *c)
+{
+    for (uint32_t i = 0; i < c->row_count; i++)
+        if (c->rows[i].is_open)
+            return true;
+    return false;
+}
+
 static void tell_coverage(const struct fuzz_result *r)
 {
     const struct search *s = &r->search;
-    const char *verdict = r->bug_count > 0 ? "No further bug found" : "No bug found";
+    const bool is_partial = s->target->lacks_failover || has_open_test(&r->checkup);
+    const char *verdict = r->bug_count > 0 ? "No further bug found"
+                          : is_partial     ? "Inconclusive, with no failure"
+                                           : "No bug found";
     const struct coverage_of_runs *c = &s->done;
     unsigned checks = 0;
     text_printf("\n%s in %s: %s, %s, %s of simulated time.\n",
@@ -229,6 +242,13 @@ static void tell_warnings(const struct fuzz_result *r)
 {
     const struct search *s = &r->search;
     const int invariants = invariant_count(s);
+    for (enum checkup_test test = 0; test < r->checkup.row_count; test++)
+        if (r->checkup.rows[test].is_open)
+            text_printf("Warning: the test `%s` is inconclusive: %s.\n", checkup_test_name(test),
+                        r->checkup.rows[test].remark);
+    if (s->done.repeats > 0)
+        text_printf("Warning: %s failed as the check-up did, which can hide other bugs.\n",
+                    phrase_counted(s->done.repeats, "run").text);
     if (s->done.unfinished > 0)
         text_printf("Warning: %s did not finish: a limit ended them, or a server needed what "
                     "Conclave cannot simulate.\n",
@@ -261,7 +281,8 @@ static const struct finding *bug_of_search(const struct fuzz_result *r)
 void fuzz_tell(const struct fuzz_result *r, bool quiet)
 {
     const struct coverage_of_runs *done = &r->search.done;
-    const bool has_new_bug = bug_of_search(r) != NULL;
+    const struct finding *last = bug_of_search(r);
+    const bool has_new_bug = last != NULL && (last->suspect.run > 0 || done->runs == 0);
     if (!has_new_bug && !done->failed.exists) {
         if (!quiet && done->runs > 0)
             tell_coverage(r);
@@ -366,7 +387,7 @@ static struct junit_case case_of_row(const struct fuzz_result *r, enum checkup_t
                            .failure = row->result == CHECKUP_FAIL ? row->remark : NULL,
                            .skipped = row->result == CHECKUP_SKIPPED ? row->remark : NULL};
     for (const struct finding *f = r->bugs; f < r->bugs + r->bug_count; f++)
-        if (suspect_is(&row->failed, f->check)) {
+        if (suspect_equals(&row->failed, &f->suspect)) {
             c.detail = f->text;
             c.command = f->command;
         }

@@ -8,7 +8,7 @@
 struct fuzz_result {
     struct checkup checkup;
     struct search search;
-    struct finding bugs[TEST_COUNT + 1]; /* with different checks */
+    struct finding bugs[TEST_COUNT + 2]; /* different failures */
     uint32_t bug_count;
     struct finding failed_start; /* its `text` is NULL if there is none */
     bool interrupted;

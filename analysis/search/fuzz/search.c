@@ -40,6 +40,8 @@ struct suspect search_suspect(struct arena *arena, const struct search *s)
     return (struct suspect){.text = search_text(arena, s, sample),
                             .seed = sample.seed,
                             .check = c->check,
+                            .remark = "the search was interrupted before it could shrink this run",
+                            .signature = c->signature,
                             .problem = c->assertion[0] != '\0' ? c->assertion : NULL,
                             .strategy = strategies[strategy_of(s->target, sample.scenario)]->name,
                             .run = sample.run,
@@ -52,6 +54,15 @@ const struct expectation *search_failed_expectation(const struct run_record *rec
         if (record->expectations[i].truth == TRUTH_FALSE)
             return &record->scenario->expectations[i];
     return NULL;
+}
+
+bool search_knows(const struct search *s, const struct run_record *record)
+{
+    const uint64_t signature = suspect_signature(record);
+    for (uint32_t i = 0; signature != 0 && i < s->known_count; i++)
+        if (s->known[i] == signature)
+            return true;
+    return false;
 }
 
 /* ---- One scenario ---------------------------------------------------------------------------- */
@@ -78,31 +89,34 @@ static bool expects(const struct scenario *s, const char *metric)
     return false;
 }
 
-static void count_run(struct coverage_of_runs *c, const struct target *t,
+static void count_run(struct coverage_of_runs *c, const struct search *s,
                       const struct run_record *record, struct sample sample)
 {
     const struct run_result *r = &record->result;
-    const bool is_faithful = suspect_obstacle(record) == NULL;
+    const bool is_faithful = suspect_unsupported(record) == NULL;
     const bool has_started = suspect_failed_start(record) == NULL;
     const bool is_complete = run_record_is_complete(record) && is_faithful;
+    const bool is_known = search_knows(s, record);
     c->runs++;
+    c->repeats += is_known;
     c->events += r->events;
     c->faults += r->fault_count;
     c->elections += r->election_count;
     c->seconds += (double) r->ended_at / 1e9;
     c->led += r->leadership_count > 0;
-    c->unfinished += !is_complete && has_started;
+    c->unfinished += !is_complete && has_started && !is_known;
     if (is_complete && r->leadership_count > 0)
-        c->properties |= checked_properties(t, record);
+        c->properties |= checked_properties(s->target, record);
     c->exits += !has_started || suspect_exit(record) != NULL;
     /* The server file has passed the calibration. So a failed start comes from a fault, such as a
      * partition while the server joins. */
     if (!has_started && !c->failed_start.exists)
         c->failed_start = sample;
-    if (is_faithful
+    if (is_faithful && !is_known
         && (search_failed_expectation(record) != NULL || suspect_exit(record) != NULL)) {
         c->failed = sample;
         c->check = suspect_check(record);
+        c->signature = suspect_signature(record);
     }
 }
 
@@ -133,11 +147,12 @@ static bool run_seeds(const struct search *s, const struct scenario *scenario, u
         struct run_record record;
         good = worker_run(worker, sample.seed, DRAFT_EVENTS_MAX, &record);
         if (good) {
-            count_run(c, s->target, &record, sample);
+            count_run(c, s, &record, sample);
         } else if (assertion_caught() != NULL) {
             (void) snprintf(c->assertion, sizeof c->assertion, "%s", assertion_caught());
             c->failed = sample;
             c->check = CHECK_ASSERTION;
+            c->signature = suspect_hash_message(c->assertion);
             c->runs++;
             good = true;
         }
@@ -194,6 +209,8 @@ static bool count_scenario(void *context, size_t task)
     sum->checked_stuck |= c->checked_stuck && c->runs > 0;
     sum->failed = c->failed;
     sum->check = c->check;
+    sum->signature = c->signature;
+    sum->repeats += c->repeats;
     memcpy(sum->assertion, c->assertion, sizeof sum->assertion);
     if (!sum->failed_start.exists)
         sum->failed_start = c->failed_start;

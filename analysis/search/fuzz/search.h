@@ -21,11 +21,13 @@ struct coverage_of_runs {
     uint64_t led;        /* runs that had a leader */
     uint64_t unfinished; /* runs that a limit ended, or that Conclave could not simulate */
     uint64_t exits;      /* runs in which a server ended by itself */
+    uint64_t repeats;    /* runs that failed with a known signature */
     double seconds;      /* simulated */
     uint32_t properties; /* set of enum property: promised and checked in some run */
     bool checked_quorum, checked_stuck;
     struct sample failed, failed_start;
-    const char *check;                   /* of `failed`, as in struct suspect */
+    const char *check; /* of `failed`, as in struct suspect */
+    uint64_t signature;
     char assertion[ASSERTION_TEXT_SIZE]; /* that ended the run `failed`; or "" */
 };
 
@@ -34,6 +36,8 @@ struct search {
     uint64_t seed, runs, shard, shard_count;
     bool has_budget; /* it also ends after a number of events, because the user gave no --runs */
     unsigned jobs;
+    const uint64_t *known; /* signatures of earlier findings, which do not end the search */
+    uint32_t known_count;
 
     struct coverage_of_runs done;
     uint64_t runs_of[STRATEGY_COUNT];
@@ -44,6 +48,7 @@ uint64_t search_default_runs(const struct target *t);
 /* False: *failure says why. After Ctrl-C, it is true, and `done` has the finished runs. */
 bool search_run(struct search *s, struct failure *failure);
 
+bool search_knows(const struct search *s, const struct run_record *record);
 /* The run that failed, or else the first one in which a server did not start. */
 struct suspect search_suspect(struct arena *arena, const struct search *s);
 /* The first expectation that the run shows to be false, or NULL. */

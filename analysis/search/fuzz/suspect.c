@@ -1,14 +1,20 @@
 #include "analysis/search/fuzz/suspect.h"
 
+#include <ctype.h>
 #include <string.h>
+#include <strings.h>
 
 #include "analysis/base/server_notes.h"
-#include "analysis/search/shrink/goal.h"
 #include "sim/observe/properties.h"
 
 bool suspect_is(const struct suspect *s, const char *check)
 {
     return s->check != NULL && check != NULL && strcmp(s->check, check) == 0;
+}
+
+bool suspect_equals(const struct suspect *a, const struct suspect *b)
+{
+    return suspect_is(a, b->check) && a->signature == b->signature;
 }
 
 static const char *note_of(const struct run_record *record, enum server_note_kind kind)
@@ -17,7 +23,7 @@ static const char *note_of(const struct run_record *record, enum server_note_kin
     return notes != NULL && notes->of[kind].count > 0 ? notes->of[kind].text : NULL;
 }
 
-const char *suspect_obstacle(const struct run_record *record)
+const char *suspect_unsupported(const struct run_record *record)
 {
     const char *unsupported = note_of(record, SERVER_UNSUPPORTED);
     return unsupported != NULL ? unsupported : note_of(record, SERVER_STUCK);
@@ -35,7 +41,59 @@ const char *suspect_exit(const struct run_record *record)
 
 const char *suspect_check(const struct run_record *record)
 {
-    if (run_record_broken(record) > 0)
-        return property_name(goal_of(record).property);
+    const struct violation_row *v = suspect_violation(record);
+    if (v != NULL)
+        return property_name(v->property);
     return suspect_exit(record) != NULL ? CHECK_EXIT : NULL;
+}
+
+const struct violation_row *suspect_violation(const struct run_record *record)
+{
+    for (uint32_t i = 0; i < record->result.violation_count; i++)
+        if (record->result.violations[i].promised)
+            return &record->result.violations[i];
+    return NULL;
+}
+
+uint64_t suspect_hash_message(const char *message)
+{
+    uint64_t hash = 0;
+    for (const char *at = message; *at != '\0' && *at != '\n' && strncmp(at, ", ", 2) != 0;) {
+        const char *word = at;
+        uint64_t with_word = hash;
+        bool has_digit = false;
+        for (; isalnum((unsigned char) *at); at++) {
+            with_word = (with_word ^ (unsigned char) *at) * UINT64_C(0x100000001b3);
+            has_digit |= isdigit((unsigned char) *at) != 0;
+        }
+        const bool is_line = word == message + strcspn(message, ":") + 1 && word - message >= 2
+                             && isalpha((unsigned char) word[-2]) && *at == ':';
+        hash = has_digit && !is_line ? hash : with_word;
+        at += at == word;
+    }
+    return hash << 1 | 1;
+}
+
+/* The last line that names an error; or "". Other lines differ from run to run. */
+static const char *last_error(const char *lines)
+{
+    static const char *const words[] = {"error", "exception", "panic", "fatal", "assert"};
+    const char *found = "", *line = lines;
+    for (const char *at = lines; *at != '\0'; at++) {
+        for (size_t i = 0; i < sizeof words / sizeof *words; i++)
+            if (strncasecmp(at, words[i], strlen(words[i])) == 0)
+                found = line;
+        line = *at == '\n' ? at + 1 : line;
+    }
+    return found;
+}
+
+uint64_t suspect_signature(const struct run_record *record)
+{
+    const struct violation_row *v = suspect_violation(record);
+    if (v != NULL)
+        return v->property == LEGAL_CALLS ? suspect_hash_message(v->detail) : 0;
+    if (suspect_exit(record) == NULL)
+        return 0;
+    return suspect_hash_message(last_error(record->server_notes->of[SERVER_EXITED].lines));
 }

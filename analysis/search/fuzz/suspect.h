@@ -11,9 +11,11 @@
 struct suspect {
     const char *text; /* the scenario; NULL: no run has failed */
     uint64_t seed;
-    const char *check;   /* failures with equal checks count as one; NULL: an expectation */
+    const char *check;   /* NULL: an expectation */
     const char *problem; /* one line; NULL: the run tells it */
+    const char *remark;  /* stands for the problem until the run has told it */
     const char *hint;    /* or NULL */
+    uint64_t signature;  /* tells failures of one check apart */
     const char *strategy;
     const char *test; /* of the check-up; or NULL */
     uint64_t run;     /* of the search, from 1; or 0 */
@@ -21,15 +23,23 @@ struct suspect {
 };
 
 bool suspect_is(const struct suspect *s, const char *check);
+/* Whether both count as one failure. */
+bool suspect_equals(const struct suspect *a, const struct suspect *b);
 
 /* Why Conclave could not simulate a server of this run, as a clause; or NULL. Such a run is no
  * evidence against the server. */
-const char *suspect_obstacle(const struct run_record *record);
+const char *suspect_unsupported(const struct run_record *record);
 /* Which server has failed at its first start, as a clause; or NULL. */
 const char *suspect_failed_start(const struct run_record *record);
 /* Which server has exited later, although its file does not expect that; or NULL. */
 const char *suspect_exit(const struct run_record *record);
 /* The first violated property, or else CHECK_EXIT, or else NULL. The text is constant. */
 const char *suspect_check(const struct run_record *record);
+/* The first violation; or NULL. */
+const struct violation_row *suspect_violation(const struct run_record *record);
+/* For an exit or `legal_calls`, which have many causes: a hash of the message. Else 0. */
+uint64_t suspect_signature(const struct run_record *record);
+/* Hashes the first clause without numbers and nodes, but with the line of `FILE:LINE`. Never 0. */
+uint64_t suspect_hash_message(const char *message);
 
 #endif

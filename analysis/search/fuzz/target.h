@@ -60,6 +60,7 @@ struct target {
     uint32_t size_count;
     struct override *pins; /* changes of --set that replace drawn values */
     unsigned pin_count;
+    bool spreads_clocks;       /* by a last pin, which target_calibrate() has added */
     const char **expectations; /* those of the scenario that are about safety */
     uint32_t expectation_count;
 
@@ -68,9 +69,10 @@ struct target {
     bool lacks_failover;   /* then a measured `timeout` is the longest start */
     const char **messages; /* with CAN_FILTER: the kinds that the code sends with its options */
     uint32_t message_count;
-    sim_ns startup;              /* of a server: until the first leader, without faults */
-    bool bootstraps;             /* one server leads by its configuration, without votes */
-    struct suspect failed_probe; /* an assertion that failed in target_calibrate() */
+    sim_ns startup;               /* of a server: until the first leader, without faults */
+    bool bootstraps;              /* one server leads by its configuration, without votes */
+    struct suspect illegal_probe; /* a run of target_calibrate() that violated legal_calls */
+    struct suspect failed_probe;  /* an assertion that failed in target_calibrate() */
 };
 
 /* `keeps_cluster`: the user has described the cluster. False: *failure says why. Call

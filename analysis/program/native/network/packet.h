@@ -37,7 +37,7 @@ struct packet {
     long connection; /* tells a connection from an earlier one with the same ports; a datagram has 1
                        * if its socket is connected */
     long offset, ack; /* in bytes from the start of the stream; a FIN counts as one */
-    /* Stands for the initial sequence number of the accepting end. Its SYN-ACK has that as `offset`,
+    /* The initial sequence number of the accepting end. Its SYN-ACK has that as `offset`,
      * and the other end repeats it here. 0: none, as with the frozen kernel. */
     long isn;
     bool fin;
