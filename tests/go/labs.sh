@@ -88,7 +88,7 @@ ends_with 0 fuzz --program "$lab" --runs "${RUNS:-300}"
 VARIANT=forgets-vote ends_with 1 fuzz --program "$lab" -o bug.yaml && says 'two leaders in one term'
 VARIANT=forgets-vote ends_with 1 run bug.yaml --program "$lab"
 ends_with 0 run bug.yaml --program "$lab"
-VARIANT=panics-in-six ends_with 1 fuzz --program "$lab" --runs 1 -o six.yaml && says 'bug in the runs before the search'
+VARIANT=panics-twice ends_with 1 fuzz --program "$lab" --runs 1 -o two.yaml && says 'bug in the runs before the search' '(two.yaml), legal_calls (two-2.yaml)'
 
 # GOPATH, no snapshots, and test files that do not compile.
 copy 2018 ''

@@ -60,6 +60,10 @@ func Make(peers []*labrpc.ClientEnd, me int, persister *Persister, applyCh chan 
 		r.vote = -1
 	case "forgets-snapshot":
 		r.image = nil
+	case "panics-twice":
+		if r.Term > 0 {
+			panic("restarted")
+		}
 	}
 	r.commit, r.committed = r.Base, sync.NewCond(r)
 	r.postpone()
@@ -148,7 +152,7 @@ func (r *Raft) has(index, term int) bool {
 func (r *Raft) AppendEntries(args *Args, reply *Reply) {
 	r.Lock()
 	defer r.saveAndUnlock()
-	if variant == "panics-in-six" && len(r.peers) == 6 {
+	if variant == "panics-twice" && len(r.peers) == 6 {
 		panic("too many peers")
 	}
 	if reply.Success = r.follows(args, reply) && r.has(args.Index, args.LogTerm); !reply.Success {
