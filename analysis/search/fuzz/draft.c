@@ -155,6 +155,13 @@ void draft_repeat(struct draft *d, const struct move *move, struct span gap, str
     const bool is_real_service
         = move->kind == MOVE_RESTARTS_SERVICE && d->target->kind >= TARGET_SERVER;
     const uint32_t least = is_real_service ? 8 * TIMEOUTS : starts * restart_gaps[d->target->kind];
+    if (2 * least > d->length) { /* the run could end before the first gap does */
+        const sim_ns first = d->target->startup, last = first + scaled(d, d->length - TIMEOUTS);
+        const struct phrase at
+            = phrase_format("at: %s..%s", draft_duration(first).text, draft_duration(last).text);
+        draft_add(d, at.text, move, length);
+        return;
+    }
     if (gap.min < least)
         gap = (struct span){least, 2 * least};
     draft_add(d, phrase_format("every: %s", draft_span(d, gap).text).text, move, length);

@@ -83,7 +83,7 @@ struct phrase draft_span(const struct draft *d, struct span span);
 void draft_fault(struct draft *d, const char *format, ...) __attribute__((format(printf, 2, 3)));
 /* Adds the move with `time`, such as "at: 1s", and with `for` unless it is instant. */
 void draft_add(struct draft *d, const char *time, const struct move *move, struct span length);
-/* Adds a recurring fault. Restarts become rarer if they cost much. */
+/* Adds a recurring fault. Restarts become rarer if they cost much; a short run then has one. */
 void draft_repeat(struct draft *d, const struct move *move, struct span gap, struct span length);
 /* Adds so many recurring faults of any kind, each with its own rhythm. */
 void draft_rhythms(struct draft *d, uint32_t count);

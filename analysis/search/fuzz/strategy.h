@@ -11,10 +11,10 @@ struct strategy {
     void (*draw)(struct draft *d);
 };
 
-/* The first scenarios take them in this order. */
+/* The first scenarios take them in this order, which begins with the cheap ones. */
 #define STRATEGIES(X)                                                                              \
     X(cold)                                                                                        \
-    X(rhythm) X(reactions) X(permanent) X(contested) X(stale) X(recovery) X(members) X(single)
+    X(single) X(rhythm) X(reactions) X(permanent) X(contested) X(stale) X(recovery) X(members)
 
 #define STRATEGY_DECLARE(name) extern const struct strategy name##_strategy;
 STRATEGIES(STRATEGY_DECLARE)

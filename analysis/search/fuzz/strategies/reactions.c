@@ -32,6 +32,9 @@ static const struct move answers[] = {
     {"stop: it", 1, 0, MOVE_RESTARTS_ONE},
 };
 
+/* A slow starter stays down so long, which limits the starts of a run. */
+static const struct span slow_restart = {5 * TIMEOUTS, 15 * TIMEOUTS};
+
 static void add_reaction(struct draft *d)
 {
     static const unsigned chances[] = {10, 30, 70};
@@ -39,11 +42,14 @@ static void add_reaction(struct draft *d)
     const struct move *answer = DRAFT_MOVE(d, answers);
     /* A server syncs many times before it has even started. */
     const bool is_frequent = action->needs == SHOWS_SYNCS && d->target->kind >= TARGET_SERVER;
-    const unsigned chance = DRAFT_PICK(d, chances) / (is_frequent ? 10 : 1);
+    /* A restarted node campaigns, so each restart can cause the next one. */
+    const bool is_costly
+        = answer->kind == MOVE_RESTARTS_ONE && d->target->kind == TARGET_SLOW_STARTER;
+    const unsigned chance = DRAFT_PICK(d, chances) / (is_frequent || is_costly ? 10 : 1);
     const bool is_quick = answer->kind == MOVE_RESTARTS_ONE && !draft_one_in(d, 3);
     const struct span length = is_quick ? SPAN_INSTANT : draft_any_length(d);
     draft_add(d, phrase_format("when: %s, chance: %u%%", action->text, chance).text, answer,
-              length);
+              is_costly ? slow_restart : length);
 }
 
 static void draw(struct draft *d)
@@ -56,7 +62,7 @@ static void draw(struct draft *d)
     /* The table has no crash for a slow starter, but it can afford a rare one. */
     if (d->target->kind == TARGET_SLOW_STARTER && target_can(d->target, CAN_RESTART))
         draft_fault(d, "when: any syncs, chance: 1%%, for: %s, crash: it",
-                    draft_span(d, (struct span){5 * TIMEOUTS, 15 * TIMEOUTS}).text);
+                    draft_span(d, slow_restart).text);
 }
 
 const struct strategy reactions_strategy
