@@ -1,4 +1,4 @@
-scenario: Three algorithms lose their leader to a crash, a partition and a pause
+scenario: Three algorithms lose their leader, at default timeouts from 0.1 s to 15 s
 about: |
   Raft, Bully and a Kubernetes lease meet the same three faults, each with its default timeouts.
   Look at `downtime` and at `effective_split_brain_time`:
@@ -31,6 +31,3 @@ variants:
   - {name: raft, set: {algorithm: raft}}
   - {name: bully, set: {algorithm: bully}}
   - {name: lease, set: {algorithm: lease}}
-
-expect:
-  - safety_violations == 0

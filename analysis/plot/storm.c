@@ -133,6 +133,8 @@ static void add_run(struct strips *s, const struct shown_run *shown, const struc
             spans_add(&chart->arena, &bars.spans,
                       (struct span){SPAN_FAILED, begin, end, .low = won, .high = won + failed});
     }
+    if (shown != s->runs) /* the heading must not continue the caption above it */
+        strips_add(s, (struct strip){.height = 1});
     strips_add_faults(s, shown->history.faults);
     if (!s->is_observed)
         strips_add_text(s,

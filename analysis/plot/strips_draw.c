@@ -258,7 +258,7 @@ static void put_labels(struct pen *p)
         if (strips_show(p->s, span) && span->kind < SPAN_STALE_WRITE)
             take(p, x_of(p->s, span->begin), x_of(p->s, span->end), (unsigned char) span->kind);
     const struct span *before = NULL;
-    bool lacks_label[SPAN_KINDS] = {0}; /* a shorter span's label would then pass for the worst */
+    bool lacks_label = false; /* a shorter span's label would then pass for the worst */
     for (unsigned i = 0; i < LABELS_MAX; i++) {
         const struct span *next = NULL;
         EACH_SPAN (span, p->strip->spans) {
@@ -271,9 +271,9 @@ static void put_labels(struct pen *p)
             return;
         const bool is_inside = label_inside(p, next, next->text)
                                || (next->brief != NULL && label_inside(p, next, next->brief));
-        if (!is_inside && next->kind >= SPAN_OVERLAP && !lacks_label[next->kind]
+        if (!is_inside && next->kind >= SPAN_OVERLAP && !lacks_label
             && !is_crowded(p->s, p->strip->spans, next->kind))
-            lacks_label[next->kind] = !label_beside(p, next, &p->sums[i]);
+            lacks_label = !label_beside(p, next, &p->sums[i]);
         if (!is_inside && next->kind == SPAN_TEXT)
             label_cut(p, next, &p->sums[i]);
         before = next;
