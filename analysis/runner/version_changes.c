@@ -480,7 +480,8 @@ const struct version_change version_changes[] = {
     {"0.8.0", "messages_per_election", NULL, STORE_ANSWERS, with_services},
     {"0.8.0", "messages_per_reelection", NULL, STORE_ANSWERS, with_services},
     {"0.8.0", NULL, EVERY_PROGRAM,
-     "a server's clock and addresses no longer depend on unrelated packages, so its seeds give "
+     "a server's clock and addresses no longer depend on unrelated packages, and TCP accepts no "
+     "connection twice, so its seeds give "
      "other runs; and also without a client, a leader that has lost quorum is no split brain",
      NULL},
     {"0.8.0", NULL, "raft",
