@@ -357,9 +357,7 @@ void breakdown_print_group(FILE *out, const struct run_record *record,
     if (group->faults == 1)
         fault_print(out, record, group->fault);
     else
-        fprintf(out, "%" PRIu32 " `%s` %s", group->faults,
-                fault_kinds[record->result.faults[group->fault].kind]->name,
-                scenario_hiccup(record->scenario, group->spec) != NULL ? "stalls" : "faults");
+        fprintf(out, "%" PRIu32 " times, %s", group->faults, fault_name(record, group->fault).text);
     fputc(')', out);
 }
 

@@ -558,7 +558,9 @@ void chain_add_election(struct chain *chain, const struct history *h,
         add_outcomes(&t);
     const bool has_example = chain->count > before_messages && e->outcomes.bad_count > 0
                              && had_same_fate(e->outcomes.bad[0], e->decisive);
-    if (e->decisive.sent != NULL && !has_example)
+    const bool precedes_fault = e->fault != NO_FAULT && e->decisive.end != NULL
+                                && e->decisive.end->at < record->result.faults[e->fault].begin;
+    if (e->decisive.sent != NULL && !has_example && !precedes_fault)
         add_missed(&t, e->decisive, 0);
     const struct record *event = e->candidate_event;
     if (event != NULL && (event != e->armed || fault_behind(h, event) != NO_FAULT))

@@ -11,7 +11,6 @@
 
 #define REASONS_SHOWN 3u
 #define RARE_SHARE 20u /* a reason of less than one in so many rounds gets no words */
-#define STALE_TIMEOUTS 10
 
 /* ---- Failed rounds --------------------------------------------------------------------------- */
 

@@ -5,6 +5,8 @@
 #include "analysis/base/json.h"
 #include "analysis/explain/ballots.h"
 
+#define STALE_TIMEOUTS 10 /* a leader that is stale for so long is a problem */
+
 /* It covers the run's storms; without a storm, its outages. All zero says nothing. */
 struct mechanism {
     uint32_t rounds, pre_votes; /* that failed */

@@ -3,6 +3,7 @@
 #include <inttypes.h>
 
 #include "analysis/base/builder.h"
+#include "analysis/base/origins.h"
 #include "analysis/base/phrase.h"
 #include "analysis/base/phrase_node.h"
 #include "analysis/base/server_notes.h"
@@ -188,7 +189,8 @@ static bool explain_failed_start(struct search *s, const struct outage *outage)
     else if (b.outcome == BLAME_NO_FAULTS && is_unmatched(s->record))
         fputs(" Cause: unknown, because the pattern for a leader has never matched.", s->out);
     else if (b.outcome == BLAME_NO_FAULTS)
-        fputs(" Cause: not a fault, but the settings, the network or the disks.", s->out);
+        fprintf(s->out, " Cause: not a fault, but %sthe settings, the network or the disks.",
+                plugin_origin_of(s->record->scenario) != NULL ? "the code under test, or " : "");
     else if (b.fault == NO_FAULT)
         fputs(" Cause: unknown.", s->out);
     if (b.fault != NO_FAULT) {

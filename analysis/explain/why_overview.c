@@ -4,6 +4,7 @@
 #include "analysis/base/phrase.h"
 #include "analysis/base/text.h"
 #include "analysis/explain/cause.h"
+#include "analysis/explain/changes/judge.h"
 #include "analysis/explain/ranking_text.h"
 
 static bool is_of_safety(enum problem_topic topic)
@@ -97,7 +98,11 @@ static void print_without_problem(const struct run_record *record, const struct 
         print_uneventful(result);
         return;
     }
-    problem_print(text_out(), problems_unmarked_row(&o->table, &harms), result);
+    const struct problem_row *row = problems_unmarked_row(&o->table, &harms);
+    problem_print(text_out(), row, result);
+    if (row->topic != TOPIC_LEADER_CHANGES
+        && metric_of_run(result, "leader_moves")->lo >= MANY_LEADER_CHANGES)
+        problem_print(text_out(), problems_row(&o->table, TOPIC_LEADER_CHANGES), result);
 }
 
 void why_overview_print(const struct run_record *record, const struct why_overview *o)

@@ -1,7 +1,10 @@
 """Draws scenarios with a problem, and checks the table of changes of `why` against plain runs.
 
-Each figure must be the mean that `run --seeds A..B --set ...` stores, the table must keep its budget of events, and a
-"Fix" must remove the problem in 95 % of the runs with seeds that the table has not seen.
+Each figure must be the mean that `run --seeds A..B --set ...` stores, and the table must keep its budget of events.
+
+95 of 100 cases must hold. A case is one "Fix" row whose problem also occurs, as written, with 20 seeds that the table has
+not seen. It holds if at most 5 % of the marked runs remain, or if an unmarked mean fell to a tenth. In 90 of 100 cases, not
+one marked run may remain.
 """
 import argparse
 import json
@@ -63,7 +66,7 @@ def draw(rng: random.Random) -> str:
 def shows(cell: str, mean: float | None) -> bool:
     if mean is None:
         return cell in ("-", "unfinished")
-    number, _, unit = cell.replace("none", "0").partition(" ")
+    number, _, unit = cell.removeprefix("≥ ").replace("none", "0").partition(" ")
     return math.isclose(float(number) * UNITS[unit], mean, rel_tol=0.01, abs_tol=1e-4 if unit == "%" else 0)
 
 
@@ -98,22 +101,37 @@ class Case:
         for start, figures in rows:
             cells = re.split(" {2,}", text.split(start)[1].strip().splitlines()[0])
             for cell, figure in zip(cells, figures, strict=True):
-                assert shows(cell, figure["mean"]), f"the text has {cell} for {figure}"
+                if figure["metric"] == "effective_split_brain_time" and cell == "none":
+                    assert self.marked("split_brain", figure["seeds"], figure["set"]) == 0 or not figure["mean"], f"not none: {figure}"
+                else:
+                    assert shows(cell, figure["mean"]), f"the text has {cell} for {figure}"
+                if cell == "unfinished":
+                    self.check_unfinished(figure)
+                    counts["figures repeated"] += 1
                 if figure["mean"] is not None:
                     values = self.run(figure["seeds"], figure["set"])[0][figure["metric"]]
                     mean = sum(values) / len(values)
                     assert math.isclose(mean, figure["mean"], rel_tol=1e-6, abs_tol=1e-9), f"`run` has {mean} for {figure}"
                     counts["figures repeated"] += 1
 
-    def runs_with_problem(self, tried: Any, settings: list[str]) -> int:
+    def check_unfinished(self, figure: Any) -> None:
+        first, last = map(int, figure["seeds"].split(".."))
+        options = [w for s in figure["set"] for w in ("--set", s)]
+        texts = [self.ask("run", "--seed", str(seed), *options) for seed in range(first, last + 1)]
+        down = sum(bool(re.search("during an outage|stays down|never|≥", text)) for text in texts)
+        assert 2 * down > len(texts), f"only {down} runs are unfinished for {figure}"
+
+    def marked(self, topic: str, seeds: str, settings: list[str]) -> int:
+        answer = self.run(seeds, settings)[1]
+        return sum(row["problem_runs"] for row in answer.get("scenarios", [answer])[0]["summary"] if row["topic"] == topic)
+
+    def fresh_amount(self, tried: Any, settings: list[str]) -> float:
+        """With fresh seeds: the runs with the mark, or the sum of an unmarked figure."""
         first = int(tried["seeds"].split("..")[1]) + 1
         seeds = f"{first}..{first + FRESH_RUNS - 1}"
-        values, answer = self.run(seeds, settings)
         if tried["mark"] is not None:
-            return sum(row["problem_runs"] for row in answer["scenarios"][0]["summary"] if row["topic"] == tried["mark"])
-        # A problem without a mark is gone if its mean fell to a tenth. Single runs scatter around that.
-        before = self.run(seeds, [])[0][tried["metric"]]
-        return sum(value > sum(before) / len(before) / 5 for value in values[tried["metric"]])
+            return self.marked(tried["mark"], seeds, settings)
+        return sum(self.run(seeds, settings)[0][tried["metric"]])
 
     def check(self, counts: Counter[str]) -> None:
         answer = json.loads(self.ask("why", "--json"))
@@ -125,10 +143,15 @@ class Case:
         if rows:
             self.check_figures(answer, counts)
         for row in rows:
-            if row["verdict"] == "fix":
-                left = self.runs_with_problem(tried, row["set"])
-                counts.update({"fixes": 1, "fixes that hold in all fresh runs": int(left == 0),
-                               "fresh runs": FRESH_RUNS, "fresh runs with the problem": left})
+            if row["verdict"] != "fix":
+                continue
+            before, left = self.fresh_amount(tried, []), self.fresh_amount(tried, row["set"])
+            holds = left <= before / (20 if tried["mark"] else 10)
+            is_clean = left == 0 if tried["mark"] else holds
+            if before > 0:
+                counts.update({"cases": 1, "cases that hold": int(holds), "cases that hold without a marked run": int(is_clean)})
+            if not is_clean:
+                print(f"{row['set']}, seeds {tried['seeds']}: {tried['metric']} {left:g} of {before:g} remain\n{self.file.read_text()}")
 
 
 def main() -> int:
@@ -147,7 +170,8 @@ def main() -> int:
                 counts["failures"] += 1
                 print(f"seed {seed}: {error}\n{scenario}")
     print(f"seeds {arguments.seeds}", *(f"{count:6}  {name}" for name, count in sorted(counts.items())), sep="\n")
-    fixes_hold = counts["fixes"] > 0 and 20 * counts["fresh runs with the problem"] <= counts["fresh runs"]
+    fixes_hold = counts["cases"] > 0 and 100 * counts["cases that hold"] >= 95 * counts["cases"]
+    fixes_hold &= 100 * counts["cases that hold without a marked run"] >= 90 * counts["cases"]
     return 0 if fixes_hold and not counts["failures"] else 1
 
 

@@ -187,7 +187,10 @@ omits heartbeat
 # The cost of a cure has the system's words, too.
 scenario 2 2m 'system: keepalived' 'faults: [{at: 20s, for: 5s, isolate: leader}]'
 ask why s.yaml
-matches ' master .* split brain$' '^Trade-off +keepalived.advert_int=2 '
+matches ' master .* split brain$' '^Trade-off +keepalived.advert_int=2 +none .* [0-9.]+ (s|min)$'
+# The longer interval only outlasts this fault: a longer one still causes split brain.
+why s.yaml
+holds "j ->> '\$.cures[0].cost' LIKE '%split brain if isolated%'"
 
 # Only a cluster to which waiting does not help stays down. No open outage has a length.
 scenario 4 1m 'system: etcd' 'faults: [{at: 20s, crash: [n1, n2]}]'

@@ -32,19 +32,48 @@ why bully-loss.yaml
 omits 'guard=fencing'
 says bully.detection_timeout=
 
-# The probe finds a split brain that the scenario does not exercise.
+# To turn a protection off is no fix. Five nodes keep their quorum, whichever two crash.
 why bully-no-quorum.yaml
-is 'changes[0].set[0]' cluster.nodes=5
-is 'changes[1].set[0]' bully.require_majority=false
-is 'changes[1].verdict' trade_off
+best fix cluster.nodes=5
+omits require_majority
+ends_with 0 why bully-no-quorum.yaml
+says 'hit the leader less often' 'not fixed: downtime'
+
+# The probe finds a split brain that the scenario does not exercise.
 why curator-store.yaml
 best trade_off curator.on_disconnect=act
+omits 'arrived too late' # a message of the start is no part of the chain
 why bully-takeover.yaml
 best fix bully.takeover=false
 
+# With five nodes, `crash: n3` only hits a follower. The answer names the problem that the table is about.
+ends_with 0 why bully-takeover.yaml
+omits cluster.nodes=
+matches '^Leader changes: 18'
+
+# One lucky seed does not show that nothing helps.
+why raft-two-faults.yaml --set 'faults=[{at: 10s, crash: leader}]' --set raft.election_timeout=150ms..158ms --seed 12
+is 'changes[0].set[0]' raft.election_timeout=150ms..300ms
+
+# A change that keeps the leader helps, although the pause itself remains as downtime.
+incidents=$root/tests/transcripts/scenarios
+why "$incidents/operator-slow-api.yaml"
+best trade_off kubernetes.leader-elect-lease-duration=60
+why kafka-pauses.yaml
+is 'changes[0].verdict' trade_off
+says fetch.timeout.ms=
+
+# A row shows what it leaves, and its figures read as those of `run`.
+ends_with 0 why etcd-two-faults.yaml
+matches '^Fix +etcd.pre-vote=true +0 +none +[0-9.]+ s ' '^ +not fixed: spurious elections$'
+ends_with 0 why "$incidents/etcd-two-of-four.yaml"
+matches 'as written \(mean\) +≥ 40 s '
+ends_with 0 why bully-takeover.yaml --set duration=20s --set 'workload={interval: 200ms}' --set 'faults=[{at: 5s, for: 5s, isolate: leader}]'
+matches '^Fix +workload.guard=fencing +none '
+
 # A timeout that delays the first leader until after its crash has fixed nothing.
 ends_with 0 why raft-two-faults.yaml --set 'faults=[{at: 1s, crash: leader}]'
-matches '^None of [0-9]+ changes helps'
+matches '^None of [0-9]+ changes helps \(seeds 1\.\.[0-9]+\)'
 
 # Any change avoids a rare problem.
 rare=(raft-two-faults.yaml --set duration=5s --set 'faults=[{when: any leads, chance: 0.5%, for: 2s, isolate: n1}]')

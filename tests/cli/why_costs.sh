@@ -61,6 +61,9 @@ ask run s.yaml --json
 moves=$(json metrics.leader_moves) elections=$(json metrics.elections)
 ask why s.yaml
 matches "^Leader changes: $moves; re-elections of the same leader: $((elections - moves))\."
+ask why s.yaml --json
+is storm.elections "$elections"
+is storm.prevented "$elections"
 
 # ---- The storm and the downtime have different causes -------------------------------------------------
 scenario 3 100s 'algorithm: raft' 'faults: [{at: 10s, for: 5s, latency: 400ms..500ms}, {at: 50s, for: 30s, crash: [n1, n2]}]'

@@ -19,6 +19,9 @@ static const char *const heartbeats[]
        "commit_interval",    "regional_heartbeat_interval", NULL};
 /* These options say which implementation is modelled, so its users cannot change them. */
 static const char *const model_options[] = {"rules", "replication", "tick_interval", NULL};
+/* These protect against split brain or lost writes, also under faults that no probe has. */
+static const char *const protections[] = {"require_majority", "synchronous_mode",
+                                          "synchronous_mode_strict", "min-replicas-to-write", NULL};
 
 static bool is_among(const char *name, const char *const *names)
 {
@@ -34,6 +37,9 @@ static uint32_t next_odd_size(const struct scenario *s)
 
 static bool is_relevant(const struct change_table *t, const struct remedy *r)
 {
+    const char *dot = r->kind == REMEDY_WEAKENS ? strchr(r->changes.list[0].key, '.') : NULL;
+    if (dot != NULL && is_among(dot + 1, protections))
+        return false;
     const char *members = fix_changes_value(&r->changes, "cluster.nodes");
     const uint32_t size = next_odd_size(t->scenario);
     if (members != NULL && (size > MEMBERS_MAX || strtoul(members, NULL, 10) != size))
@@ -80,7 +86,12 @@ static void add(struct change_table *t, const struct remedy *r)
     if (*end == NULL)
         scenario_free(s);
     else
-        **end = (struct change_row){*r, kind, s, .raises_timeout = raises};
+        **end = (struct change_row){*r,
+                                    kind,
+                                    s,
+                                    .raises_timeout = raises,
+                                    .helped_if_named = UINT32_MAX,
+                                    .gone_if_named = UINT32_MAX};
 }
 
 static void set(struct change_table *t, struct remedy *r, const char *key, const char *value)

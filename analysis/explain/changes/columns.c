@@ -27,8 +27,12 @@ struct change_columns change_columns_of(const struct change_table *t)
     struct change_columns all = {.count = 0};
     uint32_t shown
         = 1u << FIGURE_DOWNTIME | 1u << FIGURE_LEADER_CHANGES | 1u << t->problems[0].figure;
-    for (unsigned i = 0; i < t->row_count; i++)
-        shown |= t->rows[i]->worse | 1u << t->problems[__builtin_ctz(t->rows[i]->helped)].figure;
+    for (unsigned i = 0; i < t->row_count; i++) {
+        const struct change_row *row = t->rows[i];
+        shown |= row->worse | change_leaves(t, row);
+        shown |= 1u << t->problems[__builtin_ctz(row->helped)].figure;
+        shown |= (uint32_t) change_leaves_write_outage(t, row) << FIGURE_WRITE_OUTAGE;
+    }
     for (unsigned i = 0; i < t->problem_count; i++)
         if (t->problems[i].topic != TOPIC_LEADER_CHANGES)
             shown |= 1u << t->problems[i].figure;
@@ -56,12 +60,17 @@ struct phrase change_column_label(const struct change_table *t, const struct cha
     return phrase_format("%s", wording_text(text, &t->scenario->wording, label.text));
 }
 
+static const struct change_sample *sample_of(const struct change_column *c,
+                                             const struct change_row *row)
+{
+    return c->probe == PROBE_COUNT ? &row->sample : &row->probes[c->probe].sample;
+}
+
 double change_column_value(const struct change_column *c, const struct change_row *row)
 {
     if (c->probe == PROBE_CRASH)
         return change_probes_failover(row->probes);
-    return change_sample_mean(
-        c->probe == PROBE_COUNT ? &row->sample : &row->probes[c->probe].sample, c->figure);
+    return change_sample_mean(sample_of(c, row), c->figure);
 }
 
 struct phrase change_column_text(const struct change_column *c, const struct change_row *row)
@@ -72,5 +81,12 @@ struct phrase change_column_text(const struct change_column *c, const struct cha
         return phrase_format(isnan(value) ? "-" : "unfinished");
     if (unit == UNIT_COUNT)
         return phrase_format(value < 100 ? "%.3g" : "%.0f", value);
-    return unit == UNIT_SECONDS && value == 0 ? phrase_format("none") : phrase_metric(unit, value);
+    const struct change_sample *sample = sample_of(c, row);
+    /* The metric includes handovers, which the summary of `run` does not call split brain. */
+    const bool is_handover
+        = c->figure == FIGURE_SPLIT_BRAIN && sample->marks[TOPIC_SPLIT_BRAIN] == 0;
+    if (is_handover || (unit == UNIT_SECONDS && value == 0))
+        return phrase_format("none");
+    return phrase_format("%s%s", (sample->lower_bounds >> c->figure & 1) != 0 ? "≥ " : "",
+                         phrase_metric(unit, value).text);
 }

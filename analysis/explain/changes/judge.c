@@ -1,13 +1,13 @@
 #include "analysis/explain/changes/judge.h"
 
+#include "analysis/explain/mechanism.h"
 #include "sim/cluster/times.h"
 
-#define MANY_CHANGES 5
-#define STALE_TIMEOUTS 10
 #define OCCURRENCES_MIN 3
 /* Ratios to the figure as written. */
 #define GONE 0.1
 #define HELPED 0.5
+#define REDUCED 0.75
 #define IMPROVED 0.9
 #define WORSE 1.2
 #define SLOWER_FAILOVER 1.5
@@ -66,7 +66,7 @@ void change_find_problems(struct change_table *t, const struct run_record *recor
     if (t->problem_count > 0 || is_start)
         return;
     const double timeout = (double) times_timeout(t->scenario) / 1e9;
-    add_if(t, s->sums[FIGURE_LEADER_CHANGES] >= MANY_CHANGES,
+    add_if(t, s->sums[FIGURE_LEADER_CHANGES] >= MANY_LEADER_CHANGES,
            (struct change_problem){TOPIC_LEADER_CHANGES, FIGURE_LEADER_CHANGES, false});
     add_if(t, s->sums[FIGURE_STALE_LEADER] >= STALE_TIMEOUTS * timeout,
            (struct change_problem){TOPIC_SPLIT_BRAIN, FIGURE_STALE_LEADER, false});
@@ -168,6 +168,20 @@ static void find_worse(const struct change_table *t, struct change_row *row)
             row->worse |= 1u << t->problems[i].figure;
 }
 
+/* Whether the elections are gone because the leader stays, and not because none is won. */
+static bool keeps_leader(const struct change_table *t, const struct change_row *row)
+{
+    const double was = (double) t->written.sample.harms.of[HARM_LEADER_CHANGES].count,
+                 is = (double) row->sample.harms.of[HARM_LEADER_CHANGES].count;
+    return was > 0 && is <= GONE * was && row->sample.ends_down <= t->written.sample.ends_down;
+}
+
+bool change_moves_leader(const struct change_table *t, const struct change_row *row)
+{
+    const struct change_sample *was = &t->written.sample, *is = &row->sample;
+    return is->named_leads + (was->runs - is->runs) <= REDUCED * was->named_leads;
+}
+
 void change_compare(const struct change_table *t, struct change_row *row)
 {
     row->helped = row->gone = 0;
@@ -176,14 +190,40 @@ void change_compare(const struct change_table *t, struct change_row *row)
         const bool is_halved = fell_to(t, row, p->figure, HELPED);
         const bool is_gone
             = p->is_marked ? row->sample.marks[p->topic] == 0 : fell_to(t, row, p->figure, GONE);
-        if (p->topic == TOPIC_DOWNTIME && !is_halved)
+        if (p->topic == TOPIC_DOWNTIME && !is_halved) {
+            /* What remains without any election is the fault's own length. */
+            row->helped |= (uint32_t) (keeps_leader(t, row) && fell_to(t, row, p->figure, REDUCED))
+                           << i;
             continue;
-        if (p->topic == TOPIC_STORMS && more_downtime(t, row, 1) != 0)
-            continue;
+        }
+        if (p->topic == TOPIC_STORMS && more_downtime(t, row, 1) != 0 && !keeps_leader(t, row))
+            continue; /* the rounds are only slower */
         row->gone |= (uint32_t) is_gone << i;
         row->helped |= (uint32_t) (is_gone || is_halved) << i;
     }
+    if (change_moves_leader(t, row)) {
+        row->helped &= row->helped_if_named;
+        row->gone &= row->gone_if_named;
+    }
     find_worse(t, row);
+}
+
+uint32_t change_leaves(const struct change_table *t, const struct change_row *row)
+{
+    uint32_t figures = (row->helped & 1) == 0 ? 1u << t->problems[0].figure : 0;
+    for (unsigned i = 1; i < t->problem_count && row->verdict == CHANGE_FIX; i++) {
+        const enum problem_topic topic = t->problems[i].topic;
+        if (t->problems[i].is_marked && 2 * row->sample.marks[topic] > row->sample.runs)
+            figures |= 1u << figure_of(&row->sample, topic);
+    }
+    return figures;
+}
+
+bool change_leaves_write_outage(const struct change_table *t, const struct change_row *row)
+{
+    return t->written.sample.marks[TOPIC_DOWNTIME] > 0
+           && figure_of_downtime(&row->sample) == FIGURE_WRITE_OUTAGE
+           && !fell_to(t, row, FIGURE_WRITE_OUTAGE, GONE);
 }
 
 bool change_halves(const struct change_table *t, const struct change_row *row, enum harm_kind kind)
@@ -241,21 +281,33 @@ bool change_fails_isolation(const struct change_table *t, const struct change_ro
                                          : is_new_in_isolation(t, row, topic);
 }
 
-static bool is_probed(const struct change_row *row)
+static bool has_probe_runs(const struct change_row *row)
 {
     return row->probes[PROBE_CRASH].sample.runs > 0 && row->probes[PROBE_ISOLATION].sample.runs > 0;
+}
+
+static bool is_risky(const struct change_table *t, const struct change_row *row)
+{
+    return is_new_in_isolation(t, row, TOPIC_SPLIT_BRAIN)
+           || is_new_in_isolation(t, row, TOPIC_LOST_WRITES);
+}
+
+bool change_is_rejected(const struct change_table *t, const struct change_row *row)
+{
+    if (row->remedy.kind == REMEDY_WEAKENS)
+        return row->is_unsafe || is_risky(t, row);
+    return row->is_unsafe && (row->helped & 1) == 0;
 }
 
 enum change_verdict change_verdict_of(const struct change_table *t, const struct change_row *row)
 {
     if (row->helped == 0)
         return CHANGE_USELESS;
-    const bool is_risky = is_new_in_isolation(t, row, TOPIC_SPLIT_BRAIN)
-                          || is_new_in_isolation(t, row, TOPIC_LOST_WRITES);
-    if (row->worse != 0 || is_risky || change_slows_failover(t, row))
+    if (row->worse != 0 || is_risky(t, row) || change_slows_failover(t, row))
         return CHANGE_TRADE_OFF;
-    return (row->gone & 1) != 0 && is_probed(row) && is_probed(&t->written) ? CHANGE_FIX
-                                                                            : CHANGE_HELPS;
+    return (row->gone & 1) != 0 && has_probe_runs(row) && has_probe_runs(&t->written)
+               ? CHANGE_FIX
+               : CHANGE_HELPS;
 }
 
 unsigned change_rank(const struct change_table *t, const struct change_row *row)

@@ -5,6 +5,8 @@
 
 #include "analysis/explain/changes/table.h"
 
+#define MANY_LEADER_CHANGES 5 /* are a problem, even without a mark */
+
 /* For these two, each sample must have only the explained run. */
 void change_find_problems(struct change_table *table, const struct run_record *record);
 void change_screen(const struct change_table *table, struct change_row *row);
@@ -14,16 +16,24 @@ unsigned change_runs_with_problem(const struct change_table *table);
 bool change_problem_is_rare(const struct change_table *table);
 
 /* Sets `helped`, `gone`, `worse` and `is_unsafe`. Runs that the row still lacks count as flawless.
- * So if it helps nothing, it needs no further run. */
+ * A further run can only add to its costs and marks. So if it helps nothing, it needs none. */
 void change_compare(const struct change_table *table, struct change_row *row);
 bool change_halves(const struct change_table *table, const struct change_row *row,
                    enum harm_kind kind);
+/* Whether the node that the faults name leads in clearly fewer runs; see named_leader.h. */
+bool change_moves_leader(const struct change_table *table, const struct change_row *row);
+/* Bits of the figures whose problems remain, although the verdict may suggest otherwise. */
+uint32_t change_leaves(const struct change_table *table, const struct change_row *row);
+/* Whether writes still fail for much longer than the row's downtime shows. */
+bool change_leaves_write_outage(const struct change_table *table, const struct change_row *row);
 
 /* The rest needs the probes. */
 bool change_slows_failover(const struct change_table *table, const struct change_row *row);
 /* Whether the isolation shows a problem that is new, or that the row was to remove. */
 bool change_fails_isolation(const struct change_table *table, const struct change_row *row,
                             enum problem_topic topic);
+/* Whether it gives up safety, by turning a protection off or for a lesser problem. */
+bool change_is_rejected(const struct change_table *table, const struct change_row *row);
 enum change_verdict change_verdict_of(const struct change_table *table,
                                       const struct change_row *row);
 /* Less is better. */

@@ -50,11 +50,30 @@ void change_write_cost(FILE *out, const char *before, const struct change_table 
     for (const struct change_column *c = all.list; c < all.list + all.count; c++)
         if (change_column_is_worse(t, c, row)) {
             fputs(before, out);
-            write_comparison(out, t, c, row);
+            if (c->probe == PROBE_ISOLATION
+                && change_column_value(c, row) <= change_column_value(c, &t->written))
+                fprintf(out, "%s remains (%s)", change_column_label(t, c).text,
+                        change_column_text(c, row).text);
+            else
+                write_comparison(out, t, c, row);
             before = "; ";
         }
     if (row->remedy.cost != NULL)
         fprintf(out, "%s%s", before, row->remedy.cost);
+}
+
+/* False: there is nothing to write. */
+static bool write_remaining(FILE *out, const char *before, const struct change_table *t,
+                            const struct change_row *row)
+{
+    const struct change_columns all = change_columns_of(t);
+    const uint32_t figures = change_leaves(t, row);
+    for (const struct change_column *c = all.list; c->probe == PROBE_COUNT; c++)
+        if ((figures >> c->figure & 1) != 0) {
+            fprintf(out, "%s%s", before, change_column_label(t, c).text);
+            before = ", ";
+        }
+    return figures != 0;
 }
 
 void change_write_row(FILE *out, const struct change_table *t, const struct change_row *row)
@@ -72,6 +91,7 @@ void change_write_row(FILE *out, const struct change_table *t, const struct chan
     }
     fprintf(out, "%s)", seeds_of(t).text);
     change_write_cost(out, ". Cost: ", t, row);
+    (void) write_remaining(out, ". Not fixed: ", t, row);
     fputc('.', out);
 }
 
@@ -79,14 +99,12 @@ static void write_rare(FILE *out, const struct change_table *t)
 {
     unsigned count = 0;
     bool has_timeout = false;
-    fprintf(out,
-            "No verdict: the problem occurs in %u of %s (%s), too few to tell a fix from luck.",
+    fprintf(out, "No verdict: the problem occurs in %u of %s (%s), too few to test a change.",
             change_runs_with_problem(t), phrase_counted(t->written.sample.runs, "run").text,
             seeds_of(t).text);
     for (const struct change_row *row = t->candidates; row != NULL && count < CHANGE_ROWS_MAX;
          row = row->next) {
-        const bool is_guess = change_rests_on_guess(t->scenario, &t->space, &row->remedy.changes,
-                                                    row->raises_timeout);
+        const bool is_guess = change_row_rests_on_guess(t, row);
         if (!row->avoids_problem || is_guess || (has_timeout && row->kind == CHANGE_TIMEOUT))
             continue;
         has_timeout |= row->kind == CHANGE_TIMEOUT;
@@ -112,13 +130,19 @@ static void write_withheld(FILE *out, const struct change_table *t)
 
 static void write_none(FILE *out, const struct change_table *t)
 {
-    if (t->tried == 0)
+    if (t->tried == 0) {
         fputs("No verdict.", out);
-    else if (t->tried == 1)
-        fprintf(out, "The only change tried does not halve the problem (%s).", seeds_of(t).text);
-    else
-        fprintf(out, "None of %u changes helps enough to halve the problem (%s).", t->tried,
-                seeds_of(t).text);
+    } else if (t->tried == 1) {
+        fputs("The only change tried does not help (", out);
+        for (const struct change_row *row = t->candidates; row != NULL; row = row->next)
+            if (!row->sample.is_cut && row->helped == 0)
+                write_settings(out, row);
+        fprintf(out, ", %s).", seeds_of(t).text);
+    } else {
+        fprintf(out, "None of %u changes helps (%s).", t->tried, seeds_of(t).text);
+    }
+    if (t->tried_once > 0)
+        fprintf(out, " Of these, %u ran only with seed %" PRIu64 ".", t->tried_once, t->seed);
     if (t->untried > 0)
         fprintf(out, " The runs of %s did not finish.",
                 phrase_counted(t->untried, t->tried > 0 ? "other change" : "change").text);
@@ -236,8 +260,16 @@ static void put_row(FILE *out, struct change_table *t, const struct layout *l,
         put_cell(out, l, k, change_column_text(&l->columns.list[k], row).text);
     for (unsigned i = 1; i < row->remedy.changes.count; i++)
         fprintf(out, "%*s  with %s\n", VERDICT_WIDTH, "", setting_text(t, row, i));
+    char text[WORDING_TEXT_MAX];
+    if (change_moves_leader(t, row))
+        fprintf(out, "%*s  %s\n", VERDICT_WIDTH, "",
+                wording_text(text, &t->scenario->wording,
+                             "in part because the faults hit the leader less often"));
     if (row->remedy.cost != NULL)
         fprintf(out, "%*s  but %s\n", VERDICT_WIDTH, "", row->remedy.cost);
+    const struct phrase before = phrase_format("%*s  not fixed: ", VERDICT_WIDTH, "");
+    if (row != &t->written && write_remaining(out, before.text, t, row))
+        fputc('\n', out);
 }
 
 static void put_command(FILE *out, const struct change_table *t, const char *path)
@@ -260,6 +292,8 @@ void change_table_print(FILE *out, const char *before, struct change_table *t, c
     fputs(before, out);
     if (t->row_count == 0) {
         change_table_write_best(out, t);
+        if (t->outcome == CHANGES_JUDGED && !t->problems[0].is_marked)
+            fputs(" `run` marks no problem in this run.", out);
         fputc('\n', out);
         return;
     }

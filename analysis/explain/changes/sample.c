@@ -43,6 +43,12 @@ bool change_sample_add(struct change_sample *sample, const struct run_record *re
         sample->nonzero[i] += value->defined && value->lo > 0;
         sample->sums[i] += value->defined ? value->lo : 0;
     }
+    if (metric_is_open(metric_of_run(&run.result, "downtime.max")))
+        sample->lower_bounds |= 1u << FIGURE_DOWNTIME | 1u << FIGURE_LONGEST_OUTAGE;
+    if (sums.write_outage_is_open)
+        sample->lower_bounds |= 1u << FIGURE_WRITE_OUTAGE;
+    sample->leader = named_leader_before(&run.result, bench->named.at);
+    sample->named_leads += sample->leader == bench->named.node;
     sample->runs++;
     sample->events += run.result.events + SETUP_EVENTS;
     sample->missed_faults += count_missed_faults(&run.result);

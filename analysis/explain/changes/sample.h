@@ -2,6 +2,7 @@
 #ifndef CONCLAVE_EXPLAIN_CHANGES_SAMPLE_H
 #define CONCLAVE_EXPLAIN_CHANGES_SAMPLE_H
 
+#include "analysis/explain/changes/named_leader.h"
 #include "analysis/harm/problem_table.h"
 #include "analysis/runner/batch.h"
 
@@ -43,6 +44,9 @@ struct change_sample {
     unsigned marks[TOPIC_COUNT];
     unsigned missed_faults; /* entries that often had no target, in all runs together */
     unsigned ends_down;     /* runs that end during an outage */
+    uint32_t lower_bounds;  /* bits of the figures that the end of a run has cut short */
+    node_id leader;         /* of the latest run, at the time of change_bench.named */
+    unsigned named_leads;   /* runs in which that is the named node */
     bool is_cut;            /* a further run did not reach its end */
     struct harms harms;
     struct problem_sums problems;
@@ -54,6 +58,7 @@ struct change_bench {
     uint64_t seed;   /* the first */
     uint64_t events; /* that are left */
     struct failure *failure;
+    struct named_leader named; /* in the explained run */
 };
 
 /* False: *bench->failure says why. The same holds for change_sample_extend(). */

@@ -22,6 +22,30 @@ static unsigned seeds_max(const struct change_table *t)
     return has_one || t->seed > UINT64_MAX - SEEDS_MAX ? 1 : SEEDS_MAX;
 }
 
+static bool try_named_leader(struct change_table *t, struct change_row *row,
+                             struct change_bench *bench)
+{
+    const node_id named = bench->named.node, leader = row->sample.leader;
+    row->helped_if_named = leader == named ? row->helped : 0;
+    row->gone_if_named = leader == named ? row->gone : 0;
+    if (leader == named || leader == NODE_NONE || row->helped == 0)
+        return true;
+    const struct fix_changes faults
+        = {{{"faults", named_leader_exchange(t->scenario, named, leader, &t->arena)}}, 1};
+    struct change_row control = {.scenario = change_apply(row->scenario, &faults, &t->arena),
+                                 .helped_if_named = UINT32_MAX,
+                                 .gone_if_named = UINT32_MAX};
+    if (control.scenario == NULL)
+        return true;
+    const bool good = change_sample_extend(&control.sample, control.scenario, 1, bench);
+    change_compare(t, &control);
+    row->helped_if_named = control.helped;
+    row->gone_if_named = control.gone;
+    row->sample.is_cut |= control.sample.is_cut;
+    scenario_free(control.scenario);
+    return good;
+}
+
 static bool try_explained_seed(struct change_table *t, struct change_bench *bench)
 {
     for (struct change_row *row = t->candidates; row != NULL; row = row->next) {
@@ -31,8 +55,11 @@ static bool try_explained_seed(struct change_table *t, struct change_bench *benc
         bench->events -= kept;
         if (!change_sample_extend(&row->sample, row->scenario, 1, bench))
             return false;
-        bench->events += kept;
         change_screen(t, row);
+        if (!try_named_leader(t, row, bench))
+            return false;
+        row->avoids_problem &= (row->gone_if_named & 1) != 0;
+        bench->events += kept;
     }
     return true;
 }
@@ -41,11 +68,12 @@ static bool try_explained_seed(struct change_table *t, struct change_bench *benc
 static bool choose_seeds(struct change_table *t, struct change_bench *bench)
 {
     struct change_sample *written = &t->written.sample;
-    uint64_t per_seed = written->events;
-    for (const struct change_row *row = t->candidates; row != NULL; row = row->next)
-        per_seed += row->is_promising ? row->sample.events : 0;
-    if (per_seed == written->events)
-        return true;
+    uint64_t promising = 0, all = 0;
+    for (const struct change_row *row = t->candidates; row != NULL; row = row->next) {
+        promising += row->is_promising ? row->sample.events : 0;
+        all += row->sample.events;
+    }
+    const uint64_t per_seed = written->events + (promising > 0 ? promising : all);
     const uint64_t affordable = 1 + bench->events / (per_seed + per_seed / 8);
     while (written->runs < seeds_max(t) && written->runs < affordable && !written->is_cut) {
         if (change_runs_with_problem(t) >= ENOUGH_RUNS && written->runs * per_seed >= ENOUGH_EVENTS)
@@ -59,16 +87,33 @@ static bool choose_seeds(struct change_table *t, struct change_bench *bench)
     return true;
 }
 
+static bool complete(struct change_table *t, struct change_row *row, struct change_bench *bench)
+{
+    change_compare(t, row);
+    while (row->helped != 0 && row->sample.runs < t->written.sample.runs) {
+        if (!change_sample_extend(&row->sample, row->scenario, row->sample.runs + 1, bench))
+            return false;
+        change_compare(t, row);
+    }
+    return true;
+}
+
+/* One seed is enough to prefer other changes, but not to say that none helps. */
 static bool try_other_seeds(struct change_table *t, struct change_bench *bench)
 {
+    bool has_help = false;
     for (struct change_row *row = t->candidates; row != NULL; row = row->next) {
-        if (row->is_promising)
-            change_compare(t, row);
-        while (row->helped != 0 && row->sample.runs < t->written.sample.runs) {
-            if (!change_sample_extend(&row->sample, row->scenario, row->sample.runs + 1, bench))
-                return false;
-            change_compare(t, row);
-        }
+        if (row->is_promising && !complete(t, row, bench))
+            return false;
+        has_help |= row->helped != 0 && !change_is_rejected(t, row);
+    }
+    for (struct change_row *row = t->candidates; row != NULL; row = row->next) {
+        if (row->is_promising || row->sample.is_cut || t->written.sample.runs == 1)
+            continue;
+        if (has_help || row->sample.events * (t->written.sample.runs - 1) > bench->events)
+            t->tried_once++;
+        else if (!complete(t, row, bench))
+            return false;
     }
     return true;
 }
@@ -76,9 +121,14 @@ static bool try_other_seeds(struct change_table *t, struct change_bench *bench)
 static bool is_redundant(const struct change_table *t, const struct change_row *row)
 {
     const bool is_shown_once = row->kind == CHANGE_TIMEOUT || row->kind == CHANGE_VERSION;
-    for (unsigned i = 0; i < t->row_count; i++)
-        if (t->rows[i] == row || (is_shown_once && t->rows[i]->kind == row->kind))
+    for (unsigned i = 0; i < t->row_count; i++) {
+        const struct change_row *shown = t->rows[i];
+        if (shown == row || (is_shown_once && shown->kind == row->kind))
             return true;
+        const bool adds_nothing = shown->verdict == CHANGE_FIX && (row->helped & ~shown->gone) == 0;
+        if ((row->helped & 1) == 0 && adds_nothing)
+            return true;
+    }
     return false;
 }
 
@@ -86,8 +136,7 @@ static struct change_row *best_of_rest(const struct change_table *t)
 {
     struct change_row *best = NULL;
     for (struct change_row *row = t->candidates; row != NULL; row = row->next) {
-        const bool is_worthless = row->helped == 0 || (row->is_unsafe && (row->helped & 1) == 0);
-        if (is_worthless || is_redundant(t, row))
+        if (row->helped == 0 || change_is_rejected(t, row) || is_redundant(t, row))
             continue;
         if (best == NULL || change_rank(t, row) < change_rank(t, best))
             best = row;
@@ -102,11 +151,12 @@ static bool probe(struct change_table *t, struct change_row *row, struct change_
         return false;
     if (!change_probes_run(row->probes, row->scenario, seeds_max(t), bench, &t->arena))
         return false;
+    row->is_probed = true;
     row->verdict = change_verdict_of(t, row);
     return true;
 }
 
-static bool rests_on_guess(const struct change_table *t, const struct change_row *row)
+bool change_row_rests_on_guess(const struct change_table *t, const struct change_row *row)
 {
     const struct fix_changes *changed
         = row->remedy.kind == REMEDY_GROWS ? NULL : &row->remedy.changes;
@@ -118,10 +168,10 @@ static bool choose_rows(struct change_table *t, struct change_bench *bench)
 {
     for (struct change_row *row;
          t->row_count < CHANGE_ROWS_MAX && (row = best_of_rest(t)) != NULL;) {
-        if (row->verdict == CHANGE_USELESS) {
+        if (!row->is_probed) {
             if (!probe(t, row, bench))
                 return false;
-        } else if (!rests_on_guess(t, row)) {
+        } else if (!change_row_rests_on_guess(t, row)) {
             t->rows[t->row_count++] = row;
         } else if (t->row_count > 0) {
             row->helped = 0;
@@ -143,10 +193,7 @@ static enum change_outcome outcome_of(const struct change_table *t)
            s->ends_down > 0};
     if (fidelity_of_runs(t->scenario, &runs) != FIDELITY_FULL)
         return CHANGES_OTHER_INCIDENT;
-    for (const struct change_row *row = t->candidates; row != NULL; row = row->next)
-        if (row->is_promising && change_problem_is_rare(t))
-            return CHANGES_RARE;
-    return CHANGES_JUDGED;
+    return change_problem_is_rare(t) ? CHANGES_RARE : CHANGES_JUDGED;
 }
 
 static bool try_candidates(struct change_table *t, struct change_bench *bench)
@@ -162,7 +209,8 @@ static bool try_candidates(struct change_table *t, struct change_bench *bench)
     if (t->outcome == CHANGES_JUDGED && !choose_rows(t, bench))
         return false;
     for (const struct change_row *row = t->candidates; row != NULL; row = row->next)
-        ++*(row->sample.is_cut ? &t->untried : &t->tried);
+        if (row->helped == 0 || !change_is_rejected(t, row))
+            ++*(row->sample.is_cut ? &t->untried : &t->tried);
     t->events = budget - bench->events;
     return arena_check(&t->arena, bench->failure);
 }
@@ -172,8 +220,9 @@ bool change_table_of_run(struct change_table *t, const struct run_record *record
 {
     const struct scenario *s = record->scenario;
     const struct harms harms = harms_of(record, 0);
-    struct change_bench bench = {times_timeout(s), record->result.seed,
-                                 CHANGE_EVENTS + CHANGE_RUNS * record->result.events, failure};
+    struct change_bench bench
+        = {times_timeout(s), record->result.seed,
+           CHANGE_EVENTS + CHANGE_RUNS * record->result.events, failure, named_leader_of(record)};
     *t = (struct change_table){
         .scenario = s, .seed = bench.seed, .stays_down = harms_have(&harms, HARM_STAYS_DOWN)};
     const bool is_scripted = s->step_count > 0 || s->campaigns == CAMPAIGNS_MANUAL;

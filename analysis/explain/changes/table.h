@@ -41,8 +41,11 @@ struct change_row {
 
     bool is_promising, avoids_problem; /* with the explained seed */
     uint32_t helped, gone;             /* bit i: problems[i] */
-    uint32_t worse;                    /* bits of enum change_figure */
-    bool is_unsafe;                    /* its runs have a new safety problem */
+    /* The same with the explained seed, if the faults name this row's leader: named_leader.h. */
+    uint32_t helped_if_named, gone_if_named;
+    uint32_t worse; /* bits of enum change_figure */
+    bool is_unsafe; /* its runs have a new safety problem */
+    bool is_probed;
     enum change_verdict verdict;
     struct change_row *next;
 };
@@ -50,7 +53,7 @@ struct change_row {
 enum change_outcome {
     CHANGES_NOT_TRIED,      /* there is no problem, or nothing to change */
     CHANGES_OTHER_INCIDENT, /* the runs lack the `observed` incident */
-    CHANGES_RARE,           /* the problem occurs too seldom to tell a fix from luck */
+    CHANGES_RARE,           /* the problem occurs too seldom to test a change */
     CHANGES_GUESSED,        /* the best change, `withheld`, rests on an assumed setting */
     CHANGES_JUDGED
 };
@@ -65,6 +68,7 @@ struct change_table {
     struct change_row written;
     struct change_row *candidates; /* a list, the smaller changes first */
     unsigned tried, untried;       /* the runs of an untried change did not reach their end */
+    unsigned tried_once;           /* of `tried`: further seeds could have shown that they help */
     /* The changes that help, the best first. Only CHANGES_JUDGED has any. */
     const struct change_row *rows[CHANGE_ROWS_MAX];
     unsigned row_count;
@@ -81,5 +85,8 @@ bool change_table_of_run(struct change_table *table, const struct run_record *re
 bool change_table_of_scenario(struct change_table *table, const struct scenario *scenario,
                               uint64_t events_max, struct failure *failure);
 void change_table_close(struct change_table *table);
+
+/* See change_rests_on_guess(). */
+bool change_row_rests_on_guess(const struct change_table *table, const struct change_row *row);
 
 #endif
