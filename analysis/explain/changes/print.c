@@ -292,7 +292,7 @@ void change_table_print(FILE *out, const char *before, struct change_table *t, c
     fputs(before, out);
     if (t->row_count == 0) {
         change_table_write_best(out, t);
-        if (t->outcome == CHANGES_JUDGED && !t->problems[0].is_marked)
+        if (t->outcome == CHANGES_JUDGED && !t->problems[0].is_marked && !t->stays_down)
             fputs(" `run` marks no problem in this run.", out);
         fputc('\n', out);
         return;
