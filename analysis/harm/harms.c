@@ -3,6 +3,7 @@
 #include <math.h>
 
 #include "analysis/base/origins.h"
+#include "scenarios/language/advice/intervals.h"
 #include "sim/cluster/needs.h"
 #include "sim/faults/fault.h"
 
@@ -239,7 +240,8 @@ static void find_two_writers(struct harm *h, const struct run_record *record, si
         if (split_brain_is_overlap(record->scenario, row))
             add_period(h, (struct period){row->begin, row->end, row->open}, from);
     }
-    h->by_design = h->runs > 0 && needs_of(record->scenario).what == NEEDS_NOBODY;
+    h->by_design = h->runs > 0 && needs_of(record->scenario).what == NEEDS_NOBODY
+                   && member_with_other_interval(record->scenario) == NODE_NONE;
     for (uint32_t i = 0; i < r->stale_write_count; i++) {
         const struct stale_write_row *row = &r->stale_writes[i];
         if (row->end <= from || !split_brain_is_stale_write(record->scenario, r, row))

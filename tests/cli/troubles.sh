@@ -28,7 +28,42 @@ scenario '{duration: 10m, system: keepalived, cluster: {nodes: 3}}'
 ask review "$work/a.yaml" --ride-out=5s
 begins 'verdicts[0].headline' '%Choose a track_script%Choose advert_int 3'
 
+# Turning a quorum off is never the recommendation, whatever the options ask for.
+scenario '{duration: 30s, algorithm: bully, bully: {require_majority: true}, cluster: {nodes: 3}, faults: [{at: 10s, for: 10s, crash: [n2, n3]}]}'
+ask tune "$work/a.yaml"
+is ruling trade
+begins answer '%require_majority false%a partition can cause split brain'
+ask review "$work/a.yaml"
+begins 'verdicts[0].headline' 'n2 and n3 crash, so outages are too long. The fix is a trade-off'
+for option in --prefer=availability '--require=availability > 90%'; do
+    ask tune "$work/a.yaml" "$option"
+    omits 'Choose require_majority'
+done
+
+# Unequal intervals are a misconfiguration. Its fix is no trade-off, although two masters need no failover.
+scenario '{duration: 1m, system: keepalived, cluster: {nodes: 2, overrides: {n2: {keepalived.advert_int: 2}}}}'
+ask review "$work/a.yaml"
+begins 'verdicts[0].headline' '%split brain can occur. Choose the same settings on all members'
+omits 'instead of 0 s' 'needs no quorum'
+ends_with 0,1 run "$work/a.yaml"
+says 'is 1s on n1, but 2s on n2' 'two masters could commit'
+omits 'by design'
+ends_with 0 run "$work/a.yaml" --set keepalived.version=3
+omits 'two masters'
+
+# An outage and a storm share one result of the table of changes.
+scenario '{duration: 20s, algorithm: raft, cluster: {nodes: 3}, faults: [{at: 5s, crash: leader}, {at: 5s, for: 10s, disk_stall: all}]}'
+ask tune "$work/a.yaml"
+begins answer '%None of %problem with election storms'
+holds "j ->> 'answer' NOT LIKE '%None of %None of %'"
+
 in_ci || exit 0
+
+# Two faults need two changes, and the answer names all four.
+scenario '{duration: 2m, system: etcd, etcd: {pre-vote: false}, cluster: {nodes: 3}, network: {latency: 1ms}, workload: {interval: 200ms, guard: auto},' \
+    'faults: [{every: 37s, for: 12s, isolate: follower}, {every: 55s, for: 2500ms, disk_stall: leader}]}'
+ask tune "$work/a.yaml"
+begins answer 'The problem: a follower is isolated%disk%stalls%Choose pre-vote true, %election-timeout'
 
 # It gets the blame if it differs.
 cluster 'hiccups: [{pause: n3, every: 50s..70s, for: 5s..8s}]'

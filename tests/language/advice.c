@@ -378,9 +378,14 @@ Test(advice, keys_of_a_part_that_is_off_get_a_warning)
 {
     expect_advice(HEAD "heal: core\n", "`heal` has no effect: `settle` is 0s");
     expect_advice(HEAD "chaos: {subset: true}\n", "`chaos.faults` is 0");
-    expect_advice(HEAD "workload: {guard: quorum}\n", "`workload.interval` is 0s");
     expect_advice(HEAD "workload: {interval: 1s, clients: 5}\n", "needs `kind: lock`");
     expect_no_advice(HEAD "workload: {interval: 1s, guard: quorum}\nsettle: 1s\nheal: core\n");
+}
+
+Test(advice, a_guard_decides_about_split_brain_also_without_writes)
+{
+    expect_no_advice(HEAD "workload: {guard: fencing}\n");
+    expect_no_advice(HEAD "workload: {guard: quorum}\n");
 }
 
 Test(advice, a_partition_that_cuts_off_the_service_from_all_nodes_gets_a_warning)

@@ -40,6 +40,22 @@ static uint8_t those_that_leave(const struct experiments *x, uint8_t suspects, d
     return found;
 }
 
+/* The main cause can mask a second one, which shows only without the first. */
+static bool blame_rest(struct experiments *x, uint8_t suspects)
+{
+    struct fault_groups *all = &x->search->faults;
+    if (all->blamed == 0 || __builtin_popcount(all->blamed) >= BLAMED_MAX)
+        return true;
+    for (unsigned bit = 1; bit <= suspects && !all->explains_all; bit <<= 1) {
+        const uint8_t both = (uint8_t) (all->blamed | (suspects & bit));
+        if (!try_without(x, both))
+            return false;
+        all->explains_all = x->without[both].left <= FIX_EQUAL;
+        all->blamed = all->explains_all ? both : all->blamed;
+    }
+    return true;
+}
+
 /* Tries three explanations in order: the harm needs each of several groups; each group causes a
  * part of it; each group alone causes all of it. */
 static bool blame(struct experiments *x, uint8_t suspects)
@@ -65,7 +81,7 @@ static bool blame(struct experiments *x, uint8_t suspects)
             all->explains_all = x->without[bits].left <= FIX_EQUAL;
         }
     }
-    return true;
+    return blame_rest(x, suspects);
 }
 
 /* A defect or a hiccup often does harm only while its machine leads, so the worst run counts. */

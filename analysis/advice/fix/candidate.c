@@ -5,7 +5,9 @@
 #include "analysis/advice/fix/measure.h"
 #include "analysis/base/builder.h"
 #include "scenarios/language/advice/advice.h"
+#include "scenarios/language/advice/intervals.h"
 #include "scenarios/language/systems/translation.h"
+#include "sim/cluster/needs.h"
 
 static void count_advice(void *context, const struct yaml *at, const char *say, bool about_trip)
 {
@@ -186,12 +188,20 @@ bool fix_grows(const struct fix *fix)
     return fix->remedies[0] != NULL && fix->remedies[0]->kind == REMEDY_GROWS;
 }
 
-bool fix_allows_split_brain(const struct fix *c)
+bool fix_compares_failovers(const struct fix_search *search)
+{
+    return search->is_measured && member_with_other_interval(search->request.scenario) == NODE_NONE;
+}
+
+bool fix_allows_split_brain(const struct fix_search *search, const struct fix *c)
 {
     for (unsigned i = 0; i < 2 && c->remedies[i] != NULL; i++)
         if (remedy_allows_split_brain(c->remedies[i]))
             return true;
-    return false;
+    /* A leader without its store can have another safeguard, as in Patroni's failsafe mode. */
+    const enum leader_need was = needs_of(search->request.scenario).what;
+    const bool had_quorum = was != NEEDS_NOBODY && was != NEEDS_STORE;
+    return had_quorum && needs_of(c->scenario).what == NEEDS_NOBODY;
 }
 
 bool fix_weakens(const struct fix *fix)

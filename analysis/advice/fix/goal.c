@@ -135,7 +135,9 @@ static bool try(const struct attempt *a, const struct fix *base, const struct re
     if (*a->found == NULL && !fix_make(search, base, remedy, point, &c, a->failure))
         return false;
     const bool is_new = c != NULL && c != search->present && !c->is_too_costly;
-    if (!is_new || c->last.result == RETEST_ADDS_HARM || !fix_is_sensible(search, c))
+    if (!is_new || !fix_is_sensible(search, c))
+        return true;
+    if (c->last.result == RETEST_ADDS_HARM || fix_allows_split_brain(search, c))
         return true;
     const bool good = meets(search, a->goal, c, &met, a->failure)
                       && (!met || is_harmless(search, c, &harmless, a->failure))

@@ -186,7 +186,15 @@ struct evaluation fix_evaluate_runs(const struct fix_search *search, const struc
             && after.of[kind] <= CLEARLY_WORSE * before.of[kind])
             before.of[kind] = after.of[kind] = 0;
     }
+    if (!fix_compares_failovers(search)) {
+        before.crash = after.crash;
+        before.stays_unhealthy = after.stays_unhealthy;
+    }
     /* A value that removes a warning corrects a misconfiguration, even if it waits longer. */
     const bool corrects = c->remedies[0] != NULL && c->remedies[0]->kind == REMEDY_WARNED;
-    return fix_evaluate(&before, &after, weights, c->waits && !weights->is_trial && !corrects);
+    struct evaluation v
+        = fix_evaluate(&before, &after, weights, c->waits && !weights->is_trial && !corrects);
+    if (v.rating == RATING_FIX && fix_allows_split_brain(search, c))
+        v.rating = RATING_TRADE_OFF;
+    return v;
 }

@@ -48,8 +48,6 @@ static bool examine(struct state *s, struct fix *c)
         c->evaluation = (struct evaluation){RATING_NOTHING, .left = 1};
     else if ((only_mitigates || costs_safety) && c->evaluation.rating > RATING_NOTHING)
         c->evaluation.rating = RATING_NOTHING;
-    else if (c->evaluation.rating == RATING_FIX && fix_allows_split_brain(c))
-        c->evaluation.rating = RATING_TRADE_OFF;
     return true;
 }
 
@@ -68,6 +66,11 @@ static bool try(struct state *s, const struct fix *base, const struct remedy *re
     const bool is_candidate = c != NULL && c != search->present && fix_is_sensible(search, c);
     if (!is_candidate || (s->skips_waiting && c->waits))
         return true;
+    /* A default that only mitigates is not the cause, but it can still be a known remedy. */
+    const bool is_remedy = base == NULL && remedy != NULL && remedy->kind == REMEDY_ADDS;
+    const bool was_dismissed = c->evaluation.rating == RATING_NOTHING && c->evaluation.removes != 0;
+    if (is_remedy && was_dismissed && fix_changes_are_equal(&c->changes, &remedy->changes))
+        c->remedies[0] = remedy;
     progress_say(search->request.progress, "trying %.60s", c->changes.list[0].key);
     if (!examine(s, c))
         return false;

@@ -194,7 +194,11 @@ bool fix_search_has_storm(const struct fix_search *search);
 bool fix_grows(const struct fix *fix);
 /* Whether it weakens a setting that provides safety or leader placement. */
 bool fix_weakens(const struct fix *fix);
-bool fix_allows_split_brain(const struct fix *c);
+/* Whether a leader may then act without its quorum or lease. That is at best a trade-off, even if
+ * the scenario has no partition to show it. */
+bool fix_allows_split_brain(const struct fix_search *search, const struct fix *c);
+/* Whether the present settings have a failover to compare with. Two permanent leaders have none. */
+bool fix_compares_failovers(const struct fix_search *search);
 /* The user's values that the fix identifies as the cause; NULL if there are none. */
 const struct fix_changes *fix_causes(const struct fix *fix);
 

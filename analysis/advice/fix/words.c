@@ -276,9 +276,9 @@ static void add_costs(struct clauses *all, const struct fix_search *search, cons
         add(all, search->plan.interval == 0
                      ? "that holds only while the cluster is idle (not while clients write)"
                      : "that holds only while clients write (not while the cluster is idle)");
-    if (search->is_measured && isinf(is->crash) && !isinf(was->crash))
+    if (fix_compares_failovers(search) && isinf(is->crash) && !isinf(was->crash))
         add(all, "the cluster then stays down after a leader crash");
-    if (search->is_measured && is->stays_unhealthy && !was->stays_unhealthy)
+    if (fix_compares_failovers(search) && is->stays_unhealthy && !was->stays_unhealthy)
         add(all, "an unhealthy leader is then not replaced");
     if (c->evaluation.rating == RATING_HARMFUL
         && is->of[HARM_TWO_WRITERS] > was->of[HARM_TWO_WRITERS])
@@ -296,7 +296,7 @@ static void add_costs(struct clauses *all, const struct fix_search *search, cons
     /* Compares samples of equal size, but prints the values that the rest of the output has. */
     const double crash = fix_crash(search, c)->median,
                  crash_now = fix_crash(search, search->present)->median;
-    const bool is_failover_slower = search->is_measured && isfinite(is->crash)
+    const bool is_failover_slower = fix_compares_failovers(search) && isfinite(is->crash)
                                     && is->crash > (c->waits ? 1 : LONGER) * was->crash;
     if (is_failover_slower && crash > crash_now)
         add(all, "the median %s after a crash is %s instead of %s",
@@ -310,8 +310,10 @@ static void add_costs(struct clauses *all, const struct fix_search *search, cons
     else if (only_waits && (c->evaluation.removes & HARM_BIT(HARM_LOST_WRITES)) != 0)
         add(all, "a longer fault still causes lost writes");
     for (unsigned i = 0; i < 2 && c->remedies[i] != NULL; i++)
-        if (c->remedies[i]->cost != NULL)
+        if (c->remedies[i]->cost != NULL && !remedy_allows_split_brain(c->remedies[i]))
             add(all, "%s", c->remedies[i]->cost);
+    if (fix_allows_split_brain(search, c))
+        add(all, "a partition can cause split brain");
     if (needed_version(c) != NULL
         && *stated_version(c->scenario) == '\0') /* else its name says so */
         add(all, "it needs version %s or later", needed_version(c));

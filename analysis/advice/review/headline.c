@@ -11,6 +11,15 @@
 
 /* ---- One problem ----------------------------------------------------------------------------- */
 
+static bool fix_stops_elections(const struct finding *one)
+{
+    if (one->fix == NULL || !one->has_search_result)
+        return false;
+    const double before = one->search->present->impact.of[HARM_LEADER_CHANGES];
+    return (one->fix->evaluation.removes & HARM_BIT(HARM_LEADER_CHANGES)) != 0
+           && one->fix->impact.of[HARM_LEADER_CHANGES] < before;
+}
+
 static const char *harm_of(const struct finding *one)
 {
     static const char *const harms[HARM_COUNT + 1]
@@ -30,8 +39,7 @@ static const char *harm_of(const struct finding *one)
         && !harms_have_overlap(&one->search->present->harms))
         return "a stale leader can commit";
     /* Longer timeouts stop elections, but they do not shorten outages. */
-    if (one->harm == HARM_OUTAGE && one->fix != NULL && one->has_search_result
-        && (one->fix->evaluation.removes & HARM_BIT(HARM_LEADER_CHANGES)) != 0)
+    if (one->harm == HARM_OUTAGE && fix_stops_elections(one))
         return harms[one->search->evidence.has_costly_defect ? HARM_OUTAGE : HARM_LEADER_CHANGES];
     return harms[one->harm];
 }
@@ -78,7 +86,8 @@ static void write_problem(FILE *out, const struct review *r, const struct findin
 static const char *lack_of_fix(const struct review *r, const struct finding *one)
 {
     if (one->fix != NULL)
-        return "There is no simple fix";
+        return one->is_trade_off ? "The fix is a trade-off"
+                                 : "The fix conflicts with another change";
     if (one->search != NULL && one->kind == FINDING_SCENARIO && one->search->overlap.at > 0)
         return "Restart one member at a time";
     if (!finding_is_settled(one))

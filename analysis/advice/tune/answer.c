@@ -275,7 +275,8 @@ static void write_nothing(const struct tune *t, FILE *out)
         write_limit(t, longest, out);
     else
         SAY(t, out,
-            "each one that was tried %s%s%smakes the scenario worse or causes elections without "
+            "each one that was tried %s%s%sis unsafe, makes the scenario worse or causes elections "
+            "without "
             "any fault.",
             t->request.required.count > 0 ? "violates --require, " : "",
             t->objectives.count > 0 ? "fails an objective, " : "",
@@ -405,9 +406,9 @@ static void write_present(const struct tune *t, FILE *out)
                 system_name(t), now->ignored);
     if (now->differs != NULL)
         fprintf(out, "The documentation of %s advises: %s.\n", system_name(t), now->differs);
+    const struct tune_candidate *named = t->other != NULL ? t->other : t->best;
     if (tune_members_differ(t)
-        && (t->best == NULL
-            || fix_changes_value(&t->best->fix->changes, "cluster.overrides") == NULL))
+        && (named == NULL || fix_changes_value(&named->fix->changes, "cluster.overrides") == NULL))
         fputs("Some members have settings of their own (`cluster.overrides`), and keep them here. "
               "Remove them from the scenario to find settings for all members.\n",
               out);

@@ -310,6 +310,8 @@ static bool try_scenario(struct tune *t, struct tune_candidate *c, struct failur
 bool tune_check(struct tune *t, struct tune_candidate *c, enum depth depth, struct failure *failure)
 {
     const uint32_t fatal = c == t->now ? 0 : ~(uint32_t) UNMET_EXPECTATION;
+    if (fix_allows_split_brain(t->search, c->fix))
+        c->unmet |= UNMET_SAFETY;
     if (c->checked >= depth || (c->unmet & fatal) != 0)
         return true;
     if (depth == DEPTH_FULL && c != t->now && !tune_check(t, c, DEPTH_GLANCE, failure))

@@ -88,23 +88,48 @@ const struct change_row *tune_row_for_finding(const struct tune *t)
     return NULL;
 }
 
+static bool table_agrees(const struct tune *t)
+{
+    const bool is_empty = t->table.outcome == CHANGES_JUDGED && t->table.row_count == 0;
+    return lacks_fix_for_runs(t) && is_empty && t->table.tried > 1;
+}
+
 const char *tune_lack_of_fix(const struct tune *t)
 {
-    const struct change_table *table = &t->table;
-    const bool agrees
-        = table->outcome == CHANGES_JUDGED && table->row_count == 0 && table->tried > 1;
     if (restarts_overlap(t))
         return "Correct the restarts before you change a setting";
-    if (lacks_fix_for_runs(t) && agrees)
-        return builder_format(t->request.arena, "None of %u changes helps", table->tried);
-    return tune_row_for_finding(t) != NULL ? "There is no simple fix" : "No fix was found for that";
+    if (table_agrees(t))
+        return builder_format(t->request.arena, "None of %u changes helps", t->table.tried);
+    return tune_row_for_finding(t) != NULL ? "A change helps in the scenario as written"
+                                           : "No fix was found for that";
+}
+
+void tune_write_lack_of_fix(const struct tune *t, FILE *out)
+{
+    const struct change_row *row = tune_row_for_finding(t);
+    if (table_agrees(t))
+        change_table_write_best(out, &t->table);
+    else
+        fprintf(out, "%s.", tune_lack_of_fix(t));
+    if (row == NULL && t->storm.runs == 0 && t->table.row_count > 0) {
+        fputs(" A change helps with another problem.", out);
+        row = t->table.rows[0];
+    }
+    if (row != NULL) {
+        fputc(' ', out);
+        change_write_row(out, &t->table, row);
+    }
 }
 
 static void write_best_change(const struct tune *t, FILE *out)
 {
-    change_table_write_best(out, &t->table);
-    fprintf(out, "%s`conclave why` looks for the cause.",
-            t->table.outcome != CHANGES_NOT_TRIED ? " " : "");
+    const bool is_in_decision
+        = t->table.row_count > 0 ? tune_row_for_finding(t) == t->table.rows[0] : table_agrees(t);
+    if (!is_in_decision && t->table.outcome != CHANGES_NOT_TRIED) {
+        change_table_write_best(out, &t->table);
+        fputc(' ', out);
+    }
+    fputs("`conclave why` looks for the cause.", out);
 }
 
 static void write_row(FILE *out, const char *opening, const struct problem_row *row)

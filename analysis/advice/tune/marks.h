@@ -18,5 +18,7 @@ void tune_write_storm(const struct tune *t, FILE *out, const char *before, const
 const struct change_row *tune_row_for_finding(const struct tune *t);
 /* "None of 9 changes helps", if the table agrees with the search. Else a weaker claim. */
 const char *tune_lack_of_fix(const struct tune *t);
+/* The same in sentences, with what the table shows. */
+void tune_write_lack_of_fix(const struct tune *t, FILE *out);
 
 #endif

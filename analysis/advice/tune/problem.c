@@ -3,7 +3,6 @@
 #include "analysis/advice/tune/answer.h"
 #include "analysis/advice/tune/candidate.h"
 #include "analysis/advice/tune/marks.h"
-#include "analysis/explain/changes/print.h"
 #include "analysis/harm/words.h"
 
 /* How to remove the root cause. The first row that fits counts. */
@@ -118,17 +117,12 @@ void tune_write_trade_off(const struct tune *t, FILE *out)
 
 void tune_write_no_fix(const struct tune *t, FILE *out)
 {
-    fputs(t->request.limit_count > 0 ? "No value within --vary helps" : tune_lack_of_fix(t), out);
+    if (t->request.limit_count > 0)
+        fputs("No value within --vary helps.", out);
+    else
+        tune_write_lack_of_fix(t, out);
     if (repair_of(t) != NULL)
-        fprintf(out, ": %s", repair_of(t));
-    fputc('.', out);
-    const struct change_row *row = tune_row_for_finding(t);
-    if (row == NULL && t->storm.runs == 0)
-        row = t->table.rows[0];
-    if (row != NULL) {
-        fputs(" `conclave why` has this for the scenario as written. ", out);
-        change_write_row(out, &t->table, row);
-    }
+        fprintf(out, " To remove the cause, %s.", repair_of(t));
 }
 
 void tune_write_inconclusive(const struct tune *t, FILE *out)

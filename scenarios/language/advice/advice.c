@@ -362,7 +362,6 @@ static const struct {
     {"chaos", "kinds subset for", has_chaos, "`chaos.faults` is 0"},
     {"workload", "kind interval duration acknowledged_by", lacks_client,
      "the `client` of the server file takes the place of the workload"},
-    {"workload", "guard duration", scenario_has_load, "`workload.interval` is 0s"},
     {"workload", "timeout acknowledged_by", has_operations,
      "it needs `kind: operations` and an `interval`"},
     {"workload", "clients hold lock_lease new_leader", has_lock, "it needs `kind: lock`"},
@@ -464,6 +463,8 @@ static void look_at_old_names(struct look *l)
       "arrives")                                                                                   \
     X(unequal_timeouts, look_at_failure_timeout, CLUSTER,                                          \
       "`failure_timeout` has no effect beside the algorithm's own times, or is too short for it")  \
+    X(unequal_intervals, look_at_intervals, CLUSTER,                                               \
+      "with version 2 of VRRP, members whose `advert_int` differs ignore each other")              \
     X(slow_join, look_at_joins, CLUSTER,                                                           \
       "a follower needs longer to sync with its leader than the limit allows, so it never joins")  \
     X(long_run, look_at_lengths, FILE,                                                             \

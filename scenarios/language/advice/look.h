@@ -64,6 +64,7 @@ const struct yaml *entry_of(const struct look *l, uint32_t fault);
 /* Each of these is in the file of its name. */
 void look_at_failure_timeout(struct look *l);
 void look_at_idle_faults(struct look *l);
+void look_at_intervals(struct look *l);
 void look_at_transport(struct look *l);
 void look_at_unmeasured(struct look *l);
 /* These are in metric_names.c. */
