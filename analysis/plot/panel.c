@@ -131,7 +131,7 @@ static double write_margin(const struct sheet *s, const struct chart_panel *p,
     struct {
         const struct chart_tag *tag;
         double y;
-    } all[CHART_COLOURS];
+    } all[CHART_COLOURS] = {0};
     unsigned count = 0;
     double width = 0, limit = box->inner;
     for (unsigned i = 0; i < p->tag_count && count < CHART_COLOURS && !box->hides_right; i++) {

@@ -270,13 +270,14 @@ void strips_end(struct strips *s, const char *y_label)
         if (s->all[i].name != NULL && strlen(s->all[i].name) > strlen("faults"))
             pitch = fmin(pitch, s->all[i].height);
     p->y = (struct chart_axis){y_label, s->height / pitch, 0, .kind = MARKS_NAMES};
-    for (unsigned i = 0; i < s->count; top += s->all[i++].height) {
+    for (unsigned i = 0; i < s->count; i++) {
         const struct strip *t = &s->all[i];
         if (t->name != NULL)
             chart_mark(chart, &p->y, (top + t->height / 2) / pitch, t->name);
         for (int half = 0; t->most > 0 && half <= 2; half++)
             chart_mark(chart, &p->y, (top + t->height * (2 - half) / 2) / pitch,
                        phrase_format("%.15g", t->least + (t->most - t->least) * half / 2).text);
+        top += t->height;
     }
     p->height = s->height * SHEET_LINE;
     p->least_height = 0.85 * p->height;

@@ -339,9 +339,10 @@ void strips_write(const struct strips *s, const struct panel_box *box, FILE *out
     fputs("curves = 0\n$boxes << END_OF_DATA\n0 1 0 1 0xFFFFFF\n", out);
     for (int pass = SHADE; pass <= LABELS; pass++) {
         double top = 0;
-        for (unsigned i = 0; i < s->count; top += s->all[i++].height) {
+        for (unsigned i = 0; i < s->count; i++) {
             struct strip strip = s->all[i];
             struct pen p = {s, &strip, across, top, .out = out};
+            top += strip.height;
             if (pass == BOXES) {
                 for (int half = 0; strip.most > 0 && half <= 2; half++)
                     put_box(&p, (struct box){0, 1, half / 2.0, half / 2.0 + 0.07 / strip.height},
