@@ -66,4 +66,4 @@ static void draw(struct draft *d)
 }
 
 const struct strategy reactions_strategy
-    = {"reactions", "faults right after a vote, a candidacy or a win", 5, 0, draw};
+    = {"reactions", "faults right after a vote, a candidacy, a win or a sync", 5, 0, draw};
