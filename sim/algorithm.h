@@ -391,7 +391,8 @@ struct algorithm {
     const char *source;    /* papers and sections, systems and versions */
     const char *tolerates; /* faults that it survives, in a few words, for `list` */
     /* The options that `conclave tune` varies, the most important one first. Options that are
-     * joined by + change together: "election_timeout+heartbeat_interval pre_vote". NULL: none. */
+     * joined by + change together: "election_timeout+heartbeat_interval pre_vote". OPTION=VALUE, as
+     * in "takeover=false", declares a switch: a value that Conclave tries as a fix. NULL: none. */
     const char *tunable;
     /* What the failover time means if no algorithm decides it, such as "a person's …"; else
      * NULL. */
